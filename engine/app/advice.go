@@ -121,10 +121,10 @@ func (a *App) adviseOnRollout(ctx context.Context, r *Rollout, file string, reac
 		return a.preparations(ctx, p)
 	}
 	if r.lacksApproval.Load() && !p.begun { // A saved plan still holds, and a new one would not be the reviewed one.
-		file = r.selection.File
+		file = r.Selection.File
 	}
 	run := p.inv
-	if r.selection.File == "" {
+	if r.Selection.File == "" {
 		p.inv.Out = file
 	}
 	if file != "" {
@@ -140,7 +140,7 @@ const suggestedPlanFile = "reclaim.plan"
 
 // adviseOn orders the commands for a prospect. run carries out its very plans, which may be saved; a way that needs new ones is p.inv.
 func (a *App) adviseOn(ctx context.Context, p prospect, run command.Invocation) command.Suggestions {
-	if a.awaitsUpgrade.Load() { // Every run would be refused, and no script should upgrade a team's store by following advice.
+	if a.storeAwaitsUpgrade() { // Every run would be refused, and no script should upgrade a team's store by following advice.
 		return nil
 	}
 	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused.
@@ -444,7 +444,7 @@ func (a *App) ReplanCommand(r *Rollout) string {
 
 // ShowAllCommand returns the command that lists all of a plan.
 func (a *App) ShowAllCommand(c *Change) string {
-	if a.awaitsUpgrade.Load() {
+	if a.storeAwaitsUpgrade() {
 		return a.Command(c.asked) + " --all"
 	}
 	return a.Line("show", words.Short(c.Plan.Fingerprint), "--all")

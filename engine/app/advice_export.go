@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -102,9 +103,9 @@ func (a *App) ProveExports(s *Selection, exports []*Export) command.Advice {
 			inApp = append(inApp, e.Member.Path)
 		case source != nil && source.run.Basis.CDK.Stack != "":
 			inApp = append(inApp, source.run.Basis.CDK.Stack)
-			appContext = firstGiven(appContext, cmp.Or(source.run.Request, &command.Invocation{}).Context)
+			appContext = lists.Or(appContext, cmp.Or(source.run.Request, &command.Invocation{}).Context)
 		case source != nil && source.isOnDisk() && !source.isSAM():
-			advice.Add(command.Words(slices.Concat([]string{"review", relative(source.file), id.Name}, region)...))
+			advice.Add(command.Words(slices.Concat([]string{"review", fileutil.Relative(source.file), id.Name}, region)...))
 		default:
 			advice.Add(command.Words(slices.Concat([]string{"inspect", id.Name}, region)...))
 		}

@@ -39,7 +39,7 @@ func (a *App) addRestOfRelease(ctx context.Context, advice *command.Suggestions,
 }
 
 // isAllBack reports whether no stack of a rollback has work left, once some have finished. The rollout may be nil.
-func (r *Rollout) isAllBack(finished []*attempt) bool {
+func isAllBack(r *Rollout, finished []*attempt) bool {
 	return r == nil || !slices.ContainsFunc(r.Planned(), func(s *Step) bool {
 		isBack := slices.ContainsFunc(finished, func(at *attempt) bool { return at.part.Stack == s.plannedStack() })
 		return !isBack && s.Change.Plan.HasChanges()

@@ -52,7 +52,7 @@ func (a *App) addRetry(ctx context.Context, advice *command.Suggestions, at *att
 		return
 	}
 	if wasApproved && onlyRemovalsAreBlocked(left, o) {
-		planning = firstGiven(a.planWithStacksBehind(ctx, p.inv, c), planning)
+		planning = lists.Or(a.planWithStacksBehind(ctx, p.inv, c), planning)
 	}
 	needsNewPlan := isDeploy && (wasApproved || retained)
 	if needsNewPlan && !p.looksMoved() {

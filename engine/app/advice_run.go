@@ -56,6 +56,8 @@ func (at *attempt) hasFailed() bool { return slices.Contains(at.outcome().Exits,
 type aftermath struct {
 	attempts []*attempt // in the order in which they have ended
 	reached  []*Step    // whose turn has come, even if they had nothing to run; nil for a single stack
+	// hasWorkLeft says that a stack has stopped short, or that an interrupt has kept one from its turn.
+	hasWorkLeft bool
 }
 
 // adviseOnRun is for a run without a plan, such as a recovery.
@@ -78,20 +80,12 @@ func (a *App) adviseOnEnding(ctx context.Context, at *attempt) command.Suggestio
 	return a.adviseOnAftermath(ctx, aftermath{attempts: []*attempt{at}})
 }
 
-// adviseOnApp advises once for several stacks, after the last has ended. ended has those whose turn has come, in the order of their ends.
+// adviseOnApp advises once for several stacks, after the last has ended.
 // Where no run leads on, as when a stack was left out or not reached, the plans do.
-func (a *App) adviseOnApp(ctx context.Context, r *Rollout, ended []*StackRun, wasInterrupted bool) command.Suggestions {
-	var after aftermath
-	for _, run := range ended {
-		after.reached = append(after.reached, run.Step)
-		if run.hasRun() && run.Part.attempt != nil {
-			after.attempts = append(after.attempts, run.Part.attempt)
-		}
-	}
+func (a *App) adviseOnApp(ctx context.Context, r *Rollout, after aftermath) command.Suggestions {
 	advice := a.adviseOnAftermath(ctx, after)
-	hasWorkLeft := wasInterrupted || slices.ContainsFunc(ended, (*StackRun).hasStoppedShort)
 	aRunLeadsOn := len(advice) > 0 && slices.ContainsFunc(after.attempts, (*attempt).hasStoppedShort)
-	if hasWorkLeft && !aRunLeadsOn {
+	if after.hasWorkLeft && !aRunLeadsOn {
 		return append(a.adviseOnRollout(ctx, r, "", after.reached), advice...)
 	}
 	return advice
@@ -157,7 +151,7 @@ func (a *App) addGoingOn(ctx context.Context, advice *command.Suggestions, after
 		waits := needsRecovering(at.ending) || slices.Contains(at.ending.Exits, deploy.ExitLocked)
 		return at.part.Verb != plan.VerbRollback && at.hasStoppedShort() && !waits
 	})
-	stopped = firstGiven(lists.Filter(stopped, (*attempt).hasFailed), stopped)
+	stopped = lists.Or(lists.Filter(stopped, (*attempt).hasFailed), stopped)
 	if len(stopped) == 0 {
 		return
 	}
@@ -191,7 +185,7 @@ func (a *App) addGoingBack(ctx context.Context, advice *command.Suggestions, aft
 		a.addRestOfRollback(ctx, advice, stopped[0], after.reached)
 	}
 	for i, at := range slices.Backward(back) {
-		if isLast := i == len(back)-1; isLast && at.change.rollout.isAllBack(back) {
+		if isLast := i == len(back)-1; isLast && isAllBack(at.change.rollout, back) {
 			a.addRestOfRelease(ctx, advice, at.change)
 		} else {
 			a.addImportersOfRenewed(ctx, advice, at.change)
@@ -230,12 +224,12 @@ func (a *App) AdviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) c
 func (a *App) adviseOnRefusal(ctx context.Context, c *Change, part *plan.Plan) command.Suggestions {
 	switch {
 	case c.rollout != nil:
-		return a.adviseOnRollout(ctx, c.rollout, c.rollout.selection.File, nil)
+		return a.adviseOnRollout(ctx, c.rollout, c.rollout.Selection.File, nil)
 	case len(part.Removes) > 0: // It removes orphans, and the refusal names the flags.
 		return nil
 	}
 	fresh := a.invocation(c)
-	fresh.Only = firstGiven(fresh.Only, a.Asked.Only)
+	fresh.Only = lists.Or(fresh.Only, a.Asked.Only)
 	run := fresh
 	if c.asked.Verb == "" && part.Verb == plan.VerbDeploy {
 		run = a.invocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))

@@ -49,7 +49,7 @@ type App struct {
 	team    atomic.Value // the store again, if it is a team store
 	teamErr error        // why that did not open
 
-	awaitsUpgrade atomic.Bool // the team store takes no plans from this version yet
+	awaitsUpgrade atomic.Bool
 }
 
 // Env is what the application needs from outside. Package main provides it.

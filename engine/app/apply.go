@@ -12,8 +12,14 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
+
+// runAlone runs a change for which the caller has gathered the approvals itself. No flag adds to them.
+func (a *App) runAlone(ctx context.Context, c *Change, approvals []plan.Approval, ctl Control) (Result, error) {
+	return a.apply(ctx, &Part{Step: Alone(c, command.Invocation{}).Steps[0], approvals: approvals}, ctl)
+}
 
 // apply runs what is approved of one stack's change.
 func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, error) {
@@ -29,7 +35,7 @@ func (a *App) apply(ctx context.Context, approved *Part, ctl Control) (Result, e
 			return Result{}, err
 		}
 	}
-	only := firstGiven(approved.only, c.Plan.Selected)
+	only := lists.Or(approved.only, c.Plan.Selected)
 	part, err := c.Plan.Select(only)
 	if err != nil {
 		return Result{}, err

@@ -15,7 +15,7 @@ import (
 )
 
 // hasAssets reports whether there may be something to upload. A stored source has only the places of its uploads.
-func (w *workspace) hasAssets() bool {
+func hasAssets(w *workspace) bool {
 	return w.graph != nil && len(w.graph.Assets) > 0 && !w.graph.Stored()
 }
 
@@ -29,10 +29,10 @@ func (a *App) publisher(w *workspace) asset.Publisher {
 
 // missingAssets returns what the deploy of a plan would upload.
 func (a *App) missingAssets(ctx context.Context, w *workspace, p *plan.Plan) ([]asset.Asset, error) {
-	if !w.hasAssets() {
+	if !hasAssets(w) {
 		return nil, nil
 	}
-	return asset.Missing(ctx, a.publisher(w), w.assetsFor(p))
+	return asset.Missing(ctx, a.publisher(w), assetsFor(w, p))
 }
 
 // planAssets hashes what the deploy will upload, and notes that or why it cannot. Another machine may run that deploy.
@@ -41,7 +41,7 @@ func (a *App) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes m
 	missing, err := a.missingAssets(ctx, w, p)
 	if err != nil {
 		_, c.lacksBucket = errors.AsType[asset.NoBootstrapError](err)
-		return asset.Hashes(w.assetsFor(p)), []string{err.Error()}
+		return asset.Hashes(assetsFor(w, p)), []string{err.Error()}
 	}
 	var stores []string
 	for _, a := range missing {
@@ -56,7 +56,7 @@ func (a *App) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes m
 }
 
 // leftOutNotes name the files that local code goes without, since only their form says that they are Reclaim's.
-func (w *workspace) leftOutNotes() (notes []string) {
+func leftOutNotes(w *workspace) (notes []string) {
 	for _, a := range w.graph.Assets {
 		if a.LeftOut != "" {
 			notes = append(notes, words.AssetLeftOut.With(strconv.Quote(a.Name), a.LeftOut).String())
@@ -68,7 +68,7 @@ func (w *workspace) leftOutNotes() (notes []string) {
 
 // publishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
 func (a *App) publishAssets(ctx context.Context, w *workspace, p *plan.Plan, grants plan.Grants, ctl Control) error {
-	if !w.hasAssets() {
+	if !hasAssets(w) {
 		return nil
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -84,13 +84,13 @@ func (a *App) publishAssets(ctx context.Context, w *workspace, p *plan.Plan, gra
 		it := p.Item(id, 0)
 		return it != nil && it.Action != action.Noop && grants.Covers(it)
 	}
-	assets := lists.Filter(w.assetsFor(p), func(code asset.Asset) bool { return w.graph.MayUpload(code, isApproved) })
+	assets := lists.Filter(assetsFor(w, p), func(code asset.Asset) bool { return w.graph.MayUpload(code, isApproved) })
 	for i := range assets {
 		assets[i].Planned = p.Template.Assets[assets[i].Destination()]
 	}
 	return asset.Publish(ctx, a.publisher(w), assets, a.notify)
 }
 
-func (w *workspace) assets() []asset.Asset {
+func assetsOf(w *workspace) []asset.Asset {
 	return lists.Map(w.graph.Assets, func(a asset.Asset) asset.Asset { return a.In(w.stack.Scope) })
 }

@@ -19,11 +19,11 @@ import (
 
 // assetsFor returns the assets that a plan's run may need. A plan that has read only a part of the stack leaves out those that only
 // its other resources name: no call will send them (S51). An asset that no resource names is kept, since code may know its place.
-func (w *workspace) assetsFor(p *plan.Plan) []asset.Asset {
-	if !w.hasAssets() {
+func assetsFor(w *workspace, p *plan.Plan) []asset.Asset {
+	if !hasAssets(w) {
 		return nil
 	}
-	all := w.assets()
+	all := assetsOf(w)
 	part, err := p.Select(nil)
 	if !p.ReadsPart() || err != nil {
 		return all

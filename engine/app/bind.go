@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -27,7 +28,7 @@ func (a *App) loadTemplate(t *target) (err error) {
 	if err := t.checkBuildExists(); err != nil {
 		return err
 	}
-	t.template, err = template.ParseFile(absolute(t.file))
+	t.template, err = template.ParseFile(fileutil.Absolute(t.file))
 	if t.template == nil {
 		return err
 	}
@@ -232,7 +233,7 @@ func (t *target) relabel(err error) error {
 		return err
 	}
 	problems = slices.Clone(problems)
-	path := absolute(t.file)
+	path := fileutil.Absolute(t.file)
 	for i := range problems {
 		if problems[i].File == path {
 			problems[i].File = t.file

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/input/macro"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -66,6 +67,6 @@ func (a *App) AllowTransform() error {
 	if err != nil || file.Transform {
 		return err
 	}
-	a.notify(words.ConsentSaved.With(cmp.Or(relative(file.Path), project.FileName)))
+	a.notify(words.ConsentSaved.With(cmp.Or(fileutil.Relative(file.Path), project.FileName)))
 	return file.AllowTransform()
 }

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -42,13 +43,13 @@ func (a *App) warnOfSameFile(ctx context.Context, stack record.StackID, t *targe
 		return
 	}
 	file, _ := a.Project() // resolveTarget has reported its problems
-	names := lists.Filter(file.Names(), func(name string) bool { return file.Stacks[name].Template == absolute(t.file) })
+	names := lists.Filter(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.file) })
 	ids, _ := a.StackIDs(ctx) // the plan reports an unreadable store
 	for _, id := range ids {
 		if id.Name == stack.Name || id.Scope != stack.Scope || slices.Contains(names, id.Name) {
 			continue
 		}
-		if last, _ := a.lastDeploy(ctx, id); last.Template == absolute(t.file) {
+		if last, _ := a.lastDeploy(ctx, id); last.Template == fileutil.Absolute(t.file) {
 			names = append(names, id.Name)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -34,7 +35,7 @@ func (a *App) keepParameters(ctx context.Context, id record.StackID, t *target) 
 type parameterKey struct{ stack, region, file, name string }
 
 func (a *App) parameterKey(t *target, name string) parameterKey {
-	return parameterKey{t.name, cmp.Or(t.region, a.Region, a.Getenv("AWS_REGION")), absolute(t.file), name}
+	return parameterKey{t.name, cmp.Or(t.region, a.Region, a.Getenv("AWS_REGION")), fileutil.Absolute(t.file), name}
 }
 
 // ParameterError means that a plan needs a value that the user can be asked for.

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -83,7 +84,7 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 		}
 	}
 	if dir, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
-		s.Replan = new(command.PlanOf(relative(dir), "")) // A plan that names the stack would not find it.
+		s.Replan = new(command.PlanOf(fileutil.Relative(dir), "")) // A plan that names the stack would not find it.
 		s.Removed = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
 	}
 	if s.Removed && len(s.Counts) > 0 && !stillNeeded(context.Background(), v, s.ID, apps[assembly.Root(s.Template)]) {
@@ -108,18 +109,18 @@ func deployedWithout(v record.View, stack, dir string) bool {
 // synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
 func (a *App) synthesize(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
 	if !assembly.IsApp(dir) {
-		return a.readAssembly(ctx, absolute(dir), in, use)
+		return a.readAssembly(ctx, fileutil.Absolute(dir), in, use)
 	}
 	if i := slices.IndexFunc(in.Context, command.IsSecret); i >= 0 {
 		return nil, words.AppContextHidden.With(command.NameOf(in.Context[i]))
 	}
-	settings, err := a.settingsOf(absolute(dir))
+	settings, err := a.settingsOf(fileutil.Absolute(dir))
 	if err := cmp.Or(err, a.readsApp(dir, settings, in.Parameters)); err != nil {
 		return nil, err
 	}
 	output := &noteWriter{app: a}
 	defer fmt.Fprintln(output) // ends an unfinished line
-	cdk := assembly.App{Dir: absolute(dir), Settings: settings, Context: in.Context, Profile: a.Profile, Output: output}
+	cdk := assembly.App{Dir: fileutil.Absolute(dir), Settings: settings, Context: in.Context, Profile: a.Profile, Output: output}
 	if use.Offline {
 		cdk.Region = a.offlineRegion(ctx, settings)
 		return a.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
@@ -190,7 +191,7 @@ func (a *App) resolveCDK(ctx context.Context, t *target, r request, file project
 		}
 		t.cdk = stacks[0]
 	}
-	t.file = relative(t.cdk.Template)
+	t.file = fileutil.Relative(t.cdk.Template)
 	t.name = t.cdk.Name
 	if !project.ValidStackName(t.name) {
 		return words.AssemblyName.With(t.name)
@@ -201,7 +202,7 @@ func (a *App) resolveCDK(ctx context.Context, t *target, r request, file project
 // joinAssembly checks the assembly that a template belongs to, if any. Saved plans and the store know only the template's path.
 func (t *target) joinAssembly() (err error) {
 	if t.cdk == nil {
-		_, t.cdk, err = assembly.Owning(absolute(t.file))
+		_, t.cdk, err = assembly.Owning(fileutil.Absolute(t.file))
 		if t.cdk == nil {
 			return err
 		}
@@ -245,7 +246,7 @@ func (a *App) rerunApp(ctx context.Context, t *target, c *Change, early *earlyRe
 	if c.target != nil && c.target.cdk.Assembly.AppDir != "" { // it has the secrets
 		in.Context = c.target.cdk.Assembly.Context
 	}
-	all, err := a.synthesize(ctx, relative(ref.Dir), in, Use{early: early, only: c.Plan.Stack})
+	all, err := a.synthesize(ctx, fileutil.Relative(ref.Dir), in, Use{early: early, only: c.Plan.Stack})
 	if err != nil {
 		return err
 	}
@@ -286,7 +287,7 @@ func (a *App) checkCDKStack(ctx context.Context, w *workspace, t *target) error 
 		return nil
 	}
 	last, err := a.lastDeploy(ctx, w.stack)
-	if was := last.Basis.CDK.Stack; was != "" && last.Template == absolute(t.file) && was != t.cdkBasis().Stack {
+	if was := last.Basis.CDK.Stack; was != "" && last.Template == fileutil.Absolute(t.file) && was != t.cdkBasis().Stack {
 		return words.AssemblyMoved.With(t.file, was)
 	}
 	if err != nil || t.cdk == nil {

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -203,7 +204,7 @@ func TestAReadThatFailedOrFoundNothingIsMadeAgain(t *testing.T) {
 
 // joinTeam makes an application use a team store, through one machine's copy.
 func joinTeam(a *App, copyDir string) store.Place {
-	shared := absolute("shared")
+	shared := fileutil.Absolute("shared")
 	place := store.Place{Dir: copyDir, Team: &store.Team{URL: "file://" + shared, Bucket: bucket.Folder(shared)}}
 	a.StorePath = place.Team.URL
 	a.OpenStore = func(string, StoreOptions) (Store, error) {

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -60,7 +61,7 @@ func (a *App) checkPipelineOfImport(ctx context.Context, set *ImportSet, im *Imp
 
 // stackOfKnownAssembly finds a stack in the assembly that its trial was begun from, or in the cdk.out of the current folder. It may be nil.
 func (a *App) stackOfKnownAssembly(ctx context.Context, id record.StackID) *assembly.Stack {
-	dir := absolute(project.CDKOutput)
+	dir := fileutil.Absolute(project.CDKOutput)
 	if last, _ := a.lastDeploy(ctx, id); last.Basis.CDK.Stack != "" { // Opening the stack has read its runs.
 		dir = assembly.Root(last.Template)
 	}

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -44,6 +45,13 @@ func (a *App) routeOf(stack string, listed project.Stack) (c choice) {
 		c = stored.(choice)
 	}
 	return c
+}
+
+func (a *App) setRoute(stack string, chosen choice) { a.cdkRoutes.Store(stack, chosen) }
+
+func (a *App) hasRoute(stack string) bool {
+	_, isChosen := a.cdkRoutes.Load(stack)
+	return isChosen
 }
 
 // A destination is where a route leads.
@@ -88,7 +96,7 @@ func (p place) isAt(d *destination) bool {
 	return p.inAccountOf(d) && (p.anyRegion || p.region == d.scope.Region)
 }
 
-func (d *destination) reaches(places []place, test func(place, *destination) bool) bool {
+func reaches(d *destination, places []place, test func(place, *destination) bool) bool {
 	return slices.ContainsFunc(places, func(p place) bool { return test(p, d) })
 }
 
@@ -195,8 +203,8 @@ func (c *crossroads) choose(ctx context.Context, known []place) (d *destination,
 		c.byShell = c.app.destinationOf(ctx, route{}, "")
 	}
 	shell := c.byShell
-	settingsArrive := settings.reaches(known, place.isAt)
-	shellArrives := shell.reaches(known, place.isAt)
+	settingsArrive := reaches(settings, known, place.isAt)
+	shellArrives := reaches(shell, known, place.isAt)
 	switch {
 	case settings.scope == shell.scope: // The settings redirect nothing, or neither route works.
 		return settings, true
@@ -204,9 +212,9 @@ func (c *crossroads) choose(ctx context.Context, known []place) (d *destination,
 		return settings, !shellArrives
 	case shellArrives:
 		return shell, true
-	case settings.reaches(known, place.inAccountOf):
+	case reaches(settings, known, place.inAccountOf):
 		return settings, false
-	case settings.err != nil, shell.reaches(known, place.inAccountOf):
+	case settings.err != nil, reaches(shell, known, place.inAccountOf):
 		return shell, false
 	}
 	return settings, false
@@ -278,7 +286,7 @@ func (c *crossroads) travel(ctx context.Context, run func(*destination) (*assemb
 		chosen.notes = words.Facts{words.SettingsPassedOver.With(c.source(), c.offered(), d)}
 	}
 	for _, s := range all.Stacks {
-		c.app.cdkRoutes.Store(s.Name, chosen)
+		c.app.setRoute(s.Name, chosen)
 	}
 	return all, nil
 }
@@ -340,7 +348,7 @@ func (a *App) profileOfRecorded(ctx context.Context, id record.StackID, listed p
 		}
 		s, _ := a.settingsOf(run.Template) // A mistake in cdk.json must not stop a destroy.
 		if s == nil {                      // The stack was deployed from another checkout.
-			s, _ = a.settingsOf(absolute("."))
+			s, _ = a.settingsOf(fileutil.Absolute("."))
 		}
 		if s == nil || s.Profile == "" {
 			return ""

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 )
 
 // relocatedPlan returns a saved plan with the paths of this checkout, if its template is no longer where it was planned.
@@ -29,8 +30,8 @@ func (a *App) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan, erro
 			return here, nil // and stale
 		}
 		// A checkout has the CDK app, but usually not its output. Only the user's own app is run, wherever the plan was made.
-		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && isInside(project.Root(absolute(".")), ref.Dir) {
-			_, err := a.synthesize(ctx, relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{only: p.Stack})
+		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && fileutil.IsInside(project.Root(fileutil.Absolute(".")), ref.Dir) {
+			_, err := a.synthesize(ctx, fileutil.Relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{only: p.Stack})
 			return here, err
 		}
 	}
@@ -39,14 +40,14 @@ func (a *App) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan, erro
 
 func hasPlannedTemplate(p *plan.Plan) bool {
 	text, err := os.ReadFile(p.Template.Path)
-	return err == nil && digest(text) == p.Template.SHA256
+	return err == nil && fileutil.Digest(text) == p.Template.SHA256
 }
 
 // candidates moves a plan into the current folder and into the project's root, from each folder above its template, outermost first.
 func candidates(p *plan.Plan) (moved []*plan.Plan) {
-	wd := absolute(".")
+	wd := fileutil.Absolute(".")
 	innermost := filepath.Dir(p.Template.Path)
-	if ref := p.Template.App; ref != nil && isInside(ref.Dir, innermost) && ref.Dir != innermost {
+	if ref := p.Template.App; ref != nil && fileutil.IsInside(ref.Dir, innermost) && ref.Dir != innermost {
 		innermost = ref.Dir
 	}
 	for theirs := innermost; theirs != filepath.Dir(theirs); theirs = filepath.Dir(theirs) {

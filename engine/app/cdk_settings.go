@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -47,9 +48,8 @@ func (a *App) routeTarget(ctx context.Context, t *target) error {
 	if t.cdkSettings == nil {
 		return nil
 	}
-	_, isChosen := a.cdkRoutes.Load(t.name)
 	hasPlan := !t.plannedFor.IsZero() && t.cdk.Assembly.AppDir == ""
-	if !isChosen || hasPlan {
+	if !a.hasRoute(t.name) || hasPlan {
 		if err := a.routeAssembly(ctx, t.cdkSettings, t.cdk.Assembly, t.plannedFor); err != nil {
 			return err
 		}
@@ -79,7 +79,7 @@ func (a *App) writeOutputs(ctx context.Context, runs []*StackRun) {
 		id := r.Part.Plan.Stack
 		all, err := a.runs(ctx, id)
 		if err != nil {
-			a.notify(words.OutputsUnwritten.With(relative(path), err))
+			a.notify(words.OutputsUnwritten.With(fileutil.Relative(path), err))
 			continue
 		}
 		outputs := record.LastOutputs(all)
@@ -93,12 +93,12 @@ func (a *App) writeOutputs(ctx context.Context, runs []*StackRun) {
 	}
 	for _, path := range lists.SortedKeys(withheld) {
 		if err := writeJSON(path, a.outputs.byPath[path]); err != nil {
-			a.notify(words.OutputsUnwritten.With(relative(path), err))
+			a.notify(words.OutputsUnwritten.With(fileutil.Relative(path), err))
 			continue
 		}
-		a.notify(words.OutputsWritten.With(relative(path)))
+		a.notify(words.OutputsWritten.With(fileutil.Relative(path)))
 		if len(withheld[path]) > 0 {
-			a.notify(words.OutputsWithheld.With(relative(path), ShortList(withheld[path])))
+			a.notify(words.OutputsWithheld.With(fileutil.Relative(path), ShortList(withheld[path])))
 		}
 	}
 }

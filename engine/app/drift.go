@@ -28,7 +28,7 @@ func (a *App) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next
 	asking, cancel := context.WithTimeout(ctx, twinTimeout)
 	defer cancel()
 	twin := make(chan bool, 1)
-	go func() { twin <- w.hasTwin(asking, custody) }()
+	go func() { twin <- hasTwin(asking, w, custody) }()
 	d, err = planner.FindDrift(ctx, a.planEnv(w), id)
 	if err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
@@ -62,7 +62,7 @@ const twinTimeout = 5 * time.Second
 
 // hasTwin reports whether CloudFormation has a second stack of this name. During a trial or an export, its stack is the same one.
 // A role that only checks for drift may not be allowed to ask, so an error counts as no.
-func (w *workspace) hasTwin(ctx context.Context, custody record.Custody) bool {
+func hasTwin(ctx context.Context, w *workspace, custody record.Custody) bool {
 	if w.stack.Scope.IsLocal() || custody.IsOnTrial() || custody.Holder == record.Leaving {
 		return false
 	}

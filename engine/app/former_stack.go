@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -48,13 +49,18 @@ func stackOfApp(t *target, file project.File) (appStack, bool) {
 	if t.cdk != nil {
 		return stackOfAssembly(t.cdk), true
 	}
-	s := appStack{name: t.name, file: absolute(t.file)}
-	s.isListed = func(name string) bool { return file.Stacks[name].Template != "" }
-	s.isInside = func(template string) bool {
-		rel, err := filepath.Rel(filepath.Dir(file.Path), template)
-		return err == nil && filepath.IsLocal(rel)
-	}
+	s := stackOfProject(file, t.name, t.file)
 	return s, file.Stacks[t.name].Template == s.file
+}
+
+// stackOfProject takes a template for a stack of a reclaim.yaml, whether or not that lists it.
+func stackOfProject(file project.File, name, template string) appStack {
+	return appStack{
+		name:     name,
+		file:     fileutil.Absolute(template),
+		isListed: func(stack string) bool { return file.Stacks[stack].Template != "" },
+		isInside: func(other string) bool { return fileutil.IsInside(filepath.Dir(file.Path), other) },
+	}
 }
 
 // hasLeft reports whether a deploy was of a stack that this one's app had, and no longer has. It may have run in another checkout.
@@ -208,7 +214,7 @@ func (a *App) hasAppData(records []record.Record) bool {
 
 // RenameRefusal refuses to start a stack empty that was likely renamed and had data. It would be too late for the move then (S74).
 func (r *Rollout) RenameRefusal(c *Change) error {
-	if slices.Contains(r.selection.asked.Moves, plan.MoveNone) {
+	if slices.Contains(r.Selection.asked.Moves, plan.MoveNone) {
 		return nil
 	}
 	for _, renamed := range c.likelyRenamings() {

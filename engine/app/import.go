@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -120,8 +121,9 @@ func (a *App) routeAsOnTrial(ctx context.Context, name string) {
 		return
 	}
 	listed, _ := a.listed(name) // Opening the stack reports its problems.
-	if profile := a.profileOfRecorded(ctx, ids[0], listed); profile != "" {
-		a.cdkRoutes.LoadOrStore(name, choice{route: route{profile: profile, region: ids[0].Scope.Region}})
+	profile := a.profileOfRecorded(ctx, ids[0], listed)
+	if profile != "" && !a.hasRoute(name) {
+		a.setRoute(name, choice{route: route{profile: profile, region: ids[0].Scope.Region}})
 	}
 }
 
@@ -201,7 +203,7 @@ func (a *App) bindImport(ctx context.Context, im *Import) (err error) {
 		t.basis.Answers = append(t.basis.Answers, resource.Answered{Lookup: resource.Lookup{Kind: resource.LookupNestedID, Name: s.Path},
 			Answer: resource.Answer{Value: value.Of(s.ID)}})
 	}
-	t.template, err = template.ParseFile(absolute(t.file))
+	t.template, err = template.ParseFile(fileutil.Absolute(t.file))
 	if t.template == nil { // binding reports the problems of a template that could be parsed
 		return err
 	}
@@ -216,7 +218,7 @@ func (a *App) bindImport(ctx context.Context, im *Import) (err error) {
 		return err
 	}
 	// The saved template is only a stand-in for the user's own, so the stack does not belong to its repository.
-	source := planner.Source{BesideStore: a.sourceOf(ctx, w, absolute(t.file)).BesideStore}
+	source := planner.Source{BesideStore: a.sourceOf(ctx, w, fileutil.Absolute(t.file)).BesideStore}
 	im.survey.Files = im.Files
 	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.params.Values)), Tags: t.storedTags()}
 	im.survey.Graph, err = planner.Bind(ctx, a.planEnv(w), t.template, a.binding(t, w.stack.Scope), w.stack, t.basis)

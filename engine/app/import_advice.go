@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -258,7 +259,7 @@ func (a *App) plansAfterImport(ctx context.Context, set *ImportSet) (lines comma
 		}
 		inv := *planning
 		if len(inv.Targets) > 0 {
-			inv.Targets = slices.Concat([]string{relative(inv.Targets[0])}, inv.Targets[1:])
+			inv.Targets = slices.Concat([]string{fileutil.Relative(inv.Targets[0])}, inv.Targets[1:])
 		}
 		inv.Parameters = lists.Unique(slices.Concat(inv.Parameters, a.secretsOfImport(ctx, im)))
 		lines.Add(inv.Suggest())
@@ -270,7 +271,7 @@ func (a *App) plansAfterImport(ctx context.Context, set *ImportSet) (lines comma
 // file names it. The import's run cannot name that template, because samconfig.toml is passed over for one that has a stack already.
 func (a *App) preferSAMProject(p *plan.Plan, last *record.Execution) {
 	listed, _ := a.listed(p.Stack.Name) // The plan reports a broken file.
-	path := samconfig.In(absolute("."))
+	path := samconfig.In(fileutil.Absolute("."))
 	hasOwnSource := last.Verb != record.VerbImport || last.Basis.CDK.Stack != "" || listed.Template != ""
 	if hasOwnSource || path == "" {
 		return

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 )
 
 // ImportResults has what the runs of each stack have done. It lacks the stacks that nothing was started for.
@@ -131,7 +132,7 @@ func (a *App) stackOfNearbyApp(ctx context.Context, im *Import) *assembly.Stack 
 	if s := im.member.request.cdk; s != nil || !assembly.IsApp(".") {
 		return s
 	}
-	settings, err := a.settingsOf(absolute("."))
+	settings, err := a.settingsOf(fileutil.Absolute("."))
 	if err != nil {
 		return nil
 	}

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -208,7 +209,7 @@ func (a *App) distributeImportFlags(ctx context.Context, set *ImportSet) error {
 	for _, im := range set.Stacks {
 		var saved *template.Template
 		if len(im.Files) > 0 {
-			saved, _ = template.ParseFile(absolute(im.Files[0])) // Binding it reports its problems.
+			saved, _ = template.ParseFile(fileutil.Absolute(im.Files[0])) // Binding it reports its problems.
 		}
 		im.member.template = func() *template.Template { return saved }
 		unsaved[im.member] = saved == nil

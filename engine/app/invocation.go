@@ -13,6 +13,8 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 )
 
 // This file has the only ways from a request, a plan or a run to the invocation that asks for it again. None has a secret (S32).
@@ -51,7 +53,7 @@ func (a *App) invocationOfRequest(c *Change, moves []string) command.Invocation 
 	inv.Only = p.Selected
 	inv.Moves = moves
 	if ref := p.Template.App; ref != nil {
-		nameStackOfApp(&inv, ref, relative(ref.Dir))
+		nameStackOfApp(&inv, ref, fileutil.Relative(ref.Dir))
 	}
 	if a.acceptsSource(p.Stack, p.Template.App) {
 		nameByFlag(&inv, p)
@@ -122,7 +124,7 @@ func (a *App) nameSource(inv *command.Invocation, p *plan.Plan) {
 	default:
 		inv.Targets = []string{p.Template.Path}
 		inv.Parameters = slices.Concat(p.Template.Listed, p.Template.Given)
-		if stem(p.Template.Path) != p.Stack.Name {
+		if fileutil.Stem(p.Template.Path) != p.Stack.Name {
 			inv.Stack = p.Stack.Name
 		}
 	}
@@ -173,9 +175,9 @@ func (a *App) invocationOfSaved(p *plan.Plan, name string) command.Invocation {
 
 // invocationOfRollout repeats the request for an app, in the same folder. For a plan file it asks for new plans of the same stacks.
 func (a *App) invocationOfRollout(r *Rollout) command.Invocation {
-	inv := r.selection.named()
+	inv := r.Selection.named()
 	plans := plansOf(r.Steps)
-	if r.selection.File != "" {
+	if r.Selection.File != "" {
 		inv = a.nameSavedStacks(r)
 	}
 	typed := a.repeated(command.Deploy)
@@ -194,7 +196,7 @@ func (a *App) invocationOfRollout(r *Rollout) command.Invocation {
 	inv.Parameters = r.each(func(s *Step) []string { return s.Change.Plan.Template.Given })
 	inv.Reset = r.each(func(s *Step) []string { return r.leftOf(s.Change.Plan).Template.Reset })
 	inv.TakeOver = r.each(func(s *Step) []string { return takeOverValues(s.Change.takeOversIn(r.leftOf(s.Change.Plan))) })
-	inv.Only = r.each(func(s *Step) []string { return firstGiven(s.request.Only, s.Change.Plan.Selected) })
+	inv.Only = r.each(func(s *Step) []string { return lists.Or(s.request.Only, s.Change.Plan.Selected) })
 	return inv
 }
 
@@ -241,13 +243,6 @@ func throwawayPattern(steps []*Step) string {
 		return ""
 	}
 	return prefix + "*"
-}
-
-func firstGiven[List ~[]T, T any](first, second List) List {
-	if len(first) > 0 {
-		return first
-	}
-	return second
 }
 
 // conceals reports whether a text is a secret of one of the stacks.
@@ -326,9 +321,9 @@ func (a *App) invocationOfRun(v record.View, run *record.Execution) command.Invo
 	case len(inv.Targets) == 0:
 	case filepath.Base(inv.Targets[0]) == project.FileName:
 		file, _ := a.Project() // the command reports its problems
-		inv.Targets = slices.Concat([]string{relative(cmp.Or(file.Path, inv.Targets[0]))}, inv.Targets[1:])
+		inv.Targets = slices.Concat([]string{fileutil.Relative(cmp.Or(file.Path, inv.Targets[0]))}, inv.Targets[1:])
 	case p != nil && appOf(p) != nil:
-		inv.Targets = slices.Concat([]string{relative(appOf(a.inThisCheckout(p)).Dir)}, inv.Targets[1:])
+		inv.Targets = slices.Concat([]string{fileutil.Relative(appOf(a.inThisCheckout(p)).Dir)}, inv.Targets[1:])
 	}
 	return inv
 }

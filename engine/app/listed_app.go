@@ -24,7 +24,7 @@ import (
 // lack. It returns nil if there are none. Only a plan can tell that a value is lacking, because CloudFormation may have it.
 func (a *App) withExporters(ctx context.Context, r *Rollout) (*Selection, error) {
 	file, _ := a.Project() // the plans have reported its problems
-	inv := r.selection.asked
+	inv := r.Selection.asked
 	if !namesListedStacks(inv, file) {
 		return nil, nil
 	}
@@ -193,8 +193,8 @@ func (a *App) hasLeftList(ctx context.Context, v record.View, id record.StackID)
 		return false, false
 	}
 	isNeeded := false
-	for _, t := range listedTargets(file) {
-		s, _ := stackOfApp(t, file)
+	for _, name := range file.Names() {
+		s := stackOfProject(file, name, file.Stacks[name].Template)
 		// Another reclaim.yaml may lie in a folder below this one, and have no stack in common with it.
 		isSameApp := slices.Contains(last.Basis.AppStacks, s.name) && s.hasLeft(ctx, last)
 		hasLeft = hasLeft || isSameApp

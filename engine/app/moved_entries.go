@@ -3,6 +3,7 @@ package app
 import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -21,7 +22,7 @@ func (a *App) checkMovedTargets(own *target) {
 		targets := []*target{own}
 		if own.cdk != nil {
 			targets = assemblyTargets(own.cdk.Assembly)
-		} else if file.Stacks[own.name].Template == absolute(own.file) {
+		} else if file.Stacks[own.name].Template == fileutil.Absolute(own.file) {
 			targets = listedTargets(file)
 		}
 		problems := move.CheckTargets(request.Pairs, a.offlineStacks(targets))

@@ -21,6 +21,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -72,7 +73,7 @@ func (a *App) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 	list.query.Parameters = nil
 	ids, err := a.StackIDs(ctx)
 	if err == nil && q.Stack+q.File != "" {
-		list.Stack, err = a.FindStack(ctx, cmp.Or(q.Stack, stem(q.File)))
+		list.Stack, err = a.FindStack(ctx, cmp.Or(q.Stack, fileutil.Stem(q.File)))
 		ids = []record.StackID{list.Stack}
 	}
 	var wanted *recovery.Named
@@ -207,7 +208,7 @@ func (a *App) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery)
 	values, parseErr := params.Parse(q.Parameters)
 	listed, err := a.listed(id.Name)
 	t := &target{file: q.File, name: id.Name, params: params.Set{Values: values, Given: q.Parameters, KeepLast: true}}
-	if listed.Template == absolute(q.File) {
+	if listed.Template == fileutil.Absolute(q.File) {
 		t.params.Listed = listed.Parameters
 	}
 	if err := cmp.Or(parseErr, err); err != nil {

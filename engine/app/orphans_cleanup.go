@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -202,7 +201,7 @@ func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) err
 	if err != nil {
 		return err
 	}
-	part := &Part{Step: Alone(c, command.Invocation{}).Steps[0]}
+	var approvals []plan.Approval
 	for _, it := range c.Plan.Items {
 		// A newer revision means that a deploy has used the record since (S17). A note had none.
 		saw := cl.consents[record.Ref{ID: it.ID, Gen: it.Gen}]
@@ -210,8 +209,8 @@ func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) err
 			continue
 		}
 		if saw.Rev == 0 || saw.Rev == it.Rev {
-			part.approvals = append(part.approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
+			approvals = append(approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
 		}
 	}
-	return cl.add(cl.apply(ctx, part, cl.ctl))
+	return cl.add(cl.runAlone(ctx, c, approvals, cl.ctl))
 }

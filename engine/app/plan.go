@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -114,7 +115,7 @@ func (a *App) planDeploy(ctx context.Context, r request) (*Change, error) {
 	t.params.GiveExported(w.graph.Conceals)
 	c, err := a.planTemplate(ctx, w, t, r.Moves, planner.Options{
 		Adopt:    takeOver,
-		Template: plan.TemplateRef{Given: t.params.GivenArgs(w.graph.Parameters, absolute), Kept: t.params.Kept, Reset: r.Reset},
+		Template: plan.TemplateRef{Given: t.params.GivenArgs(w.graph.Parameters, fileutil.Absolute), Kept: t.params.Kept, Reset: r.Reset},
 		Selected: r.Only,
 		Early:    early,
 		Others:   r.others,
@@ -174,7 +175,7 @@ func (a *App) planTemplate(ctx context.Context, w *workspace, t *target, moves [
 	}
 	o.Set = slices.Collect(maps.Keys(t.params.Values))
 	o.Template.Listed = append(o.Template.Listed, t.params.ListedArgs(w.graph.Parameters)...)
-	o.Notes = append(o.Notes, w.leftOutNotes()...)
+	o.Notes = append(o.Notes, leftOutNotes(w)...)
 	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return a.planAssets(ctx, c, p) }
 	o.NoRefresh = a.Asked.NoRefresh
 	o.Template.Expansions = t.expansions
@@ -276,7 +277,7 @@ func (a *App) bindingAgain(ctx context.Context, c *Change) template.Binding {
 }
 
 func (a *App) save(ctx context.Context, c *Change) error {
-	if a.awaitsUpgrade.Load() {
+	if a.storeAwaitsUpgrade() {
 		return nil
 	}
 	if err := plan.Save(ctx, c.workspace.store, c.Plan); err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 )
 
@@ -19,7 +20,7 @@ func (a *App) inThisCheckout(p *plan.Plan) *plan.Plan {
 	if a.teamStore() == nil || !inProject {
 		return p
 	}
-	root := project.Root(absolute("."))
+	root := project.Root(fileutil.Absolute("."))
 	if here := movedPlan(p, theirs, root); root != theirs && a.templateFits(here) {
 		return here
 	}
@@ -35,5 +36,5 @@ func (a *App) templateFits(p *plan.Plan) bool {
 	declared := func(it *plan.Item) bool {
 		return bytes.Contains(text, []byte(" "+it.ID+":")) || bytes.Contains(text, []byte(`"`+it.ID+`"`))
 	}
-	return err == nil && (digest(text) == p.Template.SHA256 || lists.Most(p.Items, declared))
+	return err == nil && (fileutil.Digest(text) == p.Template.SHA256 || lists.Most(p.Items, declared))
 }

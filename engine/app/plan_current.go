@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 )
 
 // CurrentPlan returns the plan that tells how a stack stands, or nil. That is its last plan, unless this is of a branch or of
@@ -43,5 +44,5 @@ func (a *App) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) bool {
 	case deployed == nil || deployed.Verb == record.VerbImport || deployed.Template == p.Template.Path:
 		return true
 	}
-	return deployed.Basis.Template == p.Basis.Template && isInside(project.Root(absolute(".")), p.Template.Path)
+	return deployed.Basis.Template == p.Basis.Template && fileutil.IsInside(project.Root(fileutil.Absolute(".")), p.Template.Path)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -29,7 +30,7 @@ func (a *App) KeepAppPlan(b plan.Bundle) error {
 	if err := errors.Join(os.RemoveAll(folder), os.MkdirAll(folder, 0o700)); err != nil {
 		return err
 	}
-	return ReplaceFile(filepath.Join(folder, words.Short(b.Fingerprint())+appPlanSuffix), text)
+	return fileutil.Replace(filepath.Join(folder, words.Short(b.Fingerprint())+appPlanSuffix), text)
 }
 
 // KeptAppPlan returns the file of the app's plan whose ID begins with id, or "" if there is none. Without an id, that plan must still be

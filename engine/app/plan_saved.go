@@ -3,7 +3,6 @@ package app
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -18,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
@@ -177,13 +177,11 @@ func (a *App) checkTemplateUnchanged(p *plan.Plan) error {
 	if err != nil {
 		return blockedBy(words.PlanNeedsTemplate.With(err, a.Line("plan", "FILE", "--stack", p.Stack.Name)))
 	}
-	if digest(b) != p.Template.SHA256 {
+	if fileutil.Digest(b) != p.Template.SHA256 {
 		return a.stalePlan(p, words.TemplateChanged.With(p.Template.Path))
 	}
 	return nil
 }
-
-func digest(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
 func (a *App) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace, t *target) error {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -18,7 +19,7 @@ func (a *App) sourceOf(ctx context.Context, w *workspace, template string) plann
 	isLocal := a.teamStore() == nil
 	top := project.Root(filepath.Dir(template)) // where the project's local store would be
 	if isLocal {
-		top = filepath.Dir(absolute(w.store.Dir()))
+		top = filepath.Dir(fileutil.Absolute(w.store.Dir()))
 	}
 	besideStore, _ := filepath.Rel(top, template) // it is empty on another volume
 	source := planner.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
@@ -40,7 +41,7 @@ func (a *App) CheckSource(p *plan.Plan) error {
 	if p.Template.Displaces == "" || a.acceptsSource(p.Stack, p.Template.App) {
 		return nil
 	}
-	return blockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, relative(p.Template.Path), a.acceptCommand(p)))
+	return blockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, fileutil.Relative(p.Template.Path), a.acceptCommand(p)))
 }
 
 // acceptCommand plans a stack again, by the flag that accepts its source.

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -140,24 +141,26 @@ func (a *App) bindStored(ctx context.Context, w *workspace, s *stored, basis rec
 func (s *stored) options(w *workspace) planner.Options {
 	set := slices.Concat(slices.Collect(maps.Keys(s.params.Values)), s.run.Basis.Parameters.Keys())
 	return planner.Options{
-		Template: plan.TemplateRef{App: s.app, Given: s.params.GivenArgs(w.graph.Parameters, absolute)},
+		Template: plan.TemplateRef{App: s.app, Given: s.params.GivenArgs(w.graph.Parameters, fileutil.Absolute)},
 		Set:      set,
 		Notes:    s.notes,
-		Stored:   &planner.Stored{Run: s.run, MissingAsset: w.missingUpload},
+		Stored:   &planner.Stored{Run: s.run, MissingAsset: missingUpload(w)},
 	}
 }
 
-// missingUpload is planner.Stored.MissingAsset.
-func (w *workspace) missingUpload(ctx context.Context, texts []string) (string, error) {
-	for _, upload := range w.assets() {
-		if !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, upload.Key) }) {
-			continue
+// missingUpload returns planner.Stored.MissingAsset for a stack.
+func missingUpload(w *workspace) func(context.Context, []string) (string, error) {
+	return func(ctx context.Context, texts []string) (string, error) {
+		for _, upload := range assetsOf(w) {
+			if !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, upload.Key) }) {
+				continue
+			}
+			if published, err := w.cloud.Publisher().Published(ctx, upload); err != nil || !published {
+				return upload.Store + "/" + upload.Key, err
+			}
 		}
-		if published, err := w.cloud.Publisher().Published(ctx, upload); err != nil || !published {
-			return upload.Store + "/" + upload.Key, err
-		}
+		return "", nil
 	}
-	return "", nil
 }
 
 // planAsOf is makeAsOf, and saves the plan. If only saving fails, it returns both the change and the error.

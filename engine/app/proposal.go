@@ -94,9 +94,9 @@ func (a *App) Propose(ctx context.Context, r *Rollout) (*Proposal, error) {
 	}
 	var err error
 	if p.Plan.HasChanges() {
-		p.whole, err = a.mustRunWhole(r.selection.asked.Run, p.Plan)
+		p.whole, err = a.mustRunWhole(r.Selection.asked.Run, p.Plan)
 	}
-	if err == nil && r.selection.OfApp {
+	if err == nil && r.Selection.OfApp {
 		err = a.CheckAssets(ctx, r.Planned())
 	}
 	return p, err

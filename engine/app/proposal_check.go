@@ -29,7 +29,7 @@ func (p *Proposal) checkEnoughApproved() error {
 	if p.picked || !p.Plan.HasChanges() {
 		return nil
 	}
-	asked := p.Rollout.selection.asked
+	asked := p.Rollout.Selection.asked
 	if asked.Verb == command.Watch {
 		return p.checkWatched()
 	}
@@ -108,7 +108,7 @@ func (p *Proposal) unapproved() []*plan.Item {
 
 // LeftOut says what a run would leave out for want of an approval, or is "".
 func (p *Proposal) LeftOut() string {
-	if p.Rollout.selection.asked.Verb == command.Watch && len(p.unapproved()) > 0 {
+	if p.Rollout.Selection.asked.Verb == command.Watch && len(p.unapproved()) > 0 {
 		return p.leftForDeploy().String()
 	}
 	runsWhole := p.Given.MissingFlags(p.Plan) == "" && p.Plan.CountBlocked() == 0 // A suggested move alone holds nothing back.
@@ -155,7 +155,7 @@ func (p *Proposal) HowToAllow() string {
 // howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
 func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	missing := MissingFlags(p.Given, merged)
-	if p.needsMove(merged) && p.Rollout.selection.IsSaved() {
+	if p.needsMove(merged) && p.Rollout.Selection.IsSaved() {
 		return words.MoveAndPlan.With(missing).String()
 	}
 	if p.needsMove(merged) && slices.ContainsFunc(p.Parts, (*Part).seemsToMoveOutOfTrial) {
@@ -183,14 +183,14 @@ func (a *App) checkAllPlanned(ctx context.Context, r *Rollout) error {
 		if !step.Deferred && step.Saved == nil {
 			continue
 		}
-		whole, err := a.mustRunWhole(r.selection.asked.Run, &plan.Plan{Verb: plan.VerbDeploy})
+		whole, err := a.mustRunWhole(r.Selection.asked.Run, &plan.Plan{Verb: plan.VerbDeploy})
 		if !whole || err != nil {
 			return err
 		}
 		if step.Deferred {
 			return nothingSent(words.WholeDeferred.With(step.Path))
 		}
-		if err := a.checkNotOvertaken(ctx, step.Change, r.selection.planFile()); err != nil {
+		if err := a.checkNotOvertaken(ctx, step.Change, r.Selection.planFile()); err != nil {
 			return err
 		}
 	}

@@ -145,7 +145,7 @@ func (a *App) RecoverEach(ctx context.Context, requests []deploy.RecoverRequest,
 		return a.Recover(ctx, requests[0], ctl)
 	}
 	for _, request := range requests {
-		if isClosed(ctl.Stop) || ctx.Err() != nil {
+		if ctl.isInterrupted(ctx) {
 			all.Outcome = deploy.Join(all.Outcome, deploy.Outcome{Exits: []int{deploy.ExitInterrupted}})
 			break
 		}

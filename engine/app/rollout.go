@@ -23,12 +23,12 @@ import (
 // A Rollout is the changes of some stacks, planned together so that they can be reviewed as one. A single stack is a rollout of one.
 // Each stack still has its own plan, lock and history.
 type Rollout struct {
-	Steps []*Step
+	Selection *Selection // the stacks that it was made for
+	Steps     []*Step
 	// Dropped names the stacks that have left the app and are still deployed. Only a new plan of the whole app has any.
 	Dropped []words.Fact
 
-	selection *Selection
-	left      sync.Map // by stack: the *plan.Plan that its run has left to do
+	left sync.Map // by stack: the *plan.Plan that its run has left to do
 
 	// awaitsMending is set once an alarm that is missing or cannot be read has stopped a stack. No command gets past that.
 	awaitsMending atomic.Bool
@@ -84,8 +84,8 @@ func (a *App) Open(ctx context.Context, inv command.Invocation) (*Rollout, error
 
 // Replan makes the plans of a rollout again, with more take-overs and moves. It runs their CDK app again.
 func (a *App) Replan(ctx context.Context, r *Rollout, more command.Once) (*Rollout, error) {
-	inv := r.selection.asked
-	if r.selection.OfApp {
+	inv := r.Selection.asked
+	if r.Selection.OfApp {
 		inv.TakeOver = slices.Concat(inv.TakeOver, more.TakeOver)
 		inv.Moves = slices.Concat(inv.Moves, more.Moves)
 		return a.Open(ctx, inv)
@@ -107,12 +107,9 @@ func Alone(c *Change, inv command.Invocation) *Rollout {
 	return r
 }
 
-// Selection returns the stacks that the rollout was made for.
-func (r *Rollout) Selection() *Selection { return r.selection }
-
 // Qualify names a resource of a step as the flags of the rollout's invocation do.
 func (r *Rollout) Qualify(s *Step, id string) string {
-	if r.selection.OfApp {
+	if r.Selection.OfApp {
 		return plan.Qualified(s.Path, id)
 	}
 	return id
@@ -141,9 +138,9 @@ func (r *Rollout) joinRelease() {
 		stack := record.StackID{Name: s.Name, Scope: planned[0].plannedStack().Scope}
 		if s.Change != nil {
 			stack = s.plannedStack()
-			s.Change.release = r.selection.release
+			s.Change.release = r.Selection.release
 		}
-		r.selection.release.Put(record.Member{Path: s.Path, Stack: stack})
+		r.Selection.release.Put(record.Member{Path: s.Path, Stack: stack})
 	}
 }
 
@@ -216,7 +213,7 @@ func (s *Step) entry(p *plan.Plan) plan.Entry {
 
 // rest selects the stacks of some steps, to plan them again now that the others are deployed.
 func (r *Rollout) rest(steps []*Step) *Selection {
-	rest := *r.selection
+	rest := *r.Selection
 	rest.Members = membersOf(steps)
 	return &rest
 }
@@ -226,7 +223,7 @@ func membersOf(steps []*Step) []*Member {
 }
 
 func (s *Selection) rollout() *Rollout {
-	r := &Rollout{selection: s, Steps: lists.Map(s.Members, func(m *Member) *Step { return &Step{Member: m, postponedAt: -1} })}
+	r := &Rollout{Selection: s, Steps: lists.Map(s.Members, func(m *Member) *Step { return &Step{Member: m, postponedAt: -1} })}
 	for i, step := range r.Steps {
 		step.After = lists.Filter(r.Steps[:i], func(earlier *Step) bool { return slices.Contains(step.needs, earlier.Path) })
 	}
@@ -265,10 +262,10 @@ func (a *App) reopenAll(ctx context.Context, s *Selection) (*Rollout, error) {
 // replanSavedCommand makes the saved plans of a rollout again, and writes them to the same file.
 func (a *App) replanSavedCommand(ctx context.Context, r *Rollout) string {
 	inv := a.invocationOfDeploy(r.Steps[0].Saved)
-	if r.selection.OfApp {
-		inv = a.invocationOfRollout(a.AsSaved(ctx, r.selection))
+	if r.Selection.OfApp {
+		inv = a.invocationOfRollout(a.AsSaved(ctx, r.Selection))
 	}
-	inv.Out = r.selection.planFile()
+	inv.Out = r.Selection.planFile()
 	return a.Command(inv.As(command.Plan))
 }
 
@@ -279,7 +276,7 @@ func (a *App) explainStale(ctx context.Context, r *Rollout, refusal error) error
 	if stale, ok := errors.AsType[stalePlanError](refusal); ok {
 		return blockedBy(words.SavedPlanStale.With(stale.why, again))
 	}
-	if !r.selection.OfApp || !words.IsRefusal(refusal) {
+	if !r.Selection.OfApp || !words.IsRefusal(refusal) {
 		return refusal
 	}
 	for _, s := range r.Steps {

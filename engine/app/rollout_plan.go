@@ -90,12 +90,12 @@ func (s *Step) leavesToAny(steps []*Step) bool {
 func (o *ordering) accept(s *Step) {
 	s.tieTo(o.done)
 	o.done = append(o.done, s)
-	o.todo = without(o.todo, s)
+	o.todo = lists.Without(o.todo, s)
 }
 
 // makesWay reports whether a step has to be planned again, and changes the order so that this can succeed.
 func (o *ordering) makesWay(s *Step, wave []*Step) bool {
-	planned := without(wave, s)
+	planned := lists.Without(wave, s)
 	progress := s.postponedAt < len(o.done) // without any, another try would end as this one did
 	othersMayHelp := len(plansOf(planned)) > 0 || (progress && len(o.todo) > 1)
 	awaitsValue := lacksValue(s.Err) && othersMayHelp
@@ -122,7 +122,7 @@ func (o *ordering) makesWay(s *Step, wave []*Step) bool {
 // Their plans show whether they still need it.
 func dropPastTies(s *Step, others []*Step) {
 	for _, other := range lists.Filter(others, func(other *Step) bool { return other.request.cdk == nil }) {
-		other.After = without(other.After, s)
+		other.After = lists.Without(other.After, s)
 	}
 }
 
@@ -147,7 +147,7 @@ func (o *ordering) leadsTo(from, to *Step) bool {
 func (o *ordering) postpone(s *Step) {
 	var rest []*Step
 	late := []*Step{s}
-	for _, other := range without(o.todo, s) {
+	for _, other := range lists.Without(o.todo, s) {
 		if other.dependsOnAny(late) {
 			late = append(late, other)
 		} else {
@@ -158,14 +158,10 @@ func (o *ordering) postpone(s *Step) {
 	s.postponedAt = len(o.done)
 }
 
-func without(steps []*Step, s *Step) []*Step {
-	return lists.Filter(steps, func(other *Step) bool { return other != s })
-}
-
 // planDestroys plans to destroy the recorded ones among the selected stacks, each after those that need it.
 // It fails if one cannot be destroyed.
 func (a *App) planDestroys(ctx context.Context, s *Selection) (*Rollout, error) {
-	r := &Rollout{selection: s}
+	r := &Rollout{Selection: s}
 	stacks := map[*Step]record.StackID{}
 	for _, m := range slices.Backward(s.Members) {
 		id, recorded, err := a.recordedID(ctx, m)

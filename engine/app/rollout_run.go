@@ -69,19 +69,20 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		part.leftOut = needsApproval && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
 		runs[part.Step].Part = part
 	}
+	control := Control{Stop: h.Stop}
 	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {
-		if held := a.heldByAlarm(ctx, p, part, Control{Stop: h.Stop}); held != nil {
+		if held := a.heldByAlarm(ctx, p, part, control); held != nil {
 			runs[part.Step].Result = held
 			h.report(runs[part.Step])
 			if len(p.steps) == 1 {
 				return Ran{Advice: held.Advice}, nil
 			}
-			return Ran{Rest: p.Rollout.rest(without(p.steps, part.Step)), Advice: held.Advice}, nil
+			return Ran{Rest: p.Rollout.rest(lists.Without(p.steps, part.Step)), Advice: held.Advice}, nil
 		}
 	}
 	stacks := a.newDispatcher(p.steps)
 	begin := func(step *Step) func() {
-		if isClosed(h.Stop) || ctx.Err() != nil {
+		if control.isInterrupted(ctx) {
 			return nil
 		}
 		ctl := Control{Stop: h.Stop, Sink: stacks.watch(step)}
@@ -107,7 +108,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		return runs[step].state()
 	}
 	stacks.run(begin, end)
-	wasInterrupted := (isClosed(h.Stop) || ctx.Err() != nil) && len(ended) < len(p.steps)
+	wasInterrupted := control.isInterrupted(ctx) && len(ended) < len(p.steps)
 	ctx = context.WithoutCancel(ctx)
 	all := lists.Map(p.steps, func(s *Step) *StackRun { return runs[s] })
 	a.writeOutputs(ctx, all)
@@ -115,7 +116,7 @@ func (a *App) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	ran := Ran{Rest: p.restAfter(stacks, runs)}
 	switch {
 	case len(p.Rollout.Steps) > 1:
-		ran.Advice = a.advice(a.adviseOnApp(ctx, p.Rollout, ended, wasInterrupted)...)
+		ran.Advice = a.advice(a.adviseOnApp(ctx, p.Rollout, aftermathOf(ended, wasInterrupted))...)
 	case len(ended) == 1 && ended[0].Result != nil:
 		ran.Advice = ended[0].Result.Advice
 	}
@@ -182,13 +183,16 @@ func (r *StackRun) awaitedInVain() bool {
 	return r.Result != nil && r.Result.Exit == deploy.ExitDone && len(r.Result.LeftToDelete) > 0
 }
 
-func isClosed(c <-chan struct{}) bool {
-	select {
-	case <-c:
-		return true
-	default:
-		return false
+// aftermathOf takes the stacks whose turn has come, in the order of their ends.
+func aftermathOf(ended []*StackRun, wasInterrupted bool) aftermath {
+	after := aftermath{hasWorkLeft: wasInterrupted || slices.ContainsFunc(ended, (*StackRun).hasStoppedShort)}
+	for _, run := range ended {
+		after.reached = append(after.reached, run.Step)
+		if run.hasRun() && run.Part.attempt != nil {
+			after.attempts = append(after.attempts, run.Part.attempt)
+		}
 	}
+	return after
 }
 
 // runStack fills in how a stack's run has ended. If a person's answers leave nothing of it, the others go on without it.

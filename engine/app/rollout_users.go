@@ -19,7 +19,7 @@ import (
 
 // othersOf names the stacks that are deployed together with a step.
 func (r *Rollout) othersOf(s *Step) []string {
-	return lists.Map(without(r.Steps, s), func(other *Step) string { return other.Name })
+	return lists.Map(lists.Without(r.Steps, s), func(other *Step) string { return other.Name })
 }
 
 // fellowsOf names the other stacks for which the clean-up of an earlier stack waits, if it waits for this step too.
@@ -36,7 +36,7 @@ func (r *Rollout) fellowsOf(s *Step) (fellows []string) {
 			}
 		}
 		if slices.Contains(awaited, s) {
-			fellows = append(fellows, lists.Map(without(awaited, s), func(other *Step) string { return other.Name })...)
+			fellows = append(fellows, lists.Map(lists.Without(awaited, s), func(other *Step) string { return other.Name })...)
 		}
 	}
 	return fellows
@@ -45,7 +45,7 @@ func (r *Rollout) fellowsOf(s *Step) (fellows []string) {
 // formerUsersOfReplaced returns the stacks from which a step takes a resource that it replaces at once, with those that have used
 // their outputs. Its own impacts cannot tell, since the record is not yet its own.
 func (r *Rollout) formerUsersOfReplaced(heir *Step) (users []*Step) {
-	for _, former := range without(r.Planned(), heir) {
+	for _, former := range lists.Without(r.Planned(), heir) {
 		replacesItsObject := func(it *plan.Item) bool { return it.Action == action.Replace && it.MovedFrom.Stack == former.Name }
 		if !heir.Change.Plan.Any(replacesItsObject) {
 			continue
@@ -173,7 +173,7 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 	if i.IsAmong(p.Basis.Answers) {
 		return words.ImporterKeepsIt.With(), true
 	}
-	if len(firstGiven(s.request.Only, p.Selected)) > 0 {
+	if len(lists.Or(s.request.Only, p.Selected)) > 0 {
 		return words.ImporterUnselected.With(), true
 	}
 	changes := lists.Where(p.Items, isChange)

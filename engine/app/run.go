@@ -22,6 +22,16 @@ type Control struct {
 	Stop <-chan struct{}
 }
 
+// isInterrupted reports whether nothing new may start.
+func (c Control) isInterrupted(ctx context.Context) bool {
+	select {
+	case <-c.Stop:
+		return true
+	default:
+		return ctx.Err() != nil
+	}
+}
+
 // Result says how a run ended.
 type Result struct {
 	deploy.Outcome

@@ -207,7 +207,7 @@ func (a *App) selectApp(ctx context.Context, s *Selection, use Use) (err error) 
 	case len(inv.Targets) == 0 && inv.Yes: // an unset shell variable must not deploy every stage
 		err = words.NameAllOrOne.With(project.FileName, ShortList(listed))
 	default:
-		s.asked.Targets = firstGiven(inv.Targets, []string{project.FileName})
+		s.asked.Targets = lists.Or(inv.Targets, []string{project.FileName})
 		s.Members, err = a.listedMembers(ctx, file, listed)
 	}
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -122,7 +123,7 @@ func (a *App) selectToDestroy(ctx context.Context, s *Selection) error {
 		}
 		return a.selectApp(ctx, s, Use{Alone: true, NamesOnly: true})
 	}
-	typed := firstGiven(inv.Targets, []string{inv.Throwaway})[0]
+	typed := lists.Or(inv.Targets, []string{inv.Throwaway})[0]
 	id, err := a.FindStack(ctx, typed)
 	if err != nil {
 		return err

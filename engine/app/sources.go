@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/filewatch"
 	"reclaim/engine/words"
 )
@@ -24,7 +25,7 @@ var ErrNoSources = sentinel(words.WatchNeedsSources)
 // reads names a file or folder that a plan is about to read.
 func (a *App) reads(path string) {
 	if a.Reading != nil && path != "" {
-		a.Reading(filewatch.Source{Path: absolute(path)})
+		a.Reading(filewatch.Source{Path: fileutil.Absolute(path)})
 	}
 }
 
@@ -35,11 +36,11 @@ func (a *App) readsTemplate(t *target) {
 	}
 	listed, _ := a.listed(t.name) // planning reports its problems
 	_, err := os.Stat(t.file)
-	if err != nil && listed.Template != absolute(t.file) { // a mistyped argument is not worth waiting for
+	if err != nil && listed.Template != fileutil.Absolute(t.file) { // a mistyped argument is not worth waiting for
 		return
 	}
 	a.reads(t.file)
-	a.reads(samconfig.Beside(absolute(t.file)))
+	a.reads(samconfig.Beside(fileutil.Absolute(t.file)))
 	a.readsSettings(t.params.Given)
 	if t.sam != nil {
 		for _, path := range t.sam.Files {
@@ -67,8 +68,8 @@ func (a *App) readsApp(dir string, settings *assembly.Settings, parameters []str
 	if a.Reading == nil {
 		return nil
 	}
-	watched, err := settings.Watched(absolute(dir))
-	a.Reading(filewatch.Source{Path: absolute(dir), Skip: watched.Skips})
+	watched, err := settings.Watched(fileutil.Absolute(dir))
+	a.Reading(filewatch.Source{Path: fileutil.Absolute(dir), Skip: watched.Skips})
 	a.readsSettings(parameters)
 	return err
 }

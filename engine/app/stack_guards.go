@@ -190,7 +190,7 @@ func (a *App) adviseOnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at
 		p = a.prospectOfRollout(c.rollout, nil)
 		flags = c.rollout.alarmValues(c, alarms)
 	}
-	canNamePlans := c.rollout == nil || c.rollout.selection.File != ""
+	canNamePlans := c.rollout == nil || c.rollout.Selection.File != ""
 	if p.deploysOnlySaved() && canNamePlans {
 		p.inv = a.invocationOfSamePlans(c)
 	}
@@ -205,7 +205,7 @@ func (a *App) invocationOfSamePlans(c *Change) command.Invocation {
 	inv := a.invocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
 	inv.Only = a.Asked.Only
 	if r := c.rollout; r != nil {
-		inv.SavedPlan = r.selection.File
+		inv.SavedPlan = r.Selection.File
 		inv.TakeOver = a.invocationOfRollout(r).TakeOver
 		inv.Parameters = r.each(func(s *Step) []string { return a.invocationOfSaved(s.Change.Plan, inv.SavedPlan).Parameters })
 	}

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -18,11 +19,11 @@ func (a *App) unusedEntry(stack, templateFile string) (entry project.Stack, path
 		return entry, ""
 	}
 	used, _ := a.Project() // The plan reports its problems.
-	nearest, err := project.Find(filepath.Dir(absolute(templateFile)))
+	nearest, err := project.Find(filepath.Dir(fileutil.Absolute(templateFile)))
 	if nearest.Path == "" || nearest.Path == used.Path {
 		return entry, ""
 	}
-	path = relative(nearest.Path)
+	path = fileutil.Relative(nearest.Path)
 	if err != nil {
 		a.notify(words.GuardFileUnreadable.With(path, stack))
 		return entry, ""

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -214,7 +215,7 @@ func (a *App) InferStack(ctx context.Context, typed string) (record.StackID, err
 	if deployed := lists.Filter(stacks, func(s Status) bool { return s.Last != nil }); typed == "" && deployed != nil {
 		stacks = deployed
 	}
-	stacks = lists.Filter(stacks, func(s Status) bool { return typed == "" || s.Template == absolute(typed) })
+	stacks = lists.Filter(stacks, func(s Status) bool { return typed == "" || s.Template == fileutil.Absolute(typed) })
 	if here := lists.Filter(stacks, func(s Status) bool { return a.inThisCloud(s.ID) }); here != nil {
 		stacks = here
 	}

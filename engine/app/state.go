@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -166,7 +167,7 @@ func (a *App) SaveKey(ctx context.Context, beside string) (string, error) {
 	if there, _ := os.ReadFile(path); bytes.Equal(there, keys) {
 		return path, nil
 	}
-	if err := CreateFile(path, keys); err != nil {
+	if err := fileutil.Create(path, keys); err != nil {
 		return "", fmt.Errorf("save the hash key: %w", err)
 	}
 	return path, nil

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 )
 
 // Status is how one stack stands, from the store alone.
@@ -381,6 +382,6 @@ func (a *App) Revision(ctx context.Context) (string, error) {
 				facts = fmt.Appendln(facts, runs[i].ID, runs[i].Ended)
 			}
 		}
-		return digest(facts), err
+		return fileutil.Digest(facts), err
 	})
 }

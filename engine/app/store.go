@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
@@ -115,6 +116,9 @@ func (a *App) openStore(o StoreOptions) (Store, error) {
 	return st, nil
 }
 
+// storeAwaitsUpgrade reports whether a team store was opened that takes no plans from this version yet.
+func (a *App) storeAwaitsUpgrade() bool { return a.awaitsUpgrade.Load() }
+
 func (a *App) explainOpen(location string, err error) error {
 	team := project.IsURL(location)
 	missing := errors.Is(err, record.ErrNoStore)
@@ -206,7 +210,7 @@ func (a *App) vanishesWithRunner(location string) bool {
 		return false
 	}
 	wd, err := a.Getwd()
-	return err == nil && (a.namedStore() == "" || isInside(wd, location))
+	return err == nil && (a.namedStore() == "" || fileutil.IsInside(wd, location))
 }
 
 // read runs f on a consistent view of the store. f must not call the store.

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -39,6 +40,9 @@ func (a *App) listed(stack string) (project.Stack, error) {
 	}
 	return entry, err
 }
+
+// setSAMProfile notes the profile in a stack's samconfig.toml.
+func (a *App) setSAMProfile(stack, profile string) { a.samProfiles.Store(stack, profile) }
 
 // Templates lists what can be planned in the current folder. It needs no store.
 func (a *App) Templates(ctx context.Context) ([]project.Template, error) {
@@ -172,7 +176,7 @@ func (t *target) resolveListed(listed project.Stack) {
 // resolveFile points t at a template file.
 func (t *target) resolveFile(r request, file project.File) error {
 	t.file = r.target
-	t.name = cmp.Or(r.Stack, stem(r.target))
+	t.name = cmp.Or(r.Stack, fileutil.Stem(r.target))
 	t.namedByFile = r.Stack == ""
 	t.typed = []string{r.target}
 	t.typedStack = r.Stack
@@ -182,7 +186,7 @@ func (t *target) resolveFile(r request, file project.File) error {
 		return words.NameFileInFolder.With(t.file)
 	case !project.ValidStackName(t.name):
 		return words.BadStackName.With(strconv.Quote(t.name))
-	case listed != "" && listed != absolute(t.file):
+	case listed != "" && listed != fileutil.Absolute(t.file):
 		return words.ListedOtherwise.With(file.Path, t.name, listed, t.file)
 	}
 	return nil
@@ -202,15 +206,15 @@ func (a *App) soleTarget(ctx context.Context, listed []string) (file, stack stri
 	}
 	stacks = slices.DeleteFunc(stacks, func(s Status) bool { return s.Template == "" })
 	stacks = slices.CompactFunc(stacks, func(x, y Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
-	if len(stacks) == 1 && isInside(absolute("."), stacks[0].Template) { // never a colleague's checkout
+	if len(stacks) == 1 && fileutil.IsInside(fileutil.Absolute("."), stacks[0].Template) { // never a colleague's checkout
 		return a.recordedTemplate(stacks[0]), stacks[0].ID.Name, nil
 	}
 	if len(stacks) > 1 {
 		return "", "", words.NameFileOrStack.With(ShortList(lists.Map(stacks, func(s Status) string { return s.ID.Name })))
 	}
-	if built := samconfig.BuiltByDefault(absolute(".")); built != "" && len(stacks) == 0 {
-		a.notify(words.UsingAsSAM.With(relative(built)))
-		return relative(built), "", nil
+	if built := samconfig.BuiltByDefault(fileutil.Absolute(".")); built != "" && len(stacks) == 0 {
+		a.notify(words.UsingAsSAM.With(fileutil.Relative(built)))
+		return fileutil.Relative(built), "", nil
 	}
 	templates, err := a.Templates(ctx)
 	paths := lists.Map(templates, func(t project.Template) string { return t.Path })
@@ -249,7 +253,7 @@ func (a *App) resolveRecorded(ctx context.Context, t *target, r request, stack S
 		return err
 	case r.Stack != "" && r.Stack != name:
 		return words.CannotRenameStack.With(name)
-	case !isInside(absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
+	case !fileutil.IsInside(fileutil.Absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
 		return words.NameFileOfStack.With(name, command.Shell(stack.Replan.Operands()...))
 	}
 	t.file = a.recordedTemplate(stack)
@@ -264,11 +268,11 @@ func (a *App) resolveRecorded(ctx context.Context, t *target, r request, stack S
 // recordedTemplate returns the template for a stack of the store, and tells the user which it is.
 func (a *App) recordedTemplate(stack Status) string {
 	if built := builtInstead(stack); built != "" {
-		a.notify(words.UsingAsSAM.With(relative(built)))
-		return relative(built)
+		a.notify(words.UsingAsSAM.With(fileutil.Relative(built)))
+		return fileutil.Relative(built)
 	}
-	a.notify(words.UsingRecorded.With(relative(stack.Template), stack.ID.Name))
-	return relative(stack.Template)
+	a.notify(words.UsingRecorded.With(fileutil.Relative(stack.Template), stack.ID.Name))
+	return fileutil.Relative(stack.Template)
 }
 
 // waits returns what reclaim.yaml says about waiting, or its mistakes.

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -22,7 +23,7 @@ import (
 // builtInstead returns the built template if a stack is to begin with that in place of its recorded one, or else "".
 // A deploy that was refused or destroyed has left nothing that could keep its template.
 func builtInstead(stack Status) string {
-	here := absolute(".")
+	here := fileutil.Absolute(".")
 	if len(stack.Counts) > 0 || stack.Template != samconfig.Unbuilt(here) {
 		return ""
 	}
@@ -31,13 +32,13 @@ func builtInstead(stack Status) string {
 
 // builtAlike returns the template to suggest for a stack of another checkout: this folder's only one, built if the stack's was.
 func builtAlike(only string, stack Status) string {
-	here := absolute(".")
+	here := fileutil.Absolute(".")
 	unbuilt := samconfig.Unbuilt(here)
 	switch {
-	case absolute(only) == unbuilt && samconfig.IsBuilt(stack.Template):
-		return relative(samconfig.BuildPath(here))
-	case samconfig.IsBuilt(absolute(only)) && !samconfig.IsBuilt(stack.Template) && unbuilt != "":
-		return relative(unbuilt)
+	case fileutil.Absolute(only) == unbuilt && samconfig.IsBuilt(stack.Template):
+		return fileutil.Relative(samconfig.BuildPath(here))
+	case samconfig.IsBuilt(fileutil.Absolute(only)) && !samconfig.IsBuilt(stack.Template) && unbuilt != "":
+		return fileutil.Relative(unbuilt)
 	}
 	return only
 }
@@ -49,7 +50,7 @@ func (a *App) keptTemplate(ctx context.Context, c *samconfig.Config, name string
 		return ""
 	}
 	dir := filepath.Dir(c.Path)
-	name = cmp.Or(name, c.Stack, stem(samconfig.BuildPath(dir)))
+	name = cmp.Or(name, c.Stack, fileutil.Stem(samconfig.BuildPath(dir)))
 	stacks, _ := a.Stacks(ctx) // The plan reports an unreadable store.
 	stacks = lists.Filter(stacks, func(s Status) bool {
 		isInRegion := s.ID.Scope.Region == cmp.Or(a.Region, c.Region, s.ID.Scope.Region)
@@ -67,7 +68,7 @@ func (a *App) keptTemplate(ctx context.Context, c *samconfig.Config, name string
 
 // checkBuildExists names the way on if a target's template is one that sam build has yet to write, as in a fresh checkout.
 func (t *target) checkBuildExists() error {
-	file := absolute(t.file)
+	file := fileutil.Absolute(t.file)
 	if samconfig.IsBuilt(file) && samconfig.Built(samconfig.ProjectOf(file)) == "" {
 		return words.BuildMissing.With(t.file)
 	}
@@ -76,7 +77,7 @@ func (t *target) checkBuildExists() error {
 
 // warnOfBuild warns if a target passes over a build, or takes one that lacks the latest edits.
 func (a *App) warnOfBuild(w *workspace, t *target) words.Facts {
-	file := absolute(t.file)
+	file := fileutil.Absolute(t.file)
 	dir := samconfig.ProjectOf(file)
 	built := samconfig.Built(dir)
 	switch {
@@ -88,14 +89,14 @@ func (a *App) warnOfBuild(w *workspace, t *target) words.Facts {
 		return nil
 	}
 	if listed, _ := a.listed(t.name); listed.Template != "" { // Opening the stack has read the file.
-		return words.Facts{words.BuildNotListed.With(relative(file), relative(built))}
+		return words.Facts{words.BuildNotListed.With(fileutil.Relative(file), fileutil.Relative(built))}
 	}
 	switching := a.repeated(command.Plan)
-	switching.Targets = []string{relative(built)}
+	switching.Targets = []string{fileutil.Relative(built)}
 	switching.Stack = t.name
 	switching.ConfigEnv = t.configEnv()
 	switching.Region = a.regionToName(w.stack.Scope)
-	return words.Facts{words.BuildPassedOver.With(relative(file), relative(built), a.Command(switching))}
+	return words.Facts{words.BuildPassedOver.With(fileutil.Relative(file), fileutil.Relative(built), a.Command(switching))}
 }
 
 // warnOfOldBuild also has watch follow the build's sources. An edit of one then brings this warning, instead of silence.
@@ -110,7 +111,7 @@ func (a *App) warnOfOldBuild(built string) words.Facts {
 	}
 	for _, source := range sources {
 		if edited := editedAfter(source, info.ModTime()); edited != "" {
-			return words.Facts{words.BuildOutdated.With(relative(built), relative(edited))}
+			return words.Facts{words.BuildOutdated.With(fileutil.Relative(built), fileutil.Relative(edited))}
 		}
 	}
 	return nil

@@ -16,13 +16,14 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // templateOfConfig returns the template for a request that has only --config-env, or "" if sam would not find one either.
 func (a *App) templateOfConfig(ctx context.Context, r request) (string, error) {
-	path := samconfig.In(absolute("."))
+	path := samconfig.In(fileutil.Absolute("."))
 	if path == "" {
 		return "", nil
 	}
@@ -30,13 +31,13 @@ func (a *App) templateOfConfig(ctx context.Context, r request) (string, error) {
 	if err != nil || c.DefaultTemplate() == "" {
 		return "", err
 	}
-	file := relative(c.DefaultTemplate())
+	file := fileutil.Relative(c.DefaultTemplate())
 	if kept := a.keptTemplate(ctx, c, r.Stack); kept != "" && kept != c.DefaultTemplate() {
-		a.notify(words.UsingKept.With(relative(kept)))
-		return relative(kept), nil
+		a.notify(words.UsingKept.With(fileutil.Relative(kept)))
+		return fileutil.Relative(kept), nil
 	}
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) { // it would be taken for the name of a stack
-		return "", words.ConfigNoTemplate.With(relative(path), file)
+		return "", words.ConfigNoTemplate.With(fileutil.Relative(path), file)
 	}
 	a.notify(words.UsingAsSAM.With(file))
 	return file, nil
@@ -47,10 +48,10 @@ func (a *App) templateOfConfig(ctx context.Context, r request) (string, error) {
 func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file project.File) error {
 	env := r.ConfigEnv
 	named := r.Stack != "" || !t.recorded.IsZero() || file.Stacks[t.name].Name != ""
-	listsTemplate := slices.ContainsFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template == absolute(t.file) })
-	path := samconfig.Beside(absolute(t.file))
+	listsTemplate := slices.ContainsFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.file) })
+	path := samconfig.Beside(fileutil.Absolute(t.file))
 	if env != "" {
-		path = cmp.Or(path, samconfig.In(absolute(".")))
+		path = cmp.Or(path, samconfig.In(fileutil.Absolute(".")))
 	}
 	switch {
 	case t.cdk != nil && env != "":
@@ -61,7 +62,7 @@ func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file proj
 		return nil
 	case env == "" && (named || listsTemplate):
 		a.findOwnEnvs(ctx, t)
-		t.notes = append(t.notes, words.ConfigStackNamed.With(relative(path), t.envToSuggest()))
+		t.notes = append(t.notes, words.ConfigStackNamed.With(fileutil.Relative(path), t.envToSuggest()))
 		return nil
 	}
 	c, err := samconfig.Read(path, cmp.Or(env, samconfig.DefaultEnv))
@@ -70,11 +71,11 @@ func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file proj
 			t.stayWith(known, c)
 			a.findOwnEnvs(ctx, t)
 			names := lists.Map(known, func(s Status) string { return s.ID.Name })
-			t.notes = append(t.notes, words.ConfigStackKnown.With(relative(path), ShortList(names), t.envToSuggest()))
+			t.notes = append(t.notes, words.ConfigStackKnown.With(fileutil.Relative(path), ShortList(names), t.envToSuggest()))
 			return nil
 		}
 		if _, lacksEnv := errors.AsType[samconfig.NoEnvError](err); lacksEnv {
-			t.notes = append(t.notes, words.ConfigNoDefault.With(relative(path)))
+			t.notes = append(t.notes, words.ConfigNoDefault.With(fileutil.Relative(path)))
 			return nil
 		}
 	}
@@ -83,11 +84,11 @@ func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file proj
 	}
 	isGuessed := named && r.target == "" && r.Stack == ""
 	if isGuessed && c.Stack != "" && len(t.configsBeside(c)) > 0 {
-		return words.ConfigOtherStack.With(c.Env, c.Stack, t.name, command.Shell(relative(t.file)))
+		return words.ConfigOtherStack.With(c.Env, c.Stack, t.name, command.Shell(fileutil.Relative(t.file)))
 	}
 	if !named && c.Stack != "" {
 		if err := t.resolveFile(requestFor(t.file, c.Stack), file); err != nil {
-			return fmt.Errorf("stack_name in %s: %w", relative(path), err)
+			return fmt.Errorf("stack_name in %s: %w", fileutil.Relative(path), err)
 		}
 		t.namedByFile = env == "" // the file may be meant for another template of its folder
 		t.typed = []string{t.file}
@@ -96,10 +97,10 @@ func (a *App) joinSAMConfig(ctx context.Context, t *target, r request, file proj
 			t.resolveListed(listed)
 		}
 	}
-	a.notify(words.UsingConfigEnv.With(c.Env, relative(path)))
+	a.notify(words.UsingConfigEnv.With(c.Env, fileutil.Relative(path)))
 	a.useSAMConfig(t, c)
 	if given := a.givenBySAM(t, file.Entry(t.name)); len(given) > 0 {
-		t.notes = append(t.notes, words.SettingsFollowed.With(relative(path), strings.Join(given, ", ")))
+		t.notes = append(t.notes, words.SettingsFollowed.With(fileutil.Relative(path), strings.Join(given, ", ")))
 	}
 	return nil
 }
@@ -120,7 +121,7 @@ func (a *App) givenBySAM(t *target, listed project.Stack) (given []string) {
 
 // findOwnEnvs notes which environments a stack's runs have used, for a target that does not use the file now.
 func (a *App) findOwnEnvs(ctx context.Context, t *target) {
-	if samconfig.Beside(absolute(t.file)) == "" {
+	if samconfig.Beside(fileutil.Absolute(t.file)) == "" {
 		return
 	}
 	for _, id := range a.named(ctx, t.name) {
@@ -141,7 +142,7 @@ func (t *target) unusedConfigs() []*samconfig.Config {
 	if t.cdk != nil || t.file == "" {
 		return nil
 	}
-	path := samconfig.Beside(absolute(t.file))
+	path := samconfig.Beside(fileutil.Absolute(t.file))
 	if path == "" {
 		return nil
 	}
@@ -220,14 +221,14 @@ func (a *App) checkMayDeployUnsaved(t *target, r request, same command.Invocatio
 	inv := same.As(command.Plan)
 	inv.Only = r.Only
 	inv.Moves = r.Moves
-	return blockedBy(words.ConfigOnlyPlans.With(relative(t.samGuards().Path), a.Command(inv)))
+	return blockedBy(words.ConfigOnlyPlans.With(fileutil.Relative(t.samGuards().Path), a.Command(inv)))
 }
 
 // stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
 func (a *App) stacksOfTemplate(ctx context.Context, t *target) []Status {
 	stacks, _ := a.Stacks(ctx) // the plan reports an unreadable store
 	return lists.Filter(stacks, func(s Status) bool {
-		return len(s.Counts) > 0 && (s.Template == absolute(t.file) || s.ID.Name == t.name)
+		return len(s.Counts) > 0 && (s.Template == fileutil.Absolute(t.file) || s.ID.Name == t.name)
 	})
 }
 
@@ -248,10 +249,10 @@ func (t *target) stayWith(known []Status, c *samconfig.Config) {
 func (a *App) useSAMConfig(t *target, c *samconfig.Config) {
 	t.sam = c
 	if c.Profile != "" {
-		a.samProfiles.Store(t.name, c.Profile)
+		a.setSAMProfile(t.name, c.Profile)
 	}
 	if len(c.Unused) > 0 {
-		t.notes = append(t.notes, words.ConfigIgnored.With(relative(c.Path), strings.Join(c.Unused, ", ")))
+		t.notes = append(t.notes, words.ConfigIgnored.With(fileutil.Relative(c.Path), strings.Join(c.Unused, ", ")))
 	}
 }
 
@@ -261,7 +262,7 @@ func (a *App) rejoinSAMConfig(ctx context.Context, t *target, ref plan.TemplateR
 		a.findOwnEnvs(ctx, t)
 		return nil
 	}
-	path := cmp.Or(samconfig.Beside(t.file), samconfig.In(absolute(".")))
+	path := cmp.Or(samconfig.Beside(t.file), samconfig.In(fileutil.Absolute(".")))
 	if path == "" {
 		return nil
 	}
@@ -299,13 +300,13 @@ func (t *target) noteUndeclared(undeclared, declared []string) {
 	hidden := 0
 	for _, name := range undeclared {
 		if hint := template.DidYouMean(name, declared); hint != "" {
-			t.notes = append(t.notes, words.ConfigUndeclared.With(relative(t.sam.Path), name, hint))
+			t.notes = append(t.notes, words.ConfigUndeclared.With(fileutil.Relative(t.sam.Path), name, hint))
 		} else {
 			hidden++
 		}
 	}
 	if hidden > 0 {
-		t.notes = append(t.notes, words.ConfigUnusedValues.With(relative(t.sam.Path), hidden))
+		t.notes = append(t.notes, words.ConfigUnusedValues.With(fileutil.Relative(t.sam.Path), hidden))
 	}
 }
 
@@ -319,7 +320,7 @@ func (a *App) warnOfIdleSigning(t *target, g *template.Graph) {
 		fits := slices.ContainsFunc(g.Resources, func(r *template.Resource) bool { return r.SignedAs(name) })
 		isDeclared := t.template.Line(name) > 0 // A condition may leave it out of this stack.
 		if !fits && !isDeclared {
-			a.notify(words.ConfigSignsNothing.With(relative(c.Path), name))
+			a.notify(words.ConfigSignsNothing.With(fileutil.Relative(c.Path), name))
 		}
 	}
 }

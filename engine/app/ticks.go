@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
 )
 
 // Only what the user unticked is saved. Ordinary changes start ticked, and a saved tick must never approve a loss a day later.
@@ -28,7 +29,7 @@ func (a *App) SaveTicks(p *plan.Plan, unticked []string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	return ReplaceFile(path, b)
+	return fileutil.Replace(path, b)
 }
 
 // Ticks returns the resources that this user left out of a plan, or of an earlier plan of the same template and stack.
@@ -54,5 +55,5 @@ func (a *App) ticksFile(p *plan.Plan) (string, error) {
 		return "", err
 	}
 	key := fmt.Appendf(nil, "%q %q %q %q", a.Who(), p.Stack, p.Verb, p.Template.Path)
-	return filepath.Join(st.Dir(), "ticks", digest(key)[:16]+".json"), nil
+	return filepath.Join(st.Dir(), "ticks", fileutil.Digest(key)[:16]+".json"), nil
 }

@@ -70,7 +70,7 @@ func (s *session) apply(ctx context.Context, sel *selection, r *app.Rollout, rev
 
 // applyAlone is apply for plans that no command line has selected.
 func (s *session) applyAlone(ctx context.Context, r *app.Rollout, reviewed bool) error {
-	sel := newSelection(r.Selection())
+	sel := newSelection(r.Selection)
 	defer s.endStacks(sel)
 	rest, err := s.apply(ctx, sel, r, reviewed)
 	if rest != nil {
@@ -98,7 +98,7 @@ func (s *session) propose(ctx context.Context, r *app.Rollout) (*app.Proposal, e
 
 // checkScopes checks --scope for all stacks of an app before the first is changed. That of a single stack comes after its plan.
 func (s *session) checkScopes(r *app.Rollout) error {
-	if !r.Selection().OfApp {
+	if !r.Selection.OfApp {
 		return nil
 	}
 	var needed []string

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -126,7 +127,7 @@ func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Roll
 		dropAdviceOnPlans(sel.result.Stacks)
 	}
 	all := s.app.ReplanCommand(r) + " --all"
-	if r.Selection().IsSaved() {
+	if r.Selection.IsSaved() {
 		all = s.app.Line("show", file, "--all")
 	}
 	s.reportReview(s.reviewOf(ctx, describe.RolloutOf(r, r.Selected())), sel.result.Advice, all)
@@ -237,7 +238,7 @@ func (s *session) writePlan(path string, encode func() ([]byte, error)) error {
 	if err != nil {
 		return err
 	}
-	if err := app.ReplaceFile(path, b); err != nil {
+	if err := fileutil.Replace(path, b); err != nil {
 		return fmt.Errorf("write plan %s: %w", path, err)
 	}
 	s.note("wrote the plan to %s", path)

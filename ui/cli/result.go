@@ -75,7 +75,7 @@ func (r *runReport) printShortfall(rollout *app.Rollout) {
 		paths := lists.Map(steps, func(step *app.Step) string { return step.Path })
 		parts = append(parts, app.ShortList(paths)+" "+r.fateOf(steps[0]))
 	}
-	r.rep.text += r.page().Shortfall(words.Join(": ", rollout.Selection().AppName(), strings.Join(parts, "; ")))
+	r.rep.text += r.page().Shortfall(words.Join(": ", rollout.Selection.AppName(), strings.Join(parts, "; ")))
 }
 
 func (r *runReport) fateOf(step *app.Step) string {

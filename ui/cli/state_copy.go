@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"reclaim/engine/app"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -115,7 +116,7 @@ func (s *session) stateExport(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := app.CreateFile(out, []byte(content)); err != nil {
+	if err := fileutil.Create(out, []byte(content)); err != nil {
 		return fmt.Errorf("write export: %w", err)
 	}
 	j := &copyJSON{Path: out, Bytes: int64(len(content)), Store: export.Store, LeftOut: export.LeftOut}

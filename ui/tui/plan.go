@@ -54,7 +54,7 @@ type stackPlan struct {
 	sincePoll poller
 }
 
-func (s *planScreen) ofApp() bool { return s.rollout.Selection().OfApp }
+func (s *planScreen) ofApp() bool { return s.rollout.Selection.OfApp }
 
 func (s *stackPlan) path() string { return s.step.Path }
 

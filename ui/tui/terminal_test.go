@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/support/fileutil"
 	"reclaim/providers/awssim"
 )
 
@@ -14,7 +14,7 @@ func TestHostileTextIsShownAndNeverEmitted(t *testing.T) {
 	const hostile = "\x1b[5m\x1b]0;x\a\r\u202e\u009b漢字e\u0301👩‍👩‍👧"
 	inWorld(t, func(w *world) {
 		w.deploy("site.yaml", file("Page", "old"))
-		w.must(app.ReplaceFile("out/Page", []byte(hostile)))
+		w.must(fileutil.Replace("out/Page", []byte(hostile)))
 		w.write(hostile+".yaml", file("Other", "x"))
 		w.write("shop.yaml", role("Pay", ""))
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Refused, Code: "InvalidParameterException", Status: 400,

@@ -47,7 +47,7 @@ func PlanRollback(ctx context.Context, a *app.App, run string, undoUpdates bool,
 func Reopen(ctx context.Context, a *app.App, saved *plan.Plan, secrets ...string) (*app.Change, error) {
 	inv := command.Invocation{Verb: command.Deploy}
 	inv.Parameters = secrets
-	stacks := app.Alone(&app.Change{Plan: saved}, inv).Selection()
+	stacks := app.Alone(&app.Change{Plan: saved}, inv).Selection
 	stacks.Members[0].Saved = saved
 	return only(a.Plan(ctx, stacks))
 }

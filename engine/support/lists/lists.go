@@ -66,3 +66,16 @@ func SortedKeys[K cmp.Ordered, V any](m map[K]V) []K {
 func Unique[T comparable](list []T) []T {
 	return Map(GroupBy(list, func(v T) T { return v }), func(equal []T) T { return equal[0] })
 }
+
+// Without returns the elements other than this one.
+func Without[T comparable](list []T, unwanted T) []T {
+	return Filter(list, func(element T) bool { return element != unwanted })
+}
+
+// Or returns the first list, or the second if that is empty.
+func Or[List ~[]T, T any](first, second List) List {
+	if len(first) > 0 {
+		return first
+	}
+	return second
+}

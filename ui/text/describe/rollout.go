@@ -29,7 +29,7 @@ type Rollout struct {
 
 // RolloutOf describes a rollout with the given parts of its plans.
 func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
-	d := Rollout{App: r.Selection().AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
+	d := Rollout{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
 	d.Dropped = r.Dropped
 	d.changes = map[string]*app.Change{}
 	for _, step := range r.Steps {

@@ -1,0 +1,70 @@
+// Package fileutil writes private files safely, and works out paths.
+package fileutil
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// Replace writes a file atomically, with mode 0600.
+func Replace(path string, b []byte) error {
+	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(f.Name())
+	if err := writeAndClose(f, b); err != nil {
+		return err
+	}
+	return os.Rename(f.Name(), path)
+}
+
+// Create writes a new file with mode 0600. It fails if the file exists.
+func Create(path string, b []byte) error {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	if err := writeAndClose(f, b); err != nil {
+		os.Remove(path)
+		return err
+	}
+	return nil
+}
+
+func writeAndClose(f *os.File, b []byte) error {
+	_, err := f.Write(b)
+	return errors.Join(err, f.Sync(), f.Close())
+}
+
+// Stem is a file's name without its folder and extension.
+func Stem(file string) string { return strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)) }
+
+// Absolute returns the path as it is if the current folder cannot be told.
+func Absolute(file string) string {
+	if abs, err := filepath.Abs(file); err == nil {
+		return abs
+	}
+	return file
+}
+
+// Relative shortens a path below the current folder.
+func Relative(path string) string {
+	if rel, err := filepath.Rel(Absolute("."), path); err == nil && filepath.IsLocal(rel) {
+		return rel
+	}
+	return path
+}
+
+// IsInside reports whether a path is dir or lies below it, by their spelling alone.
+func IsInside(dir, path string) bool {
+	rel, err := filepath.Rel(dir, path)
+	return err == nil && filepath.IsLocal(rel)
+}
+
+// Digest returns the SHA-256 of a file's content, in hex.
+func Digest(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
