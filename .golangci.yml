@@ -130,6 +130,57 @@ linters:
           files: ["${base-path}/engine/**", "!${base-path}/engine/{app,enginetest}/**", "!$test"]
           deny: [{pkg: reclaim/engine/app, desc: "app calls the rest of the engine, not the other way round"}]
 
+        # The layers of app. Each imports only those before it.
+        app-workspace:
+          files: ["${base-path}/engine/app/workspace/**", "!$test"]
+          list-mode: lax
+          deny: [{pkg: reclaim/engine/app, desc: "every layer of app builds on the workspace"}]
+        app-ledger:
+          files: ["${base-path}/engine/app/ledger/**", "!$test"]
+          list-mode: lax
+          allow: [reclaim/engine/app/workspace$]
+          deny: [{pkg: reclaim/engine/app, desc: "the ledger reads what is stored, and plans nothing"}]
+        app-prepare:
+          files: ["${base-path}/engine/app/prepare/**", "!$test"]
+          list-mode: lax
+          allow: [reclaim/engine/app/workspace$, reclaim/engine/app/ledger$]
+          deny: [{pkg: reclaim/engine/app, desc: "plans are made before they are advised on or run"}]
+        app-advise:
+          files: ["${base-path}/engine/app/advise/**", "!$test"]
+          list-mode: lax
+          allow: [reclaim/engine/app/workspace$, reclaim/engine/app/ledger$, reclaim/engine/app/prepare$]
+          deny: [{pkg: reclaim/engine/app, desc: "the advice names commands, and runs none"}]
+        app-runner:
+          files: ["${base-path}/engine/app/runner/**", "!$test"]
+          list-mode: lax
+          allow:
+            - reclaim/engine/app/workspace$
+            - reclaim/engine/app/ledger$
+            - reclaim/engine/app/prepare$
+            - reclaim/engine/app/advise$
+          deny: [{pkg: reclaim/engine/app, desc: "repair and handover call the runner, not the other way round"}]
+        app-repair:
+          files: ["${base-path}/engine/app/repair/**", "!$test"]
+          list-mode: lax
+          allow:
+            - reclaim/engine/app/workspace$
+            - reclaim/engine/app/ledger$
+            - reclaim/engine/app/prepare$
+            - reclaim/engine/app/advise$
+            - reclaim/engine/app/runner$
+          deny: [{pkg: reclaim/engine/app, desc: "handover calls repair, not the other way round"}]
+        app-handover:
+          files: ["${base-path}/engine/app/handover/**", "!$test"]
+          list-mode: lax
+          allow:
+            - reclaim/engine/app/workspace$
+            - reclaim/engine/app/ledger$
+            - reclaim/engine/app/prepare$
+            - reclaim/engine/app/advise$
+            - reclaim/engine/app/runner$
+            - reclaim/engine/app/repair$
+          deny: [{pkg: reclaim/engine/app, desc: "no layer holds the whole App"}]
+
         providers:
           files: ["${base-path}/providers/**", "!${base-path}/providers/providertest/**", "!$test"]
           list-mode: lax

@@ -90,7 +90,7 @@ UPSTREAM := TestTheInterfaceIsSuspendedAndResumed
 race: export GORACE := atexit_sleep_ms=0
 race:
 	$(GO) test -race -vet=off -short -timeout 30m -skip '$(PYTHON)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
-	$(GO) test -race -vet=off -run 'Early|WhileTheAppRuns' ./engine/app
+	$(GO) test -race -vet=off -run 'Early|WhileTheAppRuns' ./engine/app/...
 
 # .golangci.yml has the linters and the import rules. fmt also sees the files that this system does not compile.
 # Each checkout has its own cache. A shared one reports findings under the paths of another checkout, where no exception applies to them.

@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/term"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	_ "reclaim/engine/support/crash/armed" // empty without the build tag "crash"
 	"reclaim/engine/support/trace"
@@ -112,15 +112,15 @@ func program() *cli.App {
 	}
 }
 
-func environment() app.Env {
-	return app.Env{
+func environment() workspace.Env {
+	return workspace.Env{
 		Getenv:        os.Getenv,
 		Getwd:         os.Getwd,
 		Clock:         deploy.WallClock(),
 		OpenStore:     openStore,
-		NewStoreAdmin: func(o app.StoreOptions) app.StoreAdmin { return storeAdmin(o) },
+		NewStoreAdmin: func(o workspace.StoreOptions) workspace.StoreAdmin { return storeAdmin(o) },
 		Discover:      store.Discover,
-		Types: app.Types{
+		Types: workspace.Types{
 			Lookup:      providers.Lookup,
 			Names:       providers.Names,
 			Native:      providers.Native,
@@ -185,7 +185,7 @@ func signals() (<-chan os.Signal, func()) {
 	return ch, func() { signal.Stop(ch) }
 }
 
-func openStore(location string, o app.StoreOptions) (app.Store, error) {
+func openStore(location string, o workspace.StoreOptions) (workspace.Store, error) {
 	admin := storeAdmin(o)
 	place, err := admin.Place(trace.With(context.Background(), o.Tracer), location)
 	if err != nil {
@@ -209,14 +209,14 @@ func openStore(location string, o app.StoreOptions) (app.Store, error) {
 	return s, nil
 }
 
-func storeAdmin(o app.StoreOptions) locate.Admin {
+func storeAdmin(o workspace.StoreOptions) locate.Admin {
 	return locate.Admin{
 		Defaults: locate.Defaults{Region: o.Region, Profile: o.Profile},
 		Log:      func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) },
 	}
 }
 
-func openCloud(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
+func openCloud(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 	return providers.Open(ctx, providers.Config{
 		Region:    c.Region,
 		Profile:   c.Profile,

@@ -13,6 +13,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -39,12 +42,12 @@ func deployAfterRebuild(t *testing.T) {
 	})
 	w.apply(0, w.plan(content))
 	w.check(errors.Join(w.Close(), os.RemoveAll(".reclaim")))
-	found := must(w.PrepareRebuild(w.ctx, &Member{request: request{target: "app.yaml"}}, ""))
-	if r := must(w.Rebuild(w.ctx, found, Control{})); len(r.Items) != 4 {
+	found := must(w.Repair.PrepareRebuild(w.ctx, &prepare.Member{Request: prepare.Request{Target: "app.yaml"}}, ""))
+	if r := must(w.Repair.Rebuild(w.ctx, found, prepare.Control{})); len(r.Items) != 4 {
 		t.Errorf("want one result for each record, got %+v", r.Items)
 	}
 	w.apply(deploy.ExitBlocked, w.plan(content)) // until the second Create is allowed
-	must(w.Forget(w.ctx, must(w.PrepareForget(w.ctx, ForgetRequest{Stack: found.Stack, ID: "Thing", Note: true})), Control{}))
+	must(w.Repair.Forget(w.ctx, must(w.Repair.PrepareForget(w.ctx, repair.ForgetRequest{Stack: found.Stack, ID: "Thing", Note: true})), prepare.Control{}))
 	w.apply(0, w.plan(content))
 	if counts := w.plan(content).Plan.Counts(); counts[action.Noop] != 5 {
 		t.Errorf("the next plan has %v", counts)
@@ -60,21 +63,21 @@ func TestPlanAndEventFilesAreNotPackagedAsCode(t *testing.T) {
 	w.write("ci.plan", string(must(plan.Encode(p))))
 	w.write("new.ndjson", "")
 	w.write("old.ndjson", string(must(json.Marshal(event.Envelope{N: 1, Execution: "e-1", Event: event.Began{}}))))
-	_, err := w.reopen(w.ctx, p, request{})
+	_, err := w.Planner.Bind(w.ctx, &prepare.Change{Plan: p})
 	w.check(err)
 	notes := w.planOne(command.PlanOf("app.yaml", "")).Plan.Notes
 	if !strings.Contains(strings.Join(notes, " "), "ci.plan, new.ndjson, old.ndjson") {
 		t.Errorf("the plan does not name them: %q", notes)
 	}
 	w.write("data.ndjson", `{"schema": 1}`)
-	if _, err := w.reopen(w.ctx, p, request{}); ExitCode(err) != deploy.ExitBlocked {
+	if _, err := w.Planner.Bind(w.ctx, &prepare.Change{Plan: p}); workspace.ExitCode(err) != deploy.ExitBlocked {
 		t.Errorf("after a change of the code: %v", err)
 	}
 }
 
 type (
-	noWrites  struct{ Store }
-	noRelease struct{ Store }
+	noWrites  struct{ workspace.Store }
+	noRelease struct{ workspace.Store }
 )
 
 func (noWrites) Write(context.Context, record.Fence, func(record.Tx) error) error {
@@ -86,13 +89,13 @@ func (noRelease) Release(context.Context, record.Fence, record.Execution) error 
 
 // S36
 func TestRecoverComesNextAfterAnOutageOfTheStore(t *testing.T) {
-	for _, broken := range []func(Store) Store{func(s Store) Store { return noWrites{s} }, func(s Store) Store { return noRelease{s} }} {
+	for _, broken := range []func(workspace.Store) workspace.Store{func(s workspace.Store) workspace.Store { return noWrites{s} }, func(s workspace.Store) workspace.Store { return noRelease{s} }} {
 		w := newWorld(t)
 		c := w.plan(logGroup)
-		c.workspace.store = broken(w.store)
+		c.Stack.Store = broken(must(w.Store()))
 		r := w.apply(deploy.ExitStore, c)
 		if want := w.Line("recover", c.Plan.Stack.String(), "--take-lock", r.Execution); !slices.Equal(r.Next, []string{want}) {
-			t.Errorf("%T: next is %q", c.workspace.store, r.Next)
+			t.Errorf("%T: next is %q", c.Stack.Store, r.Next)
 		}
 	}
 }
@@ -101,12 +104,12 @@ func TestRecoverComesNextAfterAnOutageOfTheStore(t *testing.T) {
 func TestAnUnansweredDeleteRequestIsUncertain(t *testing.T) {
 	w := newWorld(t)
 	id := w.plan(logGroup).Plan.Stack
-	lock := must(w.store.Acquire(w.ctx, record.Lock{Stack: id, Execution: "e-1", Verb: "destroy"}))
+	lock := must(must(w.Store()).Acquire(w.ctx, record.Lock{Stack: id, Execution: "e-1", Verb: "destroy"}))
 	r := record.Record{Stack: id, ID: "Thing", Type: "Custom::Thing", Gen: 1, Status: record.Deleting,
 		Custom: &record.Custom{Request: record.Request{ID: "open", Type: resource.DeleteRequest}}}
 	step := record.Step{Name: record.StepPersist(r.ID)}
-	w.check(w.store.Write(w.ctx, lock.Fence(), func(tx record.Tx) error { return tx.PutRecord(&r, step) }))
-	if got := must(w.Status(w.ctx, id)).Uncertain; !slices.Equal(got, []string{r.ID}) {
+	w.check(must(w.Store()).Write(w.ctx, lock.Fence(), func(tx record.Tx) error { return tx.PutRecord(&r, step) }))
+	if got := must(w.Ledger.Status(w.ctx, id)).Uncertain; !slices.Equal(got, []string{r.ID}) {
 		t.Errorf("uncertain: %q", got)
 	}
 }
@@ -117,11 +120,11 @@ func TestTheRestOfAStoppedDestroyIsADestroy(t *testing.T) {
 	w.apply(0, c)
 	id := c.Plan.Stack
 	for exit, want := range map[int]plan.Verb{deploy.ExitInterrupted: plan.VerbDestroy, deploy.ExitDone: plan.VerbDeploy} {
-		lock := must(w.store.Acquire(w.ctx, record.Lock{Stack: id, Execution: deploy.NewExecution(), Verb: "destroy", Plan: "p", Since: w.Now()}))
+		lock := must(must(w.Store()).Acquire(w.ctx, record.Lock{Stack: id, Execution: deploy.NewExecution(), Verb: "destroy", Plan: "p", Since: w.Now()}))
 		run := lock.Begun()
 		run.Ended, run.Exit = w.Now(), exit
-		w.check(w.store.Release(w.ctx, record.Fence{Stack: id, Execution: lock.Execution, Epoch: lock.Epoch}, run))
-		if got := must(w.PlanRest(w.ctx, id)).Steps[0].Change.Plan.Verb; got != want {
+		w.check(must(w.Store()).Release(w.ctx, record.Fence{Stack: id, Execution: lock.Execution, Epoch: lock.Epoch}, run))
+		if got := must(w.Planner.PlanRest(w.ctx, id)).Steps[0].Change.Plan.Verb; got != want {
 			t.Errorf("after exit %d: %s", exit, got)
 		}
 	}
@@ -141,13 +144,13 @@ func cleanUp(t *testing.T) {
 	w.apply(deploy.ExitBlocked, c)
 	id := c.Plan.Stack
 	time.Sleep(time.Hour)
-	var answers []Answer
+	var answers []repair.Answer
 	chosen := map[string]action.Kind{"Unused": action.Delete, "Back": action.Reclaim, "Away": action.Delete, "Alive": action.Forget}
-	for _, o := range must(w.AllOrphans(w.ctx, true)) {
-		answers = append(answers, Answer{o, chosen[o.ID]})
+	for _, o := range must(w.Repair.AllOrphans(w.ctx, true)) {
+		answers = append(answers, repair.Answer{o, chosen[o.ID]})
 	}
 	got := map[string]event.Result{}
-	r := must(w.CleanUp(w.ctx, answers, Control{Sink: event.SinkFunc(func(e event.Envelope) {
+	r := must(w.Repair.CleanUp(w.ctx, answers, prepare.Control{Sink: event.SinkFunc(func(e event.Envelope) {
 		if s, ok := e.Event.(event.Settled); ok {
 			got[s.ID] = s.Result
 		}

@@ -11,6 +11,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -67,9 +70,9 @@ func inApp(t *testing.T, prepare func(*world), test func(*appWorld)) {
 
 func (w *appWorld) deploy(a *App, targets ...string) {
 	w.t.Helper()
-	p := must(a.Propose(w.ctx, must(a.Open(w.ctx, command.Invocation{Verb: command.Deploy, Targets: targets}))))
+	p := must(a.Runner.Propose(w.ctx, must(a.Planner.Open(w.ctx, command.Invocation{Verb: command.Deploy, Targets: targets}))))
 	p.Given.GiveAll(p.Plan, plan.GrantChange)
-	must(a.Run(w.ctx, p, Hooks{Ended: func(run *StackRun) {
+	must(a.Runner.Run(w.ctx, p, runner.Hooks{Ended: func(run *runner.StackRun) {
 		if !run.Succeeded() {
 			w.t.Errorf("%s: %v %+v", run.Step.Path, run.Err, run.Result)
 		}
@@ -113,7 +116,7 @@ func (w *appWorld) plansNoChange(inv command.Invocation) func() {
 	return func() {
 		inv.Verb = command.Plan
 		inv.Targets = append([]string{"."}, inv.Targets...)
-		for _, step := range must(w.Open(w.ctx, inv)).Steps {
+		for _, step := range must(w.Planner.Open(w.ctx, inv)).Steps {
 			if !step.Change.Plan.Unchanged() {
 				w.t.Errorf("%s has changes: %v", step.Path, step.Change.Plan.Counts())
 			}
@@ -147,7 +150,7 @@ func TestOnlyWhatThePlanWillNeedIsReadEarly(t *testing.T) {
 		w.wantReads("", "edge", nil, w.plansNoChange(command.Invocation{Once: command.Once{Only: []string{"Edge:Logs"}}}))
 
 		data := must(w.FindStack(w.ctx, "Data"))
-		w.wantReads("data", "", nil, func() { must(w.PlanStack(w.ctx, data)) })
+		w.wantReads("data", "", nil, func() { must(w.Planner.PlanStack(w.ctx, data)) })
 
 		w.Asked.NoRefresh = true
 		w.wantReads("", "", nil, w.plansAll())
@@ -157,9 +160,9 @@ func TestOnlyWhatThePlanWillNeedIsReadEarly(t *testing.T) {
 func TestCommandsThatMakeNoPlanReadNothingEarly(t *testing.T) {
 	inApp(t, nil, func(w *appWorld) {
 		inv := command.PlanOf(".", "")
-		w.wantReads("", "", nil, func() { must(w.Select(w.ctx, inv, Use{Alone: true, NamesOnly: true})) })
+		w.wantReads("", "", nil, func() { must(w.Selector.Select(w.ctx, inv, prepare.Use{Alone: true, NamesOnly: true})) })
 		before := len(w.cloud.Log())
-		must(w.Select(w.ctx, inv, Use{Offline: true}))
+		must(w.Selector.Select(w.ctx, inv, prepare.Use{Offline: true}))
 		if calls := w.cloud.LogAfter(before); len(calls) > 0 {
 			w.t.Errorf("an offline command has called %s", calls[0].Operation)
 		}
@@ -198,7 +201,7 @@ func TestAReadThatFailedOrFoundNothingIsMadeAgain(t *testing.T) {
 		w.wantReads("api data edge", "api", nil, w.plansAll())
 
 		w.check(w.cloud.Do(awssim.Action{Op: "DeleteLogGroup", Region: "us-east-1", Params: map[string]any{"logGroupName": "edge"}}))
-		w.wantReads("api data edge", "edge", nil, func() { must(w.Open(w.ctx, command.PlanOf(".", ""))) })
+		w.wantReads("api data edge", "edge", nil, func() { must(w.Planner.Open(w.ctx, command.PlanOf(".", ""))) })
 	})
 }
 
@@ -207,7 +210,7 @@ func joinTeam(a *App, copyDir string) store.Place {
 	shared := fileutil.Absolute("shared")
 	place := store.Place{Dir: copyDir, Team: &store.Team{URL: "file://" + shared, Bucket: bucket.Folder(shared)}}
 	a.StorePath = place.Team.URL
-	a.OpenStore = func(string, StoreOptions) (Store, error) {
+	a.OpenStore = func(string, workspace.StoreOptions) (workspace.Store, error) {
 		return store.Open(place.Dir, store.Options{Team: place.Team})
 	}
 	return place
@@ -224,7 +227,7 @@ func TestADeployWhileTheAppRunsVoidsTheReadsOfItsScope(t *testing.T) {
 			}
 			inApp(t, prepare, func(w *appWorld) {
 				w.check(w.Close())
-				colleague := &App{Env: w.Env, Options: w.Options}
+				colleague := New(&workspace.Workspace{Env: w.Env, Options: w.Options})
 				if team {
 					joinTeam(colleague, "theirs")
 				}
@@ -242,11 +245,11 @@ func TestARunReadsAgainWhatWasReadEarly(t *testing.T) { // S17
 	inApp(t, nil, func(w *appWorld) {
 		w.write("src/edge.yaml", groupNamed("edge", 7, ""))
 		byHand := awssim.Action{Op: "PutRetentionPolicy", Region: "us-east-1", Params: map[string]any{"logGroupName": "edge", "retentionInDays": 5}}
-		var c *Change
+		var c *prepare.Change
 		w.wantReads("edge", "", func() { w.check(w.cloud.Do(byHand)) }, func() {
 			c = w.planOne(command.Invocation{Verb: command.Plan, Targets: []string{".", "Edge"}})
 		})
-		var r Result
+		var r runner.Result
 		calls := w.callsOf(func() { r = w.apply(4, c) })
 		if r.Items[0].Result != event.Stale || slices.ContainsFunc(calls, func(r awssim.Request) bool { return r.Changing }) {
 			w.t.Errorf("the run has gone by the early read: %+v", r.Items)
@@ -284,7 +287,7 @@ func (w *appWorld) endsWithTheApp(slow awssim.Fault, ending string) {
 		}
 		ended = time.Now()
 	}
-	s, err := w.Select(ctx, command.PlanOf(".", ""), Use{})
+	s, err := w.Selector.Select(ctx, command.PlanOf(".", ""), prepare.Use{})
 	if (err == nil) != (ending == "succeeds") || errors.Is(err, context.Canceled) != (ending == "is interrupted") {
 		w.t.Fatalf("the error is %v", err)
 	}
@@ -298,7 +301,7 @@ func (w *appWorld) endsWithTheApp(slow awssim.Fault, ending string) {
 		return
 	}
 	w.cloud.ClearFaults()
-	if got := groupsRead(w.callsOf(func() { must(w.Plan(ctx, s)) })); !strings.Contains(got, "edge") {
+	if got := groupsRead(w.callsOf(func() { must(w.Planner.Plan(ctx, s)) })); !strings.Contains(got, "edge") {
 		w.t.Errorf("the plan has read %q, and not what was cut short", got)
 	}
 }
@@ -306,7 +309,7 @@ func (w *appWorld) endsWithTheApp(slow awssim.Fault, ending string) {
 func TestAnAppThatFailsLeavesNoStore(t *testing.T) { // S35
 	w := newWorld(t)
 	w.write("cdk.json", `{"app": "false"}`)
-	if _, err := w.Open(w.ctx, command.PlanOf(".", "")); err == nil {
+	if _, err := w.Planner.Open(w.ctx, command.PlanOf(".", "")); err == nil {
 		t.Error("the failure is not reported")
 	}
 	if _, err := os.Stat(w.StorePath); !errors.Is(err, os.ErrNotExist) {

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -30,13 +32,13 @@ func TestAnEarlierPlanMustOrderWhatAPolicyNames(t *testing.T) {
 		edited := strings.NewReplacer("V1", "V2", "ZipFile: pass", "ZipFile: edited").Replace(canaryWithHook)
 		reopenEarlier := func(template string) error {
 			p := w.plan(template).Plan.Filter(func(*plan.Item) bool { return true })
-			p.Schema = firstFormatWithRollouts - 1
+			p.Schema = 3 // the last format without rollouts
 			p.Item("Live", 0).After = nil
-			_, err := w.reopen(w.ctx, p, request{})
+			_, err := w.Planner.Bind(w.ctx, &prepare.Change{Plan: p})
 			return err
 		}
-		stale, _ := errors.AsType[stalePlanError](reopenEarlier(edited))
-		if stale.why.Code != words.PlanLacksPolicyOrder {
+		stale, _ := errors.AsType[ledger.StalePlanError](reopenEarlier(edited))
+		if stale.Why.Code != words.PlanLacksPolicyOrder {
 			t.Errorf("a plan whose hook changes: got %v", stale)
 		}
 		w.check(reopenEarlier(strings.Replace(canaryWithHook, "Name: live,", "Name: live, Description: edited,", 1)))

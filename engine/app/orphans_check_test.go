@@ -5,6 +5,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -16,15 +18,15 @@ import (
 func TestADuplicateFromALateRequestIsAnOrphan(t *testing.T) {
 	const typ = "AWS::ApiGatewayV2::Api"
 	for name, c := range map[string]struct {
-		clear func(*world, Orphan)
+		clear func(*world, repair.Orphan)
 		left  int
 	}{
-		"deleted": {func(w *world, _ Orphan) {
-			answer := Answer{must(w.AllOrphans(w.ctx, true))[0], action.Delete}
-			must(w.CleanUp(w.ctx, []Answer{answer}, Control{Sink: event.SinkFunc(func(event.Envelope) {})}))
+		"deleted": {func(w *world, _ repair.Orphan) {
+			answer := repair.Answer{must(w.Repair.AllOrphans(w.ctx, true))[0], action.Delete}
+			must(w.Repair.CleanUp(w.ctx, []repair.Answer{answer}, prepare.Control{Sink: event.SinkFunc(func(event.Envelope) {})}))
 		}, 1},
-		"dismissed": {func(w *world, o Orphan) {
-			must(w.Forget(w.ctx, must(w.PrepareForget(w.ctx, ForgetRequest{Stack: o.Stack, ID: o.ID, Gen: o.Gen, Note: true})), Control{}))
+		"dismissed": {func(w *world, o repair.Orphan) {
+			must(w.Repair.Forget(w.ctx, must(w.Repair.PrepareForget(w.ctx, repair.ForgetRequest{Stack: o.Stack, ID: o.ID, Gen: o.Gen, Note: true})), prepare.Control{}))
 		}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -36,8 +38,8 @@ func TestADuplicateFromALateRequestIsAnOrphan(t *testing.T) {
 					t.Errorf("before the request ran: %+v", early)
 				}
 				time.Sleep(time.Hour)
-				plain := must(w.Orphans(w.ctx, OrphanQuery{}))
-				if n := len(plain.Orphans) + plain.Hidden + must(w.Status(w.ctx, id)).Notes + must(w.Counts(w.ctx, id)).Orphans; n > 0 {
+				plain := must(w.Repair.Orphans(w.ctx, repair.OrphanQuery{}))
+				if n := len(plain.Orphans) + plain.Hidden + must(w.Ledger.Status(w.ctx, id)).Notes + must(w.Repair.Counts(w.ctx, id)).Orphans; n > 0 {
 					t.Errorf("the store alone shows %d", n)
 				}
 				o := w.onlyOrphan()

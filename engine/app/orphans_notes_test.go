@@ -9,6 +9,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -55,27 +58,27 @@ func (w *world) unanswered(content, typ string, kind awssim.FaultKind, delay tim
 	w.t.Helper()
 	schema, _ := w.Types.Lookup(typ)
 	w.cloud.AddFault(awssim.Fault{Operation: schema.Create, Kind: kind, Delay: delay})
-	c, g := w.plan(content), plan.Grants{}
-	g.GiveAll(c.Plan, plan.GrantChange)
-	must(w.App.apply(w.ctx, granted(c, g, command.Run{Strict: true}), Control{}))
+	c := w.plan(content)
+	p := must(w.Runner.Propose(w.ctx, prepare.Alone(c, command.Invocation{Allow: command.Allow{Yes: true}, Run: command.Run{Strict: true}})))
+	must(w.Runner.Run(w.ctx, p, runner.Hooks{}))
 	time.Sleep(10 * time.Minute)
 	f := w.onlyOrphan().Seen.Finding
 	i := slices.IndexFunc(f.Offered, func(o recovery.Option) bool { return o.Choice == answer })
-	request := deploy.RecoverRequest{Stack: f.Stack, Decide: []record.Decision{w.Decision(f, f.Offered[i])}}
-	if r := must(w.Recover(w.ctx, request, Control{})); r.Exit != 0 {
+	request := deploy.RecoverRequest{Stack: f.Stack, Decide: []record.Decision{w.Repair.Decision(f, f.Offered[i])}}
+	if r := must(w.Repair.Recover(w.ctx, request, prepare.Control{})); r.Exit != 0 {
 		w.t.Fatalf("%s: %+v", answer, r)
 	}
 	time.Sleep(10 * time.Minute)
 	return f.Stack
 }
 
-func (w *world) checkedOrphans() []Orphan {
-	list := must(w.Orphans(w.ctx, OrphanQuery{}))
-	w.check(errors.Join(w.CheckOrphans(w.ctx, list, nil), w.FindDuplicates(w.ctx, list)))
+func (w *world) checkedOrphans() []repair.Orphan {
+	list := must(w.Repair.Orphans(w.ctx, repair.OrphanQuery{}))
+	w.check(errors.Join(w.Repair.CheckOrphans(w.ctx, list, nil), w.Repair.FindDuplicates(w.ctx, list)))
 	return list.Orphans
 }
 
-func (w *world) onlyOrphan() Orphan {
+func (w *world) onlyOrphan() repair.Orphan {
 	w.t.Helper()
 	all := w.checkedOrphans()
 	if len(all) != 1 {
@@ -122,9 +125,9 @@ func TestANoteKeepsTheKeyThatItsRecoveryFound(t *testing.T) {
 }
 
 // resolve applies an answer to a note, as far as that takes no plan.
-func (w *world) resolve(o Orphan, to action.Kind) Result {
+func (w *world) resolve(o repair.Orphan, to action.Kind) runner.Result {
 	w.t.Helper()
-	return must(w.Restore(w.ctx, must(w.CheckNotes(w.ctx, []Orphan{o}, to)).Found, to, Control{}))
+	return must(w.Repair.Restore(w.ctx, must(w.Repair.CheckNotes(w.ctx, []repair.Orphan{o}, to)).Found, to, prepare.Control{}))
 }
 
 func TestAReclaimedResourceNeedsNoChange(t *testing.T) {
@@ -175,11 +178,11 @@ func TestANoteBesideANewerResourceSuggestsOnlyWhatWorks(t *testing.T) {
 		}
 		w.apply(0, w.plan(content), plan.GrantDelete, plan.GrantDataLoss)
 		o := w.onlyOrphan()
-		_, err := w.CheckNotes(w.ctx, []Orphan{o}, action.Reclaim)
+		_, err := w.Repair.CheckNotes(w.ctx, []repair.Orphan{o}, action.Reclaim)
 		if text := fmt.Sprint(err); strings.Contains(text, "Keep delete") || !strings.Contains(text, "reclaim rollback e-") {
 			t.Errorf("whoever wants it back is told: %s", text)
 		}
-		_, err = w.CheckNotes(w.ctx, []Orphan{o}, action.Forget)
+		_, err = w.Repair.CheckNotes(w.ctx, []repair.Orphan{o}, action.Forget)
 		for _, text := range []string{strings.Join(o.Next, " "), fmt.Sprint(err)} {
 			if strings.Contains(text, "Keep reclaim") || !strings.Contains(text, "Keep delete") || !strings.Contains(text, "Keep --note --gen 1") {
 				t.Error(text)

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -24,7 +26,7 @@ func TestOrphansOfAFileUseTheDeployedParameters(t *testing.T) {
 	w := newWorld(t)
 	w.apply(0, w.plan(optionalFile, "Stage=prod"))
 	for want, parameters := range [][]string{nil, {"Stage=dev"}} {
-		if list := must(w.Orphans(w.ctx, OrphanQuery{File: "app.yaml", Parameters: parameters})); len(list.Orphans) != want {
+		if list := must(w.Repair.Orphans(w.ctx, repair.OrphanQuery{File: "app.yaml", Parameters: parameters})); len(list.Orphans) != want {
 			t.Errorf("with %q: %+v", parameters, list.Orphans)
 		}
 	}
@@ -36,15 +38,15 @@ func TestPlanningAgainSeesAnEditOfReclaimYAML(t *testing.T) {
 	c := w.plan(optionalFile)
 	w.apply(0, c)
 	w.write(project.FileName, "stacks: {app: {template: app.yaml, parameters: {Stage: prod, Key: new}}}")
-	if listed := must(w.PlanStack(w.ctx, c.Plan.Stack)).Plan.Template.Listed; !slices.Equal(listed, []string{"Key=…", "Stage=prod"}) {
+	if listed := must(w.Planner.PlanStack(w.ctx, c.Plan.Stack)).Plan.Template.Listed; !slices.Equal(listed, []string{"Key=…", "Stage=prod"}) {
 		t.Errorf("the plan lists %q", listed)
 	}
-	w.apply(0, must(w.replan(w.ctx, c, command.Once{})))
+	w.apply(0, must(w.Planner.Replan(w.ctx, prepare.Alone(c, command.Invocation{}), command.Once{})).Steps[0].Change)
 	if got := string(must(os.ReadFile("page"))); got != "prod new" {
 		t.Errorf("deployed %q", got)
 	}
 	w.write(project.FileName, "stacks: {app: {template: app.yaml}}")
-	if _, err := w.PlanStack(w.ctx, c.Plan.Stack); err == nil {
+	if _, err := w.Planner.PlanStack(w.ctx, c.Plan.Stack); err == nil {
 		t.Error("a secret fell back to its default")
 	}
 }
@@ -56,12 +58,12 @@ func TestAPlanInTheWrongRegionLeavesTheListOnceCorrected(t *testing.T) {
 	w.Region = ""
 	right := w.plan(logGroup)
 	w.apply(0, right)
-	if stacks := must(w.Stacks(w.ctx)); len(stacks) != 1 || stacks[0].ID != right.Plan.Stack {
+	if stacks := must(w.Ledger.Stacks(w.ctx)); len(stacks) != 1 || stacks[0].ID != right.Plan.Stack {
 		t.Errorf("listed %+v", stacks)
 	}
-	must(w.LoadPlan(w.ctx, wrong.Plan.Fingerprint))
+	must(w.Ledger.LoadPlan(w.ctx, wrong.Plan.Fingerprint))
 	w.apply(0, wrong)
-	if stacks := must(w.Stacks(w.ctx)); len(stacks) != 2 {
+	if stacks := must(w.Ledger.Stacks(w.ctx)); len(stacks) != 2 {
 		t.Errorf("after a deploy to both, listed %+v", stacks)
 	}
 }
@@ -70,25 +72,25 @@ func TestAPrefixOfTwoPlansChoosesNeither(t *testing.T) {
 	w := newWorld(t)
 	p := w.plan(optionalFile).Plan
 	twin := record.StackID{Name: "aaa", Scope: p.Stack.Scope}
-	w.check(w.store.SavePlan(w.ctx, twin, p.Fingerprint[:4]+strings.Repeat("0", 60), []byte("{}")))
-	if _, err := w.LoadPlan(w.ctx, p.Fingerprint[:4]); err == nil {
+	w.check(must(w.Store()).SavePlan(w.ctx, twin, p.Fingerprint[:4]+strings.Repeat("0", 60), []byte("{}")))
+	if _, err := w.Ledger.LoadPlan(w.ctx, p.Fingerprint[:4]); err == nil {
 		t.Error("one was chosen")
 	}
-	must(w.LoadPlan(w.ctx, p.Fingerprint[:20]))
+	must(w.Ledger.LoadPlan(w.ctx, p.Fingerprint[:20]))
 }
 
 // S52
 func TestASecretsDefaultMakesNoOrphan(t *testing.T) {
 	w := newWorld(t)
 	w.apply(0, w.plan(strings.Replace(optionalFile, "[!Ref Stage,", "[!Ref Key,", 1), "Key=prod"))
-	if list, err := w.Orphans(w.ctx, OrphanQuery{File: "app.yaml"}); err == nil {
+	if list, err := w.Repair.Orphans(w.ctx, repair.OrphanQuery{File: "app.yaml"}); err == nil {
 		t.Errorf("without the secret: %d orphans", len(list.Orphans))
 	}
-	if list := must(w.Orphans(w.ctx, OrphanQuery{File: "app.yaml", Parameters: []string{"Key=prod"}})); len(list.Orphans) > 0 {
+	if list := must(w.Repair.Orphans(w.ctx, repair.OrphanQuery{File: "app.yaml", Parameters: []string{"Key=prod"}})); len(list.Orphans) > 0 {
 		t.Errorf("with the secret: %+v", list.Orphans)
 	}
 	w.write("app.yaml", strings.Replace(optionalFile, "Extra:", "Other:", 1))
-	if list := must(w.Orphans(w.ctx, OrphanQuery{File: "app.yaml"})); len(list.Orphans) != 1 {
+	if list := must(w.Repair.Orphans(w.ctx, repair.OrphanQuery{File: "app.yaml"})); len(list.Orphans) != 1 {
 		t.Errorf("a removed resource needs no secret: %+v", list.Orphans)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -32,7 +33,7 @@ func after(id, dependency string) string {
 		id, strings.ToLower(id), dependency)
 }
 
-func (w *world) planOnly(content string, only ...string) *Change {
+func (w *world) planOnly(content string, only ...string) *prepare.Change {
 	w.write("app.yaml", content)
 	inv := command.PlanOf("app.yaml", "")
 	inv.Only = only
@@ -47,7 +48,7 @@ func (w *world) callsOf(do func()) []awssim.Request {
 }
 
 // wantRead checks which objects a plan has read, by its items and by the cloud's own log. The objects are named like their IDs.
-func (w *world) wantRead(want string, makePlan func() *Change) (c *Change) {
+func (w *world) wantRead(want string, makePlan func() *prepare.Change) (c *prepare.Change) {
 	w.t.Helper()
 	calls := w.callsOf(func() { c = makePlan() })
 	var read []string
@@ -73,14 +74,14 @@ func TestWithoutRefreshAPlanReadsTheEditsAndTheirDependents(t *testing.T) { // S
 	w.apply(0, w.plan(groups(1, 1, 1)+chain))
 	w.Asked.NoRefresh = true
 
-	var c *Change
+	var c *prepare.Change
 	if calls := w.callsOf(func() { c = w.plan(groups(1, 1, 1) + chain) }); len(calls) > 0 || !c.Plan.Unchanged() {
 		t.Errorf("without an edit: %d calls, unchanged %t", len(calls), c.Plan.Unchanged())
 	}
 	if !c.Plan.NoRefresh || !slices.Contains(c.Plan.Notes, words.NoRefresh.With().String()) {
 		t.Errorf("the plan does not say that it did not look for drift: %q", c.Plan.Notes)
 	}
-	w.apply(0, w.wantRead("Far G1 Near", func() *Change { return w.plan(groups(1, 3, 1) + chain) }))
+	w.apply(0, w.wantRead("Far G1 Near", func() *prepare.Change { return w.plan(groups(1, 3, 1) + chain) }))
 	w.Asked.NoRefresh = false
 	if c := w.plan(groups(1, 3, 1) + chain); !c.Plan.Unchanged() {
 		t.Errorf("a full plan still has changes: %v", c.Plan.Counts())
@@ -92,7 +93,7 @@ func TestWithoutRefreshDriftStaysForTheNextFullPlan(t *testing.T) {
 	w.apply(0, w.plan(groups(1, 1)))
 	w.check(w.cloud.Do(awssim.Action{Op: "PutRetentionPolicy", Params: map[string]any{"logGroupName": "g0", "retentionInDays": 30}}))
 	w.Asked.NoRefresh = true
-	w.apply(0, w.wantRead("G1", func() *Change { return w.plan(groups(1, 3)) }))
+	w.apply(0, w.wantRead("G1", func() *prepare.Change { return w.plan(groups(1, 3)) }))
 	w.Asked.NoRefresh = false
 	if it := w.plan(groups(1, 3)).Plan.Item("G0", 0); it.Action == action.Noop {
 		t.Errorf("the drift is forgotten: %s", it.Detail)
@@ -108,9 +109,9 @@ func TestAnUnfinishedRecordIsReadByEveryPlan(t *testing.T) { // S69
 	if r := must(w.Records(w.ctx, c.Plan.Stack)).Records; !slices.ContainsFunc(r, func(r record.Record) bool { return r.Status == record.Updating }) {
 		t.Fatal("the failed update has left no unfinished record")
 	}
-	w.wantRead("G1 G2", func() *Change { return w.planOnly(groups(1, 1, 1), "G2") })
+	w.wantRead("G1 G2", func() *prepare.Change { return w.planOnly(groups(1, 1, 1), "G2") })
 	w.Asked.NoRefresh = true
-	w.wantRead("G1", func() *Change { return w.plan(groups(1, 1, 1)) })
+	w.wantRead("G1", func() *prepare.Change { return w.plan(groups(1, 1, 1)) })
 }
 
 func TestWithoutRefreshNothingIsAddedToAStrangersObject(t *testing.T) { // S69
@@ -133,7 +134,7 @@ func TestOnlyReadsItsSelectionHoweverMuchElseIsEdited(t *testing.T) { // S69
 	w := newWorld(t)
 	w.apply(0, w.plan(groups(1, 1, 1, 1)+after("Near", "G1")))
 	edited := groups(3, 3, 3, 1, 1) + after("Near", "G1")
-	c := w.wantRead("G1 Near", func() *Change { return w.planOnly(edited, "Near") })
+	c := w.wantRead("G1 Near", func() *prepare.Change { return w.planOnly(edited, "Near") })
 	announced := 0
 	sink := event.SinkFunc(func(e event.Envelope) {
 		if began, ok := e.Event.(event.Began); ok {
@@ -143,7 +144,7 @@ func TestOnlyReadsItsSelectionHoweverMuchElseIsEdited(t *testing.T) { // S69
 	grants := plan.Grants{}
 	grants.GiveAll(c.Plan, plan.GrantChange)
 	calls := w.callsOf(func() {
-		must(w.App.apply(w.ctx, granted(c, grants, command.Run{}), Control{Sink: sink}))
+		must(w.Runner.RunAlone(w.ctx, c, grants.Approvals(c.Plan), prepare.Control{Sink: sink}))
 	})
 	if announced != 1 {
 		t.Errorf("the run announced %d changes, want only that of its selection", announced)
@@ -180,11 +181,11 @@ func TestASavedPlanRemembersThatItDidNotRefresh(t *testing.T) {
 	w.Asked.NoRefresh = true
 	saved := must(plan.Decode(must(plan.Encode(w.plan(groups(1, 3)).Plan))))
 	w.Asked.NoRefresh = false
-	if !saved.NoRefresh || !slices.Contains(w.invocationOf(saved).Args(), "--no-refresh") {
-		t.Errorf("it is planned again by %q", w.invocationOf(saved).Args())
+	if !saved.NoRefresh || !slices.Contains(w.Ledger.InvocationOf(saved).Args(), "--no-refresh") {
+		t.Errorf("it is planned again by %q", w.Ledger.InvocationOf(saved).Args())
 	}
-	w.apply(0, &Change{Plan: saved})
-	if status := must(w.Status(w.ctx, saved.Stack)); status.Replan.NoRefresh {
+	w.apply(0, &prepare.Change{Plan: saved})
+	if status := must(w.Ledger.Status(w.ctx, saved.Stack)); status.Replan.NoRefresh {
 		t.Errorf("status suggests %q", status.Next)
 	}
 }

@@ -6,6 +6,9 @@ import (
 	"os"
 	"testing"
 
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -30,16 +33,16 @@ func newWorld(t *testing.T) *world {
 		"HOME": t.TempDir(), "AWS_EC2_METADATA_DISABLED": "true"} {
 		t.Setenv(name, v)
 	}
-	w.App = &App{Options: Options{StorePath: ".reclaim"}, Env: Env{
+	w.App = New(&workspace.Workspace{Options: workspace.Options{StorePath: ".reclaim"}, Env: workspace.Env{
 		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
-		Types: Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
-		OpenStore: func(dir string, o StoreOptions) (Store, error) {
+		Types: workspace.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
+		OpenStore: func(dir string, o workspace.StoreOptions) (workspace.Store, error) {
 			return store.Open(dir, store.Options{Create: o.Create, Import: o.Import})
 		},
-		OpenCloud: func(ctx context.Context, c CloudConfig, types []string) (Cloud, error) {
+		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 			return providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud}, types)
 		},
-	}}
+	}})
 	t.Cleanup(func() { w.check(errors.Join(w.Close(), w.cloud.Close())) })
 	return w
 }
@@ -61,30 +64,25 @@ func (w *world) check(err error) {
 func (w *world) write(name, content string) { w.check(os.WriteFile(name, []byte(content), 0o600)) }
 
 // plan plans a template as app.yaml.
-func (w *world) plan(content string, parameters ...string) *Change {
+func (w *world) plan(content string, parameters ...string) *prepare.Change {
 	w.write("app.yaml", content)
 	inv := command.PlanOf("app.yaml", "")
 	inv.Parameters = parameters
 	return w.planOne(inv)
 }
 
-func (w *world) planOne(inv command.Invocation) *Change {
-	return must(w.Open(w.ctx, inv)).Steps[0].Change
-}
-
-// granted is a change of which the grants approve a part.
-func granted(c *Change, g plan.Grants, flags command.Run) *Part {
-	return &Part{Step: Alone(c, command.Invocation{Run: flags}).Steps[0], approvals: g.Approvals(c.Plan)}
+func (w *world) planOne(inv command.Invocation) *prepare.Change {
+	return must(w.Planner.Open(w.ctx, inv)).Steps[0].Change
 }
 
 // apply runs a change with --yes and more grants, and checks the exit code.
-func (w *world) apply(exit int, c *Change, more ...plan.Grant) Result {
+func (w *world) apply(exit int, c *prepare.Change, more ...plan.Grant) runner.Result {
 	w.t.Helper()
 	g := plan.Grants{}
 	for _, grant := range append(more, plan.GrantChange) {
 		g.GiveAll(c.Plan, grant)
 	}
-	r := must(w.App.apply(w.ctx, granted(c, g, command.Run{}), Control{}))
+	r := must(w.Runner.RunAlone(w.ctx, c, g.Approvals(c.Plan), prepare.Control{}))
 	if r.Exit != exit {
 		w.t.Fatalf("want exit %d, got %+v", exit, r)
 	}

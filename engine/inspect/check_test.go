@@ -11,7 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/resource"
@@ -236,7 +237,7 @@ func TestTheOutlookAgreesWithImport(t *testing.T) {
 				for _, obstacle := range found.Import.Obstacles {
 					foreseen += obstacle.Code
 				}
-				set, err := w.app.PlanImport(w.Context(), app.ImportRequest{Targets: []string{"shop"}, Folder: w.TempDir()})
+				set, err := w.app.Handover.PlanImport(w.Context(), handover.ImportRequest{Targets: []string{"shop"}, Folder: w.TempDir()})
 				w.must(err)
 				err = set.Stacks[0].Err
 				for _, why := range set.Stacks[0].Stranded {
@@ -260,7 +261,7 @@ func TestTheQuestionMarksOfGetTemplateAreNoDrift(t *testing.T) {
 			w.Errorf("want both texts unverified: %+v", gaps)
 		}
 
-		set, err := w.app.PlanImport(w.Context(), app.ImportRequest{Targets: []string{"shop"}, Folder: w.TempDir()})
+		set, err := w.app.Handover.PlanImport(w.Context(), handover.ImportRequest{Targets: []string{"shop"}, Folder: w.TempDir()})
 		w.must(err)
 		im := set.Stacks[0]
 		w.must(im.Err)
@@ -269,7 +270,7 @@ func TestTheQuestionMarksOfGetTemplateAreNoDrift(t *testing.T) {
 		if !strings.Contains(string(saved), "Grüße? Ja") || !strings.Contains(string(saved), "こんにちは ${AWS::Region} café") {
 			w.Errorf("the saved template lacks the texts:\n%s", saved)
 		}
-		results, err := w.app.Import(w.Context(), set, func(string) app.Control { return app.Control{} })
+		results, err := w.app.Handover.Import(w.Context(), set, func(string) prepare.Control { return prepare.Control{} })
 		w.must(err)
 		if results[im].Exit != 0 {
 			w.Errorf("the import ends with %+v", results[im])

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -274,7 +274,7 @@ func TestOnceTheNewResourceExistsNoMoveIsSuggested(t *testing.T) {
 
 		grants := plan.Grants{}
 		grants.GiveAll(source.Plan, plan.GrantChange)
-		result, err := rig.Apply(w.Context(), w.app, source, rig.Consent{Approvals: grants.Approvals(source.Plan)}, app.Control{})
+		result, err := rig.Apply(w.Context(), w.app, source, rig.Consent{Approvals: grants.Approvals(source.Plan)}, prepare.Control{})
 		w.must(err)
 		if len(result.Next) != 1 || !strings.Contains(result.Next[0], "--allow-delete Role") || strings.Contains(result.Next[0], "=") {
 			w.Errorf("next is %q", result.Next)
@@ -311,7 +311,7 @@ func TestARollbackOfEitherStackLeavesWhatHasMovedBetweenThem(t *testing.T) {
 		}
 		for _, stack := range []string{"api", "data"} {
 			id := w.record(stack, "Name").Stack
-			status, err := w.app.Status(w.Context(), id)
+			status, err := w.app.Ledger.Status(w.Context(), id)
 			w.must(err)
 			change, err := rig.PlanRollback(w.Context(), w.app, status.Last.ID, true)
 			w.must(err)
@@ -333,7 +333,7 @@ func TestAMovedResourceIsNeverCountedAsMissing(t *testing.T) {
 		w.deploy("api")
 		stack := w.record("api", "Audit").Stack
 		wantNoneMissing := func(when string) {
-			counts, err := w.app.Counts(w.Context(), stack)
+			counts, err := w.app.Repair.Counts(w.Context(), stack)
 			w.must(err)
 			if counts.Missing != 0 {
 				w.Errorf("%s the move, %d resources count as not created", when, counts.Missing)

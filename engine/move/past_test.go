@@ -7,7 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
@@ -40,21 +41,21 @@ func (w *world) lastRun(stack string) string {
 	w.Helper()
 	id, err := w.app.FindStack(w.Context(), stack)
 	w.must(err)
-	status, err := w.app.Status(w.Context(), id)
+	status, err := w.app.Ledger.Status(w.Context(), id)
 	w.must(err)
 	return status.Last.ID
 }
 
 func (w *world) tableInUse() string { return w.record("api", "Name").Params.Text("Value") }
 
-func (w *world) planAsOf(run string) *app.Change {
+func (w *world) planAsOf(run string) *prepare.Change {
 	w.Helper()
 	change, err := rig.Plan(w.Context(), w.app, rig.Request{AsOf: run})
 	w.must(err)
 	return change
 }
 
-func (w *world) planRollback(run string, undoUpdates bool) *app.Change {
+func (w *world) planRollback(run string, undoUpdates bool) *prepare.Change {
 	w.Helper()
 	change, err := rig.PlanRollback(w.Context(), w.app, run, undoUpdates)
 	w.must(err)
@@ -62,12 +63,12 @@ func (w *world) planRollback(run string, undoUpdates bool) *app.Change {
 }
 
 // eachWayBack runs a test for both commands that go back from a bad run to the good one before it.
-func eachWayBack(t *testing.T, test func(w *world, back func(good, bad string) *app.Change)) {
+func eachWayBack(t *testing.T, test func(w *world, back func(good, bad string) *prepare.Change)) {
 	t.Run("rollback", func(t *testing.T) {
-		inWorld(t, func(w *world) { test(w, func(_, bad string) *app.Change { return w.planRollback(bad, true) }) })
+		inWorld(t, func(w *world) { test(w, func(_, bad string) *prepare.Change { return w.planRollback(bad, true) }) })
 	})
 	t.Run("as-of", func(t *testing.T) {
-		inWorld(t, func(w *world) { test(w, func(good, _ string) *app.Change { return w.planAsOf(good) }) })
+		inWorld(t, func(w *world) { test(w, func(good, _ string) *prepare.Change { return w.planAsOf(good) }) })
 	})
 }
 
@@ -78,7 +79,7 @@ func (w *world) wantInUse(table string, tables int) {
 	}
 }
 
-func (w *world) wantItem(change *app.Change, id string, a action.Kind, why words.Code) *plan.Item {
+func (w *world) wantItem(change *prepare.Change, id string, a action.Kind, why words.Code) *plan.Item {
 	w.Helper()
 	it := change.Plan.Item(id, 0)
 	if it == nil || it.Action != a || !it.Why.Has(why) {
@@ -100,7 +101,7 @@ func TestGoingBackTakesARetainedTableBack(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+			eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
 				good := w.release("Carts", "id", standard)
 				first := w.tableInUse()
 				change := back(good, bad(w))
@@ -117,7 +118,7 @@ func TestGoingBackTakesARetainedTableBack(t *testing.T) {
 				if w.record("api", "Carts").Made() != nil {
 					w.Error("the table counts as created")
 				}
-				orphans, err := w.app.Orphans(w.Context(), app.OrphanQuery{})
+				orphans, err := w.app.Repair.Orphans(w.Context(), repair.OrphanQuery{})
 				w.must(err)
 				if len(orphans.Orphans) != 1 || orphans.Orphans[0].Physical == first {
 					w.Errorf("the orphans are %+v", orphans.Orphans)
@@ -172,7 +173,7 @@ func TestOnlyAProvenTableIsTakenBack(t *testing.T) {
 		"unreadable":      {why: words.KeptUnread},
 	} {
 		t.Run(name, func(t *testing.T) {
-			eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+			eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
 				good := w.release("Carts", "id", standard)
 				arn := w.record("api", "Carts").Output.Text("Arn")
 				bad := w.release("Baskets", "id", infrequent)
@@ -211,7 +212,7 @@ func TestOnlyWhatIsKnownToBeDeletedIsCalledSo(t *testing.T) {
 
 // S67
 func TestGoingBackReversesARenameThatCanThenBeRepeated(t *testing.T) {
-	eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+	eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		tables := func(first, second string) {
 			w.write("api", retainedTable(first, "id", standard), retainedTable(second, "id", infrequent), parameter("Name", "!Ref "+first))
 		}
@@ -324,7 +325,7 @@ func TestTheEarlierTemplateReturnsToTheReplacedTable(t *testing.T) {
 
 // S23
 func TestGoingBackReturnsToTheReplacedTableIfItsSuccessorIsGone(t *testing.T) {
-	eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+	eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		good := w.release("Carts", "id", standard)
 		first := w.tableInUse()
 		w.write("api", retainedTable("Carts", "sku", standard), parameter("Name", "!Ref Carts"))
@@ -362,7 +363,7 @@ func TestARollbackKeepsThePresentOutputOfAnotherStack(t *testing.T) {
 
 // S74
 func TestGoingBackFromAnotherStacksTableSaysWhatStaysBehind(t *testing.T) {
-	eachWayBack(t, func(w *world, back func(good, bad string) *app.Change) {
+	eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		good := w.release("Carts", "id", standard)
 		w.write("api", parameter("Name", "!ImportValue table"))
 		w.write("data", retainedTable("Carts", "id", standard)+"\nOutputs: {Table: {Value: !Ref Carts, Export: {Name: table}}}")

@@ -96,7 +96,7 @@ func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
 			w.deploy("api", "data:Role=api:Role")
 			back := w.planAsOf(before)
 			wantUncovered(w, back.Plan, "Role")
-			if next := w.app.AdviseOnPlan(w.Context(), back, "").Next; len(next) > 0 {
+			if next := w.app.Adviser.OnPlan(w.Context(), back, "").Next; len(next) > 0 {
 				w.Errorf("it suggests %q", next)
 			}
 		})

@@ -6,7 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -17,17 +18,17 @@ import (
 )
 
 // runUnderYes runs a part of a change with nothing but --yes.
-func (w *world) runUnderYes(change *app.Change, only ...string) app.Result {
+func (w *world) runUnderYes(change *prepare.Change, only ...string) runner.Result {
 	w.Helper()
 	grants := plan.Grants{}
 	grants.GiveAll(change.Plan, plan.GrantChange)
-	result, err := rig.Apply(w.Context(), w.app, change, rig.Consent{Approvals: grants.Approvals(change.Plan), Only: only}, app.Control{})
+	result, err := rig.Apply(w.Context(), w.app, change, rig.Consent{Approvals: grants.Approvals(change.Plan), Only: only}, prepare.Control{})
 	w.must(err)
 	return result
 }
 
 // wantNothingUnderYes checks that --yes alone neither sends a change nor lets go of a record.
-func (w *world) wantNothingUnderYes(change *app.Change, only ...string) {
+func (w *world) wantNothingUnderYes(change *prepare.Change, only ...string) {
 	w.Helper()
 	check := w.onlyTagging()
 	records := len(w.records(change.Plan.Stack.Name))

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/record"
@@ -63,23 +65,23 @@ func (w *world) write(stack string, resources ...string) {
 	w.writeFile(stack+".yaml", "Resources:\n  "+strings.Join(resources, "\n  ")+"\n")
 }
 
-func (w *world) tryPlan(stack string, moves ...string) (*app.Change, error) {
+func (w *world) tryPlan(stack string, moves ...string) (*prepare.Change, error) {
 	return rig.Plan(w.Context(), w.app, rig.Request{Target: stack, Moves: moves})
 }
 
-func (w *world) plan(stack string, moves ...string) *app.Change {
+func (w *world) plan(stack string, moves ...string) *prepare.Change {
 	w.Helper()
 	change, err := w.tryPlan(stack, moves...)
 	w.must(err)
 	return change
 }
 
-func (w *world) run(change *app.Change) (app.Result, error) {
+func (w *world) run(change *prepare.Change) (runner.Result, error) {
 	defer time.Sleep(time.Hour)
-	return rig.Apply(w.Context(), w.app, change, rig.Approved(change), app.Control{})
+	return rig.Apply(w.Context(), w.app, change, rig.Approved(change), prepare.Control{})
 }
 
-func (w *world) succeed(change *app.Change) {
+func (w *world) succeed(change *prepare.Change) {
 	w.Helper()
 	result, err := w.run(change)
 	w.must(err)
@@ -98,7 +100,7 @@ func (w *world) deploy(stack string, moves ...string) {
 }
 
 // wantSuggested checks the moves that a plan suggests. An uncertain one ends in "?".
-func (w *world) wantSuggested(change *app.Change, want ...string) {
+func (w *world) wantSuggested(change *prepare.Change, want ...string) {
 	w.Helper()
 	var got []string
 	for _, s := range change.Plan.Suggestions() {
@@ -112,7 +114,7 @@ func (w *world) wantSuggested(change *app.Change, want ...string) {
 	if !slices.Equal(got, want) {
 		w.Errorf("the plan suggests %q, want %q", got, want)
 	}
-	for _, line := range w.app.AdviseOnPlan(w.Context(), change, "").Next {
+	for _, line := range w.app.Adviser.OnPlan(w.Context(), change, "").Next {
 		if strings.Contains(line, "--move none") && slices.ContainsFunc(got, func(s string) bool { return strings.HasSuffix(s, "?") }) {
 			continue // Where several fit, that is the only command that a plan can name.
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
@@ -25,7 +25,7 @@ type world struct {
 	*testing.T
 	cloud   *awssim.Server
 	dir     string
-	request app.ReviewRequest
+	request handover.ReviewRequest
 }
 
 func inWorld(t *testing.T, story func(*world)) {
@@ -67,12 +67,12 @@ func (w *world) write(name, text string) string {
 }
 
 // review forecasts the request. Every test thereby shows that the cloud gets only reads, and that no store is made.
-func (w *world) review() (first, whole *app.Review) {
+func (w *world) review() (first, whole *handover.Review) {
 	w.Helper()
 	a := rig.NewApp(w.dir, w.cloud)
 	defer a.Close()
 	earlier := len(w.cloud.Log())
-	first, err := a.Review(w.Context(), w.request)
+	first, err := a.Handover.Review(w.Context(), w.request)
 	w.must(err)
 	whole, err = first.Compare(w.Context())
 	w.must(err)

@@ -9,7 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
@@ -29,7 +30,7 @@ func (s *session) approve(ctx context.Context, p proposal) error {
 		return err
 	}
 	err := p.Check()
-	if errors.Is(err, app.ErrNotApproved) && s.opt.Yes {
+	if errors.Is(err, runner.ErrNotApproved) && s.opt.Yes {
 		return s.explainNotApproved(err, p.HowToAllow())
 	}
 	if err != nil {
@@ -50,7 +51,7 @@ func (s *session) explainNotApproved(err error, flags string) error {
 	if s.interactive() {
 		return err
 	}
-	return app.Blocked("%w", err)
+	return workspace.Blocked("%w", err)
 }
 
 // askToLift gets the consent to a deploy that changes no resource, but lifts a guard.
@@ -65,7 +66,7 @@ func (s *session) askToLift(ctx context.Context, p *plan.Plan) error {
 }
 
 // checkScopeOfOnly checks --scope for a single stack. Those of an app were checked before their plans were shown.
-func (s *session) checkScopeOfOnly(p *app.Proposal) error {
+func (s *session) checkScopeOfOnly(p *runner.Proposal) error {
 	if p.Rollout.Selection.OfApp {
 		return nil
 	}
@@ -132,7 +133,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 		return nil
 	}
 	changes := shown.count(items)
-	listed := app.ShortList(s.typedNames(items))
+	listed := workspace.ShortList(s.typedNames(items))
 	risky := func(it *plan.Item) bool {
 		return it.CanRun() && slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return !g.Has(it.ID, need) && !covered.Has(it.ID, need) })
 	}
@@ -159,7 +160,7 @@ func (s *session) askForDeletes(ctx context.Context, p *plan.Plan, g plan.Grants
 		return nil
 	}
 	typed := s.typedNames(items)
-	question := fmt.Sprintf("Delete %s (%s)? This cannot be undone.", words.Count(len(items), "resource"), app.ShortList(typed))
+	question := fmt.Sprintf("Delete %s (%s)? This cannot be undone.", words.Count(len(items), "resource"), workspace.ShortList(typed))
 	all := typed[0]
 	if len(items) > 1 {
 		all = strconv.Itoa(len(items))

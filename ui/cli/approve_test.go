@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/ui/text/describe"
@@ -86,5 +86,5 @@ func TestOneQuestionShowsTheLossesOfAllVersions(t *testing.T) {
 }
 
 func proposalOf(p *plan.Plan, given plan.Grants) proposal {
-	return proposal{&app.Proposal{Plan: p, Given: given}, describe.NewReview(describe.Alone(p))}
+	return proposal{&runner.Proposal{Plan: p, Given: given}, describe.NewReview(describe.Alone(p))}
 }

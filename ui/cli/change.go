@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/words"
 )
@@ -15,7 +17,7 @@ import (
 // change plans, shows, approves and runs all stacks that the command line names as one. Stacks that can be planned only after others
 // have run get a further round, with its own review.
 func (s *session) change(ctx context.Context, verb string) error {
-	sel, err := s.selectStacks(ctx, verb, app.Use{})
+	sel, err := s.selectStacks(ctx, verb, prepare.Use{})
 	if err != nil {
 		return err
 	}
@@ -43,7 +45,7 @@ func (s *session) change(ctx context.Context, verb string) error {
 
 // reportUnplanned gives each stack that could not be planned its reply. It returns an error that is of no stack.
 func (s *session) reportUnplanned(sel *selection, err error) error {
-	unplanned, ok := errors.AsType[*app.UnplannedError](err)
+	unplanned, ok := errors.AsType[*prepare.UnplannedError](err)
 	if !ok {
 		return err
 	}
@@ -55,7 +57,7 @@ func (s *session) reportUnplanned(sel *selection, err error) error {
 
 // apply shows plans, has them approved, and runs them. Those that were already reviewed get only their heading.
 // It returns the stacks that need a new plan first, or nil.
-func (s *session) apply(ctx context.Context, sel *selection, r *app.Rollout, reviewed bool) (*app.Selection, error) {
+func (s *session) apply(ctx context.Context, sel *selection, r *prepare.Rollout, reviewed bool) (*prepare.Selection, error) {
 	p, err := s.propose(ctx, r)
 	if err != nil {
 		return nil, s.reportRefusal(ctx, sel, r, p, err)
@@ -69,7 +71,7 @@ func (s *session) apply(ctx context.Context, sel *selection, r *app.Rollout, rev
 }
 
 // applyAlone is apply for plans that no command line has selected.
-func (s *session) applyAlone(ctx context.Context, r *app.Rollout, reviewed bool) error {
+func (s *session) applyAlone(ctx context.Context, r *prepare.Rollout, reviewed bool) error {
 	sel := newSelection(r.Selection)
 	defer s.endStacks(sel)
 	rest, err := s.apply(ctx, sel, r, reviewed)
@@ -80,11 +82,11 @@ func (s *session) applyAlone(ctx context.Context, r *app.Rollout, reviewed bool)
 }
 
 // propose applies the flags to the plans. It asks nothing.
-func (s *session) propose(ctx context.Context, r *app.Rollout) (*app.Proposal, error) {
+func (s *session) propose(ctx context.Context, r *prepare.Rollout) (*runner.Proposal, error) {
 	if err := s.checkScopes(r); err != nil {
 		return nil, err
 	}
-	p, err := s.app.Propose(ctx, r)
+	p, err := s.app.Runner.Propose(ctx, r)
 	if err != nil {
 		s.names = r.Bundle().Merged().Names()
 		return nil, err
@@ -97,7 +99,7 @@ func (s *session) propose(ctx context.Context, r *app.Rollout) (*app.Proposal, e
 }
 
 // checkScopes checks --scope for all stacks of an app before the first is changed. That of a single stack comes after its plan.
-func (s *session) checkScopes(r *app.Rollout) error {
+func (s *session) checkScopes(r *prepare.Rollout) error {
 	if !r.Selection.OfApp {
 		return nil
 	}
@@ -128,12 +130,12 @@ func (s *session) checkScopes(r *app.Rollout) error {
 
 // reportRefusal makes the reply for plans that did not run. p is nil if the flags do not fit the plans.
 // It returns the error unless the reply of the only stack has it.
-func (s *session) reportRefusal(ctx context.Context, sel *selection, r *app.Rollout, p *app.Proposal, why error) error {
+func (s *session) reportRefusal(ctx context.Context, sel *selection, r *prepare.Rollout, p *runner.Proposal, why error) error {
 	// The next command of a throwaway stack has the scope in the stack's name.
 	lacksScope := s.app.DestroysThrowaway() && s.app.Scope == ""
 	isAdvised := p != nil && (s.isRefusal(why) || lacksScope)
 	if isAdvised {
-		sel.result.Advice = s.app.AdviseOnRefusal(ctx, p.Parts[0].Change, p.Parts[0].Plan)
+		sel.result.Advice = s.app.Adviser.OnRefusal(ctx, p.Parts[0].Change, p.Parts[0].Plan)
 		s.rememberRefusal(ctx, r, why)
 	}
 	advice := sel.result.Advice
@@ -156,7 +158,7 @@ func (s *session) reportRefusal(ctx context.Context, sel *selection, r *app.Roll
 }
 
 // replyUnrun gives a stack its plan as the result, from which a script reads what is to approve.
-func (s *session) replyUnrun(sel *selection, step *app.Step, result any, why error) {
+func (s *session) replyUnrun(sel *selection, step *prepare.Step, result any, why error) {
 	s.forStack(sel, func() error {
 		s.rep.stack = step.Change.Plan.Stack.String()
 		s.rep.result = result
@@ -165,9 +167,9 @@ func (s *session) replyUnrun(sel *selection, step *app.Step, result any, why err
 }
 
 // rememberRefusal has the store keep what was asked for, so that status can repeat it.
-func (s *session) rememberRefusal(ctx context.Context, r *app.Rollout, why error) {
+func (s *session) rememberRefusal(ctx context.Context, r *prepare.Rollout, why error) {
 	for _, step := range r.Planned() {
-		if err := s.app.Refuse(ctx, step.Change, why); err != nil {
+		if err := s.app.Runner.Refuse(ctx, step.Change, why); err != nil {
 			s.note("%s", words.RefusalNotRecorded.With(err))
 		}
 	}
@@ -176,6 +178,6 @@ func (s *session) rememberRefusal(ctx context.Context, r *app.Rollout, why error
 // isRefusal reports whether an unattended run was refused for what it would do. A person who says no needs no advice.
 func (s *session) isRefusal(err error) bool {
 	isUnattended := s.opt.Yes && s.watching == nil
-	isRefused := app.ExitCode(err) == deploy.ExitBlocked || errors.Is(err, app.ErrNotApproved)
+	isRefused := workspace.ExitCode(err) == deploy.ExitBlocked || errors.Is(err, runner.ErrNotApproved)
 	return isUnattended && isRefused
 }

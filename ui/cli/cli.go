@@ -21,6 +21,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/names"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
@@ -30,7 +31,7 @@ import (
 
 // App is what the commands need from outside. Package main provides it.
 type App struct {
-	app.Env
+	workspace.Env
 	Build          Build
 	Stdin          io.Reader
 	Stdout, Stderr io.Writer
@@ -86,8 +87,8 @@ type session struct {
 func (a *App) newSession() *session {
 	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), notes: &noteWriter{stderr: a.Stderr}}
 	s.interrupt = &interrupts{stderr: s.notes}
-	s.app = &app.App{Env: a.Env, Options: app.Options{ReadOnly: true}, Notify: s.notify,
-		Tracer: trace.New(a.Build.Version)}
+	s.app = app.New(&workspace.Workspace{Env: a.Env, Options: workspace.Options{ReadOnly: true}, Notify: s.notify,
+		Tracer: trace.New(a.Build.Version)})
 	return s
 }
 
@@ -127,7 +128,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 func (s *session) page() text.Page {
 	return text.Page{
 		Width: s.Terminal.Width, Words: s.plain, Color: s.usesColor(), All: s.opt.all, Brief: s.isBrief(),
-		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants, RunsWhole: s.app.RunsWhole,
+		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants, RunsWhole: s.app.Runner.RunsWhole,
 	}
 }
 

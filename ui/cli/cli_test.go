@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/params"
 )
@@ -61,6 +61,6 @@ func TestTheSearchForAFreeFolderEndsAtAnError(t *testing.T) {
 // testSession reads the given input and collects all output.
 func testSession(input string, width int) (*session, *strings.Builder) {
 	out := &strings.Builder{}
-	a := &App{Env: app.Env{Clock: deploy.WallClock()}, Stdin: strings.NewReader(input), Stdout: out, Stderr: out, Terminal: Terminal{Width: width}}
+	a := &App{Env: workspace.Env{Clock: deploy.WallClock()}, Stdin: strings.NewReader(input), Stdout: out, Stderr: out, Terminal: Terminal{Width: width}}
 	return a.newSession(), out
 }

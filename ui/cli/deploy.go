@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -68,7 +68,7 @@ func checkManner(o command.Run) error {
 
 // checkSource stops the deploy of a stack that belongs to another source, unless the user names the stack: by flag, or when asked.
 func (s *session) checkSource(ctx context.Context, p *plan.Plan) error {
-	refused := s.app.CheckSource(p)
+	refused := s.app.Selector.CheckSource(p)
 	if refused == nil || s.opt.Yes {
 		return refused
 	}
@@ -76,7 +76,7 @@ func (s *session) checkSource(ctx context.Context, p *plan.Plan) error {
 }
 
 // checkSources is checkSource for all stacks of an app.
-func (s *session) checkSources(ctx context.Context, r *app.Rollout) error {
+func (s *session) checkSources(ctx context.Context, r *prepare.Rollout) error {
 	for _, step := range r.Planned() {
 		if err := s.checkSource(ctx, step.Change.Plan); err != nil {
 			return err

@@ -3,7 +3,8 @@ package cli
 import (
 	"context"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -34,7 +35,7 @@ type driftJSON struct {
 }
 
 func (s *session) drift(ctx context.Context, id record.StackID) error {
-	d, next, err := s.app.Drift(ctx, id)
+	d, next, err := s.app.Repair.Drift(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -70,7 +71,7 @@ type acceptedJSON struct {
 // acceptDrift shows what it accepts first, so that a log has the values.
 func (s *session) acceptDrift(ctx context.Context, d *plan.Drift) error {
 	s.rep.text = s.page().Accepting(d)
-	r, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.AcceptDrift(ctx, d, ctl) })
+	r, err := s.execute(func(ctl prepare.Control) (runner.Result, error) { return s.app.Repair.AcceptDrift(ctx, d, ctl) })
 	if r.Execution != "" {
 		s.rep.result = acceptedJSON{d, r.Outcome}
 	}

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -47,17 +49,17 @@ func (s *session) export(ctx context.Context) error {
 		return errors.New("export takes a STACK, or the folder of an app")
 	}
 	s.app.ReadOnly = s.opt.dryRun
-	sel, err := s.selectStacks(ctx, command.Export, app.Use{})
+	sel, err := s.selectStacks(ctx, command.Export, prepare.Use{})
 	if err != nil {
 		return err
 	}
-	if err := s.app.OrderExports(ctx, sel.Selection); err != nil || len(sel.Members) == 0 {
+	if err := s.app.Handover.OrderExports(ctx, sel.Selection); err != nil || len(sel.Members) == 0 {
 		return err
 	}
 	exports, ready := s.reviewExports(ctx, sel)
 	if s.opt.dryRun || !ready {
 		if len(exports) == len(sel.Members) {
-			s.adviseOnExports(sel, s.app.AdviseOnExports(sel.Selection, exports))
+			s.adviseOnExports(sel, s.app.Handover.AdviseOnExports(sel.Selection, exports))
 		}
 		s.endStacks(sel)
 		return nil
@@ -70,7 +72,7 @@ func (s *session) export(ctx context.Context) error {
 }
 
 // reviewExports shows all stacks before any of them runs. ready is set if none has an obstacle.
-func (s *session) reviewExports(ctx context.Context, sel *selection) (exports []*app.Export, ready bool) {
+func (s *session) reviewExports(ctx context.Context, sel *selection) (exports []*handover.Export, ready bool) {
 	ready = true
 	for _, m := range sel.Members {
 		exit := s.forStack(sel, func() error {
@@ -78,7 +80,9 @@ func (s *session) reviewExports(ctx context.Context, sel *selection) (exports []
 			if err := s.checkScope(m.ID.Scope); err != nil {
 				return err
 			}
-			e, err := withParameters(ctx, s, func() (*app.Export, error) { return s.app.PlanExport(ctx, sel.Selection, m, s.opt.dryRun) })
+			e, err := withParameters(ctx, s, func() (*handover.Export, error) {
+				return s.app.Handover.PlanExport(ctx, sel.Selection, m, s.opt.dryRun)
+			})
 			if err != nil {
 				return err
 			}
@@ -106,16 +110,16 @@ func (s *session) approveExports(ctx context.Context, sel *selection) error {
 }
 
 // runExports stops at the first stack that does not get through, since the later ones may use its exports.
-func (s *session) runExports(ctx context.Context, sel *selection, exports []*app.Export) error {
+func (s *session) runExports(ctx context.Context, sel *selection, exports []*handover.Export) error {
 	defer s.endStacks(sel)
 	for i, e := range exports {
 		isLast := i+1 == len(exports)
 		exit := s.forStack(sel, func() error {
 			s.rep.stack = e.Member.ID.String()
-			_, err := s.execute(func(ctl app.Control) (app.Result, error) {
-				r, err := s.app.Export(ctx, e, ctl, exports[i+1:]...)
+			_, err := s.execute(func(ctl prepare.Control) (runner.Result, error) {
+				r, err := s.app.Handover.Export(ctx, e, ctl, exports[i+1:]...)
 				if !sel.OfApp && r.Exit == deploy.ExitDone {
-					r.Advice = s.app.ProveExports(sel.Selection, exports)
+					r.Advice = s.app.Handover.ProveExports(sel.Selection, exports)
 				}
 				if r.Exit != deploy.ExitDone && !isLast {
 					sel.result.Advice = r.Advice
@@ -131,12 +135,12 @@ func (s *session) runExports(ctx context.Context, sel *selection, exports []*app
 			return nil
 		}
 		if len(sel.result.Next) == 0 { // A run that could not begin has no advice.
-			s.adviseOnExports(sel, s.app.AdviseOnExports(sel.Selection, exports[i:]))
+			s.adviseOnExports(sel, s.app.Handover.AdviseOnExports(sel.Selection, exports[i:]))
 		}
 		return notStarted(exit, sel.Members[i+1:])
 	}
 	if sel.OfApp {
-		s.adviseOnExports(sel, s.app.ProveExports(sel.Selection, exports))
+		s.adviseOnExports(sel, s.app.Handover.ProveExports(sel.Selection, exports))
 	}
 	return nil
 }
@@ -144,7 +148,7 @@ func (s *session) runExports(ctx context.Context, sel *selection, exports []*app
 func (s *session) adviseOnExports(sel *selection, advice command.Advice) {
 	s.rep.text += s.page().Advice(advice)
 	sel.result.Advice = advice
-	if e, isReview := s.rep.result.(*app.Export); isReview {
+	if e, isReview := s.rep.result.(*handover.Export); isReview {
 		e.Advice = advice
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/plan"
@@ -20,7 +20,7 @@ import (
 // options are the values of the flags. Those that a command does not take keep their defaults.
 type options struct {
 	command.Invocation
-	orphans app.OrphanQuery
+	orphans repair.OrphanQuery
 
 	file     string // of --template-file
 	force    bool

@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -53,9 +53,9 @@ func (s *session) planToDraw(ctx context.Context) (*plan.Plan, error) {
 		if inv.Stack != "" || len(inv.Parameters) > 0 {
 			s.note("--stack and --parameters have no effect on a saved plan")
 		}
-		return s.app.LoadPlan(ctx, inv.Targets[0])
+		return s.app.Ledger.LoadPlan(ctx, inv.Targets[0])
 	}
-	sel, err := s.selectStacks(ctx, command.Plan, app.Use{OneTemplate: true})
+	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{OneTemplate: true})
 	if err != nil {
 		return nil, err
 	}

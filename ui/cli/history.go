@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
 	"reclaim/engine/diff"
 	"reclaim/engine/follow"
 	"reclaim/engine/model/record"
@@ -58,7 +58,7 @@ func runToJSON(e *record.Execution) *runJSON {
 
 // history also takes a run without its stack, since a run's ID is unique in the store.
 func (s *session) history(ctx context.Context) error {
-	if id, err := s.app.FindRun(ctx, s.arg(0)); err == nil && len(s.args) == 1 {
+	if id, err := s.app.Ledger.FindRun(ctx, s.arg(0)); err == nil && len(s.args) == 1 {
 		s.args = []string{id.String(), s.arg(0)}
 	}
 	err := onInferredStack((*session).stackHistory)(s, ctx)
@@ -75,7 +75,7 @@ func (s *session) releases(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	releases, err := s.app.Releases(ctx, stacks)
+	releases, err := s.app.Ledger.Releases(ctx, stacks)
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (s *session) releases(ctx context.Context) error {
 }
 
 func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
-	h, err := s.app.History(ctx, id)
+	h, err := s.app.Ledger.History(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	if i < 0 {
 		return fmt.Errorf("no run %s in %s. Next: %s", run, id, s.app.Line("history", h.Name))
 	}
-	past, err := s.app.Past(ctx, h.Runs[i])
+	past, err := s.app.Ledger.Past(ctx, h.Runs[i])
 	if err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ type taskJSON struct {
 	Changes []*diff.Field `json:"changes,omitempty"`
 }
 
-func timelineToJSON(past *app.Past) timelineJSON {
+func timelineToJSON(past *ledger.Past) timelineJSON {
 	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Review: describe.ReviewOfRun(past.Plan)})
 	j := timelineJSON{FromJournal: past.Retold, HasPlan: past.Plan != nil, LongestPath: lists.Map(story.Longest, (*follow.Task).Ref)}
 	if story.Cause != nil {

@@ -7,7 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -52,7 +55,7 @@ func (s *session) importStacks(ctx context.Context) error {
 		return err
 	}
 	s.app.ReadOnly = request.DryRun
-	set, err := s.app.PlanImport(ctx, request)
+	set, err := s.app.Handover.PlanImport(ctx, request)
 	if err != nil {
 		return err
 	}
@@ -67,13 +70,13 @@ func (s *session) importStacks(ctx context.Context) error {
 		s.reportImport(set, nil, command.Advice{})
 		return err
 	case !runs:
-		s.reportImport(set, nil, s.app.AdviseOnImport(ctx, set, nil))
+		s.reportImport(set, nil, s.app.Handover.AdviseOnImport(ctx, set, nil))
 		return nil
 	}
 	return s.runImport(ctx, set)
 }
 
-func (s *session) importRequest() (r app.ImportRequest, _ error) {
+func (s *session) importRequest() (r handover.ImportRequest, _ error) {
 	o := &s.opt
 	if o.cloudFormation == "" {
 		return r, errors.New("import takes --from-cloudformation STACK. To take over one resource: " +
@@ -84,22 +87,22 @@ func (s *session) importRequest() (r app.ImportRequest, _ error) {
 	if len(more) > 0 && slices.ContainsFunc(parameters, lacksValue) {
 		return r, errors.New("--parameters takes NAME=VALUE") // or the value, perhaps a secret, would be shown as a stack's name
 	}
-	r = app.ImportRequest{Targets: slices.Concat([]string{o.cloudFormation}, more), Context: o.Context, Folder: o.out,
+	r = handover.ImportRequest{Targets: slices.Concat([]string{o.cloudFormation}, more), Context: o.Context, Folder: o.out,
 		DryRun: o.dryRun, KeepStack: o.keepStack, IgnoreCloudFormation: o.IgnoreCloudFormation}
-	r.ImportFlags = app.ImportFlags{Parameters: parameters, Attributes: o.attributes, AllowDrift: o.allowDrift, AllowUnguarded: o.Unguarded}
+	r.ImportFlags = handover.ImportFlags{Parameters: parameters, Attributes: o.attributes, AllowDrift: o.allowDrift, AllowUnguarded: o.Unguarded}
 	return r, nil
 }
 
 // approveImport asks once for all stacks. The answer for a single one is its name.
-func (s *session) approveImport(ctx context.Context, set *app.ImportSet) error {
+func (s *session) approveImport(ctx context.Context, set *handover.ImportSet) error {
 	scopes := set.Scopes()
 	if len(scopes) > 1 && s.app.Scope == "" && !s.interactive() {
 		return noTerminal("--yes --scope " + strings.Join(lists.Map(scopes, resource.Scope.String), ","))
 	}
-	names := lists.Map(set.Open(), func(im *app.Import) string { return im.Stack.Name })
-	question := "Take " + app.ShortList(names) + " over from CloudFormation?"
+	names := lists.Map(set.Open(), func(im *handover.Import) string { return im.Stack.Name })
+	question := "Take " + workspace.ShortList(names) + " over from CloudFormation?"
 	if !set.LetsGo() {
-		question = "Take " + app.ShortList(names) + " on trial? CloudFormation deletes nothing."
+		question = "Take " + workspace.ShortList(names) + " on trial? CloudFormation deletes nothing."
 	}
 	answer := "yes"
 	if len(names) == 1 {
@@ -108,18 +111,18 @@ func (s *session) approveImport(ctx context.Context, set *app.ImportSet) error {
 	return s.requireYes(ctx, scopes[0], question, answer)
 }
 
-func (s *session) runImport(ctx context.Context, set *app.ImportSet) error {
+func (s *session) runImport(ctx context.Context, set *handover.ImportSet) error {
 	output, err := s.openRunOutput()
 	if err != nil {
 		return err
 	}
 	stop := s.interrupt.graceful()
-	results, err := s.app.Import(ctx, set, func(label string) app.Control { return app.Control{Sink: output.sink(label), Stop: stop} })
+	results, err := s.app.Handover.Import(ctx, set, func(label string) prepare.Control { return prepare.Control{Sink: output.sink(label), Stop: stop} })
 	s.interrupt.reset()
 	closeErr := output.close()
 	var advice command.Advice
 	if err == nil { // An error has its own next step.
-		advice = s.app.AdviseOnImport(ctx, set, results)
+		advice = s.app.Handover.AdviseOnImport(ctx, set, results)
 	}
 	s.reportImport(set, results, advice)
 	s.fail(closeErr)
@@ -127,7 +130,7 @@ func (s *session) runImport(ctx context.Context, set *app.ImportSet) error {
 }
 
 // reportImport makes the reply of each stack: how its runs have ended, or else its review.
-func (s *session) reportImport(set *app.ImportSet, results app.ImportResults, advice command.Advice) {
+func (s *session) reportImport(set *handover.ImportSet, results handover.ImportResults, advice command.Advice) {
 	sel := newSelection(set.Selection)
 	sel.result.Advice = advice
 	for _, im := range set.Stacks {
@@ -147,7 +150,7 @@ func (s *session) reportImport(set *app.ImportSet, results app.ImportResults, ad
 	s.rep.text += s.page().Advice(advice)
 }
 
-func (s *session) replyWithImport(im *app.Import, r *app.Result, needsHeading bool) error {
+func (s *session) replyWithImport(im *handover.Import, r *runner.Result, needsHeading bool) error {
 	if !im.Stack.IsZero() {
 		s.rep.stack = im.Stack.String()
 	}

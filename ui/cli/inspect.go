@@ -48,7 +48,7 @@ func (s *session) inspect(ctx context.Context) error {
 		return err
 	}
 	if name != "" { // It comes last, so that a slow team store does not hold up the diagnosis.
-		defer s.app.WarnIfExporting(ctx, cfn.NameOf(name))
+		defer s.app.Adviser.WarnIfExporting(ctx, cfn.NameOf(name))
 	}
 	if s.interactive() && !s.plain && !s.opt.detailedExit {
 		err := s.openScreen(ctx, tui.Options{Inspect: &tui.Inspect{Env: env, Stack: name, Orphans: s.opt.inspectOrphans}})
@@ -108,7 +108,7 @@ func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string
 	s.rep.result = inspectionJSON{in.Diagnosis, found}
 	s.noteTrouble(in.IsStuck() || found.HasDrift())
 	s.noteFailedReads(in.FailedReads(found))
-	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.DryImportLine(in.Stack)))
+	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.Adviser.DryImportLine(in.Stack)))
 	return nil
 }
 

@@ -25,7 +25,7 @@ func (s *session) appInvocation(verb string) (command.Invocation, error) {
 	inv := s.invocation(verb)
 	ofApp := inv
 	ofApp.Targets, ofApp.Parameters = splitParameters(inv.Targets, inv.Parameters, assigns)
-	if s.opt.file != "" || !s.app.NamesApp(ofApp) {
+	if s.opt.file != "" || !s.app.Selector.NamesApp(ofApp) {
 		return inv, nil
 	}
 	if slices.Contains(lists.Map(ofApp.Parameters, assigns), false) {

@@ -7,7 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -19,7 +20,7 @@ import (
 )
 
 func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
-	stacks, err := s.app.Stacks(ctx)
+	stacks, err := s.app.Ledger.Stacks(ctx)
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		return nil, err
 	}
@@ -40,7 +41,7 @@ func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
 	return entries, nil
 }
 
-func stackLabel(stack *app.Status) string {
+func stackLabel(stack *ledger.Status) string {
 	label := "stack " + stack.ID.String()
 	if n := len(stack.Uncertain); n > 0 {
 		label += fmt.Sprintf(", %d uncertain", n)
@@ -57,16 +58,16 @@ func stackLabel(stack *app.Status) string {
 }
 
 func (s *session) templatesMenu(ctx context.Context) (entries []entry, _ error) {
-	templates, err := s.app.Templates(ctx)
+	templates, err := s.app.Selector.Templates(ctx)
 	if len(templates) == 0 {
 		s.printf("This folder has no template. To see an example, run: %s", s.app.Line("demo", "--plain"))
 	}
 	for _, whole := range project.Apps(templates) {
-		entries = append(entries, entry{"plan all stacks of " + whole.Path, s.openNamed(s.app.PlanOfFound(whole.Path, ""))})
+		entries = append(entries, entry{"plan all stacks of " + whole.Path, s.openNamed(s.app.Planner.PlanOfFound(whole.Path, ""))})
 	}
 	for _, t := range lists.Filter(templates, func(t project.Template) bool { return !t.IsApp() }) {
 		label := fmt.Sprintf("plan %s, %s", cmp.Or(t.Stack, t.Path), words.Count(t.Resources, "resource"))
-		entries = append(entries, entry{label, s.openNamed(s.app.PlanOfFound(t.Path, t.Stack))})
+		entries = append(entries, entry{label, s.openNamed(s.app.Planner.PlanOfFound(t.Path, t.Stack))})
 	}
 	return entries, err
 }
@@ -119,7 +120,7 @@ func (s *session) orphanEntry(o orphanJSON) entry {
 		return entry{describe.Resolution(action.Kind(to)).Row, s.backAfter(resolve)}
 	})
 	return entry{fmt.Sprintf("resolve %s, version %d", o.Label(), o.Gen), s.submenu(func(context.Context) ([]entry, error) {
-		s.rep.text = s.page().Orphans([]app.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)
+		s.rep.text = s.page().Orphans([]repair.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)
 		return answers, nil
 	})}
 }

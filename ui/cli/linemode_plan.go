@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -15,7 +15,7 @@ import (
 
 func (s *session) openNamed(inv command.Invocation) step {
 	return func(ctx context.Context) error {
-		r, err := asking(ctx, s, func() (*app.Rollout, error) { return s.app.Open(ctx, inv) })
+		r, err := asking(ctx, s, func() (*prepare.Rollout, error) { return s.app.Planner.Open(ctx, inv) })
 		if err != nil {
 			return err
 		}
@@ -29,29 +29,29 @@ func (s *session) openLastDeploy(id record.StackID) step {
 		if err != nil {
 			return err
 		}
-		return s.submenu((&planMenu{session: s, rollout: app.Alone(c, command.Invocation{})}).entries)(ctx)
+		return s.submenu((&planMenu{session: s, rollout: prepare.Alone(c, command.Invocation{})}).entries)(ctx)
 	}
 }
 
 // lastDeployPlan plans again unless the stack's current plan is of a deploy that was not cut off.
-func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*app.Change, error) {
-	p, err := s.app.CurrentPlan(ctx, id)
+func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*prepare.Change, error) {
+	p, err := s.app.Ledger.CurrentPlan(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	if p != nil && p.Verb == plan.VerbDeploy {
-		if run, err := s.app.RunOf(ctx, p); run == nil || !run.Ended.IsZero() {
-			return &app.Change{Plan: p}, err
+		if run, err := s.app.Ledger.RunOf(ctx, p); run == nil || !run.Ended.IsZero() {
+			return &prepare.Change{Plan: p}, err
 		}
 	}
-	return withParameters(ctx, s, func() (*app.Change, error) { return s.app.PlanStack(ctx, id) })
+	return withParameters(ctx, s, func() (*prepare.Change, error) { return s.app.Planner.PlanStack(ctx, id) })
 }
 
 // A planMenu stays with its own plans, whatever others plan meanwhile.
 type planMenu struct {
 	*session
-	rollout *app.Rollout
-	shown   *app.Rollout // repeating the plans would scroll an error or a result away
+	rollout *prepare.Rollout
+	shown   *prepare.Rollout // repeating the plans would scroll an error or a result away
 }
 
 func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
@@ -66,7 +66,7 @@ func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
 		{"one resource in full", func(ctx context.Context) error { return m.showItem(ctx, r.Bundle().Merged()) }},
 	}
 	for _, e := range parts {
-		run, err := m.app.RunOf(ctx, e.Plan)
+		run, err := m.app.Ledger.RunOf(ctx, e.Plan)
 		if run != nil {
 			m.printf("This plan was applied by run %s. Refresh to plan again.", run.ID)
 			return entries, nil
@@ -87,7 +87,7 @@ func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
 
 func (m *planMenu) replan(more command.Once) step {
 	return func(ctx context.Context) error {
-		fresh, err := asking(ctx, m.session, func() (*app.Rollout, error) { return m.app.Replan(ctx, m.rollout, more) })
+		fresh, err := asking(ctx, m.session, func() (*prepare.Rollout, error) { return m.app.Planner.Replan(ctx, m.rollout, more) })
 		if err == nil {
 			m.rollout = fresh
 		}
@@ -104,7 +104,7 @@ func (m *planMenu) deployShown(ctx context.Context) error {
 			}
 			return m.replan(command.Once{})(ctx)
 		}
-		bound, err := withParameters(ctx, m.session, func() (*app.Change, error) { return m.app.Bind(ctx, step.Change) })
+		bound, err := withParameters(ctx, m.session, func() (*prepare.Change, error) { return m.app.Planner.Bind(ctx, step.Change) })
 		if err != nil {
 			return err
 		}
@@ -117,7 +117,7 @@ func (m *planMenu) deployShown(ctx context.Context) error {
 }
 
 func (s *session) reportSince(ctx context.Context, p *plan.Plan) error {
-	since, err := s.app.ChangedSince(ctx, p)
+	since, err := s.app.Ledger.ChangedSince(ctx, p)
 	if since.Edited {
 		s.printf("The template was edited after this plan. Refresh to see the edit.")
 	}

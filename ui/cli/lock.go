@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -15,13 +15,13 @@ import (
 var lockCommand = spec{use: "lock", short: "Show or clear a stack's lock", subcommands: []spec{lockShowCommand, lockClearCommand}}
 
 type lockedJSON struct {
-	Lock *app.Lock `json:"hold"`
-	Next []string  `json:"next"`
+	Lock *workspace.Lock `json:"hold"`
+	Next []string        `json:"next"`
 }
 
 type clearedJSON struct {
-	Removed *app.Lock `json:"removed"`
-	Lock    *app.Lock `json:"hold"` // the stack's lock afterwards
+	Removed *workspace.Lock `json:"removed"`
+	Lock    *workspace.Lock `json:"hold"` // the stack's lock afterwards
 }
 
 var lockShowCommand = spec{
@@ -34,8 +34,8 @@ var lockShowCommand = spec{
 func (s *session) lockShow(ctx context.Context) error {
 	typed := s.arg(0)
 	locks, err := s.app.Locks(ctx, typed)
-	if bad, ok := errors.AsType[*app.UnreadableLockError](err); ok {
-		return app.WithExit(deploy.ExitLocked, fmt.Errorf("%w. Next: %s", bad, s.app.Line("lock", "clear", bad.Stack.String())))
+	if bad, ok := errors.AsType[*workspace.UnreadableLockError](err); ok {
+		return workspace.WithExit(deploy.ExitLocked, fmt.Errorf("%w. Next: %s", bad, s.app.Line("lock", "clear", bad.Stack.String())))
 	}
 	switch {
 	case err != nil:
@@ -79,7 +79,7 @@ func (s *session) lockClear(ctx context.Context) error {
 	run := s.arg(0)
 	force := s.opt.force
 	locks, err := s.app.Locks(ctx, run)
-	if bad, ok := errors.AsType[*app.UnreadableLockError](err); ok {
+	if bad, ok := errors.AsType[*workspace.UnreadableLockError](err); ok {
 		s.rep.stack = bad.Stack.String()
 		if err := s.confirmClear(ctx, force, bad.Error()+". Its run may still be changing things", s.rep.stack); err != nil {
 			return err
@@ -89,7 +89,7 @@ func (s *session) lockClear(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(locks, func(l *app.Lock) bool { return l.Execution == run })
+	i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run })
 	if i < 0 && len(locks) == 1 {
 		return fmt.Errorf("%s is locked: name the run, not the stack. Next: %s", locks[0].Stack, s.app.Line("lock", "clear", locks[0].Execution))
 	}
@@ -114,10 +114,10 @@ func (s *session) confirmClear(ctx context.Context, allowed bool, risk, name str
 		return nil
 	}
 	refused := fmt.Errorf("%s. The lock stays. Once you know that the run has ended: %s", risk, s.app.Line("lock", "clear", name, "--force"))
-	return s.require(ctx, risk+". Remove the lock anyway?", name, app.WithExit(deploy.ExitLocked, refused))
+	return s.require(ctx, risk+". Remove the lock anyway?", name, workspace.WithExit(deploy.ExitLocked, refused))
 }
 
-func (s *session) removeLock(ctx context.Context, id record.StackID, run string, lock *app.Lock) error {
+func (s *session) removeLock(ctx context.Context, id record.StackID, run string, lock *workspace.Lock) error {
 	left, err := s.app.ClearLock(ctx, id, run)
 	j := clearedJSON{Lock: left}
 	if err == nil && (left == nil || left.Execution != run) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -48,7 +48,7 @@ type orphansJSON struct {
 func (s *session) orphans(ctx context.Context) error {
 	list, err := s.findOrphans(ctx, s.opt.Stack)
 	if err == nil && s.opt.check {
-		err = cmp.Or(s.checkOrphans(ctx, list), s.app.ConfirmDeletes(ctx, list), s.app.FindDuplicates(ctx, list))
+		err = cmp.Or(s.checkOrphans(ctx, list), s.app.Repair.ConfirmDeletes(ctx, list), s.app.Repair.FindDuplicates(ctx, list))
 	}
 	if err != nil {
 		return err
@@ -57,7 +57,7 @@ func (s *session) orphans(ctx context.Context) error {
 	return nil
 }
 
-func (s *session) findOrphans(ctx context.Context, stack string) (*app.OrphanList, error) {
+func (s *session) findOrphans(ctx context.Context, stack string) (*repair.OrphanList, error) {
 	q := s.opt.orphans
 	typ, _ := s.Types.Find(q.Type)
 	q.Type = cmp.Or(typ, q.Type)
@@ -75,10 +75,10 @@ func (s *session) findOrphans(ctx context.Context, stack string) (*app.OrphanLis
 			return nil, err
 		}
 	}
-	return s.app.Orphans(ctx, q)
+	return s.app.Repair.Orphans(ctx, q)
 }
 
-func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
+func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
 	j := orphansJSON{Checked: checked, Orphans: []orphanJSON{}, Hidden: list.Hidden, Next: []string{},
 		Confirmed: list.Confirmed, Unconfirmed: len(list.Unconfirmed)}
 	for _, o := range list.Orphans {
@@ -93,9 +93,9 @@ func (s *session) reportOrphans(list *app.OrphanList, checked bool) {
 	if list.Stack.Name != "" {
 		s.rep.stack = list.Stack.String()
 	}
-	cleared := lists.Filter(list.Orphans, app.Orphan.Cleared)
+	cleared := lists.Filter(list.Orphans, repair.Orphan.Cleared)
 	s.rep.result = j
-	s.rep.text = s.page().Orphans(slices.DeleteFunc(list.Orphans, app.Orphan.Cleared), list.Hidden, j.Next)
+	s.rep.text = s.page().Orphans(slices.DeleteFunc(list.Orphans, repair.Orphan.Cleared), list.Hidden, j.Next)
 	s.rep.text += s.page().ClearedNotes(cleared, len(cleared) == len(j.Orphans)+j.Hidden+j.Unconfirmed)
 	if j.Confirmed > 0 {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
@@ -130,10 +130,10 @@ func orphanStatuses() (out []string) {
 
 const progressInterval = 5 * time.Second
 
-func (s *session) checkOrphans(ctx context.Context, list *app.OrphanList) error {
+func (s *session) checkOrphans(ctx context.Context, list *repair.OrphanList) error {
 	s.note("checking AWS")
 	last := time.Now()
-	return s.app.CheckOrphans(ctx, list, func(done int) {
+	return s.app.Repair.CheckOrphans(ctx, list, func(done int) {
 		if time.Since(last) >= progressInterval {
 			s.note("checked %d of %d", done, len(list.Orphans))
 			last = time.Now()

@@ -6,7 +6,10 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -42,7 +45,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 		return err
 	}
 	id := list.Orphans[0].ID
-	i := slices.IndexFunc(list.Orphans, func(one app.Orphan) bool { return one.Tombstone == nil })
+	i := slices.IndexFunc(list.Orphans, func(one repair.Orphan) bool { return one.Tombstone == nil })
 	if i < 0 {
 		return s.resolveNotes(ctx, list, to)
 	}
@@ -61,7 +64,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 }
 
 // findOrphan returns the record and notes of one version of a resource.
-func (s *session) findOrphan(ctx context.Context, stack, name string) (*app.OrphanList, error) {
+func (s *session) findOrphan(ctx context.Context, stack, name string) (*repair.OrphanList, error) {
 	stackID, err := s.stack(ctx, stack)
 	if err == nil {
 		err = s.app.CheckUnlocked(ctx, stackID)
@@ -77,14 +80,14 @@ func (s *session) findOrphan(ctx context.Context, stack, name string) (*app.Orph
 	if err != nil {
 		return nil, err
 	}
-	other := func(one app.Orphan) bool {
+	other := func(one repair.Orphan) bool {
 		otherVersion := s.opt.gen > 0 && one.Gen != s.opt.gen
 		return one.ID != id || otherVersion
 	}
 	list.Orphans = slices.DeleteFunc(list.Orphans, other)
 	if len(list.Orphans) == 0 { // it may be the duplicate of a late request, which only AWS can tell
 		list.Late = slices.DeleteFunc(list.Late, other)
-		err = s.app.FindDuplicates(ctx, list)
+		err = s.app.Repair.FindDuplicates(ctx, list)
 	}
 	if len(list.Orphans) == 0 {
 		list.Orphans = slices.DeleteFunc(list.Unconfirmed, other)
@@ -94,38 +97,40 @@ func (s *session) findOrphan(ctx context.Context, stack, name string) (*app.Orph
 		return nil, err
 	case len(list.Orphans) == 0:
 		return nil, fmt.Errorf("%s is not an orphan of %s. Next: %s", id, list.Stack, s.app.Line("orphans", "--stack", list.Stack.String()))
-	case slices.ContainsFunc(list.Orphans, func(one app.Orphan) bool { return one.Gen != list.Orphans[0].Gen }):
+	case slices.ContainsFunc(list.Orphans, func(one repair.Orphan) bool { return one.Gen != list.Orphans[0].Gen }):
 		return nil, fmt.Errorf("%s has several versions. Choose one with --gen", id)
 	}
 	return list, nil
 }
 
 // resolveOrphanName returns the logical ID that a name means, and resolves the flags that approve its delete.
-func (s *session) resolveOrphanName(list *app.OrphanList, name string) (string, error) {
+func (s *session) resolveOrphanName(list *repair.OrphanList, name string) (string, error) {
 	all := slices.Concat(list.Orphans, list.Late, list.Unconfirmed)
 	if len(all) == 0 {
 		return name, nil
 	}
 	s.names = all[0].Names
-	isOrphan := func(id string) bool { return slices.ContainsFunc(all, func(o app.Orphan) bool { return o.ID == id }) }
+	isOrphan := func(id string) bool {
+		return slices.ContainsFunc(all, func(o repair.Orphan) bool { return o.ID == id })
+	}
 	id, err := s.names.Resolve(name, isOrphan)
 	if err != nil {
 		return "", err
 	}
-	return id, app.ResolveNames(&s.opt.Invocation, s.names, func(other string, _ plan.Grant) bool { return other == id })
+	return id, runner.ResolveNames(&s.opt.Invocation, s.names, func(other string, _ plan.Grant) bool { return other == id })
 }
 
-func (s *session) deleteOrphan(ctx context.Context, list *app.OrphanList, ref record.Ref) error {
-	c, err := s.app.PlanOrphanRemoval(ctx, list, ref)
+func (s *session) deleteOrphan(ctx context.Context, list *repair.OrphanList, ref record.Ref) error {
+	c, err := s.app.Repair.PlanOrphanRemoval(ctx, list, ref)
 	if err != nil {
 		return err
 	}
-	return s.applyAlone(ctx, app.Alone(c, s.opt.Invocation), false)
+	return s.applyAlone(ctx, prepare.Alone(c, s.opt.Invocation), false)
 }
 
 // resolveNotes answers for a resource of which the store has only notes.
-func (s *session) resolveNotes(ctx context.Context, list *app.OrphanList, to action.Kind) error {
-	check, err := s.app.CheckNotes(ctx, list.Orphans, to)
+func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to action.Kind) error {
+	check, err := s.app.Repair.CheckNotes(ctx, list.Orphans, to)
 	s.rep.text = s.page().Orphans(list.Orphans, 0, nil)
 	id := s.names.Typed(list.Orphans[0].ID)
 	approve := func(question string) error { return s.requireYes(ctx, list.Stack.Scope, question, id) }
@@ -143,12 +148,14 @@ func (s *session) resolveNotes(ctx context.Context, list *app.OrphanList, to act
 	if err := approve("Reclaim it as " + id + "?"); err != nil {
 		return err
 	}
-	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Restore(ctx, check.Found, to, ctl) })
+	_, err = s.execute(func(ctl prepare.Control) (runner.Result, error) {
+		return s.app.Repair.Restore(ctx, check.Found, to, ctl)
+	})
 	return err
 }
 
 // deleteNoted turns a note back into a record and deletes that. It asks first, so that a no leaves the note as it is.
-func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *recovery.Orphan) error {
+func (s *session) deleteNoted(ctx context.Context, list *repair.OrphanList, note *recovery.Orphan) error {
 	if err := s.checkUnattended(true, list.Stack.Scope, ""); err != nil {
 		return err
 	}
@@ -161,14 +168,14 @@ func (s *session) deleteNoted(ctx context.Context, list *app.OrphanList, note *r
 	case !s.interactive() && !allowed:
 		return noTerminal(command.Shell("--allow-delete", id))
 	case !s.interactive() && data != "" && !slices.Contains(s.opt.Losses, id):
-		return app.Blocked("deleting %s loses %s: add --allow-data-loss %s. Nothing was changed", id, data, command.Quote(id))
+		return workspace.Blocked("deleting %s loses %s: add --allow-data-loss %s. Nothing was changed", id, data, command.Quote(id))
 	case !allowed:
-		if err := s.require(ctx, "Delete "+note.Label()+"? This cannot be undone.", s.names.Typed(id), app.ErrNotApproved); err != nil {
+		if err := s.require(ctx, "Delete "+note.Label()+"? This cannot be undone.", s.names.Typed(id), runner.ErrNotApproved); err != nil {
 			return err
 		}
 		s.opt.Deletes = append(s.opt.Deletes, id)
 	}
-	r, err := s.app.Restore(ctx, note, action.Delete, app.Control{}) // unreported: "restore" reads like the opposite of a delete
+	r, err := s.app.Repair.Restore(ctx, note, action.Delete, prepare.Control{}) // unreported: "restore" reads like the opposite of a delete
 	if err != nil {
 		return err
 	}

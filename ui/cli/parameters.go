@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 )
@@ -17,7 +17,7 @@ func withParameters[T any](ctx context.Context, s *session, try func() (T, error
 	var asked string
 	for {
 		result, err := try()
-		missing, ok := errors.AsType[app.ParameterError](err)
+		missing, ok := errors.AsType[prepare.ParameterError](err)
 		if !ok || !attended {
 			return result, err
 		}
@@ -28,12 +28,12 @@ func withParameters[T any](ctx context.Context, s *session, try func() (T, error
 		if answer == "" {
 			return result, cmp.Or(askErr, err)
 		}
-		s.app.Supply(missing, answer)
+		s.app.Selector.Supply(missing, answer)
 		asked = missing.Name
 	}
 }
 
-func (s *session) askParameter(ctx context.Context, missing app.ParameterError) (string, error) {
+func (s *session) askParameter(ctx context.Context, missing prepare.ParameterError) (string, error) {
 	prompt := "Parameter " + clean.Clean(missing.Name+" of "+missing.Stack())
 	if missing.NoEcho {
 		return s.askSecret(ctx, prompt+" (hidden; empty cancels): ")
@@ -44,14 +44,14 @@ func (s *session) askParameter(ctx context.Context, missing app.ParameterError) 
 // asking plans. It asks for missing parameters, and for the project's consent if a template has macros.
 func asking[T any](ctx context.Context, s *session, makePlan func() (T, error)) (T, error) {
 	made, err := withParameters(ctx, s, makePlan)
-	question, needed := app.TransformQuestion(err)
+	question, needed := prepare.TransformQuestion(err)
 	if !needed {
 		return made, err
 	}
 	if err := s.require(ctx, question, "yes", err); err != nil {
 		return made, err
 	}
-	if err := s.app.AllowTransform(); err != nil {
+	if err := s.app.Selector.AllowTransform(); err != nil {
 		return made, err
 	}
 	return withParameters(ctx, s, makePlan)

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/action"
@@ -59,24 +59,24 @@ func (s *session) plan(ctx context.Context) error {
 	if err := cmp.Or(checkManner(s.opt.Run), checkOverwrite("--out", s.opt.out, asset.IsPlanFile)); err != nil { // before the work of planning
 		return err
 	}
-	sel, err := s.selectStacks(ctx, command.Plan, app.Use{})
+	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{})
 	if err != nil {
 		return err
 	}
 	r, err := s.planAsking(ctx, sel.Selection)
-	if _, ofStacks := errors.AsType[*app.UnplannedError](err); err != nil && !ofStacks {
+	if _, ofStacks := errors.AsType[*prepare.UnplannedError](err); err != nil && !ofStacks {
 		return err
 	}
 	return s.presentPlans(ctx, sel, r)
 }
 
 // planAsking plans some stacks, and asks for what they lack. It returns the rollout even if some could not be planned.
-func (s *session) planAsking(ctx context.Context, stacks *app.Selection) (*app.Rollout, error) {
-	return asking(ctx, s, func() (*app.Rollout, error) { return s.app.Plan(ctx, stacks) })
+func (s *session) planAsking(ctx context.Context, stacks *prepare.Selection) (*prepare.Rollout, error) {
+	return asking(ctx, s, func() (*prepare.Rollout, error) { return s.app.Planner.Plan(ctx, stacks) })
 }
 
 // presentPlans shows and writes the plans. One that could not be saved is shown too, since reading it needs no write access.
-func (s *session) presentPlans(ctx context.Context, sel *selection, r *app.Rollout) error {
+func (s *session) presentPlans(ctx context.Context, sel *selection, r *prepare.Rollout) error {
 	defer s.endStacks(sel)
 	file := s.opt.out
 	for _, step := range r.Steps {
@@ -103,7 +103,7 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *app.Rollo
 	if len(r.Planned()) < len(r.Steps) { // a file with some of the stacks would pass for the app
 		file = ""
 	}
-	_ = s.app.KeepAppPlan(r.Bundle()) // Planning needs no write access. Without the file, show says that it has no such plan.
+	_ = s.app.Planner.KeepAppPlan(r.Bundle()) // Planning needs no write access. Without the file, show says that it has no such plan.
 	if err := s.writePlan(file, func() ([]byte, error) { return plan.EncodeBundle(r.Bundle()) }); err != nil {
 		return err
 	}
@@ -121,12 +121,12 @@ func stackFile(file, path string) string {
 }
 
 // reportRollout prints the plans of several stacks. file is where they are written, or "".
-func (s *session) reportRollout(ctx context.Context, sel *selection, r *app.Rollout, file string) {
-	sel.result.Advice = s.app.AdviseOnRollout(ctx, r, file)
+func (s *session) reportRollout(ctx context.Context, sel *selection, r *prepare.Rollout, file string) {
+	sel.result.Advice = s.app.Adviser.OnRollout(ctx, r, file)
 	if len(sel.result.Next) == 0 {
 		dropAdviceOnPlans(sel.result.Stacks)
 	}
-	all := s.app.ReplanCommand(r) + " --all"
+	all := s.app.Adviser.ReplanCommand(r) + " --all"
 	if r.Selection.IsSaved() {
 		all = s.app.Line("show", file, "--all")
 	}
@@ -171,7 +171,7 @@ func (s *session) inOwnNames(ctx context.Context, r *describe.Review) {
 	}
 }
 
-func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *app.Rollout, file string) error {
+func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *prepare.Rollout, file string) error {
 	step := r.Steps[0]
 	next, err := s.keepPlan(ctx, step, file)
 	if err != nil {
@@ -182,34 +182,34 @@ func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *app.Ro
 		return err
 	}
 	sel.result.Advice = next
-	s.reportReview(s.reviewOf(ctx, describe.RolloutOf(r, r.Selected())), next, s.app.ShowAllCommand(step.Change))
+	s.reportReview(s.reviewOf(ctx, describe.RolloutOf(r, r.Selected())), next, s.app.Adviser.ShowAllCommand(step.Change))
 	return nil
 }
 
 // keepPlan checks the flags against a new plan, and writes it to a file unless that is "". It returns the commands to suggest.
-func (s *session) keepPlan(ctx context.Context, step *app.Step, file string) (next command.Advice, _ error) {
+func (s *session) keepPlan(ctx context.Context, step *prepare.Step, file string) (next command.Advice, _ error) {
 	c := step.Change
 	s.names = c.Plan.Names()
-	if err := s.app.CheckFlags(step); err != nil {
+	if err := s.app.Runner.CheckFlags(step); err != nil {
 		return next, err
 	}
 	if err := s.writePlan(file, func() ([]byte, error) { return plan.Encode(c.Plan) }); err != nil {
 		return next, err
 	}
-	return s.app.AdviseOnPlan(ctx, c, file), nil
+	return s.app.Adviser.OnPlan(ctx, c, file), nil
 }
 
-func (s *session) reportPlan(ctx context.Context, c *app.Change, next command.Advice) error {
+func (s *session) reportPlan(ctx context.Context, c *prepare.Change, next command.Advice) error {
 	p, err := s.replyWithPlan(c, next)
 	if err != nil {
 		return err
 	}
-	s.reportReview(s.reviewOf(ctx, describe.RolloutOfChange(c, p)), next, s.app.ShowAllCommand(c))
+	s.reportReview(s.reviewOf(ctx, describe.RolloutOfChange(c, p)), next, s.app.Adviser.ShowAllCommand(c))
 	return nil
 }
 
 // replyWithPlan sets all of the reply except its text. It returns the part of the plan that was asked for.
-func (s *session) replyWithPlan(c *app.Change, next command.Advice) (*plan.Plan, error) {
+func (s *session) replyWithPlan(c *prepare.Change, next command.Advice) (*plan.Plan, error) {
 	p, err := c.Plan.Select(nil)
 	if err != nil {
 		return nil, err
@@ -246,12 +246,12 @@ func (s *session) writePlan(path string, encode func() ([]byte, error)) error {
 }
 
 // standingGrants returns what reclaim.yaml approves of a plan, in order to show it. A mistake in the file approves nothing, and
-// app.Propose reports it before any run.
+// Runner.Propose reports it before any run.
 func (s *session) standingGrants(p *plan.Plan) plan.Grants {
 	if s.watching != nil { // watch does not use them (S70)
 		return nil
 	}
-	standing, err := s.app.Standing(p)
+	standing, err := s.app.Runner.Standing(p)
 	if err != nil {
 		return nil
 	}

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/access"
 	"reclaim/engine/support/command"
 )
@@ -40,11 +40,11 @@ func (s *session) policy(ctx context.Context) error {
 	if planOnly && s.opt.ToCloudFormation {
 		return errors.New("an export changes things, so use --plan-only or --to-cloudformation, not both")
 	}
-	sel, err := s.selectStacks(ctx, command.Plan, app.Use{Offline: true})
+	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{Offline: true})
 	if err != nil {
 		return err
 	}
-	policy, err := s.app.Policy(ctx, sel.Members, planOnly)
+	policy, err := s.app.Repair.Policy(ctx, sel.Members, planOnly)
 	if err != nil {
 		return err
 	}

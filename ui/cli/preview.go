@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -13,12 +13,12 @@ import (
 
 // A proposal is what a command would run, with the review that its preview, its question and its result all count from.
 type proposal struct {
-	*app.Proposal
+	*runner.Proposal
 	review *describe.Review
 }
 
 // withReview leaves out the outputs, since each run ends with them.
-func withReview(p *app.Proposal) proposal {
+func withReview(p *runner.Proposal) proposal {
 	parts := p.Bundle()
 	for i, e := range parts {
 		parts[i].Plan = new(*e.Plan)
@@ -29,7 +29,7 @@ func withReview(p *app.Proposal) proposal {
 
 // preview shows what a proposal would do.
 func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
-	undoesEarlierTry := func(part *app.Part) bool { return len(part.UpdatedEarlier) > 0 }
+	undoesEarlierTry := func(part *runner.Part) bool { return len(part.UpdatedEarlier) > 0 }
 	if !p.Plan.HasChanges() && len(p.Plan.Guards) == 0 && !slices.ContainsFunc(p.Parts, undoesEarlierTry) {
 		return
 	}
@@ -49,7 +49,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 			s.rep.text += s.page().OnFailure(part.Plan, s.Types.Lookup, part.AllowDataLoss, part.UpdatedEarlier, flags.UndoUpdates)
 			onRollbacks = s.page().HowRollbacksWork(flags.UndoUpdates)
 		}
-		if warning := s.app.CredentialsWarning(ctx, part.Change, p.Approvals(part)); warning != "" {
+		if warning := s.app.Planner.CredentialsWarning(ctx, part.Change, p.Approvals(part)); warning != "" {
 			warnings = append(warnings, warning)
 		}
 	}

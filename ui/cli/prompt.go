@@ -11,7 +11,9 @@ import (
 
 	"golang.org/x/term"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/resource"
@@ -49,7 +51,7 @@ func (s *session) askSecret(ctx context.Context, prompt string) (string, error) 
 		return line, err == nil
 	})
 	if err == nil && s.inputEnded {
-		err = app.WithExit(deploy.ExitInterrupted, errors.New("interrupted"))
+		err = workspace.WithExit(deploy.ExitInterrupted, errors.New("interrupted"))
 	}
 	return secret, err
 }
@@ -141,7 +143,7 @@ func (s *session) requireYes(ctx context.Context, scope resource.Scope, question
 	if err := s.checkUnattended(s.opt.Yes, scope, ""); err != nil || s.opt.Yes {
 		return err
 	}
-	return s.require(ctx, question, want, app.ErrNotApproved)
+	return s.require(ctx, question, want, runner.ErrNotApproved)
 }
 
 // requireName needs a name, as the value of flag or as the answer to a question.
@@ -150,7 +152,7 @@ func (s *session) requireName(ctx context.Context, flag, question, name string) 
 	case allow == "" && !s.interactive():
 		return noTerminal(command.Shell(flag, name))
 	case allow == "":
-		return s.require(ctx, question, name, app.ErrNotApproved)
+		return s.require(ctx, question, name, runner.ErrNotApproved)
 	case allow != name:
 		return fmt.Errorf("%s names %s, not %s. Nothing was changed", flag, allow, name)
 	}
@@ -176,7 +178,7 @@ func (s *session) checkUnattended(yes bool, scope resource.Scope, more string) e
 		missing = append(missing, "--yes")
 	}
 	if s.app.Scope == "" {
-		missing = append(missing, app.ScopeArgs(scope)...)
+		missing = append(missing, prepare.ScopeArgs(scope)...)
 	}
 	if len(missing) == 0 {
 		return nil

@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -39,7 +41,7 @@ for resources that may not be visible yet.`,
 // evidence is what recover knows before anything is decided.
 type evidence struct {
 	stack       record.StackID
-	lock        *app.Lock
+	lock        *workspace.Lock
 	findings    []recovery.Finding
 	moving      []record.Move // between stacks, unfinished
 	unreachable error         // why AWS could not be asked
@@ -53,7 +55,7 @@ func (e *evidence) isAbout(id string, _ plan.Grant) bool {
 func (e *evidence) isEmpty() bool { return e.lock == nil && len(e.findings)+len(e.moving) == 0 }
 
 type evidenceJSON struct {
-	Lock     *app.Lock          `json:"hold"`
+	Lock     *workspace.Lock    `json:"hold"`
 	Checked  bool               `json:"looked"` // false: from the store alone
 	Findings []recovery.Finding `json:"findings"`
 	Next     []string           `json:"next"`
@@ -65,7 +67,7 @@ func (s *session) recover(ctx context.Context, id record.StackID) error {
 	e, err := s.gatherEvidence(ctx, id, !automatic)
 	if err == nil && len(e.findings) > 0 {
 		s.names = e.findings[0].Names
-		err = app.ResolveNames(&s.opt.Invocation, s.names, e.isAbout)
+		err = runner.ResolveNames(&s.opt.Invocation, s.names, e.isAbout)
 	}
 	hasAnswers := s.opt.Yes || len(s.opt.Decide) > 0 || s.interactive()
 	switch {
@@ -81,7 +83,7 @@ func (s *session) recover(ctx context.Context, id record.StackID) error {
 		return nil
 	}
 	err = s.decideAndRecover(ctx, e)
-	if _, ok := errors.AsType[app.UnreachableError](err); ok {
+	if _, ok := errors.AsType[workspace.UnreachableError](err); ok {
 		e.unreachable = err
 		s.reportEvidence(ctx, e)
 		return nil
@@ -91,7 +93,7 @@ func (s *session) recover(ctx context.Context, id record.StackID) error {
 
 // gatherEvidence reads the stack's lock and findings. If AWS cannot be asked, the findings come from the store alone.
 func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check bool) (*evidence, error) {
-	status, err := s.app.Status(ctx, id)
+	status, err := s.app.Ledger.Status(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -100,10 +102,10 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 			"record %q cannot be read, so it may be uncertain too: %s. Next: %s", bad.Key, bad.Reason, s.app.Line("state", "check"))})
 	}
 	e := &evidence{stack: id, lock: status.Lock, moving: status.Moving}
-	e.findings, err = s.app.Findings(ctx, id, check)
-	if _, ok := errors.AsType[app.UnreachableError](err); ok {
+	e.findings, err = s.app.Repair.Findings(ctx, id, check)
+	if _, ok := errors.AsType[workspace.UnreachableError](err); ok {
 		e.unreachable = err
-		e.findings, err = s.app.Findings(ctx, id, false)
+		e.findings, err = s.app.Repair.Findings(ctx, id, false)
 	}
 	return e, err
 }
@@ -139,7 +141,7 @@ func (s *session) nextAfterEvidence(ctx context.Context, e *evidence) []string {
 		args = append(args, "--take-lock", e.lock.Execution)
 	}
 	next := []string{s.app.Line(args...)}
-	scope := app.ScopeArgs(e.stack.Scope)
+	scope := prepare.ScopeArgs(e.stack.Scope)
 	if s.opt.takeLock != "" && !s.interactive() { // or it would suggest what was just run
 		next[0] += "  # on a terminal, where it asks"
 	}
@@ -170,12 +172,12 @@ func (s *session) decideAndRecover(ctx context.Context, e *evidence) (err error)
 	if len(s.opt.Decide) > 0 && s.refuseDataLoss(ctx, e, r.Decide) {
 		return nil
 	}
-	_, err = s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Recover(ctx, r, ctl) })
+	_, err = s.execute(func(ctl prepare.Control) (runner.Result, error) { return s.app.Repair.Recover(ctx, r, ctl) })
 	return err
 }
 
 // checkTakeLock never lets recover take the lock of a running process, or one that nobody named.
-func (s *session) checkTakeLock(ctx context.Context, lock *app.Lock) error {
+func (s *session) checkTakeLock(ctx context.Context, lock *workspace.Lock) error {
 	switch {
 	case lock == nil && s.opt.takeLock != "":
 		s.note("the lock of %s is already gone; continuing", s.opt.takeLock)

@@ -8,7 +8,8 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/recovery"
@@ -35,7 +36,7 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 		if option == nil {
 			continue
 		}
-		r.Decide = append(r.Decide, s.app.Decision(f, *option))
+		r.Decide = append(r.Decide, s.app.Repair.Decision(f, *option))
 		answers = append(answers, describe.Answered{Finding: f, Option: *option})
 		if err := s.askDataLoss(ctx, f.ID, option, r); err != nil {
 			return err
@@ -46,13 +47,13 @@ func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.Recove
 
 // confirmRecovery asks for the lock, if that was not named, and then once for all answers. Nothing is sent before it.
 func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest, answers []describe.Answered) error {
-	undecided := app.WithExit(deploy.ExitUncertain, errUndecided)
+	undecided := workspace.WithExit(deploy.ExitUncertain, errUndecided)
 	if len(answers) == 0 && len(e.findings) > 0 {
 		return undecided
 	}
 	if e.lock != nil && r.TakeLock == "" {
 		question := "The stack is locked: " + text.LockLine(e.lock) + ". Take the lock?"
-		if err := s.require(ctx, question, e.lock.Execution, app.WithExit(deploy.ExitLocked, errUndecided)); err != nil {
+		if err := s.require(ctx, question, e.lock.Execution, workspace.WithExit(deploy.ExitLocked, errUndecided)); err != nil {
 			return err
 		}
 		r.TakeLock = e.lock.Execution
@@ -76,7 +77,7 @@ func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total 
 		var option *recovery.Option
 		switch choice {
 		case "q":
-			return nil, app.WithExit(deploy.ExitUncertain, errUndecided)
+			return nil, workspace.WithExit(deploy.ExitUncertain, errUndecided)
 		case "e":
 			inFull = true
 		case action.Recheck, "r":
@@ -98,7 +99,7 @@ func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total 
 // askChoice takes an answer's number, or CHOICE[:PHYSICAL].
 func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice action.Kind, physical string, err error) {
 	line, err := s.ask(ctx, "Your answer: ")
-	choice, physical = app.ParseChoice(line)
+	choice, physical = runner.ParseChoice(line)
 	for _, a := range describe.Answers(f) {
 		if line == strconv.Itoa(a.Key) {
 			choice = a.Option.Choice
@@ -140,7 +141,7 @@ func (s *session) askDataLoss(ctx context.Context, id string, o *recovery.Option
 }
 
 func (s *session) refreshFinding(ctx context.Context, f *recovery.Finding) error {
-	findings, err := s.app.Findings(ctx, f.Stack, true)
+	findings, err := s.app.Repair.Findings(ctx, f.Stack, true)
 	for _, fresh := range findings {
 		if fresh.ID == f.ID && fresh.Gen == f.Gen {
 			*f = fresh

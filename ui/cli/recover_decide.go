@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -35,7 +37,7 @@ func offeredChoices(f *recovery.Finding) string {
 // decisionsFromFlags turns the values of --decide into decisions. Each must be one that its finding offers.
 func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evidence) (decisions []record.Decision, _ error) {
 	for _, flag := range flags {
-		id, choice, physical, err := app.ParseDecision(flag)
+		id, choice, physical, err := runner.ParseDecision(flag)
 		if err != nil {
 			return nil, err
 		}
@@ -60,7 +62,7 @@ func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evi
 		if physical == "" && option.Typed != "" {
 			return nil, fmt.Errorf("--decide %s must name the resource: %s:%s", flag, flag, option.Physical)
 		}
-		decisions = append(decisions, s.app.Decision(&f, option))
+		decisions = append(decisions, s.app.Repair.Decision(&f, option))
 	}
 	return decisions, nil
 }
@@ -94,7 +96,7 @@ func (s *session) refuseDataLoss(ctx context.Context, e *evidence, decisions []r
 // recoverLine repeats this recovery, with consent to lose the data of some resources.
 func (s *session) recoverLine(ctx context.Context, stack record.StackID, losses []string) string {
 	args := slices.Concat([]string{"recover", s.app.ShortName(ctx, stack)},
-		command.Optional("--take-lock", s.opt.takeLock), app.ScopeArgs(stack.Scope))
+		command.Optional("--take-lock", s.opt.takeLock), prepare.ScopeArgs(stack.Scope))
 	if s.opt.Yes {
 		args = append(args, "--yes")
 	}
@@ -113,7 +115,7 @@ func (s *session) identify(ctx context.Context, f *recovery.Finding, physical st
 	if physical == "" {
 		return fmt.Errorf("%s: name the resource: %s:PHYSICAL", f.ID, action.EnterID)
 	}
-	updated, err := s.app.Identify(ctx, f, physical)
+	updated, err := s.app.Repair.Identify(ctx, f, physical)
 	if err == nil {
 		*f = updated
 	}
@@ -136,12 +138,12 @@ func findOption(f *recovery.Finding, choice action.Kind, physical string) (recov
 	another := func(o recovery.Option) bool { return o.Choice == choice && o.Physical != option.Physical }
 	switch {
 	case !offered && choice == action.Replace && f.NoReplace != "":
-		return option, app.Blocked("%s: %s Choose from: %s", f.ID, f.NoReplace, offeredChoices(f))
+		return option, workspace.Blocked("%s: %s Choose from: %s", f.ID, f.NoReplace, offeredChoices(f))
 	case !offered:
-		return option, app.Blocked("%s: %s is not offered. Choose from: %s",
+		return option, workspace.Blocked("%s: %s is not offered. Choose from: %s",
 			f.ID, text.Choice(choice, physical), cmp.Or(offeredChoices(f), "later"))
 	case physical == "" && slices.ContainsFunc(f.Offered, another):
-		return option, app.Blocked("%s: several resources fit. Name one: %s", f.ID, offeredChoices(f))
+		return option, workspace.Blocked("%s: several resources fit. Name one: %s", f.ID, offeredChoices(f))
 	}
 	return option, nil
 }

@@ -13,7 +13,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/enginetest/jsonref"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/inspect"
@@ -32,7 +33,7 @@ var jsonRoots = []jsonref.Root{
 	{Name: "Reply", Sample: replyJSON{}},
 	{Name: "App", Sample: stacksJSON{}},
 	{Name: "Plan result", Sample: planJSON{}},
-	{Name: "Run result", Sample: app.Result{}},
+	{Name: "Run result", Sample: runner.Result{}},
 	{Name: "Stack status", Sample: stackJSON{}},
 	{Name: "Locked", Sample: lockedJSON{}},
 	{Name: "Cleared lock", Sample: clearedJSON{}},
@@ -46,8 +47,8 @@ var jsonRoots = []jsonref.Root{
 	{Name: "Valid template", Sample: validJSON{}},
 	{Name: "Graph", Sample: text.Graph{}},
 	{Name: "Policy result", Sample: policyJSON{}},
-	{Name: "Import", Sample: app.Import{}},
-	{Name: "Export", Sample: app.Export{}},
+	{Name: "Import", Sample: handover.Import{}},
+	{Name: "Export", Sample: handover.Export{}},
 	{Name: "Inspection", Sample: inspectionJSON{}},
 	{Name: "Region overview", Sample: inspect.Overview{}},
 	{Name: "Leftover search", Sample: inspect.Search{}},

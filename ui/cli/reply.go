@@ -12,7 +12,7 @@ import (
 	"unicode"
 	"unicode/utf16"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/template"
@@ -99,7 +99,7 @@ func (s *session) fail(err error) {
 	if resource.Is(err, resource.AccessDenied) && s.cmd != nil && slices.Contains(coveredByPolicy, s.cmd.Name()) {
 		p.Message = words.Join("; ", p.Message, words.SeePolicy.With().String())
 	}
-	if locked, ok := errors.AsType[*app.LockedError](err); ok {
+	if locked, ok := errors.AsType[*workspace.LockedError](err); ok {
 		s.rep.stack = locked.Lock.Stack.String()
 		s.rep.result = lockedJSON{locked.Lock, locked.Next}
 	}
@@ -112,7 +112,7 @@ func (s *session) fail(err error) {
 
 func problemOf(err error) Problem {
 	fact, _ := errors.AsType[words.Fact](err)
-	p := Problem{Exit: app.ExitCode(err), Code: fact.Code, Message: err.Error()}
+	p := Problem{Exit: workspace.ExitCode(err), Code: fact.Code, Message: err.Error()}
 	if line := fact.Next(); line != "" {
 		p.Next = []string{line}
 	}

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/support/lists"
@@ -14,12 +16,12 @@ import (
 )
 
 // execute runs what has no plan with progress on stderr and a graceful Ctrl-C. Its result becomes the reply.
-func (s *session) execute(run func(app.Control) (app.Result, error)) (app.Result, error) {
+func (s *session) execute(run func(prepare.Control) (runner.Result, error)) (runner.Result, error) {
 	output, err := s.openRunOutput()
 	if err != nil {
-		return app.Result{}, err
+		return runner.Result{}, err
 	}
-	r, err := run(app.Control{Sink: output.sink(""), Stop: s.interrupt.graceful()})
+	r, err := run(prepare.Control{Sink: output.sink(""), Stop: s.interrupt.graceful()})
 	s.interrupt.reset()
 	if err == nil {
 		s.reportResult(s.page(), &r)
@@ -33,7 +35,7 @@ var exitOfResult = map[event.Result]int{
 }
 
 // reportResult makes the outcome of a run, and of its rollback, the reply.
-func (s *session) reportResult(pg text.Page, r *app.Result) {
+func (s *session) reportResult(pg text.Page, r *runner.Result) {
 	for o := &r.Outcome; o != nil; o = o.Rollback {
 		s.useSignalCode(o)
 		for _, it := range o.Items {
@@ -69,16 +71,16 @@ func (s *session) useSignalCode(o *deploy.Outcome) {
 }
 
 // printShortfall says in one line how far each stack of an app has got.
-func (r *runReport) printShortfall(rollout *app.Rollout) {
+func (r *runReport) printShortfall(rollout *prepare.Rollout) {
 	var parts []string
 	for _, steps := range lists.GroupBy(rollout.Steps, r.fateOf) {
-		paths := lists.Map(steps, func(step *app.Step) string { return step.Path })
-		parts = append(parts, app.ShortList(paths)+" "+r.fateOf(steps[0]))
+		paths := lists.Map(steps, func(step *prepare.Step) string { return step.Path })
+		parts = append(parts, workspace.ShortList(paths)+" "+r.fateOf(steps[0]))
 	}
 	r.rep.text += r.page().Shortfall(words.Join(": ", rollout.Selection.AppName(), strings.Join(parts, "; ")))
 }
 
-func (r *runReport) fateOf(step *app.Step) string {
+func (r *runReport) fateOf(step *prepare.Step) string {
 	run := r.ended[step]
 	hasNoFailure := run == nil || run.Result == nil || run.Result.Exit == deploy.ExitBlocked
 	switch {

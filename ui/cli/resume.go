@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -16,7 +18,7 @@ import (
 )
 
 // planResuming plans again after taking each dead run's lock that stops it. For a deploy it also finishes what is certain.
-func (s *session) planResuming(ctx context.Context, verb string, stacks *app.Selection) (*app.Rollout, error) {
+func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare.Selection) (*prepare.Rollout, error) {
 	if stacks.IsSaved() && (s.opt.resume || s.opt.takeLock != "") {
 		next := s.app.Line("recover", stacks.Members[0].Saved.Stack.String())
 		if stacks.OfApp {
@@ -29,7 +31,7 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *app.Sel
 	var taken string // the run whose lock was taken last
 	for {
 		r, err := s.planAsking(ctx, stacks)
-		locked, ok := errors.AsType[*app.LockedError](err)
+		locked, ok := errors.AsType[*workspace.LockedError](err)
 		if !ok || locked.Lock.Execution == taken || stacks.IsSaved() {
 			return r, err
 		}
@@ -50,7 +52,7 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *app.Sel
 // resume takes the lock of a dead run, if err is about one and the user agrees. Otherwise it returns err.
 // With finish it also does what is certain. Resources may stay uncertain: the next plan blocks those, and the rest can run.
 func (s *session) resume(ctx context.Context, err error, finish bool) error {
-	locked, ok := errors.AsType[*app.LockedError](err)
+	locked, ok := errors.AsType[*workspace.LockedError](err)
 	if !ok {
 		return err
 	}
@@ -58,11 +60,11 @@ func (s *session) resume(ctx context.Context, err error, finish bool) error {
 		return err
 	}
 	s.rep.stack = locked.Lock.Stack.String()
-	stopped := func(r app.Result) bool {
+	stopped := func(r runner.Result) bool {
 		return s.interrupt.Code() != 0 || r.Exit == deploy.ExitStore || r.Exit == deploy.ExitLocked
 	}
-	r, err := s.execute(func(ctl app.Control) (app.Result, error) {
-		r, err := s.app.Recover(ctx, deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeLock: locked.Lock.Execution, Auto: finish}, ctl)
+	r, err := s.execute(func(ctl prepare.Control) (runner.Result, error) {
+		r, err := s.app.Repair.Recover(ctx, deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeLock: locked.Lock.Execution, Auto: finish}, ctl)
 		if !stopped(r) {
 			r.Advice = command.Advice{}
 		}
@@ -72,7 +74,7 @@ func (s *session) resume(ctx context.Context, err error, finish bool) error {
 		return r, err
 	})
 	if err == nil && stopped(r) {
-		err = app.WithExit(cmp.Or(r.Exit, s.interrupt.Code()), errors.New("the recovery stopped, so nothing else was started"))
+		err = workspace.WithExit(cmp.Or(r.Exit, s.interrupt.Code()), errors.New("the recovery stopped, so nothing else was started"))
 	}
 	if err == nil {
 		s.nextStep()
@@ -81,7 +83,7 @@ func (s *session) resume(ctx context.Context, err error, finish bool) error {
 }
 
 // approveResume never takes the lock of a running process. One that this machine cannot see must be named (S33).
-func (s *session) approveResume(ctx context.Context, locked *app.LockedError, finish bool) error {
+func (s *session) approveResume(ctx context.Context, locked *workspace.LockedError, finish bool) error {
 	o := &s.opt
 	lock := locked.Lock
 	switch {

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
@@ -56,13 +57,13 @@ func (s *session) review(ctx context.Context) error {
 	}
 	isGate := s.cmd.Flags().Changed("fail-on") || s.opt.detailedExit
 	if s.interactive() && !s.plain && !s.opt.markdown && !isGate {
-		reviewed := func(shown *app.Review, err error) { s.exitAsShown(shown, err, gate) }
+		reviewed := func(shown *handover.Review, err error) { s.exitAsShown(shown, err, gate) }
 		err := s.openScreen(ctx, tui.Options{Review: &request, Reviewed: reviewed})
 		if !errors.Is(err, tui.ErrNoTerminal) {
 			return err
 		}
 	}
-	first, err := s.app.Review(ctx, request)
+	first, err := s.app.Handover.Review(ctx, request)
 	if err != nil {
 		return err
 	}
@@ -74,11 +75,11 @@ func (s *session) review(ctx context.Context) error {
 	return nil
 }
 
-func (s *session) reviewRequest() (r app.ReviewRequest, err error) {
+func (s *session) reviewRequest() (r handover.ReviewRequest, err error) {
 	if s.opt.markdown && s.json {
 		return r, errors.New("use --markdown or --json, not both")
 	}
-	r = app.ReviewRequest{ChangeSet: s.opt.changeSet, RevertDrift: s.opt.revertDrift}
+	r = handover.ReviewRequest{ChangeSet: s.opt.changeSet, RevertDrift: s.opt.revertDrift}
 	r.Invocation, err = s.appInvocation(command.Plan)
 	if err != nil {
 		return r, err
@@ -123,7 +124,7 @@ func (s *session) reviewGate() (gate review.Gate, _ error) {
 	return gate, nil
 }
 
-func (s *session) reportForecasts(v *app.Review, gate review.Gate) {
+func (s *session) reportForecasts(v *handover.Review, gate review.Gate) {
 	sel := newSelection(v.Selection)
 	var used, stops []string
 	for _, step := range v.Steps {
@@ -152,7 +153,7 @@ func (s *session) reportForecasts(v *app.Review, gate review.Gate) {
 }
 
 // exitAsShown gives the screen the exit code that a pipe would have for the same rows. shown may be nil.
-func (s *session) exitAsShown(shown *app.Review, err error, gate review.Gate) {
+func (s *session) exitAsShown(shown *handover.Review, err error, gate review.Gate) {
 	s.fail(err)
 	if shown == nil {
 		return
@@ -172,12 +173,12 @@ func (s *session) exitAsShown(shown *app.Review, err error, gate review.Gate) {
 func (s *session) noteStops(stops []string) {
 	if len(stops) > 0 {
 		s.flushText()
-		s.note("--fail-on stops at %s. To excuse a row, add --allow with its name", app.ShortList(stops))
+		s.note("--fail-on stops at %s. To excuse a row, add --allow with its name", workspace.ShortList(stops))
 	}
 }
 
 // replyWithForecast sets all of a stack's reply except its text. It returns the rows that fail the gate, for people.
-func (s *session) replyWithForecast(step app.ReviewStep, stopped []review.Stopped, qualifies bool) (stops []string) {
+func (s *session) replyWithForecast(step handover.ReviewStep, stopped []review.Stopped, qualifies bool) (stops []string) {
 	p := *step.Plan
 	p.Items = slices.Clone(p.Items)
 	for i := range p.Items {

@@ -10,7 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/support/command"
 	"reclaim/ui/tui"
@@ -101,7 +102,7 @@ func (s *session) ui(ctx context.Context) error {
 	err = tui.Run(ctx, s.app, o)
 	s.rep.codes = append(s.rep.codes, s.interrupt.Code())
 	if _, ok := errors.AsType[*tui.StoppedError](err); ok {
-		return app.WithExit(deploy.ExitInterrupted, err)
+		return workspace.WithExit(deploy.ExitInterrupted, err)
 	}
 	return err
 }
@@ -110,9 +111,9 @@ func (s *session) ui(ctx context.Context) error {
 func (s *session) firstPlan(ctx context.Context) (*command.Invocation, error) {
 	inv, err := s.appInvocation(command.Plan)
 	namesPlan := len(inv.Targets) > 0 || inv.Stack != "" || len(inv.Parameters) > 0
-	namesApp := namesPlan && inv.Stack == "" && s.app.NamesApp(inv)
+	namesApp := namesPlan && inv.Stack == "" && s.app.Selector.NamesApp(inv)
 	if err == nil && !namesApp {
-		_, err = s.app.Select(ctx, inv, app.Use{OneTemplate: true})
+		_, err = s.app.Selector.Select(ctx, inv, prepare.Use{OneTemplate: true})
 	}
 	if err != nil || !namesPlan {
 		return nil, err

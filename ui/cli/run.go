@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -17,16 +19,16 @@ import (
 
 // run carries out an approved proposal. It returns the stacks that need a new plan first, or nil.
 // It prints on stdout only while no stack is under way.
-func (s *session) run(ctx context.Context, sel *selection, p *app.Proposal, tally describe.Tally) (*app.Selection, error) {
+func (s *session) run(ctx context.Context, sel *selection, p *runner.Proposal, tally describe.Tally) (*prepare.Selection, error) {
 	output, err := s.openRunOutput()
 	if err != nil {
 		return nil, err
 	}
 	steps := p.Rollout.Steps
-	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*app.Step]*app.StackRun{},
-		several: len(steps) > 1, overlaps: s.app.Overlap(steps)}
-	ran, err := s.app.Run(ctx, p, app.Hooks{
-		Began: func(step *app.Step) event.Sink { return output.sink(report.begin(step)) },
+	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*prepare.Step]*runner.StackRun{},
+		several: len(steps) > 1, overlaps: s.app.Planner.Overlap(steps)}
+	ran, err := s.app.Runner.Run(ctx, p, runner.Hooks{
+		Began: func(step *prepare.Step) event.Sink { return output.sink(report.begin(step)) },
 		Ended: report.end,
 		Stop:  s.interrupt.graceful(),
 	})
@@ -60,15 +62,15 @@ type runReport struct {
 	sel        *selection
 	several    bool
 	overlaps   bool // stacks run together, so their lines must name them
-	unreported []*app.Step
-	ended      map[*app.Step]*app.StackRun
+	unreported []*prepare.Step
+	ended      map[*prepare.Step]*runner.StackRun
 	running    int
 	exits      []int
 	heldUp     bool // a stack has kept the later ones from starting
 }
 
 // begin returns the name that a stack has in its lines of progress.
-func (r *runReport) begin(step *app.Step) (label string) {
+func (r *runReport) begin(step *prepare.Step) (label string) {
 	r.running++
 	if r.overlaps || (r.several && r.isBrief()) {
 		return step.Path
@@ -76,7 +78,7 @@ func (r *runReport) begin(step *app.Step) (label string) {
 	return ""
 }
 
-func (r *runReport) end(run *app.StackRun) {
+func (r *runReport) end(run *runner.StackRun) {
 	r.running--
 	r.ended[run.Step] = run
 	r.heldUp = r.heldUp || !run.Succeeded()
@@ -111,12 +113,12 @@ func (r *runReport) printDue() {
 
 // printRest passes over the stacks that never started.
 func (r *runReport) printRest() {
-	r.unreported = lists.Filter(r.unreported, func(step *app.Step) bool { return r.ended[step] != nil })
+	r.unreported = lists.Filter(r.unreported, func(step *prepare.Step) bool { return r.ended[step] != nil })
 	r.printDue()
 }
 
 // printResult counts what the runs have done in the words of the review.
-func (r *runReport) printResult(p *app.Proposal, tally describe.Tally) {
+func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 	done := map[doneItem]bool{}
 	var runs []string
 	for step, run := range r.ended {
@@ -154,7 +156,7 @@ func isDone(done map[doneItem]bool, path string, it *plan.Item) bool {
 }
 
 // noteDeployedStacks names the stacks that have the new release although another one has failed.
-func (r *runReport) noteDeployedStacks(steps []*app.Step) {
+func (r *runReport) noteDeployedStacks(steps []*prepare.Step) {
 	var deployed []string
 	hasFailed := false
 	for _, step := range steps {
@@ -169,7 +171,7 @@ func (r *runReport) noteDeployedStacks(steps []*app.Step) {
 	}
 	if hasFailed && len(deployed) > 0 {
 		r.flushText()
-		r.note("%s", words.ReleasedInPart.With(app.ShortList(deployed)))
+		r.note("%s", words.ReleasedInPart.With(workspace.ShortList(deployed)))
 	}
 }
 
@@ -179,7 +181,7 @@ type doneItem struct {
 }
 
 // reportIdle makes the reply of a stack that had nothing to do, without its text.
-func (r *runReport) reportIdle(run *app.StackRun) error {
+func (r *runReport) reportIdle(run *runner.StackRun) error {
 	before := r.rep.text
 	err := r.reportStack(run, false)
 	r.rep.text = before
@@ -187,7 +189,7 @@ func (r *runReport) reportIdle(run *app.StackRun) error {
 }
 
 // reportStack makes the reply of one stack from how its run has ended.
-func (r *runReport) reportStack(run *app.StackRun, needsHeading bool) error {
+func (r *runReport) reportStack(run *runner.StackRun, needsHeading bool) error {
 	if run.Part == nil { // it had no plan yet
 		return run.Err
 	}

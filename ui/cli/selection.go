@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/support/command"
 )
@@ -26,24 +27,24 @@ type stacksJSON struct {
 
 // A selection is the stacks that a command works on, with the replies so far.
 type selection struct {
-	*app.Selection
+	*prepare.Selection
 
 	merged reply
 	result stacksJSON
 }
 
-func newSelection(stacks *app.Selection) *selection {
+func newSelection(stacks *prepare.Selection) *selection {
 	return &selection{Selection: stacks, result: stacksJSON{Stacks: []replyJSON{}}}
 }
 
 // selectStacks finds the stacks that the command line names.
-func (s *session) selectStacks(ctx context.Context, verb string, use app.Use) (*selection, error) {
+func (s *session) selectStacks(ctx context.Context, verb string, use prepare.Use) (*selection, error) {
 	inv, err := s.appInvocation(verb)
 	if err != nil {
 		return nil, err
 	}
 	use.OneTemplate = use.OneTemplate || s.opt.file != ""
-	stacks, err := s.app.Select(ctx, inv, use)
+	stacks, err := s.app.Selector.Select(ctx, inv, use)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +54,7 @@ func (s *session) selectStacks(ctx context.Context, verb string, use app.Use) (*
 	return newSelection(stacks), nil
 }
 
-func stackList(members []*app.Member) string { return app.ShortList(app.Paths(members)) }
+func stackList(members []*prepare.Member) string { return workspace.ShortList(prepare.Paths(members)) }
 
 // forStack runs a command for one stack, and returns that stack's exit code. A single template's reply is the command's own.
 // That of an app's stack is printed and kept, and becomes a part of the command's with endStacks.
@@ -93,7 +94,7 @@ func (s *session) endStacks(sel *selection) {
 }
 
 // eachStack runs a command that changes no resource for each stack.
-func (s *session) eachStack(sel *selection, run func(*app.Member) error) error {
+func (s *session) eachStack(sel *selection, run func(*prepare.Member) error) error {
 	defer s.endStacks(sel)
 	for i, m := range sel.Members {
 		s.forStack(sel, func() error { return run(m) })
@@ -104,6 +105,6 @@ func (s *session) eachStack(sel *selection, run func(*app.Member) error) error {
 	return nil
 }
 
-func notStarted(exit int, members []*app.Member) error {
-	return app.WithExit(exit, fmt.Errorf("not started: %s", stackList(members)))
+func notStarted(exit int, members []*prepare.Member) error {
+	return workspace.WithExit(exit, fmt.Errorf("not started: %s", stackList(members)))
 }

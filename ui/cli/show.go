@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/plan"
@@ -34,7 +34,7 @@ func (s *session) showPlans(ctx context.Context) error {
 	}
 	meansOneStack := s.arg(0) == "" && (s.opt.Stack != "" || s.json) // Scripts read one stack's plan from a bare "show --json".
 	if !meansOneStack {
-		if file := s.app.KeptAppPlan(ctx, s.arg(0)); file != "" {
+		if file := s.app.Planner.KeptAppPlan(ctx, s.arg(0)); file != "" {
 			return s.showApp(ctx, file)
 		}
 	}
@@ -42,18 +42,18 @@ func (s *session) showPlans(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c := s.app.ChangeAsSaved(ctx, p)
-	return s.reportPlan(ctx, c, s.app.AdviseOnPlan(ctx, c, s.arg(0)))
+	c := s.app.Planner.ChangeAsSaved(ctx, p)
+	return s.reportPlan(ctx, c, s.app.Adviser.OnPlan(ctx, c, s.arg(0)))
 }
 
 func (s *session) showApp(ctx context.Context, file string) error {
-	stacks, err := s.app.Select(ctx, command.Invocation{Verb: command.Deploy, Targets: []string{file}}, app.Use{})
+	stacks, err := s.app.Selector.Select(ctx, command.Invocation{Verb: command.Deploy, Targets: []string{file}}, prepare.Use{})
 	if err != nil {
 		return err
 	}
 	sel := newSelection(stacks)
 	defer s.endStacks(sel)
-	r := s.app.AsSaved(ctx, sel.Selection)
+	r := s.app.Planner.AsSaved(ctx, sel.Selection)
 	for _, step := range r.Steps {
 		s.forStack(sel, func() error {
 			_, err := s.replyWithPlan(step.Change, command.Advice{})
@@ -66,13 +66,13 @@ func (s *session) showApp(ctx context.Context, file string) error {
 
 func (s *session) findPlan(ctx context.Context, name, stack string) (*plan.Plan, error) {
 	if name != "" {
-		return s.app.LoadPlan(ctx, name)
+		return s.app.Ledger.LoadPlan(ctx, name)
 	}
 	ids, err := s.stackOrAll(ctx, stack)
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.app.LastPlan(ctx, ids...)
+	p, err := s.app.Ledger.LastPlan(ctx, ids...)
 	if err == nil && p == nil {
 		err = fmt.Errorf("there is no plan yet. Next: %s", s.app.Line("plan", "FILE"))
 	}

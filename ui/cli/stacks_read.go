@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 )
@@ -20,12 +20,12 @@ type readsStack = func(*session, context.Context, record.StackID) error
 // findDeployedApp selects stacks for a command that needs no template. It returns nil if the arguments fit one recorded stack,
 // which spares running the app. maxArgs is how many arguments the command takes with one stack.
 func (s *session) findDeployedApp(ctx context.Context, maxArgs int) (*selection, error) {
-	_, notOne := s.app.InferStack(ctx, s.arg(0))
+	_, notOne := s.app.Ledger.InferStack(ctx, s.arg(0))
 	fitsOne := notOne == nil && len(s.args) <= maxArgs
-	if fitsOne || !s.app.NamesApp(s.invocation(command.Plan)) {
+	if fitsOne || !s.app.Selector.NamesApp(s.invocation(command.Plan)) {
 		return nil, nil
 	}
-	return s.selectStacks(ctx, command.Plan, app.Use{Alone: true, NamesOnly: true})
+	return s.selectStacks(ctx, command.Plan, prepare.Use{Alone: true, NamesOnly: true})
 }
 
 // onStackOrApp is onInferredStack for a command that also takes an app. It then reads each stack that is deployed.
@@ -46,14 +46,14 @@ func onStackOrApp(maxArgs int, read readsStack) body {
 }
 
 func (s *session) readEach(ctx context.Context, sel *selection, read readsStack) error {
-	if err := s.app.KeepDeployed(ctx, sel.Selection); err != nil {
+	if err := s.app.Selector.KeepDeployed(ctx, sel.Selection); err != nil {
 		return err
 	}
 	if len(sel.Members) == 0 {
 		return fmt.Errorf("none of these stacks is deployed. Next: %s", s.app.Line("status"))
 	}
 	s.args = nil // they have named the app
-	return s.eachStack(sel, func(m *app.Member) error {
+	return s.eachStack(sel, func(m *prepare.Member) error {
 		s.rep.stack = m.ID.String()
 		return read(s, ctx, m.ID)
 	})

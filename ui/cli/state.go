@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -31,7 +31,7 @@ type recordsJSON struct {
 }
 
 // records reads the records of one stack, or of all for "". It also passes those of each stack to visit.
-func (s *session) records(ctx context.Context, stack string, visit func(record.StackID, app.State)) (recordsJSON, error) {
+func (s *session) records(ctx context.Context, stack string, visit func(record.StackID, workspace.State)) (recordsJSON, error) {
 	all := recordsJSON{[]record.Record{}, []record.BadRecord{}}
 	ids, err := s.stackOrAll(ctx, stack)
 	if err != nil {
@@ -50,7 +50,7 @@ func (s *session) records(ctx context.Context, stack string, visit func(record.S
 }
 
 func (s *session) stateList(ctx context.Context) error {
-	all, err := s.records(ctx, s.arg(0), func(id record.StackID, state app.State) {
+	all, err := s.records(ctx, s.arg(0), func(id record.StackID, state workspace.State) {
 		s.printf("%s", id)
 		s.rep.text += s.page().Records(state.Records, state.Unreadable)
 	})
@@ -79,7 +79,7 @@ func (s *session) stateShow(ctx context.Context) error {
 	}
 	tables := map[record.StackID]*names.Table{}
 	meant := map[record.StackID][]string{}
-	found, err := s.records(ctx, stack, func(id record.StackID, state app.State) {
+	found, err := s.records(ctx, stack, func(id record.StackID, state workspace.State) {
 		tables[id] = state.Names()
 		meant[id] = tables[id].Lookup(name)
 	})
@@ -126,7 +126,7 @@ type checkJSON struct {
 }
 
 func (s *session) stateCheck(ctx context.Context) error {
-	c, err := s.app.CheckStore(ctx)
+	c, err := s.app.Repair.CheckStore(ctx)
 	if err != nil {
 		return err
 	}

@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
@@ -20,7 +20,7 @@ type copyJSON struct {
 }
 
 type importedJSON struct {
-	*app.ImportedStore
+	*repair.ImportedStore
 	Next []string `json:"next"`
 }
 
@@ -72,7 +72,7 @@ func (s *session) stateBackup(ctx context.Context) error {
 }
 
 func (s *session) saveKey(ctx context.Context, j *copyJSON) (err error) {
-	j.Key, err = s.app.SaveKey(ctx, j.Path)
+	j.Key, err = s.app.Repair.SaveKey(ctx, j.Path)
 	if j.Key != "" {
 		s.printf("Saved hash.key as %s. Keep it private, and take it along to another machine.", j.Key)
 	}
@@ -139,7 +139,7 @@ that key, every secret counts as changed once.`,
 }
 
 func (s *session) stateImport(ctx context.Context) error {
-	imported, err := s.app.ImportStore(ctx, s.arg(0))
+	imported, err := s.app.Repair.ImportStore(ctx, s.arg(0))
 	if err != nil {
 		return err
 	}

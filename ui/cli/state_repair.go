@@ -7,7 +7,9 @@ import (
 	"os"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -30,12 +32,12 @@ Try "reclaim recover" or "reclaim orphans resolve" first: they check AWS.`,
 
 type forgottenJSON struct {
 	deploy.Outcome
-	Forgotten *app.Forgetting `json:"forgotten"`
-	Backup    string          `json:"backup"`
+	Forgotten *repair.Forgetting `json:"forgotten"`
+	Backup    string             `json:"backup"`
 }
 
 func (s *session) stateForget(ctx context.Context, id record.StackID) error {
-	f, err := s.app.PrepareForget(ctx, app.ForgetRequest{Stack: id, ID: s.arg(1), Gen: s.opt.gen, Note: s.opt.note, Why: s.opt.why})
+	f, err := s.app.Repair.PrepareForget(ctx, repair.ForgetRequest{Stack: id, ID: s.arg(1), Gen: s.opt.gen, Note: s.opt.note, Why: s.opt.why})
 	if err != nil {
 		return err
 	}
@@ -51,8 +53,8 @@ func (s *session) stateForget(ctx context.Context, id record.StackID) error {
 	return s.forget(ctx, f)
 }
 
-func (s *session) forget(ctx context.Context, f *app.Forgetting) error {
-	r, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Forget(ctx, f, ctl) })
+func (s *session) forget(ctx context.Context, f *repair.Forgetting) error {
+	r, err := s.execute(func(ctl prepare.Control) (runner.Result, error) { return s.app.Repair.Forget(ctx, f, ctl) })
 	if r.Execution != "" {
 		s.rep.result = forgottenJSON{r.Outcome, f, r.Backup}
 	}
@@ -80,14 +82,14 @@ type rebuiltJSON struct {
 }
 
 func (s *session) stateRebuild(ctx context.Context) error {
-	sel, err := s.selectStacks(ctx, command.Plan, app.Use{Alone: true})
+	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{Alone: true})
 	if err != nil {
 		return err
 	}
 	if len(sel.Members) != 1 {
 		return fmt.Errorf("name one stack: %s", stackList(sel.Members))
 	}
-	r, err := s.app.PrepareRebuild(ctx, sel.Members[0], s.opt.from)
+	r, err := s.app.Repair.PrepareRebuild(ctx, sel.Members[0], s.opt.from)
 	if err != nil {
 		return err
 	}
@@ -97,7 +99,7 @@ func (s *session) stateRebuild(ctx context.Context) error {
 	if err := s.requireName(ctx, "--allow-rebuild", "Record these resources?", r.Stack.Name); err != nil {
 		return err
 	}
-	result, err := s.execute(func(ctl app.Control) (app.Result, error) { return s.app.Rebuild(ctx, r, ctl) })
+	result, err := s.execute(func(ctl prepare.Control) (runner.Result, error) { return s.app.Repair.Rebuild(ctx, r, ctl) })
 	s.rep.result = rebuiltJSON{result.Outcome, r.Survey}
 	return err
 }

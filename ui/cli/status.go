@@ -6,7 +6,8 @@ import (
 	"errors"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/follow"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -25,7 +26,7 @@ recover STACK" for an exit code. With --json the result is always a list.`,
 
 type stackJSON struct {
 	Stack        string                `json:"stack"`
-	Lock         *app.Lock             `json:"hold"`
+	Lock         *workspace.Lock       `json:"hold"`
 	Last         *runJSON              `json:"last"`
 	Counts       map[record.Status]int `json:"counts"`
 	Uncertain    []string              `json:"uncertain"`
@@ -45,7 +46,7 @@ type stackJSON struct {
 	Records      []record.Record       `json:"records,omitempty"` // only with STACK
 }
 
-func stackToJSON(s *app.Status, records []record.Record) stackJSON {
+func stackToJSON(s *ledger.Status, records []record.Record) stackJSON {
 	return stackJSON{
 		Stack:        s.ID.String(),
 		Lock:         s.Lock,
@@ -78,7 +79,7 @@ func (s *session) status(ctx context.Context) error {
 	case len(s.args) > 0:
 		return onInferredStack((*session).stackStatus)(s, ctx)
 	}
-	stacks, err := s.app.ListStacks(ctx, s.json)
+	stacks, err := s.app.Ledger.ListStacks(ctx, s.json)
 	if err != nil {
 		return err
 	}
@@ -88,18 +89,18 @@ func (s *session) status(ctx context.Context) error {
 	}
 	s.printf("store %s", location)
 	s.rep.text += "\n" + s.page().Stacks(stacks)
-	s.rep.result = lists.Map(stacks, func(stack app.Status) stackJSON { return stackToJSON(&stack, nil) })
+	s.rep.result = lists.Map(stacks, func(stack ledger.Status) stackJSON { return stackToJSON(&stack, nil) })
 	return err
 }
 
 func (s *session) stackStatus(ctx context.Context, id record.StackID) error {
-	status, statusErr := s.app.Status(ctx, id)
+	status, statusErr := s.app.Ledger.Status(ctx, id)
 	state, stateErr := s.app.State(ctx, id)
 	if err := cmp.Or(statusErr, stateErr); err != nil {
 		return err
 	}
 	s.rep.result = []stackJSON{stackToJSON(&status, state.Records)}
-	s.rep.text = s.page().Status([]app.Status{status}) + "\n" +
+	s.rep.text = s.page().Status([]ledger.Status{status}) + "\n" +
 		s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id)))
 	return nil
 }
@@ -117,7 +118,7 @@ func (s *session) follow(ctx context.Context, id record.StackID) error {
 	pg.Redraws = s.mayRedraw()
 	live := text.NewLive(s.Stdout, pg)
 	defer live.Close()
-	o, err := s.app.Follow(ctx, lock.Lock, live)
+	o, err := s.app.Ledger.Follow(ctx, lock.Lock, live)
 	if died, ok := errors.AsType[*follow.DiedError](err); ok {
 		s.printf("%s. Next: %s", died, strings.Join(o.Next, "; "))
 		return nil

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -28,7 +28,7 @@ type storeJSON struct {
 }
 
 // onStore completes the spec of a store command. run gets the location of the current store.
-func onStore(run func(s *session, ctx context.Context, admin app.StoreAdmin, location string) error, sp spec) spec {
+func onStore(run func(s *session, ctx context.Context, admin workspace.StoreAdmin, location string) error, sp spec) spec {
 	help := flagHelp{"yes": "do not ask"}
 	maps.Copy(help, sp.flagHelp)
 	sp.flags += " yes"
@@ -57,7 +57,7 @@ func (s *session) approveStore(ctx context.Context, format string, args ...any) 
 }
 
 func (s *session) reportStore(location string, changed bool, ifChanged, otherwise string) {
-	name := app.StoreName(location)
+	name := workspace.StoreName(location)
 	s.rep.result = storeJSON{name, changed}
 	if changed {
 		s.printf(ifChanged, name)
@@ -88,7 +88,7 @@ bucket stays as it is.`,
 	flags: "print",
 })
 
-func (s *session) storeInit(ctx context.Context, admin app.StoreAdmin, location string) error {
+func (s *session) storeInit(ctx context.Context, admin workspace.StoreAdmin, location string) error {
 	location = cmp.Or(s.arg(0), location)
 	if s.opt.printOnly {
 		source, err := admin.Template(location)
@@ -98,7 +98,7 @@ func (s *session) storeInit(ctx context.Context, admin app.StoreAdmin, location 
 		}
 		return err
 	}
-	if err := s.approveStore(ctx, "create a team store at %s, and its bucket if that is missing", app.StoreName(location)); err != nil {
+	if err := s.approveStore(ctx, "create a team store at %s, and its bucket if that is missing", workspace.StoreName(location)); err != nil {
 		return err
 	}
 	created, err := admin.Init(ctx, location)
@@ -120,8 +120,8 @@ store may be locked. Afterwards the old store only names the new one.
 If the move is interrupted, run it again.`,
 })
 
-func (s *session) storeMove(ctx context.Context, admin app.StoreAdmin, location string) error {
-	if err := s.approveStore(ctx, "move all stacks from %s to %s", app.StoreName(location), app.StoreName(s.arg(0))); err != nil {
+func (s *session) storeMove(ctx context.Context, admin workspace.StoreAdmin, location string) error {
+	if err := s.approveStore(ctx, "move all stacks from %s to %s", workspace.StoreName(location), workspace.StoreName(s.arg(0))); err != nil {
 		return err
 	}
 	moved, err := admin.Move(ctx, location, s.arg(0))
@@ -140,14 +140,14 @@ know what was deployed after that time.`,
 	flags: "until",
 })
 
-func (s *session) storeRestore(ctx context.Context, admin app.StoreAdmin, location string) error {
+func (s *session) storeRestore(ctx context.Context, admin workspace.StoreAdmin, location string) error {
 	until, err := time.Parse(time.RFC3339, s.opt.until)
 	if ago, agoErr := time.ParseDuration(s.opt.until); agoErr == nil && ago >= 0 {
 		until = s.app.Now().Add(-ago).UTC()
 	} else if err != nil {
 		return errors.New("--until needs a time such as 2026-03-01T14:00:00Z, or 2h for two hours ago")
 	}
-	err = s.approveStore(ctx, "copy %s as of %s to %s", app.StoreName(location), until.Format(time.RFC3339), app.StoreName(s.arg(0)))
+	err = s.approveStore(ctx, "copy %s as of %s to %s", workspace.StoreName(location), until.Format(time.RFC3339), workspace.StoreName(s.arg(0)))
 	if err != nil {
 		return err
 	}
@@ -170,8 +170,8 @@ If a run has died with its lock, upgrade with --force and recover it afterwards.
 	flagHelp: flagHelp{"force": "upgrade although stacks are locked; a run that is still alive may stop"},
 })
 
-func (s *session) storeUpgrade(ctx context.Context, admin app.StoreAdmin, location string) error {
-	if err := s.approveStore(ctx, "upgrade %s, which can lock out older versions", app.StoreName(location)); err != nil {
+func (s *session) storeUpgrade(ctx context.Context, admin workspace.StoreAdmin, location string) error {
+	if err := s.approveStore(ctx, "upgrade %s, which can lock out older versions", workspace.StoreName(location)); err != nil {
 		return err
 	}
 	upgraded, err := admin.Upgrade(ctx, location, s.opt.force)

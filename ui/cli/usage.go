@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -33,7 +33,7 @@ func (s *session) checkArgs(c *cobra.Command) error {
 	case required[n] == "STACK":
 		if ids, _ := s.app.StackIDs(c.Context()); len(ids) > 0 {
 			known := lists.Map(ids, func(id record.StackID) string { return s.app.ShortName(c.Context(), id) })
-			return fmt.Errorf("STACK is missing; the store has %s. Usage: %s", app.ShortList(known), usage)
+			return fmt.Errorf("STACK is missing; the store has %s. Usage: %s", workspace.ShortList(known), usage)
 		}
 	}
 	return fmt.Errorf("%s is missing. Usage: %s", required[len(s.args)], usage)

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -50,15 +50,15 @@ type resourceJSON struct {
 }
 
 func (s *session) validate(ctx context.Context) error {
-	sel, err := s.selectStacks(ctx, command.Plan, app.Use{Offline: true})
+	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{Offline: true})
 	if err != nil {
 		return err
 	}
-	return s.eachStack(sel, func(m *app.Member) error { return s.validateStack(ctx, m) })
+	return s.eachStack(sel, func(m *prepare.Member) error { return s.validateStack(ctx, m) })
 }
 
-func (s *session) validateStack(ctx context.Context, m *app.Member) error {
-	file, g, err := s.app.Validate(ctx, m)
+func (s *session) validateStack(ctx context.Context, m *prepare.Member) error {
+	file, g, err := s.app.Selector.Validate(ctx, m)
 	if err != nil {
 		return err
 	}

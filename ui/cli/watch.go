@@ -11,7 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -80,7 +82,7 @@ func (s *session) watch(ctx context.Context) error {
 	}
 	defer files.Close()
 	s.watching = &watching{files: files, outputs: map[string][]record.Output{}}
-	s.app.Reading = files.Add
+	s.app.Selector.Reading = files.Add
 	s.app.Asked.NoRefresh = true
 	for {
 		err := s.deploySources(ctx)
@@ -98,7 +100,7 @@ func (s *session) watch(ctx context.Context) error {
 		if err != nil { // only a signal ends the wait, and that is how watching ends well
 			return nil
 		}
-		s.note("changed: %s", app.ShortList(lists.Map(changed, s.shortPath)))
+		s.note("changed: %s", workspace.ShortList(lists.Map(changed, s.shortPath)))
 	}
 }
 
@@ -136,7 +138,7 @@ func (s *session) isNoSource(path string) bool {
 		own, statErr := file.Stat()
 		return statErr == nil && os.SameFile(info, own)
 	}
-	return isOutput(s.Stdout) || isOutput(s.Stderr) || app.IsNoSource(path)
+	return isOutput(s.Stdout) || isOutput(s.Stderr) || prepare.IsNoSource(path)
 }
 
 func (s *session) shortPath(path string) string {
@@ -148,9 +150,9 @@ func (s *session) shortPath(path string) string {
 }
 
 // consider notes the stacks that are about to be deployed.
-func (w *watching) consider(p *app.Proposal) error {
+func (w *watching) consider(p *runner.Proposal) error {
 	if w.files.Empty() {
-		w.refusal = app.ErrNoSources
+		w.refusal = prepare.ErrNoSources
 	}
 	for _, part := range p.Parts {
 		stack := part.Plan.Stack
@@ -180,7 +182,7 @@ func (s *session) askToWatch(ctx context.Context) error {
 		question := "Deploy " + stacks + " now and after every change, without asking again? Nothing is deleted or replaced but superseded revisions."
 		yes, err := s.confirm(ctx, question, "yes")
 		if err == nil && !yes {
-			err = app.ErrNotApproved
+			err = runner.ErrNotApproved
 		}
 		w.refusal = err
 	}

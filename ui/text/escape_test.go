@@ -4,7 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -52,7 +54,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 		"plan": pg.Plan(alone(p), command.Advice{Next: []string{evil}}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
 		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec, nil),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),
-		"status":  pg.Status([]app.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),
+		"status":  pg.Status([]ledger.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),
 		"outcome": pg.Outcome(&deploy.Outcome{Summary: evil, Emergency: evil,
 			Items: []deploy.ItemResult{{ID: evil, Reason: evil, Result: event.Failed}}}),
 		"types": pg.Types([]*resource.Schema{{Type: evil}}, 0) + pg.Type(&resource.Schema{Type: evil}),
@@ -61,8 +63,8 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 		"flaws": pg.Flaws([]record.Flaw{{Kind: record.FlawKey, Stack: evil, ID: evil, Where: evil, Text: evil, Remedy: evil,
 			Next: []string{evil}}}, ""),
 		"process": pg.Lock(h, record.Owner{Host: evil}, nil),
-		"forgets": pg.Forgets(&app.Forgetting{ID: evil, What: evil, Facts: []app.Fact{{Name: evil, Text: evil}}, Lost: []string{evil}}),
-		"orphans": pg.Orphans([]app.Orphan{{Orphan: recovery.Orphan{ID: evil, Type: evil, Why: evil, Physical: evil},
+		"forgets": pg.Forgets(&repair.Forgetting{ID: evil, What: evil, Facts: []repair.Fact{{Name: evil, Text: evil}}, Lost: []string{evil}}),
+		"orphans": pg.Orphans([]repair.Orphan{{Orphan: recovery.Orphan{ID: evil, Type: evil, Why: evil, Physical: evil},
 			Seen: &recovery.OrphanCheck{Summary: evil}, Next: []string{evil}}}, 1, nil),
 	} {
 		if strings.ContainsAny(got, "\x1b\u202e\u009b") {
@@ -76,7 +78,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 
 func TestImportEscapesAHandlersPhysicalID(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{{ID: "Seed", Type: "Custom::Seed", Action: action.Noop, Physical: "id\x1b[2J"}}}
-	if got := (Page{}).Import(&app.ImportSet{Stacks: []*app.Import{{Plan: p}}}); !strings.Contains(got, `id\x1b[2J`) {
+	if got := (Page{}).Import(&handover.ImportSet{Stacks: []*handover.Import{{Plan: p}}}); !strings.Contains(got, `id\x1b[2J`) {
 		t.Errorf("the ID is not escaped: %q", got)
 	}
 }

@@ -3,7 +3,7 @@ package text
 import (
 	"cmp"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/leave"
 	"reclaim/engine/support/command"
@@ -20,7 +20,7 @@ var ways = map[cfn.Way]string{
 }
 
 // Export is the review of one stack's way to CloudFormation.
-func (pg Page) Export(e *app.Export) string {
+func (pg Page) Export(e *handover.Export) string {
 	w := pg.open()
 	stack := e.Member.ID.String()
 	if e.Cancels {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
@@ -15,7 +15,7 @@ import (
 )
 
 // Findings shows each uncertain create with its evidence and options, and then what --yes would do. lock may be nil.
-func (pg Page) Findings(stack record.StackID, lock *app.Lock, list []recovery.Finding, next []string) string {
+func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, list []recovery.Finding, next []string) string {
 	w := pg.open()
 	w.line(bold, "recover  "+stack.String())
 	if lock != nil {

@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/words"
@@ -15,7 +16,7 @@ import (
 const historyFold = 200
 
 // History lists a stack's runs. lock may be nil.
-func (pg Page) History(stack record.StackID, runs []record.Execution, lock *app.Lock) string {
+func (pg Page) History(stack record.StackID, runs []record.Execution, lock *workspace.Lock) string {
 	w := pg.open()
 	w.line(bold, stack.String())
 	if len(runs) == 0 {
@@ -31,12 +32,12 @@ func (pg Page) History(stack record.StackID, runs []record.Execution, lock *app.
 }
 
 // Releases lists the commands that have run in several stacks, each with what it set out to change.
-func (pg Page) Releases(releases []app.Release) string {
+func (pg Page) Releases(releases []ledger.Release) string {
 	w := pg.open()
 	if len(releases) == 0 {
 		w.para(0, plain, "No runs yet.")
 	}
-	folded(w, releases, historyFold, "and %d older ones; --all lists them", func(of *app.Release) {
+	folded(w, releases, historyFold, "and %d older ones; --all lists them", func(of *ledger.Release) {
 		r := describe.TellRelease(*of)
 		first := &r.Runs[0]
 		t := bad
@@ -61,7 +62,7 @@ func resultOf(e *record.Execution) string {
 }
 
 // endOf says how a run ended, as far as that is known.
-func endOf(e *record.Execution, lock *app.Lock) (string, tone) {
+func endOf(e *record.Execution, lock *workspace.Lock) (string, tone) {
 	ending := describe.Ended(e)
 	took := e.Ended.Sub(e.Began).Round(100 * time.Millisecond)
 	switch {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -14,7 +14,7 @@ import (
 )
 
 // Import is the review of a take-over. It leaves out the stacks that have only an error to show.
-func (pg Page) Import(set *app.ImportSet) string {
+func (pg Page) Import(set *handover.ImportSet) string {
 	w := pg.open()
 	for _, im := range set.Stacks {
 		if im.Err == nil || im.Plan != nil || len(im.Stranded) > 0 {
@@ -22,8 +22,8 @@ func (pg Page) Import(set *app.ImportSet) string {
 			w.blank()
 		}
 	}
-	standing := lists.Filter(set.Open(), func(im *app.Import) bool { return !im.Gone })
-	paths := lists.Map(standing, func(im *app.Import) string { return im.Path })
+	standing := lists.Filter(set.Open(), func(im *handover.Import) bool { return !im.Gone })
+	paths := lists.Map(standing, func(im *handover.Import) string { return im.Path })
 	slices.Reverse(paths)
 	switch {
 	case !set.LetsGo(), len(paths) == 0:
@@ -39,7 +39,7 @@ func (pg Page) Import(set *app.ImportSet) string {
 	return w.String()
 }
 
-func (w *page) importOfStack(im *app.Import) {
+func (w *page) importOfStack(im *handover.Import) {
 	w.para(0, bold, "import "+im.Stack.String()+" from CloudFormation")
 	w.facts(0, 10).add("template", strings.Join(im.Files, ", "))
 	switch {
@@ -77,7 +77,7 @@ func (pg Page) Trial() string {
 }
 
 // carriedGuards prints its lines unwrapped, so that they can be pasted.
-func (w *page) carriedGuards(im *app.Import) {
+func (w *page) carriedGuards(im *handover.Import) {
 	if len(im.GuardLines) > 0 {
 		title := "The store keeps the stack's guards. To see and edit them, put them into reclaim.yaml:"
 		if im.LosesProtection {

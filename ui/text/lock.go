@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
@@ -14,12 +14,12 @@ import (
 )
 
 // LockLine describes a lock in one line.
-func LockLine(h *app.Lock) string {
+func LockLine(h *workspace.Lock) string {
 	return fmt.Sprintf("%s, %s, pid %d, %s since %s: %s", h.Execution, describe.Who(h.Owner), h.Owner.PID, h.Verb, words.Stamp(h.Since), h.Liveness())
 }
 
 // Lock shows a lock and its process, as seen from the process here.
-func (pg Page) Lock(h app.Lock, here record.Owner, next []string) string {
+func (pg Page) Lock(h workspace.Lock, here record.Owner, next []string) string {
 	w := pg.open()
 	w.line(bad, "locked "+h.Stack.String())
 	f := w.facts(2, 11)
@@ -44,7 +44,7 @@ func (pg Page) Lock(h app.Lock, here record.Owner, next []string) string {
 }
 
 // machineOf compares the lock's host and boot with those here. CI runners can share a host name.
-func machineOf(h app.Lock, here record.Owner) (host, boot string) {
+func machineOf(h workspace.Lock, here record.Owner) (host, boot string) {
 	o := h.Owner
 	otherBoot := o.BootID != "" && here.BootID != "" && o.BootID != here.BootID
 	host = o.Host + ", this machine"
@@ -70,7 +70,7 @@ func startOf(o record.Owner) string {
 }
 
 // signsOfLife helps to judge a run on another machine.
-func (w *page) signsOfLife(h app.Lock) {
+func (w *page) signsOfLife(h workspace.Lock) {
 	if !h.LastWrite.IsZero() {
 		w.facts(2, 11).add("last wrote", words.Age(w.Now, h.LastWrite))
 	}

@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// OnFailure previews an automatic rollback. losses are the IDs in --allow-data-loss, and updatedEarlier those of app.Part.
+// OnFailure previews an automatic rollback. losses are the IDs in --allow-data-loss, and updatedEarlier those of runner.Part.
 func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Schema, bool), losses, updatedEarlier []string,
 	undoesUpdates bool) string {
 	mayLose := p.UnusedLosses(losses)

@@ -3,7 +3,7 @@ package text
 import (
 	"fmt"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -16,7 +16,7 @@ var sightTone = map[verdict.Kind]tone{
 }
 
 // Orphans lists orphans with their reasons and check results. hidden counts those that filters left out.
-func (pg Page) Orphans(list []app.Orphan, hidden int, next []string) string {
+func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 	w := pg.open()
 	if len(list) == 0 {
 		w.para(0, plain, "No orphans.")
@@ -47,7 +47,7 @@ func (pg Page) Orphans(list []app.Orphan, hidden int, next []string) string {
 }
 
 // ClearedNotes names deleted resources whose notes only watch for a late create. alone says that the check found nothing else.
-func (pg Page) ClearedNotes(notes []app.Orphan, alone bool) string {
+func (pg Page) ClearedNotes(notes []repair.Orphan, alone bool) string {
 	w := pg.open()
 	if alone && len(notes) > 0 {
 		w.para(0, good, "Nothing is left over, and there is nothing to do.")

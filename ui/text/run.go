@@ -7,7 +7,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/follow"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -24,7 +25,7 @@ const timelineRoom = 20
 const fewSteps = 30
 
 // Run tells one run: who ran it, why it failed, its timeline, what it changed, and its decisions and steps. lock may be nil.
-func (pg Page) Run(e *record.Execution, lock *app.Lock, past *app.Past) string {
+func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *ledger.Past) string {
 	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Live: lock.Runs(e), Now: pg.Now, Review: describe.ReviewOfRun(past.Plan)})
 	w := pg.open()
 	w.runHead(e, lock)
@@ -41,7 +42,7 @@ func (pg Page) Run(e *record.Execution, lock *app.Lock, past *app.Past) string {
 }
 
 // Steps lists what a run wrote to the journal, and the decisions that it applied.
-func (pg Page) Steps(e *record.Execution, lock *app.Lock, journal app.Journal) string {
+func (pg Page) Steps(e *record.Execution, lock *workspace.Lock, journal ledger.Journal) string {
 	w := pg.open()
 	w.runHead(e, lock)
 	w.decisions(journal.Decisions)
@@ -49,7 +50,7 @@ func (pg Page) Steps(e *record.Execution, lock *app.Lock, journal app.Journal) s
 	return w.String()
 }
 
-func (w *page) runHead(e *record.Execution, lock *app.Lock) {
+func (w *page) runHead(e *record.Execution, lock *workspace.Lock) {
 	w.line(bold, words.Join("  ", e.ID, verbOf(e), e.Stack.String()))
 	f := w.facts(2, 10)
 	f.addf("by", "%s, pid %d", describe.Who(e.Owner), e.Owner.PID)

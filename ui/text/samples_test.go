@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -75,8 +75,8 @@ func sampleFinding() recovery.Finding {
 	}
 }
 
-func sampleLock() app.Lock {
-	return app.Lock{Alive: resource.No, Lock: record.Lock{Stack: stack, Execution: "e-9c41", Epoch: 3, Verb: "deploy", Since: noon.Add(-time.Hour),
+func sampleLock() workspace.Lock {
+	return workspace.Lock{Alive: resource.No, Lock: record.Lock{Stack: stack, Execution: "e-9c41", Epoch: 3, Verb: "deploy", Since: noon.Add(-time.Hour),
 		Owner: record.Owner{User: "ops", Host: "ci-7", PID: 48213}, Template: "/srv/orders.yaml"}}
 }
 

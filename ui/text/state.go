@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -145,7 +145,7 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 }
 
 // Forgets shows what is about to be forgotten.
-func (pg Page) Forgets(gone *app.Forgetting) string {
+func (pg Page) Forgets(gone *repair.Forgetting) string {
 	w := pg.open()
 	w.line(bad, "forget", fmt.Sprintf("  %s  %s  version %d", gone.What, gone.Names.Of(gone.ID), gone.Gen))
 	f := w.facts(2, 11)

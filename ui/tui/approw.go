@@ -93,7 +93,7 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 	if len(a.stacks) == 0 {
 		undeployed = "The store has none of its stacks yet. enter plans them."
 	}
-	destroy := s.app.PlanOfFound(a.Path, "").As(command.Destroy)
+	destroy := s.app.Planner.PlanOfFound(a.Path, "").As(command.Destroy)
 	if a.Path != project.FileName { // A destroy of a CDK app wants its stacks named.
 		destroy.Targets = append(destroy.Targets, "*")
 	}
@@ -112,7 +112,7 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 }
 
 func (s *stacksScreen) planApp(a *appRow) {
-	s.openNamed(record.StackID{}, s.app.PlanOfFound(a.Path, ""))
+	s.openNamed(record.StackID{}, s.app.Planner.PlanOfFound(a.Path, ""))
 }
 
 func (s *stacksScreen) enterApp(a *appRow) {

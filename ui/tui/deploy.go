@@ -5,7 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -87,7 +88,7 @@ func (s *planScreen) askDeploy() {
 	ticked := lists.Map(sending, (*stackPlan).chosenRows)
 	stale := s.staleCount()
 	q := s.askAbout(sending)
-	proposal := app.ProposeTicked(s.rollout, ticked)
+	proposal := runner.ProposeTicked(s.rollout, ticked)
 	q.yes = func() { s.deploy(proposal, sending) }
 	q.refusal = func() string {
 		switch why := s.whyNoDeploy(); {
@@ -105,9 +106,9 @@ func (s *planScreen) askDeploy() {
 			return "", err
 		}
 		for _, part := range proposal.Parts {
-			warning = cmp.Or(warning, s.app.CredentialsWarning(ctx, part.Change, proposal.Approvals(part)))
+			warning = cmp.Or(warning, s.app.Planner.CredentialsWarning(ctx, part.Change, proposal.Approvals(part)))
 		}
-		return warning, s.app.CheckAssets(ctx, stepsOf(sending))
+		return warning, s.app.Planner.CheckAssets(ctx, stepsOf(sending))
 	}, func(warning string) { q.dangers.Say(theme.Warn, capital(warning)) })
 }
 
@@ -121,8 +122,8 @@ func (s *planScreen) whyNothingIsSent() string {
 	return "Nothing is ticked. space ticks a row, B all ordinary ones."
 }
 
-func stepsOf(stacks []*stackPlan) []*app.Step {
-	return lists.Map(stacks, func(st *stackPlan) *app.Step { return st.step })
+func stepsOf(stacks []*stackPlan) []*prepare.Step {
+	return lists.Map(stacks, func(st *stackPlan) *prepare.Step { return st.step })
 }
 
 func (s *planScreen) staleCount() (n int) {
@@ -151,13 +152,13 @@ func (r *review) harmless() bool {
 
 func (s *stackPlan) spellCommand() {
 	if s.command == "" {
-		s.command = s.app.ApplyCommand(s.change, s.chosenRows().Approvals())
+		s.command = s.app.Repair.ApplyCommand(s.change, s.chosenRows().Approvals())
 	}
 }
 
 // prepareRun returns the screen of a run that sends what is ticked.
 func (s *stackPlan) prepareRun() *runScreen {
-	r := s.newRun(s.stack, string(s.plan.Verb), s.app.ApplyCommand(s.change, s.chosenRows().Approvals()))
+	r := s.newRun(s.stack, string(s.plan.Verb), s.app.Repair.ApplyCommand(s.change, s.chosenRows().Approvals()))
 	r.plan = s.outline
 	for _, it := range s.itemsWhere(s.omits) {
 		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true

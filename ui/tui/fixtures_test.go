@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
@@ -125,7 +125,7 @@ func (w *world) deployCreates(file string, resources ...string) {
 			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 		}
 	}
-	_, err := rig.Apply(w.Context(), a, c, r, app.Control{})
+	_, err := rig.Apply(w.Context(), a, c, r, prepare.Control{})
 	w.must(err)
 }
 

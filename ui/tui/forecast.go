@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
@@ -15,12 +15,12 @@ import (
 // forecastScreen is the screen of a plan for what CloudFormation would do. It has no ticks, and starts nothing.
 type forecastScreen struct {
 	*planScreen
-	request app.ReviewRequest
-	shown   *app.Review // nil until there are rows
+	request handover.ReviewRequest
+	shown   *handover.Review // nil until there are rows
 }
 
 // startReviewing makes a forecast the first screen. The store's screen is never opened.
-func (m *model) startReviewing(request app.ReviewRequest) {
+func (m *model) startReviewing(request handover.ReviewRequest) {
 	m.inspecting = true
 	m.home = &stacksScreen{view: m.newView(record.StackID{})}
 	s := &forecastScreen{planScreen: &planScreen{view: m.newView(record.StackID{})}, request: request}
@@ -31,26 +31,28 @@ func (m *model) startReviewing(request app.ReviewRequest) {
 
 // refresh shows the changes of the templates at once. What the reads of the resources add fills in behind them.
 func (s *forecastScreen) refresh() {
-	compare := func(ctx context.Context) (*app.Review, error) { return withForecasts(s.app.Review(ctx, s.request)) }
-	load(&s.view, "comparing the templates", compare, func(first *app.Review) {
+	compare := func(ctx context.Context) (*handover.Review, error) {
+		return withForecasts(s.app.Handover.Review(ctx, s.request))
+	}
+	load(&s.view, "comparing the templates", compare, func(first *handover.Review) {
 		s.show(first)
-		load(&s.view, "reading resources", func(ctx context.Context) (*app.Review, error) { return withForecasts(first.Compare(ctx)) }, s.show)
+		load(&s.view, "reading resources", func(ctx context.Context) (*handover.Review, error) { return withForecasts(first.Compare(ctx)) }, s.show)
 	})
 }
 
 // withForecasts gives the first stack's error if no stack has a forecast.
-func withForecasts(v *app.Review, err error) (*app.Review, error) {
+func withForecasts(v *handover.Review, err error) (*handover.Review, error) {
 	if err == nil && len(v.Forecasts()) == 0 {
 		return nil, v.Steps[0].Err
 	}
 	return v, err
 }
 
-func (s *forecastScreen) show(v *app.Review) {
+func (s *forecastScreen) show(v *handover.Review) {
 	s.uncover()
 	s.shown = v
 	s.whole = describe.NewReview(describe.RolloutOfReview(v))
-	for _, step := range lists.Filter(v.Steps, func(step app.ReviewStep) bool { return step.Err != nil }) {
+	for _, step := range lists.Filter(v.Steps, func(step handover.ReviewStep) bool { return step.Err != nil }) {
 		s.whole.Notes = append(s.whole.Notes, describe.Note{Text: step.Path + ": " + step.Err.Error()})
 	}
 	s.rowOf = map[*describe.Entry]*planRow{}

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/sandbox"
 )
@@ -14,7 +14,7 @@ func (w *world) forecast() *user {
 	edited, err := sandbox.DriftStack(w.cloud, "orders")
 	w.must(err)
 	w.must(os.WriteFile("orders.json", []byte(edited), 0o600))
-	var request app.ReviewRequest
+	var request handover.ReviewRequest
 	request.Targets = []string{"orders.json"}
 	return w.start(Options{Theme: "dark", Review: &request})
 }

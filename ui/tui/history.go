@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -22,7 +23,7 @@ import (
 // historyScreen lists the runs of a stack.
 type historyScreen struct {
 	view
-	history app.History
+	history ledger.History
 	reads   poller
 }
 
@@ -34,7 +35,7 @@ func (m *model) openHistory(id record.StackID) {
 }
 
 func (s *historyScreen) tick() {
-	poll(&s.view, &s.reads, func(ctx context.Context) (app.History, error) { return s.app.History(ctx, s.stack) }, func(h app.History, err error) {
+	poll(&s.view, &s.reads, func(ctx context.Context) (ledger.History, error) { return s.app.Ledger.History(ctx, s.stack) }, func(h ledger.History, err error) {
 		s.err = err
 		if err == nil {
 			s.history = h
@@ -43,7 +44,7 @@ func (s *historyScreen) tick() {
 	})
 }
 
-func (m *model) runRow(e *record.Execution, lock *app.Lock) widget.Row {
+func (m *model) runRow(e *record.Execution, lock *workspace.Lock) widget.Row {
 	commit := describe.Commit(e).Row
 	row := widget.Row{
 		Key:   e.ID,
@@ -87,7 +88,7 @@ func problemsText(e *record.Execution) string {
 	return strings.Join(lists.Map(e.Problems, func(p record.Problem) string { return " " + p.ID + " " + p.Name + " " + p.Reason }), "")
 }
 
-func (m *model) recentRuns(h app.History) (out widget.Text) {
+func (m *model) recentRuns(h ledger.History) (out widget.Text) {
 	for i := range min(len(h.Runs), 3) {
 		row := m.runRow(&h.Runs[i], h.Lock)
 		out.Fact(row.Name, row.Type+", "+row.Text)
@@ -161,7 +162,7 @@ func (m *model) openRun(e *record.Execution) {
 }
 
 func (s *historyScreen) openSteps(e *record.Execution) {
-	loadOver(&s.view, func(ctx context.Context) (app.Past, error) { return s.app.Past(ctx, *e) }, func(past app.Past) {
+	loadOver(&s.view, func(ctx context.Context) (ledger.Past, error) { return s.app.Ledger.Past(ctx, *e) }, func(past ledger.Past) {
 		s.openPrinted("Steps", func(p text.Page) string { return p.Steps(e, s.history.Lock, past.Journal) })
 	})
 }

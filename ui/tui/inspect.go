@@ -75,7 +75,7 @@ func (s *inspectScreen) diagnosed(in *inspect.Inspection) {
 	s.show(in.Scope, first)
 	load(&s.view, "reading resources", in.Check, func(f *inspect.Findings) {
 		s.found = f.Resources
-		s.show(in.Scope, slices.Concat(first, describe.Findings(&in.Diagnosis, f, s.app.DryImportLine(in.Stack))))
+		s.show(in.Scope, slices.Concat(first, describe.Findings(&in.Diagnosis, f, s.app.Adviser.DryImportLine(in.Stack))))
 	})
 }
 

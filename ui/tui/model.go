@@ -16,6 +16,7 @@ import (
 	"github.com/charmbracelet/colorprofile"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/record"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -214,7 +215,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 func errorDetail(err error) widget.Detail {
 	d := widget.Detail{Title: "Error"}
 	d.Lead.Say(theme.Bad, err.Error())
-	if missing, ok := errors.AsType[app.ParameterError](err); ok {
+	if missing, ok := errors.AsType[prepare.ParameterError](err); ok {
 		d.Facts.Fact(missing.Name, missing.Choices())
 		offer(&d.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
 	}

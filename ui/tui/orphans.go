@@ -9,7 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -94,7 +96,7 @@ func (s *orphansScreen) tick() {
 // read returns the work that lists the orphans. With check, it asks AWS about each.
 func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error) {
 	return func(ctx context.Context) (topics []*topic, _ error) {
-		orphans, err := s.app.AllOrphans(ctx, check)
+		orphans, err := s.app.Repair.AllOrphans(ctx, check)
 		topics = lists.Map(orphans, s.topicOf)
 		notes := lists.Filter(topics, func(t *topic) bool { return t.orphan.Tombstone != nil })
 		for _, siblings := range lists.GroupBy(notes, func(t *topic) string { return t.task }) {
@@ -265,7 +267,7 @@ func (s *orphansScreen) commandLine() string {
 		} else if to == action.Delete {
 			args = append(args, o.Removal.Approvals(nil)...)
 		}
-		return s.app.Line(append(args, app.ScopeArgs(o.Stack.Scope)...)...)
+		return s.app.Line(append(args, prepare.ScopeArgs(o.Stack.Scope)...)...)
 	})
 	return cmp.Or(strings.Join(slices.Compact(lines), " && "), s.app.Line("orphans", "--check"))
 }
@@ -276,10 +278,12 @@ func (s *orphansScreen) askCleanUp() {
 		s.tell("No answer changes anything yet. Choose with a number.")
 		return
 	}
-	answers := lists.Map(decided, func(t *topic) app.Answer { return app.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice} })
+	answers := lists.Map(decided, func(t *topic) repair.Answer {
+		return repair.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice}
+	})
 	q, _ := s.question("Clean up "+words.Count(len(decided), "orphan")+"?", func(t *topic) string { return "stack " + s.home.lookup(t.orphan.Stack).word },
-		func(ctx context.Context, ctl app.Control) (app.Result, error) {
-			return s.app.CleanUp(ctx, answers, ctl)
+		func(ctx context.Context, ctl prepare.Control) (runner.Result, error) {
+			return s.app.Repair.CleanUp(ctx, answers, ctl)
 		})
 	q.refusal = func() string { return cmp.Or(lists.Map(decided, s.whyLocked)...) }
 	q.facts.Fact("first", "checks each one again; what has changed by then is left alone")

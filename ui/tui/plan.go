@@ -9,7 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -35,7 +36,7 @@ type planScreen struct {
 	listing listing
 	wayBack wayBack // of a rollback that is one of several
 
-	rollout  *app.Rollout // nil until the first plans are there
+	rollout  *prepare.Rollout // nil until the first plans are there
 	whole    *describe.Review
 	stacks   []*stackPlan
 	stackOf  map[*describe.Stack]*stackPlan
@@ -50,7 +51,7 @@ type stackPlan struct {
 	*planScreen
 	*review
 	stack     record.StackID
-	step      *app.Step
+	step      *prepare.Step
 	sincePoll poller
 }
 
@@ -97,8 +98,8 @@ func (s *stackPlan) hasTicksByHand() bool {
 
 // pollSince keeps the review up to date with what others deploy.
 func (s *stackPlan) pollSince() {
-	poll(&s.view, &s.sincePoll, func(ctx context.Context) (app.Since, error) { return s.app.ChangedSince(ctx, s.plan) },
-		func(since app.Since, err error) {
+	poll(&s.view, &s.sincePoll, func(ctx context.Context) (ledger.Since, error) { return s.app.Ledger.ChangedSince(ctx, s.plan) },
+		func(since ledger.Since, err error) {
 			if err != nil { // the run checks every resource again anyway
 				return
 			}
@@ -329,7 +330,7 @@ func (s *planScreen) keys() widget.Keys {
 		return widget.Keys{{Names: "D", Word: "allow…", Help: "allow its macros", Effect: widget.Acts, Do: func() { s.askConsent(consent) }},
 			s.refreshKey(s.refresh)}
 	}
-	if missing, ok := errors.AsType[app.ParameterError](s.err); ok {
+	if missing, ok := errors.AsType[prepare.ParameterError](s.err); ok {
 		return widget.Keys{{Names: "enter", Word: "type " + missing.Name, Help: "type the parameter", Do: func() { s.askParameter(missing) }},
 			s.refreshKey(s.refresh), s.editKey()}
 	}
@@ -389,7 +390,7 @@ func (s *stackPlan) enter() {
 func (s *planScreen) editKey() widget.Key {
 	var at template.Problem
 	var id string
-	var change *app.Change
+	var change *prepare.Change
 	if problems, _ := errors.AsType[template.Problems](s.err); len(problems) > 0 {
 		at = problems[0]
 	} else if st := s.focused(); st != nil {

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
@@ -15,7 +16,7 @@ import (
 )
 
 // planner makes or reads the plans of some stacks.
-type planner func(context.Context) (*app.Rollout, error)
+type planner func(context.Context) (*prepare.Rollout, error)
 
 func (m *model) openPlan(id record.StackID, first planner) *planScreen {
 	s := &planScreen{view: m.newView(id), planner: first}
@@ -26,38 +27,38 @@ func (m *model) openPlan(id record.StackID, first planner) *planScreen {
 
 // openNamed plans what an invocation names. id is its stack, if that is known already.
 func (m *model) openNamed(id record.StackID, inv command.Invocation) *planScreen {
-	return m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) { return m.app.Open(ctx, inv) })
+	return m.openPlan(id, func(ctx context.Context) (*prepare.Rollout, error) { return m.app.Planner.Open(ctx, inv) })
 }
 
 // openChange opens a plan that only the store can name.
-func (m *model) openChange(id record.StackID, find func(context.Context, record.StackID) (*app.Change, error)) {
-	m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) {
+func (m *model) openChange(id record.StackID, find func(context.Context, record.StackID) (*prepare.Change, error)) {
+	m.openPlan(id, func(ctx context.Context) (*prepare.Rollout, error) {
 		c, err := find(ctx, id)
 		if err != nil {
 			return nil, err
 		}
-		return app.Alone(c, command.Invocation{}), nil
+		return prepare.Alone(c, command.Invocation{}), nil
 	})
 }
 
 // openSavedPlan shows the stack's last plan, or makes one if there is none.
 func (m *model) openSavedPlan(id record.StackID) {
-	m.openChange(id, func(ctx context.Context, id record.StackID) (*app.Change, error) {
-		p, err := m.app.LastPlan(ctx, id)
+	m.openChange(id, func(ctx context.Context, id record.StackID) (*prepare.Change, error) {
+		p, err := m.app.Ledger.LastPlan(ctx, id)
 		if err != nil {
 			return nil, err
 		}
 		if p == nil {
-			return m.app.PlanStack(ctx, id)
+			return m.app.Planner.PlanStack(ctx, id)
 		}
-		return m.app.ChangeAsSaved(ctx, p), nil
+		return m.app.Planner.ChangeAsSaved(ctx, p), nil
 	})
 }
 
-func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.PlanStack) }
+func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.Planner.PlanStack) }
 
 func (m *model) openRest(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*app.Rollout, error) { return m.app.PlanRest(ctx, id) })
+	m.openPlan(id, func(ctx context.Context) (*prepare.Rollout, error) { return m.app.Planner.PlanRest(ctx, id) })
 }
 
 func (m *model) openDestroy(id record.StackID) {
@@ -73,15 +74,15 @@ func (s *planScreen) refresh() { s.replan(s.planner) }
 // replanWith plans again with a choice that the user has made. All stacks follow, since they may import from the one that it is about.
 func (s *planScreen) replanWith(chosen command.Once) {
 	r := s.rollout
-	s.replan(func(ctx context.Context) (*app.Rollout, error) { return s.app.Replan(ctx, r, chosen) })
+	s.replan(func(ctx context.Context) (*prepare.Rollout, error) { return s.app.Planner.Replan(ctx, r, chosen) })
 }
 
 // reviewed is a rollout with the review of each stack that has a plan.
 type reviewed struct {
-	rollout *app.Rollout
+	rollout *prepare.Rollout
 	whole   *describe.Review
 	reviews []*review
-	dead    *app.Lock // in place of all that: a stack that must be recovered first
+	dead    *workspace.Lock // in place of all that: a stack that must be recovered first
 }
 
 // replan replaces the plans. It first waits until the last ticks are saved, since the new reviews read them from the store.
@@ -90,10 +91,10 @@ func (s *planScreen) replan(makePlans planner) {
 	isFirst := s.rollout == nil
 	load(&s.view, "planning", func(ctx context.Context) (reviewed, error) {
 		r, err := makePlans(ctx)
-		if text, ok := app.TransformQuestion(err); ok {
+		if text, ok := prepare.TransformQuestion(err); ok {
 			return reviewed{}, consentError{text}
 		}
-		if locked, ok := errors.AsType[*app.LockedError](err); ok && isFirst && locked.Lock.Alive != resource.Yes {
+		if locked, ok := errors.AsType[*workspace.LockedError](err); ok && isFirst && locked.Lock.Alive != resource.Yes {
 			return reviewed{dead: locked.Lock}, nil
 		}
 		if err != nil {
@@ -136,7 +137,9 @@ func (s *planScreen) show(plans reviewed) {
 	old := s.stacks
 	r := plans.rollout
 	s.rollout = r
-	s.planner = func(ctx context.Context) (*app.Rollout, error) { return s.app.Replan(ctx, r, command.Once{}) }
+	s.planner = func(ctx context.Context) (*prepare.Rollout, error) {
+		return s.app.Planner.Replan(ctx, r, command.Once{})
+	}
 	s.whole = plans.whole
 	s.rowOf = map[*describe.Entry]*planRow{}
 	s.units = unitsOf(s.whole)
@@ -148,7 +151,7 @@ func (s *planScreen) show(plans reviewed) {
 		s.stackOf[st.outline] = st
 	}
 	if s.ofApp() {
-		s.command = s.app.ReplanCommand(r)
+		s.command = s.app.Adviser.ReplanCommand(r)
 	}
 	s.arrange()
 	moved := !slices.Equal(movesOf(old), movesOf(s.stacks))
@@ -167,9 +170,9 @@ func movesOf(stacks []*stackPlan) (values []string) {
 	return values
 }
 
-func (s *planScreen) askParameter(missing app.ParameterError) {
+func (s *planScreen) askParameter(missing prepare.ParameterError) {
 	f := s.ask(missing.Name+": ", "plan", func(text string) bool {
-		s.app.Supply(missing, text)
+		s.app.Selector.Supply(missing, text)
 		s.refresh()
 		return true
 	})
@@ -187,7 +190,7 @@ func (consentError) Error() string {
 func (s *planScreen) askConsent(consent consentError) {
 	q := &question{title: "Expand the macros?", verb: "allow", refusal: s.waiting, dangers: paragraphs(consent.question)}
 	q.yes = func() {
-		allow := func(context.Context) (struct{}, error) { return struct{}{}, s.app.AllowTransform() }
+		allow := func(context.Context) (struct{}, error) { return struct{}{}, s.app.Selector.AllowTransform() }
 		load(&s.view, "saving your consent", allow, func(struct{}) { s.refresh() })
 	}
 	s.confirm(q)

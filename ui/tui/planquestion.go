@@ -203,7 +203,7 @@ func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Tex
 	out := leftOut(s.stacks...)
 	if len(sending) > 1 {
 		order := strings.Join(lists.Map(sending, (*stackPlan).path), ", ")
-		if s.app.Overlap(stepsOf(sending)) {
+		if s.app.Planner.Overlap(stepsOf(sending)) {
 			order += ", independent ones together"
 		}
 		out.Fact("order", order+"; it stops after a stack that fails")

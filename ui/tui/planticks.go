@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -171,7 +171,7 @@ func (s *stackPlan) saveTicks() {
 	go func() {
 		defer close(done)
 		<-before
-		err = s.app.SaveTicks(p, unticked)
+		err = s.app.Runner.SaveTicks(p, unticked)
 	}()
 	s.do(func() tea.Msg {
 		<-done
@@ -291,6 +291,6 @@ func (s *stackPlan) replacementCost(it *plan.Item) string {
 }
 
 // chosenRows returns what D would send of the stack.
-func (s *stackPlan) chosenRows() app.Ticked {
-	return app.Ticked{Step: s.step, Items: s.selection.Ready, MayReplace: s.mayReplace}
+func (s *stackPlan) chosenRows() runner.Ticked {
+	return runner.Ticked{Step: s.step, Items: s.selection.Ready, MayReplace: s.mayReplace}
 }

@@ -8,7 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
@@ -96,7 +97,7 @@ func (s *recoveryScreen) refresh() {
 
 // findings are those of one stack, by name. entered has the typed IDs, by the key of their topics.
 func (s *recoveryScreen) findings(ctx context.Context, stack record.StackID, entered map[string]string) ([]recovery.Finding, error) {
-	found, err := s.app.Findings(ctx, stack, true)
+	found, err := s.app.Repair.Findings(ctx, stack, true)
 	for i := 0; i < len(found) && err == nil; i++ {
 		if id := entered[refKey(stack, found[i].ID, found[i].Gen)]; id != "" {
 			var checked identified
@@ -210,7 +211,7 @@ type identified struct {
 
 // identify keeps the answer that asks for an ID on offer, since the typed one may be wrong.
 func (s *recoveryScreen) identify(ctx context.Context, before *recovery.Finding, id string) (identified, error) {
-	f, err := s.app.Identify(ctx, before, id)
+	f, err := s.app.Repair.Identify(ctx, before, id)
 	if err != nil {
 		return identified{finding: *before}, err
 	}
@@ -296,13 +297,13 @@ func (s *recoveryScreen) locks() []*stack {
 }
 
 func (s *recoveryScreen) lockedRun(id record.StackID) string {
-	return cmp.Or(s.home.lookup(id).Lock, &app.Lock{}).Execution
+	return cmp.Or(s.home.lookup(id).Lock, &workspace.Lock{}).Execution
 }
 
 func (s *recoveryScreen) request(id record.StackID) deploy.RecoverRequest {
 	r := deploy.RecoverRequest{Stack: id, TakeLock: s.lockedRun(id)}
 	for _, t := range lists.Filter(s.decided(), isOfStack(id)) {
-		r.Decide = append(r.Decide, s.app.Decision(t.finding, t.chosen.Option))
+		r.Decide = append(r.Decide, s.app.Repair.Decision(t.finding, t.chosen.Option))
 		if t.chosen.Option.Data != "" {
 			r.AllowDataLoss = append(r.AllowDataLoss, t.id)
 		}
@@ -335,5 +336,5 @@ func (s *recoveryScreen) commandOf(id record.StackID) string {
 	decisions := lists.Map(r.Decide, func(d record.Decision) string { return decision(d, table) })
 	return s.app.Line(slices.Concat([]string{"recover", s.home.lookup(id).word}, command.Optional("--take-lock", r.TakeLock),
 		command.Each("--decide", decisions), command.Each("--allow-data-loss", lists.Map(r.AllowDataLoss, table.Typed)),
-		yes, app.ScopeArgs(id.Scope))...)
+		yes, prepare.ScopeArgs(id.Scope))...)
 }

@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
@@ -29,8 +30,8 @@ func (s *recoveryScreen) askRecover() {
 		return
 	}
 	q, run := s.question("Recover "+s.name()+"?   "+words.Count(answers, "answer"), func(t *topic) string { return t.chosen.Row },
-		func(ctx context.Context, ctl app.Control) (app.Result, error) {
-			return s.app.RecoverEach(ctx, requests, ctl)
+		func(ctx context.Context, ctl prepare.Control) (runner.Result, error) {
+			return s.app.Repair.RecoverEach(ctx, requests, ctl)
 		})
 	if len(s.stacks) > 1 {
 		run.several = s.name()

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
@@ -20,12 +20,12 @@ func (w *world) killApp() {
 		a := w.as("ci")
 		inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
 		inv.Yes = true
-		r, err := a.Open(ctx, inv)
+		r, err := a.Planner.Open(ctx, inv)
 		w.must(err)
-		p, err := a.Propose(ctx, r)
+		p, err := a.Runner.Propose(ctx, r)
 		w.must(err)
 		var running sync.WaitGroup
-		running.Go(func() { _, _ = a.Run(ctx, p, app.Hooks{}) }) // It is killed.
+		running.Go(func() { _, _ = a.Runner.Run(ctx, p, runner.Hooks{}) }) // It is killed.
 		return running.Wait
 	}, "CreateQueue", "CreateTopic")
 	time.Sleep(time.Hour)
@@ -151,11 +151,11 @@ func TestTheHistorySaysThatOnlyTheFailedStackWentBack(t *testing.T) {
 		inv.OnFailure = "rollback"
 		inv.UndoUpdates = true
 		a := w.as("ci")
-		r, err := a.Open(w.Context(), inv)
+		r, err := a.Planner.Open(w.Context(), inv)
 		w.must(err)
-		p, err := a.Propose(w.Context(), r)
+		p, err := a.Runner.Propose(w.Context(), r)
 		w.must(err)
-		_, err = a.Run(w.Context(), p, app.Hooks{})
+		_, err = a.Runner.Run(w.Context(), p, runner.Hooks{})
 		w.must(err)
 		w.open("").size(120, 40).press("h").sees("deploy failed, rolled back in part")
 	})

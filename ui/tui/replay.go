@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
 	"reclaim/engine/deploy"
 	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
@@ -35,8 +35,8 @@ func (m *model) openPast(e *record.Execution, play bool) {
 	if e.Ended.IsZero() {
 		r.failure = &follow.DiedError{Execution: e.ID}
 	}
-	read := func(ctx context.Context) (app.Past, error) { return m.app.Past(ctx, *e) }
-	loadOver(m.top().base(), read, func(past app.Past) {
+	read := func(ctx context.Context) (ledger.Past, error) { return m.app.Ledger.Past(ctx, *e) }
+	loadOver(m.top().base(), read, func(past ledger.Past) {
 		m.open(r)
 		r.plan = describe.ReviewOfRun(past.Plan)
 		r.gaps = describe.Gaps(e, &past)

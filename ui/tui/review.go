@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -18,7 +20,7 @@ import (
 
 // review is a plan with all that belongs to it. A new plan gets a new review, so that no tick outlives what it was given for.
 type review struct {
-	change  *app.Change
+	change  *prepare.Change
 	plan    *plan.Plan
 	outline *describe.Stack
 	names   *names.Table
@@ -35,7 +37,7 @@ type review struct {
 	selection  plan.Selection        // what D would send, and what waits
 	holdsUp    string                // the resource for whose approval later stacks wait, or ""
 	heldBy     string                // that of an earlier stack for which this one waits, as STACK:NAME, or ""
-	since      app.Since
+	since      ledger.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
@@ -50,9 +52,9 @@ func (r *review) nameOf(it *plan.Item) string { return r.names.Of(it.ID) }
 func (r *review) someOf(items []*plan.Item) string { return some(lists.Map(items, r.nameOf)) }
 
 // readReview adds what the store knows to a change.
-func readReview(ctx context.Context, a *app.App, c *app.Change, outline *describe.Stack) (*review, error) {
-	unticked, ticksErr := a.Ticks(c.Plan)
-	since, sinceErr := a.ChangedSince(ctx, c.Plan)
+func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *describe.Stack) (*review, error) {
+	unticked, ticksErr := a.Runner.Ticks(c.Plan)
+	since, sinceErr := a.Ledger.ChangedSince(ctx, c.Plan)
 	state, stateErr := a.State(ctx, c.Plan.Stack)
 	if err := cmp.Or(ticksErr, sinceErr, stateErr); err != nil {
 		return nil, err
@@ -60,11 +62,11 @@ func readReview(ctx context.Context, a *app.App, c *app.Change, outline *describ
 	r := newReview(c, outline, unticked, state.Records)
 	r.setSince(since)
 	var err error
-	r.onlyOutputs, err = a.OutputsDiffer(ctx, c.Plan)
+	r.onlyOutputs, err = a.Ledger.OutputsDiffer(ctx, c.Plan)
 	return r, err
 }
 
-func newReview(c *app.Change, outline *describe.Stack, unticked []string, records []record.Record) *review {
+func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, records []record.Record) *review {
 	p := outline.Plan
 	r := &review{
 		change:  c,
@@ -108,7 +110,7 @@ func newReview(c *app.Change, outline *describe.Stack, unticked []string, record
 	return r
 }
 
-func (r *review) setSince(since app.Since) {
+func (r *review) setSince(since ledger.Since) {
 	r.since = since
 	r.stale = map[string]*record.Execution{}
 	for _, c := range since.Changed {

@@ -11,7 +11,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -36,7 +38,7 @@ type runScreen struct {
 	series   *series // nil unless it is ours and has a plan
 
 	live      bool
-	outcome   app.Result
+	outcome   runner.Result
 	failure   error
 	missing   int // resources that the stack still lacks after a recovery
 	stopAsked bool
@@ -77,7 +79,7 @@ func (m *model) runOf(id record.StackID) *runScreen {
 }
 
 // work is what a run without a plan does.
-type work func(context.Context, app.Control) (app.Result, error)
+type work func(context.Context, prepare.Control) (runner.Result, error)
 
 // control stops a run of ours. The runs of a series share one.
 type control struct {
@@ -99,9 +101,9 @@ func (r *runScreen) start(work work) {
 	r.enlist(own)
 	r.timeline.Since = r.now()
 	r.open(r)
-	r.follow(func(sink event.Sink) (app.Result, error) {
+	r.follow(func(sink event.Sink) (runner.Result, error) {
 		defer own.abort()
-		return work(ctx, app.Control{Sink: sink, Stop: own.drain})
+		return work(ctx, prepare.Control{Sink: sink, Stop: own.drain})
 	})
 }
 
@@ -141,20 +143,20 @@ func (m *model) watch(st *stack) {
 	r := m.newRun(st.ID, st.Lock.Verb, m.app.Line("status", st.word, "--follow"))
 	r.timeline.Began.Owner = st.Lock.Owner
 	r.timeline.Since = st.Lock.Since
-	readPlan := func(ctx context.Context) (*plan.Plan, error) { return m.app.PlanOfRun(ctx, st.Lock.Plan) }
+	readPlan := func(ctx context.Context) (*plan.Plan, error) { return m.app.Ledger.PlanOfRun(ctx, st.Lock.Plan) }
 	background(&r.view, readPlan, func(p *plan.Plan, _ error) { // without it, the rows only say less
 		r.plan = describe.ReviewOfRun(p)
 		r.arrange()
 	})
 	r.open(r)
-	r.follow(func(sink event.Sink) (app.Result, error) {
-		outcome, err := m.app.Follow(r.ctx, st.Lock.Lock, sink)
-		return app.Result{Outcome: outcome}, err
+	r.follow(func(sink event.Sink) (runner.Result, error) {
+		outcome, err := m.app.Ledger.Follow(r.ctx, st.Lock.Lock, sink)
+		return runner.Result{Outcome: outcome}, err
 	})
 }
 
 // follow runs work in its own goroutine, and shows the events that it emits.
-func (r *runScreen) follow(work func(event.Sink) (app.Result, error)) {
+func (r *runScreen) follow(work func(event.Sink) (runner.Result, error)) {
 	r.live = true
 	r.arrange()
 	updates := r.relay(r.arrange)
@@ -165,7 +167,7 @@ func (r *runScreen) follow(work func(event.Sink) (app.Result, error)) {
 }
 
 // end shows the result of a run. After one of ours, it also goes on to what follows: the next screen, or the exit.
-func (r *runScreen) end(result app.Result, err error) {
+func (r *runScreen) end(result runner.Result, err error) {
 	r.live = false
 	r.outcome = result
 	r.failure = err
@@ -195,8 +197,8 @@ func (r *runScreen) end(result app.Result, err error) {
 		r.close(r)
 		r.then()
 	case r.verb == verbRecover && r.several == "":
-		load(&r.view, "reading the store", func(ctx context.Context) (app.Counts, error) { return r.app.Counts(ctx, r.stack) },
-			func(c app.Counts) { r.missing = c.Missing })
+		load(&r.view, "reading the store", func(ctx context.Context) (repair.Counts, error) { return r.app.Repair.Counts(ctx, r.stack) },
+			func(c repair.Counts) { r.missing = c.Missing })
 	}
 }
 

@@ -6,7 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/prepare"
 	"reclaim/providers/awssim"
 )
 
@@ -86,9 +87,9 @@ func TestTheEndOfATrialIsNotCalledADestruction(t *testing.T) {
 		stack := map[string]any{"StackName": "shop", "TemplateBody": `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup"}}}`}
 		w.must(w.cloud.Do(awssim.Action{Op: "CreateStack", Params: stack}))
 		a := w.open("").m.app
-		set, err := a.PlanImport(w.Context(), app.ImportRequest{Targets: []string{"shop"}, KeepStack: true})
+		set, err := a.Handover.PlanImport(w.Context(), handover.ImportRequest{Targets: []string{"shop"}, KeepStack: true})
 		w.must(err)
-		_, err = a.Import(w.Context(), set, func(string) app.Control { return app.Control{} })
+		_, err = a.Handover.Import(w.Context(), set, func(string) prepare.Control { return prepare.Control{} })
 		w.must(err)
 
 		u := w.open("").press("X D").sees("End the trial of shop?")

@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
 	"reclaim/engine/support/lists"
@@ -34,9 +35,9 @@ type series struct {
 
 type seriesRun struct {
 	*runScreen
-	step         *app.Step
+	step         *prepare.Step
 	started      bool
-	sharesAdvice bool // see app.StackRun.SharesAdvice
+	sharesAdvice bool // see runner.StackRun.SharesAdvice
 }
 
 func (r *seriesRun) path() string { return r.step.Path }
@@ -48,10 +49,10 @@ func (r *seriesRun) done() bool { return r.started && r.succeeded() }
 func (r *seriesRun) failed() bool { return r.started && !r.live && !r.succeeded() }
 
 // deploy runs a proposal, with a screen for each stack that sends something.
-func (s *planScreen) deploy(p *app.Proposal, sending []*stackPlan) {
+func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	again := s.planner
 	stack := s.subject()
-	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Part(s.isSent), overlaps: s.app.Overlap(stepsOf(sending)), live: true}
+	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Part(s.isSent), overlaps: s.app.Planner.Overlap(stepsOf(sending)), live: true}
 	all.remnants = s.remnants()
 	all.again = func() { s.openPlan(stack, again).wayBack = all.wayBack }
 	ctx, shared := s.newControl()
@@ -65,16 +66,16 @@ func (s *planScreen) deploy(p *app.Proposal, sending []*stackPlan) {
 	all.runs[0].show()
 
 	updates := s.relay(all.arrange)
-	hooks := app.Hooks{Stop: shared.drain}
-	hooks.Began = func(step *app.Step) event.Sink {
+	hooks := runner.Hooks{Stop: shared.drain}
+	hooks.Began = func(step *prepare.Step) event.Sink {
 		r := all.runOf(step)
 		updates.put(func() { all.begin(r) })
 		return eventsOf{r.runScreen, updates}
 	}
-	hooks.Ended = func(run *app.StackRun) { updates.put(func() { all.end(run) }) }
+	hooks.Ended = func(run *runner.StackRun) { updates.put(func() { all.end(run) }) }
 	s.working.Go(func() {
 		defer shared.abort()
-		ran, err := s.app.Run(ctx, p, hooks)
+		ran, err := s.app.Runner.Run(ctx, p, hooks)
 		updates.end(func() { all.finish(ran, err) })
 	})
 }
@@ -86,7 +87,7 @@ func (r *seriesRun) begin() {
 	}
 }
 
-func (s *series) runOf(step *app.Step) *seriesRun {
+func (s *series) runOf(step *prepare.Step) *seriesRun {
 	return s.runs[slices.IndexFunc(s.runs, func(r *seriesRun) bool { return r.step == step })]
 }
 
@@ -102,7 +103,7 @@ func (s *series) begin(r *seriesRun) {
 }
 
 // end takes the result of one stack. One that needs a new plan counts as not started.
-func (s *series) end(run *app.StackRun) {
+func (s *series) end(run *runner.StackRun) {
 	r := s.runOf(run.Step)
 	r.sharesAdvice = run.SharesAdvice()
 	if run.Outdated {
@@ -110,16 +111,16 @@ func (s *series) end(run *app.StackRun) {
 		r.live = false
 		r.tell(words.StackReadsNew.With(r.path()).String())
 	} else {
-		r.end(*cmp.Or(run.Result, &app.Result{}), run.Err)
+		r.end(*cmp.Or(run.Result, &runner.Result{}), run.Err)
 	}
 	s.showNext()
 }
 
 // finish passes the advice on, and lets go of the stacks that have not run. err says why none could start.
-func (s *series) finish(ran app.Ran, err error) {
+func (s *series) finish(ran runner.Ran, err error) {
 	s.live = false
 	if first := s.runs[0]; first.live { // It was shown before it began.
-		first.end(app.Result{}, cmp.Or(err, context.Canceled))
+		first.end(runner.Result{}, cmp.Or(err, context.Canceled))
 	}
 	for _, r := range s.runs {
 		if r.sharesAdvice {

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -15,9 +16,9 @@ import (
 
 // stack is what the store says about one stack.
 type stack struct {
-	app.Status
+	ledger.Status
 	word    string // names it in a command
-	planned app.Counts
+	planned repair.Counts
 }
 
 // state sorts stacks by what they need.

@@ -10,7 +10,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -43,8 +44,8 @@ type stacksScreen struct {
 
 // stackExtra takes longer to read, so the first picture does not wait for it.
 type stackExtra struct {
-	counts  app.Counts
-	history app.History
+	counts  repair.Counts
+	history ledger.History
 }
 
 func (m *model) openStacks(o Options) {
@@ -58,7 +59,7 @@ func (s *stacksScreen) lookup(id record.StackID) *stack {
 	if st := s.byID[id]; st != nil {
 		return st
 	}
-	return &stack{Status: app.Status{ID: id}, word: id.String()}
+	return &stack{Status: ledger.Status{ID: id}, word: id.String()}
 }
 
 // diedWith returns a stack, and the others whose locks the same release has left behind, by name.
@@ -87,7 +88,7 @@ func (s *stacksScreen) refresh() {
 	s.snapshot.revision = ""
 	s.extrasOf = ""
 	s.tick()
-	background(&s.view, s.app.Templates, func(found []project.Template, err error) {
+	background(&s.view, s.app.Selector.Templates, func(found []project.Template, err error) {
 		s.templates = found
 		if err != nil {
 			s.tell(err.Error())
@@ -99,7 +100,7 @@ func (s *stacksScreen) refresh() {
 // snapshot is one read of the store.
 type snapshot struct {
 	revision string // "" if it cannot be reused
-	stacks   []app.Status
+	stacks   []ledger.Status
 	teamCopy *record.Copy // nil for a local store
 }
 
@@ -108,9 +109,9 @@ func (s *stacksScreen) tick() {
 	known := s.snapshot
 	poll(&s.view, &s.stackPoll, func(ctx context.Context) (now snapshot, err error) {
 		now.stacks = known.stacks
-		now.revision, err = s.app.Revision(ctx)
+		now.revision, err = s.app.Ledger.Revision(ctx)
 		if now.revision == "" || now.revision != known.revision {
-			now.stacks, err = s.app.Stacks(ctx)
+			now.stacks, err = s.app.Ledger.Stacks(ctx)
 		}
 		now.teamCopy = s.app.StoreCopy()
 		return now, err
@@ -130,7 +131,7 @@ func (s *stacksScreen) tick() {
 	})
 }
 
-func (s *stacksScreen) take(list []app.Status) {
+func (s *stacksScreen) take(list []ledger.Status) {
 	named := map[string]int{}
 	for i := range list {
 		named[list[i].ID.Name]++
@@ -148,13 +149,13 @@ func (s *stacksScreen) take(list []app.Status) {
 	s.arrange()
 }
 
-func (s *stacksScreen) readExtras(list []app.Status, revision string) {
+func (s *stacksScreen) readExtras(list []ledger.Status, revision string) {
 	poll(&s.view, &s.extraPoll, func(ctx context.Context) (map[record.StackID]stackExtra, error) {
 		extras := map[record.StackID]stackExtra{}
 		var failure error
 		for i := range list {
-			counts, countErr := s.app.Counts(ctx, list[i].ID)
-			history, historyErr := s.app.History(ctx, list[i].ID)
+			counts, countErr := s.app.Repair.Counts(ctx, list[i].ID)
+			history, historyErr := s.app.Ledger.History(ctx, list[i].ID)
 			extras[list[i].ID] = stackExtra{counts, history}
 			failure = cmp.Or(failure, countErr, historyErr)
 		}
@@ -222,7 +223,7 @@ func (s *stacksScreen) enter() {
 	case *stack:
 		s.enterStack(row)
 	case project.Template:
-		s.openNamed(record.StackID{}, s.app.PlanOfFound(row.Path, row.Stack))
+		s.openNamed(record.StackID{}, s.app.Planner.PlanOfFound(row.Path, row.Stack))
 	case *appRow:
 		s.enterApp(row)
 	case func() *exec.Cmd:

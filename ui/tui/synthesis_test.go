@@ -15,7 +15,7 @@ func TestTheScreenShowsTheAppAndTheReadingBehindIt(t *testing.T) {
 		w.must(os.WriteFile("src/manifest.json", []byte(manifest), 0o600))
 		w.must(os.WriteFile("cdk.json", []byte(`{"app": "echo busy && cp src/* $CDK_OUTDIR"}`), 0o600))
 		ops := w.as("ops")
-		r, err := ops.Open(w.Context(), command.PlanOf(".", ""))
+		r, err := ops.Planner.Open(w.Context(), command.PlanOf(".", ""))
 		w.must(err)
 		w.apply(w.Context(), ops, r.Steps[0].Change)()
 		time.Sleep(time.Hour)

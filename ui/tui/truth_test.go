@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/verdict"
@@ -83,7 +83,7 @@ func TestTheScreenAfterEachAnswerOfARecoveryAgreesWithStatusAndTheCloud(t *testi
 		u := w.open("").press("enter")
 		return u, &u.m.top().(*recoveryScreen).sheet
 	}, func(u *user, asked *topic, a *answer) {
-		status, err := u.m.app.Status(u.Context(), asked.finding.Stack)
+		status, err := u.m.app.Ledger.Status(u.Context(), asked.finding.Stack)
 		u.must(err)
 		if cause := event.Cause(status.Last.Problems); cause != nil || slices.Contains(status.Uncertain, asked.id) {
 			u.Errorf("status has the cause %v, and %v are uncertain", cause, status.Uncertain)
@@ -147,11 +147,11 @@ func (w *world) deployWithYes() {
 	a := w.as("ci")
 	inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
 	inv.Yes = true
-	r, err := a.Open(w.Context(), inv)
+	r, err := a.Planner.Open(w.Context(), inv)
 	w.must(err)
-	p, err := a.Propose(w.Context(), r)
+	p, err := a.Runner.Propose(w.Context(), r)
 	w.must(err)
-	_, err = a.Run(w.Context(), p, app.Hooks{})
+	_, err = a.Runner.Run(w.Context(), p, runner.Hooks{})
 	w.must(err)
 }
 

@@ -23,6 +23,7 @@ import (
 	"golang.org/x/term"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/ui/tui/theme"
@@ -34,9 +35,9 @@ type Options struct {
 	Plan    *command.Invocation // opens these plans at once; may be nil
 	Inspect *Inspect            // shows CloudFormation's stacks in place of the store's; may be nil
 	// Review opens a forecast of CloudFormation's deploy, which needs no store either.
-	Review *app.ReviewRequest
+	Review *handover.ReviewRequest
 	// Reviewed gets what the screen of that forecast has shown last, once the user has left. Either argument may be nil.
-	Reviewed  func(*app.Review, error)
+	Reviewed  func(*handover.Review, error)
 	AfterDemo bool             // the first screen tells what the demo did
 	Demo      func() *exec.Cmd // runs the demo; may be nil
 	Theme     string           // auto, dark, light, none or a file; "" is auto

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
@@ -83,12 +85,12 @@ func (e expiring) Expires(context.Context) (time.Time, bool) { return e.at, !e.a
 // as returns the application of one user.
 func (w *world) as(user string) *app.App {
 	names := func() []string { return shownTypes }
-	return &app.App{Options: app.Options{StaysOpen: true}, Env: app.Env{
+	return app.New(&workspace.Workspace{Options: workspace.Options{StaysOpen: true}, Env: workspace.Env{
 		Getenv: func(name string) string { return map[string]string{"AWS_REGION": "eu-west-1"}[name] }, Getwd: os.Getwd, Clock: utc{deploy.WallClock()},
 		Discover:  func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true },
 		OpenStore: w.openStore,
-		Types:     app.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
-		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
+		Types:     workspace.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
+		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud,
 				MinWindow: c.MinWindow}, types)
 			return expiring{cloud, w.expires}, err
@@ -104,11 +106,11 @@ func (w *world) as(user string) *app.App {
 			alive, _ := w.alive.LoadOrStore(o.User, resource.Yes)
 			return alive.(resource.Tri)
 		},
-	}}
+	}})
 }
 
 // openStore gives all users one handle: waiting for another's file lock would stop synctest's clock. ui/cli/e2e has real processes.
-func (w *world) openStore(dir string, o app.StoreOptions) (_ app.Store, err error) {
+func (w *world) openStore(dir string, o workspace.StoreOptions) (_ workspace.Store, err error) {
 	w.opening.Lock()
 	defer w.opening.Unlock()
 	if w.store == nil {
@@ -137,7 +139,7 @@ func (w *world) write(file string, resources ...string) {
 	w.must(os.WriteFile(file, []byte("Resources:\n  "+strings.Join(resources, "\n  ")+"\n"), 0o600))
 }
 
-func (w *world) plan(a *app.App, file string) *app.Change {
+func (w *world) plan(a *app.App, file string) *prepare.Change {
 	w.Helper()
 	time.Sleep(time.Second)
 	c, err := rig.Plan(w.Context(), a, rig.Request{Target: file, Stack: strings.TrimSuffix(filepath.Base(file), ".yaml")})
@@ -152,14 +154,14 @@ func (w *world) begin(ctx context.Context, user, file string) (wait func()) {
 	return w.apply(ctx, a, w.plan(a, file))
 }
 
-func (w *world) apply(ctx context.Context, a *app.App, c *app.Change) (wait func()) {
+func (w *world) apply(ctx context.Context, a *app.App, c *prepare.Change) (wait func()) {
 	r := rig.Consent{Run: command.Run{Strict: true}}
 	for _, it := range c.Plan.Items {
 		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
 	}
 	var running sync.WaitGroup
 	running.Go(func() {
-		if _, err := rig.Apply(ctx, a, c, r, app.Control{}); err != nil && ctx.Err() == nil {
+		if _, err := rig.Apply(ctx, a, c, r, prepare.Control{}); err != nil && ctx.Err() == nil {
 			w.Errorf("%s %s: %v", c.Plan.Verb, c.Plan.Stack, err)
 		}
 	})

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 )
@@ -50,7 +50,7 @@ func deployAll(t *testing.T, dir string, request rig.Request) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := rig.Apply(t.Context(), a, change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(t.Context(), a, change, rig.Approved(change), prepare.Control{})
 	if err != nil || result.Exit != deploy.ExitDone {
 		t.Fatalf("%v: %s", err, result.Summary)
 	}

@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/record"
@@ -40,7 +40,7 @@ func (s shape) countRoundTrips(t *testing.T) {
 	var stack record.StackID
 	for _, verb := range []string{"deploy", "plan", "destroy"} {
 		a, began := rig.NewApp(dir, cloud), time.Now()
-		var change *app.Change
+		var change *prepare.Change
 		if verb == "destroy" {
 			change, err = rig.PlanDestroy(t.Context(), a, stack)
 		} else {
@@ -49,7 +49,7 @@ func (s shape) countRoundTrips(t *testing.T) {
 		must(err)
 		stack = change.Plan.Stack
 		if verb != "plan" {
-			result, err := rig.Apply(t.Context(), a, change, rig.Approved(change), app.Control{})
+			result, err := rig.Apply(t.Context(), a, change, rig.Approved(change), prepare.Control{})
 			if err != nil || result.Exit != deploy.ExitDone {
 				t.Fatalf("%s: %v\n%+v", verb, err, result.Items)
 			}

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/model/action"
@@ -44,7 +44,7 @@ func withGroup(t *testing.T, policy string, test func(w world)) {
 	})
 }
 
-func (w world) planImage(n int, policy string) *app.Change {
+func (w world) planImage(n int, policy string) *prepare.Change {
 	w.Helper()
 	time.Sleep(time.Hour)
 	return w.plan(fmt.Sprintf(groupWithPolicy, n, policy))

@@ -5,7 +5,8 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/model/action"
@@ -23,13 +24,13 @@ const groupWithSignals = `Resources:
       {PlacementGroup: %s, MinSize: "1", MaxSize: "2", AvailabilityZones: [eu-west-1a], LaunchTemplate: {LaunchTemplateId: !Ref Launch, Version: "1"}}
 `
 
-func (w world) planPlacement(name string) *app.Change {
+func (w world) planPlacement(name string) *prepare.Change {
 	w.Helper()
 	return w.plan(fmt.Sprintf(groupWithSignals, name))
 }
 
 // afterFailedRefresh takes a group from the placement "a" to "b" and back. It returns that last run, whose refresh has failed.
-func afterFailedRefresh(t *testing.T) (world, app.Result) {
+func afterFailedRefresh(t *testing.T) (world, runner.Result) {
 	t.Helper()
 	w := world{World: library.New(t)}
 	w.run(w.planPlacement("a"), deploy.ExitDone)

@@ -8,7 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -88,7 +89,7 @@ func TestAFailedShiftIsRolledBack(t *testing.T) {
 		consent := rig.Approved(change)
 		consent.OnFailure = "rollback"
 		consent.UndoUpdates = true
-		result := w.runWith(w.Context(), change, consent, app.Control{}, deploy.ExitError)
+		result := w.runWith(w.Context(), change, consent, prepare.Control{}, deploy.ExitError)
 		if result.Rollback == nil || result.Rollback.Exit != deploy.ExitDone {
 			w.Fatalf("the rollback ended with %+v", result.Rollback)
 		}
@@ -101,8 +102,8 @@ func TestAFailedShiftIsRolledBack(t *testing.T) {
 var noAutomaticRollback = []string{"{Enabled: true, Events: [DEPLOYMENT_FAILURE]}", "{Enabled: false}"}
 
 func TestTheWeightsOfAFailedShiftAreRemoved(t *testing.T) {
-	for name, next := range map[string]func(w world, failed app.Result){
-		"by a rollback": func(w world, failed app.Result) {
+	for name, next := range map[string]func(w world, failed runner.Result){
+		"by a rollback": func(w world, failed runner.Result) {
 			back := w.planRollback(failed)
 			if it := w.wantThen(back); slices.Contains(it.Needs, plan.GrantOverwrite) {
 				w.Error("the weights count as somebody else's")
@@ -110,17 +111,17 @@ func TestTheWeightsOfAFailedShiftAreRemoved(t *testing.T) {
 			w.run(back, deploy.ExitDone)
 			w.wantDeployed(w.first, "1")
 		},
-		"by the old template": func(w world, _ app.Result) {
+		"by the old template": func(w world, _ runner.Result) {
 			w.run(w.plan(w.first), deploy.ExitDone)
 			w.wantShifts("Failed")
 			w.wantDeployed(w.first, "1")
 		},
-		"by a template without the policy": func(w world, _ app.Result) {
+		"by a template without the policy": func(w world, _ runner.Result) {
 			w.run(w.plan(withoutPolicy(w.release(2))), deploy.ExitDone)
 			w.wantShifts("Failed")
 			w.wantDeployed(withoutPolicy(w.release(2)), "2")
 		},
-		"by another try": func(w world, _ app.Result) {
+		"by another try": func(w world, _ runner.Result) {
 			w.run(w.plan(w.release(2)), deploy.ExitDone)
 			w.wantShifts("Failed", "Succeeded")
 			w.wantDeployed(w.release(2), "2")
@@ -132,7 +133,7 @@ func TestTheWeightsOfAFailedShiftAreRemoved(t *testing.T) {
 				failed := w.run(w.plan(w.release(2)), deploy.ExitError)
 				w.wantReason(failed, words.WorkFailed, "10% of the traffic is on version 2")
 				w.wantTraffic("1+")
-				drift, _, err := w.App.Drift(w.Context(), w.plan(w.first).Plan.Stack)
+				drift, _, err := w.App.Repair.Drift(w.Context(), w.plan(w.first).Plan.Stack)
 				w.must(err)
 				if !drift.OwesWork() {
 					w.Errorf("a check for drift finds all as recorded: %+v", drift.Items)
@@ -173,44 +174,44 @@ func TestARollbackOfAReleaseGoesBackAtOnce(t *testing.T) {
 
 // S79
 func TestAnInterruptedShift(t *testing.T) {
-	for name, next := range map[string]func(w world, interrupted app.Result){
-		"is awaited by the next deploy": func(w world, _ app.Result) {
+	for name, next := range map[string]func(w world, interrupted runner.Result){
+		"is awaited by the next deploy": func(w world, _ runner.Result) {
 			change := w.plan(w.release(2))
 			w.wantThen(change, words.ResumesWork)
 			w.run(change, deploy.ExitDone)
 			w.wantShifts("Succeeded")
 			w.wantDeployed(w.release(2), "2")
 		},
-		"may end between a plan and its deploy": func(w world, _ app.Result) {
+		"may end between a plan and its deploy": func(w world, _ runner.Result) {
 			change := w.plan(w.release(2))
 			time.Sleep(2 * time.Hour)
 			w.run(change, deploy.ExitDone)
 			w.wantShifts("Succeeded")
 			w.wantDeployed(w.release(2), "2")
 		},
-		"ends before another edit is written": func(w world, _ app.Result) {
+		"ends before another edit is written": func(w world, _ runner.Result) {
 			edited := w.release(2, "Name: live", "Name: live\n      ProvisionedConcurrencyConfig: {ProvisionedConcurrentExecutions: 1}")
 			w.run(w.plan(edited), deploy.ExitDone)
 			w.wantShifts("Succeeded")
 			w.wantDeployed(edited, "2")
 		},
-		"is stopped by the next release": func(w world, _ app.Result) {
+		"is stopped by the next release": func(w world, _ runner.Result) {
 			change := w.plan(w.release(3))
 			w.wantThen(change, words.StopsWork, words.ThenShifts)
 			w.run(change, deploy.ExitDone)
 			w.wantShifts("Stopped", "Succeeded")
 			w.wantDeployed(w.release(3), "3")
 		},
-		"has succeeded before the next release": func(w world, _ app.Result) {
+		"has succeeded before the next release": func(w world, _ runner.Result) {
 			time.Sleep(2 * time.Hour)
 			w.run(w.plan(w.release(3)), deploy.ExitDone)
 			w.wantSent("StopDeployment", 0)
 			w.wantShifts("Succeeded", "Succeeded")
 			w.wantDeployed(w.release(3), "3")
 		},
-		"is no drift": func(w world, _ app.Result) {
+		"is no drift": func(w world, _ runner.Result) {
 			time.Sleep(2 * time.Hour)
-			drift, _, err := w.App.Drift(w.Context(), w.plan(w.first).Plan.Stack)
+			drift, _, err := w.App.Repair.Drift(w.Context(), w.plan(w.first).Plan.Stack)
 			w.must(err)
 			for _, it := range drift.Items {
 				if it.State == verdict.DriftDiffers || it.State == verdict.DriftOutside {
@@ -218,30 +219,30 @@ func TestAnInterruptedShift(t *testing.T) {
 				}
 			}
 		},
-		"is stopped by a rollback": func(w world, interrupted app.Result) {
+		"is stopped by a rollback": func(w world, interrupted runner.Result) {
 			back := w.planRollback(interrupted)
 			w.wantThen(back, words.StopsWork)
 			w.run(back, deploy.ExitDone)
 			w.wantShifts("Stopped")
 			w.wantDeployed(w.first, "1")
 		},
-		"has succeeded before a rollback": func(w world, interrupted app.Result) {
+		"has succeeded before a rollback": func(w world, interrupted runner.Result) {
 			time.Sleep(2 * time.Hour)
 			w.run(w.planRollback(interrupted), deploy.ExitDone)
 			w.wantShifts("Succeeded")
 			w.wantDeployed(w.first, "1")
 		},
-		"goes on if it cannot be stopped": func(w world, interrupted app.Result) {
+		"goes on if it cannot be stopped": func(w world, interrupted runner.Result) {
 			w.Cloud.AddFault(awssim.Fault{Operation: "StopDeployment", Kind: awssim.Denied})
 			w.wantReason(w.run(w.planRollback(interrupted), deploy.ExitError), words.WorkNotStopped)
 			w.wantTraffic("1+")
 		},
-		"fails the next deploy if somebody stops it": func(w world, _ app.Result) {
+		"fails the next deploy if somebody stops it": func(w world, _ runner.Result) {
 			w.must(w.Cloud.Do(awssim.Action{Op: "StopDeployment", Params: map[string]any{"deploymentId": w.Cloud.State().Shifts[0].ID}}))
 			w.wantReason(w.run(w.plan(w.release(2)), deploy.ExitError), words.WorkFailed, "it was stopped", "10% of the traffic")
 			w.wantShifts("Stopped")
 		},
-		"does not keep the stack from being destroyed": func(w world, _ app.Result) {
+		"does not keep the stack from being destroyed": func(w world, _ runner.Result) {
 			time.Sleep(2 * time.Hour) // The alias now differs from its record.
 			change, err := rig.PlanDestroy(w.Context(), w.App, w.plan(w.first).Plan.Stack)
 			w.must(err)
@@ -341,7 +342,7 @@ func TestAFailureThatIsRolledBackStopsTheShift(t *testing.T) {
 		consent := rig.Approved(change)
 		consent.OnFailure = "rollback"
 		consent.UndoUpdates = true
-		w.wantReason(w.runWith(w.Context(), change, consent, app.Control{}, deploy.ExitError), words.WorkCancelled)
+		w.wantReason(w.runWith(w.Context(), change, consent, prepare.Control{}, deploy.ExitError), words.WorkCancelled)
 		w.wantShifts("Stopped")
 		w.wantDeployed(w.first, "1")
 	})
@@ -358,7 +359,7 @@ func TestTheShiftWaitsForWhatItsPolicyNames(t *testing.T) {
 				change := w.plan(template, only...)
 				consent := rig.Approved(change)
 				consent.Only = only
-				w.runWith(w.Context(), change, consent, app.Control{}, deploy.ExitDone)
+				w.runWith(w.Context(), change, consent, prepare.Control{}, deploy.ExitDone)
 				w.wantShifts("Succeeded")
 				if hooks := w.Cloud.State().Shifts[0].Hooks; !slices.Equal(hooks, []string{"CodeDeployHook_before", "CodeDeployHook_new"}) {
 					w.Errorf("the hooks are %v", hooks)

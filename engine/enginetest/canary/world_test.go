@@ -11,7 +11,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
@@ -87,7 +88,7 @@ func withoutPolicy(template string) string {
 	return before + rest
 }
 
-func (w world) plan(template string, only ...string) *app.Change {
+func (w world) plan(template string, only ...string) *prepare.Change {
 	w.Helper()
 	path := filepath.Join(w.Dir, "shop.yaml")
 	w.must(os.WriteFile(path, []byte(template), 0o600))
@@ -96,7 +97,7 @@ func (w world) plan(template string, only ...string) *app.Change {
 	return change
 }
 
-func (w world) planRollback(run app.Result) *app.Change {
+func (w world) planRollback(run runner.Result) *prepare.Change {
 	w.Helper()
 	change, err := rig.PlanRollback(w.Context(), w.App, run.Execution, true)
 	w.must(err)
@@ -104,12 +105,12 @@ func (w world) planRollback(run app.Result) *app.Change {
 }
 
 // run runs a plan with its own approvals, and wants an exit code.
-func (w world) run(change *app.Change, exit int) app.Result {
+func (w world) run(change *prepare.Change, exit int) runner.Result {
 	w.Helper()
-	return w.runWith(w.Context(), change, rig.Approved(change), app.Control{}, exit)
+	return w.runWith(w.Context(), change, rig.Approved(change), prepare.Control{}, exit)
 }
 
-func (w world) runWith(ctx context.Context, change *app.Change, consent rig.Consent, ctl app.Control, exit int) app.Result {
+func (w world) runWith(ctx context.Context, change *prepare.Change, consent rig.Consent, ctl prepare.Control, exit int) runner.Result {
 	w.Helper()
 	result, err := rig.Apply(ctx, w.App, change, consent, ctl)
 	w.must(err)
@@ -120,7 +121,7 @@ func (w world) runWith(ctx context.Context, change *app.Change, consent rig.Cons
 }
 
 // interruptedShift deploys a template, and presses Ctrl-C once a tenth of the traffic has moved. The shift then stalls for an hour.
-func (w world) interruptedShift(template string) app.Result {
+func (w world) interruptedShift(template string) runner.Result {
 	w.Helper()
 	w.onStart(awssim.Fault{Kind: awssim.Slow, Delay: time.Hour})
 	ctx, interrupt := context.WithCancel(w.Context())
@@ -131,7 +132,7 @@ func (w world) interruptedShift(template string) app.Result {
 		}
 	})
 	change := w.plan(template)
-	result := w.runWith(w.Context(), change, rig.Approved(change), app.Control{Sink: sink, Stop: ctx.Done()}, deploy.ExitInterrupted)
+	result := w.runWith(w.Context(), change, rig.Approved(change), prepare.Control{Sink: sink, Stop: ctx.Done()}, deploy.ExitInterrupted)
 	w.wantReason(result, words.WorkGoesOn)
 	return result
 }
@@ -143,7 +144,7 @@ func (w world) onStart(f awssim.Fault) {
 }
 
 // wantThen checks what a plan says around the alias's write, and returns that item.
-func (w world) wantThen(change *app.Change, codes ...words.Code) *plan.Item {
+func (w world) wantThen(change *prepare.Change, codes ...words.Code) *plan.Item {
 	w.Helper()
 	it := &change.Plan.Items[slices.IndexFunc(change.Plan.Items, func(it plan.Item) bool { return it.Type == aliasType })]
 	isFact := func(f words.Fact, code words.Code) bool { return f.Code == code }
@@ -154,7 +155,7 @@ func (w world) wantThen(change *app.Change, codes ...words.Code) *plan.Item {
 }
 
 // wantReason checks why the alias's step has ended.
-func (w world) wantReason(result app.Result, code words.Code, texts ...string) {
+func (w world) wantReason(result runner.Result, code words.Code, texts ...string) {
 	w.Helper()
 	reason := result.Items[slices.IndexFunc(result.Items, func(it deploy.ItemResult) bool { return it.Type == aliasType })].Reason
 	isMissing := func(text string) bool { return !strings.Contains(reason, text) }

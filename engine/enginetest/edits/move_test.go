@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -119,7 +119,7 @@ type otherStack struct {
 }
 
 // recover is recoverStack for each stack that the last command has changed. It returns the result of the story's own.
-func (w *world) recover() app.Result {
+func (w *world) recover() runner.Result {
 	other := w.otherStack
 	if other.first {
 		w.recoverStack(other.id)

@@ -9,7 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -162,7 +163,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 }
 
 // madeOutdated reports whether a recovery has retried a create from before a plan, whose template has changed or dropped that resource.
-func (pl *player) madeOutdated(recovered app.Result, change *app.Change, t template) bool {
+func (pl *player) madeOutdated(recovered runner.Result, change *prepare.Change, t template) bool {
 	for _, item := range recovered.Items {
 		retried := item.Action == action.Retry && item.Result == event.Done
 		wasOpen := change.Plan.Any(func(planned *plan.Item) bool { return planned.ID == item.ID && planned.Finding != nil })
@@ -182,7 +183,7 @@ func (pl *player) wasEdited(t template, id string) bool {
 }
 
 // grantsFor returns what a plan asks for. Only a custom resource gets more, since no plan knows whether its handler will replace it.
-func grantsFor(change *app.Change) plan.Grants {
+func grantsFor(change *prepare.Change) plan.Grants {
 	grants := plan.GrantsOf(rig.Approved(change).Approvals)
 	for _, item := range change.Plan.Items {
 		if item.Type == kindNamed("Custom").typ && item.Action == action.Update {
@@ -193,7 +194,7 @@ func grantsFor(change *app.Change) plan.Grants {
 }
 
 // withhold returns the grants without those for one replacement, if that is the mishap, and the resource that is held back so.
-func withhold(m mishap, change *app.Change, grants plan.Grants) (given plan.Grants, held string) {
+func withhold(m mishap, change *prepare.Change, grants plan.Grants) (given plan.Grants, held string) {
 	replacements := plan.Grants{}.Lacking(change.Plan, plan.GrantReplace)
 	if m.kind != withheld || len(replacements) == 0 {
 		return grants, ""
@@ -264,7 +265,7 @@ func (pl *player) checkNextPlanIsEmpty(p *process, t template) {
 }
 
 func (pl *player) checkNoDrift(p *process) {
-	drift, _, err := p.Drift(p.ctx, pl.stack)
+	drift, _, err := p.Repair.Drift(p.ctx, pl.stack)
 	check(err)
 	for _, item := range drift.Items {
 		if item.Drifted() || item.Unreadable() {

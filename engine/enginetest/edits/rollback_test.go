@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
 	"reclaim/engine/enginetest/rig"
@@ -173,7 +173,7 @@ func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 }
 
 // checkRestWentBack checks the resources that have nothing to do with those that a rollback could not take back, or with a hotfix.
-func (pl *player) checkRestWentBack(planned *plan.Plan, result app.Result, t template) {
+func (pl *player) checkRestWentBack(planned *plan.Plan, result runner.Result, t template) {
 	left := map[string]bool{}
 	for _, item := range result.Items {
 		switch item.Result {

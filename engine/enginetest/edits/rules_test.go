@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -43,7 +44,7 @@ func (pl *player) checkRetained(before, after []object, t template) {
 }
 
 // checkBlocked allows only what CloudFormation refuses too: a new object that needs a value which an old one still has.
-func (pl *player) checkBlocked(change *app.Change, t template) {
+func (pl *player) checkBlocked(change *prepare.Change, t template) {
 	for _, item := range change.Plan.Items {
 		if item.Action == action.Blocked && pl.mayCollide(t, item.ID) {
 			return
@@ -72,7 +73,7 @@ func (pl *player) mayCollide(t template, id string) bool {
 }
 
 // checkPlan checks that a plan destroys no more than the edit calls for.
-func (pl *player) checkPlan(change *app.Change, t template) {
+func (pl *player) checkPlan(change *prepare.Change, t template) {
 	for _, item := range change.Plan.Items {
 		if item.Action == action.Replace && !pl.mayNeedNewObject(t, item.ID) {
 			fail("a replacement has no reason", "%s", item.ID)
@@ -87,7 +88,7 @@ func (pl *player) checkPlan(change *app.Change, t template) {
 func deletesFirst(item *plan.Item) bool { return item.Order == plan.DeleteFirst }
 
 // checkStopped checks what a deploy has deleted before it stopped.
-func (pl *player) checkStopped(change *app.Change, t template, before []object) {
+func (pl *player) checkStopped(change *prepare.Change, t template, before []object) {
 	p := pl.start()
 	defer p.end()
 	after := pl.objects(p)
@@ -130,7 +131,7 @@ func (pl *player) checkNotExported(p *process, deleted object) {
 }
 
 // checkHeldWhole checks that nothing has moved away from a resource that the one which is held back was to leave too.
-func (pl *player) checkHeldWhole(held string, t template, result app.Result) {
+func (pl *player) checkHeldWhole(held string, t template, result runner.Result) {
 	if held == "" || len(pl.tried) != 2 {
 		return
 	}

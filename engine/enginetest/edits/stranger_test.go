@@ -121,7 +121,7 @@ func (w *world) act(action awssim.Action) {
 }
 
 func (w *world) hasDrift(p *process, id string) bool {
-	drift, _, err := p.Drift(p.ctx, w.stack)
+	drift, _, err := p.Repair.Drift(p.ctx, w.stack)
 	check(err)
 	for _, item := range drift.Items {
 		if item.ID == id && item.Drifted() {

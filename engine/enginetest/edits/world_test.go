@@ -10,7 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
@@ -72,7 +73,7 @@ func (w *world) write(name, text string) (path string) {
 func (w *world) note(format string, args ...any) { fmt.Fprintf(&w.log, format+"\n", args...) }
 
 // plan plans a template, or the destroy if there is none.
-func (w *world) plan(p *process, t template) *app.Change {
+func (w *world) plan(p *process, t template) *prepare.Change {
 	if t == nil {
 		return must(rig.PlanDestroy(p.ctx, p.App, w.stack))
 	}
@@ -84,7 +85,7 @@ func (w *world) plan(p *process, t template) *app.Change {
 	return change
 }
 
-func (w *world) planText(p *process, stack, text string, moves ...string) (*app.Change, error) {
+func (w *world) planText(p *process, stack, text string, moves ...string) (*prepare.Change, error) {
 	if strings.Contains(text, artifacts) {
 		w.provideArtifacts()
 	}
@@ -92,17 +93,17 @@ func (w *world) planText(p *process, stack, text string, moves ...string) (*app.
 }
 
 // apply runs a plan, and notes the changing calls and the result.
-func (w *world) apply(p *process, change *app.Change, request rig.Consent) app.Result {
+func (w *world) apply(p *process, change *prepare.Change, request rig.Consent) runner.Result {
 	calls := len(w.cloud.Log())
-	result, err := rig.Apply(p.ctx, p.App, change, request, app.Control{})
+	result, err := rig.Apply(p.ctx, p.App, change, request, prepare.Control{})
 	w.noteCalls(calls)
 	if p.ctx.Err() != nil {
 		w.note("  killed")
-		return app.Result{Outcome: deploy.Outcome{Exit: deploy.ExitInterrupted}}
+		return runner.Result{Outcome: deploy.Outcome{Exit: deploy.ExitInterrupted}}
 	}
 	if err != nil && p.struck() && strings.HasPrefix(err.Error(), "upload ") { // Uploads come before the run, so it has no result.
 		w.note("  %v", err)
-		return app.Result{Outcome: deploy.Outcome{Exit: deploy.ExitError}}
+		return runner.Result{Outcome: deploy.Outcome{Exit: deploy.ExitError}}
 	}
 	check(err)
 	w.noteResult(result)
@@ -110,12 +111,12 @@ func (w *world) apply(p *process, change *app.Change, request rig.Consent) app.R
 }
 
 // recoverStack does what a user does after a run that stopped: take the lock, keep what is certain, and retry a create that left nothing.
-func (w *world) recoverStack(stack record.StackID) app.Result {
+func (w *world) recoverStack(stack record.StackID) runner.Result {
 	p := w.start()
 	defer p.end()
-	status := must(p.Status(p.ctx, stack))
+	status := must(p.Ledger.Status(p.ctx, stack))
 	if status.Lock == nil && len(status.Uncertain)+len(status.Moving) == 0 {
-		return app.Result{}
+		return runner.Result{}
 	}
 	request := deploy.RecoverRequest{Stack: stack, Auto: true}
 	if status.Lock != nil {
@@ -141,18 +142,18 @@ func cannotBeRetried(item deploy.ItemResult) bool {
 }
 
 // decide runs a recovery with one choice for the chosen resources whose creates stay uncertain.
-func (w *world) decide(p *process, request deploy.RecoverRequest, choice action.Kind, chosen func(id string) bool) app.Result {
-	for _, finding := range must(p.Findings(p.ctx, request.Stack, true)) {
+func (w *world) decide(p *process, request deploy.RecoverRequest, choice action.Kind, chosen func(id string) bool) runner.Result {
+	for _, finding := range must(p.Repair.Findings(p.ctx, request.Stack, true)) {
 		w.note("  finding: %s: %s", finding.ID, finding.Summary)
 		isOpen := finding.Verdict == verdict.Uncertain || (finding.Verdict == verdict.Unreadable && choice == action.Abandon)
 		for _, option := range finding.Offered {
 			if isOpen && option.Choice == choice && chosen(finding.ID) {
-				request.Decide = append(request.Decide, p.Decision(&finding, option))
+				request.Decide = append(request.Decide, p.Repair.Decision(&finding, option))
 			}
 		}
 	}
 	calls := len(w.cloud.Log())
-	result := must(p.Recover(p.ctx, request, app.Control{}))
+	result := must(p.Repair.Recover(p.ctx, request, prepare.Control{}))
 	w.noteCalls(calls)
 	w.noteResult(result)
 	time.Sleep(rest)
@@ -175,13 +176,13 @@ func (w *world) objects(p *process) []object {
 
 // outputs is nil for a stack whose first deploy was killed after its last change, if no later one had anything to store.
 func (w *world) outputs(p *process) []record.Output {
-	if plan.LastWithOutputs(must(p.History(p.ctx, w.stack)).Runs) == nil {
+	if plan.LastWithOutputs(must(p.Ledger.History(p.ctx, w.stack)).Runs) == nil {
 		return nil
 	}
-	return must(p.Outputs(p.ctx, w.stack)).Run.Outputs
+	return must(p.Ledger.Outputs(p.ctx, w.stack)).Run.Outputs
 }
 
-func (w *world) notePlan(change *app.Change) {
+func (w *world) notePlan(change *prepare.Change) {
 	for _, item := range change.Plan.Items {
 		if item.Action != action.Noop {
 			w.note("  plan: %s %s %s, needs %v: %s", item.Action, item.ID, item.Order, item.Needs, item.Detail)
@@ -197,7 +198,7 @@ func (w *world) noteCalls(since int) {
 	}
 }
 
-func (w *world) noteResult(result app.Result) {
+func (w *world) noteResult(result runner.Result) {
 	for _, item := range result.Items {
 		if item.Reason != "" {
 			w.note("  result: %s %s is %s: %s", item.Action, item.ID, item.Result, item.Reason)

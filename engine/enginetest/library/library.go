@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/providers/awssim"
@@ -112,7 +114,7 @@ func In(t *testing.T, test func(*World)) {
 }
 
 // Plan checks out a release and plans one of its stacks.
-func (w *World) Plan(r Release, stack string) *app.Change {
+func (w *World) Plan(r Release, stack string) *prepare.Change {
 	w.Helper()
 	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: Checkout(w, w.Dir, r), Stack: stack})
 	must(w, err)
@@ -120,7 +122,7 @@ func (w *World) Plan(r Release, stack string) *app.Change {
 }
 
 // Deploy deploys one stack of a release with all approvals, and lets the cloud come to rest. It returns the plan that ran.
-func (w *World) Deploy(r Release, stack string) *app.Change {
+func (w *World) Deploy(r Release, stack string) *prepare.Change {
 	w.Helper()
 	change := w.Plan(r, stack)
 	w.Apply(change, rig.Approved(change), deploy.ExitDone)
@@ -128,9 +130,9 @@ func (w *World) Deploy(r Release, stack string) *app.Change {
 }
 
 // Apply runs a plan, wants an exit code, and lets the cloud come to rest.
-func (w *World) Apply(change *app.Change, consent rig.Consent, exit int) app.Result {
+func (w *World) Apply(change *prepare.Change, consent rig.Consent, exit int) runner.Result {
 	w.Helper()
-	result, err := rig.Apply(w.Context(), w.App, change, consent, app.Control{})
+	result, err := rig.Apply(w.Context(), w.App, change, consent, prepare.Control{})
 	w.Must(err)
 	if result.Exit != exit {
 		w.Fatalf("exit %d, want %d: %s\n%+v", result.Exit, exit, result.Summary, result.Items)

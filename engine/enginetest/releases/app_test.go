@@ -5,7 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/record"
 	"reclaim/engine/state"
@@ -59,12 +60,12 @@ func TestAnAppOfAReleaseHasNoChangeAndNoDrift(t *testing.T) {
 
 func TestTheSavedPlanOfAnAppIsDeployed(t *testing.T) {
 	eachApp(t, func(p *pinned) {
-		selection, err := p.app.Select(p.Context(), command.PlanOf(p.path("app.plan"), "").As(command.Deploy), app.Use{})
+		selection, err := p.app.Selector.Select(p.Context(), command.PlanOf(p.path("app.plan"), "").As(command.Deploy), prepare.Use{})
 		must(p.T, err)
 		for _, member := range selection.Members {
 			member.Saved.Template.Path = p.path(member.Name + ".yaml") // A plan names its template by the path on the machine that made it.
 		}
-		rollout, err := p.app.Plan(p.Context(), selection)
+		rollout, err := p.app.Planner.Plan(p.Context(), selection)
 		must(p.T, err)
 		for _, step := range rollout.Steps {
 			p.deploy(step.Change)
@@ -115,20 +116,20 @@ func TestAThrowawayStackOfAReleaseGoesWithItsData(t *testing.T) {
 	})
 }
 
-func (p *pinned) state(stack string) app.State {
+func (p *pinned) state(stack string) workspace.State {
 	p.Helper()
 	found, err := p.app.State(p.Context(), p.stack(stack))
 	must(p.T, err)
 	return found
 }
 
-func (p *pinned) planApp(version string) []*app.Change {
+func (p *pinned) planApp(version string) []*prepare.Change {
 	p.Helper()
 	inv := command.PlanOf(p.path("reclaim.yaml"), "")
 	inv.Parameters = []string{"Version=" + version}
-	rollout, err := p.app.Open(p.Context(), inv)
+	rollout, err := p.app.Planner.Open(p.Context(), inv)
 	must(p.T, err)
-	var changes []*app.Change
+	var changes []*prepare.Change
 	for _, step := range rollout.Steps {
 		changes = append(changes, step.Change)
 	}
@@ -138,7 +139,7 @@ func (p *pinned) planApp(version string) []*app.Change {
 	return changes
 }
 
-func (p *pinned) planPreview() *app.Change {
+func (p *pinned) planPreview() *prepare.Change {
 	p.Helper()
 	change, err := rig.Plan(p.Context(), p.app, rig.Request{Target: p.path("preview.yaml"), Stack: "pr-7"})
 	must(p.T, err)

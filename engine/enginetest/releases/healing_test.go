@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
 	"reclaim/engine/enginetest/rig"
@@ -86,7 +86,7 @@ func TestAReleaseReachesFunctionsWithLostCode(t *testing.T) {
 func TestASavedPlanLosesNoMoreCode(t *testing.T) {
 	eachWithLostCode(t, func(p *pinned) {
 		change := p.reopen("functions.plan", "functions.yaml")
-		result, err := rig.Apply(p.Context(), p.app, change, rig.Approved(change), app.Control{})
+		result, err := rig.Apply(p.Context(), p.app, change, rig.Approved(change), prepare.Control{})
 		must(p.T, err)
 		if result.Exit == deploy.ExitBlocked {
 			p.deployV4()

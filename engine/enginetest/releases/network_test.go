@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -67,7 +67,7 @@ func TestCreatesThatCloudControlNeverGotAreRepeatedUnasked(t *testing.T) {
 	})
 }
 
-func (p *pinned) planNetwork(version string) *app.Change {
+func (p *pinned) planNetwork(version string) *prepare.Change {
 	p.Helper()
 	associated := "yes"
 	if strings.Contains(p.Name(), "f0090e90") {
@@ -79,7 +79,7 @@ func (p *pinned) planNetwork(version string) *app.Change {
 // recoverNetwork does what needs no decision. It takes the lock of a killed run.
 func (p *pinned) recoverNetwork() {
 	p.Helper()
-	status, err := p.app.Status(p.Context(), p.stack("network"))
+	status, err := p.app.Ledger.Status(p.Context(), p.stack("network"))
 	must(p.T, err)
 	if len(status.Uncertain) == 0 {
 		p.Fatal("no create is uncertain")
@@ -88,7 +88,7 @@ func (p *pinned) recoverNetwork() {
 	if status.Lock != nil {
 		request.TakeLock = status.Lock.Execution
 	}
-	_, err = p.app.Recover(p.Context(), request, app.Control{})
+	_, err = p.app.Repair.Recover(p.Context(), request, prepare.Control{})
 	must(p.T, err)
 }
 

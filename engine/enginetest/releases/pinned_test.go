@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -88,7 +89,7 @@ func open(t *testing.T, archive, lastPlan string, team bool, cloud awssim.Config
 	if team {
 		p.app.StorePath = "file://" + p.path("bucket")
 		p.place = store.Place{Dir: p.path("copy"), Team: &store.Team{URL: p.app.StorePath, Bucket: bucket.Folder(p.path("bucket"))}}
-		p.app.OpenStore = func(_ string, o app.StoreOptions) (app.Store, error) {
+		p.app.OpenStore = func(_ string, o workspace.StoreOptions) (workspace.Store, error) {
 			return store.Open(p.place.Dir, store.Options{Team: p.place.Team, ReadOnly: o.ReadOnly})
 		}
 	}

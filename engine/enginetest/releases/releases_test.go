@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -35,7 +35,7 @@ func TestASavedPlanKeepsItsFingerprint(t *testing.T) {
 		for _, file := range []string{"shop.plan", "jobs.plan"} {
 			want := p.planHead(file).Fingerprint
 			for _, name := range []string{p.path(file), want} {
-				saved, err := p.app.LoadPlan(p.Context(), name)
+				saved, err := p.app.Ledger.LoadPlan(p.Context(), name)
 				must(p.T, err)
 				if saved.Fingerprint != want {
 					p.Errorf("%s has the fingerprint %s, want %s", name, saved.Fingerprint, want)
@@ -125,22 +125,22 @@ func (p *pinned) stack(name string) record.StackID {
 	return id
 }
 
-func (p *pinned) plan(stack string, parameters ...string) *app.Change {
+func (p *pinned) plan(stack string, parameters ...string) *prepare.Change {
 	p.Helper()
 	change, err := rig.Plan(p.Context(), p.app, rig.Request{Target: p.path(stack + ".yaml"), Stack: stack, Parameters: parameters})
 	must(p.T, err)
 	return change
 }
 
-func (p *pinned) planShop(version string) *app.Change {
+func (p *pinned) planShop(version string) *prepare.Change {
 	p.Helper()
 	return p.plan("shop", "Version="+version, password)
 }
 
 // reopen checks a saved plan as its deploy does.
-func (p *pinned) reopen(file, template string, secrets ...string) *app.Change {
+func (p *pinned) reopen(file, template string, secrets ...string) *prepare.Change {
 	p.Helper()
-	saved, err := p.app.LoadPlan(p.Context(), p.path(file))
+	saved, err := p.app.Ledger.LoadPlan(p.Context(), p.path(file))
 	must(p.T, err)
 	saved.Template.Path = p.path(template) // A plan names its template by the path on the machine that made it.
 	change, err := rig.Reopen(p.Context(), p.app, saved, secrets...)
@@ -149,7 +149,7 @@ func (p *pinned) reopen(file, template string, secrets ...string) *app.Change {
 }
 
 // planRollback plans to undo all that a stack's last run did.
-func (p *pinned) planRollback(stack string, secrets ...string) *app.Change {
+func (p *pinned) planRollback(stack string, secrets ...string) *prepare.Change {
 	p.Helper()
 	change, err := rig.PlanRollback(p.Context(), p.app, p.status(stack).Last.ID, true, secrets...)
 	must(p.T, err)
@@ -157,9 +157,9 @@ func (p *pinned) planRollback(stack string, secrets ...string) *app.Change {
 }
 
 // deploy runs a plan with its approvals, and lets the cloud come to rest.
-func (p *pinned) deploy(change *app.Change) {
+func (p *pinned) deploy(change *prepare.Change) {
 	p.Helper()
-	result, err := rig.Apply(p.Context(), p.app, change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(p.Context(), p.app, change, rig.Approved(change), prepare.Control{})
 	must(p.T, err)
 	if result.Exit != deploy.ExitDone {
 		p.Fatalf("exit %d: %s\n%+v", result.Exit, result.Summary, result.Items)
@@ -171,12 +171,12 @@ func (p *pinned) deploy(change *app.Change) {
 func (p *pinned) finishJobs() {
 	p.Helper()
 	jobs := p.stack("jobs")
-	status, err := p.app.Status(p.Context(), jobs)
+	status, err := p.app.Ledger.Status(p.Context(), jobs)
 	must(p.T, err)
 	if status.Lock == nil || len(status.Uncertain) != 3 {
 		p.Fatalf("want the killed run's lock and three uncertain creates, got %+v", status)
 	}
-	_, err = p.app.Recover(p.Context(), deploy.RecoverRequest{Stack: jobs, TakeLock: status.Lock.Execution, Auto: true}, app.Control{})
+	_, err = p.app.Repair.Recover(p.Context(), deploy.RecoverRequest{Stack: jobs, TakeLock: status.Lock.Execution, Auto: true}, prepare.Control{})
 	must(p.T, err)
 	p.deploy(p.plan("jobs"))
 }
@@ -184,7 +184,7 @@ func (p *pinned) finishJobs() {
 // wantWhole checks that the store has no flaw, and so many stacks.
 func (p *pinned) wantWhole(stacks int) {
 	p.Helper()
-	check, err := p.app.CheckStore(p.Context())
+	check, err := p.app.Repair.CheckStore(p.Context())
 	must(p.T, err)
 	if len(check.Flaws) > 0 || check.Stacks != stacks {
 		p.Errorf("the check gives %+v", check)
@@ -192,7 +192,7 @@ func (p *pinned) wantWhole(stacks int) {
 }
 
 // wantSettled checks that a plan is empty, and that its stack has no drift.
-func (p *pinned) wantSettled(change *app.Change) {
+func (p *pinned) wantSettled(change *prepare.Change) {
 	p.Helper()
 	for _, item := range change.Plan.Items {
 		if item.Action != action.Noop {
@@ -202,7 +202,7 @@ func (p *pinned) wantSettled(change *app.Change) {
 	if change.OnlyOutputs {
 		p.Error("the plan changes outputs")
 	}
-	drift, _, err := p.app.Drift(p.Context(), change.Plan.Stack)
+	drift, _, err := p.app.Repair.Drift(p.Context(), change.Plan.Stack)
 	must(p.T, err)
 	for _, item := range drift.Items {
 		if item.Drifted() || item.Unreadable() || item.State == verdict.DriftUnfinished {
@@ -213,7 +213,7 @@ func (p *pinned) wantSettled(change *app.Change) {
 
 func (p *pinned) wantOutput(name, want string) {
 	p.Helper()
-	outputs, err := p.app.Outputs(p.Context(), p.stack("shop"))
+	outputs, err := p.app.Ledger.Outputs(p.Context(), p.stack("shop"))
 	must(p.T, err)
 	for _, output := range outputs.Run.Outputs {
 		if output.Name == name && output.Value.Reveal() == want {

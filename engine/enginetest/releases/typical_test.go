@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/providers/awssim"
@@ -104,7 +104,7 @@ func (p *pinned) typicalStacks() map[string][]string {
 }
 
 // planTypical plans a stack with the parameters that the release has deployed, unless it is given others.
-func (p *pinned) planTypical(name string, parameters ...string) *app.Change {
+func (p *pinned) planTypical(name string, parameters ...string) *prepare.Change {
 	p.Helper()
 	deployed := p.typicalStacks()[name]
 	if len(parameters) == 0 {
@@ -116,7 +116,7 @@ func (p *pinned) planTypical(name string, parameters ...string) *app.Change {
 }
 
 // planCompleted plans a stack. If the release could not create some of its resources, a deploy first does that, and nothing else.
-func (p *pinned) planCompleted(name string) *app.Change {
+func (p *pinned) planCompleted(name string) *prepare.Change {
 	p.Helper()
 	change := p.planTypical(name)
 	if change.Plan.Counts()[action.Create] == 0 {

@@ -46,7 +46,7 @@ func TestATeamStoreIsPlannedBeforeItsUpgrade(t *testing.T) {
 
 		p.wantSettled(p.planShop("2"))
 		edit := p.planShop("3")
-		if advice := p.app.AdviseOnPlan(p.Context(), edit, ""); !edit.Plan.HasChanges() || len(advice.Next) > 0 {
+		if advice := p.app.Adviser.OnPlan(p.Context(), edit, ""); !edit.Plan.HasChanges() || len(advice.Next) > 0 {
 			p.Errorf("the plan counts %v, and suggests %q", edit.Plan.Counts(), advice.Next)
 		}
 		if !testtool.Says(notes, words.StoreAwaitsUpgrade.With(p.app.StorePath, p.app.Line("store", "upgrade"))) {

@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"regexp"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 )
 
@@ -55,9 +55,9 @@ func (l *Life) Change(r *http.Request, send func(*http.Request) (*http.Response,
 }
 
 // Bind makes each store that env opens die with the run.
-func (l *Life) Bind(env *app.Env) {
+func (l *Life) Bind(env *workspace.Env) {
 	open := env.OpenStore
-	env.OpenStore = func(location string, o app.StoreOptions) (app.Store, error) {
+	env.OpenStore = func(location string, o workspace.StoreOptions) (workspace.Store, error) {
 		store, err := open(location, o)
 		if err != nil {
 			return nil, err
@@ -68,7 +68,7 @@ func (l *Life) Bind(env *app.Env) {
 
 // mortalStore writes nothing once its run is dead.
 type mortalStore struct {
-	app.Store
+	workspace.Store
 	life *Life
 }
 

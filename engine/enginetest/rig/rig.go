@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
@@ -39,17 +40,17 @@ func Main(m *testing.M) {
 // NewApp returns the application as one run of the program in dir has it. Its store is dir/store, and its calls go to cloud.
 // It takes every other process for dead. The caller closes it.
 func NewApp(dir string, cloud http.RoundTripper) *app.App {
-	return &app.App{
-		Options: app.Options{StorePath: filepath.Join(dir, "store")},
-		Env: app.Env{
+	return app.New(&workspace.Workspace{
+		Options: workspace.Options{StorePath: filepath.Join(dir, "store")},
+		Env: workspace.Env{
 			Getenv: func(string) string { return "" },
 			Getwd:  func() (string, error) { return dir, nil },
 			Clock:  deploy.WallClock(),
-			OpenStore: func(location string, o app.StoreOptions) (app.Store, error) {
+			OpenStore: func(location string, o workspace.StoreOptions) (workspace.Store, error) {
 				return store.Open(location, store.Options{Create: o.Create})
 			},
 			Discover: store.Discover,
-			Types: app.Types{
+			Types: workspace.Types{
 				Lookup:  providers.Lookup,
 				Names:   providers.Names,
 				Native:  providers.Native,
@@ -58,7 +59,7 @@ func NewApp(dir string, cloud http.RoundTripper) *app.App {
 				Refused: providers.Refused,
 				Actions: providers.Actions,
 			},
-			OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
+			OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 				return providers.Open(ctx, providers.Config{
 					Region:    c.Region,
 					Machine:   c.Machine,
@@ -70,5 +71,5 @@ func NewApp(dir string, cloud http.RoundTripper) *app.App {
 			Owner:     func() record.Owner { return record.Owner{User: "ann", Host: "laptop", PID: 4821} },
 			Alive:     func(record.Owner) resource.Tri { return resource.No },
 		},
-	}
+	})
 }

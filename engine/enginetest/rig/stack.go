@@ -6,6 +6,8 @@ import (
 	"errors"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -22,7 +24,7 @@ type Request struct {
 }
 
 // Plan plans a deploy.
-func Plan(ctx context.Context, a *app.App, r Request) (*app.Change, error) {
+func Plan(ctx context.Context, a *app.App, r Request) (*prepare.Change, error) {
 	inv := command.PlanOf(r.Target, r.Stack)
 	inv.AsOf = r.AsOf
 	inv.Parameters = r.Parameters
@@ -31,12 +33,12 @@ func Plan(ctx context.Context, a *app.App, r Request) (*app.Change, error) {
 }
 
 // PlanDestroy plans to delete a stack's resources.
-func PlanDestroy(ctx context.Context, a *app.App, stack record.StackID) (*app.Change, error) {
+func PlanDestroy(ctx context.Context, a *app.App, stack record.StackID) (*prepare.Change, error) {
 	return planOne(ctx, a, command.Invocation{Verb: command.Destroy, Targets: []string{stack.String()}})
 }
 
 // PlanRollback plans to roll a run back. secrets are NAME=VALUE.
-func PlanRollback(ctx context.Context, a *app.App, run string, undoUpdates bool, secrets ...string) (*app.Change, error) {
+func PlanRollback(ctx context.Context, a *app.App, run string, undoUpdates bool, secrets ...string) (*prepare.Change, error) {
 	inv := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
 	inv.UndoUpdates = undoUpdates
 	inv.Parameters = secrets
@@ -44,23 +46,23 @@ func PlanRollback(ctx context.Context, a *app.App, run string, undoUpdates bool,
 }
 
 // Reopen checks a saved plan as its deploy does. secrets are NAME=VALUE.
-func Reopen(ctx context.Context, a *app.App, saved *plan.Plan, secrets ...string) (*app.Change, error) {
+func Reopen(ctx context.Context, a *app.App, saved *plan.Plan, secrets ...string) (*prepare.Change, error) {
 	inv := command.Invocation{Verb: command.Deploy}
 	inv.Parameters = secrets
-	stacks := app.Alone(&app.Change{Plan: saved}, inv).Selection
+	stacks := prepare.Alone(&prepare.Change{Plan: saved}, inv).Selection
 	stacks.Members[0].Saved = saved
-	return only(a.Plan(ctx, stacks))
+	return only(a.Planner.Plan(ctx, stacks))
 }
 
-func planOne(ctx context.Context, a *app.App, inv command.Invocation) (*app.Change, error) {
-	stacks, err := a.Select(ctx, inv, app.Use{OneTemplate: true})
+func planOne(ctx context.Context, a *app.App, inv command.Invocation) (*prepare.Change, error) {
+	stacks, err := a.Selector.Select(ctx, inv, prepare.Use{OneTemplate: true})
 	if err != nil {
 		return nil, err
 	}
-	return only(a.Plan(ctx, stacks))
+	return only(a.Planner.Plan(ctx, stacks))
 }
 
-func only(r *app.Rollout, err error) (*app.Change, error) {
+func only(r *prepare.Rollout, err error) (*prepare.Change, error) {
 	if r == nil {
 		return nil, err
 	}
@@ -75,7 +77,7 @@ type Consent struct {
 }
 
 // Approved gives each approval that a plan asks for, and no other.
-func Approved(c *app.Change) Consent {
+func Approved(c *prepare.Change) Consent {
 	grants := plan.Grants{}
 	for _, item := range c.Plan.Items {
 		grants.Give(item.ID, item.Needs...)
@@ -84,21 +86,21 @@ func Approved(c *app.Change) Consent {
 }
 
 // Apply runs the approved part of a change. The result is that of a blocked run if no part is.
-func Apply(ctx context.Context, a *app.App, c *app.Change, consent Consent, ctl app.Control) (result app.Result, _ error) {
+func Apply(ctx context.Context, a *app.App, c *prepare.Change, consent Consent, ctl prepare.Control) (result runner.Result, _ error) {
 	inv := command.Invocation{Verb: string(c.Plan.Verb), Once: command.Once{Only: consent.Only}, Run: consent.Run}
-	p, err := a.Propose(ctx, app.Alone(c, inv))
+	p, err := a.Runner.Propose(ctx, prepare.Alone(c, inv))
 	if err != nil {
 		return result, err
 	}
 	p.Given = plan.GrantsOf(consent.Approvals)
 	p.Parts[0].AllowDataLoss = consent.AllowDataLoss
-	run := &app.StackRun{Err: context.Canceled}
-	_, err = a.Run(ctx, p, app.Hooks{
-		Began: func(*app.Step) event.Sink { return ctl.Sink },
-		Ended: func(ended *app.StackRun) { run = ended },
+	run := &runner.StackRun{Err: context.Canceled}
+	_, err = a.Runner.Run(ctx, p, runner.Hooks{
+		Began: func(*prepare.Step) event.Sink { return ctl.Sink },
+		Ended: func(ended *runner.StackRun) { run = ended },
 		Stop:  ctl.Stop,
 	})
-	if errors.Is(err, app.ErrNotApproved) {
+	if errors.Is(err, runner.ErrNotApproved) {
 		result.Exit = deploy.ExitBlocked
 		return result, nil
 	}

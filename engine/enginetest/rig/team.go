@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/store"
 	"reclaim/store/bucket"
 )
@@ -20,7 +21,7 @@ func InitTeamStore(dir string) error {
 func JoinTeam(a *app.App, dir string, machine int) {
 	place := teamPlace(dir, machine)
 	a.StorePath = place.Team.URL
-	a.OpenStore = func(string, app.StoreOptions) (app.Store, error) {
+	a.OpenStore = func(string, workspace.StoreOptions) (workspace.Store, error) {
 		return store.Open(place.Dir, store.Options{Team: place.Team})
 	}
 }

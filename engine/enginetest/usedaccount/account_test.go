@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -52,7 +53,7 @@ func (a *account) run(command func(*app.App)) {
 	time.Sleep(rest)
 }
 
-func (a *account) plan(program *app.App, s stack, source string) *app.Change {
+func (a *account) plan(program *app.App, s stack, source string) *prepare.Change {
 	a.Helper()
 	file := filepath.Join(a.dir, s.file)
 	a.must(os.WriteFile(file, []byte(source), 0o600))
@@ -63,9 +64,9 @@ func (a *account) plan(program *app.App, s stack, source string) *app.Change {
 }
 
 // apply runs a plan with the approvals that it lists.
-func (a *account) apply(program *app.App, change *app.Change) {
+func (a *account) apply(program *app.App, change *prepare.Change) {
 	a.Helper()
-	result, err := rig.Apply(a.Context(), program, change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(a.Context(), program, change, rig.Approved(change), prepare.Control{})
 	a.must(err)
 	if result.Exit == deploy.ExitDone {
 		return
@@ -92,7 +93,7 @@ func (a *account) checkSettled(s stack, source string) {
 				a.Errorf("the next plan has %s %s: %s", item.Action, item.ID, item.Detail)
 			}
 		}
-		drift, _, err := program.Drift(a.Context(), a.stack)
+		drift, _, err := program.Repair.Drift(a.Context(), a.stack)
 		a.must(err)
 		for _, item := range drift.Items {
 			if item.Drifted() || item.Unreadable() {

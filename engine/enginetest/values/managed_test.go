@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
 	"reclaim/engine/enginetest/rig"
@@ -103,8 +103,8 @@ func TestAnEditOfAManagedValueIsSent(t *testing.T) {
 }
 
 // reopen binds a plan as a later process does.
-func (s *stack) reopen(change *app.Change) (*app.Change, error) {
-	saved, err := s.app.LoadPlan(s.Context(), change.Plan.Fingerprint)
+func (s *stack) reopen(change *prepare.Change) (*prepare.Change, error) {
+	saved, err := s.app.Ledger.LoadPlan(s.Context(), change.Plan.Fingerprint)
 	s.must(err)
 	return rig.Reopen(s.Context(), s.app, saved)
 }
@@ -226,12 +226,12 @@ func TestARecoveryLeavesAnIgnoredValueAlone(t *testing.T) {
 		s.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.ExecutedUnanswered})
 		request := rig.Approved(change)
 		request.Strict = true
-		result, err := rig.Apply(s.Context(), s.app, change, request, app.Control{})
+		result, err := rig.Apply(s.Context(), s.app, change, request, prepare.Control{})
 		s.must(err)
 		s.wantResult(result, "Role", event.Uncertain)
 		s.must(s.cloud.Do(awssim.Action{Op: "UpdateRole", Params: map[string]any{"RoleName": "worker", "Description": "theirs"}}))
 
-		result, err = s.app.Recover(s.Context(), deploy.RecoverRequest{Stack: change.Plan.Stack, Auto: true}, app.Control{})
+		result, err = s.app.Repair.Recover(s.Context(), deploy.RecoverRequest{Stack: change.Plan.Stack, Auto: true}, prepare.Control{})
 		s.must(err)
 		s.wantResult(result, "Role", event.Done)
 		if got := *s.cloud.State().Roles[0].Description; got != "theirs" {

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -55,7 +57,7 @@ func (s *stack) write(name, text string) {
 }
 
 // plan plans a template, given from below its "Resources:".
-func (s *stack) plan(resources string) *app.Change {
+func (s *stack) plan(resources string) *prepare.Change {
 	s.Helper()
 	s.write("web.yaml", "Resources:"+resources)
 	change, err := s.planAgain()
@@ -63,21 +65,21 @@ func (s *stack) plan(resources string) *app.Change {
 	return change
 }
 
-func (s *stack) planAgain() (*app.Change, error) {
+func (s *stack) planAgain() (*prepare.Change, error) {
 	return rig.Plan(s.Context(), s.app, rig.Request{Target: filepath.Join(s.dir, "web.yaml")})
 }
 
 // run runs a plan with its own approvals and no others, and lets the cloud come to rest.
-func (s *stack) run(change *app.Change) app.Result {
+func (s *stack) run(change *prepare.Change) runner.Result {
 	s.Helper()
-	result, err := rig.Apply(s.Context(), s.app, change, rig.Approved(change), app.Control{})
+	result, err := rig.Apply(s.Context(), s.app, change, rig.Approved(change), prepare.Control{})
 	s.must(err)
 	time.Sleep(time.Hour)
 	return result
 }
 
 // apply is run for a plan that must succeed, and leave neither a change nor drift.
-func (s *stack) apply(change *app.Change) app.Result {
+func (s *stack) apply(change *prepare.Change) runner.Result {
 	s.Helper()
 	result := s.run(change)
 	if result.Exit != deploy.ExitDone {
@@ -87,7 +89,7 @@ func (s *stack) apply(change *app.Change) app.Result {
 	return result
 }
 
-func (s *stack) deploy(resources string) app.Result {
+func (s *stack) deploy(resources string) runner.Result {
 	s.Helper()
 	return s.apply(s.plan(resources))
 }
@@ -113,13 +115,13 @@ func (s *stack) drift() *plan.Drift {
 	s.Helper()
 	id, err := s.app.FindStack(s.Context(), "web")
 	s.must(err)
-	drift, _, err := s.app.Drift(s.Context(), id)
+	drift, _, err := s.app.Repair.Drift(s.Context(), id)
 	s.must(err)
 	return drift
 }
 
 // wantAction returns a resource's item, which must have the action.
-func (s *stack) wantAction(change *app.Change, id string, want action.Kind) *plan.Item {
+func (s *stack) wantAction(change *prepare.Change, id string, want action.Kind) *plan.Item {
 	s.Helper()
 	it := change.Plan.Item(id, 0)
 	if it.Action != want {
@@ -128,7 +130,7 @@ func (s *stack) wantAction(change *app.Change, id string, want action.Kind) *pla
 	return it
 }
 
-func (s *stack) wantResult(result app.Result, id string, want event.Result) {
+func (s *stack) wantResult(result runner.Result, id string, want event.Result) {
 	s.Helper()
 	for _, it := range result.Items {
 		if it.ID == id && it.Result != want {

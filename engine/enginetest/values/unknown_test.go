@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/diff"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
@@ -141,7 +141,7 @@ func TestAForeseenReplacementNeedsItsApproval(t *testing.T) {
 		change := s.plan(fmt.Sprintf(task, "two", "!GetAtt Role.Arn") + role)
 		request := rig.Approved(change)
 		request.Approvals = slices.DeleteFunc(request.Approvals, func(a plan.Approval) bool { return a.ID == "Task" })
-		result, err := rig.Apply(s.Context(), s.app, change, request, app.Control{})
+		result, err := rig.Apply(s.Context(), s.app, change, request, prepare.Control{})
 		s.must(err)
 		s.wantResult(result, "Task", event.Blocked)
 	})

@@ -9,7 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
@@ -73,7 +74,7 @@ func (s *stack) wantDefinition(comment string) {
 	}
 }
 
-func (s *stack) wantFailure(resources string, fault awssim.Fault) app.Result {
+func (s *stack) wantFailure(resources string, fault awssim.Fault) runner.Result {
 	s.Helper()
 	s.cloud.AddFault(fault)
 	result := s.run(s.plan(resources))
@@ -84,7 +85,7 @@ func (s *stack) wantFailure(resources string, fault awssim.Fault) app.Result {
 	return result
 }
 
-func (s *stack) rollBack(run app.Result) {
+func (s *stack) rollBack(run runner.Result) {
 	s.Helper()
 	change, err := rig.PlanRollback(s.Context(), s.app, run.Execution, true)
 	s.must(err)
@@ -247,7 +248,7 @@ func TestNothingWaitsForAnUpdateThatHasFailed(t *testing.T) {
 		s.deploy(withDefinition("Definition: " + definition("one")))
 		s.cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HalfMade, Code: "NotStabilized"})
 		change := s.plan(withDefinition("Definition: " + definition("two")))
-		result, err := rig.Apply(s.Context(), s.app, change, rig.Approved(change), app.Control{})
+		result, err := rig.Apply(s.Context(), s.app, change, rig.Approved(change), prepare.Control{})
 		s.must(err)
 		s.wantResult(result, "Flow", event.Failed)
 		state, err := s.app.Records(s.Context(), change.Plan.Stack)
@@ -292,7 +293,7 @@ func TestARunChecksThatCodeHasArrived(t *testing.T) {
 		for key, archive := range map[string]string{"one": "first", "copy": "first", "two": "second"} {
 			s.must(s.cloud.Do(awssim.Action{Op: "PutObject", Params: map[string]any{"Bucket": "code", "Key": key, "Body": emptyZip + archive}}))
 		}
-		wasLost := func(result app.Result) bool {
+		wasLost := func(result runner.Result) bool {
 			return slices.ContainsFunc(result.Items, func(it deploy.ItemResult) bool { return testtool.Says(it.Reason, words.NotApplied.With("Code")) })
 		}
 		s.deploy(withCode("one", ""))
@@ -360,7 +361,7 @@ func TestAVersionHasTheCodeOfItsRelease(t *testing.T) {
 			withStack(t, func(s *stack) {
 				released, id := stopAtVersion(s, awssim.NotExecutedUnanswered)
 				happen(s)
-				result, err := s.app.Recover(s.Context(), deploy.RecoverRequest{Stack: id, Auto: true}, app.Control{})
+				result, err := s.app.Repair.Recover(s.Context(), deploy.RecoverRequest{Stack: id, Auto: true}, prepare.Control{})
 				s.must(err)
 				if isDone := result.Exit == deploy.ExitDone; isDone != (name == "nothing") {
 					s.Errorf("the recovery exits %d: %+v", result.Exit, result.Items)

@@ -6,7 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/plan"
@@ -21,7 +22,7 @@ const (
 )
 
 // deployOnly deploys one resource, so that the run is not complete.
-func (w world) deployOnly(change *app.Change, id string) {
+func (w world) deployOnly(change *prepare.Change, id string) {
 	w.Helper()
 	r := rig.Approved(change)
 	r.Only = []string{id}
@@ -29,7 +30,7 @@ func (w world) deployOnly(change *app.Change, id string) {
 }
 
 // failAndRollBack runs a plan as --on-failure rollback --undo-updates does, with --allow-data-loss for some resources.
-func (w world) failAndRollBack(change *app.Change, exit int, losses ...string) app.Result {
+func (w world) failAndRollBack(change *prepare.Change, exit int, losses ...string) runner.Result {
 	w.Helper()
 	r := rig.Approved(change)
 	r.OnFailure = command.Rollback
@@ -38,7 +39,7 @@ func (w world) failAndRollBack(change *app.Change, exit int, losses ...string) a
 	return w.Apply(change, r, exit)
 }
 
-func (w world) planMoving(template string, moves ...string) *app.Change {
+func (w world) planMoving(template string, moves ...string) *prepare.Change {
 	w.Helper()
 	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Moves: moves})
 	w.Must(err)
@@ -48,7 +49,7 @@ func (w world) planMoving(template string, moves ...string) *app.Change {
 // wantRecords wants exactly these IDs in the stack that a run belongs to, each as often as it has versions.
 func (w world) wantRecords(run string, want ...string) {
 	w.Helper()
-	stack, err := w.App.FindRun(w.Context(), run)
+	stack, err := w.App.Ledger.FindRun(w.Context(), run)
 	w.Must(err)
 	found, err := w.App.Records(w.Context(), stack)
 	w.Must(err)

@@ -7,7 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
@@ -30,7 +31,7 @@ func titled(title string) string {
 func (w world) guard(keys string) { w.WriteFile("reclaim.yaml", "stacks: {web: {"+keys+"}}") }
 
 // watched deploys a first release, and returns the plan of a second one that updates a topic and deletes another.
-func (w world) watched() *app.Change {
+func (w world) watched() *prepare.Change {
 	w.Must(w.Cloud.Do(awssim.Action{Op: "PutMetricAlarm", Params: map[string]any{"AlarmName": "errors"}}))
 	w.deploy(titled("a") + oldTopic)
 	w.guard("alarms: [errors], alarm-time: 10m")
@@ -104,7 +105,7 @@ func TestAWatchThatIsCutShortIsOwed(t *testing.T) {
 		change := w.watched()
 		ctx, cancel := context.WithTimeout(w.Context(), 5*time.Minute)
 		defer cancel()
-		result, err := rig.Apply(ctx, w.App, change, rig.Approved(change), app.Control{})
+		result, err := rig.Apply(ctx, w.App, change, rig.Approved(change), prepare.Control{})
 		w.Must(err)
 		again := w.plan(titled("b") + oldTopic)
 		if result.Exit != deploy.ExitInterrupted || !again.Plan.Unchanged() || again.Plan.Watch.Owed != result.Execution {
@@ -142,7 +143,7 @@ func TestAPlanInHandDoesNotPassAGuardThatAnotherRunHasStored(t *testing.T) {
 		early := w.plan(titled("b"))
 		w.guard("never: {update: [News]}")
 		w.deploy(titled("a"))
-		_, err := rig.Apply(w.Context(), w.App, early, rig.Approved(early), app.Control{})
+		_, err := rig.Apply(w.Context(), w.App, early, rig.Approved(early), prepare.Control{})
 		if !words.IsRefusal(err) || len(w.timesOf("SetTopicAttributes")) > 0 {
 			w.Errorf("it ran: %v", err)
 		}
@@ -157,8 +158,8 @@ func TestRepairsObeyNeverUntilTheFileLiftsIt(t *testing.T) { // S80
 		deleteOlder := record.Decision{Stack: stack, ID: "News", Gen: 1, Verdict: verdict.OtherAttempt, Choice: action.Delete}
 		for keys, isRefused := range map[string]bool{"never: {delete: [News]}": true, "protect: false": true, "never: {delete: []}": false} {
 			w.guard(keys)
-			_, forgetErr := w.App.PrepareForget(w.Context(), app.ForgetRequest{Stack: stack, ID: "News"})
-			_, recoverErr := w.App.Recover(w.Context(), deploy.RecoverRequest{Stack: stack, Decide: []record.Decision{deleteOlder}}, app.Control{})
+			_, forgetErr := w.App.Repair.PrepareForget(w.Context(), repair.ForgetRequest{Stack: stack, ID: "News"})
+			_, recoverErr := w.App.Repair.Recover(w.Context(), deploy.RecoverRequest{Stack: stack, Decide: []record.Decision{deleteOlder}}, prepare.Control{})
 			if words.IsRefusal(forgetErr) != isRefused || words.IsRefusal(recoverErr) != isRefused {
 				w.Errorf("with %s, forget says %v, and recover says %v", keys, forgetErr, recoverErr)
 			}

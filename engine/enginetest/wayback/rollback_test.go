@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
@@ -265,7 +265,7 @@ func TestAHandlerGetsItsOldCodeAndThenItsOldProperties(t *testing.T) { // S48
 		custom := func(name string) string {
 			return function("Code: {ZipFile: "+name+"}") + "\n  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn, Name: " + name + "}}"
 		}
-		mayReplace := func(change *app.Change) rig.Consent {
+		mayReplace := func(change *prepare.Change) rig.Consent {
 			grants := plan.GrantsOf(rig.Approved(change).Approvals)
 			grants.Give("Thing", plan.GrantReplace, plan.GrantDataLoss)
 			return rig.Consent{Approvals: grants.Approvals(change.Plan)}

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
@@ -29,7 +29,7 @@ func failsAfter(ids string) string {
 	return "\n  Bad: {Type: AWS::Logs::LogGroup, DependsOn: [" + ids + "], Properties: {KmsKeyId: nonsense}}"
 }
 
-func (w world) plan(template string, parameters ...string) *app.Change {
+func (w world) plan(template string, parameters ...string) *prepare.Change {
 	w.Helper()
 	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Parameters: parameters})
 	w.Must(err)
@@ -37,7 +37,7 @@ func (w world) plan(template string, parameters ...string) *app.Change {
 }
 
 // apply runs a plan with its own approvals, and returns the run.
-func (w world) apply(change *app.Change, exit int) string {
+func (w world) apply(change *prepare.Change, exit int) string {
 	w.Helper()
 	return w.Apply(change, rig.Approved(change), exit).Execution
 }
@@ -52,12 +52,12 @@ func (w world) fail(template string, parameters ...string) string {
 	return w.apply(w.plan(template, parameters...), deploy.ExitError)
 }
 
-func (w world) tryRollback(run string, secrets ...string) (*app.Change, error) {
+func (w world) tryRollback(run string, secrets ...string) (*prepare.Change, error) {
 	w.Helper()
 	return rig.PlanRollback(w.Context(), w.App, run, true, secrets...)
 }
 
-func (w world) planRollback(run string, secrets ...string) *app.Change {
+func (w world) planRollback(run string, secrets ...string) *prepare.Change {
 	w.Helper()
 	change, err := w.tryRollback(run, secrets...)
 	w.Must(err)
@@ -70,7 +70,7 @@ func (w world) rollBack(run string, secrets ...string) {
 }
 
 // wantNothingToDo checks that a plan changes neither a resource nor an output.
-func (w world) wantNothingToDo(change *app.Change) {
+func (w world) wantNothingToDo(change *prepare.Change) {
 	w.Helper()
 	for _, it := range change.Plan.Items {
 		if it.Action != action.Noop {
@@ -83,7 +83,7 @@ func (w world) wantNothingToDo(change *app.Change) {
 }
 
 // wantItem returns the item of a resource that stays in the stack. It must have the action, and each code among its reasons.
-func (w world) wantItem(change *app.Change, id string, want action.Kind, why ...words.Code) *plan.Item {
+func (w world) wantItem(change *prepare.Change, id string, want action.Kind, why ...words.Code) *plan.Item {
 	w.Helper()
 	i := slices.IndexFunc(change.Plan.Items, func(it plan.Item) bool { return it.ID == id })
 	if i < 0 {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/access"
@@ -55,13 +55,13 @@ func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
 		w.wantRefusal(err, words.ImportFirst)
 		_, err = rig.Reopen(w.Context(), w.App, saved.Plan)
 		w.wantRefusal(err, words.LeaveSincePlan)
-		_, err = rig.Apply(w.Context(), w.App, saved, rig.Approved(saved), app.Control{}) // It has waited at a prompt.
+		_, err = rig.Apply(w.Context(), w.App, saved, rig.Approved(saved), prepare.Control{}) // It has waited at a prompt.
 		w.wantRefusal(err, words.LeaveSincePlan)
 		_, err = rig.Plan(w.Context(), w.App, rig.Request{AsOf: first})
 		w.wantRefusal(err, words.LeaveSince)
 		_, err = rig.PlanRollback(w.Context(), w.App, first, true)
 		w.wantRefusal(err, words.LeaveSince)
-		if status, _ := w.App.Status(w.Context(), w.id("shop")); !status.HandedOver || status.Notes > 0 || status.Next != nil {
+		if status, _ := w.App.Ledger.Status(w.Context(), w.id("shop")); !status.HandedOver || status.Notes > 0 || status.Next != nil {
 			t.Errorf("the status is %+v", status)
 		}
 	})
@@ -91,10 +91,10 @@ func TestARefusedCopyNeedsConsentToAGap(t *testing.T) {
 		full := awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.Refused, Code: "LimitExceeded", Status: 409}
 		w.Cloud.AddFault(full)
 		stacks, exports := w.reviewSelection(exportOf("shop"))
-		stopped, err := w.App.Export(w.Context(), exports[0], app.Control{})
+		stopped, err := w.App.Handover.Export(w.Context(), exports[0], prepare.Control{})
 		w.Must(err)
 		w.ends(stopped, deploy.ExitBlocked, "--allow-gap Rights")
-		for _, advice := range []command.Advice{stopped.Advice, w.App.AdviseOnExports(stacks, exports)} {
+		for _, advice := range []command.Advice{stopped.Advice, w.App.Handover.AdviseOnExports(stacks, exports)} {
 			if !strings.Contains(advice.Next[0], "--allow-gap Rights") {
 				t.Errorf("next: %q", advice.Next)
 			}
@@ -175,7 +175,7 @@ func TestNothingElseChangesAStackThatIsLeaving(t *testing.T) {
 		w.wantRefusal(err, words.LeaveBegun)
 		_, err = rig.PlanRollback(w.Context(), w.App, first, false)
 		w.wantRefusal(err, words.LeaveBegun)
-		_, err = rig.Apply(w.Context(), w.App, edit, rig.Approved(edit), app.Control{})
+		_, err = rig.Apply(w.Context(), w.App, edit, rig.Approved(edit), prepare.Control{})
 		w.wantRefusal(err, words.LeaveBegun)
 	})
 }
@@ -185,7 +185,7 @@ func TestARunSinceTheReviewRefusesTheExport(t *testing.T) {
 		w.deploy("shop", shop)
 		reviewed := w.review(exportOf("shop"))[0]
 		w.deploy("shop", with("  More: {Type: AWS::SQS::Queue}"))
-		_, err := w.App.Export(w.Context(), reviewed, app.Control{})
+		_, err := w.App.Handover.Export(w.Context(), reviewed, prepare.Control{})
 		w.wantRefusal(err, words.LeaveStale)
 		w.deploy("shop", shop)
 	})
@@ -199,7 +199,7 @@ func TestAStrangersStackIsLeftAlone(t *testing.T) {
 		time.Sleep(time.Hour)
 		w.wantObstacles(exportOf("shop"), "leave.namesake")
 
-		result, err := w.App.Export(w.Context(), reviewed, app.Control{})
+		result, err := w.App.Handover.Export(w.Context(), reviewed, prepare.Control{})
 		w.Must(err)
 		w.ends(result, deploy.ExitBlocked, "did not create")
 		w.wantObstacles(exportOf("shop"), "leave.namesake")

@@ -8,7 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
@@ -64,7 +67,7 @@ func inWorld(t *testing.T, test func(w world)) {
 	library.In(t, func(w *library.World) { test(world{w}) })
 }
 
-func (w world) plan(stack, template string, parameters ...string) (*app.Change, error) {
+func (w world) plan(stack, template string, parameters ...string) (*prepare.Change, error) {
 	return rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile(stack+".yaml", template), Parameters: parameters})
 }
 
@@ -86,19 +89,19 @@ func cancelOf(targets ...string) command.Invocation {
 }
 
 // review is a dry run.
-func (w world) review(inv command.Invocation) []*app.Export {
+func (w world) review(inv command.Invocation) []*handover.Export {
 	w.Helper()
 	_, exports := w.reviewSelection(inv)
 	return exports
 }
 
-func (w world) reviewSelection(inv command.Invocation) (stacks *app.Selection, exports []*app.Export) {
+func (w world) reviewSelection(inv command.Invocation) (stacks *prepare.Selection, exports []*handover.Export) {
 	w.Helper()
-	stacks, err := w.App.Select(w.Context(), inv, app.Use{})
+	stacks, err := w.App.Selector.Select(w.Context(), inv, prepare.Use{})
 	w.Must(err)
-	w.Must(w.App.OrderExports(w.Context(), stacks))
+	w.Must(w.App.Handover.OrderExports(w.Context(), stacks))
 	for _, m := range stacks.Members {
-		e, err := w.App.PlanExport(w.Context(), stacks, m, true)
+		e, err := w.App.Handover.PlanExport(w.Context(), stacks, m, true)
 		w.Must(err)
 		exports = append(exports, e)
 	}
@@ -106,11 +109,11 @@ func (w world) reviewSelection(inv command.Invocation) (stacks *app.Selection, e
 }
 
 // run returns the result of the last stack.
-func (w world) run(inv command.Invocation) (result app.Result) {
+func (w world) run(inv command.Invocation) (result runner.Result) {
 	w.Helper()
 	for _, e := range w.review(inv) {
 		var err error
-		result, err = w.App.Export(w.Context(), e, app.Control{})
+		result, err = w.App.Handover.Export(w.Context(), e, prepare.Control{})
 		if err != nil {
 			w.Fatalf("%v: %+v", err, e.Obstacles)
 		}
@@ -120,7 +123,7 @@ func (w world) run(inv command.Invocation) (result app.Result) {
 }
 
 // ends wants an exit code, and some texts in the reason of the first item.
-func (w world) ends(result app.Result, exit int, texts ...string) {
+func (w world) ends(result runner.Result, exit int, texts ...string) {
 	w.Helper()
 	lacks := func(text string) bool { return !strings.Contains(result.Items[0].Reason, text) }
 	if result.Exit != exit || slices.ContainsFunc(texts, lacks) {
@@ -138,7 +141,7 @@ func (w world) wantObstacles(inv command.Invocation, want ...string) {
 
 func (w world) wantRefusal(err error, code words.Code) {
 	w.Helper()
-	if f, _ := errors.AsType[words.Fact](err); f.Code != code || app.ExitCode(err) != deploy.ExitBlocked {
+	if f, _ := errors.AsType[words.Fact](err); f.Code != code || workspace.ExitCode(err) != deploy.ExitBlocked {
 		w.Errorf("got %v, want the refusal %s", err, code)
 	}
 }

@@ -12,6 +12,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/input/project"
@@ -33,7 +35,7 @@ Resources:
 // appIn returns the application as a UI in that folder would have it.
 func appIn(t *testing.T, dir string) *app.App {
 	commands, _, _ := inDir(dir)
-	a := &app.App{Env: commands.Env}
+	a := app.New(&workspace.Workspace{Env: commands.Env})
 	t.Cleanup(func() { a.Close() })
 	return a
 }
@@ -50,14 +52,14 @@ func deployedPage(t *testing.T, flags ...string) (*world, *app.App, record.Stack
 	return w, a, id
 }
 
-func planPage(w *world, a *app.App, parameters ...string) *app.Change {
+func planPage(w *world, a *app.App, parameters ...string) *prepare.Change {
 	w.t.Helper()
 	c, err := rig.Plan(w.t.Context(), a, rig.Request{Target: w.path("page.yaml"), Parameters: parameters})
 	must(w.t, err)
 	return c
 }
 
-func approveOrdinary(c *app.Change) []plan.Approval {
+func approveOrdinary(c *prepare.Change) []plan.Approval {
 	g := plan.Grants{}
 	g.GiveAll(c.Plan, plan.GrantChange)
 	return g.Approvals(c.Plan)
@@ -67,7 +69,7 @@ func TestAStackIsPlannedAsItWasDeployed(t *testing.T) {
 	w, a, id := deployedPage(t, "--parameters", "Text=bye")
 	for code, theirs := range map[int][]string{4: {"destroy", "page", "--yes"}, 0: {"plan", "page.yaml", "--parameters", "Text=theirs"}} {
 		w.exits(code, theirs...)
-		if c, err := a.PlanStack(t.Context(), id); err != nil || c.Plan.Counts()[action.Noop] != 2 {
+		if c, err := a.Planner.PlanStack(t.Context(), id); err != nil || c.Plan.Counts()[action.Noop] != 2 {
 			t.Errorf("after %v: %+v, %v", theirs, c, err)
 		}
 	}
@@ -79,11 +81,11 @@ func TestAChangeStaysWithItsTemplateAndParameters(t *testing.T) {
 	w.file("theirs.yaml", pageTemplate)
 	w.exits(0, "deploy", "theirs.yaml", "--stack", "page", "--parameters", "Text=theirs", "--yes")
 
-	since, err := a.ChangedSince(t.Context(), mine.Plan)
+	since, err := a.Ledger.ChangedSince(t.Context(), mine.Plan)
 	if err != nil || since.Edited || len(since.Changed) != 1 || since.Changed[0].ID != "Page" || since.Changed[0].Run.ID != w.status().Last.ID {
 		t.Errorf("since the plan: %+v, %v", since, err)
 	}
-	again, err := a.Replan(t.Context(), app.Alone(mine, command.Invocation{}), command.Once{})
+	again, err := a.Planner.Replan(t.Context(), prepare.Alone(mine, command.Invocation{}), command.Once{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,10 +94,10 @@ func TestAChangeStaysWithItsTemplateAndParameters(t *testing.T) {
 		t.Fatalf("replanned %s", fresh.Plan.Template.Path)
 	}
 	w.file("page.yaml", strings.ReplaceAll(pageTemplate, "!Ref Text", "edited"))
-	if since, err := a.ChangedSince(t.Context(), fresh.Plan); err != nil || !since.Edited || len(since.Changed) > 0 {
+	if since, err := a.Ledger.ChangedSince(t.Context(), fresh.Plan); err != nil || !since.Edited || len(since.Changed) > 0 {
 		t.Errorf("since the new plan: %+v, %v", since, err)
 	}
-	if r, err := rig.Apply(t.Context(), a, fresh, rig.Consent{Approvals: approveOrdinary(fresh)}, app.Control{}); err != nil || r.Exit != 0 {
+	if r, err := rig.Apply(t.Context(), a, fresh, rig.Consent{Approvals: approveOrdinary(fresh)}, prepare.Control{}); err != nil || r.Exit != 0 {
 		t.Fatalf("%+v, %v", r, err)
 	}
 	for name, want := range map[string]string{"page": "mine", "other": "swordfish"} {
@@ -107,14 +109,14 @@ func TestAChangeStaysWithItsTemplateAndParameters(t *testing.T) {
 
 func TestAReplanDoesNotResetASecret(t *testing.T) {
 	_, a, id := deployedPage(t, "--parameters", "Key=swordfish")
-	_, err := a.PlanStack(t.Context(), id)
+	_, err := a.Planner.PlanStack(t.Context(), id)
 	wants(t, "the error", fmt.Sprint(err), "NoEcho", "Key=…")
 }
 
 func TestCountsKnowWhatIsMissingAndPlanned(t *testing.T) {
 	w, a, id := deployedPage(t, "--only", "Page")
 	for changes := range 2 {
-		if c, err := a.Counts(t.Context(), id); err != nil || c.Missing != 1 || c.Changes != changes {
+		if c, err := a.Repair.Counts(t.Context(), id); err != nil || c.Missing != 1 || c.Changes != changes {
 			t.Errorf("got %+v, %v; want 1 missing and %d changes", c, err, changes)
 		}
 		planPage(w, a)
@@ -124,7 +126,7 @@ func TestCountsKnowWhatIsMissingAndPlanned(t *testing.T) {
 func TestADecisionThatCameTooLateIsStale(t *testing.T) {
 	_, a, id := deployedPage(t)
 	late := record.Decision{Stack: id, ID: "Page", Gen: 1, Choice: action.Abandon}
-	r, err := a.Recover(t.Context(), deploy.RecoverRequest{Stack: id, Decide: []record.Decision{late}}, app.Control{})
+	r, err := a.Repair.Recover(t.Context(), deploy.RecoverRequest{Stack: id, Decide: []record.Decision{late}}, prepare.Control{})
 	if err != nil || r.Exit != deploy.ExitBlocked || len(r.Items) != 1 || r.Items[0].Result != event.Stale {
 		t.Errorf("got %+v, %v", r, err)
 	}
@@ -133,13 +135,13 @@ func TestADecisionThatCameTooLateIsStale(t *testing.T) {
 func TestTicksOutliveTheProcessAndBelongToOneUser(t *testing.T) {
 	w, a, _ := deployedPage(t)
 	p := planPage(w, a, "Text=new").Plan
-	must(t, a.SaveTicks(p, []string{"Page"}))
+	must(t, a.Runner.SaveTicks(p, []string{"Page"}))
 	later := appIn(t, w.dir)
-	if got, err := later.Ticks(p); err != nil || !slices.Equal(got, []string{"Page"}) {
+	if got, err := later.Runner.Ticks(p); err != nil || !slices.Equal(got, []string{"Page"}) {
 		t.Errorf("got %v, %v", got, err)
 	}
 	later.Owner = func() record.Owner { return record.Owner{User: "another"} }
-	if got, err := later.Ticks(p); err != nil || len(got) > 0 {
+	if got, err := later.Runner.Ticks(p); err != nil || len(got) > 0 {
 		t.Errorf("another user gets %v, %v", got, err)
 	}
 	w.exits(0, "state", "check")
@@ -149,7 +151,7 @@ func TestThePrintedCommandAppliesTheSameItems(t *testing.T) {
 	w, a, _ := deployedPage(t, "--only", "Page")
 	c := planPage(w, a, "Text=new")
 	page := slices.DeleteFunc(approveOrdinary(c), func(one plan.Approval) bool { return one.ID != "Page" })
-	r := w.startAs("sh", "-c", a.ApplyCommand(c, page)).result()
+	r := w.startAs("sh", "-c", a.Repair.ApplyCommand(c, page)).result()
 	if got, _ := os.ReadFile(w.path("page")); r.code != 0 || string(got) != "new" || exists(w.path("other")) {
 		t.Errorf("the page has %q after %+v", got, r)
 	}
@@ -162,12 +164,12 @@ func TestTheStoreCanBeReadDuringARun(t *testing.T) {
 	pause := sync.OnceFunc(func() { close(began); <-proceed })
 	var run errgroup.Group
 	run.Go(func() error {
-		ctl := app.Control{Sink: event.SinkFunc(func(event.Envelope) { pause() })}
+		ctl := prepare.Control{Sink: event.SinkFunc(func(event.Envelope) { pause() })}
 		_, err := rig.Apply(t.Context(), a, c, rig.Consent{Approvals: approveOrdinary(c)}, ctl)
 		return err
 	})
 	<-began
-	h, err := a.History(t.Context(), id)
+	h, err := a.Ledger.History(t.Context(), id)
 	close(proceed)
 	if err := errors.Join(err, run.Wait()); err != nil || len(h.Runs) != 2 {
 		t.Errorf("%d runs, %v", len(h.Runs), err)
@@ -179,7 +181,7 @@ func TestAFolderWithoutAStoreOffersItsTemplates(t *testing.T) {
 	t.Chdir(dir)
 	write(t, dir, "page.yaml", pageTemplate)
 	write(t, dir, "notes.json", `{"Resources": "none"}`)
-	got, err := appIn(t, dir).Templates(t.Context())
+	got, err := appIn(t, dir).Selector.Templates(t.Context())
 	if want := []project.Template{{Path: "page.yaml", Resources: 2, Local: true}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %+v, %v", got, err)
 	}

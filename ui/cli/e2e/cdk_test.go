@@ -3,7 +3,7 @@ package e2e
 import (
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/providers/awssim"
 )
@@ -17,23 +17,23 @@ func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
 	w.file("result", "Resources: {First: {Type: AWS::Logs::LogGroup}}")
 	w.cloud.AddMacro("Logs", awssim.Recorded(w.path("result")))
 	a, ctx := appIn(t, w.dir), t.Context()
-	found, err := a.Templates(ctx)
+	found, err := a.Selector.Templates(ctx)
 	if err != nil || len(found) != 1 {
 		t.Fatal(found, err)
 	}
 	request := rig.Request{Target: found[0].Path, Stack: found[0].Stack}
 	_, err = rig.Plan(ctx, a, request)
-	if _, asks := app.TransformQuestion(err); !asks || w.changes() > 0 || a.AllowTransform() != nil {
+	if _, asks := prepare.TransformQuestion(err); !asks || w.changes() > 0 || a.Selector.AllowTransform() != nil {
 		t.Fatalf("before the consent: %v", err)
 	}
 	c, err := rig.Plan(ctx, a, request)
 	must(t, err)
-	saved := &app.Change{Plan: c.Plan}
-	if r, err := rig.Apply(ctx, a, saved, rig.Consent{Approvals: approveOrdinary(c)}, app.Control{}); err != nil || r.Exit != 0 {
+	saved := &prepare.Change{Plan: c.Plan}
+	if r, err := rig.Apply(ctx, a, saved, rig.Consent{Approvals: approveOrdinary(c)}, prepare.Control{}); err != nil || r.Exit != 0 {
 		t.Fatal(r, err)
 	}
 	w.file("source", `{"Resources": {"Second": {"Type": "AWS::Logs::LogGroup"}}}`)
-	if c, err = a.PlanStack(ctx, c.Plan.Stack); err != nil || c.Plan.Item("Second", 0) == nil || !c.Plan.Item("First", 0).Removal {
+	if c, err = a.Planner.PlanStack(ctx, c.Plan.Stack); err != nil || c.Plan.Item("Second", 0) == nil || !c.Plan.Item("First", 0).Removal {
 		t.Errorf("the next plan: %+v, %v", c, err)
 	}
 }

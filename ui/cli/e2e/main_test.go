@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"testing"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers"
@@ -54,17 +54,17 @@ func (t turns) take() (done func()) {
 func wired() *cli.App {
 	return &cli.App{
 		Signals: func() (<-chan os.Signal, func()) { return nil, func() {} },
-		Env: app.Env{
+		Env: workspace.Env{
 			Getenv: os.Getenv,
 			Clock:  deploy.WallClock(),
-			OpenStore: func(dir string, o app.StoreOptions) (app.Store, error) {
+			OpenStore: func(dir string, o workspace.StoreOptions) (workspace.Store, error) {
 				return store.Open(dir, store.Options{Create: o.Create, ReadOnly: o.ReadOnly,
 					Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
 			},
 			Discover: store.Discover,
-			Types: app.Types{Lookup: providers.Lookup, Slow: providers.Slow, Wait: providers.Wait,
+			Types: workspace.Types{Lookup: providers.Lookup, Slow: providers.Slow, Wait: providers.Wait,
 				Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
-			OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
+			OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 				return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine,
 					MinWindow: c.MinWindow, Pace: c.Pace}, types)
 			},

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
@@ -25,13 +26,13 @@ const (
 type codeNews struct {
 	oldKey, newKey string
 	files          []asset.FileChange
-	history        app.CodeHistory
+	history        prepare.CodeHistory
 }
 
 // NameCode lets the rows of new code say which files or commits it has. That depends on the machine, so a log and a pull request go
 // without it.
 func (r *Review) NameCode(ctx context.Context, a *app.App) {
-	histories := map[*Stack]app.CodeHistory{}
+	histories := map[*Stack]prepare.CodeHistory{}
 	compared := map[[2]string][]asset.FileChange{}
 	for _, row := range r.Edits() {
 		for _, e := range row.Resources() {
@@ -41,7 +42,7 @@ func (r *Review) NameCode(ctx context.Context, a *app.App) {
 				continue
 			}
 			if _, known := histories[e.Stack]; !known {
-				histories[e.Stack] = a.CodeHistory(ctx, change)
+				histories[e.Stack] = a.Planner.CodeHistory(ctx, change)
 			}
 			news := &codeNews{history: histories[e.Stack]}
 			news.oldKey, news.newKey = e.changes[i].archiveKeys()

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
@@ -24,7 +24,7 @@ const ForecastTitle = "forecast for CloudFormation"
 const ForecastCaveat = "No forecast knows quotas, permissions, or all that a service refuses."
 
 // RolloutOfReview describes the forecasts of some stacks. At least one must have been made.
-func RolloutOfReview(v *app.Review) Rollout {
+func RolloutOfReview(v *handover.Review) Rollout {
 	d := Rollout{App: v.Selection.AppName(), Plans: v.Forecasts(), OnlyOutputs: map[string]bool{}}
 	for _, step := range v.Steps {
 		switch {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
 	"reclaim/engine/deploy"
 	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
@@ -89,7 +89,7 @@ func Unfinished(e *record.Execution) string {
 }
 
 // Gaps says what is no longer known of a past run, or "".
-func Gaps(e *record.Execution, past *app.Past) string {
+func Gaps(e *record.Execution, past *ledger.Past) string {
 	var gaps []string
 	if past.Retold && len(past.Steps) > 0 {
 		gaps = append(gaps, "This machine has no recording of the run. The times are those of its writes to the journal.")

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/ledger"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -17,14 +17,14 @@ const editsNamed = 3
 
 // Release is one command of the history, in words.
 type Release struct {
-	app.Release
+	ledger.Release
 	Worst  *record.Execution // the run that says most of how it ended
 	Ending string            // "died, recovered"
 	Edits  []*Entry          // that its plans had, the most dangerous first; none once the store has dropped those
 }
 
 // TellRelease puts a command of the history into words.
-func TellRelease(of app.Release) *Release {
+func TellRelease(of ledger.Release) *Release {
 	r := &Release{Release: of, Worst: &of.Runs[0]}
 	for _, says := range []func(record.Execution) bool{
 		func(e record.Execution) bool { return e.Exit != deploy.ExitDone },

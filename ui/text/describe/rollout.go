@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -19,19 +19,19 @@ type Rollout struct {
 	Deferred    []string        // stacks that can be planned only once the others are deployed
 	Failed      []string        // stacks that could not be planned
 	Errors      []string        // why each of those could not
-	Dropped     []words.Fact    // see app.Rollout
+	Dropped     []words.Fact    // see prepare.Rollout
 	Refused     bool            // no stack would start, as when an importer cannot follow
 	Refusals    []string        // the reasons for that, apart from Errors, and from blocked resources, which have rows
 	Followers   []string        // stacks without all of whose changes none would start
 
-	changes map[string]*app.Change // by path; nil if only the plans are known
+	changes map[string]*prepare.Change // by path; nil if only the plans are known
 }
 
 // RolloutOf describes a rollout with the given parts of its plans.
-func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
+func RolloutOf(r *prepare.Rollout, shown plan.Bundle) Rollout {
 	d := Rollout{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
 	d.Dropped = r.Dropped
-	d.changes = map[string]*app.Change{}
+	d.changes = map[string]*prepare.Change{}
 	for _, step := range r.Steps {
 		switch {
 		case step.Deferred:
@@ -50,7 +50,7 @@ func RolloutOf(r *app.Rollout, shown plan.Bundle) Rollout {
 }
 
 // RolloutOfChange describes one stack's change with the given part of its plan.
-func RolloutOfChange(c *app.Change, shown *plan.Plan) Rollout {
+func RolloutOfChange(c *prepare.Change, shown *plan.Plan) Rollout {
 	d := Alone(shown)
 	d.OnlyOutputs = map[string]bool{}
 	d.addChange(shown.Stack.Name, c)
@@ -58,7 +58,7 @@ func RolloutOfChange(c *app.Change, shown *plan.Plan) Rollout {
 }
 
 // addChange takes what a change knows beyond its plan.
-func (r *Rollout) addChange(path string, c *app.Change) {
+func (r *Rollout) addChange(path string, c *prepare.Change) {
 	if c.OnlyOutputs {
 		r.OnlyOutputs[path] = true
 	}
@@ -95,7 +95,7 @@ func (r *Review) NewOutputs(s *Stack) []plan.Output {
 
 // WouldHoldUp reports whether later stacks would wait if only some of a stack's changes were approved.
 func (r *Review) WouldHoldUp(s *Stack, approved plan.Selection) bool {
-	change := cmp.Or(r.changes[s.Path], &app.Change{Plan: s.Plan})
+	change := cmp.Or(r.changes[s.Path], &prepare.Change{Plan: s.Plan})
 	return change.WouldHoldUp(s.Plan, approved)
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/creack/pty"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/support/command"
 	"reclaim/providers"
@@ -58,16 +59,16 @@ func constructs(b *testing.B, n int) (path string) {
 
 // review opens the plan of a template until its first picture, and returns a function that handles a key and draws.
 func review(b *testing.B, path string) func(tea.Msg) {
-	a := &app.App{Options: app.Options{StorePath: filepath.Join(b.TempDir(), "store")}, Env: app.Env{
+	a := app.New(&workspace.Workspace{Options: workspace.Options{StorePath: filepath.Join(b.TempDir(), "store")}, Env: workspace.Env{
 		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
-		Types: app.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
-		OpenStore: func(dir string, o app.StoreOptions) (app.Store, error) {
+		Types: workspace.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
+		OpenStore: func(dir string, o workspace.StoreOptions) (workspace.Store, error) {
 			return store.Open(dir, store.Options{Create: o.Create})
 		},
-		OpenCloud: func(ctx context.Context, c app.CloudConfig, types []string) (app.Cloud, error) {
+		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 			return providers.Open(ctx, providers.Config{Machine: c.Machine}, types)
 		},
-	}}
+	}})
 	b.Cleanup(func() { a.Close() })
 	m, err := tui.New(b.Context(), a, tui.Options{Plan: new(command.PlanOf(path, "")), Theme: "dark"})
 	must(b, err)

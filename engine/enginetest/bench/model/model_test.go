@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/plan"
@@ -87,7 +88,7 @@ func (w *world) deploy(template string, noWait bool) (p *plan.Plan, took time.Du
 		p = change.Plan
 		request := rig.Approved(change)
 		request.NoWait = noWait
-		result, err := rig.Apply(w.Context(), a, change, request, app.Control{})
+		result, err := rig.Apply(w.Context(), a, change, request, prepare.Control{})
 		w.must(err)
 		if result.Exit != deploy.ExitDone {
 			w.Fatalf("exit %d: %s\n%+v", result.Exit, result.Summary, result.Items)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/handover"
 	"reclaim/engine/model/action"
 )
 
@@ -24,10 +25,10 @@ func TestTheTemplatesChangesOfAReview(t *testing.T) {
 		w.must(w.cloud.BuildStack("base", nil, `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup"}},
 			"Outputs": {"Team": {"Value": "shop", "Export": {"Name": "team"}}}}`))
 		w.must(w.cloud.BuildStack("shop", nil, template(7)))
-		var request app.ReviewRequest
+		var request handover.ReviewRequest
 		request.Targets = []string{w.write("shop.json", template(14))}
 		took := w.timed(func(a *app.App) {
-			v, err := a.Review(w.Context(), request)
+			v, err := a.Handover.Review(w.Context(), request)
 			w.must(err)
 			w.must(v.Steps[0].Err)
 			if updates := v.Steps[0].Plan.Counts()[action.Update]; updates != groups {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/runner"
 	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
@@ -62,9 +63,9 @@ func (w *world) synthesize(stacks ...cdkStack) {
 func (w *world) deployApp(noRefresh bool) (took time.Duration, resources, changes int) {
 	took = w.timed(func(a *app.App) {
 		a.Asked.NoRefresh = noRefresh
-		rollout, err := a.Open(w.Context(), command.PlanOf(w.dir, ""))
+		rollout, err := a.Planner.Open(w.Context(), command.PlanOf(w.dir, ""))
 		w.must(err)
-		proposal, err := a.Propose(w.Context(), rollout)
+		proposal, err := a.Runner.Propose(w.Context(), rollout)
 		w.must(err)
 		for _, item := range proposal.Plan.Items {
 			proposal.Given.Give(item.ID, item.Needs...)
@@ -73,7 +74,7 @@ func (w *world) deployApp(noRefresh bool) (took time.Duration, resources, change
 				changes++
 			}
 		}
-		_, err = a.Run(w.Context(), proposal, app.Hooks{Ended: func(run *app.StackRun) {
+		_, err = a.Runner.Run(w.Context(), proposal, runner.Hooks{Ended: func(run *runner.StackRun) {
 			if !run.Succeeded() {
 				w.Errorf("%s: %v\n%+v", run.Step.Path, run.Err, run.Result)
 			}

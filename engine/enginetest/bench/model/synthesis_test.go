@@ -21,7 +21,7 @@ func (w *world) planApp(target string) time.Duration {
 				time.Sleep(synthesisTime)
 			}
 		}
-		rollout, err := a.Open(w.Context(), command.PlanOf(target, ""))
+		rollout, err := a.Planner.Open(w.Context(), command.PlanOf(target, ""))
 		w.must(err)
 		for _, step := range rollout.Steps {
 			if !step.Change.Plan.Unchanged() {

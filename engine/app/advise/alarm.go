@@ -1,0 +1,63 @@
+package advise
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// OnEarlyAlarm continues after alarms have stopped a deploy before its first write. A new plan would lead to the same stop.
+func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *Attempt) (advice command.Suggestions) {
+	c := at.Change
+	runs, _ := a.Runs(ctx, c.Plan.Stack) // The other way on does without them.
+	if suspect := record.Unwatched(runs); suspect != nil {
+		advice = a.onOwnRollback(ctx, c, ledger.Undoing(suspect.ID))
+	}
+	if len(stop.Passable) == 0 {
+		if c.Rollout != nil {
+			c.Rollout.AwaitsMending.Store(true)
+		}
+		return advice
+	}
+	alarms := slices.Concat(at.PassedAlarms, stop.Passable)
+	p := prospectOf(a.ledger.InvocationOf(at.Part), c, at.Part)
+	p.inv.Only = at.Only
+	p.inv.Moves = a.openMoves(ctx, a.planner.Invocation(c).Moves, c)
+	flags := lists.Map(alarms, prepare.CSVField)
+	if c.Rollout != nil {
+		p = a.prospectOfRollout(c.Rollout, nil)
+		flags = c.Rollout.AlarmValues(c, alarms)
+	}
+	canNamePlans := c.Rollout == nil || c.Rollout.Selection.File != ""
+	if p.deploysOnlySaved() && canNamePlans {
+		p.inv = a.invocationOfSamePlans(c)
+	}
+	passing := a.allowing(p.inv, p.parts.Merged())
+	passing.Approvals = words.Join(" ", passing.Approvals, command.Shell(plan.GrantUnguarded.Flag(), strings.Join(flags, ",")))
+	advice.Add(passing.Losing(words.Join(", ", passing.Loses, "the watch of "+workspace.ShortList(alarms))))
+	return advice
+}
+
+// invocationOfSamePlans deploys a saved plan again, with the others in its file.
+func (a *Adviser) invocationOfSamePlans(c *prepare.Change) command.Invocation {
+	inv := a.ledger.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
+	inv.Only = a.Asked.Only
+	if r := c.Rollout; r != nil {
+		inv.SavedPlan = r.Selection.File
+		inv.TakeOver = a.planner.InvocationOfRollout(r).TakeOver
+		inv.Parameters = r.FlagValues(func(s *prepare.Step) []string {
+			return a.ledger.InvocationOfSaved(s.Change.Plan, inv.SavedPlan).Parameters
+		})
+	}
+	return inv
+}

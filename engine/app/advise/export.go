@@ -1,0 +1,35 @@
+package advise
+
+import (
+	"context"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// DeployAlone returns the command that deploys only this stack, since the rest of its app may be in CloudFormation already.
+// It returns nil if the stack's source is not known.
+func (a *Adviser) DeployAlone(ctx context.Context, id record.StackID) command.Suggestions {
+	status, err := a.ledger.Status(ctx, id)
+	if err != nil || status.Replan == nil {
+		return nil
+	}
+	return command.Suggestions{status.Replan.As(command.Deploy).Suggest()}
+}
+
+// WarnIfExporting corrects the advice of an inspection, which knows only CloudFormation. For example, to create a failed stack again
+// would double the resources of an export.
+func (a *Adviser) WarnIfExporting(ctx context.Context, name string) {
+	for _, id := range a.StacksNamed(ctx, name) {
+		a.TellOfExport(ctx, id, a.Tell)
+	}
+}
+
+// TellOfExport says if a stack's export is unfinished.
+func (a *Adviser) TellOfExport(ctx context.Context, id record.StackID, say func(words.Fact)) {
+	runs, _ := a.Runs(ctx, id) // An inspection and a review need no store.
+	if record.CustodyOf(runs).Holder == record.Leaving {
+		say(words.LeaveInspected.With(id, a.Line("status", a.ShortName(ctx, id))))
+	}
+}

@@ -1,0 +1,242 @@
+package advise
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An Attempt is the run of a change, with what it was allowed.
+type Attempt struct {
+	Change *prepare.Change
+	Part   *plan.Plan
+	Only   []string
+	Grants plan.Grants
+
+	PassedAlarms []string
+	ending       deploy.Ending // of the run, or of its automatic rollback
+}
+
+// End keeps how a run has ended, and tells its rollout what is left.
+func (at *Attempt) End(e deploy.Ending) {
+	at.ending = e
+	at.Change.Rollout.NoteLeft(at.left())
+}
+
+func (at *Attempt) wasRolledBack() bool { return at.ending.Plan.Verb != at.Part.Verb }
+
+// outcome is that of the change itself. However an automatic rollback has ended, the deploy has failed, and all of it is still to do.
+func (at *Attempt) outcome() *deploy.Outcome {
+	if at.wasRolledBack() {
+		return &deploy.Outcome{Exits: []int{deploy.ExitError}}
+	}
+	return &at.ending.Outcome
+}
+
+func (at *Attempt) left() *plan.Plan {
+	return withoutAnswered(remaining(at.Part, at.outcome()), at.Grants)
+}
+
+func (at *Attempt) hasStoppedShort() bool {
+	return at.ending.Exit != deploy.ExitDone || at.wasRolledBack()
+}
+
+func (at *Attempt) hasFailed() bool { return slices.Contains(at.outcome().Exits, deploy.ExitError) }
+
+// An Aftermath is what the stacks of one command have done.
+type Aftermath struct {
+	Attempts []*Attempt      // in the order in which they have ended
+	Reached  []*prepare.Step // whose turn has come, even if they had nothing to run; nil for a single stack
+	// HasWorkLeft says that a stack has stopped short, or that an interrupt has kept one from its turn.
+	HasWorkLeft bool
+}
+
+// OnRun is for a run without a plan, such as a recovery.
+func (a *Adviser) OnRun(ctx context.Context, e deploy.Ending) command.Suggestions {
+	advice := firstCommands(e)
+	if e.Exit == deploy.ExitStore {
+		return advice
+	}
+	a.addResumption(ctx, &advice, e)
+	advice.Add(a.onWayBack(ctx, e, nil)...)
+	return append(advice, forgetCommands(e)...)
+}
+
+// OnEnding gives the advice of a run's last event. Among several stacks that is only the stack's own commands, since the others
+// are still to end; see OnApp.
+func (a *Adviser) OnEnding(ctx context.Context, at *Attempt) command.Suggestions {
+	if at.Change.Rollout != nil {
+		return append(firstCommands(at.ending), forgetCommands(at.ending)...)
+	}
+	return a.onAftermath(ctx, Aftermath{Attempts: []*Attempt{at}})
+}
+
+// OnApp advises once for several stacks, after the last has ended.
+// Where no run leads on, as when a stack was left out or not reached, the plans do.
+func (a *Adviser) OnApp(ctx context.Context, r *prepare.Rollout, after Aftermath) command.Suggestions {
+	advice := a.onAftermath(ctx, after)
+	aRunLeadsOn := len(advice) > 0 && slices.ContainsFunc(after.Attempts, (*Attempt).hasStoppedShort)
+	if after.HasWorkLeft && !aRunLeadsOn {
+		return append(a.onRollout(ctx, r, "", after.Reached), advice...)
+	}
+	return advice
+}
+
+// onAftermath returns the commands to suggest after the runs of some plans, in the order in which to run them.
+func (a *Adviser) onAftermath(ctx context.Context, after Aftermath) (advice command.Suggestions) {
+	for _, at := range after.Attempts {
+		advice.Add(firstCommands(at.ending)...)
+	}
+	if slices.ContainsFunc(after.Attempts, func(at *Attempt) bool { return at.ending.Exit == deploy.ExitStore }) {
+		return advice
+	}
+	stoppedEarly := lists.Filter(after.Attempts, func(at *Attempt) bool { return at.ending.AlarmStop != nil && at.ending.AlarmStop.Early })
+	if len(stoppedEarly) > 0 && len(advice) == 0 {
+		return a.OnEarlyAlarm(ctx, stoppedEarly[0].ending.AlarmStop, stoppedEarly[0])
+	}
+	var waysBack, forgetting command.Suggestions
+	for _, at := range after.Attempts {
+		back := a.onWayBack(ctx, at.ending, at)
+		if at.ending.AlarmStop != nil { // The release itself is in doubt, so the way back comes before another try of it.
+			advice.Add(back...)
+		} else {
+			waysBack.Add(back...)
+		}
+		forgetting.Add(forgetCommands(at.ending)...)
+	}
+	a.addGoingOn(ctx, &advice, after)
+	a.addGoingBack(ctx, &advice, after)
+	return slices.Concat(advice, waysBack, forgetting)
+}
+
+// firstCommands are those without which a stack gets no further.
+func firstCommands(e deploy.Ending) (advice command.Suggestions) {
+	stack := e.Run.Stack.String()
+	if e.Renew != "" {
+		advice.Add(command.Verbatim(e.Renew))
+	}
+	if e.Exit == deploy.ExitStore { // The lock stays, so no other command would work.
+		return append(advice, command.Words("recover", stack, "--take-lock", e.Run.ID))
+	}
+	if needsRecovering(e) {
+		recovery := command.Words("recover", stack)
+		if e.Run.Verb == record.VerbRecover { // It would look like the command that has just ended.
+			recovery = ledger.Remarked(recovery, words.RecoverShowsChoices)
+		}
+		advice.Add(recovery)
+	}
+	if slices.Contains(e.Exits, deploy.ExitLocked) {
+		advice.Add(command.Words("status", stack))
+	}
+	return advice
+}
+
+func needsRecovering(e deploy.Ending) bool {
+	return slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain
+}
+
+// addGoingOn continues a deploy or destroy, once for all its stacks. It leaves that to a first command which says how to go on.
+// A stack that has failed counts before one that lacks an approval, since only a new plan knows what it has left.
+func (a *Adviser) addGoingOn(ctx context.Context, advice *command.Suggestions, after Aftermath) {
+	stopped := lists.Filter(after.Attempts, func(at *Attempt) bool {
+		waits := needsRecovering(at.ending) || slices.Contains(at.ending.Exits, deploy.ExitLocked)
+		return at.Part.Verb != plan.VerbRollback && at.hasStoppedShort() && !waits
+	})
+	stopped = lists.Or(lists.Filter(stopped, (*Attempt).hasFailed), stopped)
+	if len(stopped) == 0 {
+		return
+	}
+	last := stopped[len(stopped)-1]
+	if len(last.Part.Removes) > 0 {
+		advice.Add(a.orphansCommand(ctx, last.Change, last.outcome()))
+		return
+	}
+	a.addRetry(ctx, advice, last, after.Reached)
+}
+
+// addGoingBack continues the rollbacks that have run. An automatic one is of its stack alone. One by hand goes on once for all stacks.
+func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions, after Aftermath) {
+	var back, stopped []*Attempt
+	for _, at := range after.Attempts {
+		e := at.ending
+		isUnfinished := e.Exit != deploy.ExitDone || e.Plan.LeavesUpdates
+		switch {
+		case e.Plan.Verb != plan.VerbRollback:
+		case at.wasRolledBack() && isUnfinished:
+			a.addRestOfRollback(ctx, advice, at, nil)
+		case at.wasRolledBack():
+			a.addRestOfRelease(ctx, advice, &prepare.Change{Plan: e.Plan})
+		case isUnfinished:
+			stopped = append(stopped, at)
+		default:
+			back = append(back, at)
+		}
+	}
+	if len(stopped) > 0 {
+		a.addRestOfRollback(ctx, advice, stopped[0], after.Reached)
+	}
+	for i, at := range slices.Backward(back) {
+		if isLast := i == len(back)-1; isLast && isAllBack(at.Change.Rollout, back) {
+			a.addRestOfRelease(ctx, advice, at.Change)
+		} else {
+			a.addImportersOfRenewed(ctx, advice, at.Change)
+		}
+	}
+}
+
+// forgetCommands offer a way out of failed deletes that may never succeed.
+func forgetCommands(e deploy.Ending) (lines command.Suggestions) {
+	for _, it := range e.Items {
+		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < workspace.MaxListed {
+			forget := command.Words("state", "forget", e.Run.Stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))
+			lines = append(lines, ledger.Remarked(forget, words.ForgetIfUndeletable))
+		}
+	}
+	return lines
+}
+
+// OnIdle is for a change that had nothing to run. Only a blocked resource, or the limits of a rollback, leave something to do.
+// One of several stacks leaves that to OnApp.
+func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Suggestions {
+	hasWorkLeft := part.CountBlocked() > 0 || part.LeavesUpdates
+	if !hasWorkLeft || c.Rollout != nil {
+		return nil
+	}
+	idle := *c
+	idle.OnlyOutputs = false
+	return a.onRefusal(ctx, &idle, part)
+}
+
+// OnRefusal returns the commands that get further than one which sent nothing. part is what it selected of the change.
+func (a *Adviser) OnRefusal(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Advice {
+	return a.Advice(a.onRefusal(ctx, c, part)...)
+}
+
+func (a *Adviser) onRefusal(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Suggestions {
+	switch {
+	case c.Rollout != nil:
+		return a.onRollout(ctx, c.Rollout, c.Rollout.Selection.File, nil)
+	case len(part.Removes) > 0: // It removes orphans, and the refusal names the flags.
+		return nil
+	}
+	fresh := a.planner.Invocation(c)
+	fresh.Only = lists.Or(fresh.Only, a.Asked.Only)
+	run := fresh
+	if c.Asked.Verb == "" && part.Verb == plan.VerbDeploy {
+		run = a.ledger.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
+		run.Only = a.Asked.Only
+	}
+	return a.onProspect(ctx, prospectOf(fresh, c, part), run)
+}

@@ -1,0 +1,87 @@
+package advise
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// addFinishingTrials is the way on for plans that have nothing left but what their trials block.
+func (a *Adviser) addFinishingTrials(ctx context.Context, advice *command.Suggestions, p prospect) {
+	var finished []record.StackID
+	for _, part := range p.plans() {
+		if !part.Any(isBlockedByTrial) || slices.Contains(finished, part.Stack) {
+			continue
+		}
+		if !a.ledger.HalfImported(ctx, part.Stack) { // The plan was saved, and the import has been finished since.
+			advice.Add(p.inv.As(command.Plan).Suggest())
+			return
+		}
+		advice.Add(ledger.Remarked(command.Verbatim(a.ledger.FinishImportCommand(ctx, part.Stack)), words.TrialFinishUnblocks))
+		finished = append(finished, a.WithTrialImporters(ctx, part.Stack)...)
+	}
+}
+
+// addTrialParameters offers the plan that keeps the parameters of an ended trial, where this one would undo them.
+func (a *Adviser) addTrialParameters(advice *command.Suggestions, p prospect) {
+	var values []string
+	for _, part := range p.parts {
+		for _, assignment := range part.Plan.TrialParameters {
+			values = append(values, p.parts.Qualify(part, assignment))
+		}
+	}
+	if len(values) > 0 && p.inv.Verb == command.Deploy {
+		p.inv.Parameters = slices.Concat(p.inv.Parameters, values)
+		advice.Add(ledger.Remarked(p.inv.As(command.Plan).Suggest(), words.TrialKeepsParameters))
+	}
+}
+
+func isBlockedByTrial(it *plan.Item) bool { return slices.ContainsFunc(it.Why, prepare.IsTrialsBlock) }
+
+// addEndingTrials offers to destroy only the stacks on trial, where a destroy would also delete the resources of others.
+func (a *Adviser) addEndingTrials(ctx context.Context, advice *command.Suggestions, p prospect) {
+	if p.begun || len(p.inv.Only) > 0 {
+		return
+	}
+	var onTrial []record.StackID
+	for _, part := range lists.Filter(p.plans(), (*plan.Plan).DestroysStack) {
+		if a.ledger.HalfImported(ctx, part.Stack) {
+			onTrial = append(onTrial, part.Stack)
+		}
+	}
+	isMixed := len(onTrial) > 0 && len(onTrial) < len(p.parts)
+	if isMixed {
+		destroys := a.DestroyEach(ctx, a.WithTrialImporters(ctx, onTrial...))
+		a.OfferEndOfTrial(ctx, advice, onTrial, destroys)
+	}
+}
+
+// OfferEndOfTrial adds the line that ends the trials of some stacks, or says why a part of it would be refused.
+func (a *Adviser) OfferEndOfTrial(ctx context.Context, advice *command.Suggestions, ids []record.StackID, line string) {
+	obstacles := a.ledger.TrialObstacles(ctx, ids...)
+	for _, obstacle := range obstacles {
+		a.Tell(obstacle)
+	}
+	if len(obstacles) == 0 {
+		advice.Add(ledger.Remarked(command.Verbatim(line), words.TrialEndsAlone))
+	}
+}
+
+// WithTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.
+func (a *Adviser) WithTrialImporters(ctx context.Context, ids ...record.StackID) []record.StackID {
+	return lists.Postorder(ids, func(id record.StackID) []record.StackID {
+		return lists.Map(a.ledger.TrialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
+	})
+}
+
+func (a *Adviser) DestroyEach(ctx context.Context, ids []record.StackID) string {
+	return strings.Join(lists.Map(ids, func(id record.StackID) string { return a.Line(command.Destroy, a.ShortName(ctx, id)) }), " && ")
+}

@@ -1,0 +1,216 @@
+package advise
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/release"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// The advice that brings in the stacks which use what a plan changes.
+
+// addImporters reports whether a prospect is refused for the sake of an importer. If it only lacks some stacks of its own app, it
+// suggests the plan that has them, or the destroy of those that have left the app. Otherwise a template must change.
+func (a *Adviser) addImporters(ctx context.Context, advice *command.Suggestions, p prospect) bool {
+	refused := lists.Filter(p.changes, func(c *prepare.Change) bool { return c.ImporterStays != nil })
+	var missing, obsolete []string
+	for _, c := range refused {
+		// A stack to which an importer passes the value on must follow too.
+		mustFollow := func(i planner.Impact) bool { return i.NeedsFollower() || (i.Of != c.Plan.Stack && !i.IsWeak()) }
+		for _, i := range lists.Filter(c.Impacts, mustFollow) {
+			isInDeploy := c.Rollout != nil && c.Rollout.StepOf(i.Use) != nil
+			if !isInDeploy && !i.Breaks() {
+				missing = append(missing, a.pathInApp(c, i.By.Name))
+			}
+			if !isInDeploy && !p.looksMoved() && a.isObsolete(ctx, c, i.By) {
+				obsolete = append(obsolete, a.ShortName(ctx, i.By))
+			}
+		}
+	}
+	slices.Sort(obsolete)
+	for _, stack := range obsolete {
+		advice.Add(command.Words(command.Destroy, stack))
+	}
+	inv := p.inv
+	isOfOneStack := inv.AsOf != "" || inv.Stack != ""
+	switch {
+	case len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack:
+		advice.Add(a.planAlso(ctx, inv, refused[0], missing)...)
+	case len(obsolete) > 0 && inv.Verb == command.Deploy: // A destroy does not know which release has waited for it.
+		advice.Add(ledger.Remarked(inv.As(command.Plan).Suggest(), words.AfterDestroy))
+	}
+	return len(refused) > 0
+}
+
+// addReaders suggests the plan that also has the app's stacks which would be left with the value of an object that is gone.
+func (a *Adviser) addReaders(ctx context.Context, advice *command.Suggestions, p prospect) {
+	mayGrow := p.inv.Verb == command.Deploy && p.inv.AsOf == "" && p.inv.Stack == "" && len(p.inv.Only) == 0 && !p.begun
+	if !mayGrow {
+		return
+	}
+	var readers []string
+	for _, c := range p.changes {
+		for _, i := range c.Impacts {
+			isInDeploy := c.Rollout != nil && c.Rollout.StepOf(i.Use) != nil
+			losesObject := i.Repairs || (i.IsWeak() && i.Changes && i.Removes)
+			if path := a.pathInApp(c, i.By.Name); losesObject && !isInDeploy && path != "" {
+				readers = append(readers, path)
+			}
+		}
+	}
+	if len(readers) > 0 {
+		advice.Add(a.planAlso(ctx, p.inv, p.changes[0], readers)...)
+	}
+}
+
+// isObsolete reports whether a stack has left the app of a change, which wants none of its resources.
+func (a *Adviser) isObsolete(ctx context.Context, c *prepare.Change, stack record.StackID) bool {
+	if c.Target != nil && c.Target.CDK != nil {
+		return a.selector.IsDroppedFrom(ctx, c.Target.CDK.Assembly, stack)
+	}
+	return a.selector.IsUnlisted(ctx, stack)
+}
+
+// addStacksBehind leads on from plans that are left with the removal of what other stacks still use.
+func (a *Adviser) addStacksBehind(ctx context.Context, advice *command.Suggestions, p prospect) {
+	isStillUsed := func(it *plan.Item) bool { return it.Removal && it.Reason == verdict.StillUsed }
+	for i, c := range p.changes {
+		if !p.parts[i].Plan.Any(isStillUsed) {
+			continue
+		}
+		if p.inv.Verb == command.Destroy {
+			a.addDestroyAfterUsers(ctx, advice, p.inv, c.Plan.Stack)
+			return
+		}
+		if p.inv.Verb == command.Rollback {
+			a.addRollbackAfterReaders(ctx, advice, p.inv, p.parts[i].Plan)
+			return
+		}
+		planning := a.planWithStacksBehind(ctx, p.inv, c)
+		if len(planning) > 0 {
+			advice.Add(planning...)
+			return
+		}
+	}
+}
+
+// addDestroyAfterUsers plans the first stack that still has an old value, by its last deploy, since a destroy has no templates.
+func (a *Adviser) addDestroyAfterUsers(ctx context.Context, advice *command.Suggestions, destroy command.Invocation, stack record.StackID) {
+	uses, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+		return state.UsesOf(v, stack)
+	})
+	isBehind := func(u state.Use) bool { return u.MovedOut || u.IsOutdatedImportFrom(stack) }
+	for _, u := range lists.Filter(uses, isBehind) {
+		status, err := a.ledger.Status(ctx, u.By)
+		if err == nil && status.Replan != nil {
+			advice.Add(status.Replan.Suggest(), destroy.Suggest())
+			return
+		}
+	}
+}
+
+// planWithStacksBehind is planAlso for the stacks for which a change keeps an old object, or nil if its app has none.
+func (a *Adviser) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *prepare.Change) command.Suggestions {
+	if inv.Verb != command.Deploy || inv.AsOf != "" || inv.Stack != "" {
+		return nil
+	}
+	uses, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+		return state.UsesOf(v, c.Plan.Stack)
+	})
+	var behind []string
+	for _, u := range uses {
+		isInDeploy := c.Rollout != nil && c.Rollout.StepOf(u) != nil
+		path := a.pathInApp(c, u.By.Name)
+		if !u.HoldsObject() || isInDeploy || path == "" {
+			continue
+		}
+		behind = append(behind, path)
+		if former := a.pathInApp(c, u.Of.Name); u.MovedOut && u.Standing != state.Ended && former != "" {
+			behind = append(behind, former)
+		}
+	}
+	if len(behind) == 0 {
+		return nil
+	}
+	return a.planAlso(ctx, inv, c, behind)
+}
+
+// planAlso returns the commands that plan more stacks than a change's invocation does, and give them nothing that was meant for the
+// others. It drops --only, since those stacks move on only with a whole deploy.
+func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepare.Change, stacks []string) command.Suggestions {
+	file, _ := a.Project() // the plan has read it
+	_, chosen, isCDK := file.FindCDK(inv.Targets)
+	namesAll := isCDK && len(chosen) == 0
+	listed := file.Several(inv.Targets)
+	stacks = slices.DeleteFunc(stacks, func(stack string) bool { return namesAll || slices.Contains(listed, stack) })
+	stacks = slices.Compact(slices.Sorted(slices.Values(stacks)))
+	inv = inv.As(command.Plan)
+	wider := inv
+	if c.Rollout == nil { // The flags of a rollout name their stacks already.
+		wider = qualified(inv, a.pathInApp(c, c.Plan.Stack.Name))
+	}
+	wider.Targets = slices.Concat(inv.Targets, stacks)
+	wider.Only = nil
+	for _, stack := range lists.Filter(stacks, func(stack string) bool { return len(file.Stacks[stack].Parameters) > 0 }) {
+		wider.Parameters = slices.Concat(wider.Parameters, a.givenAgain(ctx, record.StackID{Name: stack, Scope: c.Plan.Stack.Scope}))
+	}
+	if len(stacks) == 0 || len(inv.Tags) == 0 {
+		return command.Suggestions{wider.Suggest()}
+	}
+	wider.Tags = nil // A tag cannot name a stack, since its key may have a colon.
+	inv.Once = command.Once{}
+	return command.Suggestions{wider.Suggest(), ledger.Remarked(inv.Suggest(), words.TagsAfterwards)}
+}
+
+// givenAgain repeats the --parameters of a stack that keeps none by itself, because reclaim.yaml lists some for it.
+func (a *Adviser) givenAgain(ctx context.Context, stack record.StackID) []string {
+	given, _ := workspace.Read(ctx, a.Workspace, func(v record.View) ([]string, error) { return release.GivenAtDeploy(v, stack), nil }) // the plan reports an unreadable store
+	return lists.Map(given, func(value string) string { return plan.Qualified(stack.Name, value) })
+}
+
+// qualified puts a stack's path before the values that would otherwise count for any stack.
+func qualified(inv command.Invocation, path string) command.Invocation {
+	withPath := func(value string) string { return plan.Qualified(path, value) }
+	inv.Parameters = lists.Map(inv.Parameters, withPath)
+	inv.Reset = lists.Map(inv.Reset, withPath)
+	inv.TakeOver = lists.Map(inv.TakeOver, withPath)
+	inv.Moves = lists.Map(inv.Moves, func(value string) string {
+		if pair, err := move.ParsePair(value); err == nil && pair.Old.Stack == "" {
+			return withPath(value)
+		}
+		return value
+	})
+	return inv
+}
+
+// pathInApp returns what a command calls another stack of a change's app, or "" if the app has no such stack.
+func (a *Adviser) pathInApp(c *prepare.Change, stack string) string {
+	if c.Target == nil {
+		return ""
+	}
+	if c.Target.CDK != nil {
+		for _, s := range c.Target.CDK.Assembly.Stacks {
+			if s.Name == stack {
+				return s.Path
+			}
+		}
+		return ""
+	}
+	file, _ := a.Project() // the plan has read it
+	if own, inApp := prepare.StackOfApp(c.Target, file); inApp && own.IsListed(stack) {
+		return stack
+	}
+	return ""
+}

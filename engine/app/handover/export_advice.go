@@ -1,0 +1,106 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/deploy"
+	"reclaim/engine/leave"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+)
+
+// adviseOnLeaving offers both ways out of an export that has stopped. The first export is that one, and the others have not begun.
+// Only the command that was typed has their consent, so with any of those it is the way on.
+func (ho *Handover) adviseOnLeaving(ctx context.Context, e deploy.Ending, exports []*Export) command.Suggestions {
+	advice := ho.adviser.OnRun(ctx, e)
+	if e.Exit == deploy.ExitDone || e.Exit == deploy.ExitStore {
+		return advice
+	}
+	run := &e.Run
+	stack := ho.ShortName(ctx, run.Stack)
+	exports[0].neededGap = e.NeededGap
+	if len(exports) > 1 {
+		advice.Add(adviseOnExports(exports[0].selection, exports)...)
+	} else {
+		advice.Add(command.Words(slices.Concat(run.ResumeArgs(stack), command.Optional(leave.GapFlag, e.NeededGap))...))
+	}
+	advice.Add(command.Words(run.Basis.Leave.Args(stack, run.Verb != record.VerbCancel)...))
+	return advice
+}
+
+// cancelAndDeploy returns the commands after which an unfinished export can begin anew.
+func (ho *Handover) cancelAndDeploy(ctx context.Context, e *Export) command.Suggestions {
+	return append(command.Suggestions{ho.cancelCommand(ctx, e)}, ho.adviser.DeployAlone(ctx, e.Member.ID)...)
+}
+
+func (ho *Handover) cancelCommand(ctx context.Context, e *Export) command.Suggestion {
+	return command.Words(e.request.Leave.Args(ho.ShortName(ctx, e.Member.ID), true)...)
+}
+
+// AdviseOnExports returns the command that carries out some reviews, with the flags that their obstacles ask for.
+// It is left out if a flag is not enough, except after the commands that get past the other obstacles.
+func (ho *Handover) AdviseOnExports(s *prepare.Selection, exports []*Export) command.Advice {
+	return ho.Advice(adviseOnExports(s, exports)...)
+}
+
+func adviseOnExports(s *prepare.Selection, exports []*Export) (advice command.Suggestions) {
+	inv := s.Asked
+	inv.Parameters = nil
+	var flags []string
+	for _, e := range lists.Filter(exports, func(e *Export) bool { return e.Route != nil }) {
+		add := func(flag string, values ...string) {
+			values = lists.Map(values, func(v string) string { return e.FlagPrefix + v })
+			flags = append(flags, command.Each(flag, values)...)
+		}
+		add("--parameters", lists.Map(e.request.Leave.Secrets, command.Secret)...)
+		add(leave.GapFlag, e.Member.Request.Gaps...)
+		if e.neededGap != "" {
+			add(leave.GapFlag, e.neededGap)
+		}
+		add(leave.RecreateFlag, e.Member.Request.Recreates...)
+		add(leave.OverwriteFlag, e.Member.Request.Overwrites...)
+		advice.Add(e.remedy...)
+		for _, o := range e.Obstacles {
+			switch {
+			case o.Flag == nil && e.remedy == nil:
+				return advice
+			case o.Flag != nil && o.ID != "":
+				add(o.Flag[0], o.Flag[1])
+			}
+		}
+	}
+	advice.Add(command.Words(slices.Concat(inv.Args(), flags)...))
+	return advice
+}
+
+// ProveExports returns the commands that show that CloudFormation has some exported stacks as their sources say.
+func (ho *Handover) ProveExports(s *prepare.Selection, exports []*Export) command.Advice {
+	var advice command.Suggestions
+	var inApp []string
+	appContext := s.Asked.Context
+	for _, e := range lists.Filter(exports, func(e *Export) bool { return !e.Cancels }) {
+		id := e.Member.ID
+		region := command.Optional("--region", ho.RegionToName(id.Scope))
+		switch source := e.source; {
+		case e.Member.Request.CDK != nil:
+			inApp = append(inApp, e.Member.Path)
+		case source != nil && source.Run.Basis.CDK.Stack != "":
+			inApp = append(inApp, source.Run.Basis.CDK.Stack)
+			appContext = lists.Or(appContext, cmp.Or(source.Run.Request, &command.Invocation{}).Context)
+		case source != nil && source.IsOnDisk() && !source.IsSAM():
+			advice.Add(command.Words(slices.Concat([]string{"review", fileutil.Relative(source.File), id.Name}, region)...))
+		default:
+			advice.Add(command.Words(slices.Concat([]string{"inspect", id.Name}, region)...))
+		}
+	}
+	if len(inApp) > 0 {
+		comparing := slices.Concat([]string{"cdk", "diff"}, inApp, command.Each("-c", appContext), command.Optional("--profile", ho.Profile))
+		advice.Add(command.Verbatim(command.Shell(comparing...)))
+	}
+	return ho.Advice(advice...)
+}

@@ -1,0 +1,119 @@
+package handover
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// The notes of an export's review name what does not stop it, but would surprise the user afterwards.
+
+func (v *exportSurvey) addNotes(ctx context.Context) error {
+	if shown := v.workspace.Graph.ImpliedSecrets; len(shown) > 0 {
+		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(workspace.ShortList(shown)).String())
+	}
+	if kept := v.source.Run.Basis.Tags; len(kept) > 0 {
+		v.Notes = append(v.Notes, words.LeaveKeptTags.With(workspace.ShortList(lists.SortedKeys(kept))).String())
+	}
+	if err := v.notePendingMoves(ctx); err != nil {
+		return err
+	}
+	if v.source.IsSAM() {
+		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
+	}
+	return v.noteTrialOrphans(ctx)
+}
+
+// noteUnreviewed says where the reviewed template is not what a trial has deployed.
+func (v *exportSurvey) noteUnreviewed() {
+	if v.exportedRun() != record.CompleteBefore(v.runs, len(v.runs)) {
+		v.Notes = append(v.Notes, words.LeaveOfIncomplete.With(v.request.Leave.Of).String())
+	}
+	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.workspace.Graph.Resource(r.ID) == nil })
+	if len(lacking) > 0 {
+		ids := lists.Map(lacking, func(r record.Record) string { return r.ID })
+		v.Notes = append(v.Notes, words.LeaveUnreviewed.With(v.request.Leave.Of, workspace.ShortList(ids)).String())
+	}
+}
+
+// noteTrialOrphans names what an ended trial has added, and no deploy has taken back. The user's template may still have it.
+func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
+	orphans, err := v.trialOrphans(ctx, v.workspace.ID)
+	var added []string
+	for _, o := range orphans {
+		if v.records.Current(o.ID) == nil {
+			added = append(added, o.ID)
+		}
+	}
+	if len(added) > 0 {
+		v.Notes = append(v.Notes, words.LeaveTrialOrphans.With(workspace.ShortList(added)).String())
+	}
+	return err
+}
+
+// notePendingMoves names the entries under moved: that would take a resource out of the stack, or into it. From the edited templates,
+// CloudFormation would remove that resource, or create an empty one.
+func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
+	request, _ := v.planner.MoveRequest(nil) // The next plan reports an entry that cannot be parsed.
+	if len(request.Pairs) == 0 {
+		return nil
+	}
+	ids, err := v.StackIDs(ctx)
+	if err != nil {
+		return err
+	}
+	own := v.workspace.ID
+	pending, err := workspace.Read(ctx, v.Workspace, func(view record.View) ([]move.Pair, error) {
+		return lists.Filter(request.Pairs, func(entry move.Pair) bool {
+			if !isCalled(view, own, entry.New.Stack) {
+				return isPendingIn(view, own, entry)
+			}
+			return slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Scope == own.Scope && isPendingIn(view, id, entry) })
+		}), nil
+	})
+	if len(pending) > 0 {
+		v.Notes = append(v.Notes, words.LeaveEntriesPending.With(workspace.ShortList(lists.Map(pending, move.Pair.String))).String())
+	}
+	return err
+}
+
+// isCalled reports whether a stack has a name, or has been deployed from that path of a CDK app.
+func isCalled(v record.View, id record.StackID, name string) bool {
+	if name == id.Name {
+		return true
+	}
+	runs, _ := v.Executions(id) // "state check" reports what cannot be read.
+	last := record.LastWholeDeploy(runs)
+	if last == nil {
+		return false
+	}
+	p, _ := plan.Load(v, last.Plan)
+	return p != nil && p.Template.App != nil && p.Template.App.Stack == name
+}
+
+// isPendingIn reports whether an entry names a resource of a stack that no deploy has moved.
+func isPendingIn(v record.View, stack record.StackID, entry move.Pair) bool {
+	if entry.Old.Stack != "" && !isCalled(v, stack, entry.Old.Stack) {
+		return false
+	}
+	records, _, _ := v.Records(stack) // "state check" reports what cannot be read.
+	if entry.Old.Resource == "*" {
+		return len(records) > 0
+	}
+	isRecorded := func(id string) bool {
+		return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == id && r.Current() })
+	}
+	id, err := record.Names(records).Resolve(entry.Old.Resource, isRecorded)
+	if err != nil || !isRecorded(id) {
+		return false
+	}
+	leftIt := func(d record.Departure) bool { return d.From == record.Address{Stack: stack.Name, ID: id} }
+	isReused := slices.ContainsFunc(records, func(r record.Record) bool { return slices.ContainsFunc(r.MovedFrom, leftIt) })
+	return !isReused
+}

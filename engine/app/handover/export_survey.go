@@ -1,0 +1,401 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/params"
+	"reclaim/engine/leave"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// exportSurvey adds to the obstacles of a template those of the deployed stack.
+type exportSurvey struct {
+	*Handover
+	*Export
+	runs   []record.Execution
+	dryRun bool
+
+	records    *state.Stack
+	emptyPlan  *plan.Plan // nil if none was made
+	overwrites []string   // the logical IDs that --allow-overwrite names
+	// hasStack is set if CloudFormation has resources of an export that has begun. Policies may then be missing, so no plan is made.
+	hasStack    bool
+	lacking     map[string]words.Fact // the secret parameters without their deployed values, and why
+	needsDeploy bool                  // only a deploy gets past some obstacle
+	undeployed  int                   // how many obstacles need only a deploy of this stack, with no edit
+}
+
+func (v *exportSurvey) make(ctx context.Context) (err error) {
+	w := v.workspace
+	v.records, err = state.Read(ctx, w.Store, w.ID, v.Now())
+	if err != nil {
+		return err
+	}
+	if v.Resumes && len(v.records.Records())+len(v.records.Bad) == 0 {
+		return nil // A kill has come between the last commit and the end of its run.
+	}
+	namesake, isOurs, err := v.findStack(ctx)
+	if err != nil {
+		return fmt.Errorf("ask CloudFormation about %s: %w", w.ID.Name, err)
+	}
+	nameIsTaken := namesake != nil && !isOurs
+	v.hasStack = isOurs && !namesake.InReview() && !namesake.NeverMade()
+	if err := v.bind(ctx); err != nil {
+		return err
+	}
+	types := leave.ReadTypes(ctx, v.request.Service, w.Graph)
+	consent, err := v.consent(types)
+	if err != nil {
+		return err
+	}
+	v.Route = leave.Survey(w.Graph, v.records.Records(), types, consent)
+	v.request.Route = v.Route
+	v.CheckParameters(v.request.Parameters)
+	v.needsDeploy = slices.ContainsFunc(v.Obstacles, hasNoFlag) // So far, all are in the source.
+
+	switch {
+	case record.CustodyOf(v.runs).IsOnTrial() && v.ledger.LettingGo(ctx, w.ID):
+		v.Block("", words.ImportLettingGo.With(v.ledger.FinishImportCommand(ctx, w.ID)))
+	case record.CustodyOf(v.runs).IsOnTrial():
+		v.Block("", v.wayOutOfTrial(ctx, w.ID))
+	case nameIsTaken:
+		v.Block("", words.LeaveNamesake.With(w.ID.Name))
+	}
+	for _, name := range lists.SortedKeys(v.lacking) {
+		v.Block("", v.lacking[name], "--parameters", command.Secret(name))
+	}
+	if err := errors.Join(v.checkDeployed(ctx), v.checkSSMParameters(ctx, w, &v.source.Target, v.Route), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
+		return err
+	}
+	v.Route.Identify(ctx, v.PlanEnv(w), v.records.Records())
+	if v.emptyPlan != nil && !v.Resumes { // An export that has begun has had this consent, or had no need of it.
+		v.CheckOutside(v.emptyPlan, w.Ignores.For, v.overwrites)
+	}
+	if slices.ContainsFunc(v.Obstacles, func(o leave.Obstacle) bool { return o.Code == words.LeaveGone }) {
+		v.needsDeploy = true // A resumed export makes no plan that would have found it.
+	}
+	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
+	switch {
+	case nameIsTaken && v.Resumes:
+		v.Notes = append(v.Notes, words.LeaveCancelBeside.With(v.Flags().Write(v.cancelCommand(ctx, v.Export))).String())
+	case v.needsDeploy && v.Resumes:
+		v.Block("", words.LeaveCancelFirst.With())
+		v.remedy = v.cancelAndDeploy(ctx, v.Export)
+	case v.needsDeploy && deployIsEnough:
+		v.remedy = v.adviser.DeployAlone(ctx, w.ID)
+	}
+	return v.addNotes(ctx)
+}
+
+// findStack returns CloudFormation's stack of the same name, or nil, and whether this export has made it.
+func (v *exportSurvey) findStack(ctx context.Context) (s *cfn.Stack, isOurs bool, err error) {
+	s, err = v.request.Service.Describe(ctx, v.workspace.ID.Name)
+	if err == nil && s != nil && v.Resumes {
+		isOurs, err = v.request.HasMade(ctx, v.workspace.Store, s)
+	}
+	return s, isOurs, err
+}
+
+func hasNoFlag(o leave.Obstacle) bool { return o.Flag == nil }
+
+// blockUntilDeployed adds an obstacle that the next complete deploy of this stack removes.
+func (v *exportSurvey) blockUntilDeployed(id string, why words.Fact) {
+	v.Block(id, why)
+	v.needsDeploy = true
+	v.undeployed++
+}
+
+// exportedRun returns the index of the deploy that is exported.
+func (v *exportSurvey) exportedRun() int {
+	return slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.Leave.Of })
+}
+
+// bind gives the workspace the graph of the deploy that is exported.
+func (v *exportSurvey) bind(ctx context.Context) error {
+	w := v.workspace
+	run := &v.runs[v.exportedRun()]
+	s, err := v.planner.LoadStored(ctx, w, run)
+	if lacking, ok := errors.AsType[prepare.NoSourceError](err); ok {
+		return words.LeaveNoSource.With(run.ID, lacking).AsRefusal()
+	}
+	if err != nil {
+		return err
+	}
+	v.source = s
+	if err := v.takeSecrets(); err != nil {
+		return err
+	}
+	// CloudFormation reads parameters and exports as they are now, so the plan must too.
+	var basis record.Basis
+	if v.hasStack {
+		basis = run.Basis
+	}
+	v.request.Parameters = s.Params.Values
+	return v.planner.BindStored(ctx, w, s, basis)
+}
+
+// takeSecrets checks the values of the parameters of which the store has only hashes.
+func (v *exportSurvey) takeSecrets() error {
+	s := v.source
+	given, err := params.Parse(v.Member.Request.Parameters)
+	if err != nil {
+		return err
+	}
+	for _, name := range lists.SortedKeys(given) {
+		if !s.Withholds(name) {
+			return words.LeaveParameter.With(name)
+		}
+	}
+	v.planner.GiveSecrets(v.workspace, s, prepare.Secrets{Typed: given})
+	for _, name := range lists.SortedKeys(given) {
+		if deployed, isKnown := s.Params.Values[name]; isKnown && deployed != given[name] {
+			v.Tell(words.SecretNotTheOld.With(name, s.Run.ID))
+		}
+	}
+	v.request.Leave.Secrets = s.Withheld.Keys()
+	v.lacking = map[string]words.Fact{}
+	for _, p := range s.Template.Parameters() {
+		if _, known := s.Params.Values[p.Name]; known || !s.Withholds(p.Name) {
+			continue
+		}
+		obstacle := words.LeaveNoSecret.With(p.Name)
+		question := words.LeaveAskSecret.With(p.Name, command.Secret(p.Name))
+		isWrong := given[p.Name] != "" || v.Getenv(params.Variable(p.Name)) != ""
+		if isWrong {
+			obstacle = words.LeaveWrongSecret.With(p.Name)
+			question = obstacle
+		}
+		if !v.dryRun {
+			return v.selector.AskFor(&s.Target, p, question)
+		}
+		v.lacking[p.Name] = obstacle
+	}
+	return nil
+}
+
+// consent adds what the flags name to what the export's earlier runs were given.
+func (v *exportSurvey) consent(types leave.Types) (leave.Consent, error) {
+	g := v.workspace.Graph
+	table := plan.TemplateNames(g)
+	add := func(ids []string, flag string, typed []string, way cfn.Way, noun string) ([]string, error) {
+		fits := func(id string) bool { return g.Resource(id) != nil && types[g.Resource(id).Type].Way == way }
+		for _, name := range typed {
+			id, err := table.Resolve(name, fits)
+			if err != nil {
+				return nil, fmt.Errorf("%s %w", flag, err)
+			}
+			if !fits(id) {
+				return nil, words.LeaveNoSuchID.With(flag, name, noun)
+			}
+			ids = append(slices.Clip(ids), id)
+		}
+		return slices.Compact(slices.Sorted(slices.Values(ids))), nil
+	}
+	kept := &v.request.Leave
+	typed := v.Member.Request.Allow
+	var gapErr, recreateErr, overwriteErr error
+	kept.Gaps, gapErr = add(kept.Gaps, leave.GapFlag, typed.Gaps, cfn.Swapped, "inline policy")
+	kept.Recreates, recreateErr = add(kept.Recreates, leave.RecreateFlag, typed.Recreates, cfn.Recreated, "custom resource")
+	v.overwrites, overwriteErr = add(nil, leave.OverwriteFlag, typed.Overwrites, cfn.Imported, "importable resource")
+	return leave.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr, overwriteErr)
+}
+
+// checkDeployed needs finished records and an empty plan. CloudFormation compares no values, so that plan is the only proof.
+func (v *exportSurvey) checkDeployed(ctx context.Context) error {
+	w := v.workspace
+	if len(v.records.Bad) > 0 {
+		return fmt.Errorf("%w. See: %s", state.ErrBadRecords, v.Line("state", "check"))
+	}
+	if record.CustodyOf(v.runs).IsOnTrial() { // The way out of a trial needs no deploy, and the trial may block one.
+		v.noteUnreviewed()
+		return nil
+	}
+	named := map[string]bool{}
+	for _, r := range v.records.Records() {
+		isFinished := r.Status == record.Created && r.Current() && r.Follow == nil
+		if !isFinished && !named[r.ID] {
+			named[r.ID] = true
+			v.blockUntilDeployed(r.ID, words.LeaveUnfinished.With())
+		}
+	}
+	v.checkExportsDeployed()
+	if v.hasStack {
+		inspect := v.Line(v.InRegion(w.ID.Scope, []string{"inspect", w.ID.Name})...)
+		v.Notes = append(v.Notes, words.LeaveNotCompared.With(inspect).String())
+		return nil
+	}
+	p, err := v.planWithoutLateReads(ctx)
+	if err != nil {
+		return fmt.Errorf("plan %s: %w", w.ID, err)
+	}
+	if run := v.halfRolledBack(ctx); run != "" && !p.Unchanged() { // A deploy like the last would bring that release back.
+		v.Block("", words.LeaveHalfBack.With(run, v.Line("status", v.ShortName(ctx, w.ID))))
+		return nil
+	}
+	for i := range p.Items {
+		it := &p.Items[i]
+		// Only a plan may say how to get a removal done, since it shows what would be lost. What has left the stack needs only a deploy.
+		staysInStack := !it.Removal && v.records.Current(it.ID) != nil
+		switch {
+		case it.Action == action.Noop, named[it.ID]:
+		case it.Action == action.Blocked && len(v.lacking) > 0: // The secret may be all that it lacks.
+		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0: // The next review judges it, once the cause is gone.
+		case it.Action == action.Blocked && staysInStack:
+			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
+			isUnread := it.Reason == verdict.Denied || it.Reason == verdict.ReadFailed
+			if v.Resumes && !isUnread { // What its text suggests would be refused until the export is cancelled.
+				v.needsDeploy = true
+			}
+		default:
+			v.blockUntilDeployed(it.ID, words.LeaveDiffers.With(whatDiffers(it)))
+		}
+	}
+	if paths := p.LeftAlone(); len(paths) > 0 {
+		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
+	}
+	v.emptyPlan = p
+	return v.checkImportedValues(ctx, p)
+}
+
+// halfRolledBack returns the run whose rollback is unfinished, or "".
+func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
+	status, _ := v.ledger.Status(ctx, v.workspace.ID) // The plan has read the store.
+	if status.Unfinished == nil {
+		return ""
+	}
+	return status.Unfinished.Of
+}
+
+// lateReadPause is the time between two plans while a read shows what a recent write has replaced.
+const lateReadPause = 2 * time.Second
+
+// planWithoutLateReads plans the exported deploy again. A value from before a recent write plans no change and proves nothing, so this
+// waits until the read has caught up, or counts as drift.
+func (v *exportSurvey) planWithoutLateReads(ctx context.Context) (*plan.Plan, error) {
+	w := v.workspace
+	o := v.source.Options(w)
+	o.Exporting = true
+	isLate := func(it *plan.Item) bool {
+		return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Code == words.FieldLate })
+	}
+	for {
+		p, err := planner.Make(ctx, v.PlanEnv(w), w.Graph, w.ID, o)
+		if err != nil || !p.Any(isLate) {
+			return p, err
+		}
+		if err := v.Clock.Sleep(ctx, lateReadPause); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// whatDiffers names the properties that an item would change. Its advice is to deploy, which undoes a change by hand.
+func whatDiffers(it *plan.Item) string {
+	changed := lists.Filter(it.Fields, diff.Field.Changes)
+	switch {
+	case it.Removal:
+		return "that deploy did not have it, so the next may delete it"
+	case it.Action == action.Create:
+		return "it is missing, so the next creates a new one"
+	case it.Action == action.Wait:
+		return "AWS does not show it as deployed yet"
+	case it.Action == action.Blocked:
+		return "it has left the stack"
+	case len(changed) == 0: // The item's own text describes the way back to that deploy.
+		return "its policies or other attributes differ"
+	}
+	return workspace.ShortList(lists.Map(changed, func(f diff.Field) string { return string(f.Path) }))
+}
+
+// checkImportedValues refuses an imported export that would get another value in CloudFormation, as from an edited SSM parameter.
+func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) error {
+	if v.needsDeploy { // That deploy brings the exports up to date too.
+		return nil
+	}
+	impacts, err := planner.Impacts(ctx, v.workspace.Store, p)
+	for _, i := range lists.Filter(impacts, planner.Impact.NeedsFollower) {
+		v.Block("", words.LeaveExportOutdated.With(i.Lookup.Name, i.By.Name))
+		v.needsDeploy = true
+	}
+	return err
+}
+
+// checkExportsDeployed refuses the exports that a later, incomplete deploy has added or changed, which it can do without touching a
+// resource. The last step waits until CloudFormation lists the store's exports, and the exported template would never bring these.
+func (v *exportSurvey) checkExportsDeployed() {
+	deployed := record.LastOutputs(v.runs[:v.exportedRun()+1])
+	for _, stored := range record.LastOutputs(v.runs) {
+		isSame := func(o record.Output) bool {
+			differs := !stored.Value.HasHash() && o.Value.Reveal() != stored.Value.Reveal()
+			return o.Export == stored.Export && !differs
+		}
+		if stored.Export != "" && !slices.ContainsFunc(deployed, isSame) {
+			v.blockUntilDeployed("", words.LeaveExportUnfinished.With(stored.Export))
+		}
+	}
+}
+
+// checkSSMParameters refuses a parameter of an SSM type that names nothing. A deploy reads only those that it uses, but CloudFormation
+// reads all. For example, every CDK template has one for the bootstrap's version.
+func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, t *prepare.Target, route *leave.Route) error {
+	questions := map[string]resource.Lookup{}
+	for _, p := range t.Template.Parameters() {
+		if p.FromSSM() && !p.NoEcho { // An obstacle must not show a secret.
+			name := cmp.Or(t.Params.Values[p.Name], p.Default.Reveal())
+			questions[p.Name] = resource.Lookup{Kind: resource.LookupParameter, Name: name}
+		}
+	}
+	cloud, canAnswer := ho.PlanEnv(w).Cloud.(resource.Answerer)
+	if len(questions) == 0 || !canAnswer {
+		return nil
+	}
+	answers, err := cloud.Answer(ctx, slices.Collect(maps.Values(questions)))
+	if err != nil {
+		return fmt.Errorf("read the SSM parameters of %s: %w", w.ID, err)
+	}
+	for _, name := range lists.SortedKeys(questions) {
+		switch q := questions[name]; {
+		case answers[q].Found():
+		case name == prepare.BootstrapParameter:
+			route.Block("", words.LeaveNoBootstrap.With())
+		default:
+			route.Block("", words.LeaveNoSSM.With(name, q.Name))
+		}
+	}
+	return nil
+}
+
+// carryGuardsOut copies termination protection, and names the guards that end.
+func (v *exportSurvey) carryGuardsOut() error {
+	given, err := v.ListedGuards(v.workspace.ID)
+	guards := record.StoredGuards(v.runs).And(given.Guards...)
+	v.request.Protect = guards.Protect()
+	if v.request.Protect {
+		v.Notes = append(v.Notes, words.LeaveProtection.With().String())
+	}
+	ending := lists.Map(guards.Without(record.Guards{record.Protection}), func(g record.Guard) string { return string(g.Key) + " " + g.Value })
+	if len(ending) > 0 {
+		v.Notes = append(v.Notes, words.LeaveGuardsEnd.With(workspace.ShortList(ending)).String())
+	}
+	return err
+}

@@ -1,0 +1,120 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// checkOtherStacks looks at the values that the stack has from others, and gives to others.
+func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
+	going := lists.Map(v.selection.Members, func(m *prepare.Member) record.StackID { return m.ID })
+	earlier := going[:slices.Index(going, v.workspace.ID)]
+	return errors.Join(v.checkProducers(ctx, earlier), v.checkConsumers(ctx, going))
+}
+
+// checkProducers refuses a stack whose values CloudFormation will not have once the earlier stacks are exported.
+func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.StackID) error {
+	var staying []record.StackID
+	var fromCloudFormation []resource.Answered
+	for _, used := range lists.Filter(v.workspace.Graph.Answers, resource.Answered.IsFromStack) {
+		id := producerOf(used, v.workspace.ID)
+		if slices.Contains(staying, id) {
+			continue
+		}
+		runs, err := v.Handover.Runs(ctx, id)
+		if err != nil {
+			return err
+		}
+		lock, _ := v.Lock(ctx, id) // That stack's own review reports an error.
+		switch goesFirst := slices.Contains(earlier, id); {
+		case goesFirst && lock != nil:
+			staying = append(staying, id)
+			v.Block("", words.LeaveProducerLocked.With(id.Name))
+		case goesFirst:
+			v.checkStillOffered(used, runs)
+		case record.CustodyOf(runs).IsOnTrial(), record.LastDeploy(runs) == nil:
+			fromCloudFormation = append(fromCloudFormation, used)
+		default:
+			staying = append(staying, id)
+			v.Block("", words.LeaveProducer.With(id.Name))
+		}
+	}
+	return v.checkValuesInCloudFormation(ctx, fromCloudFormation)
+}
+
+// checkStillOffered refuses a value that its producer has dropped. An empty plan does not show that, since the stack keeps it (S62).
+func (v *exportSurvey) checkStillOffered(used resource.Answered, producer []record.Execution) {
+	use := state.Use{Lookup: used.Lookup}
+	_, isOffered := use.In(record.LastOutputs(producer))
+	if used.Found() && !isOffered && !record.DestroyedLast(producer) {
+		v.Block("", words.LeaveImportGone.With(used.Lookup))
+	}
+}
+
+func producerOf(used resource.Answered, reader record.StackID) record.StackID {
+	id := record.StackID{Name: used.From, Scope: reader.Scope}
+	id.Scope.Region = cmp.Or(used.Region, id.Scope.Region)
+	return id
+}
+
+// checkValuesInCloudFormation compares values of CloudFormation's stacks with its own answers. An empty plan does not prove them, because
+// it may take them from the store: CloudFormation does not see what a trial deploys, and keeps no value that has gone.
+func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values []resource.Answered) error {
+	w := v.workspace
+	cloud, canAnswer := v.PlanEnv(w).Cloud.(resource.Answerer)
+	isThereAlready := v.hasStack || record.CustodyOf(v.runs).IsOnTrial()
+	if len(values) == 0 || !canAnswer || isThereAlready {
+		return nil
+	}
+	given, err := cloud.Answer(ctx, lists.Map(values, func(a resource.Answered) resource.Lookup { return a.Lookup }))
+	if err != nil {
+		return fmt.Errorf("ask CloudFormation for the values that %s uses: %w", w.ID, err)
+	}
+	for _, used := range values {
+		if given[used.Lookup].Value.Reveal() == used.Value.Reveal() {
+			continue
+		}
+		id := producerOf(used, v.workspace.ID)
+		obstacle := words.LeaveImportGone.With(used.Lookup)
+		if v.ledger.HalfImported(ctx, id) {
+			obstacle = words.LeaveTrialValue.With(used.Lookup, id.Name, v.ledger.FinishImportCommand(ctx, id))
+		}
+		v.Block("", obstacle)
+		v.needsDeploy = true
+	}
+	return nil
+}
+
+// checkConsumers refuses an imported export that would change, and names the consumers that stay in Reclaim.
+func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackID) error {
+	w := v.workspace
+	uses, err := state.ReadUses(ctx, w.Store, w.ID)
+	if !v.Resumes { // The last step of an export that has begun compares the values.
+		for _, o := range record.LastOutputs(v.runs) {
+			for _, importer := range uses.Importers(w.ID, o) {
+				v.CheckImported(o, importer.Name)
+			}
+		}
+	}
+	var staying []string
+	for _, u := range uses {
+		if u.Of == w.ID && !slices.Contains(going, u.By) && !slices.Contains(staying, u.By.Name) {
+			staying = append(staying, u.By.Name)
+		}
+	}
+	if len(staying) > 0 {
+		v.Notes = append(v.Notes, words.LeaveUsersStay.With(workspace.ShortList(staying)).String())
+	}
+	return err
+}

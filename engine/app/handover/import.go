@@ -1,0 +1,240 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/inspect"
+	"reclaim/engine/leave"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// An Import is the take-over of one stack, ready for review.
+type Import struct {
+	Path  string         `json:"-"` // names it in flags and headings
+	Stack record.StackID `json:"-"`
+	// Plan is what a deploy would do afterwards. It is nil if the resources are recorded already.
+	Plan  *plan.Plan `json:"plan,omitempty"`
+	Files []string   `json:"files,omitempty"` // the templates, the top one first
+	// Err says why the resources cannot be recorded. If there is a Plan, that is the cause.
+	Err error `json:"-"`
+	// Finished says that an earlier import has left nothing to do.
+	Finished bool `json:"finished,omitempty"`
+	// Gone says that CloudFormation no longer has the stack, although the import is unfinished. Its resources may have gone with it.
+	Gone bool `json:"gone,omitempty"`
+	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. Stays is the same for JSON.
+	Stranded words.Facts      `json:"-"`
+	Stays    []inspect.Remark `json:"stays,omitempty"`
+	// WayBack has what would keep the stack from being exported later. Only a dry run with a Plan sets it, and then it is not nil.
+	WayBack []leave.Obstacle `json:"wayBack,omitzero"`
+	// Guards are those of CloudFormation's stack. GuardLines has them for reclaim.yaml, and GuardNotes says how they differ there.
+	Guards     record.Guards `json:"guards,omitempty"`
+	GuardLines []string      `json:"guardLines,omitempty"`
+	GuardNotes []string      `json:"guardNotes,omitempty"`
+	// LosesProtection says that CloudFormation's stack has termination protection, and no run of the import will store that.
+	LosesProtection bool `json:"-"`
+	// Advice is set only if the stack is not one of several.
+	command.Advice
+	// FlagPrefix stands before its resources and parameters in flags.
+	FlagPrefix string `json:"-"`
+
+	member    *prepare.Member
+	flags     ImportFlags     // its share
+	target    *prepare.Target // set by bindImport
+	workspace *workspace.Stack
+	service   cfn.Service
+	stacks    []*cfn.Stack        // parents first; none if an earlier import has deleted them
+	answers   []resource.Answered // what CloudFormation's template looks up; set by the review
+	survey    *planner.Import     // nil if the resources are recorded already
+
+	consent      []string // the values of --allow-unguarded that deleting CloudFormation's stack needs
+	consentLoses string   // what that consent gives up
+	importers    []string // CloudFormation's stacks outside this import that must go first, in that order
+}
+
+// qualify names a resource or a parameter as the flags of the import's command do.
+func (im *Import) qualify(name string) string { return im.FlagPrefix + name }
+
+// openImport connects to a stack's account, and reads the stack. typed is its name or ID, and out the folder for its templates.
+func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out string) (err error) {
+	name := im.member.Name
+	if !project.ValidStackName(name) {
+		return words.BadCloudFormationName.With(strconv.Quote(name))
+	}
+	ho.routeAsOnTrial(ctx, name)
+	w, err := ho.OpenNamed(ctx, name, im.member.Region(), ho.Types.AnyCloudType())
+	if err != nil {
+		return err
+	}
+	im.workspace = w
+	im.Stack = w.ID
+	unmangling := inspect.Unmangling{Service: w.Cloud.CloudFormation(), Cloud: w.Cloud, Scope: w.ID.Scope, Schemas: ho.Types.Lookup}
+	im.service = cfn.Remembering{Service: unmangling, Originals: ho.originalsOf(ctx, im, out)}
+	if err := cmp.Or(im.member.CheckScope(w.ID.Scope), ho.CheckUnlocked(ctx, w.ID)); err != nil {
+		return err
+	}
+	records, err := state.Read(ctx, w.Store, w.ID, ho.Now())
+	if err != nil {
+		return err
+	}
+	if err := planner.CheckNotLeaving(ho.Flags(), records); err != nil {
+		return err
+	}
+	recorded, err := ho.alreadyImported(ctx, im, typed)
+	if err != nil {
+		return err
+	}
+	if recorded { // The stack may be changing, or gone.
+		im.stacks, err = cfn.ReadRemaining(ctx, im.service, typed)
+		if err == nil && len(im.stacks) == 0 {
+			im.Gone = ho.ledger.HalfImported(ctx, im.Stack)
+			im.Finished = !im.Gone
+		}
+		return err
+	}
+	im.stacks, err = cfn.Read(ctx, im.service, typed)
+	im.survey = &planner.Import{Stacks: im.stacks, FlagPrefix: im.FlagPrefix}
+	return err
+}
+
+// routeAsOnTrial lets a stack's name alone lead where the profile of its app has led the import that is to be finished.
+func (ho *Handover) routeAsOnTrial(ctx context.Context, name string) {
+	ids := ho.StacksNamed(ctx, name)
+	if len(ids) != 1 || ho.Profile != "" || !ho.ledger.HalfImported(ctx, ids[0]) {
+		return
+	}
+	listed, _ := ho.Listed(name) // Opening the stack reports its problems.
+	profile := ho.ProfileOfRecorded(ctx, ids[0], listed)
+	if profile != "" && !ho.HasRoute(name) {
+		ho.SetRoute(name, workspace.RouteChoice{Route: workspace.Route{Profile: profile, Region: ids[0].Scope.Region}})
+	}
+}
+
+// alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.
+func (ho *Handover) alreadyImported(ctx context.Context, im *Import, name string) (bool, error) {
+	runs, err := ho.Runs(ctx, im.Stack)
+	imported := record.Imported(runs)
+	if err != nil || len(imported) == 0 {
+		return false, err
+	}
+	top, err := im.service.Describe(ctx, name)
+	if err != nil || top == nil { // the earlier import has deleted it
+		return top == nil, err
+	}
+	sameStack := top.ID == imported[0].ID
+	if !sameStack || !top.Stable() { // one that is changing is taken for that import's work, which is to be finished
+		return sameStack, nil
+	}
+	stacks, err := cfn.Read(ctx, im.service, top.ID)
+	sameResources := slices.EqualFunc(stacks, imported, func(s *cfn.Stack, was record.ImportedStack) bool { return s.Digest() == was.Digest })
+	return sameResources && !takesCorrection(ctx, im, runs, stacks), err
+}
+
+// surveyImport finds the resources, and plans as if they were recorded.
+func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
+	attributes, err := workspace.Assignments("--attribute", im.flags.Attributes)
+	if err != nil {
+		return err
+	}
+	if err := ho.bindImport(ctx, im); err != nil {
+		return err
+	}
+	im.survey.Attributes, err = ledger.AttributesByID(im.survey.Graph, attributes)
+	if err != nil {
+		return err
+	}
+	if err := im.survey.Make(ctx, ho.PlanEnv(im.workspace), im.Stack); err != nil {
+		return im.askForAttributes(err)
+	}
+	p := im.survey.Plan
+	ho.noteOrphansBeside(ctx, p)
+	table := p.Names()
+	for _, name := range im.flags.AllowDrift {
+		id, err := table.Resolve(name, nil)
+		if err != nil {
+			return fmt.Errorf("--allow-drift %w", err)
+		}
+		if p.Item(id, 0) == nil {
+			return p.NoSuchItem("--allow-drift", name)
+		}
+		im.survey.AllowDrift = append(im.survey.AllowDrift, id)
+	}
+	im.Plan = p
+	return im.survey.Check(p)
+}
+
+// surveyWayBack asks what an export would ask, of the records that the import would write.
+func (ho *Handover) surveyWayBack(ctx context.Context, im *Import) {
+	g := im.survey.Graph
+	route := leave.Survey(g, im.survey.Records, leave.ReadTypes(ctx, im.service, g), leave.Consent{})
+	route.CheckParameters(im.target.Params.Values)
+	if err := ho.checkSSMParameters(ctx, im.workspace, im.target, route); err != nil {
+		route.Block("", words.LeaveUnchecked.With(err)) // It would stop an export, but must not stop the import.
+	}
+	route.Identify(ctx, ho.PlanEnv(im.workspace), im.survey.Records)
+	im.WayBack = route.Obstacles
+}
+
+// bindImport binds the saved template with the stack's own parameters and IDs.
+func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
+	stacks := im.stacks
+	w := im.workspace
+	t := &prepare.Target{File: im.Files[0], Name: im.Stack.Name, Basis: &record.Basis{StackID: stacks[0].ID}, KeptTags: stacks[0].Tags}
+	im.target = t
+	defer func() { err = t.Relabel(err) }()
+	for _, s := range stacks[1:] {
+		t.Basis.Answers = append(t.Basis.Answers, resource.Answered{Lookup: resource.Lookup{Kind: resource.LookupNestedID, Name: s.Path},
+			Answer: resource.Answer{Value: value.Of(s.ID)}})
+	}
+	t.Template, err = template.ParseFile(fileutil.Absolute(t.File))
+	if t.Template == nil { // binding reports the problems of a template that could be parsed
+		return err
+	}
+	t.Params.Values, err = params.Parse(im.flags.Parameters)
+	if err != nil {
+		return err
+	}
+	if err := t.Params.Import(t.Template.Parameters(), stacks[0].Parameters, ho.Getenv, im.FlagPrefix); err != nil {
+		return err
+	}
+	if _, err := ho.selector.CheckTemplate(ctx, t); err != nil {
+		return err
+	}
+	// The saved template is only a stand-in for the user's own, so the stack does not belong to its repository.
+	source := planner.Source{BesideStore: ho.selector.SourceOf(ctx, w, fileutil.Absolute(t.File)).BesideStore}
+	im.survey.Files = im.Files
+	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.Params.Values)), Tags: t.StoredTags()}
+	im.survey.Graph, err = planner.Bind(ctx, ho.PlanEnv(w), t.Template, ho.selector.Binding(t, w.ID.Scope), w.ID, t.Basis)
+	return err
+}
+
+// askForAttributes tells the user how to give the attributes of custom resources, which CloudFormation does not reveal.
+func (im *Import) askForAttributes(err error) error {
+	problems, _ := errors.AsType[template.Problems](err)
+	for i := range problems {
+		if problems[i].Kind == template.MissingCustomAttribute {
+			problems[i].Hint = words.ImportAttribute.With(im.qualify("ID")).String()
+		}
+	}
+	return err
+}

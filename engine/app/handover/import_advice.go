@@ -1,0 +1,207 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/input/params"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// AdviseOnImport returns the commands that go on after a set's runs. results is nil if it was only reviewed.
+func (ho *Handover) AdviseOnImport(ctx context.Context, set *ImportSet, results ImportResults) command.Advice {
+	var advice command.Suggestions
+	r := set.request
+	isRecorded := func(im *Import) bool { return im.survey == nil || results[im] != nil }
+	allRecorded := len(lists.Filter(set.Stacks, isRecorded)) == len(set.Stacks)
+	onTrial := lists.Filter(set.Stacks, func(im *Import) bool { return ho.ledger.HalfImported(ctx, im.Stack) })
+	switch {
+	case len(set.readable()) < len(set.Stacks):
+		ho.addAllowingDrift(&advice, set)
+	case results == nil && !allRecorded: // Protection must not be lifted yet, or the store would never have it.
+		advice.Add(ho.importAgain(set, true))
+	case !allRecorded, !results.Succeeded() && set.records():
+		advice.Add(ho.importAgain(set, r.KeepStack))
+	case len(onTrial) == 0:
+		advice.Add(ho.plansAfterImport(ctx, set)...)
+	case set.StaysOnTrial():
+		advice.Add(ho.plansAfterImport(ctx, set)...)
+		ho.addFinishing(&advice, set)
+		ids := lists.Map(onTrial, func(im *Import) record.StackID { return im.Stack })
+		ho.adviser.OfferEndOfTrial(ctx, &advice, ids, ho.endOfTrial(ctx, set, ids))
+	default:
+		ho.addFinishing(&advice, set)
+	}
+	return ho.Advice(advice...)
+}
+
+// addAllowingDrift has one command for all stacks, if only drift has them refused. Any other error has its own next step.
+func (ho *Handover) addAllowingDrift(advice *command.Suggestions, set *ImportSet) {
+	allowing := *set
+	for _, im := range lists.Filter(set.Stacks, func(im *Import) bool { return im.Err != nil }) {
+		if im.Plan == nil {
+			return
+		}
+		drifted := lists.Map(im.survey.DriftToAllow(), im.qualify)
+		if len(drifted) == 0 {
+			return
+		}
+		allowing.request.AllowDrift = slices.Concat(allowing.request.AllowDrift, drifted)
+	}
+	keepStack := set.request.KeepStack || set.request.DryRun
+	advice.Add(ledger.Remarked(ho.importAgain(&allowing, keepStack), words.ImportAcceptsDrift))
+}
+
+// importArgs name a set's stacks as the user did.
+func (set *ImportSet) importArgs() []string {
+	return slices.Concat([]string{"import", "--from-cloudformation"}, set.request.Targets, set.contextArgs(), set.ignoringArgs())
+}
+
+func (set *ImportSet) ignoringArgs() []string {
+	if !set.request.IgnoreCloudFormation {
+		return nil
+	}
+	return []string{"--ignore-cloudformation"}
+}
+
+func (set *ImportSet) contextArgs() []string {
+	conceals := func(text string) bool {
+		return slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Plan != nil && im.survey.Graph.Conceals(text) })
+	}
+	return command.Each("--context", ledger.PrintableContext(set.request.Context, conceals))
+}
+
+// recordingArgs repeat the flags that recording needs, with a prefix before each value.
+// The parameters are NoEcho ones, so none shows its value (S32).
+func (f ImportFlags) recordingArgs(prefix string) []string {
+	parameters := lists.Map(f.Parameters, func(arg string) string {
+		if strings.Contains(command.NameOf(arg), params.FilePrefix) {
+			return arg
+		}
+		return command.Secret(command.NameOf(arg))
+	})
+	each := func(flag string, values []string) []string {
+		return command.Each(flag, lists.Map(values, func(v string) string { return prefix + v }))
+	}
+	return slices.Concat(each("--parameters", parameters), each("--attribute", f.Attributes), each("--allow-drift", f.AllowDrift))
+}
+
+// importAgain repeats a request with all that recording needs.
+func (ho *Handover) importAgain(set *ImportSet, keepStack bool) command.Suggestion {
+	r := set.request
+	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), r.recordingArgs(""))
+	if keepStack {
+		return command.Words(append(args, "--keep-stack")...)
+	}
+	return command.Words(append(args, command.Each(plan.GrantUnguarded.Flag(), r.AllowUnguarded)...)...)
+}
+
+// addFinishing adds the commands that finish an import whose resources are recorded, in their order.
+func (ho *Handover) addFinishing(advice *command.Suggestions, set *ImportSet) {
+	args := append(set.importArgs(), command.Optional("--out", set.request.Folder)...) // The last step reads the saved templates.
+	var loses string
+	for _, im := range slices.Backward(set.Stacks) {
+		others := slices.DeleteFunc(slices.Clone(im.importers), func(name string) bool { return name == im.Stack.Name })
+		if len(others) > 0 {
+			first := command.Words(ho.InRegion(im.Stack.Scope, slices.Concat([]string{"import", "--from-cloudformation"}, others))...)
+			advice.Add(ledger.Remarked(first, words.ImportOfImporters))
+		}
+		if len(im.stacks) > 0 && im.stacks[0].Protected {
+			advice.Add(ledger.Remarked(command.Verbatim(ho.unprotectCommand(im)), words.OnlyToFinish).Losing(im.unprotectingLoses()))
+		}
+		args = append(args, command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
+		loses = words.Join(", ", loses, im.consentLoses)
+	}
+	line := command.Words(args...)
+	if set.StaysOnTrial() { // Nobody has asked to finish yet.
+		line = ledger.Remarked(line, words.TrialFinishes)
+	}
+	advice.Add(line.Losing(loses))
+}
+
+func (im *Import) unprotectingLoses() string {
+	if !im.LosesProtection {
+		return ""
+	}
+	return "the protection of " + im.Stack.Name + ", unless reclaim.yaml has protect: true"
+}
+
+func (ho *Handover) unprotectCommand(im *Import) string {
+	listed, _ := ho.Listed(im.Stack.Name) // Opening the stack has read the file.
+	profile := cmp.Or(ho.Profile, listed.Profile, ho.RouteOf(im.Stack.Name, listed).Profile)
+	return command.Shell(slices.Concat([]string{"aws", "cloudformation", "update-termination-protection",
+		"--no-enable-termination-protection", "--stack-name", im.Stack.Name, "--region", im.Stack.Scope.Region},
+		command.Optional("--profile", profile))...)
+}
+
+// endOfTrial names the app only if that has nothing but stacks on trial, since a destroy would delete the resources of any other.
+func (ho *Handover) endOfTrial(ctx context.Context, set *ImportSet, onTrial []record.StackID) string {
+	ids := ho.adviser.WithTrialImporters(ctx, onTrial...)
+	isWholeApp := set.namesApp && set.isWhole
+	allAreOnTrial := len(onTrial) == len(set.Stacks)
+	hasOutsideImporter := len(ids) != len(onTrial)
+	if isWholeApp && allAreOnTrial && !hasOutsideImporter {
+		return ho.Line(slices.Concat([]string{command.Destroy}, set.request.Targets, set.contextArgs())...)
+	}
+	return ho.adviser.DestroyEach(ctx, ids)
+}
+
+// wayOutOfTrial is for a user who wants to export a stack that is on trial.
+func (ho *Handover) wayOutOfTrial(ctx context.Context, id record.StackID) words.Fact {
+	obstacles := ho.ledger.TrialObstacles(ctx, id)
+	if len(obstacles) > 0 {
+		return words.TrialUnfinishedHeld.With(ho.ledger.FinishImportCommand(ctx, id), obstacles)
+	}
+	return words.LeaveOnTrial.With(ho.ledger.FinishImportCommand(ctx, id), ho.adviser.DestroyEach(ctx, ho.adviser.WithTrialImporters(ctx, id)))
+}
+
+// plansAfterImport plan the app if one was named, and otherwise each stack by the source that its import has found.
+func (ho *Handover) plansAfterImport(ctx context.Context, set *ImportSet) (lines command.Suggestions) {
+	if set.namesApp {
+		return command.Suggestions{ho.planOfImportedApp(ctx, set)}
+	}
+	for _, im := range set.Stacks {
+		status, _ := ho.ledger.Status(ctx, im.Stack) // The import counts even if this read fails.
+		planning := cmp.Or(status.PresentPlan, status.Replan)
+		if planning == nil {
+			continue
+		}
+		inv := *planning
+		if len(inv.Targets) > 0 {
+			inv.Targets = slices.Concat([]string{fileutil.Relative(inv.Targets[0])}, inv.Targets[1:])
+		}
+		inv.Parameters = lists.Unique(slices.Concat(inv.Parameters, ho.secretsOfImport(ctx, im)))
+		lines.Add(inv.Suggest())
+	}
+	return lines
+}
+
+func (ho *Handover) planOfImportedApp(ctx context.Context, set *ImportSet) command.Suggestion {
+	args := slices.Concat([]string{command.Plan}, set.request.Targets, set.contextArgs())
+	selected := prepare.Paths(set.Selection.Members)
+	needsOthers := func(m *prepare.Member) bool {
+		return m.Request.CDK != nil && slices.ContainsFunc(m.Needs, func(path string) bool { return !slices.Contains(selected, path) })
+	}
+	if slices.ContainsFunc(set.Selection.Members, needsOthers) { // CloudFormation may still have those alone, which would refuse the plan.
+		args = append(args, "--exclusively")
+	}
+	for _, im := range set.Stacks {
+		args = append(args, command.Each("--parameters", lists.Map(ho.secretsOfImport(ctx, im), im.qualify))...)
+	}
+	return command.Words(args...)
+}
+
+// secretsOfImport has a placeholder for each parameter of which the import, or a deploy on trial, has stored only a hash.
+func (ho *Handover) secretsOfImport(ctx context.Context, im *Import) []string {
+	runs, _ := ho.Runs(ctx, im.Stack) // The import counts even if this read fails.
+	return ho.ledger.SecretsToGive(runs)
+}

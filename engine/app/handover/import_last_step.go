@@ -1,0 +1,126 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/inspect"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An import's last step deletes CloudFormation's stack. What stops only that is part of the review, and lets a trial go on.
+
+// strand adds a reason why CloudFormation's stack must stay.
+func (im *Import) strand(why words.Fact) {
+	im.Stranded = append(im.Stranded, why.AsRefusal())
+	im.Stays = append(im.Stays, inspect.Remark{Code: why.Code, Text: why.String()})
+}
+
+// checkLastStep finds all such reasons. Consent to lose a policy that cannot be read names the stack.
+func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Import) error {
+	top := im.stacks[0]
+	allowed := im.flags.AllowUnguarded
+	forResources := lists.Filter(allowed, func(name string) bool {
+		_, isResource := top.Resources[name]
+		return name != im.Stack.Name || isResource
+	})
+	if err := ho.checkInit(im, im.stacks, forResources); err != nil {
+		return err
+	}
+	if unread := lists.Filter(im.stacks, func(s *cfn.Stack) bool { return s.PolicyErr != nil }); len(unread) > 0 {
+		im.consent = append(im.consent, im.Stack.Name)
+		im.consentLoses = words.Join(", ", im.consentLoses, "the stack policy of "+unread[0].Name)
+		if !slices.Contains(allowed, im.Stack.Name) {
+			im.strand(words.ImportPolicyUnread.With(unread[0].Name, unread[0].PolicyErr, command.Shell(plan.GrantUnguarded.Flag(), im.Stack.Name)))
+		}
+	}
+	if top.Protected {
+		im.strand(words.ImportProtected.With(top.Name))
+	}
+	if err := set.checkExports(ctx, im); err != nil {
+		return err
+	}
+	ho.checkReaders(ctx, set, im)
+	return nil
+}
+
+// checkReaders strands a stack whose outputs are read by one that stays on trial. The update that sets Retain there would fail without them.
+func (ho *Handover) checkReaders(ctx context.Context, set *ImportSet, im *Import) {
+	for _, name := range ho.ledger.TrialImporters(ctx, im.Stack) {
+		reader := record.StackID{Name: name, Scope: im.Stack.Scope}
+		goesFirst := slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other.Stack == reader })
+		if !goesFirst && readsOutputOf(ho.answersInCloudFormation(ctx, reader), reader, im.Stack) {
+			im.strand(words.ImportOutputRead.With(name))
+			im.importers = lists.Unique(slices.Concat(im.importers, ho.ledger.TrialImporters(ctx, reader), []string{name}))
+		}
+	}
+}
+
+// answersInCloudFormation returns what the imported template of a stack on trial looks up.
+func (ho *Handover) answersInCloudFormation(ctx context.Context, id record.StackID) []resource.Answered {
+	runs, _ := ho.Runs(ctx, id) // The import reports an unreadable store.
+	if run := record.CustodyOf(runs).Trial(); run != nil {
+		return run.Basis.Answers
+	}
+	return nil
+}
+
+// readsOutputOf reports whether a reader's answers have a Fn::GetStackOutput of a stack. CloudFormation does not list such readers.
+func readsOutputOf(answers []resource.Answered, reader, stack record.StackID) bool {
+	return slices.ContainsFunc(answers, func(a resource.Answered) bool {
+		return a.Kind == resource.LookupOutput && producerOf(a, reader) == stack
+	})
+}
+
+// checkExports strands a stack whose export is imported by one that this import does not delete before it.
+func (set *ImportSet) checkExports(ctx context.Context, im *Import) error {
+	goesFirst := func(name string) bool {
+		return slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other != im && other.has(name, im.Stack.Scope) })
+	}
+	var outside []string
+	for _, s := range im.stacks {
+		for _, export := range s.Exports {
+			users := slices.DeleteFunc(slices.Clone(s.Importers[export]), goesFirst)
+			if len(users) > 0 {
+				im.strand(words.ImportExportUsed.With(export, strings.Join(users, ", ")))
+			}
+			outside = append(outside, users...)
+		}
+	}
+	all, err := withTheirImporters(ctx, im.service, outside)
+	im.importers = slices.DeleteFunc(all, goesFirst)
+	return err
+}
+
+// withTheirImporters returns the top stacks that must leave CloudFormation for the named ones to leave, in that order.
+func withTheirImporters(ctx context.Context, service cfn.Service, names []string) (_ []string, failure error) {
+	tops := func(names []string) (tops []string) {
+		for _, name := range names {
+			s, err := service.Describe(ctx, name)
+			failure = cmp.Or(failure, err)
+			if s != nil {
+				tops = append(tops, cfn.NameOf(cmp.Or(s.RootID, s.ParentID, s.Name)))
+			}
+		}
+		return tops
+	}
+	order := lists.Postorder(tops(names), func(name string) (importers []string) {
+		stacks, err := cfn.ReadRemaining(ctx, service, name)
+		failure = cmp.Or(failure, err)
+		for _, s := range stacks {
+			for _, export := range s.Exports {
+				importers = append(importers, tops(s.Importers[export])...)
+			}
+		}
+		return importers
+	})
+	return order, failure
+}

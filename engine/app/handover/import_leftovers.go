@@ -1,0 +1,113 @@
+package handover
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/review"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// CloudFormation does not know what an ended trial has added or updated, so only the store can warn of that.
+
+// trialOrphans returns what ended trials have added to a stack or moved out of it, and no deploy has taken back. Each has the logical ID
+// that it last had in that stack.
+func (ho *Handover) trialOrphans(ctx context.Context, id record.StackID) ([]recovery.Orphan, error) {
+	stacks, err := ho.StackIDs(ctx)
+	if err != nil {
+		return nil, err
+	}
+	stacks = lists.Filter(stacks, func(other record.StackID) bool { return other.Scope == id.Scope })
+	return workspace.Read(ctx, ho.Workspace, func(v record.View) (found []recovery.Orphan, _ error) {
+		for _, stack := range stacks {
+			orphans, err := ho.repair.StoredOrphans(v, stack, nil)
+			if err != nil && stack == id { // A damaged stack must not keep another from leaving.
+				return nil, err
+			}
+			for _, o := range lists.Filter(orphans, func(o recovery.Orphan) bool { return o.AddedInTrial }) {
+				o.ID = lastIDIn(id.Name, o.Tombstone)
+				if o.ID != "" {
+					found = append(found, o)
+				}
+			}
+		}
+		return found, nil
+	})
+}
+
+// lastIDIn returns the logical ID that a noted object last had in a stack, or "" if it has never been there.
+func lastIDIn(stack string, note *record.Tombstone) string {
+	if note.Stack.Name == stack {
+		return note.ID
+	}
+	for _, d := range slices.Backward(note.MovedFrom) {
+		if d.From.Stack == stack {
+			return d.From.ID
+		}
+	}
+	return ""
+}
+
+// leftByTrial returns a stack's trial orphans for its forecast.
+func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []review.Leftover) {
+	orphans, _ := ho.trialOrphans(ctx, id) // A review needs no store.
+	for _, o := range orphans {
+		if schema, known := ho.Types.Lookup(o.Type); known {
+			left = append(left, review.Leftover{ID: o.ID, Type: o.Type, Physical: schema.Physical(o.Tombstone.Key)})
+		}
+	}
+	return left
+}
+
+// noteOrphansBeside adds a note to an import's plan for each resource that is another object than a trial's orphan with its ID.
+func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) {
+	orphans, _ := ho.trialOrphans(ctx, p.Stack) // A dry run needs no store.
+	for _, o := range orphans {
+		schema, known := ho.Types.Lookup(o.Type)
+		isAnother := func(it *plan.Item) bool {
+			isSameResource := it.ID == o.ID && it.Type == o.Type
+			return isSameResource && it.Status == record.Created && !it.Key.Equal(o.Tombstone.Key)
+		}
+		if known && p.Any(isAnother) {
+			p.Note(words.ImportBesideOrphan.With(p.Names().Of(o.ID), schema.Physical(o.Tombstone.Key)))
+		}
+	}
+}
+
+// noteTrialUpdates tells a forecast what ended trials have deployed. No read would show that of a function's code.
+func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
+	runs, _ := ho.Runs(ctx, p.Stack) // A review needs no store.
+	if record.CustodyOf(runs).Holder != record.TrialEnded {
+		return
+	}
+	notes, _ := workspace.Read(ctx, ho.Workspace, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) })
+	var updated, renamed []string
+	for _, note := range notes {
+		id := (&record.Record{ID: note.ID, MovedFrom: note.MovedFrom}).IDAtImport()
+		isOfTrial := note.Why == record.WhyHandedOver && len(note.Params) > 0
+		if !isOfTrial || p.Item(id, 0) == nil || exportedSince(runs, note.DroppedBy()) {
+			continue
+		}
+		updated = append(updated, p.Names().Of(id))
+		if id != note.ID {
+			renamed = append(renamed, id+" in place of "+note.ID)
+		}
+	}
+	if len(updated) > 0 {
+		p.Note(words.ReviewAfterTrial.With(workspace.ShortList(lists.Unique(updated))))
+	}
+	if len(renamed) > 0 {
+		p.Note(words.ReviewRenamedOnTrial.With(workspace.ShortList(lists.Unique(renamed))))
+	}
+}
+
+// exportedSince reports whether CloudFormation has got the deployed template after a run.
+func exportedSince(runs []record.Execution, run string) bool {
+	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run })
+	return slices.ContainsFunc(runs[i+1:], func(e record.Execution) bool { return e.HandsOver() })
+}

@@ -1,0 +1,81 @@
+package handover
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Only the user knows what a ? stands for in a value that no read shows, and may correct the saved template until the import's last step.
+
+// splitDoubts sorts the places that the last import has recorded with a ? by whether the templates have fewer there now.
+func splitDoubts(runs []record.Execution, stacks []*cfn.Stack) (corrected, open []string) {
+	run := record.CustodyOf(runs).Trial()
+	if run == nil {
+		return nil, nil
+	}
+	recorded := run.Basis.QuestionMarks
+	for _, place := range lists.SortedKeys(recorded) {
+		if cfn.QuestionMarksAt(stacks, place) < recorded[place] {
+			corrected = append(corrected, place)
+		} else {
+			open = append(open, place)
+		}
+	}
+	return corrected, open
+}
+
+// takesCorrection reports whether to record the resources again, so that a rollback or an export has the corrected template.
+func takesCorrection(ctx context.Context, im *Import, runs []record.Execution, stacks []*cfn.Stack) bool {
+	corrected, _ := splitDoubts(runs, stacks)
+	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && planner.CanImport(ctx, im.workspace.Store, im.Stack, stacks[0].ID) == nil
+}
+
+// hasPassedCheck reports whether the last step has set Retain. CloudFormation's template then lacks the user's deletion policies.
+func hasPassedCheck(runs []record.Execution, stacks []*cfn.Stack) bool {
+	return stacks[0].Retained() && slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Verb == record.VerbLetGo })
+}
+
+// warnOfQuestionMarks repeats the first review's warning, since the last step may delete other stacks before it is blocked.
+func (ho *Handover) warnOfQuestionMarks(ctx context.Context, set *ImportSet, im *Import) {
+	runs, _ := ho.Runs(ctx, im.Stack) // alreadyImported has read them
+	_, open := splitDoubts(runs, im.stacks)
+	if len(open) == 0 || hasPassedCheck(runs, im.stacks) {
+		return
+	}
+	files := lists.Filter(im.savedFiles(set.request.Folder), hasQuestionMark)
+	if len(files) == 0 { // as in a colleague's clone
+		files, _ = ho.saveTemplates(set, im) // A real ? needs no file, so a read-only folder must not stop the import.
+	}
+	ho.Tell(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(workspace.ShortList(files), "the saved template")))
+}
+
+// warnOfMangledLogic is for a refused import. A lost character in a condition shows as drift, or as a resource too many.
+func (ho *Handover) warnOfMangledLogic(im *Import, refusal error) {
+	suspects := []string{"Conditions", "Mappings"}
+	if _, isInvalid := errors.AsType[template.Problems](refusal); isInvalid {
+		suspects = append(suspects, "Parameters", "Rules")
+	}
+	for i, s := range im.stacks {
+		if sections := s.WithQuestionMarks(suspects...); len(sections) > 0 {
+			ho.Tell(words.ImportMangledLogic.With(strings.Join(sections, ", "), im.Files[i]))
+		}
+	}
+}
+
+func hasQuestionMark(file string) bool {
+	text, _ := os.ReadFile(file) // Nobody can correct an unreadable one.
+	return bytes.ContainsRune(text, '?')
+}

@@ -1,0 +1,317 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ImportRequest names CloudFormation's stacks to take over.
+type ImportRequest struct {
+	// Targets are names or IDs of stacks. Or the first is a CDK app or a reclaim.yaml, and the rest select among its stacks.
+	Targets []string
+	Context []string // of a CDK app
+	Folder  string   // for the template files
+	ImportFlags
+	DryRun    bool
+	KeepStack bool
+	// IgnoreCloudFormation takes over stacks that a pipeline of their app deploys.
+	IgnoreCloudFormation bool
+}
+
+// ImportFlags are those that name something in a stack. Among several stacks, each value may begin with STACK:.
+type ImportFlags struct {
+	Parameters []string // the NoEcho ones: NAME=VALUE or file://FILE
+	Attributes []string // of custom resources: ID.NAME=VALUE
+	AllowDrift []string
+	// AllowUnguarded has the names and patterns of resources whose cfn-init may stop working. The stack's own name
+	// consents to the loss of a stack policy that cannot be read.
+	AllowUnguarded []string
+}
+
+// An ImportSet is the stacks that one command takes over. A single stack is a set of one.
+type ImportSet struct {
+	Stacks    []*Import // each after those that it imports from
+	Selection *prepare.Selection
+
+	request  ImportRequest
+	namesApp bool
+	isWhole  bool // CloudFormation has or had every selected stack
+}
+
+// PlanImport reads CloudFormation's stacks and their resources, and saves their templates as files. It changes nothing in AWS.
+// What is wrong with one stack is in its Err, and does not keep the others from being reviewed.
+func (ho *Handover) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet, error) {
+	set, err := ho.selectImports(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	if r.DryRun {
+		err = ho.OpenStoreOrScratch()
+	} else {
+		_, err = ho.CreateStore(false)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := ho.openImports(set.Selection.Sharing(ctx), set); err != nil {
+		return nil, err
+	}
+	set.order()
+	for _, im := range set.readable() {
+		im.Err = ho.checkPipelineOfImport(ctx, set, im)
+	}
+	for _, im := range set.readable() {
+		if im.survey != nil {
+			im.Files, im.Err = ho.saveTemplates(set, im)
+		}
+	}
+	if err := ho.distributeImportFlags(ctx, set); err != nil {
+		return nil, err
+	}
+	for _, im := range set.readable() {
+		im.Err = ho.reviewImport(ctx, set, im)
+	}
+	set.order() // Only the reviews know who reads whose outputs.
+	for _, im := range set.Stacks {
+		if im.Err != nil && len(set.Stacks) > 1 {
+			im.Err = fmt.Errorf("%s: %w", im.Path, im.Err)
+		}
+	}
+	return set, ctx.Err()
+}
+
+// selectImports takes a word that could be a stack's name for one, even if there is such a folder. It then runs no app.
+func (ho *Handover) selectImports(ctx context.Context, r ImportRequest) (_ *ImportSet, err error) {
+	inv := command.Invocation{Verb: command.Plan, Targets: r.Targets, Inputs: command.Inputs{Context: r.Context}}
+	namesStack := !strings.ContainsAny(r.Targets[0], "./*") || strings.HasPrefix(r.Targets[0], "arn:")
+	set := &ImportSet{request: r, namesApp: !namesStack && ho.selector.NamesApp(inv), isWhole: true}
+	if set.namesApp {
+		set.Selection, err = ho.selector.Select(ctx, inv, prepare.Use{Alone: true, NamesOnly: true})
+		return set, err
+	}
+	if len(r.Context) > 0 {
+		return nil, words.FlagsOfCDK.With()
+	}
+	set.Selection = &prepare.Selection{OfApp: len(r.Targets) > 1, Asked: inv, Clouds: workspace.NewSharedClouds()}
+	for _, typed := range r.Targets {
+		name := cfn.NameOf(typed)
+		set.Selection.Members = append(set.Selection.Members, &prepare.Member{Path: name, Name: name, Request: prepare.Request{Target: typed}})
+	}
+	return set, nil
+}
+
+// openImports leaves out an app's stacks that CloudFormation lacks, unless it lacks them all.
+func (ho *Handover) openImports(ctx context.Context, set *ImportSet) error {
+	var absent []*Import
+	for _, m := range set.Selection.Members {
+		if slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Path == m.Path }) {
+			continue
+		}
+		im := &Import{Path: m.Path, member: m, FlagPrefix: set.Selection.FlagPrefix(m)}
+		im.Err = ho.openImport(ctx, im, cmp.Or(m.Request.Target, m.Name), set.request.Folder)
+		why, _ := errors.AsType[words.Fact](im.Err)
+		isAbsent := why.Code == words.ImportNoStack
+		if isAbsent && set.namesApp {
+			absent = append(absent, im)
+			continue
+		}
+		if isAbsent && assembly.IsApp(m.Name) {
+			im.Err = words.ImportMeansFolder.With(why, m.Name)
+		}
+		set.Stacks = append(set.Stacks, im)
+	}
+	if len(set.Stacks) == 0 {
+		return words.ImportNoStack.With(workspace.ShortList(prepare.Paths(set.Selection.Members)))
+	}
+	for _, im := range absent {
+		ho.Tell(words.ImportPassedOver.With(im.Stack.Name, im.Stack.Scope))
+	}
+	set.isWhole = len(absent) == 0
+	return nil
+}
+
+// order goes by what CloudFormation says about the imports, since the app may have changed since its last deploy.
+func (set *ImportSet) order() {
+	set.Stacks = lists.Postorder(set.Stacks, func(im *Import) []*Import {
+		return lists.Filter(set.Stacks, func(other *Import) bool {
+			return other.isImportedBy(im) || readsOutputOf(im.answers, im.Stack, other.Stack)
+		})
+	})
+	set.Selection.Members = lists.Map(set.Stacks, func(im *Import) *prepare.Member { return im.member })
+}
+
+// isImportedBy reports whether another stack imports one of the exports in CloudFormation. Nested stacks count on both sides.
+func (im *Import) isImportedBy(other *Import) bool {
+	for _, s := range im.stacks {
+		for _, names := range s.Importers {
+			if slices.ContainsFunc(names, func(name string) bool { return other.has(name, im.Stack.Scope) }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// has reports whether one of CloudFormation's stacks is this one, or nested in it.
+func (im *Import) has(name string, scope resource.Scope) bool {
+	isTop := im.Stack.Name == name // It counts even if it was refused before it could be read.
+	isNested := slices.ContainsFunc(im.stacks, func(s *cfn.Stack) bool { return s.Name == name })
+	return im.Stack.Scope == scope && (isTop || isNested)
+}
+
+// readable returns the stacks that have met no error so far.
+func (set *ImportSet) readable() []*Import {
+	return lists.Filter(set.Stacks, func(im *Import) bool { return im.Err == nil })
+}
+
+// saveTemplates gives stacks of one name a folder each. An app may have such stacks in several regions.
+func (ho *Handover) saveTemplates(set *ImportSet, im *Import) (files []string, err error) {
+	folder := set.request.Folder
+	if slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other != im && other.Stack.Name == im.Stack.Name }) {
+		folder = im.folderOfScope(folder)
+	}
+	files, err = cfn.SaveTemplates(folder, im.stacks)
+	inTheWay, isTaken := errors.AsType[cfn.FileTakenError](err)
+	if !isTaken || set.request.Folder != "" {
+		return files, err
+	}
+	// The file may be an earlier import's, but the user may also have written or edited it, so it stays.
+	for n := firstAside; isTaken; n++ {
+		files, err = cfn.SaveTemplates(im.folderAside(folder, n), im.stacks)
+		_, isTaken = errors.AsType[cfn.FileTakenError](err)
+	}
+	if err == nil {
+		ho.Tell(words.ImportSavedAside.With(inTheWay.File, filepath.Dir(files[0])))
+	}
+	return files, err
+}
+
+// distributeImportFlags gives each stack its share of the flags. It goes by CloudFormation's templates, not by the app's.
+func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) error {
+	s := set.Selection
+	unsaved := map[*prepare.Member]bool{}
+	for _, im := range set.Stacks {
+		var saved *template.Template
+		if len(im.Files) > 0 {
+			saved, _ = template.ParseFile(fileutil.Absolute(im.Files[0])) // Binding it reports its problems.
+		}
+		im.member.Template = func() *template.Template { return saved }
+		unsaved[im.member] = saved == nil
+	}
+	// A stack that is recorded already takes any parameter, so that the same command works again.
+	ignores := func(m *prepare.Member, _ string) bool { return unsaved[m] }
+	hasCustom := func(m *prepare.Member, v string) bool {
+		id, _, _ := strings.Cut(v, ".")
+		return ho.selector.HasResource(ctx, m, id)
+	}
+	flags := set.request.ImportFlags
+	isStack := func(v string) bool {
+		return slices.ContainsFunc(s.Members, func(m *prepare.Member) bool { return m.Name == v })
+	}
+	parameters, parameterErr := s.ByStack("--parameters", flags.Parameters, true, (*prepare.Member).Takes, ignores)
+	attributes, attributeErr := s.ByStack("--attribute", flags.Attributes, false, hasCustom)
+	drift, driftErr := ho.selector.ByResource(ctx, s, "--allow-drift", flags.AllowDrift)
+	unguarded, unguardedErr := ho.selector.ByResource(ctx, s, plan.GrantUnguarded.Flag(), slices.DeleteFunc(slices.Clone(flags.AllowUnguarded), isStack))
+	for _, im := range set.Stacks {
+		m := im.member
+		im.flags = ImportFlags{Parameters: parameters[m], Attributes: attributes[m], AllowDrift: drift[m], AllowUnguarded: unguarded[m]}
+		if slices.Contains(flags.AllowUnguarded, m.Name) {
+			im.flags.AllowUnguarded = append(im.flags.AllowUnguarded, m.Name)
+		}
+	}
+	if len(set.readable()) < len(set.Stacks) { // A value may be meant for a stack that has its own error to report.
+		return nil
+	}
+	return cmp.Or(parameterErr, attributeErr, driftErr, unguardedErr)
+}
+
+// reviewImport looks at the last step even if the first is refused, so that one review names all that is in the way.
+func (ho *Handover) reviewImport(ctx context.Context, set *ImportSet, im *Import) error {
+	if len(im.stacks) == 0 {
+		return nil
+	}
+	if err := ho.carryGuards(ctx, im); err != nil {
+		return err
+	}
+	var surveyErr error
+	if im.survey != nil {
+		surveyErr = ho.surveyImport(ctx, im)
+	} else {
+		ho.warnOfQuestionMarks(ctx, set, im)
+	}
+	if surveyErr != nil {
+		ho.warnOfMangledLogic(im, surveyErr)
+	}
+	im.answers = ho.answersInCloudFormation(ctx, im.Stack)
+	if im.Plan != nil {
+		im.answers = im.Plan.Basis.Answers
+	}
+	if set.request.DryRun && im.Plan != nil {
+		ho.surveyWayBack(ctx, im)
+	}
+	if set.request.DryRun && im.survey == nil { // An export would take what the trial has deployed, not CloudFormation's template.
+		ho.Tell(words.TrialWayBack.With(ho.Line("export", ho.ShortName(ctx, im.Stack), "--to-cloudformation", "--dry-run")))
+	}
+	return cmp.Or(surveyErr, ho.checkLastStep(ctx, set, im))
+}
+
+// Scopes returns the accounts and regions of the stacks that could be reached, each once.
+func (set *ImportSet) Scopes() (scopes []resource.Scope) {
+	for _, im := range set.Stacks {
+		if im.Stack != (record.StackID{}) && !slices.Contains(scopes, im.Stack.Scope) {
+			scopes = append(scopes, im.Stack.Scope)
+		}
+	}
+	return scopes
+}
+
+// Open returns the stacks that CloudFormation has yet to let go of.
+func (set *ImportSet) Open() []*Import {
+	return lists.Filter(set.Stacks, func(im *Import) bool { return !im.Finished })
+}
+
+// StaysOnTrial reports whether the import leaves a trial that can be ended. Once a stack is gone, it can only be finished.
+func (set *ImportSet) StaysOnTrial() bool {
+	return set.request.KeepStack && !slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Gone })
+}
+
+// IsRefused reports whether nothing may be recorded. An import that is to go all the way does not begin while a stack outside it
+// imports an export. The other reasons to stay let it record first, since that stores the guards which the user is about to lift.
+func (set *ImportSet) IsRefused() bool {
+	goesAllTheWay := !set.request.KeepStack && !set.request.DryRun
+	return slices.ContainsFunc(set.Stacks, func(im *Import) bool {
+		isHeldByImporter := goesAllTheWay && len(im.importers) > 0
+		return im.Err != nil || isHeldByImporter
+	})
+}
+
+// LetsGo reports whether CloudFormation's stacks are to be deleted. If one must stay, all do: half an app is harder to give back.
+func (set *ImportSet) LetsGo() bool {
+	mustStay := func(im *Import) bool { return im.Err != nil || len(im.Stranded) > 0 }
+	return !set.request.KeepStack && len(set.Open()) > 0 && !slices.ContainsFunc(set.Stacks, mustStay)
+}
+
+// HasWork reports whether a run would record or delete anything.
+func (set *ImportSet) HasWork() bool { return set.LetsGo() || (set.records() && !set.IsRefused()) }
+
+func (set *ImportSet) records() bool {
+	return slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.survey != nil })
+}

@@ -1,0 +1,234 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/review"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// A ReviewRequest names a deploy of CloudFormation's: by the templates of an invocation, or by a change set of its only target.
+type ReviewRequest struct {
+	command.Invocation
+	ChangeSet   string
+	RevertDrift bool
+}
+
+// A Review has the forecast for each stack of a deploy, in their order.
+type Review struct {
+	Selection *prepare.Selection
+	Steps     []ReviewStep
+	Compared  bool // the resources are read, and not only the templates
+
+	app *Handover
+}
+
+// A ReviewStep has a stack's forecast, or why there is none.
+type ReviewStep struct {
+	Path string
+	Plan *plan.Plan
+	Err  error
+
+	stack  *review.Stack
+	target *prepare.Target // nil for a change set
+}
+
+// StacksAtOnce is low because CloudFormation throttles its reads early.
+const stacksAtOnce = 4
+
+// Review forecasts from the templates alone, which is quick. It sends nothing but reads, and needs no store.
+func (ho *Handover) Review(ctx context.Context, r ReviewRequest) (*Review, error) {
+	sel := &prepare.Selection{Members: []*prepare.Member{{}}}
+	if r.ChangeSet == "" {
+		var err error
+		sel, err = ho.selector.Select(ctx, r.As(command.Plan), prepare.Use{Forecast: true})
+		if err != nil {
+			return nil, err
+		}
+	}
+	v := &Review{Selection: sel, Steps: make([]ReviewStep, len(sel.Members)), app: ho}
+	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
+		step := &v.Steps[i]
+		step.Path = sel.Members[i].Path
+		step.Err = ho.openReview(ctx, step, sel.Members[i], r)
+	})
+	v.forecast(ctx)
+	return v, ctx.Err()
+}
+
+func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare.Member, r ReviewRequest) (err error) {
+	request := review.Request{Stack: r.Stack, ChangeSet: r.ChangeSet, RevertDrift: r.RevertDrift}
+	t := &prepare.Target{Name: r.Stack}
+	if r.ChangeSet == "" {
+		t, err = ho.reviewedTarget(ctx, m)
+		if err != nil {
+			return err
+		}
+		step.target = t
+		request.Stack = t.Name
+		request.NameIsTyped = r.Stack != ""
+		request.Template = t.Template
+		request.Origins = t.Origins()
+		if t.CDK != nil {
+			request.Protected = &t.CDK.Protected
+			request.StartsAgain = true
+		}
+		offline := ho.selector.OfflineBinding(t)
+		request.Given = template.Binding{Parameters: t.Params.Values, Tags: t.Tags(), Assets: offline.Assets, MayBeEmpty: offline.MayBeEmpty}
+	}
+	listed, err := ho.Listed(t.Name)
+	if err != nil {
+		return err
+	}
+	cloud, err := ho.OpenCloudOf(ctx, t.Name, listed, t.FallbackRegion(), ho.Types.AnyCloudType())
+	if err != nil {
+		return err
+	}
+	if t.CDK != nil && ho.Role+listed.Role == "" {
+		cloud, err = ho.throughLookupRole(ctx, cloud, t, listed)
+		if err != nil {
+			return err
+		}
+	}
+	step.stack, err = review.Open(ctx, ho.InspectorOf(cloud), request)
+	if err != nil {
+		return err
+	}
+	step.Path = cmp.Or(step.Path, step.stack.Name())
+	step.stack.LeftByTrial = ho.leftByTrial(ctx, record.StackID{Name: step.stack.Name(), Scope: step.stack.Scope()})
+	if !step.stack.Exists() && r.ChangeSet == "" && len(ho.StacksNamed(ctx, t.Name)) > 0 {
+		return words.ReviewOwnStack.With(t.Name, ho.planInsteadOfReview(ctx, r, step))
+	}
+	return cmp.Or(listed.CheckScope(step.stack.Scope()), m.CheckScope(step.stack.Scope()))
+}
+
+// throughLookupRole reaches a CDK stack in another account as cdk diff does. For any other it returns the cloud as it is.
+func (ho *Handover) throughLookupRole(ctx context.Context, cloud workspace.Cloud, t *prepare.Target, listed project.Stack) (workspace.Cloud, error) {
+	if t.CDK.Account == "" || t.CDK.LookupRole == "" {
+		return cloud, nil
+	}
+	own, err := workspace.Verify(ctx, cloud)
+	if err != nil || own.Account == t.CDK.Account {
+		return cloud, err
+	}
+	listed.Role = t.CDK.LookupRoleFrom(own)
+	assumed, err := ho.OpenCloudOf(ctx, t.Name, listed, t.FallbackRegion(), ho.Types.AnyCloudType())
+	if err == nil {
+		_, err = assumed.Verify(ctx)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w. %w", t.CDK.CheckScope(own), words.ReviewLookupRole.With(listed.Role, err))
+	}
+	return assumed, nil
+}
+
+// planInsteadOfReview plans a stack of an app alone, since CloudFormation may have the others.
+func (ho *Handover) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *ReviewStep) string {
+	if s := step.target.CDK; s != nil {
+		file, _ := ho.Project() // The review has read the file.
+		dir, _, _ := file.FindCDK(r.Targets)
+		alone := command.Invocation{Inputs: command.Inputs{Parameters: step.target.GivenParameterArgs(), Tags: step.target.TagArgs}}
+		isParameter := func(text string) bool {
+			return slices.Contains(slices.Collect(maps.Values(step.target.Params.Values)), text)
+		}
+		ref := plan.AppRef{Stack: s.Path, HasNeeds: len(s.Needs) > 0, Context: ledger.PrintableContext(r.Context, isParameter)}
+		ledger.NameStackOfApp(&alone, &ref, dir)
+		return ho.Command(alone.As(command.Plan))
+	}
+	listed, _ := ho.Listed(step.target.Name)
+	status, err := ho.ledger.Status(ctx, record.StackID{Name: step.target.Name, Scope: step.stack.Scope()})
+	if listed.Template != "" && err == nil && status.Replan != nil {
+		return ho.Command(*cmp.Or(status.PresentPlan, status.Replan))
+	}
+	r.Parameters = step.target.GivenParameterArgs()
+	return ho.Command(r.As(command.Plan))
+}
+
+func (ho *Handover) reviewedTarget(ctx context.Context, m *prepare.Member) (*prepare.Target, error) {
+	t, err := ho.selector.ResolveTarget(ctx, m.Request)
+	if err != nil {
+		return nil, err
+	}
+	if err := ho.selector.LoadTemplate(t); err != nil {
+		return nil, t.Relabel(err)
+	}
+	return t, ho.selector.RouteTarget(ctx, t)
+}
+
+// Compare reads the resources, and returns the forecasts that have what those show. It leaves the plans of v as they are.
+func (v *Review) Compare(ctx context.Context) (*Review, error) {
+	compared := &Review{Selection: v.Selection, Steps: slices.Clone(v.Steps), Compared: true, app: v.app}
+	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
+		if step := &compared.Steps[i]; step.Err == nil {
+			step.Err = step.stack.Compare(ctx)
+		}
+	})
+	compared.forecast(ctx)
+	for _, forecast := range compared.Forecasts() {
+		v.app.adviser.TellOfExport(ctx, forecast.Plan.Stack, forecast.Plan.Note)
+		v.app.noteTrialUpdates(ctx, forecast.Plan)
+	}
+	return compared, ctx.Err()
+}
+
+// forecast goes through the stacks in their order, so that each gets the exports of those before it. A project file lists its stacks
+// in any order, so one that lacks a value then gets a second turn.
+func (v *Review) forecast(ctx context.Context) {
+	for i := range v.Steps {
+		v.Steps[i].Plan = nil
+	}
+	for i := range v.Steps {
+		v.forecastStep(ctx, i)
+	}
+	for i := range v.Steps {
+		if step := &v.Steps[i]; step.Err == nil && len(v.Steps) > 1 && review.LacksValue(step.Plan) {
+			v.forecastStep(ctx, i)
+		}
+	}
+}
+
+func (v *Review) forecastStep(ctx context.Context, at int) {
+	step := &v.Steps[at]
+	if step.Err != nil {
+		return
+	}
+	var others plan.Earlier
+	var before []*review.Stack
+	for i, other := range v.Steps {
+		if other.Plan == nil || i == at {
+			continue
+		}
+		others = append(others, other.Plan)
+		if i < at {
+			before = append(before, other.stack)
+		}
+	}
+	step.Plan, step.Err = step.stack.Forecast(ctx, before, others)
+	if step.Err == nil {
+		return
+	}
+	step.Plan = nil
+	if step.target != nil {
+		step.Err = step.target.Relabel(step.Err)
+	}
+}
+
+// Forecasts returns the stacks that have one.
+func (v *Review) Forecasts() plan.Bundle {
+	made := lists.Filter(v.Steps, func(s ReviewStep) bool { return s.Err == nil })
+	return lists.Map(made, func(s ReviewStep) plan.Entry { return plan.Entry{Path: s.Path, Plan: s.Plan} })
+}

@@ -1,0 +1,205 @@
+package ledger
+
+import (
+	"cmp"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/samconfig"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// Repeated returns the typed flags that hold for any source.
+func (lg *Ledger) Repeated(verb string) command.Invocation {
+	inv := command.Invocation{Verb: verb, Run: lg.Asked.Run}
+	inv.IgnoreCloudFormation = lg.Asked.IgnoreCloudFormation
+	inv.IgnoreProtection = lg.Asked.IgnoreProtection
+	inv.NoRefresh = lg.Asked.NoRefresh
+	inv.Throwaway = lg.Asked.Throwaway
+	return inv
+}
+
+// InvocationOf makes a plan again, from any folder.
+func (lg *Ledger) InvocationOf(p *plan.Plan) command.Invocation {
+	inv := lg.Repeated(string(p.Verb))
+	switch p.Verb {
+	case plan.VerbRollback:
+		inv.Targets = []string{p.RolledBackRun}
+		inv.UndoUpdates = p.HasTemplate()
+		inv.Parameters = p.Template.Given
+	case plan.VerbDestroy:
+		if lg.DestroysThrowaway() {
+			inv.Throwaway = p.Stack.String()
+		} else {
+			inv.Targets = []string{p.Stack.String()}
+		}
+	default:
+		return lg.InvocationOfDeploy(p)
+	}
+	return inv
+}
+
+// InvocationOfDeploy deploys the template of a plan again, whatever that plan's own verb.
+func (lg *Ledger) InvocationOfDeploy(p *plan.Plan) command.Invocation {
+	inv := lg.Repeated(command.Deploy)
+	lg.nameSource(&inv, p)
+	inv.Tags = p.Template.Tags
+	inv.ConfigEnv = p.Template.ConfigEnv
+	inv.Once = command.Once{Reset: p.Template.Reset, TakeOver: TakeOverValues(p.TakeOvers()), Only: p.Selected, Moves: p.MoveValues()}
+	inv.Region = lg.RegionToName(p.Stack.Scope)
+	inv.Transform = lg.Asked.Transform && len(p.Template.Expansions) > 0
+	inv.NoRefresh = p.NoRefresh
+	inv.Throwaway = ""
+	if p.Basis.Throwaway { // No later deploy could make up for the declaration.
+		inv.Throwaway = p.Stack.Name
+	}
+	return inv
+}
+
+// PlanCommand is the command that makes the plan of a deploy again.
+func (lg *Ledger) PlanCommand(p *plan.Plan) string {
+	return lg.Command(lg.InvocationOfDeploy(p).As(command.Plan))
+}
+
+// nameSource names a plan's template and parameters. It leaves out what reclaim.yaml or samconfig.toml provides.
+func (lg *Ledger) nameSource(inv *command.Invocation, p *plan.Plan) {
+	inv.Parameters = p.Template.Given
+	if p.Basis.AsOf != "" {
+		inv.AsOf = p.Basis.AsOf
+		return
+	}
+	p = lg.InThisCheckout(p)
+	inv.Parameters = p.Template.Given
+	listed, _ := lg.Listed(p.Stack.Name)
+	switch ref := AppOf(p); {
+	case listed.Template == p.Template.Path:
+		inv.Targets = []string{p.Stack.Name}
+	case ref != nil:
+		NameStackOfApp(inv, ref, ref.Dir)
+	case p.Template.ConfigEnv != "":
+		inv.Targets = []string{p.Template.Path}
+		inv.Stack = p.Stack.Name
+	default:
+		inv.Targets = []string{p.Template.Path}
+		inv.Parameters = slices.Concat(p.Template.Listed, p.Template.Given)
+		if fileutil.Stem(p.Template.Path) != p.Stack.Name {
+			inv.Stack = p.Stack.Name
+		}
+	}
+}
+
+// NameStackOfApp names one stack of a CDK app, so that the command runs the app again.
+func NameStackOfApp(inv *command.Invocation, ref *plan.AppRef, dir string) {
+	inv.Targets = []string{dir, ref.Stack}
+	inv.Stack = ""
+	inv.Exclusively = ref.HasNeeds
+	inv.Context = ref.Context
+}
+
+// InvocationOfSaved deploys a saved plan. name is its file or its fingerprint.
+func (lg *Ledger) InvocationOfSaved(p *plan.Plan, name string) command.Invocation {
+	inv := command.Invocation{Verb: command.Deploy, Run: lg.Asked.Run}
+	inv.SavedPlan = name
+	inv.Parameters = p.Secrets(lg.InvocationOf(p).Parameters)
+	inv.TakeOver = TakeOverValues(p.TakeOvers())
+	return inv
+}
+
+// invocationOfRun repeats the stored request of a run, in this checkout. It has no verb if that takes a plan which is gone.
+func (lg *Ledger) invocationOfRun(v record.View, run *record.Execution) command.Invocation {
+	inv := *run.Request
+	asked := run.Stack.Scope
+	asked.Region = inv.Region // The stack may have a region of its own, which is not for the others.
+	inv.Region = lg.RegionToName(asked)
+	p := deployPlanOf(v, run)
+	lacksSource := len(inv.Targets) == 0 && inv.AsOf == "" && inv.Verb == command.Deploy
+	switch {
+	case lacksSource && p == nil:
+		return command.Invocation{}
+	case lacksSource:
+		inv = lg.InvocationOfDeploy(openTakeOvers(v, p))
+		inv.Moves = run.Request.Moves
+		inv.Run = run.Request.Run
+	case len(inv.Targets) == 0:
+	case filepath.Base(inv.Targets[0]) == project.FileName:
+		file, _ := lg.Project() // the command reports its problems
+		inv.Targets = slices.Concat([]string{fileutil.Relative(cmp.Or(file.Path, inv.Targets[0]))}, inv.Targets[1:])
+	case p != nil && AppOf(p) != nil:
+		inv.Targets = slices.Concat([]string{fileutil.Relative(AppOf(lg.InThisCheckout(p)).Dir)}, inv.Targets[1:])
+	}
+	return inv
+}
+
+// deployPlanOf returns the plan of a run or, if that is no deploy, of its stack's last one. It is nil if the store no longer has it.
+func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
+	if run.Verb != command.Deploy {
+		runs, _ := v.Executions(run.Stack) // the caller has read them
+		run = cmp.Or(record.LastDeploy(runs), run)
+	}
+	p, _ := plan.Load(v, run.Plan) // "state check" reports an unreadable one
+	if p == nil {
+		return nil
+	}
+	return withItsApp(p)
+}
+
+func TakeOverValues(takeOver map[string]string) (values []string) {
+	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
+		values = append(values, strings.TrimSuffix(id+"="+takeOver[id], "="))
+	}
+	return values
+}
+
+// preferSAMProject points a plan at the template of the samconfig.toml in this folder, if the stack has only been imported, and that
+// file names it. The import's run cannot name that template, because samconfig.toml is passed over for one that has a stack already.
+func (lg *Ledger) preferSAMProject(p *plan.Plan, last *record.Execution) {
+	listed, _ := lg.Listed(p.Stack.Name) // The plan reports a broken file.
+	path := samconfig.In(fileutil.Absolute("."))
+	hasOwnSource := last.Verb != record.VerbImport || last.Basis.CDK.Stack != "" || listed.Template != ""
+	if hasOwnSource || path == "" {
+		return
+	}
+	c, err := samconfig.Read(path, samconfig.DefaultEnv)
+	if err == nil && c.Stack == p.Stack.Name && project.IsSource(c.DefaultTemplate()) {
+		p.Template = plan.TemplateRef{Path: c.DefaultTemplate(), ConfigEnv: c.Env}
+	}
+}
+
+// SecretsToGive has a placeholder for each secret parameter that the next plan of a stack needs on its command line.
+func (lg *Ledger) SecretsToGive(runs []record.Execution) (args []string) {
+	last := record.LastWithParameters(runs)
+	if last == nil {
+		return nil
+	}
+	listed, _ := lg.Listed(last.Stack.Name) // The plan reports a broken file.
+	for _, name := range last.Basis.Parameters.Keys() {
+		_, isListed := listed.Parameters[name]
+		isLacking := last.Basis.Parameters[name].HasSensitive() && last.Basis.Encrypted[name] == nil
+		isInEnvironment := last.Verb != record.VerbImport && lg.Getenv(params.Variable(name)) != ""
+		if isLacking && !isListed && !isInEnvironment {
+			args = append(args, command.Secret(name))
+		}
+	}
+	return args
+}
+
+// Remarked gives a suggestion a comment. The sentence takes the command's line before its other arguments.
+func Remarked(s command.Suggestion, sentence words.Code, args ...any) command.Suggestion {
+	s.Remark = func(line string) string { return sentence.With(append([]any{line}, args...)...).String() }
+	return s
+}
+
+// Undoing is the rollback of a run with its updates.
+func Undoing(run string) command.Invocation {
+	back := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
+	back.UndoUpdates = true
+	return back
+}

@@ -1,0 +1,74 @@
+package ledger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lazy"
+	"reclaim/engine/words"
+)
+
+var FingerprintPrefix = lazy.Regexp(`^[0-9a-f]{4,}$`)
+
+// LoadPlan reads a plan from a file, or from the store by the start of its fingerprint.
+func (lg *Ledger) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
+	b, err := os.ReadFile(name)
+	if errors.Is(err, fs.ErrNotExist) && FingerprintPrefix().MatchString(name) {
+		return workspace.Read(ctx, lg.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Find(v, name) })
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read plan: %w", err)
+	}
+	p, err := plan.Decode(b)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return p, nil
+}
+
+// LastPlan returns the newest saved plan of the given stacks, or nil.
+func (lg *Ledger) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, error) {
+	return workspace.Read(ctx, lg.Workspace, func(v record.View) (newest *plan.Plan, _ error) {
+		for _, id := range ids {
+			p, err := plan.Last(v, id)
+			if err != nil {
+				return nil, err
+			}
+			if p != nil && (newest == nil || p.MadeAt.After(newest.MadeAt)) {
+				newest = p
+			}
+		}
+		return newest, nil
+	})
+}
+
+// StalePlan refuses a saved plan, and names the command that makes it again.
+func (lg *Ledger) StalePlan(p *plan.Plan, why words.Fact) error {
+	return workspace.BlockedBy(StalePlanError{words.SavedPlanStale.With(why, lg.PlanCommand(p)), why})
+}
+
+// StalePlanError keeps the reason apart, so that a rollout can name another command.
+type StalePlanError struct {
+	words.Fact
+	Why words.Fact
+}
+
+func (e StalePlanError) Unwrap() error { return e.Fact }
+
+func (lg *Ledger) CheckTemplateUnchanged(p *plan.Plan) error {
+	b, err := os.ReadFile(p.Template.Path)
+	if err != nil {
+		return workspace.BlockedBy(words.PlanNeedsTemplate.With(err, lg.Line("plan", "FILE", "--stack", p.Stack.Name)))
+	}
+	if fileutil.Digest(b) != p.Template.SHA256 {
+		return lg.StalePlan(p, words.TemplateChanged.With(p.Template.Path))
+	}
+	return nil
+}

@@ -1,0 +1,97 @@
+package prepare
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// hasAssets reports whether there may be something to upload. A stored source has only the places of its uploads.
+func hasAssets(w *workspace.Stack) bool {
+	return w.Graph != nil && len(w.Graph.Assets) > 0 && !w.Graph.Stored()
+}
+
+// publisher is the same for a plan and its deploy.
+func (pl *Planner) publisher(w *workspace.Stack) asset.Publisher {
+	if w.Publisher == nil {
+		w.Publisher = &recentAnswers{Publisher: w.Cloud.Publisher(), now: pl.Now}
+	}
+	return w.Publisher
+}
+
+// missingAssets returns what the deploy of a plan would upload.
+func (pl *Planner) missingAssets(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]asset.Asset, error) {
+	if !hasAssets(w) {
+		return nil, nil
+	}
+	return asset.Missing(ctx, pl.publisher(w), assetsFor(w, p))
+}
+
+// planAssets hashes what the deploy will upload, and notes that or why it cannot. Another machine may run that deploy.
+func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []string) {
+	w := c.Stack
+	missing, err := pl.missingAssets(ctx, w, p)
+	if err != nil {
+		_, c.LacksBucket = errors.AsType[asset.NoBootstrapError](err)
+		return asset.Hashes(assetsFor(w, p)), []string{err.Error()}
+	}
+	var stores []string
+	for _, a := range missing {
+		if !slices.Contains(stores, a.Store) {
+			stores = append(stores, a.Store)
+		}
+	}
+	if stores == nil {
+		return nil, nil
+	}
+	return asset.Hashes(missing), []string{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")).String()}
+}
+
+// leftOutNotes name the files that local code goes without, since only their form says that they are Reclaim's.
+func leftOutNotes(w *workspace.Stack) (notes []string) {
+	for _, a := range w.Graph.Assets {
+		if a.LeftOut != "" {
+			notes = append(notes, words.AssetLeftOut.With(strconv.Quote(a.Name), a.LeftOut).String())
+		}
+	}
+	slices.Sort(notes)
+	return slices.Compact(notes)
+}
+
+// PublishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
+func (pl *Planner) PublishAssets(ctx context.Context, w *workspace.Stack, p *plan.Plan, grants plan.Grants, ctl Control) error {
+	if !hasAssets(w) {
+		return nil
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	go func() {
+		select {
+		case <-ctl.Stop:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	isApproved := func(id string) bool {
+		it := p.Item(id, 0)
+		return it != nil && it.Action != action.Noop && grants.Covers(it)
+	}
+	assets := lists.Filter(assetsFor(w, p), func(code asset.Asset) bool { return w.Graph.MayUpload(code, isApproved) })
+	for i := range assets {
+		assets[i].Planned = p.Template.Assets[assets[i].Destination()]
+	}
+	return asset.Publish(ctx, pl.publisher(w), assets, pl.Tell)
+}
+
+func assetsOf(w *workspace.Stack) []asset.Asset {
+	return lists.Map(w.Graph.Assets, func(a asset.Asset) asset.Asset { return a.In(w.ID.Scope) })
+}

@@ -1,0 +1,267 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// LoadTemplate is the only place that loads a template for use. Binding it reports all problems except broken syntax.
+func (sl *Selector) LoadTemplate(t *Target) (err error) {
+	if err := t.joinAssembly(); err != nil {
+		return err
+	}
+	if err := sl.joinCDKSettings(t); err != nil {
+		return err
+	}
+	sl.readsTemplate(t)
+	if err := t.checkBuildExists(); err != nil {
+		return err
+	}
+	t.Template, err = template.ParseFile(fileutil.Absolute(t.File))
+	if t.Template == nil {
+		return err
+	}
+	file, err := sl.Project()
+	if err != nil {
+		return err
+	}
+	t.listedTags = file.Tags(t.Name)
+	t.listSAMParameters()
+	variables, err := t.Params.Merge(t.Template.Parameters(), sl.Getenv)
+	if len(variables) > 0 {
+		sl.TellOnce(words.UsingVariables.With(workspace.ShortList(variables)))
+	}
+	for _, doubt := range t.Params.Doubts(t.Template.Parameters(), sl.Getenv) {
+		sl.Tell(doubt)
+	}
+	sl.recallParameters(t)
+	return err
+}
+
+// Validate checks a template offline, also without values for its parameters. It returns the file's name and its resources.
+func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *template.Graph, err error) {
+	t, err := sl.ResolveTarget(ctx, m.Request)
+	if err != nil {
+		return "", nil, err
+	}
+	g, err = sl.BindOffline(t)
+	if err == nil {
+		sl.checkMovedTargets(t)
+		sl.warnOfStrayGuardsOffline(ctx, t)
+		sl.warnOfIdleTypes(t.Name, g)
+		sl.warnOfUnusedGuards(t)
+		err = sl.checkListedPatterns(t.Name)
+	}
+	problems, _ := errors.AsType[template.Problems](err)
+	for _, typ := range sl.Types.Outdated(err) {
+		if slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Type == typ && p.Kind == template.UnsupportedType }) {
+			sl.Tell(words.TypeNotOffline.With(typ))
+		}
+	}
+	return t.File, g, t.Relabel(err)
+}
+
+// BindOffline loads a template and binds it as far as that works without an account and without values for its parameters.
+func (sl *Selector) BindOffline(t *Target) (*template.Graph, error) {
+	if err := sl.LoadTemplate(t); err != nil {
+		return nil, err
+	}
+	in := sl.OfflineBinding(t)
+	in.MayLackParameters = true
+	return t.Template.Bind(in)
+}
+
+// OpenTemplate loads a template and binds it to its stack. It finds the template's problems before it creates a store.
+func (sl *Selector) OpenTemplate(ctx context.Context, t *Target) (w *workspace.Stack, err error) {
+	defer func() { err = sl.askable(t, t.Relabel(err)) }()
+	var ahead sync.WaitGroup
+	defer ahead.Wait()
+	ahead.Go(func() { // no migration, because the template may still turn out to be invalid
+		if st, err := sl.StoreWith(workspace.StoreOptions{AsItIs: true}); err == nil {
+			_ = st.ReadAhead(ctx, t.Name) // errors come up again on first use
+		}
+	})
+	if err := sl.LoadTemplate(t); err != nil {
+		return nil, err
+	}
+	if err := sl.RouteTarget(ctx, t); err != nil {
+		return nil, err
+	}
+	graph, err := sl.CheckTemplate(ctx, t)
+	if err == nil && t.Basis == nil {
+		_, err = sl.CreateStore(false)
+	}
+	if err != nil {
+		return nil, err
+	}
+	w, err = sl.OpenNamed(ctx, t.Name, t.FallbackRegion(), sl.typesOf(t))
+	if err != nil {
+		return nil, err
+	}
+	w.Graph = graph
+	w.Earlier = t.earlier
+	if err := sl.bindToStack(ctx, w, t); err != nil {
+		return w, sl.blameUndeployed(ctx, t, err)
+	}
+	sl.ShowToTracer(ctx, w)
+	sl.readsContents(w.Graph)
+	return w, nil
+}
+
+// CheckTemplate binds a template before its scope is known. The graph is nil if it needs the last deploy's parameters.
+func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Graph, error) {
+	bind := func(t *Target) (*template.Graph, error) {
+		graph, err := t.Template.Bind(sl.OfflineBinding(t))
+		if sl.fetchSchemas(ctx, t, sl.Types.Outdated(err)) {
+			return t.Template.Bind(sl.OfflineBinding(t))
+		}
+		return graph, err
+	}
+	graph, err := bind(t)
+	if err == nil {
+		return graph, nil
+	}
+	// An older store is migrated only if its parameters may be all that the template lacks.
+	mayLack := slices.ContainsFunc(t.Template.Parameters(), func(p template.Parameter) bool { return t.Params.MayKeep(p) && !p.Default.IsSet() })
+	_, storeErr := sl.StoreWith(workspace.StoreOptions{AsItIs: !mayLack})
+	if mayLack && errors.Is(storeErr, record.ErrOlder) {
+		return nil, storeErr
+	}
+	if storeErr != nil {
+		return nil, err
+	}
+	// Only AWS can tell which stack of this name is meant, so the parameters of any of them will do for now.
+	for _, id := range sl.StacksNamed(ctx, t.Name) {
+		candidate := *t
+		if _, lastErr := sl.KeepParameters(ctx, id, &candidate); lastErr != nil || len(candidate.Params.Kept) == 0 {
+			continue
+		}
+		_, err = bind(&candidate)
+		if err == nil {
+			break
+		}
+	}
+	return nil, err
+}
+
+// OfflineBinding leaves account and region unknown.
+func (sl *Selector) OfflineBinding(t *Target) template.Binding {
+	var scope resource.Scope
+	if types := sl.typesOf(t); len(types) > 0 && sl.Types.AllLocal(types) {
+		scope = sl.LocalScope()
+	}
+	return sl.Binding(t, scope)
+}
+
+func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
+	in := template.Binding{
+		Stack:      t.Name,
+		Scope:      scope,
+		Parameters: t.Params.Values,
+		Tags:       t.Tags(),
+		Schemas:    sl.Types.Lookup,
+		Known:      sl.Types.Names,
+		Refused:    sl.Types.Refused,
+	}
+	if c := t.samGuards(); c != nil {
+		in.CodeGuards = c.Code
+	}
+	if t.CDK != nil {
+		in.Assets = t.CDK.Assets
+		in.MayBeEmpty = true
+	} else {
+		in.Reading = sl.NoteReading
+	}
+	return in
+}
+
+// typesOf decides whether a stack needs AWS. One of a CDK app does, even if it is empty.
+func (sl *Selector) typesOf(t *Target) []string {
+	if t.CDK != nil {
+		return append(t.Template.Types(), sl.Types.AnyCloudType()...)
+	}
+	return t.Template.Types()
+}
+
+// bindToStack binds again if the stack's scope, lookups or kept parameters change the graph.
+func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Target) error {
+	if t.recorded.Name != "" && t.recorded != w.ID { // a stack's name alone must not create a second one elsewhere
+		return workspace.WrongScope(t.recorded, w.ID.Scope)
+	}
+	if err := sl.checkCDKStack(ctx, w, t); err != nil {
+		return err
+	}
+	sl.warnOfNamesake(ctx, w.ID)
+	sl.warnOfSameFile(ctx, w.ID, t)
+	last, err := sl.KeepParameters(ctx, w.ID, t)
+	if err := cmp.Or(err, t.Params.CheckSecrets(t.Template.Parameters(), last, w.Sealer)); err != nil {
+		return err
+	}
+	keepsTags, err := sl.keepTags(ctx, w.ID, t)
+	if err != nil {
+		return err
+	}
+	boundToScope := w.Graph != nil && w.Graph.Scope == w.ID.Scope
+	keepsValues := keepsTags || len(t.Params.Kept) > 0
+	if boundToScope && !keepsValues && len(w.Graph.Lookups) == 0 {
+		return nil
+	}
+	in := sl.Binding(t, w.ID.Scope)
+	in.Expand = sl.expand(ctx, w, t)
+	w.Graph, err = planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, t.Basis)
+	if err != nil && len(t.Params.Kept) > 0 {
+		sl.Tell(words.ParametersKept.With(workspace.ShortList(t.Params.Kept)))
+	}
+	return err
+}
+
+// Relabel makes a template's problems name the file as the user typed it.
+func (t *Target) Relabel(err error) error {
+	problems, ok := errors.AsType[template.Problems](err)
+	if !ok {
+		return err
+	}
+	problems = slices.Clone(problems)
+	path := fileutil.Absolute(t.File)
+	for i := range problems {
+		if problems[i].File == path {
+			problems[i].File = t.File
+		}
+	}
+	return problems
+}
+
+// fetchSchemas asks AWS for current schemas, and reports whether any was new.
+func (sl *Selector) fetchSchemas(ctx context.Context, t *Target, types []string) (updated bool) {
+	if len(types) == 0 {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, workspace.SchemaTimeout)
+	defer cancel()
+	listed, err := sl.Listed(t.Name)
+	if err != nil {
+		return false // locate reports it
+	}
+	cloud, err := sl.OpenCloudOf(ctx, t.Name, listed, t.region, types)
+	for i := 0; err == nil && i < len(types); i++ {
+		var learned bool
+		learned, err = cloud.Learn(ctx, types[i])
+		updated = updated || learned
+	}
+	if err != nil {
+		sl.Tell(words.TypeSchemasUnread.With(strings.Join(types, ", "), err))
+	}
+	return updated
+}

@@ -1,0 +1,73 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"path/filepath"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/macro"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// expander returns nil for a stack outside AWS.
+func (sl *Selector) expander(w *workspace.Stack) *macro.Expander {
+	if w.ID.Scope.IsLocal() {
+		return nil
+	}
+	return &macro.Expander{Service: w.Cloud.Macros, Scope: w.ID.Scope, Dir: filepath.Join(w.Store.Dir(), "macros"), Sealer: w.Sealer,
+		Owner: sl.Owner, Alive: sl.IsAlive, Now: sl.Now, Notify: sl.Tell, Results: map[string][]byte{}}
+}
+
+// CleanUpMacros deletes the temporary stacks of killed plans.
+func (sl *Selector) CleanUpMacros(ctx context.Context, w *workspace.Stack) {
+	if e := sl.expander(w); e != nil && !sl.ReadOnly {
+		e.CleanUp(ctx)
+	}
+}
+
+// expand returns the function that expands a target's macros, and collects the results in t.expansions.
+func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) func(template.Expansion) ([]byte, error) {
+	sl.CleanUpMacros(ctx, w)
+	e := sl.expander(w)
+	if e == nil {
+		return nil
+	}
+	maps.Copy(e.Results, t.Expansions)
+	t.Expansions = e.Results
+	e.Frozen = t.Basis != nil // a saved plan keeps the results that were reviewed
+	e.Consent = func(macros string) error {
+		file, err := sl.Project()
+		if err != nil || sl.Asked.Transform || file.Transform {
+			return err
+		}
+		return macroConsentError{words.MacroConsent.With(macros, w.ID.Scope)}
+	}
+	return func(x template.Expansion) ([]byte, error) { return e.Expand(ctx, x) }
+}
+
+// macroConsentError means that a template has macros, and the user has not allowed CloudFormation to expand them.
+type macroConsentError struct{ words.Fact }
+
+func (e macroConsentError) Unwrap() error { return e.Fact }
+
+// TransformQuestion returns what to ask the user if a plan failed for lack of consent to expand macros.
+func TransformQuestion(err error) (question string, ok bool) {
+	lacking, ok := errors.AsType[macroConsentError](err)
+	return words.Fact{Code: words.MacroQuestion, Args: lacking.Args}.String(), ok
+}
+
+// AllowTransform saves the user's consent in reclaim.yaml.
+func (sl *Selector) AllowTransform() error {
+	file, err := sl.Project()
+	if err != nil || file.Transform {
+		return err
+	}
+	sl.Tell(words.ConsentSaved.With(cmp.Or(fileutil.Relative(file.Path), project.FileName)))
+	return file.AllowTransform()
+}

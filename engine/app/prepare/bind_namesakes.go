@@ -1,0 +1,63 @@
+package prepare
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.
+func (sl *Selector) warnOfNamesake(ctx context.Context, stack record.StackID) {
+	for _, id := range sl.StacksNamed(ctx, stack.Name) {
+		if id == stack {
+			continue
+		}
+		history, _ := sl.ledger.History(ctx, stack) // the plan reports an unreadable store
+		if state, _ := sl.Records(ctx, id); len(history.Runs) == 0 && len(state.Records)+len(state.Unreadable) > 0 {
+			sl.Tell(words.NewNamesake.With(stack, id, howToReach(id.Scope, stack.Scope)))
+			return
+		}
+	}
+}
+
+func howToReach(wanted, current resource.Scope) words.Fact {
+	switch {
+	case wanted.Endpoint == current.Endpoint:
+		return words.ReachByRegion.With()
+	case workspace.IsSimulated(wanted):
+		return words.ReachInSimulation.With(command.Flags(nil).Line("sim", "--state", "FILE"))
+	default:
+		return words.ReachByEndpoint.With()
+	}
+}
+
+// warnOfSameFile warns if a file's name starts a new stack although reclaim.yaml or the store has other stacks for that file.
+func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t *Target) {
+	if !t.namedByFile {
+		return
+	}
+	file, _ := sl.Project() // ResolveTarget has reported its problems
+	names := lists.Filter(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.File) })
+	ids, _ := sl.StackIDs(ctx) // the plan reports an unreadable store
+	for _, id := range ids {
+		if id.Name == stack.Name || id.Scope != stack.Scope || slices.Contains(names, id.Name) {
+			continue
+		}
+		if last, _ := sl.LastDeploy(ctx, id); last.Template == fileutil.Absolute(t.File) {
+			names = append(names, id.Name)
+		}
+	}
+	if len(names) == 0 {
+		return
+	}
+	if state, _ := sl.Records(ctx, stack); len(state.Records) == 0 {
+		sl.Tell(words.NewOfSameFile.With(stack.Name, workspace.ShortList(names)))
+	}
+}

@@ -1,0 +1,189 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// KeepParameters gives omitted parameters the values of a stack's last deploy, and returns that deploy's parameters.
+func (sl *Selector) KeepParameters(ctx context.Context, id record.StackID, t *Target) (value.Map, error) {
+	declared := t.Template.Parameters()
+	if !slices.ContainsFunc(declared, t.Params.MayKeep) {
+		return nil, nil
+	}
+	basis, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, id) })
+	if err != nil {
+		return nil, err
+	}
+	last, err := sl.decryptedParameters(ctx, id, basis.Parameters, basis)
+	t.Params.Keep(declared, last)
+	return last, err
+}
+
+// parameterKey limits a remembered value to one stack, so that no other gets its secret.
+type parameterKey struct{ stack, region, file, name string }
+
+func (sl *Selector) parameterKey(t *Target, name string) parameterKey {
+	return parameterKey{t.Name, cmp.Or(t.region, sl.Region, sl.Getenv("AWS_REGION")), fileutil.Absolute(t.File), name}
+}
+
+// ParameterError means that a plan needs a value that the user can be asked for.
+type ParameterError struct {
+	error
+	template.Parameter
+	key parameterKey
+}
+
+// Choices says which values the template allows, or is "". Those of a secret are secrets too.
+func (e ParameterError) Choices() string {
+	if e.NoEcho || len(e.AllowedValues) == 0 {
+		return ""
+	}
+	return "one of " + workspace.ShortList(e.AllowedValues)
+}
+
+// Unwrap returns the cause.
+func (e ParameterError) Unwrap() error { return e.error }
+
+// Stack names the stack that needs the value.
+func (e ParameterError) Stack() string { return e.key.stack }
+
+// AskFor returns the error that makes a UI ask for a parameter of a target.
+func (sl *Selector) AskFor(t *Target, p template.Parameter, why error) ParameterError {
+	return ParameterError{why, p, sl.parameterKey(t, p.Name)}
+}
+
+// Supply answers a ParameterError. The value stays in memory until the program ends.
+func (sl *Selector) Supply(e ParameterError, value string) { sl.supplied.Store(e.key, value) }
+
+// forgetParameter drops a mistyped secret, so that the next try asks for it.
+func (sl *Selector) forgetParameter(t *Target, name string) {
+	sl.supplied.Delete(sl.parameterKey(t, name))
+}
+
+// recallParameters remembers a UI's secrets, and fills in what it was given earlier.
+func (sl *Selector) recallParameters(t *Target) {
+	for _, p := range t.Template.Parameters() {
+		v, given := t.Params.Values[p.Name]
+		switch earlier, known := sl.supplied.Load(sl.parameterKey(t, p.Name)); {
+		case given && p.NoEcho && sl.StaysOpen:
+			sl.supplied.Store(sl.parameterKey(t, p.Name), v)
+		case known && t.Params.Omits(p.Name):
+			t.Params.Values[p.Name] = earlier.(string)
+			t.Params.Given = append(slices.Clip(t.Params.Given), p.Name+"="+t.Params.Values[p.Name]) // for suggested commands
+		}
+	}
+}
+
+// askable turns the lack of a parameter, or a supplied value that is refused, into a ParameterError.
+func (sl *Selector) askable(t *Target, err error) error {
+	if t.Template == nil {
+		return err
+	}
+	for _, p := range t.Template.Parameters() {
+		if sl.needsValue(t, p, err) {
+			return sl.AskFor(t, p, cmp.Or[error](err, words.SecretNeeded.With(p.Name)))
+		}
+	}
+	return err
+}
+
+// needsValue reports whether to ask the user for a parameter, after binding has ended with err.
+func (sl *Selector) needsValue(t *Target, p template.Parameter, err error) bool {
+	_, given := t.Params.Values[p.Name]
+	if err == nil { // a UI that plans again must not let a secret fall back to its default
+		return sl.StaysOpen && !given && t.planned[p.Name].HasSensitive()
+	}
+	if needed, ok := errors.AsType[params.SecretNeededError](err); ok && needed.Name == p.Name {
+		return true
+	}
+	problems, _ := errors.AsType[template.Problems](err)
+	refused := slices.ContainsFunc(problems, func(x template.Problem) bool { return strings.TrimPrefix(x.Where, "Parameters.") == p.Name })
+	_, answeredBefore := sl.supplied.Load(sl.parameterKey(t, p.Name))
+	missing := !given && !p.Default.IsSet()
+	return refused && (answeredBefore || missing)
+}
+
+// decryptedParameters returns parameters with the values that a basis keeps encrypted. One that the store's key cannot read stays a hash,
+// and must be given again like a NoEcho value.
+func (sl *Selector) decryptedParameters(ctx context.Context, id record.StackID, parameters value.Map, basis record.Basis) (value.Map, error) {
+	if len(basis.Encrypted) == 0 {
+		return parameters, nil
+	}
+	st, err := sl.Store()
+	if err != nil {
+		return nil, err
+	}
+	sealer, err := st.SealerOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	for name, encrypted := range basis.Encrypted {
+		if text, ok := sealer.Decrypt(encrypted); ok {
+			parameters = parameters.With(name, value.Of(text))
+		}
+	}
+	return parameters, nil
+}
+
+// BootstrapParameter is in every CDK template, and of no interest to its author.
+const BootstrapParameter = "BootstrapVersion"
+
+// Origins says where the value of each parameter came from.
+func (t *Target) Origins() map[string]plan.Origin {
+	origins := map[string]plan.Origin{}
+	for _, p := range t.Template.Parameters() {
+		if t.CDK == nil || p.Name != BootstrapParameter {
+			origins[p.Name] = t.originOf(p.Name)
+		}
+	}
+	return origins
+}
+
+func (t *Target) originOf(name string) plan.Origin {
+	set := &t.Params
+	_, hasValue := set.Values[name]
+	_, inherited := set.Inherited[name]
+	listed, isListed := set.Listed[name]
+	switch {
+	case !hasValue:
+		return plan.FromDefault
+	case slices.Contains(set.Kept, name):
+		return plan.FromLastDeploy
+	case inherited:
+		return cmp.Or(t.lastOrigins[name], plan.FromLastDeploy)
+	case slices.Contains(set.FromEnvironment, name):
+		return plan.FromEnvironment
+	case isListed && t.CDK != nil && t.CDK.Parameters[name] == listed:
+		return plan.FromCDKApp
+	case isListed && t.sam != nil && t.sam.Parameters[name] == listed:
+		return plan.FromSAMConfig
+	case isListed:
+		return plan.FromProject
+	}
+	return plan.FromCommandLine
+}
+
+// GivenParameterArgs repeats --parameters for a template that is not bound, without the values of the NoEcho ones.
+func (t *Target) GivenParameterArgs() []string {
+	secret := value.Map{}
+	for _, p := range t.Template.Parameters() {
+		if p.NoEcho {
+			secret[p.Name] = value.Of("").AsSensitive()
+		}
+	}
+	return t.Params.GivenArgs(secret, filepath.Clean)
+}

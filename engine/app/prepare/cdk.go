@@ -1,0 +1,296 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// cdkStacks runs an app or reads an assembly, and returns the stacks that match patterns in the order of their deploys.
+func (sl *Selector) cdkStacks(ctx context.Context, dir string, patterns []string, in command.Inputs, use Use) ([]*assembly.Stack, error) {
+	all, err := sl.Synthesize(ctx, dir, in, use)
+	if err != nil {
+		return nil, err
+	}
+	selected, err := all.Select(patterns)
+	if !in.Exclusively && !use.Alone {
+		selected = all.WithDependencies(selected)
+	}
+	notes := slices.Concat(all.Notes, sl.strayGuardsOfApp(ctx, all, use))
+	for _, s := range selected {
+		notes = append(notes, s.Notes...)
+		if use.Offline { // no plan follows, which would have them among its notes
+			notes = append(notes, s.Annotations...)
+		}
+	}
+	if !use.Offline && (err != nil || len(selected) == len(all.Stacks)) {
+		notes = append(notes, sl.removedStacks(ctx, all)...)
+	}
+	for _, note := range notes {
+		sl.Tell(note)
+	}
+	if err == nil && !use.NamesOnly {
+		err = all.Check(selected...)
+	}
+	return selected, err
+}
+
+// removedStacks names the stacks that were deployed from an assembly and have left it.
+func (sl *Selector) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Fact) {
+	ids, _ := sl.StackIDs(ctx) // the plan reports an unreadable store
+	for _, id := range ids {
+		if sl.IsDroppedFrom(ctx, all, id) {
+			notes = append(notes, words.StackRemoved.With(id.Name, sl.Line("destroy", sl.ShortName(ctx, id))))
+		}
+	}
+	return notes
+}
+
+// IsDroppedFrom reports whether a stack has left an assembly with resources that no other stack wants.
+func (sl *Selector) IsDroppedFrom(ctx context.Context, all *assembly.Assembly, id record.StackID) bool {
+	if all.Has(id.Name) {
+		return false
+	}
+	if last, _ := sl.LastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
+		return false
+	}
+	needed, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) { return ledger.StillNeeded(ctx, v, id, all), nil })
+	state, _ := sl.Records(ctx, id)
+	return len(state.Records) > 0 && !needed
+}
+
+// Synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
+func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
+	if !assembly.IsApp(dir) {
+		return sl.readAssembly(ctx, fileutil.Absolute(dir), in, use)
+	}
+	if i := slices.IndexFunc(in.Context, command.IsSecret); i >= 0 {
+		return nil, words.AppContextHidden.With(command.NameOf(in.Context[i]))
+	}
+	settings, err := sl.SettingsOf(fileutil.Absolute(dir))
+	if err := cmp.Or(err, sl.readsApp(dir, settings, in.Parameters)); err != nil {
+		return nil, err
+	}
+	output := &noteWriter{app: sl}
+	defer fmt.Fprintln(output) // ends an unfinished line
+	cdk := assembly.App{Dir: fileutil.Absolute(dir), Settings: settings, Context: in.Context, Profile: sl.Profile, Output: output}
+	if use.Offline {
+		cdk.Region = sl.offlineRegion(ctx, settings)
+		return sl.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
+	}
+	routes, err := sl.newCrossroads(settings, use.only)
+	if err != nil {
+		return nil, err
+	}
+	return routes.travel(ctx, func(caller *workspace.Destination) (*assembly.Assembly, error) { // The app is told its account.
+		cdk.Profile = cmp.Or(sl.Profile, caller.Profile)
+		cdk.Account = caller.Scope.Account
+		cdk.Region = caller.Scope.Region
+		cdk.Lookup = caller.Cloud.ContextValue
+		return sl.runApp(ctx, dir, &cdk, caller.Scope, use.early)
+	})
+}
+
+// readAssembly reads a finished assembly. As for cdk --app, the settings of the app that it lies in apply.
+func (sl *Selector) readAssembly(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
+	if len(in.Context) > 0 {
+		return nil, words.ContextOfAssembly.With()
+	}
+	all, err := assembly.Read(dir)
+	if err != nil || use.Offline {
+		return all, err
+	}
+	settings, err := sl.SettingsOf(dir)
+	if err == nil && settings != nil {
+		err = sl.routeAssembly(ctx, settings, all, use.only)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return all, nil
+}
+
+// noteWriter passes on what a CDK app prints, line by line.
+type noteWriter struct {
+	app  *Selector
+	rest string
+}
+
+func (w *noteWriter) Write(b []byte) (int, error) {
+	lines := strings.Split(w.rest+string(b), "\n")
+	for _, line := range lines[:len(lines)-1] {
+		if strings.TrimSpace(line) != "" {
+			w.app.PassOn(line)
+		}
+	}
+	w.rest = lines[len(lines)-1]
+	return len(b), nil
+}
+
+// resolveCDK points t at one stack of a CDK app, if the request means one.
+func (sl *Selector) resolveCDK(ctx context.Context, t *Target, r Request, file project.File) error {
+	t.CDK = r.CDK
+	if t.CDK == nil {
+		dir, patterns, ok := file.FindCDK(slices.DeleteFunc([]string{r.Target, r.Stack}, func(s string) bool { return s == "" }))
+		if !ok {
+			return nil
+		}
+		stacks, err := sl.cdkStacks(ctx, dir, patterns, command.Inputs{}, Use{Alone: true, NamesOnly: true})
+		if err != nil {
+			return err
+		}
+		if len(stacks) > 1 {
+			return words.SeveralStacks.With(workspace.ShortList(assembly.Paths(stacks[0].Assembly.Stacks)))
+		}
+		t.CDK = stacks[0]
+	}
+	t.File = fileutil.Relative(t.CDK.Template)
+	t.Name = t.CDK.Name
+	if !project.ValidStackName(t.Name) {
+		return words.AssemblyName.With(t.Name)
+	}
+	return nil
+}
+
+// joinAssembly checks the assembly that a template belongs to, if any. Saved plans and the store know only the template's path.
+func (t *Target) joinAssembly() (err error) {
+	if t.CDK == nil {
+		_, t.CDK, err = assembly.Owning(fileutil.Absolute(t.File))
+		if t.CDK == nil {
+			return err
+		}
+	}
+	listed := map[string]string{}
+	maps.Copy(listed, t.CDK.Parameters)
+	maps.Copy(listed, t.Params.Listed)
+	t.Params.Listed = listed
+	t.region = cmp.Or(t.CDK.Region, t.region)
+	return t.CDK.Assembly.Check(t.CDK)
+}
+
+// appRef says how to get a CDK stack's template again. It is nil for a plain template.
+func (t *Target) appRef(g *template.Graph) *plan.AppRef {
+	if t.CDK == nil {
+		return nil
+	}
+	all := t.CDK.Assembly
+	return &plan.AppRef{Dir: cmp.Or(all.AppDir, all.Dir), Stack: t.CDK.Path, HasNeeds: len(t.CDK.Needs) > 0,
+		Context: ledger.PrintableContext(all.Context, g.Conceals), Tags: t.appTags}
+}
+
+// rerunApp runs the app that wrote a change's template again, if there is one, and points t at its new output.
+func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, early *earlyReading) error {
+	ref := ledger.AppOf(c.Plan)
+	if ref == nil || !assembly.IsApp(ref.Dir) {
+		return nil
+	}
+	in := command.Inputs{Context: ref.Context}
+	if c.Target != nil && c.Target.CDK.Assembly.AppDir != "" { // it has the secrets
+		in.Context = c.Target.CDK.Assembly.Context
+	}
+	all, err := pl.selector.Synthesize(ctx, fileutil.Relative(ref.Dir), in, Use{early: early, only: c.Plan.Stack})
+	if err != nil {
+		return err
+	}
+	if i := slices.IndexFunc(all.Stacks, func(s *assembly.Stack) bool { return s.Template == t.File }); i >= 0 {
+		t.CDK = all.Stacks[i] // otherwise the plan reports that the stack has left the app
+	}
+	return nil
+}
+
+// blameUndeployed explains a missing export by the stacks that a CDK stack needs and that are not deployed from this store.
+func (sl *Selector) blameUndeployed(ctx context.Context, t *Target, err error) error {
+	problems, _ := errors.AsType[template.Problems](err)
+	for i := range problems {
+		if t.CDK == nil || problems[i].Kind != template.MissingOutsideValue {
+			continue
+		}
+		undeployed := lists.Filter(t.CDK.Needs, func(s *assembly.Stack) bool {
+			return !slices.ContainsFunc(sl.StacksNamed(ctx, s.Name), func(id record.StackID) bool {
+				last, _ := sl.LastDeploy(ctx, id) // the plan reports an unreadable store
+				return last.ID != ""
+			})
+		})
+		left := lists.Filter(undeployed, func(s *assembly.Stack) bool { return sl.IsLeftToCloudFormation(ctx, s.Name) })
+		undeployed = lists.Filter(undeployed, func(s *assembly.Stack) bool { return !slices.Contains(left, s) })
+		switch {
+		case len(undeployed) > 0:
+			problems[i].Hint = words.DeployFirst.With(workspace.ShortList(assembly.Paths(undeployed))).String()
+		case len(left) > 0:
+			problems[i].Hint = words.LeaveHasExporter.With(workspace.ShortList(assembly.Paths(left))).String()
+		}
+	}
+	return err
+}
+
+// checkCDKStack refuses the wrong account, and a template file that another run of the app has given to another stack.
+func (sl *Selector) checkCDKStack(ctx context.Context, w *workspace.Stack, t *Target) error {
+	if w.ID.Scope.IsLocal() {
+		return nil
+	}
+	last, err := sl.LastDeploy(ctx, w.ID)
+	if was := last.Basis.CDK.Stack; was != "" && last.Template == fileutil.Absolute(t.File) && was != t.CDKBasis().Stack {
+		return words.AssemblyMoved.With(t.File, was)
+	}
+	if err != nil || t.CDK == nil {
+		return err
+	}
+	return t.CDK.CheckScope(w.ID.Scope)
+}
+
+func (t *Target) cdkAnnotations() []words.Fact {
+	if t.CDK == nil {
+		return nil
+	}
+	return t.CDK.Annotations
+}
+
+func (t *Target) CDKBasis() record.CDK {
+	if t.CDK == nil {
+		return record.CDK{}
+	}
+	return record.CDK{Stack: t.CDK.Name, Rerun: t.CDK.Assembly.Repeatable()}
+}
+
+// appStacks returns record.Basis.AppStacks.
+func (t *Target) appStacks() []string {
+	if t.CDK == nil {
+		return nil
+	}
+	return lists.Map(t.CDK.Assembly.Stacks, func(s *assembly.Stack) string { return s.Name })
+}
+
+// hasBootstrapAssets goes by the names that cdk bootstrap gives its bucket and repository: cdk-QUALIFIER-….
+func (t *Target) hasBootstrapAssets() bool {
+	return t.CDK != nil && slices.ContainsFunc(t.CDK.Assets, func(a asset.Asset) bool { return strings.HasPrefix(a.Store, "cdk-") })
+}
+
+// warnOfCleanUp warns of cdk gc until a stack has been deployed with assets. That command takes an asset for unused if no template
+// of a CloudFormation stack names it: https://docs.aws.amazon.com/cdk/v2/guide/ref-cli-cmd-gc.html
+func (sl *Selector) warnOfCleanUp(ctx context.Context, id record.StackID, planned record.CDK) words.Facts {
+	if !planned.HasAssets {
+		return nil
+	}
+	if last, _ := sl.LastDeploy(ctx, id); last.Basis.CDK.HasAssets { // the plan reports an unreadable store
+		return nil
+	}
+	return words.Facts{words.AssetsCollectable.With()}
+}

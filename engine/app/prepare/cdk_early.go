@@ -1,0 +1,181 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// A CDK app takes seconds to say what its stacks are. Meanwhile the stacks of its last deploy are read, since the plan will probably
+// need those reads. That is only a guess, so nothing here reports an error: the plan meets the same one if it matters.
+
+// An earlyReading is what is read while an app runs. Nil reads nothing.
+type earlyReading struct {
+	patterns    []string // those that will select the stacks
+	exclusively bool
+	byName      sync.Map // stack name → *planner.EarlyReads
+}
+
+// newEarlyReading returns nil for a plan with --no-refresh or --only, since only the template says what that reads (S69).
+func (sl *Selector) newEarlyReading(patterns []string, exclusively bool, only []string) *earlyReading {
+	if sl.Asked.NoRefresh || len(only) > 0 {
+		return nil
+	}
+	return &earlyReading{patterns: patterns, exclusively: exclusively}
+}
+
+// take returns a stack's reads, or nil. They serve only its first plan, because a later one may follow the run of another stack.
+func (e *earlyReading) take(stack string) *planner.EarlyReads {
+	if e == nil {
+		return nil
+	}
+	stored, _ := e.byName.LoadAndDelete(stack)
+	reads, _ := stored.(*planner.EarlyReads)
+	return reads
+}
+
+// runApp synthesizes an app, and reads meanwhile. The reading ends with the app, so a wrong guess delays nothing, and no call outlives it.
+func (sl *Selector) runApp(ctx context.Context, dir string, cdk *assembly.App, caller resource.Scope, e *earlyReading) (*assembly.Assembly, error) {
+	file := filepath.Join(dir, "cdk.json")
+	if e == nil {
+		sl.Tell(words.AppRunning.With(file))
+		return cdk.Synthesize(ctx)
+	}
+	stacks := e.choose(sl.lastStacksOf(ctx, cdk, caller))
+	if len(stacks) == 0 {
+		sl.Tell(words.AppRunning.With(file))
+	} else {
+		sl.Tell(words.AppRunningAndReading.With(file, workspace.ShortList(lists.Map(stacks, func(s deployedStack) string { return s.path }))))
+		defer schedule.Describe(ctx, words.AppAndReading.With().String())()
+	}
+	readCtx, stop := context.WithCancel(ctx)
+	var reading sync.WaitGroup
+	reading.Go(func() { sl.readEarly(readCtx, stacks, e) })
+	all, err := cdk.Synthesize(ctx)
+	stop()
+	reading.Wait()
+	if err != nil {
+		return nil, err
+	}
+	return all, sl.CatchUpCopy(ctx)
+}
+
+// readEarly checks the account of each stack, with the stack's own profile, role and region, and then reads its objects.
+func (sl *Selector) readEarly(ctx context.Context, stacks []deployedStack, e *earlyReading) {
+	known := func(typ string) bool {
+		_, ok := sl.Types.Lookup(typ)
+		return ok
+	}
+	prepared := make([]*planner.EarlyReads, len(stacks))
+	var connecting sync.WaitGroup
+	for i, s := range stacks {
+		connecting.Go(func() {
+			w, err := sl.Connect(ctx, s.id)
+			if err == nil {
+				prepared[i], _ = planner.PrepareEarlyReads(ctx, sl.PlanEnv(w), s.id, known) // nil after an error
+			}
+			e.byName.Store(s.id.Name, prepared[i])
+		})
+	}
+	connecting.Wait()
+	prepared = lists.Filter(prepared, func(reads *planner.EarlyReads) bool { return reads != nil })
+	planner.ReadEarly(ctx, prepared, cmp.Or(sl.Parallel, plan.DefaultParallel))
+}
+
+// A deployedStack is a stack of a CDK app as its last deploy has left it.
+type deployedStack struct {
+	id   record.StackID
+	path string // in the app
+	last record.Execution
+}
+
+// choose guesses which of an app's stacks the plan will have. Their imports stand for the dependencies, which only the app knows.
+func (e *earlyReading) choose(all []deployedStack) []deployedStack {
+	chosen := map[string]bool{}
+	var add func(name string)
+	add = func(name string) {
+		i := slices.IndexFunc(all, func(s deployedStack) bool { return s.id.Name == name })
+		if i < 0 || chosen[name] {
+			return
+		}
+		chosen[name] = true
+		if e.exclusively {
+			return
+		}
+		for _, answer := range all[i].last.Basis.Answers {
+			add(answer.From)
+		}
+	}
+	for _, s := range all {
+		if assembly.Selects(e.patterns, s.id.Name, s.path) {
+			add(s.id.Name)
+		}
+	}
+	return lists.Filter(all, func(s deployedStack) bool { return chosen[s.id.Name] })
+}
+
+// lastStacksOf returns the deployed stacks that an app had at its newest deploy with the same context, one for each name.
+// Another context often means other stacks, such as those of another stage.
+func (sl *Selector) lastStacksOf(ctx context.Context, cdk *assembly.App, caller resource.Scope) []deployedStack {
+	found := sl.deployedFrom(ctx, cdk)
+	if len(found) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(found, func(x, y deployedStack) int { return y.last.Began.Compare(x.last.Began) })
+	inApp := found[0].last.Basis.AppStacks
+	byName := map[string]deployedStack{}
+	for _, s := range found {
+		_, seen := byName[s.id.Name]
+		if slices.Contains(inApp, s.id.Name) && (!seen || s.id.Scope == caller) { // A stack that names no region goes to the caller's.
+			byName[s.id.Name] = s
+		}
+	}
+	return lists.Map(lists.SortedKeys(byName), func(name string) deployedStack { return byName[name] })
+}
+
+// deployedFrom returns the stacks that were last deployed from an app's output and with its context.
+func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found []deployedStack) {
+	given := ledger.PrintableContext(cdk.Context, func(string) bool { return false })
+	for _, s := range sl.deployedFromFolder(ctx, cdk.Settings.OutputDir()) {
+		p, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) })
+		if p != nil && p.Template.App != nil && slices.Equal(p.Template.App.Context, given) {
+			s.path = p.Template.App.Stack
+			found = append(found, s)
+		}
+	}
+	return found
+}
+
+// deployedFromFolder returns the stacks that were last deployed from an app's output, in any checkout, without their paths.
+// It neither creates a store nor migrates one, because the app may still fail.
+func (sl *Selector) deployedFromFolder(ctx context.Context, outputDir string) (found []deployedStack) {
+	st, err := sl.StoreWith(workspace.StoreOptions{AsItIs: true})
+	if err != nil {
+		return nil
+	}
+	source := sl.SourceOf(ctx, &workspace.Stack{Store: st}, outputDir)
+	ids, _ := sl.StackIDs(ctx)
+	for _, id := range ids {
+		last, _ := sl.LastDeploy(ctx, id)
+		sameFolder := filepath.ToSlash(assembly.Root(last.Basis.Template)) == source.BesideStore
+		repository := last.Basis.Repository.Name // The projects of a team store can have the same folders.
+		sameProject := repository == "" || len(source.Names) == 0 || slices.Contains(source.Names, repository)
+		if last.Basis.CDK.Stack != "" && sameFolder && sameProject {
+			found = append(found, deployedStack{id: id, last: last})
+		}
+	}
+	return found
+}

@@ -1,0 +1,66 @@
+package prepare
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// A pipeline in a CDK app deploys its stacks through CloudFormation, which knows nothing of Reclaim's. So such a stack would exist twice,
+// and Reclaim's copy would pass none of the pipeline's approvals (S5).
+
+// checkPipeline refuses to create a stack that a pipeline deploys. It only warns if the stack has records, or if the user wants it all
+// the same. s is nil for a plain template.
+func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, s *assembly.Stack) (warnings words.Facts, err error) {
+	isCopy := s != nil && s.Name != id.Name // --stack has given it a name that the pipeline does not use.
+	if s == nil || isCopy || s.Pipeline() == nil {
+		return nil, nil
+	}
+	state, err := pl.Records(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := pl.Runs(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	isManaged := len(state.Records)+len(state.Unreadable) > 0 && !record.CustodyOf(runs).IsLeftToCloudFormation()
+	if !isManaged && !pl.Asked.IgnoreCloudFormation {
+		return nil, words.PipelineCreates.With(DeployedByPipeline(s)).AsRefusal()
+	}
+	return words.Facts{words.PipelineToo.With(DeployedByPipeline(s))}, nil
+}
+
+func DeployedByPipeline(s *assembly.Stack) words.Fact {
+	if s.Pipeline().Template == s.Template {
+		return words.PipelineUpdatesItself.With(s.Name)
+	}
+	return words.PipelineDeploys.With(s.Name, s.Pipeline().Path)
+}
+
+// StackOfKnownAssembly finds a stack in the assembly that its trial was begun from, or in the cdk.out of the current folder. It may be nil.
+func (pl *Planner) StackOfKnownAssembly(ctx context.Context, id record.StackID) *assembly.Stack {
+	dir := fileutil.Absolute(project.CDKOutput)
+	if last, _ := pl.LastDeploy(ctx, id); last.Basis.CDK.Stack != "" { // Opening the stack has read its runs.
+		dir = assembly.Root(last.Template)
+	}
+	all, err := assembly.Read(dir)
+	if err != nil {
+		return nil
+	}
+	return StackIn(all, id)
+}
+
+// StackIn returns the stack of an assembly that has an ID's name, account and region, or nil.
+func StackIn(all *assembly.Assembly, id record.StackID) *assembly.Stack {
+	i := slices.IndexFunc(all.Stacks, func(s *assembly.Stack) bool { return s.Name == id.Name && s.CheckScope(id.Scope) == nil })
+	if i < 0 {
+		return nil
+	}
+	return all.Stacks[i]
+}

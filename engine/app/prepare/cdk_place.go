@@ -1,0 +1,277 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A place is where an app is known to belong.
+type place struct {
+	stack           string // "" if --scope names it
+	account, region string
+	// reclaim.yaml can lead a stack there by a role or a region of its own, whatever the route.
+	anyAccount, anyRegion bool
+}
+
+func (p place) String() string { return p.account + "/" + p.region }
+
+func (p place) inAccountOf(d *workspace.Destination) bool {
+	return d.Err == nil && (p.anyAccount || p.account == d.Scope.Account)
+}
+
+func (p place) isAt(d *workspace.Destination) bool {
+	return p.inAccountOf(d) && (p.anyRegion || p.region == d.Scope.Region)
+}
+
+func reaches(d *workspace.Destination, places []place, test func(place, *workspace.Destination) bool) bool {
+	return slices.ContainsFunc(places, func(p place) bool { return test(p, d) })
+}
+
+// A crossroads chooses between the route of an app's settings and that of the shell.
+type crossroads struct {
+	app      *Selector
+	settings *assembly.Settings
+	file     project.File
+	// only is the stack whose plan is made again or deployed. It alone says where the app belongs, unless it is zero.
+	only record.StackID
+
+	bySettings, byShell *workspace.Destination // nil until needed
+}
+
+// newCrossroads first refuses the settings that would make cdk connect in another way.
+func (sl *Selector) newCrossroads(s *assembly.Settings, only record.StackID) (*crossroads, error) {
+	file, err := sl.Project()
+	if err != nil {
+		return nil, err
+	}
+	namedByCaller := cmp.Or(sl.Profile, sl.Role, sl.Scope, sl.Getenv("AWS_PROFILE")) != ""
+	accountIsNamed := namedByCaller || !only.IsZero()
+	for _, entry := range file.AppStacks {
+		accountIsNamed = accountIsNamed || cmp.Or(entry.Profile, entry.Role, entry.Scope()) != ""
+	}
+	if err := s.CheckConnection(sl.Getenv, accountIsNamed); err != nil {
+		return nil, workspace.BlockedBy(err)
+	}
+	return &crossroads{app: sl, settings: s, file: file, only: only}, nil
+}
+
+// offered is the part of the settings that no flag overrides.
+func (c *crossroads) offered() (r workspace.Route) {
+	if c.app.Profile == "" {
+		r.Profile = c.settings.Profile
+	}
+	if c.app.Region == "" {
+		r.Region = c.settings.Region
+	}
+	return r
+}
+
+// source names the files that offer the route.
+func (c *crossroads) source() string {
+	r := c.offered()
+	switch {
+	case r.Region == "":
+		return c.settings.From("profile")
+	case r.Profile == "":
+		return c.settings.From("region")
+	}
+	return c.settings.From("profile", "region")
+}
+
+// places returns where the app belongs, by the stacks that were deployed from its folder or have one of the names.
+// --scope narrows those down, and stands for them if it names none.
+func (c *crossroads) places(ctx context.Context, names []string) (known []place) {
+	sl := c.app
+	add := func(stack, scope string) {
+		listed := c.file.Entry(stack)
+		account, region, inAWS := strings.Cut(scope, "/")
+		region, _, _ = strings.Cut(region, "+") // an endpoint follows
+		isSelected := sl.Scope == "" || strings.Contains(sl.Scope, account+"/"+region)
+		if inAWS && isSelected && listed.Profile == "" {
+			hasOwnRole := listed.Role != "" && sl.Role == ""
+			hasOwnRegion := listed.Region != "" && sl.Region == ""
+			known = append(known, place{stack: stack, account: account, region: region, anyAccount: hasOwnRole, anyRegion: hasOwnRegion})
+		}
+	}
+	if !c.only.IsZero() {
+		add(c.only.Name, c.only.Scope.String())
+		return known
+	}
+	for _, id := range sl.stacksOfApp(ctx, c.settings.OutputDir(), names) {
+		add(id.Name, id.Scope.String())
+	}
+	for _, name := range names {
+		add(name, c.file.Entry(name).Scope())
+	}
+	if len(known) > 0 {
+		return known
+	}
+	for scope := range strings.SplitSeq(sl.Scope, ",") {
+		add("", scope)
+	}
+	ownsAccount := func(name string) bool { return c.file.Entry(name).Role+c.file.Entry(name).Profile != "" }
+	for i := range known {
+		known[i].anyAccount = len(names) > 0 && len(lists.Filter(names, ownsAccount)) == len(names)
+	}
+	return known
+}
+
+// choose returns the route that leads to the known places. If it is not sure, the regions of the app's stacks must confirm it.
+func (c *crossroads) choose(ctx context.Context, known []place) (d *workspace.Destination, isSure bool) {
+	if c.bySettings == nil {
+		c.bySettings = c.app.DestinationOf(ctx, c.offered(), "")
+	}
+	settings := c.bySettings
+	isElsewhere := func(p place) bool { return !p.isAt(settings) }
+	if c.offered() == (workspace.Route{}) || !slices.ContainsFunc(known, isElsewhere) {
+		return settings, true
+	}
+	if c.byShell == nil {
+		c.byShell = c.app.DestinationOf(ctx, workspace.Route{}, "")
+	}
+	shell := c.byShell
+	settingsArrive := reaches(settings, known, place.isAt)
+	shellArrives := reaches(shell, known, place.isAt)
+	switch {
+	case settings.Scope == shell.Scope: // The settings redirect nothing, or neither route works.
+		return settings, true
+	case settingsArrive:
+		return settings, !shellArrives
+	case shellArrives:
+		return shell, true
+	case reaches(settings, known, place.inAccountOf):
+		return settings, false
+	case settings.Err != nil, reaches(shell, known, place.inAccountOf):
+		return shell, false
+	}
+	return settings, false
+}
+
+// confirms reports whether a route leads the app's stacks to their known places, and leaves none behind that the shell would reach.
+// For example, an app in eu-west-1 often has one stack that names us-east-1.
+func (c *crossroads) confirms(d *workspace.Destination, known []place, all *assembly.Assembly) bool {
+	confirmed := false
+	for _, p := range known {
+		isMeant := func(s *assembly.Stack) bool { return p.stack == "" || p.stack == s.Name }
+		arrives := func(s *assembly.Stack) bool {
+			region := cmp.Or(c.app.Region, c.file.Entry(s.Name).Region, s.Region, d.Scope.Region)
+			return isMeant(s) && p.inAccountOf(d) && p.region == region
+		}
+		switch {
+		case slices.ContainsFunc(all.Stacks, arrives):
+			confirmed = true
+		case p.stack == "": // --scope may name more than is needed.
+		case slices.ContainsFunc(all.Stacks, isMeant), p.isAt(c.byShell):
+			return false
+		}
+	}
+	return confirmed
+}
+
+// travel gets an app's assembly by the right route, and keeps that route for its stacks.
+// Only the assembly has the names of the stacks, so the app runs again if they call for the other route.
+func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination) (*assembly.Assembly, error)) (*assembly.Assembly, error) {
+	var known []place
+	isOffered := c.offered() != workspace.Route{}
+	if isOffered {
+		known = c.places(ctx, lists.SortedKeys(c.file.AppStacks))
+	}
+	guess, _ := c.choose(ctx, known)
+	if guess.Err != nil && isOffered && len(known) == 0 { // An imported stack is known only by its name.
+		guess = c.app.DestinationOf(ctx, workspace.Route{}, "")
+	}
+	if guess.Err != nil {
+		return nil, c.failure(c.bySettings)
+	}
+	all, err := run(guess)
+	if err != nil {
+		return nil, err
+	}
+	if isOffered {
+		known = c.places(ctx, lists.Map(all.Stacks, func(s *assembly.Stack) string { return s.Name }))
+	}
+	d, isSure := c.choose(ctx, known)
+	if d.Err != nil {
+		return nil, c.failure(c.bySettings)
+	}
+	if d.Route != guess.Route {
+		all, err = run(d)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if !isSure && !c.confirms(d, known, all) {
+		belongs := slices.Compact(slices.Sorted(slices.Values(lists.Map(known, place.String))))
+		return nil, workspace.BlockedBy(words.SettingsUnclear.With(workspace.ShortList(belongs), c.offered(), c.source(), c.bySettings, c.byShell))
+	}
+	chosen := workspace.RouteChoice{Route: d.Route}
+	switch {
+	case !isOffered:
+	case d == c.bySettings:
+		chosen.Notes = words.Facts{words.SettingsFollowed.With(c.source(), d.Route)}
+	default:
+		chosen.Notes = words.Facts{words.SettingsPassedOver.With(c.source(), c.offered(), d)}
+	}
+	for _, s := range all.Stacks {
+		c.app.SetRoute(s.Name, chosen)
+	}
+	return all, nil
+}
+
+// failure says where the route came from that does not work.
+func (c *crossroads) failure(d *workspace.Destination) error {
+	if d.Route == (workspace.Route{}) {
+		return d.Err
+	}
+	return fmt.Errorf("%s: %w", words.SettingsFollowed.With(c.source(), d.Route).String(), d.Err)
+}
+
+// routeAssembly chooses the route for an assembly that is not made anew. It calls AWS only if the settings offer one.
+func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all *assembly.Assembly, only record.StackID) error {
+	c, err := sl.newCrossroads(s, only)
+	if err != nil || c.offered() == (workspace.Route{}) {
+		return err
+	}
+	_, err = c.travel(ctx, func(*workspace.Destination) (*assembly.Assembly, error) { return all, nil })
+	return err
+}
+
+// stacksOfApp returns the stacks in this cloud that were deployed from an output folder, or that have one of the names and resources.
+func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []string) []record.StackID {
+	// An older store is migrated here, since a stack that was overlooked would be created again elsewhere.
+	ids, _ := sl.StackIDs(ctx) // the plan reports an unreadable store
+	found := lists.Filter(ids, func(id record.StackID) bool {
+		if !slices.Contains(names, id.Name) {
+			return false
+		}
+		state, _ := sl.Records(ctx, id)
+		return len(state.Records) > 0
+	})
+	for _, s := range sl.deployedFromFolder(ctx, outputDir) {
+		found = append(found, s.id)
+	}
+	return lists.Filter(found, func(id record.StackID) bool { return !id.Scope.IsLocal() && sl.InThisCloud(id) })
+}
+
+// offlineRegion is what an app is told without an account: the region of its settings, unless it is deployed only elsewhere.
+func (sl *Selector) offlineRegion(ctx context.Context, s *assembly.Settings) string {
+	shell := cmp.Or(sl.Region, sl.Getenv("AWS_REGION"))
+	if sl.Region != "" || s.Region == "" {
+		return shell
+	}
+	regions := lists.Map(sl.stacksOfApp(ctx, s.OutputDir(), nil), func(id record.StackID) string { return id.Scope.Region })
+	if len(regions) > 0 && !slices.Contains(regions, s.Region) {
+		return shell
+	}
+	return s.Region
+}

@@ -1,0 +1,59 @@
+package prepare
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+)
+
+// relocatedPlan returns a saved plan with the paths of this checkout, if its template is no longer where it was planned.
+// The template is recognized by its content. The copy keeps the fingerprint, so it is for one run and must not be saved.
+func (sl *Selector) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
+	if hasPlannedTemplate(p) {
+		return p, nil
+	}
+	places := candidates(p)
+	if i := slices.IndexFunc(places, hasPlannedTemplate); i >= 0 {
+		return places[i], nil
+	}
+	for _, here := range places {
+		if _, err := os.Stat(here.Template.Path); err == nil {
+			return here, nil // and stale
+		}
+		// A checkout has the CDK app, but usually not its output. Only the user's own app is run, wherever the plan was made.
+		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && fileutil.IsInside(project.Root(fileutil.Absolute(".")), ref.Dir) {
+			_, err := sl.Synthesize(ctx, fileutil.Relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{only: p.Stack})
+			return here, err
+		}
+	}
+	return p, nil
+}
+
+func hasPlannedTemplate(p *plan.Plan) bool {
+	text, err := os.ReadFile(p.Template.Path)
+	return err == nil && fileutil.Digest(text) == p.Template.SHA256
+}
+
+// candidates moves a plan into the current folder and into the project's root, from each folder above its template, outermost first.
+func candidates(p *plan.Plan) (moved []*plan.Plan) {
+	wd := fileutil.Absolute(".")
+	innermost := filepath.Dir(p.Template.Path)
+	if ref := p.Template.App; ref != nil && fileutil.IsInside(ref.Dir, innermost) && ref.Dir != innermost {
+		innermost = ref.Dir
+	}
+	for theirs := innermost; theirs != filepath.Dir(theirs); theirs = filepath.Dir(theirs) {
+		for _, ours := range slices.Compact([]string{project.Root(wd), wd}) {
+			moved = append(moved, ledger.MovedPlan(p, theirs, ours))
+		}
+	}
+	slices.Reverse(moved)
+	return moved
+}

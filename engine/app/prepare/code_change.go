@@ -1,0 +1,73 @@
+package prepare
+
+import (
+	"context"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+)
+
+// A CodeHistory says what is behind the new code of one stack's plan, as far as this machine can tell. It serves only to show the plan,
+// and none of it is stored. It never downloads the deployed code.
+type CodeHistory struct {
+	Since   string   // the commit of the last deploy; "" if Commits is empty
+	Commits []string // from there to the checkout, the newest first. They need not touch the code.
+
+	change *Change
+}
+
+// CodeHistory reads the store, and asks git.
+func (pl *Planner) CodeHistory(ctx context.Context, c *Change) CodeHistory {
+	h := CodeHistory{change: c}
+	runs, _ := pl.Runs(ctx, c.Plan.Stack) // A plan file can be read without its store.
+	last := record.LastWholeDeploy(runs)
+	isFromCheckout := c.Stack != nil && c.Plan.Basis.AsOf == ""
+	commitHasLiveCode := last != nil && !last.Basis.Git.Dirty && isLastToSendCode(last, runs)
+	if !isFromCheckout || !commitHasLiveCode {
+		return h
+	}
+	h.Commits = project.CommitsSince(ctx, c.Plan.Template.Path, last.Basis.Git.Commit)
+	if len(h.Commits) > 0 {
+		h.Since = last.Basis.Git.Commit
+	}
+	return h
+}
+
+// isLastToSendCode reports whether all deployed code is that of a run's commit.
+func isLastToSendCode(run *record.Execution, runs []record.Execution) bool {
+	return run.Complete() && run.Basis.AsOf == "" && runs[len(runs)-1].ID == run.ID
+}
+
+// Files lists what differs between the archives with two keys, or nothing if that is not known.
+func (h CodeHistory) Files(ctx context.Context, oldKey, newKey string) []asset.FileChange {
+	w := h.change.Stack
+	if w == nil || w.Graph == nil {
+		return nil
+	}
+	i := slices.IndexFunc(w.Graph.Assets, func(a asset.Asset) bool { return a.Key == newKey && a.Zip && a.Path != "" })
+	if i < 0 {
+		return nil
+	}
+	folder := w.Graph.Assets[i].Path
+	if h.change.Plan.Template.App == nil {
+		return project.FilesSince(ctx, folder, h.Since)
+	}
+	// The CDK names an asset's folder after its key, and a synthesis leaves those of earlier ones.
+	oldFolder := filepath.Join(filepath.Dir(folder), "asset."+strings.TrimSuffix(path.Base(oldKey), ".zip"))
+	files, _ := asset.Compare(oldFolder, folder) // A fresh checkout lacks the old folder.
+	return files
+}
+
+// SiteOf returns the line of a CDK app that makes a resource. It is zero if the app has not said that.
+func (c *Change) SiteOf(id string) assembly.Site {
+	if c == nil || c.Target == nil || c.Target.CDK == nil {
+		return assembly.Site{}
+	}
+	return c.Target.CDK.SiteOf(id)
+}

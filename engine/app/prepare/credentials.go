@@ -1,0 +1,44 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// CredentialsWarning returns a warning if the credentials may expire before the approved items are done, or else "".
+// This is no error, because their source may renew them in time.
+func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals []plan.Approval) string {
+	w := c.Stack
+	if w == nil {
+		var err error
+		w, err = pl.OpenOffline(ctx, c.Plan.Stack)
+		if err != nil {
+			return "" // the run reports it
+		}
+	}
+	at, known := w.Cloud.Expires(ctx)
+	if !known {
+		return ""
+	}
+	listed := map[string]bool{} // Before the questions, an item has no grant yet.
+	for _, approval := range approvals {
+		listed[approval.ID] = true
+	}
+	part := c.Plan.Filter(func(it *plan.Item) bool { return listed[it.ID] })
+	left := max(0, at.Sub(pl.Now()))
+	span := plan.Estimate(part, pl.Types.Lookup, cmp.Or(pl.Parallel, plan.DefaultParallel))
+	expiry := words.CredentialsExpire.With(words.Stamp(at), words.Span(left))
+	switch {
+	case left < span.Least:
+		expiry = words.CredentialsTooShort.With(expiry, words.Span(span.Least))
+	case left < span.Most:
+		expiry = words.CredentialsMayBeShort.With(expiry, words.Span(span.Most))
+	case span.Most == 0 || left >= span.Most+time.Minute: // a prompt or a retry can take a minute
+		return ""
+	}
+	return words.CredentialsRenewal.With(expiry, w.Cloud.Renew()).String()
+}

@@ -1,0 +1,119 @@
+package prepare
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// StackOfApp returns false for a template that is in no app.
+func StackOfApp(t *Target, file project.File) (ledger.AppStack, bool) {
+	if t.CDK != nil {
+		return ledger.StackOfAssembly(t.CDK), true
+	}
+	s := ledger.StackOfProject(file, t.Name, t.File)
+	return s, file.Stacks[t.Name].Template == s.File
+}
+
+// A Renaming is a stack that seems to have another name now.
+type Renaming struct {
+	from, to string
+	IsUsed   bool // see AppStack.uses
+	hasData  bool
+	ids      []string // of the former stack's records
+	// Parameters are those that the former stack was deployed with, apart from defaults and secrets.
+	Parameters map[string]string
+}
+
+// Move is the value of --move that keeps its resources.
+func (r Renaming) Move() string { return move.WholeStack(r.from, r.to).String() }
+
+func (r Renaming) note() string {
+	return words.StackRenamed.With(r.from, r.to, command.Shell("--move", r.Move())).String()
+}
+
+// blocks reports whether one of the former stack's resources cannot be created again, because its name is taken.
+func (r Renaming) blocks(p *plan.Plan) bool {
+	return p.Any(func(it *plan.Item) bool { return it.Reason == verdict.ClaimedTwice && slices.Contains(r.ids, it.ID) })
+}
+
+// LikelyRenamings are those in which the new stack cannot be a second environment beside the former one.
+func (c *Change) LikelyRenamings() []Renaming {
+	return lists.Filter(c.Renamings, func(r Renaming) bool { return r.IsUsed || r.blocks(c.Plan) })
+}
+
+// findRenamings returns a stack's former names, apart from those that a pair names.
+func (pl *Planner) findRenamings(ctx context.Context, w *workspace.Stack, t *Target, pairs []move.Pair) (found []Renaming) {
+	file, _ := pl.Project() // the plan reports its problems
+	s, inApp := StackOfApp(t, file)
+	if !inApp {
+		return nil
+	}
+	_ = w.Store.Read(ctx, func(v record.View) error { // the plan reports an unreadable store
+		if runs, err := v.Executions(w.ID); record.LastWholeDeploy(runs) != nil || err != nil {
+			return err
+		}
+		ids, err := v.Stacks()
+		for _, old := range ids {
+			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
+			if old.Scope == w.ID.Scope && !named && s.Succeeds(ctx, v, old) {
+				deployed, _ := plan.LastParameters(v, old) // the plan shows what changes without them
+				records, _, _ := v.Records(old)            // succeeds has read them
+				found = append(found, Renaming{from: old.Name, to: s.Name, IsUsed: s.Uses(v, old), hasData: pl.hasAppData(records),
+					ids: lists.Map(records, func(r record.Record) string { return r.ID }), Parameters: params.Readable(deployed)})
+			}
+		}
+		return err
+	})
+	return found
+}
+
+func (pl *Planner) hasAppData(records []record.Record) bool {
+	return slices.ContainsFunc(records, func(r record.Record) bool {
+		schema, isKnown := pl.Types.Lookup(r.Type)
+		return isKnown && move.HoldsAppData(schema)
+	})
+}
+
+// RenameRefusal refuses to start a stack empty that was likely renamed and had data. It would be too late for the move then (S74).
+func (r *Rollout) RenameRefusal(c *Change) error {
+	if slices.Contains(r.Selection.Asked.Moves, plan.MoveNone) {
+		return nil
+	}
+	for _, renamed := range c.LikelyRenamings() {
+		if !renamed.hasData {
+			continue
+		}
+		why := words.RenamedStackHasNames
+		if renamed.IsUsed {
+			why = words.RenamedStackInUse
+		}
+		return workspace.BlockedBy(why.With(renamed.from, renamed.to, command.Shell("--move", renamed.Move())))
+	}
+	return nil
+}
+
+// findDropped sets r.Dropped. The user has heard of a CDK app's stacks already, when the others were selected.
+func (pl *Planner) findDropped(ctx context.Context, r *Rollout) {
+	r.Dropped = pl.unlistedStacks(ctx, r)
+	for _, note := range r.Dropped {
+		pl.Tell(note)
+	}
+	if len(r.Steps) == 0 {
+		return
+	}
+	if s := r.Steps[0].Request.CDK; s != nil && len(r.Steps) == len(s.Assembly.Stacks) {
+		r.Dropped = append(r.Dropped, pl.selector.removedStacks(ctx, s.Assembly)...)
+	}
+}

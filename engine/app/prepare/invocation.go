@@ -1,0 +1,220 @@
+package prepare
+
+import (
+	"cmp"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+)
+
+// InvocationOfTarget repeats a request for one template, in the same folder.
+func (sl *Selector) InvocationOfTarget(t *Target, w *workspace.Stack, takeOver map[string]string) command.Invocation {
+	inv := sl.ledger.Repeated(command.Deploy)
+	inv.Targets = t.typed
+	inv.Stack = t.typedStack
+	inv.Parameters = t.Params.GivenArgs(w.Graph.Parameters, filepath.Clean)
+	inv.Tags = t.TagArgs
+	inv.ConfigEnv = t.configEnv()
+	inv.Reset = t.Params.Reset
+	inv.TakeOver = ledger.TakeOverValues(takeOver)
+	inv.Transform = sl.Asked.Transform && len(t.Expansions) > 0
+	return inv
+}
+
+// invocationOfRequest repeats the request that a plan of a template was just made for.
+func (pl *Planner) invocationOfRequest(c *Change, moves []string) command.Invocation {
+	p := c.Plan
+	inv := pl.selector.InvocationOfTarget(c.Target, c.Stack, withoutRenamed(c.takeOver, p))
+	inv.Only = p.Selected
+	inv.Moves = moves
+	if ref := p.Template.App; ref != nil {
+		ledger.NameStackOfApp(&inv, ref, fileutil.Relative(ref.Dir))
+	}
+	if pl.selector.acceptsSource(p.Stack, p.Template.App) {
+		nameByFlag(&inv, p)
+	}
+	return inv
+}
+
+// nameByFlag names a plan's stack with --stack, which accepts its source.
+func nameByFlag(inv *command.Invocation, p *plan.Plan) {
+	if inv.Stack != "" {
+		return
+	}
+	if ref := p.Template.App; ref != nil {
+		inv.Stack = ref.Stack
+		inv.Targets = inv.Targets[:1] // the app's folder, which may have the stack's name
+		return
+	}
+	inv.Stack = p.Stack.Name
+	inv.Targets = slices.DeleteFunc(slices.Clone(inv.Targets), func(word string) bool { return word == inv.Stack })
+}
+
+// InvocationOfRollout repeats the request for an app, in the same folder. For a plan file it asks for new plans of the same stacks.
+func (pl *Planner) InvocationOfRollout(r *Rollout) command.Invocation {
+	inv := r.Selection.named()
+	plans := plansOf(r.Steps)
+	if r.Selection.File != "" {
+		inv = pl.nameSavedStacks(r)
+	}
+	typed := pl.ledger.Repeated(command.Deploy)
+	inv.Verb = command.Deploy
+	if len(plans) > 0 {
+		inv.Verb = string(plans[0].Verb)
+	}
+	inv.Run = typed.Run
+	inv.UndoUpdates = inv.UndoUpdates || inv.Verb == command.Rollback // No other rollback is of several stacks.
+	inv.IgnoreCloudFormation = typed.IgnoreCloudFormation
+	inv.IgnoreProtection = typed.IgnoreProtection
+	inv.NoRefresh = typed.NoRefresh
+	inv.Throwaway = cmp.Or(typed.Throwaway, inv.Throwaway)
+	inv.Transform = pl.Asked.Transform && slices.ContainsFunc(plans, func(p *plan.Plan) bool { return len(p.Template.Expansions) > 0 })
+	inv.Context = ledger.PrintableContext(inv.Context, r.conceals)
+	inv.Parameters = r.FlagValues(func(s *Step) []string { return s.Change.Plan.Template.Given })
+	inv.Reset = r.FlagValues(func(s *Step) []string { return r.LeftOf(s.Change.Plan).Template.Reset })
+	inv.TakeOver = r.FlagValues(func(s *Step) []string { return ledger.TakeOverValues(s.Change.TakeOversIn(r.LeftOf(s.Change.Plan))) })
+	inv.Only = r.FlagValues(func(s *Step) []string { return lists.Or(s.Request.Only, s.Change.Plan.Selected) })
+	return inv
+}
+
+// nameSavedStacks names the stacks of a plan file as their app does, with the moves and tags of their plans.
+func (pl *Planner) nameSavedStacks(r *Rollout) command.Invocation {
+	first := pl.ledger.InvocationOf(r.Steps[0].Saved)
+	var inv command.Invocation
+	inv.Context = first.Context
+	inv.Tags = first.Tags
+	if ledger.AppOf(r.Steps[0].Saved) != nil {
+		inv.Targets = []string{first.Targets[0]}
+	}
+	for _, s := range r.Steps {
+		inv.Targets = append(inv.Targets, s.Path)
+		for _, m := range s.Saved.Moves {
+			inv.Moves = append(inv.Moves, plan.Qualified(m.From.Stack, m.From.ID)+"="+plan.Qualified(m.To.Stack, m.To.ID))
+		}
+		if s.Saved.NothingElseMoved {
+			inv.Moves = append(inv.Moves, plan.MoveNone)
+		}
+	}
+	inv.Throwaway = throwawayPattern(r.Steps)
+	inv.Moves = slices.Compact(slices.Sorted(slices.Values(inv.Moves)))
+	return inv
+}
+
+// throwawayPattern matches the saved plans that declare their stacks throwaway, by what their names begin with. It is "" if they have
+// nothing in common, since '*' would declare every stack.
+func throwawayPattern(steps []*Step) string {
+	var names []string
+	for _, s := range steps {
+		if s.Saved.Basis.Throwaway {
+			names = append(names, s.Saved.Stack.Name)
+		}
+	}
+	if len(names) < 2 {
+		return strings.Join(names, "")
+	}
+	prefix := slices.Min(names)
+	for !strings.HasPrefix(slices.Max(names), prefix) {
+		prefix = prefix[:len(prefix)-1]
+	}
+	if prefix == "" {
+		return ""
+	}
+	return prefix + "*"
+}
+
+// conceals reports whether a text is a secret of one of the stacks.
+func (r *Rollout) conceals(text string) bool {
+	return slices.ContainsFunc(r.Planned(), func(s *Step) bool {
+		w := s.Change.Stack
+		return w != nil && w.Graph != nil && w.Graph.Conceals(text)
+	})
+}
+
+// FlagValues returns the values of a flag for all planned steps, with the step's name in each.
+func (r *Rollout) FlagValues(valuesOf func(*Step) []string) (values []string) {
+	for _, s := range r.Planned() {
+		for _, v := range valuesOf(s) {
+			values = append(values, plan.Qualified(s.Path, v))
+		}
+	}
+	return values
+}
+
+// Invocation repeats a change: with its whole app, as it was asked for, or else from its plan alone.
+func (pl *Planner) Invocation(c *Change) command.Invocation {
+	switch {
+	case c.Rollout != nil:
+		return pl.InvocationOfRollout(c.Rollout)
+	case c.Asked.Verb != "":
+		return c.Asked
+	}
+	return pl.ledger.InvocationOf(c.Plan)
+}
+
+// StoredRequest is what a run keeps of its invocation, for status. Where other stacks are concerned too, that names them all.
+// Otherwise it lacks the source, which the plan has for any checkout, and is nil unless the run is a deploy.
+func (pl *Planner) StoredRequest(c *Change) *command.Invocation {
+	inv := pl.Invocation(c)
+	switch {
+	case c.Plan.Verb == plan.VerbRollback: // Its run says all that is needed to resume it.
+	case c.Rollout != nil, MovesBetweenStacks(c.Plan):
+		inv.Targets = pl.selector.withAppFolder(inv)
+		inv.Region = cmp.Or(inv.Region, pl.Region, pl.ShellRegion()) // Whoever reads the status may have another shell.
+		return &inv
+	case c.Plan.Verb == plan.VerbDeploy:
+		rest := &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
+		rest.ConfigEnv = c.Plan.Template.ConfigEnv // The guards of that environment outlast the plan; see findOwnEnvs.
+		return rest
+	}
+	return nil
+}
+
+// withAppFolder returns the targets of an invocation. Those of a CDK app begin with its folder, also where that was not typed.
+func (sl *Selector) withAppFolder(inv command.Invocation) []string {
+	file, _ := sl.Project() // selecting has read it
+	dir, stacks, isCDK := file.FindCDK(inv.Targets)
+	namesNoApp := inv.AsOf != "" || (inv.Verb == command.Destroy && inv.Throwaway != "")
+	if !isCDK || namesNoApp {
+		return inv.Targets
+	}
+	return slices.Concat([]string{dir}, stacks)
+}
+
+// TakeOversIn returns the take-overs that a part of the change's plan needs. One may name an object that has turned out to be ours.
+func (c *Change) TakeOversIn(part *plan.Plan) map[string]string {
+	needed := part.TakeOvers()
+	for id, physical := range c.takeOver {
+		if it := part.Item(id, 0); it != nil && (it.Action == action.Reclaim || it.TakesBack) {
+			needed[id] = physical
+		}
+	}
+	return needed
+}
+
+// withoutRenamed drops the take-overs that cannot work while the old logical ID has its record.
+func withoutRenamed(takeOver map[string]string, p *plan.Plan) map[string]string {
+	takeOver = maps.Clone(takeOver)
+	maps.DeleteFunc(takeOver, func(id, _ string) bool {
+		it := p.Item(id, 0)
+		return it != nil && len(it.LooksMoved) > 0 && it.Action == action.Blocked
+	})
+	return takeOver
+}
+
+// ScopeArgs returns the --scope flag that a change needs when there is no terminal.
+func ScopeArgs(scope resource.Scope) []string {
+	if scope.IsLocal() {
+		return nil
+	}
+	return []string{"--scope", scope.String()}
+}

@@ -1,0 +1,208 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A reclaim.yaml is an app as a CDK app is. But it states neither what its stacks need nor which ones it once had, so the templates and
+// the store must tell.
+
+// withExporters selects the stacks of a rollout again, with the undeployed ones of their reclaim.yaml that have the values which they
+// lack. It returns nil if there are none. Only a plan can tell that a value is lacking, because CloudFormation may have it.
+func (pl *Planner) withExporters(ctx context.Context, r *Rollout) (*Selection, error) {
+	file, _ := pl.Project() // the plans have reported its problems
+	inv := r.Selection.Asked
+	if !namesListedStacks(inv, file) {
+		return nil, nil
+	}
+	var brought []string
+	for _, s := range lists.Filter(r.Steps, func(s *Step) bool { return LacksValue(s.Err) }) {
+		importer := cmp.Or(s.Name, s.Request.Target)
+		undeployed, behind := pl.lackingExporters(ctx, file, s)
+		s.Err = errors.Join(s.Err, pl.checkExportersAsked(inv, importer, behind))
+		for _, exporter := range undeployed {
+			if !slices.Contains(inv.Targets, exporter) && !slices.Contains(brought, exporter) {
+				pl.Tell(words.StacksBrought.With(exporter, importer))
+				brought = append(brought, exporter)
+			}
+		}
+	}
+	if len(brought) == 0 {
+		return nil, nil
+	}
+	inv.Targets = slices.Concat(brought, inv.Targets)
+	return pl.selector.Select(ctx, inv, Use{})
+}
+
+// checkExportersAsked only names deployed stacks, since their templates may have edits that nobody has asked to release.
+func (pl *Planner) checkExportersAsked(inv command.Invocation, importer string, exporters []string) error {
+	outside := lists.Filter(lists.Unique(exporters), func(stack string) bool { return !slices.Contains(inv.Targets, stack) })
+	if len(outside) == 0 {
+		return nil
+	}
+	planning := command.Invocation{Verb: command.Plan, Targets: outside}
+	return words.ExporterBehind.With(importer, workspace.ShortList(outside), pl.Command(planning))
+}
+
+// namesListedStacks reports whether an invocation names stacks of a reclaim.yaml, with no flag that is meant for those alone.
+func namesListedStacks(inv command.Invocation, file project.File) bool {
+	isUnlisted := func(name string) bool { return file.Stacks[name].Name == "" }
+	isLimited := inv.Stack+inv.AsOf+inv.ConfigEnv+inv.Throwaway != "" || len(inv.Only) > 0 || inv.Verb == command.Watch
+	return len(inv.Targets) > 0 && !slices.ContainsFunc(inv.Targets, isUnlisted) && !isLimited
+}
+
+// lackingExporters returns the listed stacks that would give a step its values, but are not deployed, or not with that output.
+func (pl *Planner) lackingExporters(ctx context.Context, file project.File, s *Step) (undeployed, behind []string) {
+	for _, lack := range pl.lackedOutputs(ctx, file, s) {
+		use := state.Use{Lookup: lack.lookup}
+		_, hasOutput := use.In(record.LastOutputs(lack.runs))
+		switch {
+		case record.CustodyOf(lack.runs).IsLeftToCloudFormation(): // Its deploy would be refused.
+		case record.CompleteBefore(lack.runs, len(lack.runs)) < 0:
+			undeployed = append(undeployed, lack.exporter.Name)
+		case !hasOutput:
+			behind = append(behind, lack.exporter.Name)
+		}
+	}
+	return undeployed, behind
+}
+
+// hintAtLeftExporters replaces the advice to deploy a listed exporter, if that was left to CloudFormation.
+func (pl *Planner) hintAtLeftExporters(ctx context.Context, s *Step) {
+	problems, hasProblems := errors.AsType[template.Problems](s.Err)
+	if !hasProblems {
+		return
+	}
+	file, _ := pl.Project() // the plan has reported its problems
+	for _, lack := range pl.lackedOutputs(ctx, file, s) {
+		for i := range problems {
+			if problems[i].Lookup == lack.lookup && record.CustodyOf(lack.runs).IsLeftToCloudFormation() {
+				problems[i].Hint = words.LeaveHasExporter.With(lack.exporter.Name).String()
+			}
+		}
+	}
+}
+
+// A lackedOutput is a value that a plan has not found, and that the template of a listed stack has.
+type lackedOutput struct {
+	lookup   resource.Lookup
+	exporter record.StackID
+	runs     []record.Execution // of the exporter
+}
+
+// mayLack reports whether planning may have failed for want of a lookup's value. A partly read template does not say which it lacks.
+func mayLack(err error, q resource.Lookup) bool {
+	problems, hasProblems := errors.AsType[template.Problems](err)
+	return !hasProblems || slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Lookup == q })
+}
+
+// lackedOutputs passes over a lookup that several stacks would answer, since those are environments, and a guess could deploy the wrong one.
+func (pl *Planner) lackedOutputs(ctx context.Context, file project.File, s *Step) (lacked []lackedOutput) {
+	importer := cmp.Or(s.Name, s.Request.Target)
+	if !LacksValue(s.Err) || file.Stacks[importer].Name == "" {
+		return nil
+	}
+	_, own, err := pl.Locate(ctx, importer, "", pl.Types.AnyCloudType())
+	if err != nil { // the plan reports it
+		return nil
+	}
+	var lookups []resource.Lookup
+	offers := map[resource.Lookup][]string{}
+	for _, t := range listedTargets(file) {
+		g := pl.selector.bindLoosely(t, own.Scope)
+		switch {
+		case g == nil, file.Stacks[t.Name].CheckScope(own.Scope) != nil:
+		case t.Name == importer:
+			lookups = g.Lookups
+		default:
+			for _, q := range lookupsAnsweredBy(t.Name, g) {
+				offers[q] = append(offers[q], t.Name)
+			}
+		}
+	}
+	for _, q := range lookups {
+		if len(offers[q]) != 1 || !mayLack(s.Err, q) {
+			continue
+		}
+		exporter := record.StackID{Name: offers[q][0], Scope: own.Scope}
+		runs, err := pl.Runs(ctx, exporter)
+		if err == nil { // "state check" reports what cannot be read
+			lacked = append(lacked, lackedOutput{lookup: q, exporter: exporter, runs: runs})
+		}
+	}
+	return lacked
+}
+
+// bindLoosely binds a template without its lookups, and with the parameters that the file gives. It returns nil for a broken one.
+func (sl *Selector) bindLoosely(t *Target, scope resource.Scope) *template.Graph {
+	if sl.LoadTemplate(t) != nil {
+		return nil
+	}
+	in := sl.Binding(t, scope)
+	in.MayLackParameters = true
+	g, err := t.Template.Bind(in)
+	if err != nil {
+		return nil
+	}
+	return g
+}
+
+func lookupsAnsweredBy(stack string, g *template.Graph) (lookups []resource.Lookup) {
+	outputs, _ := g.ResolveOutputs(nil) // that stack's own plan reports its problems
+	for _, o := range outputs {
+		lookups = append(lookups, resource.Lookup{Kind: resource.LookupOutput, Name: stack, Output: o.Name})
+		if o.Export != "" {
+			lookups = append(lookups, resource.Lookup{Kind: resource.LookupExport, Name: o.Export})
+		}
+	}
+	return lookups
+}
+
+// appStacks returns record.Basis.AppStacks.
+func (sl *Selector) appStacks(t *Target) []string {
+	file, _ := sl.Project() // the plan reports its problems
+	if _, inApp := StackOfApp(t, file); inApp && t.CDK == nil {
+		return file.Names()
+	}
+	return t.appStacks()
+}
+
+// unlistedStacks names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
+func (pl *Planner) unlistedStacks(ctx context.Context, r *Rollout) (notes []words.Fact) {
+	file, _ := pl.Project() // the plans have reported its problems
+	isPlanned := func(name string) bool {
+		return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.Name == name })
+	}
+	if len(file.Stacks) == 0 || len(lists.Filter(file.Names(), isPlanned)) < len(file.Stacks) {
+		return nil
+	}
+	ids, _ := pl.StackIDs(ctx) // the plans have reported an unreadable store
+	for _, id := range ids {
+		if pl.selector.IsUnlisted(ctx, id) {
+			notes = append(notes, words.StackRemoved.With(id.Name, pl.Line("destroy", pl.ShortName(ctx, id))))
+		}
+	}
+	return notes
+}
+
+// IsUnlisted is IsDroppedFrom for a reclaim.yaml.
+func (sl *Selector) IsUnlisted(ctx context.Context, id record.StackID) bool {
+	unlisted, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) { // the plans have reported an unreadable store
+		_, isObsolete := sl.ledger.HasLeftList(ctx, v, id)
+		return isObsolete, nil
+	})
+	return unlisted
+}

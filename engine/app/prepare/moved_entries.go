@@ -1,0 +1,51 @@
+package prepare
+
+import (
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// maxEntryNotes limits the notes about entries under moved:, of which a generated file may have thousands.
+const maxEntryNotes = 20
+
+// checkMovedTargets warns, once, of the entries under moved: that lead to no resource of the target's app. They are no error,
+// because a later release may have dropped the resource.
+func (sl *Selector) checkMovedTargets(own *Target) {
+	sl.movedChecked.Do(func() {
+		file, _ := sl.Project() // resolving the target has reported its problems
+		request, err := move.ParseRequest(nil, file.Moved)
+		if err != nil || len(request.Pairs) == 0 {
+			return
+		}
+		targets := []*Target{own}
+		if own.CDK != nil {
+			targets = assemblyTargets(own.CDK.Assembly)
+		} else if file.Stacks[own.Name].Template == fileutil.Absolute(own.File) {
+			targets = listedTargets(file)
+		}
+		problems := move.CheckTargets(request.Pairs, sl.offlineStacks(targets))
+		for _, problem := range problems[:min(len(problems), maxEntryNotes)] {
+			sl.Tell(problem)
+		}
+		if len(problems) > maxEntryNotes {
+			sl.Tell(words.MoreEntries.With(len(problems) - maxEntryNotes))
+		}
+	})
+}
+
+// offlineStacks binds templates without an account. One that has problems gets no graph, and its own validation reports them.
+func (sl *Selector) offlineStacks(targets []*Target) (stacks []move.Stack) {
+	for _, t := range targets {
+		s := move.Stack{ID: record.StackID{Name: t.Name}}
+		if t.CDK != nil {
+			s.Path = t.CDK.Path
+		}
+		if g, err := sl.BindOffline(t); err == nil {
+			s.Graph = g
+		}
+		stacks = append(stacks, s)
+	}
+	return stacks
+}

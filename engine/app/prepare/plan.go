@@ -1,0 +1,404 @@
+package prepare
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/decide"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/release"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A Request is one stack's share of an invocation.
+type Request struct {
+	command.Invocation
+	Target  string          // a template file or a stack in reclaim.yaml; "" means the only one there is
+	CDK     *assembly.Stack // in place of target and Stack
+	earlier plan.Earlier    // plans of the stacks that will be deployed first
+	early   *earlyReading   // of the run of that app; may be nil
+	others  []string        // the stacks that are deployed together with it
+	inApp   bool            // it is one of several stacks, which were named together
+}
+
+func requestFor(target, stack string) Request {
+	r := Request{Target: target}
+	r.Stack = stack
+	return r
+}
+
+// deploys reports whether the plan is to run at once. Then a lock refuses it, and --only may name what an earlier run has removed,
+// so that the same command works again (S63).
+func deploys(inv command.Invocation) bool {
+	return inv.Verb == command.Deploy || inv.Verb == command.Watch
+}
+
+// planDeploy plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
+func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
+	if r.AsOf != "" {
+		return pl.planAsOf(ctx, r)
+	}
+	t, err := pl.selector.ResolveTarget(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	early := r.early.take(t.Name)
+	w, err := pl.selector.OpenTemplate(ctx, t)
+	if err == nil && deploys(r.Invocation) {
+		err = pl.CheckUnlocked(ctx, w.ID)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if t.CDK == nil { // The run of a CDK app has warned already.
+		pl.selector.warnOfStrayGuards(ctx, w.ID)
+	}
+	pl.selector.warnOfIdleTypes(w.ID.Name, w.Graph)
+	pl.selector.warnOfIdleSigning(t, w.Graph)
+	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	if err != nil {
+		return nil, err
+	}
+	if err := pl.selector.checkMayDeployUnsaved(t, r, pl.selector.InvocationOfTarget(t, w, takeOver)); err != nil {
+		return nil, err
+	}
+	if deploys(r.Invocation) {
+		r.Only = pl.withoutRemoved(ctx, w, r.Only)
+	}
+	t.Params.GiveExported(w.Graph.Conceals)
+	c, err := pl.planTemplate(ctx, w, t, r.Moves, planner.Options{
+		Adopt:    takeOver,
+		Template: plan.TemplateRef{Given: t.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute), Kept: t.Params.Kept, Reset: r.Reset},
+		Selected: r.Only,
+		Early:    early,
+		Others:   r.others,
+	})
+	if c != nil {
+		c.Asked = pl.invocationOfRequest(c, r.Moves)
+	}
+	if err == nil && deploys(r.Invocation) {
+		if err := pl.checkMovesUnlocked(ctx, c.Plan); err != nil {
+			return nil, err
+		}
+	}
+	return c, err
+}
+
+// withoutRemoved drops the names of what a stack once had, and neither it nor its template has now.
+func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only []string) []string {
+	return lists.Filter(only, func(name string) bool {
+		return w.Graph.Resource(name) != nil || Knows(plan.TemplateNames(w.Graph), name) || !Knows(pl.ledger.RemovedNames(ctx, w.ID), name)
+	})
+}
+
+// planTemplate plans a bound template, and saves the plan. It completes o with all that the target and the workspace know.
+func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Target, moves []string, o planner.Options) (*Change, error) {
+	request, err := pl.MoveRequest(moves)
+	if err != nil {
+		return nil, err
+	}
+	ofPipeline, err := pl.checkPipeline(ctx, w.ID, t.CDK)
+	if err != nil {
+		return nil, err
+	}
+	c := &Change{Stack: w, Target: t, params: t.Params.Values, takeOver: o.Adopt}
+	outdated, err := workspace.MissingRuns(ctx, w.Store, w.ID)
+	if err != nil {
+		return nil, err
+	}
+	if outdated != nil {
+		o.Notes = []string{outdated.String()}
+	}
+	if _, err := pl.selector.Waits(); err != nil { // so that a typo shows before the approval
+		return nil, err
+	}
+	unmatched, err := w.Ignores.Check(w.Graph)
+	if err != nil {
+		return nil, err
+	}
+	o.Notes = append(o.Notes, unmatched...)
+	pl.selector.addThrowawayOptions(&o, w.ID)
+	if !o.Throwaway {
+		c.Renamings = pl.findRenamings(ctx, w, t, request.Pairs)
+	}
+	renamed := lists.Map(c.Renamings, Renaming.note)
+	o.Notes = append(o.Notes, renamed...)
+	if len(o.Selected) > 0 {
+		o.Notes = append(o.Notes, words.PlanOnlySome.With(workspace.ShortList(o.Selected)).String())
+	}
+	o.Set = slices.Collect(maps.Keys(t.Params.Values))
+	o.Template.Listed = append(o.Template.Listed, t.Params.ListedArgs(w.Graph.Parameters)...)
+	o.Notes = append(o.Notes, leftOutNotes(w)...)
+	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return pl.planAssets(ctx, c, p) }
+	o.NoRefresh = pl.Asked.NoRefresh
+	o.Template.Expansions = t.Expansions
+	o.CDK = t.CDKBasis()
+	w.Guards = t.CDKGuards()
+	o.AppStacks = pl.selector.appStacks(t)
+	o.Template.App = t.appRef(w.Graph)
+	o.Source = pl.selector.SourceOf(ctx, w, w.Graph.Path)
+	o.Source.Accepted = pl.selector.acceptsSource(w.ID, o.Template.App)
+	o.Template.Origins = t.Origins()
+	o.Template.ConfigEnv = t.configEnv()
+	o.Template.Tags = t.TagArgs
+	o.Tags = t.StoredTags()
+	o.CDK.HasAssets = t.hasBootstrapAssets()
+	for _, note := range slices.Concat(t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), pl.selector.warnOfCleanUp(ctx, w.ID, o.CDK)) {
+		o.Notes = append(o.Notes, note.String())
+	}
+	pl.addCloudFormationOptions(&o, w)
+	if err := pl.makePlan(ctx, c, t, moves, o); err != nil {
+		for _, note := range renamed { // The former stack may be why, as when it has the exports.
+			pl.PassOn(note)
+		}
+		return nil, err
+	}
+	return c, pl.save(ctx, c)
+}
+
+// addCloudFormationOptions lets a plan ask what CloudFormation has, so that it creates no second copy (S5).
+func (pl *Planner) addCloudFormationOptions(o *planner.Options, w *workspace.Stack) {
+	if !pl.Asked.IgnoreCloudFormation {
+		o.InCloudFormation = w.Cloud.InCloudFormation
+		o.CloudFormation = w.Cloud.CloudFormation
+	}
+}
+
+// makePlan gives a change its plan.
+func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []string, o planner.Options) error {
+	w := c.Stack
+	c.OnlySaved = t.deploysOnlySaved()
+	c.PlanWith = func(ctx context.Context, v Variation) (*plan.Plan, error) {
+		o := o
+		if len(v.TakeOver) > 0 {
+			o.Adopt = maps.Clone(v.TakeOver)
+			maps.Copy(o.Adopt, c.takeOver)
+		}
+		w, err := pl.stackAfter(ctx, c, v.Earlier)
+		if err != nil {
+			return nil, err
+		}
+		if err := pl.addMoveOptions(&o, w, t, v.Moves); err != nil {
+			return nil, err
+		}
+		p, err := planner.Make(ctx, pl.PlanEnv(w), w.Graph, w.ID, o)
+		if err != nil {
+			return nil, fmt.Errorf("plan %s: %w", w.ID, err)
+		}
+		return p, nil
+	}
+	var err error
+	c.Plan, err = c.PlanWith(ctx, Variation{Moves: moves})
+	o.Uploads = nil // Further plans only serve the advice, and may be made while other stacks run.
+	o.Early = nil
+	if err == nil {
+		_, err = c.Plan.Select(nil)
+	}
+	if err == nil {
+		err = pl.selector.checkPlanLacksNoGuard(c.Plan)
+	}
+	if err == nil {
+		c.Impacts, err = planner.Impacts(ctx, w.Store, c.Plan)
+	}
+	if err != nil {
+		return err
+	}
+	runs, err := pl.Runs(ctx, c.Plan.Stack)
+	c.storedOutputs = record.LastOutputs(runs)
+	c.OnlyOutputs = ledger.ChangesOnlyOutputs(c.Plan, runs)
+	return err
+}
+
+// stackAfter returns a change's workspace with the imports that some other plans would leave.
+func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earlier) (_ *workspace.Stack, err error) {
+	if len(earlier) == 0 || !slices.ContainsFunc(c.Plan.Basis.Answers, resource.Answered.IsFromStack) {
+		return c.Stack, nil
+	}
+	w := *c.Stack
+	w.Earlier = earlier
+	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(&w), c.Target.Template, pl.bindingAgain(ctx, c), w.ID, nil)
+	return &w, err
+}
+
+// bindingAgain is for another graph of a planned change. No macro runs again.
+func (pl *Planner) bindingAgain(ctx context.Context, c *Change) template.Binding {
+	t := *c.Target
+	t.Basis = &c.Plan.Basis
+	in := pl.selector.Binding(&t, c.Stack.ID.Scope)
+	in.Expand = pl.selector.expand(ctx, c.Stack, &t)
+	return in
+}
+
+func (pl *Planner) save(ctx context.Context, c *Change) error {
+	if pl.StoreAwaitsUpgrade() {
+		return nil
+	}
+	if err := plan.Save(ctx, c.Stack.Store, c.Plan); err != nil {
+		return fmt.Errorf("save the plan: %w", err)
+	}
+	return nil
+}
+
+// replan makes a change again, from its own template file and parameters. A deploy also gets more take-overs and moves.
+func (pl *Planner) replan(ctx context.Context, c *Change, more command.Once) (*Change, error) {
+	switch p := c.Plan; {
+	case len(p.Removes) > 0:
+		return pl.PlanRemoval(ctx, p.Stack, p.Removes...)
+	case p.Verb == plan.VerbDestroy:
+		return pl.planDestroy(ctx, p.Stack, nil)
+	case p.Verb == plan.VerbRollback:
+		var r Request
+		r.Targets = []string{p.RolledBackRun}
+		r.UndoUpdates = p.HasTemplate()
+		return pl.planRollbackOf(ctx, p.Stack, r)
+	case p.Basis.AsOf != "":
+		return pl.replanAsOf(ctx, c, more)
+	}
+	return pl.replanDeploy(ctx, c, more)
+}
+
+// replanDeploy makes a deploy's plan again, with more take-overs and moves.
+func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Once) (*Change, error) {
+	p := c.Plan
+	set := p.SetParameters()
+	early := pl.selector.newEarlyReading([]string{p.Stack.Name}, true, p.Selected)
+	if ledger.AppOf(p) != nil && workspace.SharedCloudsOf(ctx) == nil { // The app, the early reads and the plan need only one connection.
+		ctx = workspace.NewSharedClouds().Attach(ctx)
+	}
+	t, err := pl.targetOfPlan(ctx, p, set)
+	if err == nil {
+		err = pl.rerunApp(ctx, t, c, early)
+	}
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(t.Params.Inherited, c.params)
+	t.lastOrigins = p.Template.Origins
+	ref := t.relist(p.Template)
+	w, err := pl.selector.OpenTemplate(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	if w.ID != p.Stack {
+		return nil, workspace.WrongScope(p.Stack, w.ID.Scope)
+	}
+	for _, name := range t.planned.Keys() {
+		if now := w.Graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.Sealer.Seal(now)) {
+			pl.selector.forgetParameter(t, name)
+			return nil, words.LastPlanSecretDiffers.With(name, pl.ledger.PlanCommand(p))
+		}
+	}
+	takeOver, err := workspace.Assignments("--take-over", append(ledger.TakeOverValues(p.TakeOvers()), more.TakeOver...))
+	if err != nil {
+		return nil, err
+	}
+	return pl.planTemplate(ctx, w, t, append(p.MoveValues(), more.Moves...), planner.Options{
+		Adopt:     takeOver,
+		Template:  plan.TemplateRef{Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept, Reset: ref.Reset},
+		Selected:  p.Selected,
+		Throwaway: p.Basis.Throwaway,
+		Early:     early.take(p.Stack.Name),
+	})
+}
+
+// relist drops the parameters that an earlier plan took from reclaim.yaml or samconfig.toml, which may have been edited since.
+func (t *Target) relist(ref plan.TemplateRef) plan.TemplateRef {
+	if len(t.Params.Listed) == 0 && t.sam == nil { // then omitted parameters keep their values
+		return ref
+	}
+	for _, arg := range ref.Listed {
+		name, _, _ := strings.Cut(arg, "=")
+		delete(t.Params.Inherited, name)
+		t.planned = t.planned.Without(name)
+	}
+	ref.Listed = nil
+	return ref
+}
+
+// PlanStack plans a stack with the template and parameters of its last deploy, or of its last plan if it was never deployed.
+func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, error) {
+	status, err := pl.ledger.Status(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	last, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (*plan.Plan, error) {
+		if status.Template == "" {
+			return plan.Last(v, id)
+		}
+		if p, err := plan.Load(v, status.Fingerprint); p != nil || err != nil {
+			if p != nil && p.Basis.AsOf != "" {
+				p.Template.Given = release.GivenAtDeploy(v, id)
+			}
+			return ledger.AsItRan(p, status.Template), err
+		}
+		basis, err := plan.LastBasis(v, id)
+		set := basis.Parameters
+		return &plan.Plan{Stack: id, Verb: plan.VerbDeploy, Basis: basis,
+			Template: plan.TemplateRef{Path: status.Template, Parameters: set, Kept: set.Keys()}}, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	if last == nil || !last.HasTemplate() {
+		return nil, words.NoKnownTemplate.With(pl.Line("plan", "FILE", "--stack", id.Name))
+	}
+	last.Selected = nil
+	last.UseFiles()
+	last.Moves = nil
+	return pl.replan(ctx, &Change{Plan: pl.ledger.InThisCheckout(last)}, command.Once{})
+}
+
+// planDestroy plans to delete a stack's resources, and saves the plan.
+// It assumes that the earlier plans have run, so that their stacks import nothing any more.
+func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
+	if err := pl.selector.checkUnprotected(ctx, id); err != nil {
+		return nil, err
+	}
+	present, err := pl.stacksOfTrial(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	c, err := pl.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
+		env.Earlier = earlier
+		env.IgnoreProtection = pl.Asked.IgnoreProtection
+		return planner.MakeDestroy(ctx, env, id, present...)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return c, pl.save(ctx, c)
+}
+
+// PlanRemoval plans to delete the given resources and nothing else. It does not save the plan.
+func (pl *Planner) PlanRemoval(ctx context.Context, id record.StackID, refs ...record.Ref) (*Change, error) {
+	return pl.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
+		return planner.MakeRemoval(ctx, env, id, refs...)
+	})
+}
+
+func (pl *Planner) planRecords(ctx context.Context, id record.StackID, build func(decide.Env) (*plan.Plan, error)) (*Change, error) {
+	w, err := pl.Connect(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	pl.selector.CleanUpMacros(ctx, w)
+	p, err := build(pl.PlanEnv(w))
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", id, err)
+	}
+	return &Change{Plan: p, Stack: w}, nil
+}

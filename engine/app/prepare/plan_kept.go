@@ -1,0 +1,86 @@
+package prepare
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// The store has each stack's plan, but not which of them were made together. So the last plan of an app is also kept as a file beside
+// it. The file is named after the plan's ID, so that a command which names it cannot come to mean another plan.
+
+const appPlanSuffix = ".plan"
+
+// KeepAppPlan makes the plans of several stacks this machine's last plan of an app.
+func (pl *Planner) KeepAppPlan(b plan.Bundle) error {
+	folder, err := pl.appPlanFolder()
+	if err != nil {
+		return err
+	}
+	text, err := plan.EncodeBundle(b)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(os.RemoveAll(folder), os.MkdirAll(folder, 0o700)); err != nil {
+		return err
+	}
+	return fileutil.Replace(filepath.Join(folder, words.Short(b.Fingerprint())+appPlanSuffix), text)
+}
+
+// KeptAppPlan returns the file of the app's plan whose ID begins with id, or "" if there is none. Without an id, that plan must still be
+// the newest of all.
+func (pl *Planner) KeptAppPlan(ctx context.Context, id string) string {
+	folder, err := pl.appPlanFolder()
+	if err != nil || (id != "" && !ledger.FingerprintPrefix().MatchString(id)) {
+		return ""
+	}
+	entries, _ := os.ReadDir(folder) // No app may have been planned here.
+	for _, entry := range entries {
+		file := filepath.Join(folder, entry.Name())
+		text, readErr := os.ReadFile(file)
+		b, decodeErr := plan.DecodeBundle(text)
+		if readErr != nil || decodeErr != nil || !strings.HasPrefix(b.Fingerprint(), id) {
+			continue
+		}
+		if id != "" || pl.isNewest(ctx, b) {
+			return file
+		}
+	}
+	return ""
+}
+
+// isNewest reports whether no stack has been planned since those of an app.
+func (pl *Planner) isNewest(ctx context.Context, b plan.Bundle) bool {
+	stacks, err := pl.StackIDs(ctx)
+	if err != nil {
+		return false
+	}
+	newest, err := pl.ledger.LastPlan(ctx, stacks...)
+	if err != nil || newest == nil {
+		return false
+	}
+	hasNewest := false
+	for _, e := range b {
+		last, err := pl.ledger.LastPlan(ctx, e.Plan.Stack)
+		if err != nil || last == nil || last.Fingerprint != e.Plan.Fingerprint {
+			return false
+		}
+		hasNewest = hasNewest || last.Fingerprint == newest.Fingerprint
+	}
+	return hasNewest
+}
+
+func (pl *Planner) appPlanFolder() (string, error) {
+	st, err := pl.Store()
+	if err != nil {
+		return "", err
+	}
+	return filepath.Join(st.Dir(), "app-plan"), nil
+}

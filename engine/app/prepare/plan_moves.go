@@ -1,0 +1,168 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+)
+
+// MoveRequest joins the values of --move with the entries of reclaim.yaml.
+func (pl *Planner) MoveRequest(flags []string) (move.Request, error) {
+	file, err := pl.Project()
+	if err != nil {
+		return move.Request{}, err
+	}
+	return move.ParseRequest(flags, file.Moved)
+}
+
+// addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
+func (pl *Planner) addMoveOptions(o *planner.Options, w *workspace.Stack, t *Target, flags []string) error {
+	request, err := pl.MoveRequest(flags)
+	o.Move = request
+	o.Neighbours = func(ctx context.Context, also []string) (planner.Neighbours, error) {
+		return pl.neighbours(ctx, w, t, request.Pairs, also)
+	}
+	return err
+}
+
+// neighbours returns the other stacks of a CDK app, or of reclaim.yaml. The sources of pairs, and the stacks in also, count even if they
+// have left it.
+func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Target, pairs []move.Pair, also []string) (planner.Neighbours, error) {
+	file, err := pl.Project()
+	stack, inApp := StackOfApp(own, file)
+	if err != nil || !inApp {
+		return planner.Neighbours{}, err
+	}
+	n := &neighbourhood{app: pl, workspace: w}
+	if own.CDK != nil {
+		n.addAssembly(ctx, own.CDK)
+	} else {
+		n.addListed(ctx, file, own.Name)
+	}
+	former := slices.Concat(stack.SourcesOf(pairs), also)
+	slices.Sort(former)
+	n.addFormer(ctx, stack, slices.Compact(former))
+	return n.Neighbours, nil
+}
+
+// assemblyTargets returns the stacks of a CDK app, with the parameters of their last deploys.
+func assemblyTargets(all *assembly.Assembly) []*Target {
+	return lists.Map(all.Stacks, func(s *assembly.Stack) *Target {
+		return &Target{File: s.Template, Name: s.Name, CDK: s, Params: params.Set{Values: map[string]string{}, KeepLast: true}}
+	})
+}
+
+// listedTargets returns the stacks of a reclaim.yaml.
+func listedTargets(file project.File) []*Target {
+	return lists.Map(file.Names(), func(name string) *Target {
+		listed := file.Stacks[name]
+		return &Target{File: listed.Template, Name: name,
+			Params: params.Set{Values: map[string]string{}, Listed: listed.Parameters, KeepLast: len(listed.Parameters) == 0}}
+	})
+}
+
+// neighbourhood collects the neighbours of the workspace's stack.
+type neighbourhood struct {
+	planner.Neighbours
+	app       *Planner
+	workspace *workspace.Stack
+}
+
+func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
+	scope := n.workspace.ID.Scope
+	for _, t := range assemblyTargets(own.Assembly) {
+		n.add(ctx, t, move.Stack{Path: t.CDK.Path, Stage: path.Dir(t.CDK.Path)}, t.CDK.CheckScope(scope) == nil)
+	}
+}
+
+// addFormer adds stacks that have left the app, and so want none of their resources. Only those count that a move names, asked for
+// or made: an app that is run with another context has other stacks too, and those are other environments.
+// A stack of another app is added as one that cannot be read.
+func (n *neighbourhood) addFormer(ctx context.Context, own ledger.AppStack, names []string) {
+	for _, name := range names {
+		s := move.Stack{ID: record.StackID{Name: name, Scope: n.workspace.ID.Scope}, Stage: n.Own.Stage}
+		if own.IsListed(name) {
+			continue
+		}
+		runs, _ := n.app.Runs(ctx, s.ID) // the plan reports an unreadable store
+		if own.HasLeft(ctx, record.LastDeploy(runs)) {
+			s.Left = true
+			s.Graph = &template.Graph{}
+		}
+		if len(runs) > 0 {
+			n.Stacks = append(n.Stacks, s)
+		}
+	}
+}
+
+func (n *neighbourhood) addListed(ctx context.Context, file project.File, own string) {
+	for _, t := range listedTargets(file) {
+		var stage string
+		if t.Name != own && t.File == file.Stacks[own].Template { // another environment
+			stage = t.Name
+		}
+		n.add(ctx, t, move.Stack{Stage: stage}, file.Stacks[t.Name].CheckScope(n.workspace.ID.Scope) == nil)
+	}
+}
+
+func (n *neighbourhood) add(ctx context.Context, t *Target, s move.Stack, inScope bool) {
+	s.ID = record.StackID{Name: t.Name, Scope: n.workspace.ID.Scope}
+	if inScope && s.ID == n.workspace.ID {
+		n.Own = s
+		return
+	}
+	if !inScope {
+		n.Elsewhere = append(n.Elsewhere, t.Name, cmp.Or(s.Path, t.Name))
+		return
+	}
+	s.Graph = n.app.bindNeighbour(ctx, n.workspace, t)
+	n.Stacks = append(n.Stacks, s)
+}
+
+// bindNeighbour binds another stack's template as far as it can. It returns nil if that leaves open which resources it has.
+// Problems are left for that stack's own plan: they must not stop this one.
+func (pl *Planner) bindNeighbour(ctx context.Context, w *workspace.Stack, t *Target) *template.Graph {
+	stack := record.StackID{Name: t.Name, Scope: w.ID.Scope}
+	if pl.selector.LoadTemplate(t) != nil {
+		return nil
+	}
+	if _, err := pl.selector.KeepParameters(ctx, stack, t); err != nil {
+		return nil
+	}
+	if _, err := pl.selector.keepTags(ctx, stack, t); err != nil {
+		return nil
+	}
+	in := pl.selector.Binding(t, stack.Scope)
+	in.MayLackParameters = true
+	g, err := planner.Bind(ctx, pl.PlanEnv(w), t.Template, in, stack, nil)
+	if err != nil { // it may import what this stack is about to export
+		g, err = t.Template.Bind(in)
+	}
+	if err != nil || len(g.Unread) > 0 {
+		return nil
+	}
+	return g
+}
+
+// checkMovesUnlocked returns a *LockedError if another stack that the plan's moves change is locked.
+func (pl *Planner) checkMovesUnlocked(ctx context.Context, p *plan.Plan) error {
+	for _, stack := range move.Stacks(p.Stack.Scope, p.Moves) {
+		if err := pl.CheckUnlocked(ctx, stack); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,53 @@
+package prepare
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// PlanRest plans what is left to do for a stack, as its status suggests: an unfinished destroy or rollback, the deploy that
+// has stopped, or else its template.
+func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*Rollout, error) {
+	status, err := pl.ledger.Status(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	var c *Change
+	switch e := status.Unfinished; {
+	case e != nil && !status.IsRolledBack():
+		c, err = pl.replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}}, command.Once{})
+	case pl.canRetry(ctx, &status):
+		return pl.Open(ctx, pl.attended(*status.Retry))
+	default:
+		c, err = pl.PlanStack(ctx, id)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return Alone(c, command.Invocation{}), nil
+}
+
+// canRetry reports whether a deploy has stopped, and would be the same from this process. The store has only the names of its secrets.
+func (pl *Planner) canRetry(ctx context.Context, s *ledger.Status) bool {
+	if !s.HasStoppedDeploy() || s.ID.Scope.IsLocal() || slices.ContainsFunc(s.Retry.Parameters, command.IsSecret) {
+		return false
+	}
+	_, here, err := pl.Locate(ctx, s.ID.Name, "", pl.Types.AnyCloudType())
+	return err == nil && here == s.ID
+}
+
+// attended drops the flags that decide what a person at the screen decides, and says so.
+func (pl *Planner) attended(inv command.Invocation) command.Invocation {
+	if inv.RollsBack() || inv.AllOrNothing != nil {
+		pl.Tell(words.FlagsOfUnattended.With())
+	}
+	inv.OnFailure = ""
+	inv.AllOrNothing = nil
+	return inv
+}

@@ -1,0 +1,165 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// planRollbacks plans each selected stack's way back.
+func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*Rollout, error) {
+	r := s.rollout()
+	if err := r.planInTurn(ctx, pl.planRollbackOf); err != nil {
+		return nil, pl.withWayBack(ctx, r.Steps[0].ID, err)
+	}
+	return r, nil
+}
+
+// planInTurn plans the rollback of each stack with the exports that those before it will have again.
+func (r *Rollout) planInTurn(ctx context.Context, planOne func(context.Context, record.StackID, Request) (*Change, error)) (err error) {
+	for i, step := range r.Steps {
+		request := step.Request
+		request.earlier = plansOf(r.Steps[:i])
+		request.others = r.OthersOf(step)
+		step.Change, err = planOne(ctx, step.ID, request)
+		if _, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport {
+			err = cmp.Or(whyNoExportReturns(r.Steps[:i]), err)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	r.adopt()
+	r.checkImporters()
+	return nil
+}
+
+// whyNoExportReturns names the blocked resource that leaves an importer without its earlier value, or is nil.
+func whyNoExportReturns(exporters []*Step) error {
+	for _, s := range exporters {
+		p := s.Change.Plan
+		if blocked := lists.Where(p.Items, IsBlockedChange); len(blocked) > 0 {
+			return words.ExportStaysGone.With(plan.Qualified(s.Path, p.Names().Typed(blocked[0].ID)), blocked[0].Why[0]).AsRefusal()
+		}
+	}
+	return nil
+}
+
+// planRollbackOf plans to roll back the run that a request names. It saves the plan unless it is empty.
+func (pl *Planner) planRollbackOf(ctx context.Context, stack record.StackID, r Request) (*Change, error) {
+	given, err := params.Parse(r.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	if err := pl.CheckUnlocked(ctx, stack); err != nil {
+		return nil, err
+	}
+	w, err := pl.connectForRollback(ctx, stack, r)
+	if err != nil {
+		return nil, err
+	}
+	pl.selector.CleanUpMacros(ctx, w)
+	c, err := pl.planRollback(ctx, w, r.Targets[0], r.UndoUpdates, Secrets{Typed: given})
+	if err == nil && !c.Plan.HasTemplate() {
+		pl.ledger.WarnIfHalfImported(ctx, stack)
+	}
+	if err != nil || len(c.Plan.Items) == 0 {
+		return c, err
+	}
+	return c, pl.save(ctx, c)
+}
+
+func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID, r Request) (*workspace.Stack, error) {
+	w, err := pl.Connect(ctx, stack)
+	if err != nil {
+		return nil, err
+	}
+	w.Earlier = r.earlier
+	w.Others = r.others
+	return w, nil
+}
+
+// planRollback binds w to the source that the rollback returns to, if it has one.
+// With undoUpdates that is the last complete deploy before the run. Otherwise the rollback only removes what the run created.
+func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, run string, undoUpdates bool, known Secrets) (*Change, error) {
+	env := pl.PlanEnv(w)
+	way, err := planner.FindWayBack(ctx, env, w.ID, run)
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
+	}
+	var notes []string
+	if undoUpdates && way.Target != nil {
+		c, err := pl.planBack(ctx, w, way, known)
+		lacking, ok := errors.AsType[NoSourceError](err)
+		if !ok {
+			return c, err
+		}
+		notes = []string{words.BackNoSource.With(way.Target.ID, lacking, run).String()}
+		way.Target = nil
+	}
+	p, err := planner.MakeUndoCreates(ctx, env, w.ID, way, notes)
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
+	}
+	return &Change{Plan: p, Stack: w}, nil
+}
+
+// planBack plans the way back to an earlier deploy's stored source.
+func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner.WayBack, known Secrets) (*Change, error) {
+	s, err := pl.LoadStored(ctx, w, way.Target)
+	if err != nil {
+		return nil, err
+	}
+	for name := range known.Typed {
+		if !s.Withholds(name) {
+			return nil, words.NotASecret.With(name)
+		}
+	}
+	pl.GiveSecrets(w, s, known)
+	for _, name := range slices.Sorted(maps.Keys(known.Typed)) {
+		s.Params.Given = append(s.Params.Given, command.Secret(name))
+	}
+	basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, way.Target.Basis)
+	if err == nil {
+		err = pl.BindStored(ctx, w, s, basis)
+	}
+	if err != nil {
+		return nil, err
+	}
+	o := s.Options(w)
+	o.Others = w.Others
+	p, err := planner.MakeBack(ctx, pl.PlanEnv(w), w.Graph, w.ID, way, o)
+	if err != nil {
+		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
+	}
+	c := &Change{Plan: p, Stack: w, params: s.Params.Values}
+	c.Impacts, err = planner.Impacts(ctx, w.Store, p)
+	return c, err
+}
+
+// RollbackAfter returns what plans the rollback of a change's run, if that fails. The run's own secrets serve where they are the old ones.
+func (pl *Planner) RollbackAfter(c *Change, undoUpdates bool) func(context.Context, string) (*plan.Plan, *template.Graph, error) {
+	return func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error) {
+		w := *c.Stack
+		w.Graph = nil
+		w.Earlier = nil // Those plans have run, and what they left counts.
+		back, err := pl.planRollback(ctx, &w, run, undoUpdates, Secrets{inMemory: c.params})
+		if err != nil {
+			return nil, nil, err
+		}
+		return back.Plan, w.Graph, nil
+	}
+}

@@ -1,0 +1,214 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// ChangeAsSaved returns a saved plan for reading, without checking that it still fits.
+func (pl *Planner) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
+	pl.warnIfImportedSince(ctx, p)
+	runs, err := pl.Runs(ctx, p.Stack) // A copied file can be read without its store.
+	return &Change{Plan: p, OnlyOutputs: err == nil && ledger.ChangesOnlyOutputs(p, runs), storedOutputs: record.LastOutputs(runs)}
+}
+
+// warnIfImportedSince corrects a plan of a trial, whose notes say that a destroy deletes nothing. The plan itself must stay as it was saved.
+func (pl *Planner) warnIfImportedSince(ctx context.Context, p *plan.Plan) {
+	runs, _ := pl.Runs(ctx, p.Stack) // A plan file can be read without its store.
+	if record.ImportedSince(runs, p.MadeAt) {
+		pl.Tell(words.ImportFinishedSincePlan.With(p.Stack.Name))
+	}
+}
+
+// reopen binds a saved deploy plan. It checks that template, parameters, store, account and region are still the plan's.
+// r provides what a plan file cannot: secret Parameters, and the consent to TakeOver.
+func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change, error) {
+	pl.warnIfImportedSince(ctx, p)
+	if p.Verb != plan.VerbDeploy {
+		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, pl.Command(pl.ledger.InvocationOf(p)))
+	}
+	if p.Basis.AsOf != "" {
+		return pl.reopenStored(ctx, p, r)
+	}
+	p, err := pl.selector.relocatedPlan(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	t, err := pl.targetOfPlan(ctx, p, p.Template.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	t.Basis = &p.Basis
+	t.region = "" // a plan file must not choose where calls go
+	t.Expansions = p.Template.Expansions
+	t.earlier = r.earlier
+	t.Params.Values, err = params.Parse(r.Parameters)
+	if err := cmp.Or(err, pl.ledger.CheckTemplateUnchanged(p)); err != nil {
+		return nil, err
+	}
+	w, err := pl.selector.OpenTemplate(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	if was := p.Basis.CDK.Stack; was != "" && was != t.CDKBasis().Stack {
+		return nil, workspace.BlockedBy(words.AssemblyMoved.With(t.File, was))
+	}
+	if err := pl.checkCanRun(ctx, p, w, t); err != nil {
+		return nil, err
+	}
+	if p.AsksCloudFormation { // The app may have gained its pipeline since.
+		if _, err := pl.checkPipeline(ctx, w.ID, t.CDK); err != nil {
+			return nil, err
+		}
+	}
+	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	if err != nil {
+		return nil, err
+	}
+	changed, err := pl.recheckSaved(ctx, w, p)
+	for _, fact := range changed {
+		pl.Tell(fact)
+	}
+	c := &Change{Plan: p, Stack: w, Target: t, params: t.Params.Values, takeOver: takeOver, OnlySaved: t.deploysOnlySaved()}
+	runs, _ := pl.Runs(ctx, p.Stack) // Without them all outputs count as new, and later stacks wait.
+	c.storedOutputs = record.LastOutputs(runs)
+	if err == nil {
+		c.Impacts, err = planner.Impacts(ctx, w.Store, p)
+	}
+	return c, err
+}
+
+// WithImportsSettled returns the change with the imports filled in that its plan waits for.
+func (pl *Planner) WithImportsSettled(ctx context.Context, c *Change) (*Change, error) {
+	w := *c.Stack
+	settled := *c
+	settled.Stack = &w
+	var err error
+	settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), c.Target.Template, pl.bindingAgain(ctx, c), c.Plan)
+	return &settled, c.Target.Relabel(err)
+}
+
+// targetOfPlan returns the template and the settings that a plan was made from. Omitted parameters get the inherited values.
+func (pl *Planner) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Map) (*Target, error) {
+	inherited, err := pl.selector.decryptedParameters(ctx, p.Stack, inherited, p.Basis)
+	if err != nil {
+		return nil, err
+	}
+	t := &Target{File: p.Template.Path, Name: p.Stack.Name, region: p.Stack.Scope.Region, planned: p.SetParameters(),
+		Params: params.Set{Values: map[string]string{}, Inherited: params.Readable(inherited)}}
+	t.plannedFor = p.Stack
+	if ref := ledger.AppOf(p); ref != nil {
+		t.appDir = ref.Dir
+		t.appTags = ref.Tags
+	}
+	listed, err := pl.Listed(t.Name)
+	if listed.Template == t.File {
+		t.Params.Listed = listed.Parameters // may have the secrets
+	}
+	return t, cmp.Or(err, t.giveTags(p.Template.Tags), pl.selector.rejoinSAMConfig(ctx, t, p.Template))
+}
+
+// checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
+func (pl *Planner) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace.Stack, t *Target) error {
+	return cmp.Or(pl.checkPlanFits(p, w, t), pl.checkIgnored(p, w), pl.checkDeclared(p), pl.CheckUnlocked(ctx, w.ID),
+		pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(ctx, p), pl.checkPolicyOrder(p, w.Graph))
+}
+
+// checkPlanFits refuses a saved plan unless store, stack, parameters and nested sources are still those that it was made with.
+func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) error {
+	if p.StoreID != w.Store.ID() {
+		return workspace.BlockedBy(words.PlanOfOtherStore.With(p.StoreID, w.Store.Dir(), w.Store.ID()))
+	}
+	if p.Stack != w.ID {
+		return workspace.BlockedBy(words.PlanOfOtherScope.With(p.Stack, w.ID.Scope, project.ScopeHint))
+	}
+	now := w.Sealer.SealMap(w.Graph.Parameters)
+	for _, name := range now.Keys() {
+		switch planned := p.Template.Parameters[name]; {
+		case value.Equal(now[name], planned):
+		case value.Equal(w.Graph.Parameters[name], planned): // an earlier release took only NoEcho parameters for secrets
+		case now[name].HasSensitive():
+			pl.selector.forgetParameter(t, name)
+			return workspace.BlockedBy(words.PlanSecretDiffers.With(name, command.Secret(name)))
+		default:
+			return pl.ledger.StalePlan(p, words.ParameterChanged.With(name, planned, now[name]))
+		}
+	}
+	if w.Graph.Sources != p.Template.Sources {
+		return pl.ledger.StalePlan(p, words.SourcesChanged.With())
+	}
+	return nil
+}
+
+// checkParametersKept refuses a saved plan of a whole stack if a later deploy has set a parameter to another value. The run would store
+// the plan's value, and leave the other one on the resources that the plan found unchanged.
+func (pl *Planner) checkParametersKept(ctx context.Context, p *plan.Plan) error {
+	last, err := pl.LastDeploy(ctx, p.Stack)
+	if err != nil || !last.Began.After(p.MadeAt) || len(p.Selected) > 0 {
+		return err
+	}
+	for _, name := range last.Basis.Parameters.Keys() {
+		planned, isDeclared := p.Template.Parameters[name]
+		if isDeclared && !value.Equal(planned, last.Basis.Parameters[name]) {
+			return pl.ledger.StalePlan(p, words.ParameterSetSince.With(last.ID, name, p.Stack.Name))
+		}
+	}
+	return nil
+}
+
+// checkIgnored refuses a saved plan that would write a path which reclaim.yaml has come to ignore since.
+// Other edits of the file do not matter, because the plan names the paths that it leaves alone.
+func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
+	for i := range p.Items {
+		it := &p.Items[i]
+		r := w.Graph.Resource(it.ID)
+		if r == nil || it.Removal || !it.CanRun() {
+			continue
+		}
+		for _, ignored := range w.Ignores.For(r.ID, r.Construct(), r.Schema) {
+			writes := func(f diff.Field) bool { return f.Changes() && f.Path.Overlaps(ignored.Path) }
+			if !it.Manages(ignored.Path) && slices.ContainsFunc(it.Fields, writes) {
+				return pl.ledger.StalePlan(p, words.NowIgnored.With(ignored.Path, it.ID))
+			}
+		}
+	}
+	return nil
+}
+
+// checkDeclared refuses a declaration that comes after the review of a saved plan.
+func (pl *Planner) checkDeclared(p *plan.Plan) error {
+	if pl.selector.declaresThrowaway(p.Stack) && !p.Basis.Throwaway {
+		inv := pl.ledger.InvocationOf(p).As(command.Plan)
+		inv.Throwaway = pl.Asked.Throwaway
+		return words.ThrowawaySaved.With(pl.Command(inv))
+	}
+	return nil
+}
+
+// recheckSaved refuses a plan that no longer fits the store or CloudFormation. It lists the lookups whose answers have changed.
+func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]words.Fact, error) {
+	changed, err := planner.Overtaken(ctx, pl.PlanEnv(w), p)
+	if err != nil {
+		return changed, err
+	}
+	var o planner.Options
+	pl.addCloudFormationOptions(&o, w)
+	notes, err := planner.RecheckCloudFormation(ctx, pl.PlanEnv(w), w.Graph, p, o)
+	for _, note := range notes {
+		pl.PassOn(note)
+	}
+	return changed, err
+}

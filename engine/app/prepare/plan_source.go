@@ -1,0 +1,53 @@
+package prepare
+
+import (
+	"context"
+	"path/filepath"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// SourceOf says where a workspace's template is kept.
+func (sl *Selector) SourceOf(ctx context.Context, w *workspace.Stack, template string) planner.Source {
+	checkout := project.CheckoutOf(ctx, template)
+	isLocal := sl.TeamStore() == nil
+	top := project.Root(filepath.Dir(template)) // where the project's local store would be
+	if isLocal {
+		top = filepath.Dir(fileutil.Absolute(w.Store.Dir()))
+	}
+	besideStore, _ := filepath.Rel(top, template) // it is empty on another volume
+	source := planner.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
+	source.IsCopyOf = func(run *record.Execution) bool {
+		movedWithStore := isLocal && run.Basis.Template == source.BesideStore
+		return movedWithStore || checkout.HasCommit(ctx, run.Basis.Git.Commit)
+	}
+	return source
+}
+
+// acceptsSource reports whether --stack names a stack, by its name or its path in a CDK app. ref may be nil.
+func (sl *Selector) acceptsSource(stack record.StackID, ref *plan.AppRef) bool {
+	named := sl.Asked.Stack
+	return named != "" && (stack.Matches(named) || (ref != nil && ref.Stack == named))
+}
+
+// CheckSource refuses a plan of a stack that belongs to another source, unless --stack names it.
+func (sl *Selector) CheckSource(p *plan.Plan) error {
+	if p.Template.Displaces == "" || sl.acceptsSource(p.Stack, p.Template.App) {
+		return nil
+	}
+	return workspace.BlockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, fileutil.Relative(p.Template.Path), sl.acceptCommand(p)))
+}
+
+// acceptCommand plans a stack again, by the flag that accepts its source.
+func (sl *Selector) acceptCommand(p *plan.Plan) string {
+	inv := sl.ledger.InvocationOf(p).As(command.Plan)
+	nameByFlag(&inv, p)
+	return sl.Command(inv)
+}

@@ -1,0 +1,341 @@
+package prepare
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A StoredTarget target has its template and parameters from an earlier run, instead of files and flags.
+type StoredTarget struct {
+	Target
+	Run      *record.Execution
+	Source   *template.Source
+	Withheld value.Map // the hashes of its secret parameters, also of defaults
+	notes    []string
+	app      *plan.AppRef // nil unless the run's plan names a CDK app
+}
+
+// NoSourceError says why a run's source cannot be used. It does not unwrap: nobody can mend an old template.
+type NoSourceError struct{ error }
+
+// Secrets are values that may be those of an earlier deploy.
+type Secrets struct {
+	Typed    map[string]string // a wrong one gets a note
+	inMemory map[string]string
+}
+
+// LoadStored reads a run's source and parameters.
+func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, run *record.Execution) (*StoredTarget, error) {
+	if run.Basis.Source == "" {
+		return nil, NoSourceError{words.SourceNone.With()}
+	}
+	s := &StoredTarget{Run: run, Target: Target{File: run.Template, Name: w.ID.Name, region: w.ID.Scope.Region}}
+	var packed []byte
+	err := w.Store.Read(ctx, func(v record.View) (err error) {
+		if p, _ := plan.Load(v, run.Plan); p != nil { // without it, the path stays that of the machine that deployed
+			here := pl.ledger.InThisCheckout(p).Template
+			s.File = here.Path
+			s.app = here.App
+		}
+		packed, err = v.Source(w.ID, run.Basis.Source)
+		return err
+	})
+	switch {
+	case errors.Is(err, record.ErrDamaged):
+		return nil, NoSourceError{err}
+	case err != nil:
+		return nil, err
+	case packed == nil:
+		return nil, NoSourceError{words.SourcePruned.With(record.KeptDeploys)}
+	}
+	s.Source, err = template.Unpack(packed, w.Sealer)
+	if err != nil {
+		return nil, NoSourceError{err}
+	}
+	s.Template, err = s.Source.Parse(s.File)
+	if err != nil {
+		return nil, NoSourceError{err}
+	}
+	return s, pl.useParameters(ctx, w, s, run.Basis)
+}
+
+// useParameters gives a stored target the parameters of a basis.
+func (pl *Planner) useParameters(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) error {
+	set, err := pl.selector.decryptedParameters(ctx, w.ID, basis.Parameters, basis)
+	s.Params.Values = params.Readable(set)
+	s.Withheld = value.Map{}
+	for _, p := range s.Template.Parameters() {
+		if kind := cmp.Or(set[p.Name].Kind(), p.Default.Kind()); kind != value.Hash {
+			continue
+		}
+		s.Withheld[p.Name] = p.Default
+		if set[p.Name].IsSet() {
+			s.Withheld[p.Name] = set[p.Name]
+		}
+	}
+	return err
+}
+
+func (s *StoredTarget) Withholds(name string) bool { return s.Withheld[name].IsSet() }
+
+// GiveSecrets fills in the withheld parameters whose values are known. Only the value of that time counts, whatever its origin.
+func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secrets) {
+	listed, _ := pl.Listed(s.Name) // the workspace has read the file
+	for _, p := range s.Template.Parameters() {
+		if !s.Withholds(p.Name) {
+			continue
+		}
+		supplied, _ := pl.selector.supplied.Load(pl.selector.parameterKey(&s.Target, p.Name))
+		answered, _ := supplied.(string)
+		exported := pl.Getenv(params.Variable(p.Name))
+		candidates := []string{known.Typed[p.Name], known.inMemory[p.Name], exported, listed.Parameters[p.Name], answered}
+		i := slices.IndexFunc(candidates, func(text string) bool { return p.Hashes(text, s.Withheld[p.Name], w.Sealer) })
+		if i >= 0 {
+			s.Params.Values[p.Name] = candidates[i]
+		} else if known.Typed[p.Name] != "" {
+			s.notes = append(s.notes, words.SecretNotTheOld.With(p.Name, s.Run.ID).String())
+		}
+	}
+}
+
+// BindStored gives the workspace its graph. basis has the answers to its lookups, so that no latest image or zone moves.
+func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) (err error) {
+	in := pl.selector.Binding(&s.Target, w.ID.Scope)
+	in.Source = s.Source
+	in.Withheld = s.Withheld
+	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, &basis)
+	if pl.selector.fetchSchemas(ctx, &s.Target, pl.Types.Outdated(err)) { // this machine has never seen one of the types
+		w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, &basis)
+	}
+	if err == nil {
+		pl.ShowToTracer(ctx, w)
+		return nil
+	}
+	needed, ok := errors.AsType[template.SecretDecidesError](err)
+	for _, p := range s.Template.Parameters() {
+		if ok && needed.Parameter == p.Name {
+			return ParameterError{err, p, pl.selector.parameterKey(&s.Target, p.Name)}
+		}
+	}
+	return err
+}
+
+// Options are those of a plan of the stored target.
+func (s *StoredTarget) Options(w *workspace.Stack) planner.Options {
+	set := slices.Concat(slices.Collect(maps.Keys(s.Params.Values)), s.Run.Basis.Parameters.Keys())
+	return planner.Options{
+		Template: plan.TemplateRef{App: s.app, Given: s.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute)},
+		Set:      set,
+		Notes:    s.notes,
+		Stored:   &planner.Stored{Run: s.Run, MissingAsset: missingUpload(w)},
+	}
+}
+
+// missingUpload returns planner.Stored.MissingAsset for a stack.
+func missingUpload(w *workspace.Stack) func(context.Context, []string) (string, error) {
+	return func(ctx context.Context, texts []string) (string, error) {
+		for _, upload := range assetsOf(w) {
+			if !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, upload.Key) }) {
+				continue
+			}
+			if published, err := w.Cloud.Publisher().Published(ctx, upload); err != nil || !published {
+				return upload.Store + "/" + upload.Key, err
+			}
+		}
+		return "", nil
+	}
+}
+
+// planAsOf is MakeAsOf, and saves the plan. If only saving fails, it returns both the change and the error.
+func (pl *Planner) planAsOf(ctx context.Context, r Request) (*Change, error) {
+	c, err := pl.MakeAsOf(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	return c, pl.save(ctx, c)
+}
+
+// MakeAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
+func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
+	given, err := params.Parse(r.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	w, s, err := pl.openAsOf(ctx, r.AsOf)
+	if err != nil {
+		return nil, err
+	}
+	if named := cmp.Or(r.Target, r.Stack); named != "" && !w.ID.Matches(named) {
+		return nil, words.AsOfTemplate.With(r.AsOf, w.ID.Name, named)
+	}
+	if len(r.Reset) > 0 {
+		return nil, words.AsOfParameters.With()
+	}
+	if len(r.Tags) > 0 || r.ConfigEnv != "" {
+		return nil, words.AsOfSettings.With()
+	}
+	if deploys(r.Invocation) {
+		if err := pl.CheckUnlocked(ctx, w.ID); err != nil {
+			return nil, err
+		}
+	}
+	pl.GiveSecrets(w, s, Secrets{})
+	maps.Copy(s.Params.Values, given)
+	s.Params.Given = r.Parameters
+	basis, err := pl.basisAsOf(ctx, s.Run)
+	if err == nil {
+		err = pl.BindStored(ctx, w, s, basis)
+	}
+	if err != nil {
+		return nil, err
+	}
+	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	if err != nil {
+		return nil, err
+	}
+	asked := pl.selector.InvocationOfTarget(&s.Target, w, takeOver)
+	asked.AsOf = r.AsOf
+	pl.selector.findOwnEnvs(ctx, &s.Target)
+	if err := pl.selector.checkMayDeployUnsaved(&s.Target, r, asked); err != nil {
+		return nil, err
+	}
+	_, inApp, _ := assembly.Owning(s.File) // A stored source does without its assembly.
+	ofPipeline, err := pl.checkPipeline(ctx, w.ID, inApp)
+	if err != nil {
+		return nil, err
+	}
+	o := s.Options(w)
+	o.Notes = append(o.Notes, lists.Map(ofPipeline, words.Fact.String)...)
+	o.Adopt = takeOver
+	if deploys(r.Invocation) {
+		r.Only = pl.withoutRemoved(ctx, w, r.Only)
+	}
+	o.Selected = r.Only
+	o.NoRefresh = pl.Asked.NoRefresh
+	pl.addCloudFormationOptions(&o, w)
+	pl.selector.addThrowawayOptions(&o, w.ID)
+	c := &Change{Stack: w, params: s.Params.Values, takeOver: takeOver}
+	if err := pl.makePlan(ctx, c, &s.Target, r.Moves, o); err != nil {
+		return nil, pl.withWayBack(ctx, w.ID, err)
+	}
+	c.Asked = asked
+	c.Asked.Only = r.Only
+	c.Asked.Moves = r.Moves
+	return c, nil
+}
+
+// openAsOf opens the stack of a run, and loads that run's source.
+func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *StoredTarget, error) {
+	stack, err := pl.ledger.FindRun(ctx, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	w, err := pl.Connect(ctx, stack)
+	if err != nil {
+		return nil, nil, err
+	}
+	runs, err := pl.Runs(ctx, stack)
+	if err != nil {
+		return nil, nil, err
+	}
+	at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+	if err := planner.CheckNotHandedOver(runs[at:]); err != nil {
+		return nil, nil, err
+	}
+	s, err := pl.LoadStored(ctx, w, &runs[at])
+	if lacking, ok := errors.AsType[NoSourceError](err); ok {
+		err = words.SourceUnusable.With(id, lacking, pl.Line("history", pl.ShortName(ctx, stack)))
+	}
+	return w, s, err
+}
+
+// basisAsOf returns a run's basis for a new deploy. What other stacks export is asked again, since their old values may name nothing.
+func (pl *Planner) basisAsOf(ctx context.Context, run *record.Execution) (record.Basis, error) {
+	runs, err := pl.Runs(ctx, run.Stack)
+	basis := run.Basis
+	basis.StackID = cmp.Or(record.StackIDOf(runs), basis.StackID)
+	basis.Answers = slices.DeleteFunc(slices.Clone(basis.Answers), func(a resource.Answered) bool {
+		return a.Kind == resource.LookupExport || a.Kind == resource.LookupOutput
+	})
+	return basis, err
+}
+
+// reopenStored binds a saved plan of a stored source.
+func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*Change, error) {
+	given, err := params.Parse(r.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	w, s, err := pl.openAsOf(ctx, p.Basis.AsOf)
+	if err == nil {
+		err = pl.useParameters(ctx, w, s, p.Basis)
+	}
+	if err != nil {
+		return nil, err
+	}
+	pl.GiveSecrets(w, s, Secrets{})
+	maps.Copy(s.Params.Values, given)
+	if err := pl.BindStored(ctx, w, s, p.Basis); err != nil {
+		return nil, err
+	}
+	if err := pl.checkCanRun(ctx, p, w, &s.Target); err != nil {
+		return nil, err
+	}
+	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	if err != nil {
+		return nil, err
+	}
+	_, err = pl.recheckSaved(ctx, w, p) // the answers are meant to be old
+	pl.selector.findOwnEnvs(ctx, &s.Target)
+	return &Change{Plan: p, Stack: w, params: s.Params.Values, takeOver: takeOver, OnlySaved: s.deploysOnlySaved()}, err
+}
+
+// replanAsOf makes a deploy of a stored source again.
+func (pl *Planner) replanAsOf(ctx context.Context, c *Change, more command.Once) (*Change, error) {
+	var r Request
+	r.AsOf = c.Plan.Basis.AsOf
+	r.TakeOver = append(ledger.TakeOverValues(c.Plan.TakeOvers()), more.TakeOver...)
+	r.Only = c.Plan.Selected
+	r.Moves = append(c.Plan.MoveValues(), more.Moves...)
+	for _, arg := range c.Plan.Template.Given {
+		name, _, _ := strings.Cut(arg, "=")
+		if text, known := c.params[name]; known {
+			r.Parameters = append(r.Parameters, name+"="+text)
+		} else if !command.IsSecret(arg) {
+			r.Parameters = append(r.Parameters, arg)
+		}
+	}
+	return pl.planAsOf(ctx, r)
+}
+
+func (s *StoredTarget) IsOnDisk() bool {
+	_, err := os.Stat(s.File)
+	return err == nil
+}
+
+// IsSAM asks the user's file, since the stored template is expanded.
+func (s *StoredTarget) IsSAM() bool {
+	text, _ := os.ReadFile(s.File) // Without the file, it counts as any other template.
+	return bytes.Contains(text, []byte("AWS::Serverless-"))
+}

@@ -1,0 +1,73 @@
+package prepare
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/words"
+)
+
+func MovesBetweenStacks(p *plan.Plan) bool {
+	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
+}
+
+// GoesBackWhole reports whether the rollback of a run, which may be "", would undo its updates in all the stacks that it takes along.
+func (pl *Planner) GoesBackWhole(ctx context.Context, run string, deployed []*Step) bool {
+	r, err := pl.PlanWholeRollback(ctx, run, deployed)
+	if err != nil { // After another error than these, the command itself says what it lacks.
+		return !words.IsRefusal(err) && !errors.Is(err, errNoRollback)
+	}
+	return r.GetsBack()
+}
+
+func (r *Rollout) GetsBack() bool {
+	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(IsBlockedChange)
+}
+
+var errNoRollback = errors.New("there is no run to roll back")
+
+// PlanWholeRollback makes the plans of undoing, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
+func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed []*Step) (*Rollout, error) {
+	s := newSelection(ledger.Undoing(run), pl.Now())
+	if run == "" || pl.selector.selectRun(ctx, s) != nil {
+		return nil, errNoRollback
+	}
+	known := map[record.StackID]Secrets{}
+	for _, step := range deployed {
+		known[step.PlannedStack()] = Secrets{inMemory: step.Change.params}
+	}
+	r := s.rollout()
+	err := r.planInTurn(ctx, func(ctx context.Context, stack record.StackID, request Request) (*Change, error) {
+		w, err := pl.connectForRollback(ctx, stack, request)
+		if err != nil {
+			return nil, err
+		}
+		return pl.planRollback(ctx, w, request.Targets[0], true, known[stack])
+	})
+	return r, err
+}
+
+// withWayBack adds to the refusal of going back the other stack's rollback that ends it, if there is one that gets through.
+func (pl *Planner) withWayBack(ctx context.Context, stack record.StackID, refusal error) error {
+	line := func(run string) string { return pl.Line("rollback", run, "--undo-updates") }
+	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)
+	if isHeld && pl.GoesBackWhole(ctx, held.Run, nil) {
+		return words.ExportGoesBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
+	}
+	stale, lacksImport := errors.AsType[planner.StaleImportError](refusal)
+	if !lacksImport {
+		return refusal
+	}
+	exporter := record.StackID{Name: stale.Import.From, Scope: stack.Scope}
+	runs, _ := pl.Runs(ctx, exporter) // the refusal stands if the store cannot say more
+	run := planner.RunThatWithdrew(runs, stale.Import)
+	if !pl.GoesBackWhole(ctx, run, nil) {
+		return refusal
+	}
+	return words.ImportGoesBack.With(exporter.Name, line(run)).AsRefusal()
+}

@@ -1,0 +1,46 @@
+package prepare
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+)
+
+// May the next stack start? The run, the review and the advice all go by IsHeldUpBy.
+
+// IsHeldUpBy reports whether later stacks must wait while an item of the change is not done. They can do without a deploy's clean-up.
+// Those that follow its exports can do without any delete, or the app would stay half changed.
+func (c *Change) IsHeldUpBy(it *plan.Item) bool {
+	isCleanUp := c.Plan.Verb == plan.VerbDeploy && it.IsCleanUp()
+	onlyRemoves := it.Action == action.Delete || it.Action == action.Retain
+	mayStay := isCleanUp || (onlyRemoves && c.hasFollowers())
+	return !mayStay
+}
+
+func (c *Change) hasFollowers() bool {
+	return c.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(c.Impacts, planner.Impact.NeedsFollower)
+}
+
+// WouldHoldUp foresees whether later stacks would wait after an unattended run of what is approved of a part of the plan.
+func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
+	if len(approved.Ready) == 0 && part.HasChanges() {
+		return !c.MayBePassed(part)
+	}
+	return slices.ContainsFunc(approved.LeftOut, c.IsHeldUpBy)
+}
+
+// BlocksOthers reports whether later stacks would wait for a part of the plan, whatever is approved.
+func (c *Change) BlocksOthers(part *plan.Plan) bool {
+	return part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && c.IsHeldUpBy(it) })
+}
+
+// MayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a deploy's clean-up.
+func (c *Change) MayBePassed(part *plan.Plan) bool {
+	isOther := func(it *plan.Item) bool { return IsChange(it) && !it.IsCleanUp() }
+	doesMore := part.Any(isOther) || part.ChangesGuards() || c.addsOutputs()
+	return part.Verb == plan.VerbDeploy && !doesMore
+}
+
+func IsBlockedChange(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }

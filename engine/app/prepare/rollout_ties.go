@@ -1,0 +1,88 @@
+package prepare
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
+)
+
+// Steps without a tie run together, so each reason for an order must be a tie. A step comes after an earlier one if
+//
+//   - its app says so, or for a destroy says the opposite;
+//   - its plan imports from that stack;
+//   - that stack has imported from it so far, and may be about to let go of an export that it ends;
+//   - their moves concern the same stack, because a move locks both of its stacks.
+
+// tie makes a step wait for an earlier one.
+func (s *Step) tie(earlier *Step) {
+	if !slices.Contains(s.After, earlier) {
+		s.After = append(s.After, earlier)
+	}
+}
+
+// tieTo adds the ties that the plans show.
+func (s *Step) tieTo(earlier []*Step) {
+	if s.Change == nil {
+		return
+	}
+	for _, other := range earlier {
+		if importsFrom(s.Change.Plan.Basis.Answers, other.Name) || s.sharesLockWith(other) {
+			s.tie(other)
+		}
+	}
+}
+
+func importsFrom(answers []resource.Answered, stack string) bool {
+	return slices.ContainsFunc(answers, func(a resource.Answered) bool { return a.From == stack })
+}
+
+func (s *Step) sharesLockWith(other *Step) bool {
+	if other.Change == nil || other.Change.Plan.Stack.Scope != s.Change.Plan.Stack.Scope {
+		return false
+	}
+	theirs := other.locks()
+	return slices.ContainsFunc(s.locks(), func(stack string) bool { return slices.Contains(theirs, stack) })
+}
+
+// locks names the stacks whose locks a step's run may take.
+func (s *Step) locks() []string {
+	stacks := []string{s.Name}
+	for _, m := range lists.Filter(s.Change.Plan.Moves, record.Move.BetweenStacks) {
+		stacks = append(stacks, m.From.Stack, m.To.Stack)
+	}
+	return stacks
+}
+
+// tieToImporters makes each step wait for the earlier ones whose deployed stacks import from it.
+func (pl *Planner) tieToImporters(ctx context.Context, steps []*Step) {
+	for i, importer := range steps[:max(len(steps)-1, 0)] {
+		runs, err := pl.Runs(ctx, importer.PlannedStack())
+		used := record.Used(runs)
+		for _, later := range steps[i+1:] {
+			if err != nil || importsFrom(used, later.Name) { // if the store cannot tell, keep the order
+				later.tie(importer)
+			}
+		}
+	}
+}
+
+func (s *Step) PlannedStack() record.StackID { return s.Change.Plan.Stack }
+
+// predecessors returns the steps that it comes after, however indirectly.
+func (s *Step) predecessors() []*Step {
+	all := slices.Clone(s.After)
+	for i := 0; i < len(all); i++ {
+		all = append(all, lists.Filter(all[i].After, func(earlier *Step) bool { return !slices.Contains(all, earlier) })...)
+	}
+	return all
+}
+
+// WaitsLongerThan reports whether a step comes after all that another one does, and after more.
+func (s *Step) WaitsLongerThan(other *Step) bool {
+	own, theirs := s.predecessors(), other.predecessors()
+	isOnlyTheirs := func(earlier *Step) bool { return !slices.Contains(own, earlier) }
+	return len(own) > len(theirs) && !slices.ContainsFunc(theirs, isOnlyTheirs)
+}

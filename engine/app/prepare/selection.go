@@ -1,0 +1,350 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"sync"
+	"time"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Use says how much of an app a command needs. The zero value is for a command that goes on to plan its deploy.
+type Use struct {
+	Offline     bool // run a CDK app without an account
+	Alone       bool // like --exclusively, for a command that has no such flag
+	NamesOnly   bool // accept an assembly that must not be deployed
+	Forecast    bool // CloudFormation deploys it, so the store knows nothing that could be read in advance
+	OneTemplate bool // the arguments mean one stack, even if they name an app
+
+	early *earlyReading  // takes what is read while a CDK app runs; may be nil
+	only  record.StackID // the stack of an earlier plan, if the app runs for that
+}
+
+// A Selection is the stacks that an invocation names, each after those that it is known to need.
+type Selection struct {
+	Members []*Member
+	// OfApp says that they are of a CDK app, a reclaim.yaml, a plan file for several stacks, or a pattern. That may be only one.
+	OfApp bool
+	File  string // the plan file for several stacks that they come from, or ""
+
+	Asked  command.Invocation
+	Clouds *workspace.SharedClouds
+	// release is stored with each run. It keeps all stacks when only some are planned again; see Rollout.adopt.
+	release *record.Release
+}
+
+func newSelection(inv command.Invocation, now time.Time) *Selection {
+	return &Selection{Asked: inv, Clouds: workspace.NewSharedClouds(), release: deploy.NewRelease(now)}
+}
+
+// IsSaved reports whether the stacks have their plans already.
+func (s *Selection) IsSaved() bool { return len(s.Members) > 0 && s.Members[0].Saved != nil }
+
+// PlanFile returns the file that the saved plans of one or several stacks come from, or "".
+func (s *Selection) PlanFile() string {
+	for _, name := range append([]string{s.Asked.SavedPlan}, s.Asked.Targets...) {
+		if asset.IsPlanFile(name) {
+			return name
+		}
+	}
+	return s.File
+}
+
+// Targets returns the words that name the stacks.
+func (s *Selection) Targets() []string { return s.Asked.Targets }
+
+// named selects the stacks of an app again. Its context may have secrets.
+func (s *Selection) named() command.Invocation {
+	inv := command.Invocation{Targets: s.Asked.Targets}
+	inv.Inputs = command.Inputs{Stack: s.Asked.Stack, Exclusively: s.Asked.Exclusively, Context: s.Asked.Context, Tags: s.Asked.Tags}
+	inv.Moves = s.Asked.Moves
+	return inv
+}
+
+// A Member is one stack of a Selection. That of a single template has no path and no name until it is planned.
+type Member struct {
+	Path  string         // names it in flags and headings: Prod/Base
+	Name  string         // in the account: Prod-Base
+	ID    record.StackID // set if it was found in the store
+	Saved *plan.Plan     // set if its plan is a saved one
+
+	Request  Request
+	Reviewed *plan.Plan                // what was approved of it before it was planned again; the flags are for the effects in that plan
+	Needs    []string                  // paths of the members that go first
+	Template func() *template.Template // nil if it is Saved, and returns nil for a broken file
+	names    *names.Table              // of that template; made on first use
+
+	ExportSecrets *[]string // see secretsOfExport; nil until an earlier stack of the export has asked
+}
+
+func newMember(path, name, file string, r Request) *Member {
+	return &Member{Path: path, Name: name, Request: r, Template: sync.OnceValue(func() *template.Template {
+		t, _ := template.ParseFile(file) // planning reports its problems
+		return t
+	})}
+}
+
+// Region is the one that its CDK app names, or "".
+func (m *Member) Region() string {
+	if m.Request.CDK == nil {
+		return ""
+	}
+	return m.Request.CDK.Region
+}
+
+// CheckScope refuses an account or region other than the one that its CDK app names.
+func (m *Member) CheckScope(scope resource.Scope) error {
+	if m.Request.CDK == nil {
+		return nil
+	}
+	return m.Request.CDK.CheckScope(scope)
+}
+
+// Paths returns the path of each member.
+func Paths(members []*Member) []string {
+	return lists.Map(members, func(m *Member) string { return m.Path })
+}
+
+// Select finds the stacks that an invocation names, and runs their CDK app if they have one.
+func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use) (*Selection, error) {
+	if inv.Verb == command.Deploy || inv.Verb == command.Rollback {
+		file, err := sl.Project()
+		if err != nil {
+			return nil, err
+		}
+		inv.UndoUpdates = inv.UndoUpdates || file.UndoUpdates
+	}
+	s := newSelection(inv, sl.Now())
+	ctx = s.Sharing(ctx)
+	var err error
+	switch {
+	case inv.Verb == command.Rollback:
+		err = sl.selectRun(ctx, s)
+	case inv.Verb == command.Destroy, inv.Verb == command.Export:
+		err = sl.selectToDestroy(ctx, s)
+	case !use.OneTemplate && sl.NamesApp(inv):
+		err = sl.selectApp(ctx, s, use)
+	default:
+		err = sl.selectTemplate(ctx, s)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// NamesApp reports whether an invocation means an app rather than one template, without running anything.
+func (sl *Selector) NamesApp(inv command.Invocation) bool {
+	if bundleOf(inv) != "" {
+		return deploys(inv) // Other commands refuse it as they do any saved plan.
+	}
+	namesItsStack := inv.SavedPlan != "" || inv.AsOf != ""
+	if namesItsStack || slices.Contains(inv.Targets, "") { // an unset shell variable must not select every stack
+		return false
+	}
+	file, _ := sl.Project() // planning reports its problems
+	_, _, cdk := file.FindCDK(stackWords(inv))
+	return cdk || listedIn(file, inv) != nil
+}
+
+// stackWords returns the arguments together with the value of --stack.
+func stackWords(inv command.Invocation) []string {
+	if inv.Stack == "" {
+		return inv.Targets
+	}
+	return append(slices.Clip(inv.Targets), inv.Stack)
+}
+
+// listedIn returns the stacks of a reclaim.yaml that an invocation names, or nil unless it means them as an app.
+func listedIn(file project.File, inv command.Invocation) []string {
+	if inv.Stack != "" {
+		return nil
+	}
+	return file.Several(inv.Targets)
+}
+
+// bundleOf returns the plan file for several stacks that is all that an invocation names, or "".
+func bundleOf(inv command.Invocation) string {
+	if len(inv.Targets) == 0 && inv.SavedPlan != "" {
+		inv.Targets = []string{inv.SavedPlan}
+	}
+	if named := stackWords(inv); len(named) == 1 && asset.IsBundleFile(named[0]) {
+		return named[0]
+	}
+	return ""
+}
+
+func (sl *Selector) selectApp(ctx context.Context, s *Selection, use Use) (err error) {
+	inv := s.Asked
+	s.OfApp = true
+	s.File = bundleOf(inv)
+	file, _ := sl.Project() // planning reports its problems
+	switch listed := listedIn(file, inv); {
+	case inv.ConfigEnv != "":
+		err = words.ConfigEnvOfSeveral.With()
+	case s.File == "" && listed == nil:
+		s.Members, err = sl.cdkMembers(ctx, file, inv, use)
+	case len(inv.Context) > 0 || inv.Exclusively:
+		err = words.FlagsOfCDK.With()
+	case s.File != "":
+		s.Members, err = savedMembers(s.File)
+		err = cmp.Or(err, checkFlagsOfSavedPlan(inv))
+	case len(inv.Targets) == 0 && inv.Yes: // an unset shell variable must not deploy every stage
+		err = words.NameAllOrOne.With(project.FileName, workspace.ShortList(listed))
+	default:
+		s.Asked.Targets = lists.Or(inv.Targets, []string{project.FileName})
+		s.Members, err = sl.listedMembers(ctx, file, listed)
+	}
+	if err != nil {
+		return err
+	}
+	return sl.distributeFlags(ctx, s)
+}
+
+func (sl *Selector) cdkMembers(ctx context.Context, file project.File, inv command.Invocation, use Use) ([]*Member, error) {
+	dir, patterns, _ := file.FindCDK(stackWords(inv))
+	if plansNext := use == (Use{}); plansNext {
+		use.early = sl.newEarlyReading(patterns, inv.Exclusively, inv.Only)
+	}
+	stacks, err := sl.cdkStacks(ctx, dir, patterns, inv.Inputs, use)
+	return lists.Map(stacks, func(s *assembly.Stack) *Member {
+		m := newMember(s.Path, s.Name, s.Template, Request{CDK: s, early: use.early})
+		indirectToo := s.Assembly.WithDependencies(s.Needs) // a stack in between may not be selected
+		m.Needs = assembly.Paths(indirectToo)
+		return m
+	}), err
+}
+
+// listedMembers go by the imports of their last deploys, since reclaim.yaml names no order. Planning finds the new ones.
+func (sl *Selector) listedMembers(ctx context.Context, file project.File, wanted []string) ([]*Member, error) {
+	var members []*Member
+	seen := map[string]bool{}
+	var add func(name string)
+	add = func(name string) {
+		if seen[name] || !slices.Contains(wanted, name) {
+			return
+		}
+		seen[name] = true
+		m := newMember(name, name, file.Stacks[name].Template, requestFor("", name))
+		m.Request.inApp = true
+		m.Needs = sl.lastExporters(ctx, file.Stacks[name])
+		for _, exporter := range m.Needs {
+			add(exporter)
+		}
+		members = append(members, m)
+	}
+	for _, name := range wanted {
+		if _, listed := file.Stacks[name]; !listed {
+			return nil, file.NoSuchStack(name)
+		}
+		add(name)
+	}
+	sl.Tell(words.UsingStacks.With(workspace.ShortList(Paths(members)), file.Path))
+	return members, nil
+}
+
+// lastExporters names the stacks that a listed stack imported from when it was last deployed.
+func (sl *Selector) lastExporters(ctx context.Context, listed project.Stack) (stacks []string) {
+	for _, id := range sl.StacksNamed(ctx, listed.Name) {
+		last, _ := sl.LastDeploy(ctx, id) // the plan reports an unreadable store
+		for _, answer := range last.Basis.Answers {
+			if answer.From != "" && listed.CheckScope(id.Scope) == nil {
+				stacks = append(stacks, answer.From)
+			}
+		}
+	}
+	return stacks
+}
+
+// savedMembers reads the stacks of a plan file that holds several.
+func savedMembers(file string) ([]*Member, error) {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return nil, fmt.Errorf("read plan: %w", err)
+	}
+	bundle, err := plan.DecodeBundle(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	var members []*Member
+	for _, e := range bundle {
+		m := &Member{Path: e.Path, Name: e.Plan.Stack.Name, Saved: e.Plan, Needs: e.After}
+		if e.After == nil { // an earlier release wrote the file, and ran the stacks in turn
+			m.Needs = Paths(members)
+		}
+		members = append(members, m)
+	}
+	return members, nil
+}
+
+// RecordedID returns the stack's ID in the store. ok is false if it has none in the account that its calls go to.
+func (sl *Selector) RecordedID(ctx context.Context, m *Member) (id record.StackID, ok bool, err error) {
+	if !m.ID.IsZero() {
+		return m.ID, true, nil
+	}
+	ids, err := sl.StackIDs(ctx)
+	if err != nil {
+		return id, false, err
+	}
+	local := record.StackID{Name: m.Name, Scope: sl.LocalScope()}
+	inCloud := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == m.Name && !id.Scope.IsLocal() })
+	if m.Request.CDK == nil && !inCloud && slices.Contains(ids, local) { // as for a deploy, one in a cloud comes first
+		return local, true, nil
+	}
+	_, id, err = sl.Locate(ctx, m.Name, m.Region(), sl.Types.AnyCloudType())
+	if err != nil {
+		return id, false, err
+	}
+	return id, slices.Contains(ids, id), m.CheckScope(id.Scope)
+}
+
+// KeepDeployed drops the members that the store has no deploy of, and gives the others their IDs. It does not call AWS.
+func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
+	if _, err := sl.StackIDs(ctx); err != nil {
+		return err
+	}
+	for _, m := range s.Members {
+		listed, _ := sl.Listed(m.Name) // selecting has read the file
+		fitting := lists.Filter(sl.StacksNamed(ctx, m.Name), func(id record.StackID) bool {
+			last, _ := sl.LastDeploy(ctx, id) // the command reports an unreadable stack
+			return last.ID != "" && m.CheckScope(id.Scope) == nil && listed.CheckScope(id.Scope) == nil
+		})
+		var err error
+		if len(fitting) > 1 {
+			fitting, err = workspace.Read(ctx, sl.Workspace, func(v record.View) ([]record.StackID, error) { return sl.Narrow(v, fitting) })
+		}
+		switch {
+		case err != nil:
+			return err
+		case len(fitting) > 1:
+			return workspace.SeveralStacks(m.Name, fitting)
+		case len(fitting) == 1:
+			m.ID = fitting[0]
+		case sl.IsLeftToCloudFormation(ctx, m.Name):
+			sl.Tell(words.LeaveAlready.With(m.Path))
+		default:
+			sl.Tell(words.NotDeployed.With(m.Path))
+		}
+	}
+	s.Members = lists.Filter(s.Members, func(m *Member) bool { return !m.ID.IsZero() })
+	return nil
+}
+
+// Sharing returns a context in which all that connects to AWS uses the selection's connections.
+func (s *Selection) Sharing(ctx context.Context) context.Context { return s.Clouds.Attach(ctx) }

@@ -1,0 +1,208 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// distributeFlags gives each member its share of the flags, and drops the members that --only excludes.
+// Moves go to every stack, since a move may concern two.
+func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
+	inv := s.Asked
+	given, givenErr := s.ByStack("--parameters", inv.Parameters, true, (*Member).Takes)
+	reset, resetErr := s.ByStack("--reset-parameter", inv.Reset, true, (*Member).Takes)
+	only, onlyErr := sl.ByResource(ctx, s, "--only", inv.Only)
+	if err := cmp.Or(givenErr, resetErr, onlyErr); err != nil {
+		return err
+	}
+	skipped := lists.Filter(s.Members, func(m *Member) bool { return len(inv.Only) > 0 && only[m] == nil })
+	if len(skipped) > 0 {
+		sl.Tell(words.OnlySkipsStacks.With(workspace.ShortList(lists.Map(skipped, func(m *Member) string { return m.Path }))))
+		s.Members = lists.Filter(s.Members, func(m *Member) bool { return only[m] != nil })
+	}
+	for _, m := range s.Members {
+		own := inv
+		own.Stack = m.Request.Stack
+		own.Parameters = given[m]
+		own.Reset = reset[m]
+		own.Only = only[m]
+		m.Request.Invocation = own
+		sl.noteFilesPassingOver(m, inv.Parameters)
+	}
+	for i, flag := range ApprovingFlags(&inv) {
+		shares, err := sl.ByResource(ctx, s, flag.Grant.Flag(), *flag.Values)
+		if err != nil {
+			return err
+		}
+		for _, m := range s.Members {
+			*ApprovingFlags(&m.Request.Invocation)[i].Values = shares[m]
+		}
+	}
+	return nil
+}
+
+// noteFilesPassingOver warns if a stack declares only some parameters of a file, and gets those from no other argument.
+// It would keep its old values while the rest of the app moves on.
+func (sl *Selector) noteFilesPassingOver(m *Member, args []string) {
+	passing := lists.Filter(args, func(arg string) bool {
+		return strings.HasPrefix(arg, params.FilePrefix) && !slices.Contains(m.Request.Parameters, arg)
+	})
+	if len(passing) == 0 || m.Saved != nil { // A saved plan has its values already.
+		return
+	}
+	own, _ := params.Parse(m.Request.Parameters) // planning explains a bad value
+	for _, file := range passing {
+		offered, _ := params.Parse([]string{file}) // likewise
+		missed := lists.Filter(slices.Sorted(maps.Keys(offered)), func(name string) bool {
+			_, isGiven := own[name]
+			return !isGiven && m.Takes(name)
+		})
+		if len(missed) > 0 {
+			sl.Tell(words.FilePassesOver.With(m.Path, workspace.ShortList(missed), file))
+		}
+	}
+}
+
+// ByResource sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
+// A pattern goes to all. An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
+func (sl *Selector) ByResource(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
+	has := func(m *Member, v string) bool {
+		return names.IsPattern(command.NameOf(v)) || sl.HasResource(ctx, m, command.NameOf(v))
+	}
+	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
+		return slices.ContainsFunc(sl.StacksNamed(ctx, m.Name), func(id record.StackID) bool { return Knows(sl.ledger.RemovedNames(ctx, id), command.NameOf(v)) })
+	}
+	watches := func(m *Member, v string) bool {
+		return flag == plan.GrantUnguarded.Flag() && sl.HasOrHadAlarm(ctx, m.Name, v)
+	}
+	return s.ByStack(flag, values, false, has, had, watches)
+}
+
+// ByStack gives a value to the members that pass the first test which any of them passes. Unless it is shared, that must be one.
+func (s *Selection) ByStack(flag string, values []string, shared bool, tests ...func(*Member, string) bool) (map[*Member][]string, error) {
+	out := map[*Member][]string{}
+	for _, v := range values {
+		if m, rest := s.namedIn(v); m != nil {
+			out[m] = append(out[m], rest)
+			continue
+		}
+		var owners []*Member
+		for _, fits := range tests {
+			if owners == nil {
+				owners = lists.Filter(s.Members, func(m *Member) bool { return fits(m, v) })
+			}
+		}
+		switch {
+		case len(owners) == 0: // its VALUE may be a secret
+			return nil, words.FlagFitsNone.With(flag, command.NameOf(v), workspace.ShortList(Paths(s.Members)))
+		case len(owners) > 1 && !shared && !names.IsPattern(command.NameOf(v)):
+			return nil, words.FlagFitsSeveral.With(flag, v, workspace.ShortList(Paths(owners)))
+		}
+		for _, m := range owners {
+			out[m] = append(out[m], v)
+		}
+	}
+	return out, nil
+}
+
+// FlagPrefix is what a suggested flag needs before a member's resource or parameter: "STACK:" in an app, and otherwise nothing.
+func (s *Selection) FlagPrefix(m *Member) string {
+	if !s.OfApp {
+		return ""
+	}
+	return plan.Qualified(m.Path, "")
+}
+
+// namedIn returns the member that a value starts with, or the only one, and the rest of the value. It returns nil if there is neither.
+func (s *Selection) namedIn(v string) (*Member, string) {
+	for _, m := range s.Members {
+		if rest, named := strings.CutPrefix(v, plan.Qualified(m.Path, "")); named || len(s.Members) == 1 {
+			return m, rest
+		}
+	}
+	return nil, v
+}
+
+// Takes reports whether the stack declares the parameter of NAME or NAME=VALUE, or all those of file://FILE.
+func (m *Member) Takes(arg string) bool {
+	var declared []string
+	if m.Saved != nil {
+		declared = m.Saved.Template.Parameters.Keys()
+	} else if t := m.Template(); t != nil {
+		declared = lists.Map(t.Parameters(), func(p template.Parameter) string { return p.Name })
+	}
+	set, err := params.Parse([]string{arg})
+	for name := range set {
+		if !slices.Contains(declared, name) {
+			return false
+		}
+	}
+	return err == nil || slices.Contains(declared, arg) || params.IsArgument(arg) // planning explains a bad value
+}
+
+// HasResource reports whether a logical ID or a name fits the stack's saved plan, or else its template or its records.
+func (sl *Selector) HasResource(ctx context.Context, m *Member, typed string) bool {
+	if m.Saved != nil {
+		return Knows(m.Saved.Names(), typed)
+	}
+	if t := m.Template(); t != nil {
+		if m.names == nil {
+			m.names = sl.templateNames(m)
+		}
+		if t.Line(typed) > 0 || Knows(m.names, typed) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(sl.StacksNamed(ctx, m.Name), func(stack record.StackID) bool {
+		state, _ := sl.Records(ctx, stack) // the plan reports an unreadable stack
+		return m.CheckScope(stack.Scope) == nil && Knows(record.Names(state.Records), typed)
+	})
+}
+
+// Knows reports whether a typed name means a resource, or a construct that has some.
+func Knows(table *names.Table, typed string) bool {
+	return len(table.Lookup(typed))+len(table.Under(typed)) > 0
+}
+
+// templateNames is nil for a template with problems, which planning reports.
+func (sl *Selector) templateNames(m *Member) *names.Table {
+	in := sl.OfflineBinding(&Target{Name: m.Name, CDK: m.Request.CDK, Template: m.Template()})
+	in.MayLackParameters = true
+	g, err := m.Template().Bind(in)
+	if err != nil {
+		return nil
+	}
+	return plan.TemplateNames(g)
+}
+
+// An approvingFlag has values of the form [STACK:]NAME[=VALUE].
+type approvingFlag struct {
+	Grant  plan.Grant
+	Values *[]string
+}
+
+func ApprovingFlags(inv *command.Invocation) []approvingFlag {
+	return []approvingFlag{
+		{plan.GrantDelete, &inv.Deletes},
+		{plan.GrantReplace, &inv.Replaces},
+		{plan.GrantDataLoss, &inv.Losses},
+		{plan.GrantPresumed, &inv.ProbablyYours},
+		{plan.GrantOverwrite, &inv.Overwrites},
+		{plan.GrantUnguarded, &inv.Unguarded},
+		{plan.GrantAdopt, &inv.TakeOver},
+		{plan.GrantReclaim, &inv.Decide},
+	}
+}

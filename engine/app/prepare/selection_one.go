@@ -1,0 +1,180 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/record"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// selectTemplate selects the one stack of a template, of an earlier run's source, or of a saved plan.
+func (sl *Selector) selectTemplate(ctx context.Context, s *Selection) error {
+	inv := s.Asked
+	m := &Member{Request: Request{Invocation: inv}}
+	s.Members = []*Member{m}
+	switch {
+	case len(inv.Context) > 0 || inv.Exclusively:
+		return words.FlagsOfCDK.With()
+	case len(inv.Targets) > 1:
+		return words.SeveralTemplates.With(len(inv.Targets))
+	case slices.Contains(inv.Targets, ""): // an unset shell variable must not mean "the only stack"
+		return words.EmptyTemplate.With()
+	case len(inv.Targets) == 1:
+		m.Request.Target = inv.Targets[0]
+	}
+	switch named := m.Request.Target; {
+	case inv.SavedPlan != "" && named != "":
+		return words.PlanAndTemplate.With()
+	case inv.SavedPlan != "":
+		return sl.loadMember(ctx, m, inv.SavedPlan)
+	case !asset.IsPlanFile(named):
+		return nil
+	case deploys(inv):
+		return sl.loadMember(ctx, m, named)
+	default:
+		return words.PlanIsNoTemplate.With(named, sl.Line("show", named))
+	}
+}
+
+// loadMember gives a member the saved plan that has a file or a fingerprint.
+func (sl *Selector) loadMember(ctx context.Context, m *Member, name string) (err error) {
+	m.Saved, err = sl.ledger.LoadPlan(ctx, name)
+	if err := cmp.Or(err, checkFlagsOfSavedPlan(m.Request.Invocation)); err != nil {
+		return err
+	}
+	if typed := m.Request.Stack; typed != "" && !m.Saved.Stack.Matches(typed) {
+		return words.PlanOfOtherStack.With(typed, m.Saved.Stack)
+	}
+	return nil
+}
+
+// checkFlagsOfSavedPlan refuses the flags that would need a new plan.
+func checkFlagsOfSavedPlan(inv command.Invocation) error {
+	switch {
+	case len(inv.Moves) > 0:
+		return words.FlagNeedsNewPlan.With("--move")
+	case inv.AsOf != "":
+		return words.FlagNeedsNewPlan.With("--as-of")
+	case len(inv.Reset) > 0:
+		return words.FlagNeedsNewPlan.With("--reset-parameter")
+	case len(inv.Tags) > 0 || inv.ConfigEnv != "":
+		return words.SettingsNeedPlan.With()
+	}
+	return nil
+}
+
+// selectRun selects the stack of the run to roll back, and those that must go back with it.
+func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
+	run := s.Asked.Targets[0]
+	id, err := sl.ledger.FindRun(ctx, run)
+	s.selectRecorded(id)
+	isWhole := s.Asked.UndoUpdates && len(s.Asked.Only) == 0
+	if err != nil || !isWhole {
+		return err
+	}
+	runs, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (map[record.StackID]string, error) { return planner.RunsToRollBack(v, id, run) })
+	if err != nil {
+		return err
+	}
+	if len(runs) == 1 { // The flags may still name the stack, since an earlier try took others along.
+		return sl.distributeFlags(ctx, s)
+	}
+	byName := func(x, y record.StackID) int { return strings.Compare(x.Name, y.Name) }
+	ordered, err := sl.ExportersFirst(ctx, slices.SortedFunc(maps.Keys(runs), byName))
+	if err != nil {
+		return err
+	}
+	s.OfApp = true
+	s.Members = recordedMembers(ordered)
+	err = sl.distributeFlags(ctx, s)
+	for i, m := range s.Members {
+		m.Request.Targets = []string{runs[m.ID]}
+		m.Needs = Paths(s.Members[:i])
+	}
+	return err
+}
+
+func (s *Selection) selectRecorded(id record.StackID) {
+	s.Members = recordedMembers([]record.StackID{id})
+	s.Members[0].Request.Invocation = s.Asked
+}
+
+// selectToDestroy selects throwaway stacks by a pattern, the stacks of an app, or one stack of the store.
+// An export names its stacks in the same way.
+func (sl *Selector) selectToDestroy(ctx context.Context, s *Selection) error {
+	inv := s.Asked
+	if len(inv.Targets) == 0 && strings.Contains(inv.Throwaway, "*") {
+		return sl.selectThrowaway(ctx, s)
+	}
+	if sl.exportsSeveralRecorded(inv) {
+		return sl.selectEachRecorded(ctx, s)
+	}
+	if sl.DestroysApp(ctx, inv) {
+		if inv.Throwaway != "" {
+			return words.ThrowawayOfApp.With()
+		}
+		return sl.selectApp(ctx, s, Use{Alone: true, NamesOnly: true})
+	}
+	typed := lists.Or(inv.Targets, []string{inv.Throwaway})[0]
+	id, err := sl.FindStack(ctx, typed)
+	if err != nil {
+		return err
+	}
+	if inv.Throwaway != "" && inv.Throwaway != typed {
+		return words.ThrowawayOfOther.With(inv.Throwaway, typed)
+	}
+	if len(inv.Context) > 0 {
+		sl.Tell(words.ContextUnused.With(id.Name))
+	}
+	sl.warnOfStrayGuards(ctx, id)
+	s.selectRecorded(id)
+	return nil
+}
+
+// exportsSeveralRecorded reports whether an export names several stacks of the store. An app knows no name with a scope.
+func (sl *Selector) exportsSeveralRecorded(inv command.Invocation) bool {
+	if inv.Verb != command.Export || len(inv.Targets) < 2 {
+		return false
+	}
+	hasScope := slices.ContainsFunc(inv.Targets[1:], func(name string) bool { return strings.Contains(name, "@") })
+	return hasScope || !sl.NamesApp(inv)
+}
+
+func (sl *Selector) selectEachRecorded(ctx context.Context, s *Selection) error {
+	s.OfApp = true
+	for _, typed := range s.Asked.Targets {
+		id, err := sl.FindStack(ctx, typed)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(s.Members, func(m *Member) bool { return m.ID == id }) {
+			continue
+		}
+		last, _ := sl.LastDeploy(ctx, id) // the review reports an unreadable store
+		m := newMember(id.Name, id.Name, last.Template, Request{})
+		m.ID = id
+		s.Members = append(s.Members, m)
+	}
+	return sl.distributeFlags(ctx, s)
+}
+
+// DestroysApp is NamesApp for a destroy. That takes no app unless it is named, and needs none for a stack of the store.
+func (sl *Selector) DestroysApp(ctx context.Context, inv command.Invocation) bool {
+	if len(inv.Targets) == 0 {
+		return false
+	}
+	ids, _ := sl.StackIDs(ctx) // planning reports a missing store
+	name, _, _ := strings.Cut(inv.Targets[0], "@")
+	isRecorded := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name })
+	namesOneStack := len(inv.Targets) == 1 && isRecorded
+	return !namesOneStack && sl.NamesApp(inv)
+}

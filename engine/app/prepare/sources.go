@@ -1,0 +1,101 @@
+package prepare
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/samconfig"
+	"reclaim/engine/input/template"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/filewatch"
+	"reclaim/engine/words"
+)
+
+// "reclaim watch" deploys whenever a source changes. Nobody lists the sources: planning names each one just before it reads it.
+// So they are known also if the template is broken, and no edit falls between the read and the start of the watching.
+
+// ErrNoSources refuses to watch what no edit can change.
+var ErrNoSources = workspace.Sentinel(words.WatchNeedsSources)
+
+// NoteReading names a file or folder that a plan is about to read.
+func (sl *Selector) NoteReading(path string) {
+	if sl.Reading != nil && path != "" {
+		sl.Reading(filewatch.Source{Path: fileutil.Absolute(path)})
+	}
+}
+
+// readsTemplate names a template and the files with its settings. The templates of a CDK app are its output, and no sources.
+func (sl *Selector) readsTemplate(t *Target) {
+	if sl.Reading == nil || t.CDK != nil {
+		return
+	}
+	listed, _ := sl.Listed(t.Name) // planning reports its problems
+	_, err := os.Stat(t.File)
+	if err != nil && listed.Template != fileutil.Absolute(t.File) { // a mistyped argument is not worth waiting for
+		return
+	}
+	sl.NoteReading(t.File)
+	sl.NoteReading(samconfig.Beside(fileutil.Absolute(t.File)))
+	sl.readsSettings(t.Params.Given)
+	if t.sam != nil {
+		for _, path := range t.sam.Files {
+			sl.NoteReading(path)
+		}
+	}
+}
+
+// readsContents names the files whose content a resource takes, such as the folder that a local archive packs.
+func (sl *Selector) readsContents(g *template.Graph) {
+	if sl.Reading == nil {
+		return
+	}
+	for _, r := range g.Resources {
+		for _, param := range r.Schema.Params {
+			if param.LocalPath && param.WriteOnly { // any other local path is where the resource is written
+				sl.NoteReading(r.Sketch(nil).Text(param.Name))
+			}
+		}
+	}
+}
+
+// readsApp names the sources of a CDK app.
+func (sl *Selector) readsApp(dir string, settings *assembly.Settings, parameters []string) error {
+	if sl.Reading == nil {
+		return nil
+	}
+	watched, err := settings.Watched(fileutil.Absolute(dir))
+	sl.Reading(filewatch.Source{Path: fileutil.Absolute(dir), Skip: watched.Skips})
+	sl.readsSettings(parameters)
+	return err
+}
+
+func (sl *Selector) readsSettings(parameters []string) {
+	file, _ := sl.Project() // planning reports its problems
+	sl.NoteReading(file.Path)
+	for _, arg := range parameters {
+		stack, path, isFile := strings.Cut(arg, params.FilePrefix) // in an app, STACK: may come first
+		if isFile && !strings.Contains(stack, "=") {
+			sl.NoteReading(path)
+		}
+	}
+}
+
+// editorFiles are the patterns of what editors keep beside an open file.
+var editorFiles = []string{".*.sw?", "*~", ".#*", "#*#", ".DS_Store"}
+
+// IsNoSource reports whether something inside a source is written by Reclaim, a CDK app, git, Python or an editor.
+func IsNoSource(path string) bool {
+	name := filepath.Base(path)
+	fits := func(pattern string) bool {
+		matched, _ := filepath.Match(pattern, name) // the patterns are valid
+		return matched
+	}
+	isOutput := name == "cdk.out" || name == "__pycache__"
+	return isOutput || slices.ContainsFunc(editorFiles, fits) || asset.IsNoCode(path)
+}

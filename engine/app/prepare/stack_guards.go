@@ -1,0 +1,181 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"encoding/csv"
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// CDKGuards has a CDK app's termination protection, which counts as given also where the app does not mention it.
+func (t *Target) CDKGuards() (given record.GivenGuards) {
+	if t.CDK == nil {
+		return given
+	}
+	return given.WithProtection(t.CDK.Protected)
+}
+
+// checkUnprotected refuses to destroy a stack whose termination protection is stored, or stands in reclaim.yaml.
+func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) error {
+	if sl.Asked.IgnoreProtection || sl.ledger.HalfImported(ctx, id) { // The end of a trial deletes nothing, and CloudFormation keeps its guards.
+		return nil
+	}
+	runs, err := sl.Runs(ctx, id)
+	if err != nil || record.CustodyOf(runs).Holder == record.Leaving { // The plan refuses a stack that is being exported, whatever the flags.
+		return err
+	}
+	given, err := sl.ListedGuards(id)
+	if sl.isEmpty(ctx, id) { // Or a stack that is destroyed already would hold up the rest of its app.
+		return err
+	}
+	if record.StoredGuards(runs).Protect() || given.Guards.Protect() {
+		way := "run " + sl.Line("destroy", sl.ShortName(ctx, id), "--ignore-protection")
+		if sl.Asked.Verb == command.Destroy { // It may name more stacks, without which this one cannot go.
+			way = "add --ignore-protection"
+		}
+		return words.StackProtected.With(id.Name, way).AsRefusal()
+	}
+	last := record.LastDeploy(runs)
+	if err != nil || last == nil {
+		return err
+	}
+	return sl.checkNoGuardUnused(id, last.Template, record.StoredGuards(runs), record.Protection.Key, record.NeverDelete)
+}
+
+// isEmpty is false if the records cannot be read.
+func (sl *Selector) isEmpty(ctx context.Context, id record.StackID) bool {
+	isEmpty, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) {
+		records, unusable, err := v.Records(id)
+		return len(records)+len(unusable) == 0 && err == nil, nil
+	})
+	return isEmpty
+}
+
+// checkGuardsKnown refuses a saved plan if the store or reclaim.yaml has gained a guard since.
+func (sl *Selector) checkGuardsKnown(ctx context.Context, p *plan.Plan, w *workspace.Stack) error {
+	given, err := sl.ListedGuards(p.Stack)
+	if err != nil {
+		return err
+	}
+	if added := given.Guards.Without(p.Basis.Wanted()); len(added) > 0 {
+		return sl.ledger.StalePlan(p, words.GuardIsNew.With(p.Stack.Name, added[0].Key))
+	}
+	if err := sl.checkPlanLacksNoGuard(p); err != nil {
+		return err
+	}
+	err = w.Store.Read(ctx, func(v record.View) error { return deploy.CheckGuards(v, p) })
+	if why, _ := errors.AsType[words.Fact](err); words.IsRefusal(err) {
+		return sl.ledger.StalePlan(p, why)
+	}
+	return err
+}
+
+// meansAlarm reports whether a value of --allow-unguarded is the exact name of what an entry under alarms stands for.
+func meansAlarm(typed, entry string) bool {
+	name, _ := resource.AlarmName(entry)
+	return typed == entry || typed == name
+}
+
+// isCloudWatchName reports whether a value is the name or the ARN that one of the stack's own alarms has in CloudWatch.
+func isCloudWatchName(typed, physical string, scope resource.Scope) bool {
+	return physical != "" && meansAlarm(typed, scope.AlarmARN(physical))
+}
+
+// SplitAlarms divides the values of --allow-unguarded into the entries under alarms that they name, and the rest, which is for resources.
+func SplitAlarms(p *plan.Plan, values []string) (alarms, rest []string) {
+	if len(p.Watch.Alarms) == 0 {
+		return nil, values
+	}
+	table := p.Names()
+	for _, typed := range values {
+		ids := table.Lookup(typed)
+		named := lists.Filter(p.Watch.Alarms, func(a plan.Alarm) bool {
+			hasName := func(it *plan.Item) bool {
+				return it.ID == a.ID && isCloudWatchName(typed, cmp.Or(it.Old, it.Physical), p.Stack.Scope)
+			}
+			return meansAlarm(typed, a.Name) || slices.Contains(ids, a.ID) || p.Any(hasName)
+		})
+		alarms = append(alarms, lists.Map(named, func(a plan.Alarm) string { return a.Name })...)
+		isForResource := p.Any(func(it *plan.Item) bool { return slices.Contains(ids, it.ID) && it.MayUse(plan.GrantUnguarded) })
+		if len(named) == 0 || isForResource {
+			rest = append(rest, typed)
+		}
+	}
+	return alarms, rest
+}
+
+// HasOrHadAlarm reports whether a stack has an alarm by reclaim.yaml, or had it in any run. So a command works again once it is lifted.
+func (sl *Selector) HasOrHadAlarm(ctx context.Context, stack, typed string) bool {
+	listed, _ := sl.Listed(stack) // The plan reports a broken file, and an unreadable store.
+	entries := listed.Guards.Guards.Values(record.GuardAlarms)
+	for _, id := range sl.StacksNamed(ctx, stack) {
+		runs, _ := sl.Runs(ctx, id)
+		for i := range runs {
+			entries = append(entries, runs[i].Basis.Guards.Values(record.GuardAlarms)...)
+		}
+		if sl.listsOwnAlarm(ctx, id, entries, typed) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(entries, func(entry string) bool { return meansAlarm(typed, entry) })
+}
+
+// listsOwnAlarm reports whether one of the entries means the recorded alarm that has a name or an ARN in CloudWatch.
+func (sl *Selector) listsOwnAlarm(ctx context.Context, id record.StackID, entries []string, typed string) bool {
+	found, _ := sl.Records(ctx, id) // The plan reports an unreadable stack.
+	table := record.Names(found.Records)
+	return slices.ContainsFunc(found.Records, func(r record.Record) bool {
+		meansIt := func(entry string) bool { return entry == r.Physical || slices.Contains(table.Lookup(entry), r.ID) }
+		return resource.IsAlarm(r.Type) && isCloudWatchName(typed, r.Physical, id.Scope) && slices.ContainsFunc(entries, meansIt)
+	})
+}
+
+// AlarmValues returns the values of --allow-unguarded that pass some alarms of one stack, and those that were passed for the others.
+func (r *Rollout) AlarmValues(c *Change, alarms []string) (values []string) {
+	for _, s := range r.Planned() {
+		passed, _ := SplitAlarms(s.Change.Plan, s.Request.Unguarded)
+		if s.Change.Plan.Stack == c.Plan.Stack {
+			passed = alarms
+		}
+		for _, name := range passed {
+			values = append(values, CSVField(plan.Qualified(s.Path, name)))
+		}
+	}
+	return values
+}
+
+// CSVField quotes a value for a flag that takes a list, since an alarm's name may have a comma.
+func CSVField(value string) string {
+	var b strings.Builder
+	_ = csv.NewWriter(&b).WriteAll([][]string{{value}}) // A builder cannot fail.
+	return strings.TrimSuffix(b.String(), "\n")
+}
+
+// AddIgnoringProtection adds the destroy that goes past never.delete. Its plan then says which approvals the rest needs.
+func (sl *Selector) AddIgnoringProtection(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
+	inv.IgnoreProtection = true
+	table := p.Names()
+	guarded := lists.Map(lists.Where(p.Items, (*plan.Item).Forbidden), func(it *plan.Item) string { return table.Typed(it.ID) })
+	advice.Add(inv.Suggest().Losing(workspace.ShortList(slices.Compact(guarded)) + " (" + string(record.NeverDelete) + ")"))
+}
+
+// LostGuards names what a plan goes without once --allow-unguarded consents, or is "".
+func LostGuards(p *plan.Plan) string {
+	unguarded := lists.Where(p.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantUnguarded) })
+	if len(unguarded) == 0 {
+		return ""
+	}
+	table := p.Names()
+	return workspace.ShortList(lists.Map(unguarded, func(it *plan.Item) string { return table.Typed(it.ID) + " (" + it.GivesUp() + ")" }))
+}

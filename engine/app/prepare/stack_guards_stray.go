@@ -1,0 +1,96 @@
+package prepare
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// An entry of reclaim.yaml without a template applies to the stack of its name, so under a wrong name it guards nothing. That is only a
+// warning, because the entry may be for another app, or for a stage that this run of the app does not have.
+
+// strayGuards returns the names of such entries that have guards, and fit neither one of the known stacks nor one in the store.
+func (sl *Selector) strayGuards(ctx context.Context, known []string, use Use) []string {
+	file, _ := sl.Project() // the plan reports its problems
+	return lists.Filter(lists.SortedKeys(file.AppStacks), func(name string) bool {
+		if len(file.AppStacks[name].Guards.Guards) == 0 || slices.Contains(known, name) {
+			return false
+		}
+		return use.Offline || len(sl.StacksNamed(ctx, name)) == 0
+	})
+}
+
+// strayGuardsOfApp warns of the guards that fit no stack of a CDK app.
+func (sl *Selector) strayGuardsOfApp(ctx context.Context, all *assembly.Assembly, use Use) []words.Fact {
+	known := lists.Map(all.Stacks, func(s *assembly.Stack) string { return s.Name })
+	return lists.Map(sl.strayGuards(ctx, known, use), func(entry string) words.Fact { return whyStray(entry, meantStacks(entry, known)) })
+}
+
+// warnOfStrayGuards is for a stack that is named without its app. It warns only of the guards that seem to be meant for that stack.
+func (sl *Selector) warnOfStrayGuards(ctx context.Context, id record.StackID) {
+	for _, entry := range sl.strayGuards(ctx, []string{id.Name}, Use{}) {
+		last, _ := sl.LastDeploy(ctx, id) // the plan reports an unreadable store
+		meant := meantStacks(entry, []string{id.Name})
+		if len(meant) > 0 && !slices.Contains(last.Basis.AppStacks, entry) {
+			sl.Tell(whyStray(entry, meant))
+		}
+	}
+}
+
+// warnOfStrayGuardsOffline is warnOfStrayGuards for a template, which stands for every stack that its samconfig.toml names.
+func (sl *Selector) warnOfStrayGuardsOffline(ctx context.Context, t *Target) {
+	if t.CDK != nil { // The run of a CDK app has warned already.
+		return
+	}
+	known := []string{t.Name}
+	for _, c := range t.unusedConfigs() {
+		if c.Stack != "" && !slices.Contains(known, c.Stack) {
+			known = append(known, c.Stack)
+		}
+	}
+	for _, entry := range sl.strayGuards(ctx, known, Use{Offline: true}) {
+		if meant := meantStacks(entry, known); len(meant) > 0 {
+			sl.Tell(whyStray(entry, meant))
+		}
+	}
+}
+
+// warnOfIdleTypes warns of the types under never that no resource can have. One that the stack merely lacks today is fine.
+func (sl *Selector) warnOfIdleTypes(stack string, g *template.Graph) {
+	listed, _ := sl.Listed(stack) // Resolving the target has reported the file's problems.
+	for _, guard := range listed.Guards.Guards.Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete) {
+		isTypeGlob := names.IsType(guard.Value) && strings.Contains(guard.Value, "*")
+		switch {
+		case guard.Value == cfn.NestedType:
+			sl.Tell(words.GuardFitsNoNested.With(guard.Key, guard.Value, stack))
+		case isTypeGlob && !sl.Types.AnyFits(guard.Value, g):
+			sl.Tell(words.GuardFitsNoType.With(guard.Key, guard.Value, stack))
+		}
+	}
+}
+
+// meantStacks returns the stacks whose names are an entry's with a stage before or after it, or else the nearest one.
+func meantStacks(entry string, stacks []string) []string {
+	inStages := lists.Filter(stacks, func(name string) bool {
+		return strings.Contains(strings.ToLower("-"+name+"-"), strings.ToLower("-"+entry+"-"))
+	})
+	if near := template.Nearest(entry, stacks); len(inStages) == 0 && near != "" {
+		return []string{near}
+	}
+	return inStages
+}
+
+func whyStray(entry string, meant []string) words.Fact {
+	if len(meant) == 0 {
+		return words.GuardsFitNoStack.With(entry)
+	}
+	return words.GuardsMeantForStack.With(entry, strings.Join(meant, " or "))
+}

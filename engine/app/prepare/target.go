@@ -1,0 +1,269 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"slices"
+	"strconv"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/samconfig"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Templates lists what can be planned in the current folder. It needs no store.
+func (sl *Selector) Templates(ctx context.Context) ([]project.Template, error) {
+	file, err := sl.Project()
+	wd, wdErr := sl.Getwd()
+	if err := cmp.Or(err, wdErr); err != nil {
+		return nil, err
+	}
+	return file.Templates(ctx, wd, sl.Types.AllLocal)
+}
+
+// A Target is a resolved request: one template, one stack name, and parameters.
+type Target struct {
+	File, Name  string
+	region      string         // used unless a flag or reclaim.yaml names one
+	namedByFile bool           // the name comes from the file's name alone
+	typed       []string       // the arguments that name it on a command line
+	typedStack  string         // the value of --stack beside them
+	recorded    record.StackID // set if the request named a stack in the store
+
+	Template    *template.Template // nil until it is loaded
+	Params      params.Set
+	planned     value.Map              // the parameters that an earlier plan set, with secrets sealed
+	lastOrigins map[string]plan.Origin // of the parameters that it inherits from that plan
+	Basis       *record.Basis          // set when a saved plan is applied
+
+	parameterFiles []params.File
+	plannedFor     record.StackID // set if it is the target of an earlier plan
+
+	appTags    map[string]string // of cdk.json
+	givenTags  map[string]string // of --tags; nil without that flag
+	TagArgs    []string          // the same, as typed
+	listedTags map[string]string // of reclaim.yaml
+	KeptTags   map[string]string // of the last deploy
+
+	sam      *samconfig.Config // nil unless one is used
+	usedEnvs []string          // of that file, by the stack's runs; set only if it is not used now
+	notes    words.Facts       // for the plan
+
+	CDK         *assembly.Stack    // nil for a plain template
+	CDKSettings *assembly.Settings // nil without a cdk.json
+	appDir      string             // the folder that an earlier plan named for its app
+	earlier     plan.Earlier
+	Expansions  map[string][]byte
+}
+
+// ResolveTarget finds a request's template and stack, and the settings that come with them.
+func (sl *Selector) ResolveTarget(ctx context.Context, r Request) (*Target, error) {
+	file, err := sl.Project()
+	if err != nil {
+		return nil, err
+	}
+	namesTemplate := r.Target != "" || len(file.Stacks) > 0
+	if r.ConfigEnv != "" && !namesTemplate {
+		r.Target, err = sl.templateOfConfig(ctx, r)
+	}
+	if err != nil {
+		return nil, err
+	}
+	t, err := sl.findTarget(ctx, r, file)
+	if err == nil {
+		err = sl.joinSAMConfig(ctx, t, r, file)
+	}
+	if err == nil {
+		err = t.giveFiles(r.Tags)
+	}
+	return t, err
+}
+
+// findTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.
+func (sl *Selector) findTarget(ctx context.Context, r Request, file project.File) (*Target, error) {
+	values, files, err := params.Read(r.Parameters)
+	if err != nil {
+		return nil, err
+	}
+	t := &Target{Params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.earlier}
+	t.parameterFiles = files
+	if err := sl.resolveCDK(ctx, t, r, file); err != nil || t.CDK != nil {
+		return t, err
+	}
+	r, err = sl.withTarget(ctx, r, file)
+	if err != nil {
+		return nil, err
+	}
+	listed, err := file.Pick(r.Target, r.Stack)
+	if err == nil && listed.Name == "" {
+		if stack, ok := sl.recordedTarget(ctx, r.Target); ok {
+			return t, sl.resolveRecorded(ctx, t, r, stack)
+		}
+		err = t.resolveFile(r, file)
+		listed = file.Stacks[t.Name]
+	}
+	if err != nil || listed.Name == "" {
+		return t, err
+	}
+	if !r.inApp {
+		sl.Tell(words.UsingListed.With(listed.Name, file.Path))
+	}
+	t.resolveListed(listed)
+	return t, nil
+}
+
+// withTarget completes a request that names no template, where only one can be meant.
+func (sl *Selector) withTarget(ctx context.Context, r Request, file project.File) (_ Request, err error) {
+	switch {
+	case r.Target != "":
+	case r.Stack == "":
+		r.Target, r.Stack, err = sl.soleTarget(ctx, file.Names())
+	case len(file.Stacks) == 0:
+		sole, stack, soleErr := sl.soleTarget(ctx, nil)
+		if soleErr == nil && (stack == "" || stack == r.Stack) { // a typo must not make a second stack
+			r.Target = sole
+		} else if _, ok := sl.recordedTarget(ctx, r.Stack); ok {
+			r.Target = r.Stack
+		}
+	}
+	return r, err
+}
+
+// resolveListed points t at a stack of reclaim.yaml.
+func (t *Target) resolveListed(listed project.Stack) {
+	t.File = listed.Template
+	t.Name = listed.Name
+	t.typed = []string{listed.Name}
+	t.typedStack = ""
+	t.namedByFile = false
+	t.Params.Listed = listed.Parameters
+	t.Params.KeepLast = len(listed.Parameters) == 0
+}
+
+// resolveFile points t at a template file.
+func (t *Target) resolveFile(r Request, file project.File) error {
+	t.File = r.Target
+	t.Name = cmp.Or(r.Stack, fileutil.Stem(r.Target))
+	t.namedByFile = r.Stack == ""
+	t.typed = []string{r.Target}
+	t.typedStack = r.Stack
+	info, err := os.Stat(t.File)
+	switch listed := file.Stacks[t.Name].Template; {
+	case err == nil && info.IsDir():
+		return words.NameFileInFolder.With(t.File)
+	case !project.ValidStackName(t.Name):
+		return words.BadStackName.With(strconv.Quote(t.Name))
+	case listed != "" && listed != fileutil.Absolute(t.File):
+		return words.ListedOtherwise.With(file.Path, t.Name, listed, t.File)
+	}
+	return nil
+}
+
+// soleTarget finds the stack for a request that names none: the only one in reclaim.yaml, the store or the current folder.
+func (sl *Selector) soleTarget(ctx context.Context, listed []string) (file, stack string, err error) {
+	if len(listed) > 1 {
+		return "", "", words.NameListed.With(project.FileName, workspace.ShortList(listed))
+	}
+	if len(listed) == 1 {
+		return "", listed[0], nil
+	}
+	stacks, err := sl.ledger.Stacks(ctx)
+	if err != nil && !errors.Is(err, record.ErrNoStore) {
+		return "", "", err
+	}
+	stacks = slices.DeleteFunc(stacks, func(s ledger.Status) bool { return s.Template == "" })
+	stacks = slices.CompactFunc(stacks, func(x, y ledger.Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
+	if len(stacks) == 1 && fileutil.IsInside(fileutil.Absolute("."), stacks[0].Template) { // never a colleague's checkout
+		return sl.recordedTemplate(stacks[0]), stacks[0].ID.Name, nil
+	}
+	if len(stacks) > 1 {
+		return "", "", words.NameFileOrStack.With(workspace.ShortList(lists.Map(stacks, func(s ledger.Status) string { return s.ID.Name })))
+	}
+	if built := samconfig.BuiltByDefault(fileutil.Absolute(".")); built != "" && len(stacks) == 0 {
+		sl.Tell(words.UsingAsSAM.With(fileutil.Relative(built)))
+		return fileutil.Relative(built), "", nil
+	}
+	templates, err := sl.Templates(ctx)
+	paths := lists.Map(templates, func(t project.Template) string { return t.Path })
+	switch {
+	case err != nil:
+		return "", "", err
+	case len(paths) == 0:
+		return "", "", words.NameFileNoneHere.With()
+	case len(paths) == 1 && len(stacks) > 0:
+		return "", "", words.NameFileLike.With(sl.Line("plan", builtAlike(paths[0], stacks[0])))
+	case len(paths) > 1:
+		return "", "", words.NameFileAmong.With(workspace.ShortList(paths))
+	}
+	sl.Tell(words.UsingOnlyTemplate.With(paths[0]))
+	return paths[0], "", nil
+}
+
+// recordedTarget returns the stack that an argument names, if it names no file and the stack's template is known.
+func (sl *Selector) recordedTarget(ctx context.Context, arg string) (stack ledger.Status, ok bool) {
+	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
+		return stack, false
+	}
+	id, err := sl.FindStack(ctx, arg)
+	if err == nil {
+		stack, err = sl.ledger.Status(ctx, id)
+	}
+	return stack, err == nil && stack.Replan != nil
+}
+
+// resolveRecorded points t at the template of a stack's last deploy.
+// It never picks one in a colleague's checkout, or in an assembly that may be stale (S52).
+func (sl *Selector) resolveRecorded(ctx context.Context, t *Target, r Request, stack ledger.Status) error {
+	last, err := sl.LastDeploy(ctx, stack.ID)
+	switch name := stack.ID.Name; {
+	case err != nil:
+		return err
+	case r.Stack != "" && r.Stack != name:
+		return words.CannotRenameStack.With(name)
+	case !fileutil.IsInside(fileutil.Absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
+		return words.NameFileOfStack.With(name, command.Shell(stack.Replan.Operands()...))
+	}
+	t.File = sl.recordedTemplate(stack)
+	t.Name = stack.ID.Name
+	t.typed = []string{r.Target}
+	t.typedStack = ""
+	t.recorded = stack.ID
+	t.region = stack.ID.Scope.Region
+	return nil
+}
+
+// recordedTemplate returns the template for a stack of the store, and tells the user which it is.
+func (sl *Selector) recordedTemplate(stack ledger.Status) string {
+	if built := builtInstead(stack); built != "" {
+		sl.Tell(words.UsingAsSAM.With(fileutil.Relative(built)))
+		return fileutil.Relative(built)
+	}
+	sl.Tell(words.UsingRecorded.With(fileutil.Relative(stack.Template), stack.ID.Name))
+	return fileutil.Relative(stack.Template)
+}
+
+// Waits returns what reclaim.yaml says about waiting, or its mistakes.
+func (sl *Selector) Waits() (project.Waits, error) {
+	file, err := sl.Project()
+	if err != nil {
+		return nil, err
+	}
+	isType := func(typ string) bool {
+		_, ok := sl.Types.Lookup(typ)
+		return ok
+	}
+	return file.Waits, file.Waits.Check(isType, sl.Types.Names)
+}

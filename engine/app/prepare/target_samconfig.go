@@ -1,0 +1,339 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/samconfig"
+	"reclaim/engine/input/template"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// templateOfConfig returns the template for a request that has only --config-env, or "" if sam would not find one either.
+func (sl *Selector) templateOfConfig(ctx context.Context, r Request) (string, error) {
+	path := samconfig.In(fileutil.Absolute("."))
+	if path == "" {
+		return "", nil
+	}
+	c, err := samconfig.Read(path, r.ConfigEnv)
+	if err != nil || c.DefaultTemplate() == "" {
+		return "", err
+	}
+	file := fileutil.Relative(c.DefaultTemplate())
+	if kept := sl.keptTemplate(ctx, c, r.Stack); kept != "" && kept != c.DefaultTemplate() {
+		sl.Tell(words.UsingKept.With(fileutil.Relative(kept)))
+		return fileutil.Relative(kept), nil
+	}
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) { // it would be taken for the name of a stack
+		return "", words.ConfigNoTemplate.With(fileutil.Relative(path), file)
+	}
+	sl.Tell(words.UsingAsSAM.With(file))
+	return file, nil
+}
+
+// joinSAMConfig lets a samconfig.toml fill in what a request leaves open. Without --config-env it does so only for a stack that is new
+// and has no other name, since the file must never send a command that worked before to another stack.
+func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, file project.File) error {
+	env := r.ConfigEnv
+	named := r.Stack != "" || !t.recorded.IsZero() || file.Stacks[t.Name].Name != ""
+	listsTemplate := slices.ContainsFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.File) })
+	path := samconfig.Beside(fileutil.Absolute(t.File))
+	if env != "" {
+		path = cmp.Or(path, samconfig.In(fileutil.Absolute(".")))
+	}
+	switch {
+	case t.CDK != nil && env != "":
+		return words.ConfigEnvOfSeveral.With()
+	case path == "" && env != "":
+		return words.ConfigMissing.With()
+	case path == "" || t.CDK != nil:
+		return nil
+	case env == "" && (named || listsTemplate):
+		sl.findOwnEnvs(ctx, t)
+		t.notes = append(t.notes, words.ConfigStackNamed.With(fileutil.Relative(path), t.envToSuggest()))
+		return nil
+	}
+	c, err := samconfig.Read(path, cmp.Or(env, samconfig.DefaultEnv))
+	if env == "" {
+		if known := sl.stacksOfTemplate(ctx, t); len(known) > 0 {
+			t.stayWith(known, c)
+			sl.findOwnEnvs(ctx, t)
+			names := lists.Map(known, func(s ledger.Status) string { return s.ID.Name })
+			t.notes = append(t.notes, words.ConfigStackKnown.With(fileutil.Relative(path), workspace.ShortList(names), t.envToSuggest()))
+			return nil
+		}
+		if _, lacksEnv := errors.AsType[samconfig.NoEnvError](err); lacksEnv {
+			t.notes = append(t.notes, words.ConfigNoDefault.With(fileutil.Relative(path)))
+			return nil
+		}
+	}
+	if err != nil {
+		return err
+	}
+	isGuessed := named && r.Target == "" && r.Stack == ""
+	if isGuessed && c.Stack != "" && len(t.configsBeside(c)) > 0 {
+		return words.ConfigOtherStack.With(c.Env, c.Stack, t.Name, command.Shell(fileutil.Relative(t.File)))
+	}
+	if !named && c.Stack != "" {
+		if err := t.resolveFile(requestFor(t.File, c.Stack), file); err != nil {
+			return fmt.Errorf("stack_name in %s: %w", fileutil.Relative(path), err)
+		}
+		t.namedByFile = env == "" // the file may be meant for another template of its folder
+		t.typed = []string{t.File}
+		t.typedStack = ""
+		if listed := file.Stacks[t.Name]; listed.Name != "" {
+			t.resolveListed(listed)
+		}
+	}
+	sl.Tell(words.UsingConfigEnv.With(c.Env, fileutil.Relative(path)))
+	sl.useSAMConfig(t, c)
+	if given := sl.givenBySAM(t, file.Entry(t.Name)); len(given) > 0 {
+		t.notes = append(t.notes, words.SettingsFollowed.With(fileutil.Relative(path), strings.Join(given, ", ")))
+	}
+	return nil
+}
+
+// givenBySAM names the settings that decide where a stack goes, since nothing overrides them.
+func (sl *Selector) givenBySAM(t *Target, listed project.Stack) (given []string) {
+	if t.sam.Stack == t.Name {
+		given = append(given, "stack_name "+t.Name)
+	}
+	if t.sam.Profile != "" && sl.Profile+listed.Profile == "" {
+		given = append(given, "profile "+t.sam.Profile)
+	}
+	if t.sam.Region != "" && sl.Region+listed.Region+t.region == "" {
+		given = append(given, "region "+t.sam.Region)
+	}
+	return given
+}
+
+// findOwnEnvs notes which environments a stack's runs have used, for a target that does not use the file now.
+func (sl *Selector) findOwnEnvs(ctx context.Context, t *Target) {
+	if samconfig.Beside(fileutil.Absolute(t.File)) == "" {
+		return
+	}
+	for _, id := range sl.StacksNamed(ctx, t.Name) {
+		if !t.recorded.IsZero() && id != t.recorded {
+			continue
+		}
+		runs, _ := sl.Runs(ctx, id) // the plan reports an unreadable store
+		for i := range runs {
+			if asked := runs[i].Request; asked != nil && asked.ConfigEnv != "" {
+				t.usedEnvs = append(t.usedEnvs, asked.ConfigEnv)
+			}
+		}
+	}
+}
+
+// unusedConfigs returns the environments of the file beside a target's template.
+func (t *Target) unusedConfigs() []*samconfig.Config {
+	if t.CDK != nil || t.File == "" {
+		return nil
+	}
+	path := samconfig.Beside(fileutil.Absolute(t.File))
+	if path == "" {
+		return nil
+	}
+	return samconfig.ReadAll(path)
+}
+
+// ownConfigs returns the environments that are meant for a target which does not use the file: those that name its stack, or else
+// those that it was deployed with. Several name the same stack if each is for another account, and then its deploys tell them apart.
+func (t *Target) ownConfigs(all []*samconfig.Config) []*samconfig.Config {
+	wasUsed := func(c *samconfig.Config) bool { return slices.Contains(t.usedEnvs, c.Env) }
+	naming := lists.Filter(all, func(c *samconfig.Config) bool { return c.Stack == t.Name })
+	switch {
+	case len(naming) == 0:
+		return lists.Filter(all, wasUsed)
+	case slices.ContainsFunc(naming, wasUsed):
+		return lists.Filter(naming, wasUsed)
+	}
+	return naming
+}
+
+// configsBeside returns the environments that name a target's stack, if the one in use does not.
+func (t *Target) configsBeside(used *samconfig.Config) []*samconfig.Config {
+	if used.Stack == t.Name {
+		return nil
+	}
+	return lists.Filter(samconfig.ReadAll(used.Path), func(c *samconfig.Config) bool { return c.Stack == t.Name })
+}
+
+// envToSuggest is the value of --config-env for a note. It guesses none, since another stack's environment has other parameters.
+func (t *Target) envToSuggest() string {
+	envs := lists.Map(t.ownConfigs(t.unusedConfigs()), func(c *samconfig.Config) string { return command.Shell(c.Env) })
+	return cmp.Or(strings.Join(envs, " or "), "ENV")
+}
+
+// samGuards returns the settings whose guards hold for a target, or nil. Some hold even if the file is not used, or they would lapse
+// with the second deploy: those of its own environments, and those of [default] if that names it, as sam would have it without the flag.
+func (t *Target) samGuards() *samconfig.Config {
+	if t.sam != nil {
+		return joinedGuards(append(t.configsBeside(t.sam), t.sam))
+	}
+	all := t.unusedConfigs()
+	isDefault := func(c *samconfig.Config) bool { return c.Env == samconfig.DefaultEnv && c.Stack == t.Name }
+	return joinedGuards(slices.Concat(t.ownConfigs(all), lists.Filter(all, isDefault)))
+}
+
+// joinedGuards is nil for no environments.
+func joinedGuards(holding []*samconfig.Config) *samconfig.Config {
+	if len(holding) == 0 {
+		return nil
+	}
+	guards := &samconfig.Config{Path: holding[0].Path}
+	for _, c := range holding {
+		guards.OnlyPlans = guards.OnlyPlans || c.OnlyPlans
+		guards.Code.Encrypts = guards.Code.Encrypts || c.Code.Encrypts
+		guards.Code.Signed = append(guards.Code.Signed, c.Code.Signed...)
+	}
+	return guards
+}
+
+// deploysOnlySaved reports whether samconfig.toml keeps a review apart from its deploy. A saved plan is the change set that sam would leave.
+func (t *Target) deploysOnlySaved() bool {
+	c := t.samGuards()
+	return c != nil && c.OnlyPlans
+}
+
+// checkMayDeployUnsaved refuses a request to plan and deploy at once if only saved plans may be deployed. same repeats its source.
+func (sl *Selector) checkMayDeployUnsaved(t *Target, r Request, same command.Invocation) error {
+	if !deploys(r.Invocation) || !t.deploysOnlySaved() {
+		return nil
+	}
+	inv := same.As(command.Plan)
+	inv.Only = r.Only
+	inv.Moves = r.Moves
+	return workspace.BlockedBy(words.ConfigOnlyPlans.With(fileutil.Relative(t.samGuards().Path), sl.Command(inv)))
+}
+
+// stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
+func (sl *Selector) stacksOfTemplate(ctx context.Context, t *Target) []ledger.Status {
+	stacks, _ := sl.ledger.Stacks(ctx) // the plan reports an unreadable store
+	return lists.Filter(stacks, func(s ledger.Status) bool {
+		return len(s.Counts) > 0 && (s.Template == fileutil.Absolute(t.File) || s.ID.Name == t.Name)
+	})
+}
+
+// stayWith is for a samconfig.toml that is not used. If the file once named the template's only stack, t goes on meaning that stack.
+// c is nil if the file cannot be read.
+func (t *Target) stayWith(known []ledger.Status, c *samconfig.Config) {
+	names := lists.Map(known, func(s ledger.Status) string { return s.ID.Name })
+	isNamed := func(s ledger.Status) bool { return c != nil && s.ID.Name == c.Stack }
+	if i := slices.IndexFunc(known, isNamed); i >= 0 && (len(known) == 1 || !slices.Contains(names, t.Name)) {
+		t.recorded = known[i].ID
+		t.Name = t.recorded.Name
+		t.region = t.recorded.Scope.Region
+		t.typed = []string{t.File}
+		t.typedStack = ""
+	}
+}
+
+func (sl *Selector) useSAMConfig(t *Target, c *samconfig.Config) {
+	t.sam = c
+	if c.Profile != "" {
+		sl.SetSAMProfile(t.Name, c.Profile)
+	}
+	if len(c.Unused) > 0 {
+		t.notes = append(t.notes, words.ConfigIgnored.With(fileutil.Relative(c.Path), strings.Join(c.Unused, ", ")))
+	}
+}
+
+// rejoinSAMConfig reads the file that an earlier plan used, which has its secrets and its region. The plan has the rest if the file is gone.
+func (sl *Selector) rejoinSAMConfig(ctx context.Context, t *Target, ref plan.TemplateRef) error {
+	if ref.ConfigEnv == "" {
+		sl.findOwnEnvs(ctx, t)
+		return nil
+	}
+	path := cmp.Or(samconfig.Beside(t.File), samconfig.In(fileutil.Absolute(".")))
+	if path == "" {
+		return nil
+	}
+	c, err := samconfig.Read(path, ref.ConfigEnv)
+	if err == nil {
+		sl.useSAMConfig(t, c)
+	}
+	return err
+}
+
+// listSAMParameters adds those that reclaim.yaml does not list. As for sam, a name that the template does not declare is no error.
+func (t *Target) listSAMParameters() {
+	if t.sam == nil {
+		return
+	}
+	listed := map[string]string{}
+	var undeclared []string
+	declared := lists.Map(t.Template.Parameters(), func(p template.Parameter) string { return p.Name })
+	for _, name := range lists.SortedKeys(t.sam.Parameters) {
+		switch {
+		case !slices.Contains(declared, name):
+			undeclared = append(undeclared, name)
+		case !slices.Contains(t.Params.Reset, name):
+			listed[name] = t.sam.Parameters[name]
+		}
+	}
+	maps.Copy(listed, t.Params.Listed)
+	t.Params.Listed = listed
+	t.noteUndeclared(undeclared, declared)
+}
+
+// noteUndeclared shows the names that resemble a parameter's. It only counts the others, since each may be the rest of a secret that
+// lacks its quotes (S32).
+func (t *Target) noteUndeclared(undeclared, declared []string) {
+	hidden := 0
+	for _, name := range undeclared {
+		if hint := template.DidYouMean(name, declared); hint != "" {
+			t.notes = append(t.notes, words.ConfigUndeclared.With(fileutil.Relative(t.sam.Path), name, hint))
+		} else {
+			hidden++
+		}
+	}
+	if hidden > 0 {
+		t.notes = append(t.notes, words.ConfigUnusedValues.With(fileutil.Relative(t.sam.Path), hidden))
+	}
+}
+
+// warnOfIdleSigning warns of the names under signing_profiles that fit no resource. A typo there lets code go out unsigned, unasked.
+func (sl *Selector) warnOfIdleSigning(t *Target, g *template.Graph) {
+	c := t.samGuards()
+	if c == nil {
+		return
+	}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(c.Code.Signed))) {
+		fits := slices.ContainsFunc(g.Resources, func(r *template.Resource) bool { return r.SignedAs(name) })
+		isDeclared := t.Template.Line(name) > 0 // A condition may leave it out of this stack.
+		if !fits && !isDeclared {
+			sl.Tell(words.ConfigSignsNothing.With(fileutil.Relative(c.Path), name))
+		}
+	}
+}
+
+// configEnv is "" unless a samconfig.toml is used.
+func (t *Target) configEnv() string {
+	if t.sam == nil {
+		return ""
+	}
+	return t.sam.Env
+}
+
+// FallbackRegion applies unless a flag or reclaim.yaml names one.
+func (t *Target) FallbackRegion() string {
+	if t.sam == nil {
+		return t.region
+	}
+	return cmp.Or(t.region, t.sam.Region)
+}

@@ -1,0 +1,34 @@
+package prepare
+
+import (
+	"context"
+	"fmt"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/record"
+	"reclaim/engine/words"
+)
+
+// stacksOfTrial reads what CloudFormation has of a stack whose trial is to end. It refuses if that stack is gone, as when an import was
+// killed after it had deleted it. Nobody would know the resources afterwards (S50).
+func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn.Stack, error) {
+	if !pl.ledger.HalfImported(ctx, id) {
+		return nil, nil
+	}
+	w, err := pl.Connect(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	stacks, err := cfn.ReadRemaining(ctx, w.Cloud.CloudFormation(), id.Name)
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("ask CloudFormation what it still has of %s: %w", id.Name, err)
+	case len(stacks) == 0:
+		return nil, words.TrialIsOver.With(id.Name, pl.ledger.FinishImportCommand(ctx, id)).AsRefusal()
+	}
+	return stacks, nil
+}
+
+func IsTrialsBlock(why words.Fact) bool {
+	return why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
+}

@@ -1,0 +1,93 @@
+package repair
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// nextAfterCheck never suggests touching a resource that is not proven to be the orphan's. It calls deleting where a delete is a way on,
+// for the commands to offer in its place.
+func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(command.Suggestion) command.Suggestions) (next command.Suggestions) {
+	switch state := o.Seen.State; {
+	case o.neverClears():
+		return command.Suggestions{command.Words("state", "forget", o.Stack.String(), o.ID, "--note")}
+	case state == verdict.Unknown, state == verdict.NotVisible, o.Seen.Unproven:
+		return nil
+	case o.Kind == recovery.OrphanUnfinished && state != verdict.OrphanAbsent:
+		return command.Suggestions{command.Words("recover", o.Stack.String())}
+	case state == verdict.OrphanSeveral, state == verdict.OrphanAnother && o.Tombstone == nil:
+		return nil
+	}
+	if o.AddedInTrial && o.StackLeft && o.Seen.State == verdict.OrphanFound {
+		again := append(rp.InRegion(o.Stack.Scope, record.ImportArgs(o.Stack.Name)), "--keep-stack")
+		next = append(next, ledger.Remarked(command.Words(again...), words.TrialAgainToKeep))
+	}
+	for _, to := range o.Resolutions(o.Seen) {
+		resolving := command.Words(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...)
+		switch {
+		case to == action.Abandon, to == action.Reclaim && o.superseded:
+		case to == action.Delete:
+			next.Add(deleting(resolving)...)
+		default:
+			next.Add(resolving)
+		}
+	}
+	if o.Tombstone != nil && o.Seen.State == verdict.OrphanFound {
+		forget := command.Words("state", "forget", o.Stack.String(), o.ID, "--note", "--gen", strconv.Itoa(o.Gen))
+		next = append(next, ledger.Remarked(forget, words.ForgetKeepsResource))
+	}
+	return next
+}
+
+// ApplyCommand returns the command that does the same as a run with these approvals. It does no I/O.
+func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) string {
+	p := c.Plan
+	find := p.Finder()
+	if len(approvals) == 0 {
+		return rp.Line("show", words.Short(p.Fingerprint))
+	}
+	line := func(args []string, items ...plan.Item) string {
+		args = slices.Concat(args, []string{"--yes"}, prepare.ScopeArgs(p.Stack.Scope))
+		return words.Join(" ", rp.Line(args...), plan.Grants{}.MissingFlags(&plan.Plan{Items: items}))
+	}
+	table := p.Names()
+	var only, removals []string
+	var risky []plan.Item
+	for _, approval := range approvals {
+		it := *find(approval.ID, approval.Gen)
+		it.Needs = approval.Grants
+		only = append(only, table.Typed(it.ID))
+		if len(p.Removes) > 0 {
+			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, action.Delete), it))
+		} else if it.Approvals(nil) != nil {
+			risky = append(risky, it)
+		}
+	}
+	if len(removals) > 0 {
+		return strings.Join(removals, " && ")
+	}
+	inv := command.Invocation{Verb: command.Deploy}
+	if p.Verb == plan.VerbDeploy {
+		inv.SavedPlan = words.Short(p.Fingerprint)
+		inv.Parameters = p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
+	} else {
+		inv = rp.ledger.InvocationOf(p)
+	}
+	approved := plan.GrantsOf(approvals)
+	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil })
+	if yesRunsMore || p.SplitBy(approved.Covers) {
+		inv.Only = []string{strings.Join(only, ",")}
+	}
+	return line(inv.Args(), risky...)
+}

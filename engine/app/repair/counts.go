@@ -1,0 +1,86 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+)
+
+// Counts are figures for a list of stacks that take longer to compute than Status. Their plan is Ledger.CurrentPlan.
+type Counts struct {
+	Blocked   int       // in the plan, or in the last run if that is newer
+	BlockedAt time.Time // the time of that plan or run
+	Missing   int       // resources in the plan that do not exist yet
+	Orphans   int       // not counting uncertain creates
+
+	// These describe a deploy's plan, unless it has been applied.
+	Changes, Losses int
+	PlannedAt       time.Time
+}
+
+// Counts reads only the store.
+func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error) {
+	return workspace.Read(ctx, rp.Workspace, func(v record.View) (c Counts, _ error) {
+		last := rp.ledger.CurrentPlanIn(v, id)
+		deploys := last != nil && last.Verb == plan.VerbDeploy
+		runs, runErr := workspace.RunsOf(v, id)
+		records, _, recordErr := v.Records(id)
+		orphans, orphanErr := rp.StoredOrphans(v, id, rp.namedByDeploy(v, id, records))
+		if last != nil {
+			c.countPlan(last, deploys && ledger.RunOf(runs, last) == nil)
+		}
+		if len(runs) > 0 && runs[0].Ended.After(c.BlockedAt) {
+			c.Blocked = runs[0].Counts[string(event.Blocked)]
+			c.BlockedAt = runs[0].Ended
+		}
+		if deploys {
+			c.Missing = countMissing(last, records)
+		}
+		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool { return o.Kind == recovery.OrphanUnfinished }))
+		return c, cmp.Or(runErr, recordErr, orphanErr)
+	})
+}
+
+// countMissing counts the resources that a plan wants and that do not exist for certain.
+func countMissing(p *plan.Plan, records []record.Record) int {
+	missing := map[string]bool{}
+	for i := range p.Items {
+		// What the plan moves exists, under its old ID or its new one.
+		if it := &p.Items[i]; !it.Removal && it.MovedFrom.ID == "" {
+			missing[it.ID] = true
+		}
+	}
+	for i := range records {
+		if !records[i].Uncertain() {
+			delete(missing, records[i].ID)
+		}
+	}
+	return len(missing)
+}
+
+func (c *Counts) countPlan(p *plan.Plan, pending bool) {
+	c.BlockedAt = p.MadeAt
+	if pending {
+		c.PlannedAt = p.MadeAt
+	}
+	for i := range p.Items {
+		switch it := &p.Items[i]; {
+		case it.Action == action.Blocked:
+			c.Blocked++
+		case pending && it.CanRun():
+			c.Changes++
+			if slices.Contains(it.Needs, plan.GrantDataLoss) {
+				c.Losses++
+			}
+		}
+	}
+}

@@ -1,0 +1,113 @@
+package repair
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/words"
+)
+
+// Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
+func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next []string, err error) {
+	runs, _ := rp.Runs(ctx, id) // the check reports an unreadable store
+	custody := record.CustodyOf(runs)
+	if custody.IsLeftToCloudFormation() { // A nightly check would stay green, and compare nothing.
+		return nil, nil, words.LeaveNoDrift.With(id, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...))
+	}
+	w, err := rp.Connect(ctx, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	asking, cancel := context.WithTimeout(ctx, twinTimeout)
+	defer cancel()
+	twin := make(chan bool, 1)
+	go func() { twin <- hasTwin(asking, w, custody) }()
+	d, err = planner.FindDrift(ctx, rp.PlanEnv(w), id)
+	if err != nil {
+		return nil, nil, fmt.Errorf("check %s: %w", id, err)
+	}
+	hasTwin := <-twin
+	if hasTwin && len(d.Items) > 0 {
+		d.Notes = append(d.Notes, words.DriftTwin.With(id.Name, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...)).String())
+	}
+	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
+		next = append(next, rp.Line("recover", rp.ShortName(ctx, id)))
+	}
+	if custody.Holder == record.Leaving { // A plan would be refused.
+		status, err := rp.ledger.Status(ctx, id)
+		return d, status.Next, err
+	}
+	if !d.Drifted() && !d.OwesWork() {
+		return d, next, nil
+	}
+	status, err := rp.ledger.Status(ctx, id)
+	switch {
+	case status.Unfinished != nil: // A plan would bring back what that rollback or destroy is taking away.
+		next = append(next, rp.Line("status", rp.ShortName(ctx, id)))
+	case status.Replan != nil:
+		next = append(next, rp.Command(*status.Replan))
+	}
+	return d, next, err
+}
+
+// twinTimeout is how long a check for drift waits for CloudFormation, which a private network may not reach.
+const twinTimeout = 5 * time.Second
+
+// hasTwin reports whether CloudFormation has a second stack of this name. During a trial or an export, its stack is the same one.
+// A role that only checks for drift may not be allowed to ask, so an error counts as no.
+func hasTwin(ctx context.Context, w *workspace.Stack, custody record.Custody) bool {
+	if w.ID.Scope.IsLocal() || custody.IsOnTrial() || custody.Holder == record.Leaving {
+		return false
+	}
+	found, err := w.Cloud.InCloudFormation(ctx, w.ID.Name)
+	return found && err == nil
+}
+
+// AcceptDrift records what a drift check found set outside the template, so that later checks no longer report those values.
+func (rp *Repair) AcceptDrift(ctx context.Context, d *plan.Drift, ctl prepare.Control) (runner.Result, error) {
+	w, err := rp.Connect(ctx, d.Stack)
+	if err != nil {
+		return runner.Result{}, err
+	}
+	if !w.Sealer.HasKey() {
+		return runner.Result{}, words.AcceptNeedsKey.With()
+	}
+	return runner.Execute(ctx, rp.runner, w, ctl, deploy.Accept, d)
+}
+
+// Checked is Deployed with each resource compared with AWS. It changes nothing.
+func (rp *Repair) Checked(ctx context.Context, id record.StackID) (*ledger.Deployed, error) {
+	drift, _, err := rp.Drift(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	d, err := rp.ledger.Deployed(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	d.CheckedAt = rp.Now()
+	d.Notes = drift.Notes
+	found := map[record.Ref]*plan.DriftItem{}
+	for i := range drift.Items {
+		found[record.Ref{ID: drift.Items[i].ID, Gen: drift.Items[i].Gen}] = &drift.Items[i]
+	}
+	for i := range d.Resources {
+		r := &d.Resources[i]
+		// What a run has written since the read must not pass for somebody's change.
+		if it := found[r.Record.Ref()]; it != nil && (it.Rev == 0 || it.Rev == r.Record.Rev) {
+			r.Drift = it
+		}
+	}
+	return d, nil
+}

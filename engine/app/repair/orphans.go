@@ -1,0 +1,278 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Orphan is an orphaned resource, and what a check found.
+type Orphan struct {
+	recovery.Orphan
+	Seen *recovery.OrphanCheck // nil: the cloud was not asked
+	Next []string              // commands
+
+	superseded bool // the stack has a record of this note's ID, so the note cannot be reclaimed
+}
+
+// Cleared reports whether a check found nothing where a resource was deleted. Its note only watches for a late create.
+func (o Orphan) Cleared() bool {
+	if o.Tombstone == nil || !o.Tombstone.Deleted() || o.Seen == nil {
+		return false
+	}
+	return o.Seen.State == verdict.OrphanAbsent || o.Seen.State == verdict.NotVisible
+}
+
+// OrphanQuery selects orphans. The zero value selects all.
+type OrphanQuery struct {
+	Stack string
+	// File and Parameters say which resources are still wanted. Without a file, each stack's last deploy says it.
+	File       string
+	Parameters []string
+	Type       string
+	Status     string        // a status or a kind
+	Age        time.Duration // the least time since the last change
+}
+
+// OrphanList is the answer to an OrphanQuery.
+type OrphanList struct {
+	Orphans []Orphan
+	Hidden  int            // left out by Type, Status or Age
+	Stack   record.StackID // zero unless the query names one
+
+	Unconfirmed []Orphan // accepted deletes that no read has confirmed; see ConfirmDeletes
+	Confirmed   int
+	Late        []Orphan // unanswered requests that a retry passed over; see FindDuplicates
+
+	query OrphanQuery // with secrets redacted
+}
+
+// Orphans lists resources that no template manages. It reads only the store.
+func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
+	list := &OrphanList{query: q}
+	list.query.Parameters = nil
+	ids, err := rp.StackIDs(ctx)
+	if err == nil && q.Stack+q.File != "" {
+		list.Stack, err = rp.FindStack(ctx, cmp.Or(q.Stack, fileutil.Stem(q.File)))
+		ids = []record.StackID{list.Stack}
+	}
+	var wanted *recovery.Named
+	if err == nil && q.File != "" {
+		wanted, list.query.Parameters, err = rp.namedByFile(ctx, list.Stack, q)
+	}
+	if err != nil {
+		return nil, err
+	}
+	found, err := rp.orphansOf(ctx, wanted, ids...)
+	for _, o := range found {
+		note := cmp.Or(o.Tombstone, &record.Tombstone{})
+		unconfirmed := note.Unconfirmed()
+		late := note.Why == record.WhyLate
+		matches := q.matches(&o.Orphan, rp.Now())
+		switch {
+		case matches && late:
+			list.Late = append(list.Late, o)
+		case matches && unconfirmed:
+			list.Unconfirmed = append(list.Unconfirmed, o)
+		case matches:
+			list.Orphans = append(list.Orphans, o)
+		case !unconfirmed && !late:
+			list.Hidden++
+		}
+	}
+	return list, err
+}
+
+// StoredOrphans is recovery.Orphans without what another stack has taken over.
+func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recovery.Named) ([]recovery.Orphan, error) {
+	found, err := recovery.Orphans(v, id, named, rp.IsAlive)
+	isTakenOver := recovery.TakenOver(v, rp.Types.Lookup)
+	return slices.DeleteFunc(found, func(o recovery.Orphan) bool { return isTakenOver(o.Tombstone) }), err
+}
+
+// orphansOf includes unconfirmed deletes and late requests.
+func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
+	return workspace.Read(ctx, rp.Workspace, func(v record.View) (all []Orphan, _ error) {
+		for _, id := range ids {
+			records, _, recordErr := v.Records(id)
+			found, err := rp.StoredOrphans(v, id, cmp.Or(wanted, rp.namedByDeploy(v, id, records)))
+			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, rp.Types.Lookup)
+			late, lateErr := recovery.LateRequests(v, id, rp.Types.Lookup)
+			if err := cmp.Or(err, noteErr, lateErr, recordErr); err != nil {
+				return nil, err
+			}
+			recorded := map[string]bool{}
+			for i := range records {
+				recorded[records[i].ID] = true
+			}
+			found = slices.Concat(found, deleted, late)
+			table := ledger.NamesWithOrphans(records, found)
+			for _, o := range found {
+				o.Naming = recovery.NamingOf(table, o.ID)
+				if schema, ok := rp.Types.Lookup(o.Type); ok && o.Tombstone != nil {
+					o.Physical = nameInNote(schema, o.Tombstone)
+				}
+				all = append(all, Orphan{Orphan: o, superseded: o.Tombstone != nil && recorded[o.ID]})
+			}
+		}
+		return all, nil
+	})
+}
+
+func (q *OrphanQuery) matches(o *recovery.Orphan, now time.Time) bool {
+	typeFits := q.Type == "" || o.Type == q.Type
+	statusFits := q.Status == "" || o.Status == q.Status || string(o.Kind) == q.Status
+	oldEnough := q.Age == 0 || now.Sub(o.Since) >= q.Age
+	return typeFits && statusFits && oldEnough
+}
+
+// namedByDeploy returns the resources that the deployed template wants, or nil if that is not known.
+func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []record.Record) *recovery.Named {
+	deployed, _ := plan.LastDeployed(v, id) // "state check" reports an unreadable plan
+	if deployed == nil {
+		return nil
+	}
+	run := deployed.Run
+	source := words.OrphanByDeploy.With(run.ID, filepath.Base(run.Template), words.Age(rp.Now(), run.Began))
+	named := rp.namedByItems(id.Scope, deployed.Items, source.String())
+	dropped := deployed.Dropped()
+	for i := range records {
+		// That deploy says nothing about what came later, such as a resource that moved here from another stack.
+		if !dropped[records[i].ID] {
+			named.IDs[records[i].ID] = true
+		}
+	}
+	return named
+}
+
+// namedByItems returns the logical IDs and the objects that a template's items stand for.
+func (rp *Repair) namedByItems(scope resource.Scope, items []plan.Item, source string) *recovery.Named {
+	wanted := lists.Where(items, func(it *plan.Item) bool { return !it.Removal })
+	ids := map[string]bool{}
+	for _, it := range wanted {
+		ids[it.ID] = true
+	}
+	for i := range items {
+		switch it := &items[i]; {
+		case len(it.LooksMoved) > 0, it.MovesTo.ID != "":
+			ids[it.ID] = true
+		case it.MovedFrom.ID != "": // the plan may not have run yet
+			ids[it.MovedFrom.ID] = true
+		}
+	}
+	claim := func(typ string, key resource.Key) string {
+		if schema, ok := rp.Types.Lookup(typ); ok && len(key) > 0 {
+			return schema.Claim(scope, key)
+		}
+		return ""
+	}
+	byClaim := sync.OnceValue(func() map[string]string { // most stacks have no orphan to ask about
+		out := map[string]string{}
+		remover := (&plan.Plan{Items: items}).Remover()
+		for _, it := range wanted {
+			out[claim(it.Type, it.Key)] = it.ID
+			for _, ref := range it.DeletesFirst { // these go only together with their successor
+				if old := remover(ref); old != nil && old.Removal {
+					out[claim(old.Type, old.Key)] = it.ID
+				}
+			}
+		}
+		delete(out, "")
+		return out
+	})
+	return &recovery.Named{IDs: ids, Source: source, IDOf: func(typ string, key resource.Key) string { return byClaim()[claim(typ, key)] }}
+}
+
+// namedByFile takes parameters as a plan does: with their defaults, a condition could turn a resource in use into an orphan.
+func (rp *Repair) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery) (named *recovery.Named, redacted []string, _ error) {
+	values, parseErr := params.Parse(q.Parameters)
+	listed, err := rp.Listed(id.Name)
+	t := &prepare.Target{File: q.File, Name: id.Name, Params: params.Set{Values: values, Given: q.Parameters, KeepLast: true}}
+	if listed.Template == fileutil.Absolute(q.File) {
+		t.Params.Listed = listed.Parameters
+	}
+	if err := cmp.Or(parseErr, err); err != nil {
+		return nil, nil, t.Relabel(err)
+	}
+	if err := rp.selector.LoadTemplate(t); err != nil {
+		return nil, nil, t.Relabel(err)
+	}
+	last, lastErr := rp.selector.KeepParameters(ctx, id, t)
+	g, err := t.Template.Bind(rp.selector.Binding(t, id.Scope))
+	if err := cmp.Or(lastErr, err); err != nil {
+		return nil, nil, t.Relabel(err)
+	}
+	if len(g.Unread) > 0 { // resources in use would be offered for deletion (S52)
+		return nil, nil, words.OrphanPartial.With(q.File)
+	}
+	t.Params.GiveExported(g.Conceals)
+	named, err = rp.namedByGraph(ctx, id, t, g, last)
+	return named, t.Params.GivenArgs(g.Parameters, filepath.Clean), t.Relabel(err)
+}
+
+// namedByGraph returns the resources that a bound template wants. last has the parameters of the last deploy.
+func (rp *Repair) namedByGraph(
+	ctx context.Context, id record.StackID, t *prepare.Target, g *template.Graph, last value.Map,
+) (*recovery.Named, error) {
+	w, openErr := rp.OpenOffline(ctx, id)
+	state, err := rp.Records(ctx, id)
+	if err := cmp.Or(openErr, err); err != nil {
+		return nil, err
+	}
+	// A secret's default may have switched a recorded resource off (S52).
+	if slices.ContainsFunc(state.Records, func(r record.Record) bool { return g.Resource(r.ID) == nil && t.Template.Line(r.ID) > 0 }) {
+		if needed, ok := errors.AsType[params.SecretNeededError](t.Params.CheckSecrets(t.Template.Parameters(), last, w.Sealer)); ok {
+			return nil, words.OrphanSecret.With(needed.Name)
+		}
+	}
+	items, err := move.Outline(ctx, move.Env{Cloud: w.Cloud, Sealer: w.Sealer}, move.Stack{ID: id, Graph: g, Records: state.Records})
+	return rp.namedByItems(id.Scope, items, t.File), err
+}
+
+// CheckArgs are the arguments of the command that lists the same orphans and asks AWS about them.
+func (l *OrphanList) CheckArgs() []string {
+	q := &l.query
+	args := slices.Concat([]string{"orphans", "--check"}, command.Optional("--stack", q.Stack), command.Optional("--file", q.File),
+		command.Optional("--type", q.Type), command.Optional("--status", q.Status))
+	if q.Age != 0 {
+		args = append(args, "--age", q.Age.String())
+	}
+	return append(args, command.Each("--parameters", q.Parameters)...)
+}
+
+func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to action.Kind) []string {
+	return slices.Concat([]string{"orphans", "resolve", stack.String(), ref.ID, string(to), "--gen", strconv.Itoa(ref.Gen)},
+		command.Optional("--file", q.File), command.Each("--parameters", q.Parameters))
+}
+
+// PlanOrphanRemoval plans to delete one orphan of a list. If the run ends early, it suggests the same query.
+func (rp *Repair) PlanOrphanRemoval(ctx context.Context, list *OrphanList, ref record.Ref) (*prepare.Change, error) {
+	c, err := rp.planner.PlanRemoval(ctx, list.Stack, ref)
+	if err == nil {
+		c.OrphanArgs = list.query.resolveArgs(list.Stack, ref, action.Delete)
+	}
+	return c, err
+}

@@ -1,0 +1,257 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// CheckOrphans asks AWS about each orphan and fills in Seen and Next. progress may be nil; its calls never overlap.
+// An orphan in a stack that cannot be reached is unknown, never gone (S2).
+func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress func(done int)) error {
+	workspaces := map[record.StackID]*workspace.Stack{}
+	unreachable := map[record.StackID]error{}
+	var checks errgroup.Group
+	checks.SetLimit(cmp.Or(rp.Parallel, plan.DefaultParallel))
+	var mu sync.Mutex
+	done := 0
+	for i := range list.Orphans {
+		o := &list.Orphans[i]
+		if _, tried := workspaces[o.Stack]; !tried {
+			workspaces[o.Stack], unreachable[o.Stack] = rp.Connect(ctx, o.Stack)
+		}
+		w := workspaces[o.Stack]
+		if err := unreachable[o.Stack]; err != nil {
+			o.Seen = &recovery.OrphanCheck{State: verdict.Unknown, Summary: err.Error(), Looks: []record.Look{}}
+			continue
+		}
+		checks.Go(func() error {
+			err := rp.checkOrphan(ctx, w, o, &list.query)
+			mu.Lock()
+			defer mu.Unlock()
+			done++
+			if progress != nil {
+				progress(done)
+			}
+			return err
+		})
+	}
+	return checks.Wait()
+}
+
+func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan, q *OrphanQuery) error {
+	seen, err := rp.Gatherer(w).CheckOrphan(ctx, &o.Orphan)
+	if err != nil {
+		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
+	}
+	o.Seen = &seen
+	rp.checkTakenByCloudFormation(ctx, w, o)
+	if seen.Duplicate {
+		o.Physical = seen.Physical // the note may name the one that was deleted
+	}
+	_, stays, err := rp.whyStays(ctx, &o.Orphan)
+	if err != nil {
+		return fmt.Errorf("read what keeps %s of %s: %w", o.ID, o.Stack, err)
+	}
+	deleting := func(deletion command.Suggestion) command.Suggestions {
+		mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
+		switch {
+		case stays != nil:
+			o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + stays.String()
+			return nil
+		case mayBeImported && rp.ledger.HalfImported(ctx, o.Stack): // it would be refused
+			return command.Suggestions{ledger.Remarked(command.Verbatim(rp.ledger.FinishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
+		}
+		return command.Suggestions{deletion}
+	}
+	o.Next = rp.Advice(rp.nextAfterCheck(o, q, deleting)...).Next
+	return nil
+}
+
+// checkTakenByCloudFormation corrects the check of a note whose object CloudFormation has imported since, which leaves our tags on it.
+// CloudFormation's own tag outlasts its stack, so it counts only while that stack exists. During a trial both tools have the object.
+func (rp *Repair) checkTakenByCloudFormation(ctx context.Context, w *workspace.Stack, o *Orphan) {
+	seen := o.Seen
+	if o.Tombstone == nil || seen.Object == nil || rp.ledger.HalfImported(ctx, o.Stack) {
+		return
+	}
+	stack, err := rp.lastOwnerInCloudFormation(ctx, w, o)
+	if err != nil {
+		seen.Summary += " " + words.OrphanOwnerUnchecked.With().String()
+	}
+	if stack == "" {
+		return
+	}
+	found, err := w.Cloud.InCloudFormation(ctx, stack)
+	if err != nil {
+		seen.Summary += " " + words.OrphanStackUnchecked.With(stack).String()
+	} else if found {
+		summary := words.OrphanInCloudFormation.With(seen.Physical, stack).String()
+		*seen = recovery.OrphanCheck{State: verdict.OrphanAnother, Physical: seen.Physical, Summary: summary, Looks: seen.Looks}
+	}
+}
+
+// lastOwnerInCloudFormation names the stack that has or had an orphan's object, or is "". A missing tag proves nothing, because some
+// types never get one.
+func (rp *Repair) lastOwnerInCloudFormation(ctx context.Context, w *workspace.Stack, o *Orphan) (string, error) {
+	if stack := cmp.Or(o.Seen.Object.Owner[resource.TagCloudFormation], rp.exporterOf(ctx, o)); stack != "" {
+		return stack, nil
+	}
+	return w.Cloud.OwnerInCloudFormation(ctx, o.Type, o.Seen.Physical)
+}
+
+// exporterOf names the stack that has handed an orphan's object to CloudFormation since, or is "". Not every type gets that one's tags.
+func (rp *Repair) exporterOf(ctx context.Context, o *Orphan) string {
+	stack, _ := workspace.Read(ctx, rp.Workspace, func(v record.View) (string, error) { // the caller's next read reports an unreadable store
+		return recovery.ReadHandovers(v).ExporterOf(o.Tombstone, o.Seen.Object.Key), nil
+	})
+	return stack
+}
+
+// neverClears reports a note that no check can ever resolve: that of a custom resource, or of a lost create whose name is unknown.
+func (o *Orphan) neverClears() bool {
+	if o.Tombstone == nil {
+		return false
+	}
+	nameless := o.Tombstone.Lost() && len(o.Tombstone.Key) == 0
+	return resource.IsCustom(o.Type) || nameless
+}
+
+// ConfirmDeletes reads the list's unconfirmed deletes. What still exists joins the orphans.
+// It does not write the store: the stack's next run drops the notes.
+func (rp *Repair) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
+	due := &OrphanList{query: list.query}
+	var open []Orphan
+	for _, notes := range lists.GroupBy(list.Unconfirmed, func(o Orphan) record.StackID { return o.Stack }) {
+		w, err := rp.OpenOffline(ctx, notes[0].Stack) // deletes in an unreachable stack stay unconfirmed
+		for _, o := range notes {
+			if err == nil && deploy.Confirmable(w.Cloud, o.Tombstone, rp.Now()) {
+				due.Orphans = append(due.Orphans, o)
+			} else {
+				open = append(open, o)
+			}
+		}
+	}
+	if err := rp.CheckOrphans(ctx, due, nil); err != nil {
+		return err
+	}
+	for _, o := range due.Orphans {
+		switch o.Seen.State {
+		case verdict.OrphanAbsent, verdict.OrphanClaimed:
+			list.Confirmed++
+		case verdict.Unknown, verdict.NotVisible:
+			open = append(open, o)
+		default:
+			list.Orphans = append(list.Orphans, o)
+		}
+	}
+	list.Unconfirmed = open
+	return nil
+}
+
+// AllOrphans lists the orphans of all stacks. Without check it reads only the store, and allows no answer.
+func (rp *Repair) AllOrphans(ctx context.Context, check bool) (all []*plan.CheckedOrphan, _ error) {
+	list, err := rp.Orphans(ctx, OrphanQuery{})
+	if err == nil && check {
+		err = cmp.Or(rp.CheckOrphans(ctx, list, nil), rp.FindDuplicates(ctx, list))
+	}
+	if errors.Is(err, record.ErrNoStore) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range list.Orphans {
+		all = append(all, &plan.CheckedOrphan{Orphan: o.Orphan, Seen: *cmp.Or(o.Seen, &recovery.OrphanCheck{})})
+	}
+	if !check {
+		return all, nil
+	}
+	for _, orphans := range lists.GroupBy(all, func(o *plan.CheckedOrphan) record.StackID { return o.Stack }) {
+		state, err := rp.Records(ctx, orphans[0].Stack)
+		if err != nil {
+			return nil, err
+		}
+		rp.planRemovals(ctx, orphans[0].Stack, orphans)
+		plan.AllowAnswers(orphans, state.Records)
+	}
+	return all, nil
+}
+
+// planRemovals finds out what deleting each orphan of a stack would cost. A note cannot be planned, so its type decides.
+func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans []*plan.CheckedOrphan) {
+	records := map[record.Ref]*plan.CheckedOrphan{}
+	for _, o := range orphans {
+		if o.Record != nil {
+			records[o.Record.Ref()] = o
+			continue
+		}
+		o.Removal = &plan.Item{ID: o.ID, Physical: o.Name(), Needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}}
+		if rp.Types.Data(o.Type) != "" {
+			o.Removal.Needs = append(o.Removal.Needs, plan.GrantDataLoss)
+		}
+		if kind, why, _ := rp.whyStays(ctx, &o.Orphan); why != nil { // the delete itself reports an unreadable store
+			o.Removal.Block(kind, why...)
+		}
+	}
+	if len(records) == 0 {
+		return
+	}
+	c, err := rp.planner.PlanRemoval(ctx, id, slices.Collect(maps.Keys(records))...)
+	for _, o := range records {
+		if err != nil {
+			o.Removal = &plan.Item{Action: action.Blocked, Detail: err.Error()}
+		} else {
+			o.Removal = c.Plan.Item(o.ID, o.Gen)
+		}
+	}
+}
+
+// FindDuplicates searches for what the list's late requests have created. What exists joins the orphans.
+func (rp *Repair) FindDuplicates(ctx context.Context, list *OrphanList) error {
+	late := &OrphanList{Orphans: list.Late, query: list.query}
+	if err := rp.CheckOrphans(ctx, late, nil); err != nil {
+		return err
+	}
+	for _, o := range late.Orphans {
+		switch o.Seen.State {
+		case verdict.OrphanFound, verdict.OrphanSeveral:
+			list.Orphans = append(list.Orphans, o)
+		case verdict.Unknown: // no orphan: a stack that was ever retried would fail every check from another account
+			rp.Tell(words.OrphanLateUnchecked.With(o.ID, o.Stack.Name, o.Seen.Summary))
+		}
+	}
+	list.Late = nil
+	return nil
+}
+
+// lateNotes returns the notes that stand for a stack's late requests.
+func (rp *Repair) lateNotes(ctx context.Context, id record.StackID) ([]record.Tombstone, error) {
+	return workspace.Read(ctx, rp.Workspace, func(v record.View) (notes []record.Tombstone, _ error) {
+		late, err := recovery.LateRequests(v, id, rp.Types.Lookup)
+		for _, o := range late {
+			notes = append(notes, *o.Tombstone)
+		}
+		return notes, err
+	})
+}

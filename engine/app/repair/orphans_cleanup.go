@@ -1,0 +1,219 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Answer is what the user chose for an orphan. A delete runs only on the resource of its Removal, and with no more than those grants.
+type Answer struct {
+	*plan.CheckedOrphan
+	To action.Kind
+}
+
+// CleanUp applies answers for orphans, one stack after another. It checks each orphan again first. A stack that fails does not stop
+// the others. Logical IDs repeat across stacks, so the result of each orphan goes to ctl.Sink, which must be set.
+func (rp *Repair) CleanUp(ctx context.Context, answers []Answer, ctl prepare.Control) (all runner.Result, failures error) {
+	for _, own := range lists.GroupBy(answers, func(c Answer) record.StackID { return c.Stack }) {
+		began := event.Began{Stack: own[0].Stack}
+		for _, c := range own {
+			if c.To != action.Delete || c.Tombstone == nil { // a deleted note is reported under its new version
+				began.Items = append(began.Items, event.Item{ID: c.ID, Gen: c.Gen, Type: c.Type})
+			}
+		}
+		ctl.Sink.Emit(event.Envelope{At: rp.Now(), Event: began})
+		cl := &cleaner{Repair: rp, ctl: ctl, consents: map[record.Ref]*plan.Item{}}
+		if err := cl.run(ctx, began.Stack, own); err != nil {
+			failures = errors.Join(failures, fmt.Errorf("%s: %w", began.Stack.Name, err))
+		}
+		o := deploy.Join(cl.outcomes...)
+		for _, it := range o.Items {
+			ctl.Sink.Emit(event.Envelope{At: rp.Now(), Event: event.Settled{ID: it.ID, Gen: it.Gen, Result: it.Result, Reason: it.Reason}})
+		}
+		all.Outcome = deploy.Join(all.Outcome, o)
+	}
+	all.Items = nil
+	return all, failures
+}
+
+// A cleaner applies the answers for one stack: first unfinished creates, then notes, then all deletes in one plan.
+type cleaner struct {
+	*Repair
+	ctl      prepare.Control
+	outcomes []deploy.Outcome
+	deletes  []record.Ref
+	consents map[record.Ref]*plan.Item
+}
+
+func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer) error {
+	w, err := cl.Connect(ctx, id)
+	if err := cmp.Or(err, cl.CheckUnlocked(ctx, id)); err != nil {
+		return err
+	}
+	if err := cl.resolveRecords(ctx, id, answers); err != nil {
+		return err
+	}
+	notes := slices.DeleteFunc(answers, func(c Answer) bool { return c.Tombstone == nil })
+	for _, group := range lists.GroupBy(notes, func(c Answer) [3]any { return [3]any{c.ID, c.Gen, c.To} }) {
+		first := group[0]
+		if cl.skips(ctx, first) {
+			continue
+		}
+		switch r, err := cl.resolveNotes(ctx, w, group); {
+		case err != nil:
+			cl.outcomes = append(cl.outcomes, notStarted(&first.Orphan, resultOf(err), workspace.ExitCode(err), err.Error()))
+		case first.To == action.Delete && r.Exit == deploy.ExitDone: // it is a record again, perhaps under a new version
+			cl.deleteLater(first, r.Items[0].Gen)
+		default:
+			cl.outcomes = append(cl.outcomes, r.Outcome)
+		}
+	}
+	return cl.deleteAsConsented(ctx, id)
+}
+
+// skips reports an orphan as skipped if the user has stopped the clean-up.
+func (cl *cleaner) skips(ctx context.Context, c Answer) bool {
+	select {
+	case <-ctx.Done():
+	case <-cl.ctl.Stop:
+	default:
+		return false
+	}
+	cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Skipped, deploy.ExitInterrupted, words.CleanUpStopped.With().String()))
+	return true
+}
+
+func (cl *cleaner) deleteLater(c Answer, gen int) {
+	ref := record.Ref{ID: c.ID, Gen: gen}
+	cl.deletes = append(cl.deletes, ref)
+	cl.consents[ref] = c.Removal
+}
+
+// resolveRecords handles all unfinished creates in one recovery.
+func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answers []Answer) error {
+	current, err := cl.orphansOf(ctx, nil, id)
+	if err != nil {
+		return err
+	}
+	request := deploy.RecoverRequest{Stack: id}
+	for _, c := range answers {
+		switch option, offered := c.Option(c.To, &c.Seen); {
+		case c.Tombstone != nil, cl.skips(ctx, c):
+		case offered:
+			request.Decide = append(request.Decide, cl.Decision(c.Seen.Finding, option))
+		case c.To != action.Delete:
+			return words.AnswerNotOffered.With(c.ID)
+		case slices.ContainsFunc(current, func(o Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Record.Ref() }):
+			cl.deleteLater(c, c.Gen)
+		default:
+			cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, words.NoLongerOrphan.With().String()))
+		}
+	}
+	if len(request.Decide) == 0 {
+		return nil
+	}
+	return cl.add(cl.Recover(ctx, request, cl.ctl))
+}
+
+func (cl *cleaner) add(r runner.Result, err error) error {
+	cl.outcomes = append(cl.outcomes, r.Outcome)
+	return err
+}
+
+// resolveNotes acts only if AWS still shows what the user saw.
+func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace.Stack, group []Answer) (runner.Result, error) {
+	notes, err := cl.currentNotes(ctx, group)
+	if err != nil {
+		return runner.Result{}, err
+	}
+	to := group[0].To
+	sawStranger := slices.ContainsFunc(group, func(r Answer) bool { return r.Seen.State == verdict.OrphanAnother })
+	switch c, err := cl.CheckNotes(ctx, notes, to); {
+	case err != nil:
+		return runner.Result{}, err
+	case to == action.Forget && (sawStranger || !c.stranger):
+		return cl.forget(ctx, w, c.Drop, cl.ctl)
+	case c.Found == nil || c.Found.Tombstone.Seq != group[0].Tombstone.Seq:
+		return runner.Result{}, refuseAnswer(&notes[0], to)
+	case to == action.Delete: // only the delete is reported
+		return cl.Restore(ctx, c.Found, to, prepare.Control{Stop: cl.ctl.Stop})
+	default:
+		return cl.Restore(ctx, c.Found, to, cl.ctl)
+	}
+}
+
+// currentNotes reads a group's notes again, and fails if they are not the ones that the user answered for (S17).
+func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Orphan, _ error) {
+	first := group[0]
+	all, err := cl.orphansOf(ctx, nil, first.Stack)
+	if err != nil {
+		return nil, err
+	}
+	answered := 0
+	for _, o := range all {
+		sameVersion := o.ID == first.ID && o.Gen == first.Gen
+		if !sameVersion || o.Tombstone == nil || o.Tombstone.Unconfirmed() {
+			continue
+		}
+		notes = append(notes, o)
+		if slices.ContainsFunc(group, func(r Answer) bool { return r.Tombstone.Seq == o.Tombstone.Seq }) {
+			answered++
+		}
+	}
+	// The notes of one version are dropped together, so the answer must cover exactly those that are there now.
+	coversAll := answered == len(notes) && answered == len(group)
+	if answered == 0 || (first.To == action.Forget && !coversAll) {
+		return nil, fmt.Errorf("the notes of %s changed after you answered: %w. Nothing was changed", first.ID, record.ErrConflict)
+	}
+	return notes, nil
+}
+
+// resultOf is the result of an orphan whose answer ended in an error.
+func resultOf(err error) event.Result {
+	switch code := workspace.ExitCode(err); {
+	case code == deploy.ExitError, code == deploy.ExitStore:
+		return event.Failed
+	case errors.Is(err, record.ErrConflict):
+		return event.Stale
+	default:
+		return event.Blocked
+	}
+}
+
+// deleteAsConsented plans all deletes anew, and approves each only if it is still about what the user saw.
+func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) error {
+	if len(cl.deletes) == 0 {
+		return nil
+	}
+	c, err := cl.planner.PlanRemoval(ctx, id, cl.deletes...)
+	if err != nil {
+		return err
+	}
+	var approvals []plan.Approval
+	for _, it := range c.Plan.Items {
+		// A newer revision means that a deploy has used the record since (S17). A note had none.
+		saw := cl.consents[record.Ref{ID: it.ID, Gen: it.Gen}]
+		if saw == nil || saw.Physical != it.Physical {
+			continue
+		}
+		if saw.Rev == 0 || saw.Rev == it.Rev {
+			approvals = append(approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
+		}
+	}
+	return cl.add(cl.runner.RunAlone(ctx, c, approvals, cl.ctl))
+}

@@ -1,0 +1,119 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A note (record.Tombstone) is what the store keeps of a resource that the user let go.
+
+// nameInNote returns the ID of a note's resource or, if its create was never answered, the name that was asked for.
+func nameInNote(schema *resource.Schema, note *record.Tombstone) string {
+	return cmp.Or(schema.Physical(note.Key), words.Join("|", lists.Map(schema.Natural, func(part string) string { return note.Place[part] })...))
+}
+
+// NoteCheck says how to apply an answer for notes. Exactly one of Drop and Found is set.
+type NoteCheck struct {
+	Drop     *Forgetting      // for Forget: no note has a resource that is known to be ours
+	Found    *recovery.Orphan // for Restore: the note whose resource exists
+	stranger bool             // a resource that is not proven to be ours has the name now
+}
+
+// CheckNotes asks AWS about the notes of one version of a resource, and fills in their Seen. It fails if they do not allow the answer.
+func (rp *Repair) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c NoteCheck, _ error) {
+	w, err := rp.Connect(ctx, notes[0].Stack)
+	if err != nil {
+		return c, err
+	}
+	var gone []record.Tombstone
+	why := words.NoteCheckedGone
+	for i := range notes {
+		note := &notes[i]
+		if err := rp.checkOrphan(ctx, w, note, &OrphanQuery{}); err != nil {
+			return c, err
+		}
+		if offered := note.Resolutions(note.Seen); slices.Contains(offered, action.Delete) {
+			c.Found = &note.Orphan
+		} else if slices.Contains(offered, action.Forget) {
+			gone = append(gone, *note.Tombstone)
+		}
+		if note.Seen.State == verdict.OrphanAnother {
+			c.stranger = true
+			why = words.NoteCheckedStranger
+		}
+	}
+	// A delete of what is gone only drops the note. But with a stranger's in its place, that would pass for a delete.
+	onlyDrops := to == action.Forget || (to == action.Delete && !c.stranger)
+	switch {
+	case len(gone) == len(notes) && onlyDrops:
+		c.Drop = forgettingNotes(w.ID, gone)
+		c.Drop.request.Why = why.With().String()
+	case c.Found == nil || to == action.Forget:
+		err = refuseAnswer(&notes[0], to)
+	case to == action.Reclaim && c.Found.StackLeft:
+		err = workspace.BlockedBy(words.NoteStackLeft.With(c.Found.ID, rp.ledger.FinishImportCommand(ctx, w.ID)))
+	case to == action.Reclaim && notes[0].superseded:
+		err = workspace.BlockedBy(words.NoteSuperseded.With(c.Found.ID, nextOf(rp.wayBackTo(&notes[0]))))
+	}
+	return c, err
+}
+
+func refuseAnswer(note *Orphan, to action.Kind) error {
+	return workspace.BlockedBy(words.NoteAnswerRefused.With(to, note.ID, strings.TrimSuffix(note.Seen.Summary, "."), nextOf(note.Next)))
+}
+
+// wayBackTo returns the command that makes a retained object current again, if one is known. Whoever wants it back is offered no delete.
+func (rp *Repair) wayBackTo(note *Orphan) []string {
+	run := note.Tombstone.DroppedBy()
+	if run == "" {
+		return nil
+	}
+	return []string{rp.Line("rollback", run, "--undo-updates")}
+}
+
+// nextOf ends a refusal with the commands that will work.
+func nextOf(commands []string) string {
+	if len(commands) == 0 {
+		return ""
+	}
+	return ". Next: " + strings.Join(commands, ", or: ")
+}
+
+// Restore turns a note back into a record, in order to reclaim or delete its resource.
+func (rp *Repair) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind, ctl prepare.Control) (runner.Result, error) {
+	w, err := rp.Connect(ctx, note.Stack)
+	if err == nil && to == action.Delete {
+		err = workspace.CheckNoRunMissing(ctx, w.Store, w.ID)
+	}
+	if err != nil {
+		return runner.Result{}, err
+	}
+	if to == action.Delete && rp.ledger.HalfImported(ctx, note.Stack) { // a note does not say whose its object was
+		return runner.Result{}, workspace.BlockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, rp.ledger.FinishImportCommand(ctx, note.Stack)))
+	}
+	if to == action.Delete {
+		_, why, err := rp.whyStays(ctx, note)
+		if why != nil {
+			err = workspace.WithExit(deploy.ExitBlocked, why)
+		}
+		if err != nil {
+			return runner.Result{}, err
+		}
+	}
+	request := deploy.RestoreRequest{Tombstone: *note.Tombstone, Who: rp.Who(), ToDelete: to == action.Delete}
+	return runner.Execute(ctx, rp.runner, w, ctl, deploy.Restore, request)
+}

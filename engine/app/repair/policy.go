@@ -1,0 +1,107 @@
+package repair
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/model/access"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// Policy returns the IAM policy that planning or deploying some stacks needs, with that of a team store.
+func (rp *Repair) Policy(ctx context.Context, stacks []*prepare.Member, planOnly bool) (access.Policy, error) {
+	usage := access.Usage{PlanOnly: planOnly, Export: rp.Asked.ToCloudFormation}
+	for _, m := range stacks {
+		if err := rp.addUsage(ctx, &usage, m.Request); err != nil {
+			return access.Policy{}, err
+		}
+	}
+	location, _, err := rp.StoreLocation()
+	if err != nil {
+		return access.Policy{}, err
+	}
+	forStore, err := rp.NewStoreAdmin(rp.StoreOptions(workspace.StoreOptions{})).Permissions(location, planOnly)
+	return access.NewPolicy(slices.Concat(rp.Types.Permissions(usage), forStore)), err
+}
+
+// addUsage asks AWS only for what a template cannot tell by itself: the result of its macros, and its parts in S3.
+func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, r prepare.Request) error {
+	t, err := rp.selector.ResolveTarget(ctx, r)
+	if err != nil {
+		return err
+	}
+	g, err := rp.selector.BindOffline(t)
+	if err != nil {
+		return t.Relabel(err)
+	}
+	if len(g.Unread) > 0 {
+		w, err := rp.selector.OpenTemplate(ctx, t)
+		if err != nil {
+			return err
+		}
+		g = w.Graph
+	}
+
+	u.Types = slices.Concat(u.Types, t.Template.Types(), rp.recordedTypes(ctx, t.Name))
+	u.Alarms = u.Alarms || rp.watchesAlarms(ctx, t.Name)
+	u.InAWS = u.InAWS || t.CDK != nil
+	for _, declared := range g.Resources {
+		u.Types = append(u.Types, declared.Type)
+	}
+	uses := g.AccountUse()
+	u.Parameters = u.Parameters || uses.Parameters
+	u.Secrets = u.Secrets || uses.Secrets
+	u.LocalCode = u.LocalCode || uses.LocalCode
+	u.Macros = u.Macros || len(t.Expansions) > 0
+	for _, answer := range g.Answers {
+		if answer.Kind == resource.LookupObject {
+			u.Objects = append(u.Objects, answer.Name)
+		}
+	}
+	for _, file := range g.Assets {
+		if file.Store == asset.Bucket(g.Scope) {
+			u.LocalCode = true
+			continue
+		}
+		file = file.In(resource.Scope{Partition: "*", Account: "*", Region: "*"})
+		u.Uploads = append(u.Uploads, access.Upload{Store: file.Store, Image: file.Image != nil, Role: file.Role})
+	}
+	return nil
+}
+
+// watchesAlarms reports whether a stack has alarms in reclaim.yaml or in the store. Resolving its target has read the file, and
+// recordedTypes reports an unreadable store.
+func (rp *Repair) watchesAlarms(ctx context.Context, name string) bool {
+	listed, _ := rp.Listed(name)
+	guards := listed.Guards.Guards
+	for _, id := range rp.StacksNamed(ctx, name) {
+		runs, _ := rp.Runs(ctx, id)
+		guards = guards.And(record.StoredGuards(runs)...)
+	}
+	return len(guards.Under(record.GuardAlarms)) > 0
+}
+
+// recordedTypes returns the types that a stack has now. A deploy deletes those that have left its template.
+func (rp *Repair) recordedTypes(ctx context.Context, name string) (types []string) {
+	ids, err := rp.StackIDs(ctx)
+	for _, id := range ids {
+		if id.Name != name {
+			continue
+		}
+		recorded, readErr := rp.Records(ctx, id)
+		err = errors.Join(err, readErr)
+		for _, r := range recorded.Records {
+			types = append(types, r.Type)
+		}
+	}
+	if err != nil && !errors.Is(err, record.ErrNoStore) {
+		rp.Tell(words.PolicyWithoutStore.With(err))
+	}
+	return types
+}

@@ -1,0 +1,171 @@
+package repair
+
+import (
+	"context"
+	"errors"
+	"os"
+	"slices"
+
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/decide"
+	"reclaim/engine/deploy"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// Rebuilding is a lost stack as its tags describe it.
+type Rebuilding struct {
+	*plan.Survey
+	next []string // plans the stack and takes over what tags do not prove, or begins its trial anew
+}
+
+// PrepareRebuild searches AWS for the objects of a template. from is the lost store's ID, or "". It creates no store.
+func (rp *Repair) PrepareRebuild(ctx context.Context, m *prepare.Member, from string) (*Rebuilding, error) {
+	reader, discard, err := rp.withSomeStore()
+	if err != nil {
+		return nil, err
+	}
+	defer discard()
+	t, err := reader.ResolveTarget(ctx, m.Request)
+	if err != nil {
+		return nil, err
+	}
+	w, err := reader.OpenTemplate(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	survey, err := planner.MakeSurvey(ctx, reader.PlanEnv(w), w.Graph, w.ID, from)
+	if err != nil {
+		return nil, err
+	}
+	if len(survey.Found) == 0 {
+		return nil, words.RebuildNothing.With(w.ID)
+	}
+	survey.Basis.CDK = t.CDKBasis()
+	listed, err := rp.ListedGuards(w.ID)
+	if err != nil {
+		return nil, err
+	}
+	survey.Basis.Guards = listed.Guards.And(t.CDKGuards().Guards...)
+	for name := range t.Params.Values {
+		survey.Basis.Parameters = survey.Basis.Parameters.With(name, w.Graph.Parameters[name])
+	}
+	survey.Basis.Encrypted = planner.Encrypted(w.Graph, survey.Basis.Parameters, w.Sealer)
+	if err := rp.findTrial(ctx, w, survey); err != nil {
+		return nil, err
+	}
+	if len(survey.Basis.Imported) > 0 {
+		rp.Tell(words.RebuildOnTrial.With(w.ID.Name))
+		again := decide.ImportCommand(rp.Flags(), w.ID) + " --keep-stack"
+		return &Rebuilding{survey, []string{rp.Line("destroy", w.ID.String()), again}}, nil
+	}
+	takeOver := map[string]string{}
+	for _, u := range survey.Untagged {
+		if u.Physical != "" {
+			takeOver[u.ID] = u.Physical
+		}
+	}
+	for _, r := range survey.Records {
+		if r.Identity.IsZero() && r.Nonce == "" { // the lost store's tags alone prove nothing (S4)
+			takeOver[r.ID] = r.Physical
+		}
+	}
+	return &Rebuilding{survey, []string{rp.Command(rp.selector.InvocationOfTarget(t, w, takeOver).As(command.Plan))}}, nil
+}
+
+// findTrial marks a survey and its records if CloudFormation's stack has some of the objects. Reclaim's tags do not show that an
+// object is Reclaim's alone: it has them during a trial too, and until the end of an export (S50).
+func (rp *Repair) findTrial(ctx context.Context, w *workspace.Stack, survey *plan.Survey) error {
+	if w.ID.Scope.IsLocal() {
+		return nil
+	}
+	name := w.ID.Name
+	found, err := w.Cloud.InCloudFormation(ctx, name)
+	mayBeImported := slices.ContainsFunc(survey.Records, func(r record.Record) bool { return r.Origin == record.ByAdopt })
+	if err != nil && !mayBeImported { // Who has never imported needs no access to CloudFormation.
+		rp.Tell(words.NamesakeUnchecked.With(name))
+		return nil
+	}
+	var stacks []*cfn.Stack
+	if found {
+		stacks, err = cfn.ReadRemaining(ctx, w.Cloud.CloudFormation(), name)
+	}
+	if err != nil {
+		return words.RebuildUnread.With(name+" in CloudFormation", err)
+	}
+	for i := range survey.Records {
+		r := &survey.Records[i]
+		if anyStackHas(stacks, r) {
+			r.Origin = record.ByAdopt
+			survey.Basis.Imported = []record.ImportedStack{{ID: stacks[0].ID}}
+		}
+	}
+	return nil
+}
+
+// anyStackHas reports whether one of the stacks has a record's object. It goes by physical IDs, since a trial may have renamed resources.
+func anyStackHas(stacks []*cfn.Stack, r *record.Record) bool {
+	goesBy := state.NamedIn(value.Of([]any{map[string]string(r.Key), r.Physical, r.Output}))
+	for _, s := range stacks {
+		for _, listed := range s.Resources {
+			if listed.Type == r.Type && listed.Physical != "" && goesBy(listed.Physical) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// withSomeStore returns the selector, or one on a temporary store if there is none.
+// A new store in its place would hide that one was lost (S35).
+func (rp *Repair) withSomeStore() (_ *prepare.Selector, discard func(), err error) {
+	if _, err := rp.Store(); !errors.Is(err, record.ErrNoStore) && !errors.Is(err, record.ErrLost) {
+		return rp.selector, func() {}, err
+	}
+	scratch := &workspace.Workspace{Env: rp.Env, Options: rp.Options}
+	scratch.StorePath, err = os.MkdirTemp("", "reclaim-rebuild-")
+	discard = func() {
+		scratch.Close()
+		os.RemoveAll(scratch.StorePath)
+	}
+	return prepare.NewSelector(scratch, ledger.New(scratch)), discard, err
+}
+
+// Rebuild records what PrepareRebuild found. It creates the store if needed.
+func (rp *Repair) Rebuild(ctx context.Context, r *Rebuilding, ctl prepare.Control) (runner.Result, error) {
+	if err := rp.descendFrom(ctx, r.Stores); err != nil {
+		return runner.Result{}, err
+	}
+	w, err := rp.NewStack(ctx, r.Stack)
+	if err != nil {
+		return runner.Result{}, err
+	}
+	result, err := runner.Execute(ctx, rp.runner, w, ctl, deploy.Rebuild, r.Survey)
+	result.Next = append(result.Next, r.next...)
+	return result, err
+}
+
+// descendFrom makes the lost stores ancestors of this one, unless an earlier rebuild has.
+func (rp *Repair) descendFrom(ctx context.Context, lost []string) error {
+	st, err := rp.CreateStore(true)
+	if err != nil {
+		return err
+	}
+	known, err := workspace.Read(ctx, rp.Workspace, func(v record.View) ([]string, error) { return append(v.Ancestors(), v.StoreID()), nil })
+	if err != nil || !slices.ContainsFunc(lost, func(id string) bool { return !slices.Contains(known, id) }) {
+		return err
+	}
+	if err := st.Import(ctx, &record.Export{Format: record.ExportFormat, Store: lost[0], Ancestors: lost[1:]}, nil); err != nil {
+		return workspace.WithExit(deploy.ExitError, words.RebuildStranger.With(workspace.ShortList(lost), err))
+	}
+	return nil
+}

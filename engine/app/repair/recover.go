@@ -1,0 +1,163 @@
+package repair
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/words"
+)
+
+// Findings examines a stack's uncertain resources. With check it asks AWS; without, it reads only the store.
+func (rp *Repair) Findings(ctx context.Context, id record.StackID, check bool) ([]recovery.Finding, error) {
+	open := rp.OpenOffline
+	if check {
+		open = rp.Connect
+	}
+	w, err := open(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	rp.ledger.WarnBeforeRecovery(ctx, id)
+	findings, err := rp.Gatherer(w).Survey(ctx, id, check)
+	if err != nil {
+		return nil, fmt.Errorf("check %s: %w", id, err)
+	}
+	if len(findings) > 0 {
+		table := rp.ledger.Names(ctx, id)
+		for i := range findings {
+			findings[i].Naming = recovery.NamingOf(table, findings[i].ID)
+		}
+	}
+	return findings, nil
+}
+
+// Identify examines an uncertain resource again, with a physical ID that the user typed (S15). It changes nothing.
+func (rp *Repair) Identify(ctx context.Context, f *recovery.Finding, physical string) (recovery.Finding, error) {
+	w, err := rp.Connect(ctx, f.Stack)
+	if err != nil {
+		return recovery.Finding{}, err
+	}
+	r, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (record.Record, error) {
+		r, ok, err := v.Record(f.Stack, f.ID, f.Gen)
+		if err == nil && !ok {
+			err = words.NoLongerInStore.With(f.ID)
+		}
+		return r, err
+	})
+	if err != nil {
+		return recovery.Finding{}, err
+	}
+	evidence, err := rp.Gatherer(w).Enter(ctx, r, physical)
+	if err != nil {
+		return recovery.Finding{}, fmt.Errorf("check %s for %s: %w", physical, f.ID, err)
+	}
+	judged := recovery.Judge(evidence)
+	judged.Naming = f.Naming
+	return judged, nil
+}
+
+// Decision binds one of a finding's options to the facts that the user saw. Recover refuses it if they change.
+func (rp *Repair) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict,
+		Choice: o.Choice, Physical: o.Physical, Entered: f.Entered, Who: rp.Who(), At: rp.Now().UTC(), Looks: f.Looks}
+}
+
+// Recover saves the request's decisions and applies them. It sets r.Parallel itself.
+func (rp *Repair) Recover(ctx context.Context, r deploy.RecoverRequest, ctl prepare.Control) (runner.Result, error) {
+	w, err := rp.Connect(ctx, r.Stack)
+	if err != nil {
+		return runner.Result{}, err
+	}
+	if err := rp.limitOlderCopy(ctx, w, &r); err != nil {
+		return runner.Result{}, err
+	}
+	for _, d := range r.Decide {
+		if err := rp.checkMayDecide(ctx, d); err != nil {
+			return runner.Result{}, err
+		}
+	}
+	rp.selector.CleanUpMacros(ctx, w)
+	r.Parallel = rp.Parallel
+	for _, d := range r.Decide {
+		if err := w.Store.SaveDecision(ctx, d); err != nil {
+			return runner.Result{}, fmt.Errorf("save the decision on %s: %w", d.ID, err)
+		}
+	}
+	if slices.ContainsFunc(r.Decide, func(d record.Decision) bool { return d.Choice == action.Delete || d.Choice == action.Replace }) {
+		if err := rp.runner.BackUp(ctx, w, "recover"); err != nil {
+			return runner.Result{}, err
+		}
+	}
+	result, err := runner.Execute(ctx, rp.runner, w, ctl, deploy.Recover, r)
+	if err == nil && ctx.Err() == nil {
+		result.Outcome = rp.reportOvertaken(result.Outcome, r)
+	}
+	return result, err
+}
+
+// limitOlderCopy allows no retry or delete of a create that a missing run may have finished (S35). Taking the lock stays possible.
+func (rp *Repair) limitOlderCopy(ctx context.Context, w *workspace.Stack, r *deploy.RecoverRequest) error {
+	outdated, err := workspace.MissingRuns(ctx, w.Store, w.ID)
+	if outdated == nil {
+		return err
+	}
+	for _, d := range r.Decide {
+		if d.Choice == action.Retry || d.Choice == action.Delete || d.Choice == action.Replace {
+			return workspace.WithExit(deploy.ExitBlocked, *outdated)
+		}
+	}
+	if r.Auto {
+		r.Auto = false
+		rp.Tell(words.NotRecovered.With(outdated))
+	}
+	return nil
+}
+
+// reportOvertaken marks a decision as stale if another run resolved its resource first.
+func (rp *Repair) reportOvertaken(o deploy.Outcome, r deploy.RecoverRequest) deploy.Outcome {
+	for _, d := range r.Decide {
+		if !slices.ContainsFunc(o.Items, func(it deploy.ItemResult) bool { return it.ID == d.ID }) {
+			why := words.AnswerOvertaken.With(rp.Line("history", r.Stack.String())).String()
+			o = deploy.Join(o, notStarted(&recovery.Orphan{ID: d.ID, Gen: d.Gen}, event.Stale, deploy.ExitBlocked, why))
+			o.Summary += "; " + d.ID + ": " + why
+		}
+	}
+	return o
+}
+
+// notStarted is the outcome of an answer that no run was begun for.
+func notStarted(o *recovery.Orphan, r event.Result, exit int, why string) deploy.Outcome {
+	return deploy.Outcome{Exit: exit, Exits: []int{exit},
+		Items: []deploy.ItemResult{{ID: o.ID, Gen: o.Gen, Type: o.Type, Action: "resolve", Result: r, Reason: why}}}
+}
+
+// RecoverEach recovers stacks one after another. One that fails does not stop the others. Logical IDs repeat across stacks, so with
+// several the result of each resource goes only to ctl.Sink.
+func (rp *Repair) RecoverEach(ctx context.Context, requests []deploy.RecoverRequest, ctl prepare.Control) (all runner.Result, failures error) {
+	if len(requests) == 1 {
+		return rp.Recover(ctx, requests[0], ctl)
+	}
+	for _, request := range requests {
+		if ctl.IsInterrupted(ctx) {
+			all.Outcome = deploy.Join(all.Outcome, deploy.Outcome{Exits: []int{deploy.ExitInterrupted}})
+			break
+		}
+		own, err := rp.Recover(ctx, request, ctl)
+		if err != nil {
+			failures = errors.Join(failures, fmt.Errorf("%s: %w", request.Stack.Name, err))
+		}
+		all.Outcome = deploy.Join(all.Outcome, own.Outcome)
+	}
+	all.Items = nil
+	return all, failures
+}

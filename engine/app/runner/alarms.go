@@ -1,0 +1,108 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/app/advise"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/decide"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A stack reads its alarms before its own first write. In an app that is too late, since the stacks before it have changed by then (S80).
+// It is too late for its moves as well, which are made before its run reads the records.
+
+// foreseeAlarmStop says how a stack's alarms would stop its run before the first write, or returns nil.
+func (p *Proposal) foreseeAlarmStop(ctx context.Context, part *Part) (*deploy.AlarmStop, words.Facts) {
+	plans := lists.Map(p.Parts, func(other *Part) *plan.Plan { return other.Plan })
+	stop, why := deploy.ForeseeAlarmStop(ctx, part.Change.Stack.Cloud, part.Change.Plan, part.alarms, plans)
+	fires := stop != nil && len(stop.Passable) > 0
+	if !fires && slices.ContainsFunc(p.steps, func(s *prepare.Step) bool { return s.Deferred }) { // A stack without a plan may bring the alarm.
+		return nil, nil
+	}
+	return stop, why
+}
+
+// heldByAlarm returns how a stack ends if its alarms would stop it, or nil. No stack has begun yet.
+func (rn *Runner) heldByAlarm(ctx context.Context, p *Proposal, part *Part, ctl prepare.Control) *Result {
+	stop, why := p.foreseeAlarmStop(ctx, part)
+	if stop == nil {
+		return nil
+	}
+	summary := []string{why.String()}
+	for _, other := range p.Parts {
+		ends, err := rn.stopAlarmedWork(ctx, p, other, ctl)
+		summary = append(summary, ends...)
+		if err != nil {
+			summary = append(summary, words.RolloutsNotStopped.With(other.Plan.Stack.Name, err).String())
+		}
+	}
+	at := &advise.Attempt{Change: part.Change, Part: part.Plan, Only: part.only, Grants: plan.GrantsOf(part.approvals), PassedAlarms: part.alarms}
+	return &Result{Outcome: deploy.Outcome{
+		Items:   []deploy.ItemResult{},
+		Exit:    deploy.ExitError,
+		Exits:   []int{deploy.ExitError},
+		Summary: words.Join(" ", summary...),
+		Advice:  rn.Advice(rn.adviser.OnEarlyAlarm(ctx, stop, at)...),
+	}}
+}
+
+// stopAlarmedWork stops the rollouts that an earlier deploy has left running in a stack, if the stack's alarms fail the watch that it owes.
+// Its own run would do that, but no stack of a held app runs. It returns how each rollout has ended.
+func (rn *Runner) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl prepare.Control) (ends []string, _ error) {
+	if part.Plan.Watch.Owed == "" {
+		return nil, nil
+	}
+	found, err := rn.Records(ctx, part.Plan.Stack)
+	working := lists.Filter(found.Records, func(r record.Record) bool { return r.Follow.Started() && r.Current() })
+	if len(working) == 0 || err != nil {
+		return nil, err
+	}
+	stop, why := p.foreseeAlarmStop(ctx, part)
+	if stop == nil {
+		return nil, nil
+	}
+	request := deploy.StopRequest{Stack: part.Plan.Stack, Why: why[0], Parallel: rn.Parallel}
+	for _, r := range working {
+		if part.Plan.Item(plannedID(part.Change.Plan, r.Address()), 0) == nil {
+			ends = append(ends, plan.Qualified(part.Step.Path, r.ID)+": "+words.RolloutLeftOut.With(decide.NameOfJob(r.Follow.Job)).String())
+			continue
+		}
+		rn.Tell(words.WorkStopping.With(decide.NameOfJob(r.Follow.Job)))
+		request.IDs = append(request.IDs, r.ID)
+	}
+	if len(request.IDs) == 0 {
+		return ends, nil
+	}
+	result, err := Execute(ctx, rn, part.Change.Stack, ctl, deploy.StopWork, request)
+	for _, it := range result.Items {
+		if it.Reason != "" {
+			ends = append(ends, plan.Qualified(part.Step.Path, cmp.Or(it.Name, it.ID))+": "+it.Reason)
+		}
+	}
+	return ends, err
+}
+
+// plannedID returns the ID of a record's item. A plan goes by the IDs after its renames, which a held deploy has not made.
+func plannedID(p *plan.Plan, at record.Address) string {
+	for _, m := range p.Moves {
+		if m.From == at && !m.BetweenStacks() {
+			return m.To.ID
+		}
+	}
+	return at.ID
+}
+
+// readsAlarmsFirst reports whether a stack's run watches alarms, and something must not happen unless it can start: its moves, the changes
+// of the stacks that it waits for, or under all or nothing those of any.
+func (p *Proposal) readsAlarmsFirst(part *Part) bool {
+	isWatched := len(part.Plan.Watch.Alarms) > 0 && (part.Plan.HasChanges() || part.Plan.Watch.Owed != "")
+	goesWithOthers := p.whole && len(p.Parts) > 1
+	return isWatched && (len(part.Plan.Moves) > 0 || part.FollowsChanges() || goesWithOthers)
+}

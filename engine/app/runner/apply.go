@@ -1,0 +1,152 @@
+package runner
+
+import (
+	"context"
+
+	"reclaim/engine/app/advise"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+)
+
+// RunAlone runs a change for which the caller has gathered the approvals itself. No flag adds to them.
+func (rn *Runner) RunAlone(ctx context.Context, c *prepare.Change, approvals []plan.Approval, ctl prepare.Control) (Result, error) {
+	return rn.apply(ctx, &Part{Step: prepare.Alone(c, command.Invocation{}).Steps[0], approvals: approvals}, ctl)
+}
+
+// apply runs what is approved of one stack's change.
+func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control) (Result, error) {
+	r := approved.Flags()
+	c, err := rn.planner.Bind(ctx, approved.Change)
+	if err != nil {
+		return Result{}, err
+	}
+	awaitsImports := c.Plan.Awaits() != ""
+	if awaitsImports {
+		c, err = rn.planner.WithImportsSettled(ctx, c)
+		if err != nil {
+			return Result{}, err
+		}
+	}
+	only := lists.Or(approved.only, c.Plan.Selected)
+	part, err := c.Plan.Select(only)
+	if err != nil {
+		return Result{}, err
+	}
+	w := c.Stack
+	grants := plan.GrantsOf(approved.approvals)
+	if !part.HasChanges() {
+		needed, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (bool, error) {
+			needed, err := deploy.NeedsRun(v, w.Cloud, c.Plan, rn.Now())
+			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
+				return needed, err
+			}
+			if release.CompletesEarlierDeploy(v, c.Plan) {
+				return true, nil
+			}
+			return deploy.HasUnstoredTemplate(v, c.Plan, w.Graph, w.Sealer)
+		})
+		needed = needed || (awaitsImports && part.IsLive()) // an output may have one of them
+		if !needed || err != nil {
+			o := deploy.NoChanges(part)
+			o.Advice = rn.Advice(rn.adviser.OnIdle(ctx, c, part)...)
+			return Result{Outcome: o}, err
+		}
+	}
+	skipped, err := rn.skippedWaits(c, r)
+	if err != nil {
+		return Result{}, err
+	}
+	if err := rn.beforeFirstChange(ctx, c, part, grants, ctl); err != nil {
+		return Result{}, err
+	}
+	request := deploy.Request{
+		Plan:      c.Plan,
+		Graph:     w.Graph,
+		Approvals: approved.approvals,
+		Selected:  only,
+		Picked:    approved.picked,
+		Parallel:  rn.Parallel,
+		Strict:    r.Strict,
+		Adopt:     c.TakeOvers(grants),
+		Asked:     rn.planner.StoredRequest(c),
+		Release:   approved.Change.Release,
+		FullWait:  r.FullWait,
+		NoWait:    skipped,
+		Waits:     rn.Types.Wait,
+
+		PassedAlarms: approved.alarms,
+
+		Others:      approved.others,
+		AwaitOthers: approved.awaitOthers,
+		Fellows:     approved.fellows,
+	}
+	at := &advise.Attempt{Change: c, Part: part, Only: only, Grants: grants, PassedAlarms: approved.alarms}
+	approved.attempt = at
+	if r.RollsBack() {
+		request.OnFailure = &deploy.OnFailure{
+			AllowDataLoss: approved.AllowDataLoss,
+			UndoUpdates:   r.UndoUpdates,
+			Plan:          rn.planner.RollbackAfter(c, r.UndoUpdates),
+			Before:        func(ctx context.Context) error { return rn.BackUp(ctx, w, "rollback") },
+		}
+	}
+	run := func(ctx context.Context, env deploy.Env, request deploy.Request) (deploy.Outcome, error) {
+		env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
+			at.End(e)
+			return rn.Advice(rn.adviser.OnEnding(ctx, at)...)
+		}
+		return deploy.Run(ctx, env, request)
+	}
+	return Execute(ctx, rn, w, ctl, run, request)
+}
+
+// Refuse notes that a deploy was refused before it began, if it has moves: a plan without them would offer to delete what they keep.
+func (rn *Runner) Refuse(ctx context.Context, c *prepare.Change, why error) error {
+	if c.Plan.Verb != plan.VerbDeploy || len(c.Plan.Moves) == 0 || len(rn.planner.Invocation(c).Moves) == 0 {
+		return nil
+	}
+	return rn.recordRefusal(ctx, c, why)
+}
+
+func (rn *Runner) recordRefusal(ctx context.Context, refused *prepare.Change, why error) error {
+	c, err := rn.planner.Bind(ctx, refused)
+	if err != nil {
+		return err
+	}
+	w := c.Stack
+	env := deploy.Env{Store: w.Store, Clock: rn.Clock, Sealer: w.Sealer, Owner: rn.Owner()}
+	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: rn.planner.StoredRequest(c), Release: refused.Release}, why)
+}
+
+// beforeFirstChange runs after approval and before the engine starts. An error leaves the stack untouched.
+func (rn *Runner) beforeFirstChange(ctx context.Context, c *prepare.Change, part *plan.Plan, grants plan.Grants, ctl prepare.Control) error {
+	c.Stack.Backup = "" // of an earlier try
+	err := c.CheckStoreCurrent(ctx)
+	if err == nil && part.Any(func(it *plan.Item) bool { return grants.Covers(it) && prepare.DropsRecord(it) }) {
+		err = rn.BackUp(ctx, c.Stack, string(part.Verb))
+	}
+	if err == nil && grants.CoversAny(part) {
+		err = rn.planner.PublishAssets(ctx, c.Stack, c.Plan, grants, ctl)
+	}
+	return err
+}
+
+// skippedWaits returns which types a run need not wait for, or nil if it waits for all.
+// A run that rolls back on a failure waits for all, because it would miss a failure otherwise.
+func (rn *Runner) skippedWaits(c *prepare.Change, r command.Run) (func(typ string) bool, error) {
+	onlyRemoves := c.Stack.Graph == nil // and a typo in reclaim.yaml must not stop a destroy
+	if r.FullWait || r.RollsBack() || onlyRemoves {
+		return nil, nil
+	}
+	waits, err := rn.selector.Waits()
+	if err != nil || (len(waits) == 0 && !r.NoWait) {
+		return nil, err
+	}
+	return func(typ string) bool { return waits.Skips(typ, r.NoWait && rn.Types.Wait(typ).Skippable) }, nil
+}

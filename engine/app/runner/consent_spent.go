@@ -1,0 +1,154 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Pipelines repeat their flags, and a killed command is typed again. So a flag whose work is done, or that has none, is no error.
+
+// withoutSpentApprovals drops the approvals of what is gone. A typo stays an error, except for a throwaway stack, whose deploy may
+// have ended early. This can only approve less.
+func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) command.Invocation {
+	present := sync.OnceValue(p.Names)
+	removed := sync.OnceValue(func() *names.Table { return rn.ledger.RemovedNames(ctx, p.Stack) })
+	inv.Unguarded = lists.Filter(inv.Unguarded, func(typed string) bool {
+		_, rest := prepare.SplitAlarms(p, []string{typed})
+		isUnknown := len(rest) > 0 && !isPattern(typed) && present().Lookup(typed) == nil
+		return !isUnknown || !rn.selector.HasOrHadAlarm(ctx, p.Stack.Name, typed)
+	})
+	var spent []string
+	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
+		*ids = lists.Filter(*ids, func(id string) bool {
+			absent := !isPattern(id) && present().Lookup(id) == nil
+			alarms, _ := prepare.SplitAlarms(p, []string{id})
+			switch {
+			case !absent, len(alarms) > 0:
+				return true
+			case slices.Contains(spent, id): // Another flag has named it, and one notice is enough.
+			case removed().Lookup(id) != nil:
+				rn.Tell(words.ApprovalSpent.With(id))
+			case rn.DestroysThrowaway():
+				rn.PassOn(p.NoSuchItem("skipping the approval of", id).Error())
+			default:
+				return true
+			}
+			spent = append(spent, id)
+			return false
+		})
+	}
+	return inv
+}
+
+// withoutSpentSelection takes what an earlier run has removed out of --only.
+func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []string) []string {
+	if len(only) == 0 {
+		return nil
+	}
+	_, unknown := p.WithDependencies(only)
+	removed := sync.OnceValue(func() *names.Table { return rn.ledger.RemovedNames(ctx, p.Stack) })
+	return lists.Filter(only, func(id string) bool {
+		spent := slices.Contains(unknown, id) && prepare.Knows(removed(), id)
+		if spent {
+			rn.Tell(words.OnlySpent.With(id))
+		}
+		return !spent
+	})
+}
+
+// deletedSince returns the deletes of a saved plan whose records are gone.
+func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) map[record.Ref]bool {
+	deletes := lists.Where(p.Items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Delete })
+	if len(deletes) == 0 || len(p.Moves) > 0 { // Before a move, a record is still under its old ID.
+		return nil
+	}
+	deleted, _ := workspace.Read(ctx, rn.Workspace, func(v record.View) (map[record.Ref]bool, error) { // the run reports an unreadable store
+		gone := map[record.Ref]bool{}
+		for _, it := range deletes {
+			_, found, err := v.Record(p.Stack, it.ID, it.Gen)
+			if err != nil {
+				return nil, err
+			}
+			if !found {
+				gone[it.Ref()] = true
+			}
+		}
+		return gone, nil
+	})
+	return deleted
+}
+
+// toApprove is the plan without the deletes that have happened. Nobody is asked about those, and that does not approve them.
+func (p *Part) toApprove() *plan.Plan {
+	if len(p.deleted) == 0 {
+		return p.Plan
+	}
+	return p.Plan.Filter(func(it *plan.Item) bool { return !p.deleted[it.Ref()] })
+}
+
+var grantEffects = map[plan.Grant]string{
+	plan.GrantAdopt: "take it over", plan.GrantReplace: "replace it", plan.GrantDelete: "delete it", plan.GrantReclaim: "ask about it",
+	plan.GrantUnguarded: "change it without a guard",
+}
+
+// needless names the approvals that have no effect.
+func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Fact) {
+	takeOvers, _ := workspace.Assignments("--take-over", inv.TakeOver) // grantsByName has checked them
+	used := usedGrants(p, given)
+	for _, id := range slices.Sorted(maps.Keys(given)) {
+		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }
+		var it *plan.Item
+		if given.Has(id, plan.GrantAdopt) { // A search for each resource that --yes approves would take quadratic time.
+			it = p.Item(id, 0)
+		}
+		takesBack := it != nil && it.TakesBack
+		hasAnother := it != nil && it.Status == record.Created && it.Physical != takeOvers[id]
+		for _, grant := range given[id] {
+			switch {
+			case grant == plan.GrantChange, used.Has(id, grant), grant == plan.GrantAdopt && takesBack:
+			case grantEffects[grant] != "" && p.Any(isBlocked):
+				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
+			case grant == plan.GrantAdopt && hasAnother && planner.IsOfTrial(p):
+				notes = append(notes, words.TrialTakeOver.With(id, cmp.Or(it.Old, it.Physical)))
+			case grant == plan.GrantAdopt && hasAnother:
+				notes = append(notes, words.NeedlessTakeOver.With(id, cmp.Or(it.Old, it.Physical), rn.Line("state", "forget", p.Stack.Name, id)))
+			case grantEffects[grant] != "":
+				notes = append(notes, words.Needless.With(grant.Flag(), id, grantEffects[grant]))
+			case grant == plan.GrantDeleteFirst && used.Has(id, plan.GrantReplace):
+				notes = append(notes, words.NeedlessDeleteFirst.With(id, rn.Line("destroy", p.Stack.String(), "--only", id)))
+			}
+		}
+	}
+	return notes
+}
+
+// usedGrants returns those of the given grants that the plan has a use for. It leaves out --yes, which is never needless.
+func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
+	used := plan.Grants{}
+	for i := range p.Items {
+		it := &p.Items[i]
+		for _, grant := range given[it.ID] {
+			// --allow-replace also finishes a replacement, and is how delete-first is given.
+			viaReplace := (it.MayUse(plan.GrantDelete) && given.Has(it.ID, plan.GrantDelete)) || it.MayUse(plan.GrantDeleteFirst)
+			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace)
+			if hasUse && grant != plan.GrantChange {
+				used.Give(it.ID, grant)
+			}
+		}
+	}
+	return used
+}

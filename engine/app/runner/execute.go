@@ -1,0 +1,65 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/follow"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// Result says how a run ended.
+type Result struct {
+	deploy.Outcome
+	Backup string `json:"backup,omitempty"` // a copy of the store, made before the run dropped records
+}
+
+// Execute calls the engine. Every run that changes something goes through it.
+func Execute[R any](ctx context.Context, rn *Runner, w *workspace.Stack, ctl prepare.Control,
+	run func(context.Context, deploy.Env, R) (deploy.Outcome, error), request R) (Result, error) {
+	events := &follow.Recorder{Files: w.Store, Failed: func(err error) { rn.Tell(words.RunUnwatchable.With(err)) }}
+	defer events.Close()
+	env := deploy.Env{Store: w.Store, Cloud: w.Cloud, Clock: rn.Clock, Sealer: w.Sealer, Owner: rn.Owner(), Alive: rn.IsAlive, Git: gitOf,
+		Flags: rn.Flags(), Ignored: w.Ignores.For, Drain: ctl.Stop, Turns: &rn.turns, Sink: follow.Tee(ctl.Sink, events)}
+	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
+		return rn.Advice(rn.adviser.OnRun(ctx, e)...)
+	}
+	o, err := run(ctx, env, request)
+	if locked, ok := errors.AsType[*record.LockedError](err); ok {
+		err = rn.Locked(ctx, rn.WithLiveness(locked.Lock))
+	}
+	return Result{o, w.Backup}, err
+}
+
+func gitOf(ctx context.Context, template string) record.Git {
+	commit, dirty := project.Commit(ctx, template)
+	return record.Git{Commit: commit, Dirty: dirty}
+}
+
+// BackUp copies the store before a run drops records.
+func (rn *Runner) BackUp(ctx context.Context, w *workspace.Stack, verb string) error {
+	rn.backingUp.Lock()
+	defer rn.backingUp.Unlock()
+	path, err := w.Store.Backup(ctx, "", "before-"+verb)
+	if err != nil {
+		return fmt.Errorf("back up the store before the %s: %w. Nothing was changed", verb, err)
+	}
+	w.Backup = cmp.Or(w.Backup, path)
+	return nil
+}
+
+// SetAdvice replaces the advice, also in the result of an automatic rollback.
+func (r *Result) SetAdvice(advice command.Advice) {
+	r.Advice = advice
+	if r.Rollback != nil {
+		r.Rollback.Advice = advice
+	}
+}

@@ -1,0 +1,112 @@
+package runner
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// outputsFiles has what this process has written to each outputsFile: stack → name → value. One deploy may take several rounds.
+type outputsFiles struct {
+	mu     sync.Mutex
+	byPath map[string]map[string]map[string]string
+}
+
+// writeOutputs gives the outputsFile of an app the outputs that the deploy's stacks have now. One that has failed keeps its entry,
+// since its last release is still there.
+func (rn *Runner) writeOutputs(ctx context.Context, runs []*StackRun) {
+	rn.outputs.mu.Lock()
+	defer rn.outputs.mu.Unlock()
+	withheld := map[string][]string{} // by each file that is due
+	for _, r := range runs {
+		path := rn.outputsFileOf(r)
+		if path == "" {
+			continue
+		}
+		id := r.Part.Plan.Stack
+		all, err := rn.Runs(ctx, id)
+		if err != nil {
+			rn.Tell(words.OutputsUnwritten.With(fileutil.Relative(path), err))
+			continue
+		}
+		outputs := record.LastOutputs(all)
+		isLive := r.Result != nil && (r.Result.Exit == deploy.ExitDone || len(r.Result.LeftToDelete) > 0)
+		if len(outputs) == 0 && !isLive {
+			continue
+		}
+		values, lacking := printableOutputs(id, outputs)
+		rn.outputs.set(path, id.Name, values)
+		withheld[path] = append(withheld[path], lacking...)
+	}
+	for _, path := range lists.SortedKeys(withheld) {
+		if err := writeJSON(path, rn.outputs.byPath[path]); err != nil {
+			rn.Tell(words.OutputsUnwritten.With(fileutil.Relative(path), err))
+			continue
+		}
+		rn.Tell(words.OutputsWritten.With(fileutil.Relative(path)))
+		if len(withheld[path]) > 0 {
+			rn.Tell(words.OutputsWithheld.With(fileutil.Relative(path), workspace.ShortList(withheld[path])))
+		}
+	}
+}
+
+func (f *outputsFiles) set(path, stack string, values map[string]string) {
+	if f.byPath == nil {
+		f.byPath = map[string]map[string]map[string]string{}
+	}
+	if f.byPath[path] == nil {
+		f.byPath[path] = map[string]map[string]string{}
+	}
+	f.byPath[path][stack] = values
+}
+
+// outputsFileOf is "" unless a run was to deploy a stack of an app that has an outputsFile.
+func (rn *Runner) outputsFileOf(r *StackRun) string {
+	if r.Part == nil || r.Part.Plan.Verb != plan.VerbDeploy {
+		return ""
+	}
+	if t := r.Part.Change.Target; t != nil && t.CDKSettings != nil {
+		return t.CDKSettings.OutputsFile
+	}
+	return ""
+}
+
+// printableOutputs leaves out the secrets (S32) and what is not known, and names those.
+func printableOutputs(id record.StackID, outputs []record.Output) (values map[string]string, lacking []string) {
+	values = map[string]string{}
+	for _, o := range outputs {
+		text, isText := o.Value.Str()
+		switch {
+		case o.Value.HasSensitive() || o.Value.HasUnknown():
+			lacking = append(lacking, plan.Qualified(id.Name, o.Name))
+		case isText:
+			values[o.Name] = text
+		default:
+			values[o.Name] = o.Value.String()
+		}
+	}
+	return values, lacking
+}
+
+func writeJSON(path string, v any) error {
+	var text bytes.Buffer
+	enc := json.NewEncoder(&text)
+	enc.SetIndent("", "  ")
+	enc.SetEscapeHTML(false) // URLs have ampersands
+	if err := cmp.Or(enc.Encode(v), os.MkdirAll(filepath.Dir(path), 0o755)); err != nil {
+		return err
+	}
+	return os.WriteFile(path, text.Bytes(), 0o644)
+}

@@ -1,0 +1,247 @@
+package runner
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/app/advise"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A Proposal is a rollout as far as it is selected and approved. A UI may ask for more approvals, and then gives it to Run.
+type Proposal struct {
+	Rollout *prepare.Rollout
+	Parts   []*Part
+	Plan    *plan.Plan  // all parts as one; see plan.Bundle.Merged
+	Given   plan.Grants // by the IDs of Plan
+
+	steps    []*prepare.Step // that are to run, with those that have no plan yet
+	standing plan.Grants     // what reclaim.yaml approves once a person says yes
+	whole    bool            // all or nothing (S61)
+	picked   bool
+}
+
+// A Part is what a proposal has of one stack.
+type Part struct {
+	*prepare.Step
+	Plan          *plan.Plan // what --only selects
+	Spent         bool       // all that --only names is removed already
+	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
+	// UpdatedEarlier names what earlier tries of the same release have updated, if that rollback would undo it too.
+	UpdatedEarlier []string
+
+	deleted map[record.Ref]bool // the deletes of a saved plan that have happened since
+
+	only        []string
+	alarms      []string        // see deploy.Request.PassedAlarms
+	approvals   []plan.Approval // set by ticks, or else when it runs
+	leftOut     bool            // see StackRun.LeftOut
+	picked      bool            // see deploy.Request, also for the next three
+	others      []string
+	fellows     []string
+	awaitOthers func(users []string) (behind string)
+	attempt     *advise.Attempt // nil until it runs
+}
+
+// Flags say how the part is carried out.
+func (p *Part) Flags() command.Run { return p.Request.Run }
+
+// Propose applies --only, the approving flags and reclaim.yaml to the plans of a rollout. It asks nothing.
+// It refuses at once what would stop a later stack, since by then an earlier one has changed.
+func (rn *Runner) Propose(ctx context.Context, r *prepare.Rollout) (*Proposal, error) {
+	if err := rn.checkAllPlanned(ctx, r); err != nil {
+		return nil, err
+	}
+	p := &Proposal{Rollout: r, Given: plan.Grants{}, standing: plan.Grants{}, steps: r.Steps}
+	var consents []consent
+	for _, step := range r.Planned() {
+		part, given, err := rn.proposePart(ctx, step)
+		if err != nil && len(r.Steps) > 1 {
+			err = fmt.Errorf("%s: %w", step.Path, err)
+		}
+		if err != nil {
+			return nil, err
+		}
+		isSaved := step.Change.Asked.Verb == ""
+		if isSaved && part.Plan.Verb == plan.VerbDeploy {
+			part.deleted = rn.deletedSince(ctx, part.Plan)
+		}
+		part.UpdatedEarlier, err = rn.updatedEarlier(ctx, part)
+		if err != nil {
+			return nil, err
+		}
+		p.Parts = append(p.Parts, part)
+		consents = append(consents, given)
+	}
+	parts := p.Bundle()
+	for i, part := range p.Parts {
+		parts[i].Plan = part.toApprove()
+	}
+	p.Plan = parts.Merged()
+	for i, e := range parts {
+		for id, grants := range consents[i].Given {
+			p.Given[parts.Qualify(e, id)] = grants
+		}
+		for id, grants := range consents[i].standing {
+			p.standing[parts.Qualify(e, id)] = grants
+		}
+	}
+	var err error
+	if p.Plan.HasChanges() {
+		p.whole, err = rn.planner.MustRunWhole(r.Selection.Asked.Run, p.Plan)
+	}
+	if err == nil && r.Selection.OfApp {
+		err = rn.planner.CheckAssets(ctx, r.Planned())
+	}
+	return p, err
+}
+
+func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, consent, error) {
+	whole := step.Change.Plan
+	if err := step.Change.CheckStoreCurrent(ctx); err != nil {
+		return nil, consent{}, err
+	}
+	inv := step.Request.Invocation
+	part := &Part{Step: step, only: rn.withoutSpentSelection(ctx, whole, inv.Only)}
+	if len(inv.Only) > 0 && len(part.only) == 0 {
+		part.Spent = true
+		part.Plan = whole.Filter(func(*plan.Item) bool { return false })
+		part.Plan.Outputs = nil
+		return part, consent{}, nil
+	}
+	var err error
+	part.Plan, err = whole.Select(part.only)
+	if err != nil {
+		return nil, consent{}, err
+	}
+	if inv.Verb == command.Watch {
+		return part, consent{Given: rn.watchGrants(part.Plan)}, nil
+	}
+	c, err := rn.ConsentTo(part.Plan, rn.withoutSpentApprovals(ctx, whole, inv))
+	part.AllowDataLoss = c.losses
+	part.alarms = c.alarms
+	if step.Reviewed != nil && err == nil {
+		part.AllowDataLoss = step.Reviewed.UnusedLosses(c.losses)
+		for _, flag := range c.Given.WithdrawOutdated(step.Reviewed, part.Plan) {
+			rn.Tell(words.ApprovalOutdated.With(flag))
+		}
+	}
+	return part, c, err
+}
+
+func (rn *Runner) updatedEarlier(ctx context.Context, part *Part) ([]string, error) {
+	w := part.Change.Stack
+	mayFail := part.Plan.HasChanges() || part.Plan.Watch.Owed != ""
+	flags := part.Flags()
+	undoesUpdates := flags.RollsBack() && flags.UndoUpdates
+	if !undoesUpdates || !mayFail || w == nil {
+		return nil, nil
+	}
+	env := deploy.Env{Store: w.Store, Clock: rn.Clock, Sealer: w.Sealer}
+	return deploy.UpdatedByEarlierTries(ctx, env, deploy.Request{Plan: part.Change.Plan, Graph: w.Graph})
+}
+
+// Ticked is what a person has chosen of one stack's plan, row by row.
+type Ticked struct {
+	Step       *prepare.Step
+	Items      []*plan.Item
+	MayReplace map[*plan.Item]bool // allowed in case it turns out to be needed
+}
+
+// Approvals gives each ticked item what its row has shown.
+func (t Ticked) Approvals() []plan.Approval {
+	return lists.Map(t.Items, func(it *plan.Item) plan.Approval {
+		grants := slices.Clone(it.Needs)
+		if t.MayReplace[it] {
+			grants = append(grants, it.ReplacementGrants()...)
+		}
+		return plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants}
+	})
+}
+
+// ProposeTicked proposes only the given stacks, and of those only what is ticked. A person who has chosen each row has chosen a part
+// knowingly, so all or nothing does not apply (S61).
+func ProposeTicked(r *prepare.Rollout, stacks []Ticked) *Proposal {
+	p := &Proposal{Rollout: r, picked: true}
+	for _, t := range stacks {
+		p.steps = append(p.steps, t.Step)
+		p.Parts = append(p.Parts, &Part{Step: t.Step, Plan: t.Step.Change.Plan, approvals: t.Approvals(), picked: true})
+	}
+	return p
+}
+
+// Bundle returns the plans of the parts.
+func (p *Proposal) Bundle() plan.Bundle {
+	return lists.Map(p.Parts, func(part *Part) plan.Entry { return part.Entry(part.Plan) })
+}
+
+// Approvals returns what is approved of one part so far.
+func (p *Proposal) Approvals(part *Part) []plan.Approval {
+	if p.picked {
+		return part.approvals
+	}
+	parts := p.Bundle()
+	own := make(plan.Grants, len(part.Plan.Items))
+	for i := range part.Plan.Items {
+		id := part.Plan.Items[i].ID
+		own[id] = p.Given[parts.Qualify(plan.Entry{Path: part.Path}, id)]
+	}
+	return own.Approvals(part.Plan)
+}
+
+// UpToYes returns the items of the first question, if there is one. What the flags approve is among them, since a person who says no
+// to a deploy does not expect its deletes to run (S25).
+func (p *Proposal) UpToYes() []*plan.Item {
+	covered := p.CoveredByYes()
+	if len(covered) == 0 {
+		return nil
+	}
+	return lists.Where(p.Plan.Items, func(it *plan.Item) bool {
+		needsYes := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered.Has(it.ID, need) })
+		return it.CanRun() && (needsYes || p.Given.Covers(it))
+	})
+}
+
+// SayYes approves some of the items of UpToYes, and takes the flags' approvals from the others.
+func (p *Proposal) SayYes(picked []*plan.Item) {
+	covered := p.CoveredByYes()
+	approved := plan.Grants{}
+	for _, it := range picked {
+		approved[it.ID] = slices.Concat(p.Given[it.ID], covered[it.ID])
+	}
+	for _, it := range p.UpToYes() {
+		delete(p.Given, it.ID)
+	}
+	maps.Copy(p.Given, approved)
+}
+
+// CoveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what reclaim.yaml approves.
+// It has only the resources that need nothing else, or need an ordinary change too.
+func (p *Proposal) CoveredByYes() plan.Grants {
+	revisions := plan.Grants{}
+	revisions.Allow(p.Plan, plan.Allowance{Revisions: true})
+	covered := plan.Grants{}
+	for i := range p.Plan.Items {
+		it := &p.Plan.Items[i]
+		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) })
+		beyond := slices.ContainsFunc(open, func(need plan.Grant) bool {
+			return need != plan.GrantChange && !revisions.Has(it.ID, need) && !p.standing.Has(it.ID, need)
+		})
+		switch {
+		case !it.CanRun() || len(open) == 0:
+		case !beyond:
+			covered.Give(it.ID, open...)
+		case slices.Contains(open, plan.GrantChange):
+			covered.Give(it.ID, plan.GrantChange)
+		}
+	}
+	return covered
+}

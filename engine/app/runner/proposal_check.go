@@ -1,0 +1,227 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/advise"
+	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ErrNotApproved means that nothing which is worth a run is approved.
+var ErrNotApproved = workspace.Sentinel(words.NotApproved)
+
+// Check fails if nothing would run, only a part where all must, or one side of an export without the other. Run calls it too.
+func (p *Proposal) Check() error {
+	if err := p.checkEnoughApproved(); err != nil {
+		return err
+	}
+	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow())
+}
+
+func (p *Proposal) checkEnoughApproved() error {
+	if p.picked || !p.Plan.HasChanges() {
+		return nil
+	}
+	asked := p.Rollout.Selection.Asked
+	if asked.Verb == command.Watch {
+		return p.checkWatched()
+	}
+	saidNo := !asked.Yes && !p.Given.CoversAny(p.Plan)
+	switch err := p.CheckNoneBlocked(); {
+	case err != nil:
+		return err
+	case p.whole && !saidNo:
+		return p.checkAllApproved()
+	case !isWorthARun(p.Given, p.Plan):
+		return ErrNotApproved
+	}
+	return nil
+}
+
+func isWorthARun(g plan.Grants, p *plan.Plan) bool {
+	approved := lists.Where(p.Items, g.Covers)
+	return len(approved) > 0 && !p.OnlyLetsGo(approved)
+}
+
+// CheckNoneBlocked is the part of all or nothing that no answer can change, so a UI can spare its questions.
+// Neither can one help a plan whose importers stay as they are, or that would start a renamed stack empty.
+func (p *Proposal) CheckNoneBlocked() error {
+	if err := p.checkNoneRenamed(); err != nil {
+		return err
+	}
+	if i := slices.IndexFunc(p.Parts, (*Part).LacksImporter); i >= 0 {
+		return p.Parts[i].Err
+	}
+	blocked := lists.Where(p.Plan.Items, func(it *plan.Item) bool { return it.Action == action.Blocked })
+	if !p.whole || len(blocked) == 0 {
+		return nil
+	}
+	ids := slices.Compact(lists.Map(blocked, func(it *plan.Item) string { return it.ID }))
+	return nothingSent(words.WholeBlocked.With(words.Plural(len(ids), "resource is", "resources are"), workspace.ShortList(ids)))
+}
+
+// checkAllApproved is the part of all or nothing that further flags can mend.
+func (p *Proposal) checkAllApproved() error {
+	left := p.unapproved()
+	if len(left) == 0 {
+		return nil
+	}
+	why := words.WholeUnapproved.With(words.Plural(len(left), "change is", "changes are"))
+	if missing := p.HowToAllow(); missing != "" {
+		why = words.WholeNeedsFlags.With(why, missing)
+	}
+	needsMoreThanMove := slices.ContainsFunc(left, func(it *plan.Item) bool { return len(it.LooksMoved) == 0 && !it.NeedsOnlyYes() })
+	if p.needsMove(p.Plan) && needsMoreThanMove {
+		why = words.WholeNeedsMore.With(why)
+	}
+	return nothingSent(why)
+}
+
+func (p *Proposal) checkWatched() error {
+	switch {
+	case p.whole && len(p.unapproved()) > 0:
+		return nothingSent(p.leftForDeploy())
+	case p.whole:
+		return p.CheckNoneBlocked()
+	case !p.Given.CoversAny(p.Plan):
+		return workspace.BlockedBy(p.leftForDeploy())
+	}
+	return nil
+}
+
+func (p *Proposal) leftForDeploy() words.Fact {
+	table := p.Plan.Names()
+	typed := lists.Map(p.unapproved(), func(it *plan.Item) string { return table.Typed(it.ID) })
+	return words.WatchLeavesOut.With(workspace.ShortList(slices.Compact(slices.Sorted(slices.Values(typed)))))
+}
+
+func (p *Proposal) unapproved() []*plan.Item {
+	return lists.Where(p.Plan.Items, func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
+}
+
+// LeftOut says what a run would leave out for want of an approval, or is "".
+func (p *Proposal) LeftOut() string {
+	if p.Rollout.Selection.Asked.Verb == command.Watch && len(p.unapproved()) > 0 {
+		return p.leftForDeploy().String()
+	}
+	runsWhole := p.Given.MissingFlags(p.Plan) == "" && p.Plan.CountBlocked() == 0 // A suggested move alone holds nothing back.
+	if runsWhole || p.HowToAllow() == "" {
+		return ""
+	}
+	missing := p.howToAllow(advise.WithLastingSuggestions(p.Plan, p.Given))
+	if missing == "" {
+		return ""
+	}
+	return words.SomeLeftOut.With(missing).String()
+}
+
+func (p *Part) endsTrial() bool { return p.Plan.EndsTrial() }
+
+func (p *Part) seemsToMoveOutOfTrial() bool {
+	movesOut := func(it *plan.Item) bool {
+		return it.Removal && slices.ContainsFunc(it.LooksMoved, plan.Suggestion.BetweenStacks)
+	}
+	return planner.IsOfTrial(p.Plan) && p.Plan.Any(movesOut)
+}
+
+// HowToAllow says which flags would let the rest run, or is "".
+func (p *Proposal) HowToAllow() string {
+	if p.Plan.Verb == plan.VerbRollback && advise.AllWaitsForBlocked(p.Plan) {
+		return ""
+	}
+	if prepare.WereDeployed(lists.Map(p.Parts, func(part *Part) *prepare.Change { return part.Change })) {
+		return ""
+	}
+	how := p.howToAllow(p.Plan)
+	if onTrial := lists.Filter(p.Parts, (*Part).endsTrial); how != "" && len(onTrial) > 0 {
+		paths := lists.Map(onTrial, func(part *Part) string { return part.Path })
+		return how + "\n" + words.TrialNeedsNoApproval.With(strings.Join(paths, ", ")).String()
+	}
+	mayBeRenamed := func(it *plan.Item) bool {
+		return it.MayBecome != "" && it.CanRun() && !advise.IsTurnedDown(it, p.Given)
+	}
+	if how == "" || p.needsMove(p.Plan) || !p.Plan.Any(mayBeRenamed) {
+		return how
+	}
+	moves := command.Shell(command.Each("--move", advise.HintedMoves(p.Rollout.Selected()))...)
+	return how + "\n" + words.MoveInstead.With(moves).String()
+}
+
+// howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
+func (p *Proposal) howToAllow(merged *plan.Plan) string {
+	missing := advise.MissingFlags(p.Given, merged)
+	if p.needsMove(merged) && p.Rollout.Selection.IsSaved() {
+		return words.MoveAndPlan.With(missing).String()
+	}
+	if p.needsMove(merged) && slices.ContainsFunc(p.Parts, (*Part).seemsToMoveOutOfTrial) {
+		return missing + "\n" + words.TrialHoldsMove.With().String()
+	}
+	namesApprovals := missing != "" && !p.needsMove(merged)
+	if namesApprovals && merged.Verb == plan.VerbDeploy && advise.TearsDownInVain(merged) {
+		return missing + "\n" + words.ApprovalInVain.With(advise.Blockers(merged)).String()
+	}
+	lacksRevisions := merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) })
+	if lacksRevisions && merged.Verb == plan.VerbDeploy { // reclaim.yaml approves nothing for other verbs.
+		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()
+	}
+	return missing
+}
+
+// needsMove reports whether the flags to name are moves, and no approvals.
+func (p *Proposal) needsMove(merged *plan.Plan) bool {
+	return advise.MissingFlags(p.Given, merged) != p.Given.MissingFlags(merged)
+}
+
+// checkAllPlanned is all or nothing for stacks that have no plan yet, or a saved one.
+func (rn *Runner) checkAllPlanned(ctx context.Context, r *prepare.Rollout) error {
+	for _, step := range r.Steps {
+		if !step.Deferred && step.Saved == nil {
+			continue
+		}
+		whole, err := rn.planner.MustRunWhole(r.Selection.Asked.Run, &plan.Plan{Verb: plan.VerbDeploy})
+		if !whole || err != nil {
+			return err
+		}
+		if step.Deferred {
+			return nothingSent(words.WholeDeferred.With(step.Path))
+		}
+		if err := rn.checkNotOvertaken(ctx, step.Change, r.Selection.PlanFile()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkNotOvertaken refuses a plan of which a run would leave a part out as stale, as far as the store can tell.
+func (rn *Runner) checkNotOvertaken(ctx context.Context, c *prepare.Change, file string) error {
+	since, err := rn.ledger.ChangedSince(ctx, c.Plan)
+	if len(since.Changed) == 0 || err != nil {
+		return err
+	}
+	changed := lists.Map(since.Changed, func(r ledger.RecordChange) string { return r.ID })
+	again := rn.planner.Invocation(c).As(command.Plan)
+	again.Out = file
+	return nothingSent(words.WholeOvertaken.With(workspace.ShortList(changed), rn.Command(again)))
+}
+
+func nothingSent(why words.Fact) error { return workspace.BlockedBy(words.NothingSent.With(why)) }
+
+func (p *Proposal) checkNoneRenamed() error {
+	for _, part := range p.Parts {
+		if err := p.Rollout.RenameRefusal(part.Change); err != nil {
+			return err
+		}
+	}
+	return nil
+}

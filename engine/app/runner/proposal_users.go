@@ -1,0 +1,65 @@
+package runner
+
+import (
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// checkImportersFollow refuses a proposal that would run an exporter without all the changes of its importers.
+func (p *Proposal) checkImportersFollow() error {
+	if !slices.ContainsFunc(p.Parts, func(part *Part) bool { return len(part.Change.Impacts) > 0 }) {
+		return nil
+	}
+	granted := map[*prepare.Step]plan.Grants{}
+	for _, part := range p.Parts {
+		granted[part.Step] = plan.GrantsOf(p.Approvals(part))
+	}
+	runs := func(s *prepare.Step, it *plan.Item) bool { return it.CanRun() && granted[s].Covers(it) }
+	for _, part := range p.Parts {
+		if err := p.Rollout.CheckImportersOf(part.Step, runs); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkValuesTicked refuses ticks that would run an importer without the changes that make its new values.
+func (p *Proposal) checkValuesTicked() error {
+	if !p.picked {
+		return nil
+	}
+	for _, importer := range p.Parts {
+		for _, answer := range importer.Plan.Basis.Answers {
+			if source := p.untickedSource(answer); source != "" {
+				return words.ImportUnticked.With(importer.Path, source).AsRefusal()
+			}
+		}
+	}
+	return nil
+}
+
+// untickedSource names the stack or the resource for whose run an imported value would wait in vain, or is "".
+func (p *Proposal) untickedSource(answer resource.Answered) string {
+	i := slices.IndexFunc(p.Parts, func(part *Part) bool { return part.Plan.Stack.Name == answer.From })
+	switch {
+	case i < 0 && p.Rollout.Brings(answer):
+		return answer.From
+	case i < 0:
+		return ""
+	}
+	exporter := p.Parts[i]
+	ticked := plan.GrantsOf(exporter.approvals)
+	use := state.Use{Lookup: answer.Lookup}
+	output, _ := use.In(exporter.Plan.Outputs)
+	for _, id := range plan.Awaited(output.Value) {
+		if it := exporter.Plan.Item(id, 0); it != nil && prepare.IsChange(it) && !ticked.Covers(it) {
+			return plan.Qualified(exporter.Path, exporter.Plan.Names().Typed(id))
+		}
+	}
+	return ""
+}

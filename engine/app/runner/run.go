@@ -1,0 +1,291 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/app/advise"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/follow"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Hooks connect Run to its caller, and are called on its goroutine. Each may be nil.
+type Hooks struct {
+	Began func(*prepare.Step) event.Sink
+	Ended func(*StackRun)
+	// Stop, once closed, lets running calls finish and starts no new ones. Cancelling the context stops at once.
+	Stop <-chan struct{}
+}
+
+// report tells of a stack that has ended without a run.
+func (h Hooks) report(r *StackRun) {
+	if h.Began != nil {
+		h.Began(r.Step)
+	}
+	if h.Ended != nil {
+		h.Ended(r)
+	}
+}
+
+// A StackRun says what became of one stack of a proposal.
+type StackRun struct {
+	Step     *prepare.Step
+	Part     *Part   // nil if the stack has no plan yet
+	Result   *Result // nil if it has none, as when the stack was left out
+	Outdated bool    // it did not run, because it needs a new plan
+	Err      error
+
+	mayBePassed bool // Err only says that its clean-up is not approved
+}
+
+// Ran says how a proposal has ended as a whole.
+type Ran struct {
+	// Rest has the stacks that have not run, or is nil: those that need a new plan first, and all that a failure has held up.
+	Rest *prepare.Selection
+	// Advice is for all stacks. Their results have only their own commands; see StackRun.SharesAdvice.
+	Advice command.Advice
+}
+
+// Run carries out what is approved of a proposal, independent stacks together. Its error says why nothing could start.
+func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
+	if err := p.Check(); err != nil {
+		return Ran{}, err
+	}
+	runs := map[*prepare.Step]*StackRun{}
+	for _, step := range p.steps {
+		runs[step] = &StackRun{Step: step}
+	}
+	for _, part := range p.Parts {
+		part.approvals = p.Approvals(part)
+		part.Reviewed = cmp.Or(part.Reviewed, part.Plan)
+		needsApproval := !part.picked && part.toApprove().HasChanges()
+		part.leftOut = needsApproval && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
+		runs[part.Step].Part = part
+	}
+	control := prepare.Control{Stop: h.Stop}
+	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {
+		if held := rn.heldByAlarm(ctx, p, part, control); held != nil {
+			runs[part.Step].Result = held
+			h.report(runs[part.Step])
+			if len(p.steps) == 1 {
+				return Ran{Advice: held.Advice}, nil
+			}
+			return Ran{Rest: p.Rollout.Rest(lists.Without(p.steps, part.Step)), Advice: held.Advice}, nil
+		}
+	}
+	stacks := rn.planner.NewDispatcher(p.steps)
+	begin := func(step *prepare.Step) func() {
+		if control.IsInterrupted(ctx) {
+			return nil
+		}
+		ctl := prepare.Control{Stop: h.Stop, Sink: stacks.Watch(step)}
+		if h.Began != nil {
+			ctl.Sink = follow.Tee(ctl.Sink, h.Began(step))
+		}
+		if part := runs[step].Part; part != nil {
+			part.others = p.Rollout.OthersOf(step)
+			part.fellows = p.Rollout.FellowsOf(step)
+			part.awaitOthers = func(users []string) string { return stacks.Pause(step, users) }
+		}
+		return func() { rn.runStack(ctx, runs[step], ctl) }
+	}
+	var ended []*StackRun
+	end := func(step *prepare.Step) prepare.StepState {
+		ended = append(ended, runs[step])
+		if h.Ended != nil {
+			h.Ended(runs[step])
+		}
+		if r := runs[step]; r.Part != nil && !r.Outdated && r.LeftOut() {
+			p.Rollout.LacksApproval.Store(true)
+		}
+		return runs[step].state()
+	}
+	stacks.Run(begin, end)
+	wasInterrupted := control.IsInterrupted(ctx) && len(ended) < len(p.steps)
+	ctx = context.WithoutCancel(ctx)
+	all := lists.Map(p.steps, func(s *prepare.Step) *StackRun { return runs[s] })
+	rn.writeOutputs(ctx, all)
+	rn.recordHoldUps(ctx, all)
+	ran := Ran{Rest: p.restAfter(stacks, runs)}
+	switch {
+	case len(p.Rollout.Steps) > 1:
+		ran.Advice = rn.Advice(rn.adviser.OnApp(ctx, p.Rollout, aftermathOf(ended, wasInterrupted))...)
+	case len(ended) == 1 && ended[0].Result != nil:
+		ran.Advice = ended[0].Result.Advice
+	}
+	return ran, nil
+}
+
+func (p *Proposal) restAfter(stacks *prepare.Dispatcher, runs map[*prepare.Step]*StackRun) *prepare.Selection {
+	left := stacks.StepsIn(prepare.StepWaits, prepare.StepPutBack)
+	if len(left) == 0 {
+		return nil
+	}
+	isPlannedAgain := len(stacks.StepsIn(prepare.StepFailed)) == 0 && len(stacks.StepsIn(prepare.StepPutBack)) > 0
+	return p.Rollout.Rest(lists.Filter(p.steps, func(s *prepare.Step) bool {
+		return slices.Contains(left, s) || (isPlannedAgain && runs[s].awaitedInVain())
+	}))
+}
+
+// SharesAdvice reports whether the stack's result is to get a copy of Ran.Advice. A script may read only the stack that has stopped, and a
+// rollback that ends well may leave other stacks to go back.
+func (r *StackRun) SharesAdvice() bool {
+	return r.Result != nil && (r.hasStoppedShort() || r.Part.Plan.Verb == plan.VerbRollback)
+}
+
+func (r *StackRun) hasStoppedShort() bool {
+	return r.Err != nil || (r.Result != nil && r.Result.Exit != deploy.ExitDone)
+}
+
+// recordHoldUps notes the stacks that have stopped a deploy or destroy without a run, if others have run. The store would otherwise have only
+// successes, and a status would take half a release for a whole one.
+func (rn *Runner) recordHoldUps(ctx context.Context, runs []*StackRun) {
+	if !slices.ContainsFunc(runs, (*StackRun).hasRun) {
+		return
+	}
+	for _, r := range runs {
+		why := r.holdUp()
+		if why == nil {
+			continue
+		}
+		err := rn.recordRefusal(ctx, r.Part.Change, why)
+		if err != nil {
+			rn.Tell(words.RefusalNotRecorded.With(err))
+		}
+	}
+}
+
+func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
+
+// holdUp says why a stack has stopped a deploy or destroy, if all its changes are blocked or not approved. Otherwise it is nil.
+func (r *StackRun) holdUp() error {
+	hasRequest := r.Part != nil && r.Part.Plan.Verb != plan.VerbRollback && !r.Step.OnlyPlanned
+	switch {
+	case !hasRequest, r.hasRun(), r.state() != prepare.StepFailed:
+		return nil
+	case r.LeftOut():
+		return r.Err
+	case r.Result != nil:
+		return errors.New(r.Result.Summary)
+	}
+	return nil
+}
+
+// awaitedInVain reports whether the stack has left its clean-up for others that have not moved on.
+func (r *StackRun) awaitedInVain() bool {
+	return r.Result != nil && r.Result.Exit == deploy.ExitDone && len(r.Result.LeftToDelete) > 0
+}
+
+// aftermathOf takes the stacks whose turn has come, in the order of their ends.
+func aftermathOf(ended []*StackRun, wasInterrupted bool) advise.Aftermath {
+	after := advise.Aftermath{HasWorkLeft: wasInterrupted || slices.ContainsFunc(ended, (*StackRun).hasStoppedShort)}
+	for _, run := range ended {
+		after.Reached = append(after.Reached, run.Step)
+		if run.hasRun() && run.Part.attempt != nil {
+			after.Attempts = append(after.Attempts, run.Part.attempt)
+		}
+	}
+	return after
+}
+
+// runStack fills in how a stack's run has ended. If a person's answers leave nothing of it, the others go on without it.
+func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control) {
+	r.Outdated, r.Err = rn.planner.NeedsNewPlan(ctx, r.Step)
+	isUnattended := r.Step.Request.Yes && r.Step.Request.Verb != command.Watch // For watch, --yes only answers the first question.
+	switch {
+	case r.Outdated || r.Err != nil:
+	case r.Step.OnlyPlanned:
+		r.Result, r.Err = rn.removeIfOnlyPlanned(ctx, r.Part.Plan.Stack)
+	case r.Part.Spent:
+		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
+	case r.LeftOut() && isUnattended:
+		r.Err = workspace.BlockedBy(words.StackNotApproved.With(r.Step.Path))
+		r.mayBePassed = r.Step.Change.MayBePassed(r.Part.Plan)
+	case !r.LeftOut():
+		result, err := rn.apply(ctx, r.Part, ctl)
+		r.Err = err
+		if err == nil {
+			r.Result = &result
+		}
+	}
+}
+
+// LeftOut reports whether the stack has changes, and nothing that is worth a run is approved.
+func (r *StackRun) LeftOut() bool { return r.Part.leftOut }
+
+// Succeeded reports whether the stacks after it may go on. Neither a failed clean-up holds them up, nor what a person has not ticked.
+func (r *StackRun) Succeeded() bool {
+	switch {
+	case r.Err != nil:
+		return false
+	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
+		return true
+	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyWhatMayStay():
+		return true
+	}
+	ticked := plan.GrantsOf(r.Part.approvals)
+	isUndone := func(it deploy.ItemResult) bool {
+		isCleanUpPutOff := it.Action == action.Delete && it.Result == event.Skipped && r.Part.Plan.HasTemplate()
+		planned := r.Part.Plan.Item(it.ID, it.Gen)
+		isItsTick := func(a plan.Approval) bool { return a.ID == it.ID && a.Gen == it.Gen }
+		isUntickedVersion := planned != nil && planned.Removal && !slices.ContainsFunc(r.Part.approvals, isItsTick)
+		isTicked := ticked[it.ID] != nil && !isUntickedVersion
+		return isTicked && !it.Result.Succeeded() && !isCleanUpPutOff
+	}
+	return r.Part.picked && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
+}
+
+func (r *StackRun) state() prepare.StepState {
+	switch {
+	case r.Outdated:
+		return prepare.StepPutBack
+	case r.Succeeded(), r.mayBePassed:
+		return prepare.StepSucceeded
+	}
+	return prepare.StepFailed
+}
+
+// removeIfOnlyPlanned removes a stack that this store never deployed. Its result is nil if the stack has more than plans.
+// If another store deployed it, it also fails, because the resources are still there.
+func (rn *Runner) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (*Result, error) {
+	st, err := rn.Store()
+	if err != nil {
+		return nil, err
+	}
+	if planned, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (bool, error) { return workspace.OnlyPlanned(v, id) }); !planned || err != nil {
+		return nil, err
+	}
+	if err := workspace.CheckNoRunMissing(ctx, st, id); err != nil {
+		return nil, err
+	}
+	last, _ := workspace.Read(ctx, rn.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Last(v, id) }) // an unreadable plan goes too
+	if err := st.ForgetPlans(ctx, id); err != nil {
+		return nil, err
+	}
+	if other := workspace.DeployedBy(last); other != "" {
+		return nil, workspace.BlockedBy(words.DeployedByOther.With(other, id))
+	}
+	return &Result{Outcome: deploy.Outcome{Items: []deploy.ItemResult{}, Summary: words.RemovedPlans.With(id).String()}}, nil
+}
+
+// leavesOnlyWhatMayStay reports whether a run has failed at nothing, and later stacks can do without what was blocked or not approved.
+func (r *StackRun) leavesOnlyWhatMayStay() bool {
+	find := r.Part.Plan.Finder()
+	holdsUp := func(result deploy.ItemResult) bool {
+		left := *cmp.Or(find(result.ID, result.Gen), &plan.Item{})
+		left.Action = result.Action // The delete of a replaced version has no item of its own.
+		return !result.Result.Succeeded() && r.Step.Change.IsHeldUpBy(&left)
+	}
+	return r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, holdsUp)
+}

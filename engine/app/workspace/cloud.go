@@ -1,0 +1,263 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/macro"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/inspect"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/pace"
+	"reclaim/engine/words"
+)
+
+// Cloud is the engine's cloud plus what assets, macros, CDK apps and imports need.
+type Cloud interface {
+	resource.Cloud
+	resource.Expirer
+	resource.Learner
+	assembly.Resolver
+	// Caller returns the ARN of the signed-in user or role, once Verify has run.
+	Caller() string
+	Publisher() asset.Publisher
+	Macros() macro.Service
+	CloudFormation() cfn.Service
+	// ReadOnly makes the cloud refuse all but reads from now on.
+	ReadOnly() cfn.Reader
+	InCloudFormation(ctx context.Context, stack string) (bool, error)
+	OwnerInCloudFormation(ctx context.Context, typ, physical string) (string, error)
+}
+
+// CloudConfig selects the cloud. The AWS SDK's own configuration provides the rest.
+type CloudConfig struct {
+	Region, Profile string
+	Role            string        // the ARN of a role to assume, or ""
+	Machine         string        // this machine's ID, part of the keys of local types
+	MinWindow       time.Duration // see Options.VisibilityDelay
+	Timeouts        map[string]time.Duration
+	Pace            *pace.Control // the same for every cloud of the process
+}
+
+// A Stack has what the engine needs to work on one stack.
+type Stack struct {
+	Store     Store
+	Sealer    value.Sealer
+	Cloud     Cloud
+	ID        record.StackID
+	Graph     *template.Graph // nil without a template
+	Earlier   plan.Earlier
+	Others    []string // the stacks that are rolled back together with it
+	Ignores   project.Ignores
+	Guards    record.GivenGuards // besides those of reclaim.yaml
+	Publisher asset.Publisher    // nil until first used; see uploader.publisher
+	Backup    string             // path of the first copy that BackUp made
+}
+
+// NewStack leaves the sealer to OpenNamed if the stack has no scope yet.
+func (ws *Workspace) NewStack(ctx context.Context, id record.StackID) (*Stack, error) {
+	st, err := ws.Store()
+	if err != nil {
+		return nil, err
+	}
+	w := &Stack{Store: st, ID: id}
+	if err := ws.refreshCopy(ctx); err != nil {
+		return w, err
+	}
+	if id.Scope != (resource.Scope{}) {
+		w.Sealer, err = st.SealerOf(ctx, id)
+	}
+	return w, err
+}
+
+func (ws *Workspace) PlanEnv(w *Stack) decide.Env {
+	return decide.Env{Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now, Parallel: ws.Parallel, Flags: ws.Flags(),
+		Earlier: w.Earlier, Ignored: w.Ignores.For, Guards: ws.givenGuards(w)}
+}
+
+func (ws *Workspace) Gatherer(w *Stack) *recovery.Gatherer {
+	return &recovery.Gatherer{Parallel: ws.Parallel, Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now}
+}
+
+// UnreachableError means that the credentials do not work, or are not for the stack's account and region (S2).
+type UnreachableError struct{ error }
+
+// Unwrap returns the cause.
+func (e UnreachableError) Unwrap() error { return e.error }
+
+// Connect opens a recorded stack and checks that calls go to its account and region.
+func (ws *Workspace) Connect(ctx context.Context, id record.StackID) (*Stack, error) {
+	w, err := ws.OpenOffline(ctx, id)
+	scope := ws.LocalScope()
+	if err == nil && !id.Scope.IsLocal() {
+		scope, err = Verify(ctx, w.Cloud)
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case scope == id.Scope:
+		return w, nil
+	case id.Scope.IsLocal():
+		return nil, UnreachableError{words.StackOfOtherMachine.With(id, scope.Account)}
+	}
+	return nil, WrongScope(id, scope)
+}
+
+func WrongScope(id record.StackID, actual resource.Scope) error {
+	return UnreachableError{words.StackOfOtherScope.With(id, actual, project.ScopeHint)}
+}
+
+func Verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
+	scope, err := cloud.Verify(ctx)
+	if err != nil {
+		return scope, UnreachableError{fmt.Errorf("verify the account and region: %w", err)}
+	}
+	return scope, nil
+}
+
+// OpenOffline opens a recorded stack in its own region. It calls AWS only to learn where the profile of a cdk.json leads.
+func (ws *Workspace) OpenOffline(ctx context.Context, id record.StackID) (*Stack, error) {
+	w, err := ws.NewStack(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	w.Ignores, err = ws.ignores(id.Name)
+	if err != nil {
+		return nil, err
+	}
+	if id.Scope.IsLocal() {
+		w.Cloud, err = ws.openCloud(ctx, project.Stack{}, "", nil)
+		return w, err
+	}
+	listed, err := ws.Listed(id.Name)
+	switch {
+	case err != nil:
+		return nil, err
+	case ws.Region != "" && id.Scope.Region != "" && ws.Region != id.Scope.Region:
+		return nil, words.OtherRegion.With(id, id.Scope.Region, ws.Region)
+	case listed.CheckScope(id.Scope) != nil: // it describes another stack of this name
+		listed = project.Stack{}
+	}
+	if ws.Profile+listed.Profile == "" {
+		listed.Profile = ws.ProfileOfRecorded(ctx, id, listed)
+	}
+	ws.ShowToTracer(ctx, w)
+	w.Cloud, err = ws.openCloud(ctx, listed, id.Scope.Region, ws.Types.AnyCloudType())
+	return w, err
+}
+
+// openCloud takes profile, role and region from the flags, then from reclaim.yaml. region is the fallback.
+func (ws *Workspace) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (Cloud, error) {
+	config := CloudConfig{
+		Region:    cmp.Or(ws.Region, listed.Region, region),
+		Profile:   cmp.Or(ws.Profile, listed.Profile),
+		Role:      cmp.Or(ws.Role, listed.Role),
+		Machine:   ws.MachineID(),
+		MinWindow: ws.VisibilityDelay,
+		Timeouts:  ws.Timeouts,
+		Pace:      ws.sharedPace(),
+	}
+	open := func() (Cloud, error) {
+		cloud, err := ws.OpenCloud(ctx, config, types)
+		if err != nil {
+			return nil, fmt.Errorf("connect to AWS: %w", err)
+		}
+		return cloud, nil
+	}
+	shared := SharedCloudsOf(ctx)
+	if shared == nil || ws.Types.AllLocal(types) {
+		return open()
+	}
+	return shared.get(ctx, cloudKey{profile: config.Profile, role: config.Role, region: config.Region}, open)
+}
+
+// OpenCloudOf is openCloud for a stack that may be new. What was chosen from its cdk.json comes last.
+func (ws *Workspace) OpenCloudOf(ctx context.Context, stack string, listed project.Stack, region string, types []string) (Cloud, error) {
+	chosen := ws.RouteOf(stack, listed)
+	listed.Profile = cmp.Or(listed.Profile, chosen.Profile)
+	return ws.openCloud(ctx, listed, cmp.Or(region, chosen.Region), types)
+}
+
+// sharedPace makes --parallel one limit for all stacks, accounts and roles.
+func (ws *Workspace) sharedPace() *pace.Control {
+	ws.pacing.Do(func() { ws.pace = pace.New(cmp.Or(ws.Parallel, pace.DefaultParallel)) })
+	return ws.pace
+}
+
+// Locate opens the cloud for a template's types, and finds the scope that its stack would have. It needs no store.
+func (ws *Workspace) Locate(ctx context.Context, name, region string, types []string) (cloud Cloud, id record.StackID, _ error) {
+	id = record.StackID{Name: name, Scope: ws.LocalScope()}
+	listed, err := ws.Listed(name)
+	if err == nil {
+		cloud, err = ws.OpenCloudOf(ctx, name, listed, region, types)
+	}
+	if err == nil && !ws.Types.AllLocal(types) {
+		id.Scope, err = Verify(ctx, cloud)
+	}
+	return cloud, id, cmp.Or(err, listed.CheckScope(id.Scope))
+}
+
+// OpenNamed opens a stack that may be new, wherever calls go to.
+func (ws *Workspace) OpenNamed(ctx context.Context, name, region string, types []string) (*Stack, error) {
+	w, openErr := ws.NewStack(ctx, record.StackID{})
+	ids, err := ws.StackIDs(ctx)
+	if err := cmp.Or(openErr, err); err != nil {
+		return nil, err
+	}
+	exists := func(local bool) bool {
+		return slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name && id.Scope.IsLocal() == local })
+	}
+	w.Ignores, err = ws.ignores(name)
+	if err != nil {
+		return nil, err
+	}
+	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there.
+	// A template that creates nothing is one for AWS too, unless it empties a local stack.
+	if exists(false) || (len(types) == 0 && !exists(true)) {
+		types = slices.Concat(types, ws.Types.AnyCloudType())
+	}
+	w.Cloud, w.ID, err = ws.Locate(ctx, name, region, types)
+	if err == nil {
+		w.Sealer, err = w.Store.SealerOf(ctx, w.ID)
+	}
+	return w, err
+}
+
+func (ws *Workspace) LocalScope() resource.Scope {
+	return resource.Scope{Partition: resource.LocalPartition, Account: ws.MachineID()}
+}
+
+// Inspector opens the cloud for package inspect, so that it refuses all but reads. It uses neither a store nor reclaim.yaml.
+func (ws *Workspace) Inspector(ctx context.Context) (inspect.Env, error) {
+	cloud, err := ws.openCloud(ctx, project.Stack{}, "", ws.Types.AnyCloudType())
+	if err != nil {
+		return inspect.Env{}, err
+	}
+	return ws.InspectorOf(cloud), nil
+}
+
+func (ws *Workspace) InspectorOf(cloud Cloud) inspect.Env {
+	return inspect.Env{Stacks: cloud.ReadOnly(), Cloud: cloud, Schemas: ws.Types.Lookup, Profile: ws.Profile,
+		Parallel: cmp.Or(ws.Parallel, plan.DefaultParallel), Now: ws.Now}
+}
+
+// Identity returns the ARN of the signed-in user or role. It is "" for a local stack, or if AWS cannot be asked.
+func (ws *Workspace) Identity(ctx context.Context, id record.StackID) string {
+	w, err := ws.Connect(ctx, id)
+	if err != nil {
+		return ""
+	}
+	return w.Cloud.Caller()
+}

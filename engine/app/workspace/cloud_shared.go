@@ -1,0 +1,89 @@
+package workspace
+
+import (
+	"context"
+	"sync"
+)
+
+// SharedClouds lets the stacks of one selection share a connection for each profile, role and region. The identity is then checked once,
+// and a role is assumed once. They last no longer than the selection, because a UI that stays open must notice new credentials.
+type SharedClouds struct {
+	mu   sync.Mutex
+	open map[cloudKey]*sharedCloud
+}
+
+// cloudKey has the part of a CloudConfig that differs between stacks. An empty region is the profile's own.
+type cloudKey struct{ profile, role, region string }
+
+type sharedCloud struct {
+	ready  chan struct{} // closed once the other fields are set
+	cloud  Cloud
+	region string // where its calls go
+	err    error
+}
+
+type sharedCloudsKey struct{}
+
+func (c *SharedClouds) Attach(ctx context.Context) context.Context {
+	return context.WithValue(ctx, sharedCloudsKey{}, c)
+}
+
+// SharedCloudsOf returns nil outside a selection.
+func SharedCloudsOf(ctx context.Context) *SharedClouds {
+	clouds, _ := ctx.Value(sharedCloudsKey{}).(*SharedClouds)
+	return clouds
+}
+
+// get returns a verified cloud, and calls open only for the first stack that needs it. A failure is shared too,
+// or each stack in turn would wait for an endpoint that does not answer.
+func (c *SharedClouds) get(ctx context.Context, key cloudKey, open func() (Cloud, error)) (Cloud, error) {
+	shared, isNew := c.entry(key)
+	if isNew {
+		shared.connect(ctx, open)
+		c.alias(key, shared)
+		if shared.err != nil && ctx.Err() != nil { // That says nothing about the endpoint, so whoever comes later tries again.
+			c.forget(key)
+		}
+		close(shared.ready)
+	}
+	<-shared.ready
+	return shared.cloud, shared.err
+}
+
+func (c *SharedClouds) entry(key cloudKey) (shared *sharedCloud, isNew bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.open[key] != nil {
+		return c.open[key], false
+	}
+	c.open[key] = &sharedCloud{ready: make(chan struct{})}
+	return c.open[key], true
+}
+
+func (c *SharedClouds) forget(key cloudKey) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.open, key)
+}
+
+// alias offers a connection to the profile's own region also to the stacks that name that region.
+func (c *SharedClouds) alias(key cloudKey, shared *sharedCloud) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	key.region = shared.region
+	if c.open[key] == nil && shared.err == nil {
+		c.open[key] = shared
+	}
+}
+
+func (s *sharedCloud) connect(ctx context.Context, open func() (Cloud, error)) {
+	s.cloud, s.err = open()
+	if s.err != nil {
+		return
+	}
+	scope, err := Verify(ctx, s.cloud)
+	s.region = scope.Region
+	s.err = err
+}
+
+func NewSharedClouds() *SharedClouds { return &SharedClouds{open: map[cloudKey]*sharedCloud{}} }

@@ -1,0 +1,150 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// Lock is a stack's lock, and whether its process is alive.
+type Lock struct {
+	record.Lock
+	Alive     resource.Tri `json:"alive"`
+	LastWrite time.Time    `json:"lastWrite,omitzero"` // of its run, in a team store
+}
+
+// Liveness says whether the lock's process is alive.
+func (l Lock) Liveness() string {
+	switch l.Alive {
+	case resource.Yes:
+		return words.LockRunning.With().String()
+	case resource.No:
+		return words.LockDead.With().String()
+	default:
+		return words.LockMaybeDead.With().String()
+	}
+}
+
+// LockedError means that another run has locked the stack.
+type LockedError struct {
+	Lock *Lock
+	Next []string
+}
+
+// Error says who has the lock and what to do.
+func (e *LockedError) Error() string {
+	l := e.Lock
+	next := words.LockNext
+	if l.Alive == resource.Perhaps {
+		next = words.LockNextIfEnded
+	}
+	facts := words.Facts{
+		words.LockHeld.With(l.Stack, l.Verb, l.Execution, l.Owner.User, l.Owner.Host, l.Owner.PID, words.Stamp(l.Since), l.Liveness()),
+	}
+	if !l.LastWrite.IsZero() {
+		facts = append(facts, words.LockLastWrite.With(words.Stamp(l.LastWrite)))
+	}
+	if l.Owner.Job != "" {
+		facts = append(facts, words.LockJob.With(l.Owner.Job))
+	}
+	return append(facts, next.With(strings.Join(e.Next, "; "))).String()
+}
+
+// Unwrap returns the engine's error.
+func (e *LockedError) Unwrap() error { return &record.LockedError{Lock: e.Lock.Lock} }
+
+// Locked returns the error for a lock.
+func (ws *Workspace) Locked(ctx context.Context, lock *Lock) *LockedError {
+	return &LockedError{lock, ws.Advice(ws.AfterLock(ctx, lock)).Next}
+}
+
+// Lock returns a stack's lock, or nil.
+func (ws *Workspace) Lock(ctx context.Context, id record.StackID) (*Lock, error) {
+	return Read(ctx, ws, func(v record.View) (*Lock, error) { return ws.LockOf(v, id) })
+}
+
+// CheckUnlocked returns a *LockedError if the stack is locked.
+func (ws *Workspace) CheckUnlocked(ctx context.Context, id record.StackID) error {
+	lock, err := ws.Lock(ctx, id)
+	if lock == nil || err != nil {
+		return err
+	}
+	return ws.Locked(ctx, lock)
+}
+
+func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
+	h, locked, err := v.Lock(id)
+	if !locked || err != nil {
+		return nil, err
+	}
+	return ws.WithLiveness(h), nil
+}
+
+func (ws *Workspace) WithLiveness(h record.Lock) *Lock {
+	lock := &Lock{Lock: h, Alive: ws.IsAlive(h.Owner)}
+	if st := ws.TeamStore(); st != nil {
+		lock.LastWrite = st.LastWrite(h.Stack)
+	}
+	return lock
+}
+
+// UnreadableLockError means that a stack's lock is damaged, so its owner is unknown.
+type UnreadableLockError struct {
+	Stack record.StackID
+	Err   error
+}
+
+// Error names the stack and the damage.
+func (e *UnreadableLockError) Error() string {
+	return words.LockUnreadable.With(e.Stack, e.Err).String()
+}
+
+// Locks returns the locks of a run or stack, or all locks if typed is "". Another stack's unreadable lock is no error.
+func (ws *Workspace) Locks(ctx context.Context, typed string) ([]*Lock, error) {
+	return Read(ctx, ws, func(v record.View) (locks []*Lock, _ error) {
+		ids, err := v.Stacks()
+		for _, id := range ids {
+			matches := typed == "" || id.Matches(typed)
+			switch lock, err := ws.LockOf(v, id); {
+			case err != nil && matches:
+				return nil, &UnreadableLockError{id, err}
+			case lock != nil && (matches || lock.Execution == typed):
+				locks = append(locks, lock)
+			}
+		}
+		return locks, err
+	})
+}
+
+// ClearLock removes a run's lock, or an unreadable lock if run is "". It returns the lock that the stack has afterwards.
+func (ws *Workspace) ClearLock(ctx context.Context, id record.StackID, run string) (*Lock, error) {
+	st, err := ws.Store()
+	if err != nil {
+		return nil, err
+	}
+	clearErr := st.ClearLock(ctx, id, run)
+	left, err := ws.Lock(ctx, id)
+	return left, cmp.Or(clearErr, err)
+}
+
+func NextAfterLock(stack string, lock *Lock) command.Suggestion {
+	if lock.Alive == resource.Yes {
+		return command.Words("status", stack, "--follow")
+	}
+	return command.Words("recover", stack, "--take-lock", lock.Execution)
+}
+
+func (ws *Workspace) AfterLock(ctx context.Context, lock *Lock) command.Suggestion {
+	return NextAfterLock(ws.ShortName(ctx, lock.Stack), lock)
+}
+
+// Runs reports whether a run has this lock and may still be going on. The lock may be nil.
+func (l *Lock) Runs(run *record.Execution) bool {
+	return l != nil && l.Execution == run.ID && l.Alive != resource.No
+}

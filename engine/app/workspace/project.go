@@ -1,0 +1,66 @@
+package workspace
+
+import (
+	"slices"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// ListedGuards returns what reclaim.yaml says about a stack's guards.
+func (ws *Workspace) ListedGuards(id record.StackID) (none record.GivenGuards, _ error) {
+	listed, err := ws.Listed(id.Name)
+	if err != nil || listed.CheckScope(id.Scope) != nil { // Then it describes another stack of this name.
+		return none, err
+	}
+	problems := ws.Types.PatternProblems(listed.Never, plan.GrantDelete)
+	switch {
+	case len(problems) > 0:
+		return none, problems
+	case id.Scope.IsLocal() && len(listed.Guards.Guards.Under(record.GuardAlarms)) > 0:
+		return none, words.AlarmsNeedAWS.With(id.Name)
+	}
+	return listed.Guards, nil
+}
+
+// givenGuards returns decide.Env.Guards. It adds what only the workspace's own stack has: its CDK app's setting, or an import's guards.
+func (ws *Workspace) givenGuards(w *Stack) func(record.StackID) (record.GivenGuards, error) {
+	return func(id record.StackID) (record.GivenGuards, error) {
+		given, err := ws.ListedGuards(id)
+		if id == w.ID {
+			given.Keys = slices.Concat(given.Keys, w.Guards.Keys)
+			given.Guards = given.Guards.And(w.Guards.Guards...)
+		}
+		return given, err
+	}
+}
+
+// Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.
+func (ws *Workspace) Project() (project.File, error) {
+	wd, err := ws.Getwd()
+	if err != nil {
+		return project.File{}, err
+	}
+	return project.Find(wd)
+}
+
+// Listed returns what reclaim.yaml says about a stack, with the profile of its samconfig.toml if it names none.
+func (ws *Workspace) Listed(stack string) (project.Stack, error) {
+	file, err := ws.Project()
+	entry := file.Entry(stack)
+	if profile, ok := ws.samProfiles.Load(stack); ok && entry.Profile == "" {
+		entry.Profile = profile.(string)
+	}
+	return entry, err
+}
+
+// SetSAMProfile notes the profile in a stack's samconfig.toml.
+func (ws *Workspace) SetSAMProfile(stack, profile string) { ws.samProfiles.Store(stack, profile) }
+
+// ignores returns what reclaim.yaml tells a stack to leave alone.
+func (ws *Workspace) ignores(stack string) (project.Ignores, error) {
+	file, err := ws.Project()
+	return file.Ignores(stack), err
+}

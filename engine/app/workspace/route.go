@@ -1,0 +1,111 @@
+package workspace
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// cdk.json may name a profile and a region. But an app may have been deployed without them: by an earlier release, or by a pipeline
+// that lacks the profile. So they are one of two routes to AWS, and the place where the app is known to belong decides between them.
+
+// A Route is what an app's settings add to the flags and the shell. The zero route adds nothing.
+type Route struct{ Profile, Region string }
+
+func (r Route) String() string {
+	var parts []string
+	if r.Profile != "" {
+		parts = append(parts, "profile "+r.Profile)
+	}
+	if r.Region != "" {
+		parts = append(parts, "region "+r.Region)
+	}
+	return strings.Join(parts, " and ")
+}
+
+// A RouteChoice is the route of a stack, with the note that names it.
+type RouteChoice struct {
+	Route
+	Notes words.Facts
+}
+
+// RouteOf returns what was chosen for a stack of a CDK app. A stack with a profile in reclaim.yaml takes nothing from cdk.json.
+func (ws *Workspace) RouteOf(stack string, listed project.Stack) (c RouteChoice) {
+	if stored, ok := ws.cdkRoutes.Load(stack); ok && listed.Profile == "" {
+		c = stored.(RouteChoice)
+	}
+	return c
+}
+
+func (ws *Workspace) SetRoute(stack string, chosen RouteChoice) { ws.cdkRoutes.Store(stack, chosen) }
+
+func (ws *Workspace) HasRoute(stack string) bool {
+	_, isChosen := ws.cdkRoutes.Load(stack)
+	return isChosen
+}
+
+// A Destination is where a route leads.
+type Destination struct {
+	Route
+	Cloud Cloud
+	Scope resource.Scope
+	Err   error
+}
+
+func (ws *Workspace) DestinationOf(ctx context.Context, r Route, role string) *Destination {
+	d := &Destination{Route: r}
+	d.Cloud, d.Err = ws.openCloud(ctx, project.Stack{Profile: r.Profile, Role: role}, r.Region, ws.Types.AnyCloudType())
+	if d.Err == nil {
+		d.Scope, d.Err = Verify(ctx, d.Cloud)
+	}
+	return d
+}
+
+func (d *Destination) String() string {
+	if d.Err != nil {
+		return fmt.Sprintf("no account (%v)", d.Err)
+	}
+	return d.Scope.Account + "/" + d.Scope.Region
+}
+
+// ProfileOfRecorded returns the profile in the settings of a recorded stack's app, if that leads to the stack. Otherwise it is "".
+func (ws *Workspace) ProfileOfRecorded(ctx context.Context, id record.StackID, listed project.Stack) string {
+	runs, _ := ws.Runs(ctx, id) // the command reports an unreadable stack
+	for _, run := range slices.Backward(runs) {
+		if run.Basis.CDK.Stack == "" || run.Template == "" {
+			continue
+		}
+		s, _ := ws.SettingsOf(run.Template) // A mistake in cdk.json must not stop a destroy.
+		if s == nil {                       // The stack was deployed from another checkout.
+			s, _ = ws.SettingsOf(fileutil.Absolute("."))
+		}
+		if s == nil || s.Profile == "" {
+			return ""
+		}
+		if ws.DestinationOf(ctx, Route{s.Profile, id.Scope.Region}, listed.Role).Scope != id.Scope {
+			return ""
+		}
+		return s.Profile
+	}
+	return ""
+}
+
+// SettingsOf returns those of the CDK app that is in an absolute folder, or above it. It returns nil if there is no such app.
+func (ws *Workspace) SettingsOf(path string) (*assembly.Settings, error) {
+	dir := path
+	if !assembly.IsApp(dir) {
+		dir, _ = assembly.AppAbove(path)
+	}
+	if dir == "" {
+		return nil, nil
+	}
+	return assembly.ReadSettings(dir, ws.Getenv("HOME"))
+}

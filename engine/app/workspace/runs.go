@@ -1,0 +1,54 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// MissingRuns detects a store that was restored from an old backup. It returns nil if no run is missing. The zero stack means all stacks.
+func MissingRuns(ctx context.Context, st Store, stack record.StackID) (*words.Fact, error) {
+	files, err := st.UnknownRuns(ctx, stack)
+	if err != nil || len(files) == 0 {
+		return nil, err
+	}
+	whose := stack.String()
+	if stack == (record.StackID{}) {
+		whose = words.StackOrImporter.With().String()
+	}
+	move := command.Shell(slices.Concat([]string{"mv"}, files, []string{st.Dir() + string(filepath.Separator)})...)
+	return new(words.OlderCopy.With(words.Count(len(files), "run"), whose, move)), nil
+}
+
+// CheckNoRunMissing is MissingRuns as a refusal.
+func CheckNoRunMissing(ctx context.Context, st Store, stack record.StackID) error {
+	outdated, err := MissingRuns(ctx, st, stack)
+	if outdated == nil {
+		return err
+	}
+	return WithExit(deploy.ExitBlocked, *outdated)
+}
+
+// Runs returns the oldest run first.
+func (ws *Workspace) Runs(ctx context.Context, id record.StackID) ([]record.Execution, error) {
+	return Read(ctx, ws, func(v record.View) ([]record.Execution, error) { return v.Executions(id) })
+}
+
+// RunsOf returns the newest run first.
+func RunsOf(v record.View, id record.StackID) ([]record.Execution, error) {
+	runs, err := v.Executions(id)
+	slices.Reverse(runs)
+	return runs, err
+}
+
+// LastDeploy returns an empty run for a stack that has none.
+func (ws *Workspace) LastDeploy(ctx context.Context, id record.StackID) (record.Execution, error) {
+	runs, err := ws.Runs(ctx, id)
+	return *cmp.Or(record.LastDeploy(runs), &record.Execution{}), err
+}

@@ -1,0 +1,178 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// StackIDs lists the stacks in the store.
+func (ws *Workspace) StackIDs(ctx context.Context) ([]record.StackID, error) {
+	return Read(ctx, ws, record.View.Stacks)
+}
+
+// IsLeftToCloudFormation reports whether the stacks of a name were all exported, or given back after a trial.
+func (ws *Workspace) IsLeftToCloudFormation(ctx context.Context, name string) bool {
+	ids := ws.StacksNamed(ctx, name)
+	for _, id := range ids {
+		runs, _ := ws.Runs(ctx, id) // This only chooses a sentence.
+		if !record.CustodyOf(runs).IsLeftToCloudFormation() {
+			return false
+		}
+	}
+	return len(ids) > 0
+}
+
+// StacksNamed lists the stacks of one name. It returns nil if the store cannot be read.
+func (ws *Workspace) StacksNamed(ctx context.Context, name string) []record.StackID {
+	ids, _ := ws.StackIDs(ctx)
+	return slices.DeleteFunc(ids, func(id record.StackID) bool { return id.Name != name })
+}
+
+// FindStack resolves NAME or NAME@SCOPE.
+func (ws *Workspace) FindStack(ctx context.Context, typed string) (record.StackID, error) {
+	return Read(ctx, ws, func(v record.View) (none record.StackID, _ error) {
+		all, err := v.Stacks()
+		matches := lists.Filter(all, func(id record.StackID) bool { return id.Matches(typed) })
+		if err == nil && len(matches) > 1 {
+			matches, err = ws.Narrow(v, matches)
+		}
+		switch {
+		case err != nil:
+			return none, err
+		case len(matches) == 0:
+			return none, ws.unknownStack(typed, all)
+		case len(matches) > 1:
+			return none, SeveralStacks(typed, matches)
+		}
+		return matches[0], nil
+	})
+}
+
+func SeveralStacks(typed string, ids []record.StackID) error {
+	list := strings.Join(fullNames(ids), ", ")
+	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Scope.Region != ids[0].Scope.Region }) {
+		return words.NamesakesInRegions.With(typed, list)
+	}
+	return words.Namesakes.With(typed, list)
+}
+
+func (ws *Workspace) unknownStack(typed string, all []record.StackID) error {
+	if len(all) == 0 {
+		return words.NoStackYet.With(typed, ws.Line("plan", "FILE"))
+	}
+	names := lists.Map(all, func(id record.StackID) string { return id.Name })
+	return words.NoSuchStack.With(typed, cmp.Or(template.DidYouMean(typed, names), "; it has "+ShortList(fullNames(all))))
+}
+
+func fullNames(ids []record.StackID) []string {
+	names := lists.Map(ids, record.StackID.String)
+	slices.Sort(names)
+	return names
+}
+
+// Narrow picks among stacks of one name: by --region and --scope, then live ones before destroyed ones before planned ones,
+// then those in this shell's cloud.
+func (ws *Workspace) Narrow(v record.View, ids []record.StackID) ([]record.StackID, error) {
+	var live, deployed, selected []record.StackID
+	for _, id := range ids {
+		otherRegion := ws.Region != "" && ws.Region != id.Scope.Region
+		otherScope := ws.Scope != "" && !id.Matches(id.Name+"@"+ws.Scope)
+		if otherRegion || otherScope {
+			continue
+		}
+		selected = append(selected, id)
+		planned, planErr := OnlyPlanned(v, id)
+		records, bad, recordErr := v.Records(id)
+		if err := errors.Join(planErr, recordErr); err != nil {
+			return nil, err
+		}
+		if _, locked, err := v.Lock(id); locked || err != nil || len(records)+len(bad) > 0 { // an unreadable lock counts too
+			live = append(live, id)
+		}
+		if !planned {
+			deployed = append(deployed, id)
+		}
+	}
+	for _, group := range [][]record.StackID{live, deployed, selected} {
+		if here := lists.Filter(group, ws.InThisCloud); here != nil {
+			return here, nil
+		}
+		if group != nil {
+			return group, nil
+		}
+	}
+	return ids, nil
+}
+
+// InThisCloud keeps a trial in a simulated cloud from making the real stack's name ambiguous, and the other way round.
+func (ws *Workspace) InThisCloud(id record.StackID) bool {
+	if ws.Getenv("AWS_ENDPOINT_URL") == "" {
+		return !IsSimulated(id.Scope)
+	}
+	sim := ws.Getenv("RECLAIM_SIM")
+	return sim == "" || id.Scope.Endpoint == sim
+}
+
+func IsSimulated(scope resource.Scope) bool { return strings.HasPrefix(scope.Endpoint, "sim-") }
+
+// OnlyPlanned reports whether the store has nothing of a stack but plans.
+func OnlyPlanned(v record.View, id record.StackID) (bool, error) {
+	runs, err := v.Executions(id)
+	records, bad, recordErr := v.Records(id)
+	notes, noteErr := v.Tombstones(id)
+	return len(runs)+len(records)+len(bad)+len(notes) == 0, errors.Join(err, recordErr, noteErr)
+}
+
+// PlannedByMistake reports whether a stack has only plans, and its deployed namesake in another region was planned since.
+// The plans stay, since a pipeline may still apply one.
+func PlannedByMistake(v record.View, id record.StackID, all []record.StackID) bool {
+	return slices.ContainsFunc(all, func(other record.StackID) bool {
+		if other == id || other.Name != id.Name || other.Scope.Account != id.Scope.Account {
+			return false
+		}
+		unused, err := OnlyPlanned(v, id)
+		if runs, _ := v.Executions(other); !unused || err != nil || len(runs) == 0 {
+			return false
+		}
+		mine, _ := plan.Last(v, id) // "state check" reports an unreadable plan
+		theirs, _ := plan.Last(v, other)
+		return mine != nil && theirs != nil && theirs.MadeAt.After(mine.MadeAt)
+	})
+}
+
+// DeployedBy returns the store whose tags for this stack a plan has found, or "".
+func DeployedBy(p *plan.Plan) string {
+	if p == nil {
+		return ""
+	}
+	for i := range p.Items {
+		if store := p.Items[i].OtherStore; store != "" {
+			return store
+		}
+	}
+	return ""
+}
+
+// ShortName returns the shortest name that identifies a stack on a command line.
+func (ws *Workspace) ShortName(ctx context.Context, id record.StackID) string {
+	name, _ := Read(ctx, ws, func(v record.View) (string, error) { return ShortName(v, id), nil })
+	return cmp.Or(name, id.String())
+}
+
+func ShortName(v record.View, id record.StackID) string {
+	all, err := v.Stacks()
+	if err != nil || slices.ContainsFunc(all, func(other record.StackID) bool { return other.Name == id.Name && other != id }) {
+		return id.String()
+	}
+	return id.Name
+}

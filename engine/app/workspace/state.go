@@ -1,0 +1,54 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+)
+
+// State is what the store has on a stack's resources.
+type State struct {
+	Records    []record.Record // all versions, sorted by ID
+	Unreadable []record.BadRecord
+	Notes      []record.Tombstone
+}
+
+// State reads only the store.
+func (ws *Workspace) State(ctx context.Context, id record.StackID) (State, error) {
+	return Read(ctx, ws, func(v record.View) (State, error) {
+		records, bad, recordErr := v.Records(id)
+		notes, noteErr := v.Tombstones(id)
+		return State{records, bad, notes}, cmp.Or(recordErr, noteErr)
+	})
+}
+
+// Records is State without the notes, so that a damaged note does not hide the records.
+func (ws *Workspace) Records(ctx context.Context, id record.StackID) (State, error) {
+	return Read(ctx, ws, func(v record.View) (State, error) {
+		records, bad, err := v.Records(id)
+		return State{Records: records, Unreadable: bad}, err
+	})
+}
+
+// Names returns the names of all that the store has on a stack: its records, readable or not, and its notes.
+func (s State) Names() *names.Table {
+	return names.New(func(yield func(id, construct string) bool) {
+		for id, construct := range record.Constructs(s.Records) {
+			if !yield(id, construct) {
+				return
+			}
+		}
+		for _, bad := range s.Unreadable {
+			if !yield(bad.ID, "") {
+				return
+			}
+		}
+		for i := range s.Notes {
+			if !yield(s.Notes[i].ID, s.Notes[i].Construct) {
+				return
+			}
+		}
+	})
+}

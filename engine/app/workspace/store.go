@@ -1,0 +1,227 @@
+package workspace
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	"reclaim/engine/follow"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/trace"
+	"reclaim/engine/words"
+)
+
+// Store is the engine's store plus maintenance.
+type Store interface {
+	record.Store
+	follow.Files
+	// Dir returns the store's folder on this machine.
+	Dir() string
+	// ReadAhead loads the records of the stacks with this name, so that a later Read is fast.
+	ReadAhead(ctx context.Context, stack string) error
+	// SealerOf hashes a stack's secrets. It has no key if the stack's key is missing.
+	SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error)
+	// ExportKeys returns the content of the key file, or nil.
+	ExportKeys(ctx context.Context) ([]byte, error)
+	// Copy describes this machine's copy of a team store.
+	Copy() *record.Copy
+	// Refresh brings all stacks in that copy up to date.
+	Refresh(ctx context.Context) error
+	// LastWrite returns when the run that has a stack's lock last wrote to a team store.
+	LastWrite(stack record.StackID) time.Time
+	// ImportLog stores the evidence that a run printed into its log.
+	ImportLog(ctx context.Context, log io.Reader) ([]record.Evidence, error)
+	// Check finds inconsistencies. known reports whether a type is supported.
+	Check(ctx context.Context, known func(typ string) bool) ([]record.Flaw, error)
+	// UnknownRuns returns the event files of runs that the store has no record of.
+	UnknownRuns(ctx context.Context, stack record.StackID) ([]string, error)
+	// Backup copies the store to path and returns the path. An empty path means a file in Dir, named after why.
+	Backup(ctx context.Context, path, why string) (string, error)
+	// ForgetPlans removes a stack that has nothing but plans.
+	ForgetPlans(ctx context.Context, stack record.StackID) error
+	// Export returns everything except plans, and the number of unreadable records.
+	Export(ctx context.Context) (e record.Export, bad int, err error)
+	// Import fills an empty store and gives it a new ID.
+	Import(ctx context.Context, e *record.Export, keyFile []byte) error
+	Close() error
+}
+
+// StoreOptions say how to open a store.
+type StoreOptions struct {
+	Create   bool // create it if it does not exist (S35)
+	Import   bool // create it even where an earlier one was lost
+	ReadOnly bool
+	AsItIs   bool         // refuse an older format instead of migrating it
+	Note     func(string) // receives remarks for the user
+
+	// For a team store:
+	Offline         bool   // read only this machine's copy
+	Background      bool   // open the copy at once and refresh it behind
+	Region, Profile string // unless its URL names them
+	Tracer          *trace.Tracer
+}
+
+// Store returns the store, and opens it on first use. If there is none, the error is record.ErrNoStore.
+func (ws *Workspace) Store() (Store, error) { return ws.StoreWith(StoreOptions{}) }
+
+// StoreWith is the only place that opens a store.
+func (ws *Workspace) StoreWith(o StoreOptions) (Store, error) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if ws.store != nil || ws.teamErr != nil {
+		return ws.store, ws.teamErr
+	}
+	location, found, err := ws.StoreLocation()
+	team := project.IsURL(location)
+	mayWrite := !ws.ReadOnly && !ws.StaysOpen // a UI may be opened offline, and is refused only when it writes
+	switch {
+	case err != nil:
+		return nil, err
+	case !o.Create && !found:
+		return nil, ws.noStore(location)
+	case team && ws.Offline && mayWrite:
+		return nil, errOfflineWrite
+	}
+	if err := ws.refuseSecondStore(location); err != nil {
+		return nil, err
+	}
+	o = ws.StoreOptions(o)
+	st, err := ws.OpenStore(location, o)
+	if team && ws.OnlyPlans && errors.Is(err, record.ErrOlder) {
+		o.ReadOnly = true
+		st, err = ws.OpenStore(location, o)
+		if err == nil {
+			ws.awaitsUpgrade.Store(true)
+			ws.Tell(words.StoreAwaitsUpgrade.With(StoreName(location), ws.Line("store", "upgrade")))
+		}
+	}
+	if err != nil {
+		err = ws.explainOpen(location, err)
+		if team && !ws.StaysOpen { // a command waits for the bucket only once
+			ws.teamErr = err
+		}
+		return nil, err
+	}
+	ws.store = st
+	if team {
+		ws.team.Store(st)
+	}
+	return st, nil
+}
+
+// StoreAwaitsUpgrade reports whether a team store was opened that takes no plans from this version yet.
+func (ws *Workspace) StoreAwaitsUpgrade() bool { return ws.awaitsUpgrade.Load() }
+
+func (ws *Workspace) explainOpen(location string, err error) error {
+	team := project.IsURL(location)
+	missing := errors.Is(err, record.ErrNoStore)
+	switch {
+	case missing && team: // a plain error, because no plan creates a team store
+		return errors.New(err.Error())
+	case missing:
+		return ws.noStore(location)
+	case !team && (errors.Is(err, record.ErrDamaged) || errors.Is(err, record.ErrNewer)): // these name the file
+		return err
+	}
+	return fmt.Errorf("open store %s: %w", StoreName(location), err)
+}
+
+func (ws *Workspace) StoreOptions(o StoreOptions) StoreOptions {
+	o.ReadOnly = ws.ReadOnly
+	o.Offline = ws.Offline
+	o.Background = ws.StaysOpen
+	o.Region = ws.Region
+	o.Profile = ws.Profile
+	o.Tracer = ws.Tracer
+	o.Note = ws.PassOn
+	return o
+}
+
+// Close closes the store if it is open. The next use opens it again.
+func (ws *Workspace) Close() error {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	ws.teamErr = nil
+	st := ws.store
+	if st == nil {
+		return nil
+	}
+	ws.store = nil
+	return st.Close()
+}
+
+// noStoreError is record.ErrNoStore with a sentence that says what to do.
+type noStoreError struct{ error }
+
+func (noStoreError) Unwrap() error { return record.ErrNoStore }
+
+func (ws *Workspace) noStore(location string) error {
+	return noStoreError{words.NoStoreHere.With(location, ws.Line("plan", "FILE"))}
+}
+
+// CreateStore opens the store or creates it (S35). It warns about one that would vanish with the CI runner.
+func (ws *Workspace) CreateStore(evenIfLost bool) (Store, error) {
+	location, _, err := ws.StoreLocation()
+	if err == nil && ws.vanishesWithRunner(location) {
+		ws.warnedOfCI.Do(func() {
+			ws.Tell(words.StoreInWorkspace.With(location))
+		})
+	}
+	return ws.StoreWith(StoreOptions{Create: true, Import: evenIfLost})
+}
+
+// OpenStoreOrScratch is for a command that plans, but must not create a store. If there is none, an empty one stands in until Close.
+func (ws *Workspace) OpenStoreOrScratch() error {
+	if _, err := ws.Store(); !errors.Is(err, record.ErrNoStore) {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "reclaim-scratch-")
+	if err != nil {
+		return fmt.Errorf("make a temporary folder: %w", err)
+	}
+	st, err := ws.OpenStore(filepath.Join(dir, storeFolder), StoreOptions{Create: true, Note: func(string) {}})
+	if err != nil {
+		return errors.Join(err, os.RemoveAll(dir))
+	}
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	ws.store = scratchStore{st, dir}
+	return nil
+}
+
+// A scratchStore lies in a temporary folder, which goes when it is closed.
+type scratchStore struct {
+	Store
+	folder string
+}
+
+func (s scratchStore) Close() error { return errors.Join(s.Store.Close(), os.RemoveAll(s.folder)) }
+
+// vanishesWithRunner reports whether this is a CI job whose store lies in its workspace.
+func (ws *Workspace) vanishesWithRunner(location string) bool {
+	if ws.Getenv("CI") == "" || project.IsURL(location) {
+		return false
+	}
+	wd, err := ws.Getwd()
+	return err == nil && (ws.namedStore() == "" || fileutil.IsInside(wd, location))
+}
+
+// Read runs f on a consistent view of the store. f must not call the store.
+func Read[T any](ctx context.Context, ws *Workspace, f func(record.View) (T, error)) (out T, err error) {
+	st, err := ws.Store()
+	if err != nil {
+		return out, err
+	}
+	err = st.Read(ctx, func(v record.View) (err error) {
+		out, err = f(v)
+		return err
+	})
+	return out, err
+}

@@ -1,0 +1,77 @@
+package workspace
+
+import (
+	"cmp"
+	"errors"
+	"path/filepath"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lazy"
+	"reclaim/engine/words"
+)
+
+const storeFolder = ".reclaim"
+
+// StoreLocation returns where the store is, or would be created: a folder or a URL. found is true if it was named or discovered.
+func (ws *Workspace) StoreLocation() (location string, found bool, err error) {
+	named := ws.namedStore()
+	if project.IsURL(named) {
+		return named, true, nil
+	}
+	if named != "" {
+		location, err = filepath.Abs(named)
+		return location, true, err
+	}
+	wd, err := ws.Getwd()
+	if err == nil {
+		location, err = project.FindStore(wd)
+	}
+	if location != "" || err != nil {
+		return location, true, err
+	}
+	return ws.nearestStore()
+}
+
+var urlExtras = lazy.Regexp(`^(\w+://)(?:[^?]*:[^?]*@)?([^?]*).*`)
+
+// StoreName returns a location without its options, and without a password that was put in by mistake.
+func StoreName(location string) string { return urlExtras().ReplaceAllString(location, "$1$2") }
+
+func (ws *Workspace) namedStore() string {
+	return cmp.Or(ws.StorePath, ws.Getenv("RECLAIM_STORE"))
+}
+
+func (ws *Workspace) nearestStore() (dir string, found bool, err error) {
+	wd, err := ws.Getwd()
+	if err != nil {
+		return "", false, err
+	}
+	if dir, ok := ws.Discover(wd); ok {
+		return dir, true, nil
+	}
+	file, _ := project.Find(wd) // whoever needs its content reports a broken one
+	if file.Path != "" {        // A store in a subfolder would not be found from the project's other folders.
+		wd = filepath.Dir(file.Path)
+	}
+	return filepath.Join(wd, storeFolder), false, nil
+}
+
+// refuseSecondStore fails if reclaim.yaml hides a local store that is still in use. Its stacks would be created again.
+func (ws *Workspace) refuseSecondStore(location string) error {
+	if ws.namedStore() != "" {
+		return nil
+	}
+	dir, found, err := ws.nearestStore()
+	if err != nil || !found || dir == location {
+		return err
+	}
+	st, err := ws.OpenStore(dir, StoreOptions{ReadOnly: true, Note: func(string) {}})
+	switch {
+	case errors.Is(err, record.ErrMoved), errors.Is(err, record.ErrNoStore):
+		return nil
+	case err == nil:
+		st.Close()
+	}
+	return words.TwoStores.With(project.FileName, location, dir, ws.Line("store", "move", location, "--store", dir))
+}

@@ -1,0 +1,74 @@
+package workspace
+
+import (
+	"context"
+	"time"
+
+	"reclaim/engine/model/access"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// StoreAdmin works on whole stores. A location is a folder or a URL.
+type StoreAdmin interface {
+	// Template returns a CloudFormation template with the bucket and who may use it.
+	Template(location string) ([]byte, error)
+	// Permissions returns what IAM must allow for plans or deploys that use the store.
+	Permissions(location string, planOnly bool) ([]access.Statement, error)
+	Init(ctx context.Context, location string) (created bool, err error)
+	Upgrade(ctx context.Context, location string, despiteLocks bool) (upgraded bool, err error)
+	Move(ctx context.Context, from, to string) (record.Transfer, error)
+	Restore(ctx context.Context, from, to string, until time.Time) (record.Transfer, error)
+}
+
+var errOfflineWrite = Sentinel(words.OfflineOnlyReads)
+
+// Admin returns the operations on whole stores.
+func (ws *Workspace) Admin() (StoreAdmin, error) {
+	if ws.Offline {
+		return nil, errOfflineWrite
+	}
+	return ws.NewStoreAdmin(ws.StoreOptions(StoreOptions{})), nil
+}
+
+// TeamStore returns the open store if it is a team store. It never waits, so it is safe inside a read.
+func (ws *Workspace) TeamStore() Store {
+	st, _ := ws.team.Load().(Store)
+	return st
+}
+
+// StoreCopy says how old this machine's copy of a team store is. It is nil for a local store, and before the first read.
+func (ws *Workspace) StoreCopy() *record.Copy {
+	if st := ws.TeamStore(); st != nil {
+		return st.Copy()
+	}
+	return nil
+}
+
+// refreshCopy brings the copy of a team store up to date before it is compared with AWS, unless opening it just did.
+func (ws *Workspace) refreshCopy(ctx context.Context) error {
+	if ws.TeamStore() == nil || ws.reliesOnOpening() {
+		return nil
+	}
+	return ws.TeamStore().Refresh(ctx)
+}
+
+// CatchUpCopy follows a long wait, after which a copy is no longer as fresh as refreshCopy takes it to be.
+func (ws *Workspace) CatchUpCopy(ctx context.Context) error {
+	if ws.TeamStore() == nil || !ws.reliesOnOpening() {
+		return nil
+	}
+	return ws.TeamStore().Refresh(ctx)
+}
+
+// reliesOnOpening reports whether this is a command that has refreshed the copy of its team store by opening it.
+func (ws *Workspace) reliesOnOpening() bool { return !ws.StaysOpen && ws.StoreCopy().Problem == "" }
+
+// IsAlive reports whether a run's process still exists. CI runners share host names, so in a team another boot proves nothing.
+func (ws *Workspace) IsAlive(o record.Owner) resource.Tri {
+	if ws.TeamStore() != nil && o.BootID != ws.Owner().BootID {
+		return resource.Perhaps
+	}
+	return ws.Alive(o)
+}

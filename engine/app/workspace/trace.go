@@ -1,0 +1,48 @@
+package workspace
+
+import (
+	"context"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+)
+
+// ShowToTracer lets the tracer see whether a stack has secrets, before any of its resources is read. The other stacks of the scope count too,
+// because they can write into its objects.
+func (ws *Workspace) ShowToTracer(ctx context.Context, w *Stack) {
+	if !ws.Tracer.Writing() {
+		return
+	}
+	recorded, err := state.Read(ctx, w.Store, w.ID, ws.Now())
+	if err != nil || len(recorded.Bad) > 0 {
+		ws.Tracer.AssumeSecrets()
+		return
+	}
+	var all []value.Map
+	for _, r := range append(recorded.Records(), recorded.Others...) {
+		all = append(all, valuesOf(r)...)
+	}
+	for _, note := range append(recorded.Tombstones(), recorded.Unconfirmed...) {
+		all = append(all, note.Params, note.Output)
+	}
+	if w.Graph != nil {
+		all = append(all, w.Graph.Parameters)
+		for _, r := range w.Graph.Resources {
+			params, _ := r.Resolve(nil) // the plan reports an error
+			all = append(all, params)
+		}
+	}
+	ws.Tracer.NoticeStack(all...)
+}
+
+func valuesOf(r record.Record) []value.Map {
+	all := []value.Map{r.Params, r.Pending, r.Output, {"Physical": value.Of(r.Physical)}}
+	if r.Intent != nil {
+		all = append(all, r.Intent.Params)
+	}
+	for _, former := range r.Former {
+		all = append(all, former.Params)
+	}
+	return all
+}

@@ -1,0 +1,54 @@
+package workspace
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+func (t Types) AllowProblems(allow project.Allow) template.Problems {
+	return slices.Concat(t.PatternProblems(allow.Deletes, plan.GrantDelete), t.PatternProblems(allow.Replaces, plan.GrantReplace),
+		t.PatternProblems(allow.Unguarded, plan.GrantUnguarded))
+}
+
+// PatternProblems is CheckPattern for a list in reclaim.yaml.
+func (t Types) PatternProblems(patterns []project.Pattern, grant plan.Grant) (problems template.Problems) {
+	for _, pattern := range patterns {
+		if err := t.CheckPattern(pattern.Text, grant); err != nil {
+			pattern.At.Text = err.Error()
+			problems = append(problems, pattern.At)
+		}
+	}
+	return problems
+}
+
+// CheckPattern refuses a pattern of an approval that can never fit. One that merely fits nothing today is fine.
+func (t Types) CheckPattern(entry string, grant plan.Grant) error {
+	pattern, order, ordered := strings.Cut(entry, "=")
+	switch {
+	case ordered && grant != plan.GrantReplace:
+		return words.OrderOfNoReplacement.With(entry)
+	case ordered && order != string(plan.DeleteFirst):
+		return words.BadOrder.With(entry, plan.DeleteFirst)
+	case !names.IsPattern(pattern) || strings.Contains(pattern, "*"):
+		return nil
+	}
+	if _, ok := t.Lookup(pattern); !ok {
+		return cmp.Or(template.CheckNotSAMType(pattern), t.NotFound(pattern))
+	}
+	return nil
+}
+
+// AnyFits reports whether a pattern fits some type. No list has the custom ones, and a template may have one that is newer than the list.
+func (t Types) AnyFits(pattern string, g *template.Graph) bool {
+	used := lists.Map(g.Resources, func(r *template.Resource) string { return r.Type })
+	return resource.IsCustom(pattern) || slices.ContainsFunc(slices.Concat(used, t.Names()), names.Glob(pattern))
+}

@@ -1,0 +1,122 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/pace"
+	"reclaim/engine/support/trace"
+	"reclaim/engine/words"
+)
+
+// A Workspace serves one invocation of the program. Set its fields before the first call; after that it is safe for concurrent use.
+type Workspace struct {
+	Env
+	Options
+	// Notify receives warnings and remarks for the user, from any goroutine but one at a time. It may be nil.
+	Notify func(message string)
+	// Tracer is the one that the requests' contexts carry. It may be nil.
+	Tracer *trace.Tracer
+
+	samProfiles sync.Map // stack name → the profile in its samconfig.toml
+	cdkRoutes   sync.Map // stack name → the choice between its cdk.json and the shell
+	said        sync.Map // has the lines of TellOnce
+
+	notifying  sync.Mutex
+	warnedOfCI sync.Once
+
+	pacing sync.Once
+	pace   *pace.Control // see sharedPace
+
+	mu      sync.Mutex
+	store   Store        // nil until first used
+	team    atomic.Value // the store again, if it is a team store
+	teamErr error        // why that did not open
+
+	awaitsUpgrade atomic.Bool
+}
+
+// Env is what the application needs from outside. Package main provides it.
+type Env struct {
+	Getenv func(string) string
+	Getwd  func() (string, error)
+	Clock  deploy.Clock
+
+	OpenStore     func(location string, o StoreOptions) (Store, error)
+	NewStoreAdmin func(StoreOptions) StoreAdmin
+	// Discover finds the nearest store in a folder or above it.
+	Discover func(start string) (dir string, ok bool)
+
+	Types     Types
+	OpenCloud func(ctx context.Context, c CloudConfig, types []string) (Cloud, error)
+
+	MachineID func() string
+	Owner     func() record.Owner
+	Alive     func(record.Owner) resource.Tri
+}
+
+// Options apply to every request. The zero value uses the defaults.
+type Options struct {
+	StorePath       string
+	ReadOnly        bool // never write to the store, not even a lock file
+	OnlyPlans       bool // nothing but plans is written, so a team store that awaits its upgrade will do
+	Offline         bool // read a team store from this machine's copy only
+	StaysOpen       bool // a UI: reads never wait for a team store
+	Region          string
+	Profile         string
+	Role            string        // assumed for every stack, but not for the store
+	Scope           string        // ACCOUNT/REGION; picks among stacks of one name
+	VisibilityDelay time.Duration // the least time that AWS gets to show a new resource
+	Parallel        int           // the most calls that are under way at once; 0 for the default
+	// Timeouts replace the deadlines of types.
+	Timeouts map[string]time.Duration
+	// Asked is the command line. Plans take their switches from it, and suggested commands repeat it.
+	Asked command.Invocation
+}
+
+// DestroysThrowaway reports whether this is "destroy --throwaway".
+func (ws *Workspace) DestroysThrowaway() bool {
+	return ws.Asked.Verb == command.Destroy && ws.Asked.Throwaway != ""
+}
+
+// Now returns the local time.
+func (ws *Workspace) Now() time.Time { return ws.Clock.Now() }
+
+// Who returns USER@HOST, as the journal records it.
+func (ws *Workspace) Who() string {
+	o := ws.Owner()
+	return o.User + "@" + o.Host
+}
+
+func (ws *Workspace) Tell(f words.Fact) { ws.PassOn(f.String()) }
+
+// TellOnce is notify for what each plan of a command would repeat.
+func (ws *Workspace) TellOnce(f words.Fact) {
+	if _, isSaid := ws.said.LoadOrStore(f.String(), true); !isSaid {
+		ws.Tell(f)
+	}
+}
+
+// PassOn is notify for a line that somebody else has worded.
+func (ws *Workspace) PassOn(line string) {
+	if ws.Notify != nil {
+		ws.notifying.Lock()
+		defer ws.notifying.Unlock()
+		ws.Notify(line)
+	}
+}
+
+// mostStacksAtOnce keeps the progress of an app readable, and its runs well below the number of event files that a store keeps.
+const mostStacksAtOnce = 16
+
+// StacksAtOnce is how many stacks are planned or run together. With --parallel 1 they take turns.
+func (ws *Workspace) StacksAtOnce() int {
+	return min(mostStacksAtOnce, cmp.Or(ws.Parallel, mostStacksAtOnce))
+}
