@@ -1,0 +1,45 @@
+package handover
+
+import (
+	"slices"
+	"testing"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/leave"
+	"reclaim/engine/support/command"
+)
+
+// S82, S83
+func TestAnExportIsSuggestedOnlyIfItWouldGetPastItsObstacles(t *testing.T) {
+	const export = "reclaim export shop --to-cloudformation"
+	gap := leave.Obstacle{ID: "Policy", Flag: []string{leave.GapFlag, "Policy"}}
+	noFlag := leave.Obstacle{ID: "Jobs"}
+	for why, c := range map[string]struct {
+		edit func(*Export)
+		want []string
+	}{
+		"nothing is in the way":  {func(*Export) {}, []string{export}},
+		"a flag gets past it":    {func(e *Export) { e.Obstacles = []leave.Obstacle{gap} }, []string{export + " --allow-gap Policy"}},
+		"a flag is not enough":   {func(e *Export) { e.Obstacles = []leave.Obstacle{gap, noFlag} }, nil},
+		"a run has needed a gap": {func(e *Export) { e.neededGap = "Policy" }, []string{export + " --allow-gap Policy"}},
+		"a deploy gets past it": {func(e *Export) {
+			e.Obstacles = []leave.Obstacle{noFlag}
+			e.remedy = command.Suggestions{command.Words("deploy", "shop")}
+		}, []string{"reclaim deploy shop", export}},
+		"consent and secrets name their stack in an app": {func(e *Export) {
+			e.FlagPrefix = "data:"
+			e.Member.Request.Overwrites = []string{"Table"}
+			e.request.Leave.Secrets = []string{"Password"}
+		}, []string{export + " --parameters 'data:Password=…' --allow-overwrite data:Table"}},
+	} {
+		asked := command.Invocation{Verb: command.Export, Targets: []string{"shop"}}
+		asked.ToCloudFormation = true
+		asked.Parameters = []string{"Password=hunter22"}
+		e := &Export{Route: &leave.Route{}, Member: &prepare.Member{}}
+		c.edit(e)
+		got := command.Flags{}.Advice(adviseOnExports(&prepare.Selection{Asked: asked}, []*Export{e})).Next
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s:\n got %q\nwant %q", why, got, c.want)
+		}
+	}
+}
