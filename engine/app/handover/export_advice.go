@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/leave"
@@ -51,6 +52,7 @@ func (ho *Handover) AdviseOnExports(s *prepare.Selection, exports []*Export) com
 func adviseOnExports(s *prepare.Selection, exports []*Export) (advice command.Suggestions) {
 	inv := s.Asked
 	inv.Parameters = nil
+	inv.Context = printableContext(inv.Context, exports)
 	var flags []string
 	for _, e := range lists.Filter(exports, func(e *Export) bool { return e.Route != nil }) {
 		add := func(flag string, values ...string) {
@@ -82,7 +84,7 @@ func adviseOnExports(s *prepare.Selection, exports []*Export) (advice command.Su
 func (ho *Handover) ProveExports(s *prepare.Selection, exports []*Export) command.Advice {
 	var advice command.Suggestions
 	var inApp []string
-	appContext := s.Asked.Context
+	appContext := printableContext(s.Asked.Context, exports)
 	for _, e := range lists.Filter(exports, func(e *Export) bool { return !e.Cancels }) {
 		id := e.Member.ID
 		region := command.Optional("--region", ho.RegionToName(id.Scope))
@@ -103,4 +105,13 @@ func (ho *Handover) ProveExports(s *prepare.Selection, exports []*Export) comman
 		advice.Add(command.Verbatim(command.Shell(comparing...)))
 	}
 	return ho.Advice(advice...)
+}
+
+// printableContext hides the values that are secrets of the exported stacks, or that look like secrets (S32).
+func printableContext(typed []string, exports []*Export) []string {
+	return ledger.PrintableContext(typed, func(text string) bool {
+		return slices.ContainsFunc(exports, func(e *Export) bool {
+			return e.workspace != nil && e.workspace.Graph != nil && e.workspace.Graph.Conceals(text)
+		})
+	})
 }

@@ -2,9 +2,12 @@ package handover
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/leave"
 	"reclaim/engine/support/command"
 )
@@ -40,6 +43,20 @@ func TestAnExportIsSuggestedOnlyIfItWouldGetPastItsObstacles(t *testing.T) {
 		got := command.Flags{}.Advice(adviseOnExports(&prepare.Selection{Asked: asked}, []*Export{e})).Next
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s:\n got %q\nwant %q", why, got, c.want)
+		}
+	}
+}
+
+// S32
+func TestTheAdviceOnAnExportShowsNoSecretContext(t *testing.T) {
+	s := &prepare.Selection{Asked: command.Invocation{Verb: command.Export, Targets: []string{"Shop"}}}
+	s.Asked.Context = []string{"stage=prod", "dbPassword=hunter22"}
+	member := &prepare.Member{Path: "Shop", Request: prepare.Request{CDK: &assembly.Stack{}}}
+	exports := []*Export{{Route: &leave.Route{}, Member: member}}
+	ho := &Handover{Workspace: &workspace.Workspace{Env: workspace.Env{Getenv: func(string) string { return "" }}}}
+	for _, advice := range []command.Advice{ho.AdviseOnExports(s, exports), ho.ProveExports(s, exports)} {
+		if next := strings.Join(advice.Next, "\n"); strings.Contains(next, "hunter22") || !strings.Contains(next, "stage=prod") {
+			t.Errorf("it suggests %s", next)
 		}
 	}
 }
