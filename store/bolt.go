@@ -40,7 +40,7 @@ func viewOf(db *bolt.DB, path string, f func(*view) error) error {
 		return err
 	}
 	defer tx.Rollback()
-	return f(&view{tx: tx, path: path})
+	return f(&view{tx: tx, path: path, scans: new(scans)})
 }
 
 func begin(db *bolt.DB, writable bool, path string) (t *bolt.Tx, err error) {

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 )
 
 func TestEachReadOfARunIsCurrentAndItsOwn(t *testing.T) {
@@ -30,5 +31,39 @@ func TestEachReadOfARunIsCurrentAndItsOwn(t *testing.T) {
 	must(t, s.Release(ctx, h.Fence(), ended))
 	if got := read().Result; got != "done" {
 		t.Errorf("after the run's end, its result is %q", got)
+	}
+}
+
+func TestEachReadOfARecordOrNoteIsCurrentAndItsOwn(t *testing.T) {
+	t.Parallel()
+	s := newStore(t)
+	shop := record.StackID{Name: "shop", Scope: resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1"}}
+	h, err := s.Acquire(ctx, record.Lock{Stack: shop, Execution: "x1"})
+	must(t, err)
+	r := fileRecord(shop, 1)
+	step := record.Step{Name: record.StepCreating(r.ID, 1)}
+	put := func(tx record.Tx) error { return tx.PutRecord(&r, step) }
+	must(t, s.Write(ctx, h.Fence(), put), s.Write(ctx, h.Fence(), func(tx record.Tx) error {
+		return tx.PutTombstone(record.Tombstone{Stack: shop, ID: "Old", Type: r.Type, Gen: 1, Nonces: []string{"first"}}, step)
+	}))
+	read := func() (records []record.Record, notes []record.Tombstone) {
+		must(t, s.Read(ctx, func(v record.View) (err error) {
+			records, _, _ = v.Records(shop)
+			notes, err = v.Tombstones(shop)
+			return err
+		}))
+		return records, notes
+	}
+	records, notes := read()
+	records[0].Intent.Attempts[0].N = 7
+	notes[0].Nonces[0] = "changed by a reader"
+	records, notes = read()
+	if records[0].Intent.Attempts[0].N != 1 || notes[0].Nonces[0] != "first" {
+		t.Errorf("the next reader got %+v and %+v", records[0].Intent, notes[0])
+	}
+	r.Status = record.Acknowledged
+	must(t, s.Write(ctx, h.Fence(), put))
+	if records, _ := read(); records[0].Status != record.Acknowledged {
+		t.Errorf("after a write, the record is %s", records[0].Status)
 	}
 }

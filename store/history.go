@@ -57,7 +57,7 @@ func (t *tx) putExecution(e record.Execution) error {
 
 // Executions returns the stack's executions, oldest first.
 func (v *view) Executions(s record.StackID) ([]record.Execution, error) {
-	out, err := listBy(v, bucketExecutions, s, "", 0, func(e *record.Execution) record.StackID { return e.Stack }, v.runs.unmarshal)
+	out, err := listThrough(v.caches.runs, v, bucketExecutions, s, "", 0, func(e *record.Execution) record.StackID { return e.Stack })
 	slices.SortStableFunc(out, func(a, b record.Execution) int { return a.Began.Compare(b.Began) })
 	// Clocks can disagree, so lock numbers decide (S12). Runs of older versions have none, and keep their place.
 	numbered := slices.DeleteFunc(slices.Clone(out), func(e record.Execution) bool { return e.Epoch == 0 })

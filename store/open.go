@@ -60,7 +60,8 @@ func newStore(dir string, o Options) *Store {
 	if o.Log == nil {
 		o.Log = func(string, ...any) {}
 	}
-	s := &Store{dir: dir, path: filepath.Join(dir, fileName), opts: o, live: newSession(dir, o.LockWait), copying: make(chan struct{}, 1)}
+	s := &Store{dir: dir, path: filepath.Join(dir, fileName), opts: o, live: newSession(dir, o.LockWait), copying: make(chan struct{}, 1),
+		caches: newDecodeCaches()}
 	s.commits = newCommitter(s)
 	if o.Team != nil {
 		s.team = newTeam(s, *o.Team)

@@ -21,6 +21,7 @@ type snapshot struct {
 	of    os.FileInfo // of the file it was copied from
 	txid  uint64
 	ahead *ahead
+	scans scans
 	refs  int  // reads that are running on it
 	old   bool // to be closed by the last of them
 }
@@ -40,6 +41,7 @@ func (s *Store) readSnapshot(ctx context.Context, f func(*view) error) error {
 	defer s.releaseSnapshot(snap)
 	return viewOf(snap.db, s.path, func(v *view) error {
 		v.ahead = snap.ahead
+		v.scans = &snap.scans
 		return f(v)
 	})
 }

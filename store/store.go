@@ -44,7 +44,7 @@ type Store struct {
 	running bool          // this process has a stack locked
 	closed  bool
 
-	decodedRuns decodedRuns
+	caches decodeCaches
 }
 
 var _ record.Store = (*Store)(nil)
@@ -83,7 +83,7 @@ func (s *Store) Read(ctx context.Context, f func(record.View) error) error {
 		} else if id != s.id {
 			return fmt.Errorf("read store: %s was replaced by another store (%s): %w", s.path, id, record.ErrStale)
 		}
-		v.runs = &s.decodedRuns
+		v.caches = s.caches
 		return f(v)
 	}
 	if err := ctx.Err(); err != nil {

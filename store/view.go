@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	bolt "go.etcd.io/bbolt"
 
@@ -15,12 +16,29 @@ import (
 
 // view is a record.View on one bbolt transaction. bucket, get and scan turn bbolt's panics into record.ErrDamaged.
 type view struct {
-	tx    *bolt.Tx
-	path  string
-	ahead *ahead       // set only on a snapshot
-	runs  *decodedRuns // set only for Store.Read
+	tx     *bolt.Tx
+	path   string
+	ahead  *ahead       // set only on a snapshot
+	caches decodeCaches // set only for Store.Read
+	scans  *scans       // nil for a view that can write
+}
 
-	suspects map[string][]byte // see suspectRecords
+// scans are the results of looking through a whole state of the store. All reads of one snapshot share them.
+type scans struct {
+	stacks   atomic.Pointer[[]record.StackID]
+	suspects atomic.Pointer[map[string][]byte]
+}
+
+// scanOnce returns the result that is kept, or else scans and keeps that.
+func scanOnce[T any](kept *atomic.Pointer[T], scan func() (T, error)) (T, error) {
+	if result := kept.Load(); result != nil {
+		return *result, nil
+	}
+	result, err := scan()
+	if err == nil {
+		kept.Store(&result)
+	}
+	return result, err
 }
 
 var _ record.View = (*view)(nil)
@@ -113,17 +131,21 @@ func (v *view) scan(bucket, prefix, from string, visit func(key string, stored [
 
 // list decodes a stack's values in key order. One unreadable or misplaced value fails it; only records are usable one by one.
 func list[T any](v *view, bucket string, s record.StackID, from string, limit int, stack func(*T) record.StackID) ([]T, error) {
-	decode := func(key string, stored []byte, into *T) error { return unmarshal(bucket, key, stored, into) }
-	return listBy(v, bucket, s, from, limit, stack, decode)
+	return listThrough(nil, v, bucket, s, from, limit, stack)
 }
 
-func listBy[T any](v *view, bucket string, s record.StackID, from string, limit int, stack func(*T) record.StackID,
-	decode func(key string, stored []byte, into *T) error) ([]T, error) {
+// listThrough is list with a cache, which may be nil.
+func listThrough[T any](cache *decodeCache[T], v *view, bucket string, s record.StackID, from string, limit int,
+	stack func(*T) record.StackID) ([]T, error) {
+	decode := func(key string, stored []byte) (one T, _ error) {
+		err := unmarshal(bucket, key, stored, &one)
+		return one, err
+	}
 	var out []T
 	prefix := stackKey(s)
 	err := v.scan(bucket, prefix, prefix+from, func(key string, stored []byte) error {
-		var one T
-		if err := decode(key, stored, &one); err != nil {
+		one, err := decodeOnce(cache, key, stored, decode)
+		if err != nil {
 			return v.undecodable(bucket, key, err)
 		}
 		if in := stack(&one); in != s {
@@ -174,7 +196,14 @@ var usedBuckets = []string{bucketRecords, bucketLocks, bucketExecutions, bucketT
 	bucketDecisions, bucketEpochs}
 
 // Stacks returns all stacks, ordered by name and scope.
-func (v *view) Stacks() ([]record.StackID, error) { return v.stacksIn(stackBuckets...) }
+func (v *view) Stacks() ([]record.StackID, error) {
+	scan := func() ([]record.StackID, error) { return v.stacksIn(stackBuckets...) }
+	if v.scans == nil {
+		return scan()
+	}
+	all, err := scanOnce(&v.scans.stacks, scan)
+	return slices.Clone(all), err
+}
 
 // stacksIn returns the stacks that have a key in any of the buckets, in order.
 func (v *view) stacksIn(buckets ...string) (all []record.StackID, err error) {

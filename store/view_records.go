@@ -1,6 +1,7 @@
 package store
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -37,7 +38,11 @@ func (v *view) decodeRecords(s record.StackID, workers int) (list []record.Recor
 	if err != nil || len(found) == 0 {
 		return nil, bad, err
 	}
-	all, errs := decodeAll(found, workers)
+	cache := v.caches.records
+	if s.Scope.IsLocal() { // No other stack's plan reads these, and there can be too many to keep twice.
+		cache = nil
+	}
+	all, errs := decodeAll(found, cache, workers)
 	list = all[:0]
 	for i, err := range errs {
 		if err != nil {
@@ -60,21 +65,23 @@ type encoded struct {
 }
 
 // decodeAll works in parallel, because decoding is nearly all the time of a large read. The results line up with all.
-func decodeAll(all []encoded, workers int) ([]record.Record, []error) {
+func decodeAll(all []encoded, cache *decodeCache[record.Record], workers int) ([]record.Record, []error) {
 	records := schedule.Results[record.Record](len(all))
 	errs := make([]error, len(all))
 	share := max(len(all)/workers+1, 128)
-	var wg sync.WaitGroup
-	for from := 0; from < len(all); from += share {
-		wg.Go(func() {
-			for i := from; i < min(from+share, len(all)); i++ {
-				errs[i] = all[i].err
-				if errs[i] == nil {
-					records[i], errs[i] = decodeRecord(all[i].key, all[i].value)
-				}
+	decodeShare := func(from int) {
+		for i := from; i < min(from+share, len(all)); i++ {
+			errs[i] = all[i].err
+			if errs[i] == nil {
+				records[i], errs[i] = decodeOnce(cache, all[i].key, all[i].value, decodeRecord)
 			}
-		})
+		}
 	}
+	var wg sync.WaitGroup
+	for from := share; from < len(all); from += share {
+		wg.Go(func() { decodeShare(from) })
+	}
+	decodeShare(0)
 	wg.Wait()
 	return records, errs
 }
@@ -92,24 +99,24 @@ func (v *view) misplacedRecords(s record.StackID) (bad []record.BadRecord, err e
 	return bad, err
 }
 
-// suspectRecords returns, by key, the records of all stacks whose key or checksum is damaged. A view that only reads looks for them once,
-// however many stacks it is asked for.
+// suspectRecords returns, by key, the records of all stacks whose key or checksum is damaged.
 func (v *view) suspectRecords() (map[string][]byte, error) {
-	if v.suspects != nil {
-		return v.suspects, nil
+	if v.scans == nil {
+		return v.scanForSuspects()
 	}
+	return scanOnce(&v.scans.suspects, v.scanForSuspects)
+}
+
+func (v *view) scanForSuspects() (map[string][]byte, error) {
 	suspects := map[string][]byte{}
 	err := v.scan(bucketRecords, "", "", func(key string, stored []byte) error {
 		_, sumErr := stripSum(bucketRecords, key, stored)
 		_, _, _, keyErr := splitRecordKey(key)
 		if keyErr != nil || sumErr != nil {
-			suspects[key] = stored
+			suspects[key] = bytes.Clone(stored) // It may outlive the transaction.
 		}
 		return nil
 	})
-	if err == nil && !v.tx.Writable() {
-		v.suspects = suspects
-	}
 	return suspects, err
 }
 
@@ -201,5 +208,5 @@ func decodeStored(key string, stored []byte) (record.Record, error) {
 
 // Tombstones returns what is left of a stack's dropped records.
 func (v *view) Tombstones(s record.StackID) ([]record.Tombstone, error) {
-	return list(v, bucketTombstones, s, "", 0, func(t *record.Tombstone) record.StackID { return t.Stack })
+	return listThrough(v.caches.tombstones, v, bucketTombstones, s, "", 0, func(t *record.Tombstone) record.StackID { return t.Stack })
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"reclaim/engine/model/record"
@@ -92,6 +93,7 @@ func (s *Stack) readOthers(v record.View) error {
 	if err != nil {
 		return err
 	}
+	var records [][]record.Record
 	for _, other := range all {
 		if other.Scope != s.ID.Scope || other == s.ID {
 			continue
@@ -100,7 +102,7 @@ func (s *Stack) readOthers(v record.View) error {
 		if err != nil {
 			return err
 		}
-		s.Others = append(s.Others, list...)
+		records = append(records, list)
 		s.OthersBad = s.OthersBad || len(bad) > 0
 		notes, err := v.Tombstones(other)
 		if err != nil {
@@ -108,6 +110,7 @@ func (s *Stack) readOthers(v record.View) error {
 		}
 		s.OthersRetained = append(s.OthersRetained, lists.Filter(notes, func(t record.Tombstone) bool { return t.Why == record.WhyRetained })...)
 	}
+	s.Others = slices.Concat(records...)
 	return nil
 }
 

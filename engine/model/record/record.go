@@ -298,6 +298,7 @@ func (r *Record) Clone() *Record {
 	}
 	c := *r
 	c.Former = slices.Clone(r.Former)
+	c.Accepted = slices.Clone(r.Accepted)
 	c.DependsOn = slices.Clone(r.DependsOn)
 	if r.Intent != nil {
 		c.Intent = new(*r.Intent)

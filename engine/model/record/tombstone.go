@@ -48,6 +48,19 @@ type Tombstone struct {
 	Transit *Transit `json:"transit,omitempty"`
 }
 
+// Clone returns a copy whose lists and transit can be changed without touching t. Values are immutable, so it shares them.
+func (t *Tombstone) Clone() Tombstone {
+	c := *t
+	c.Nonces = slices.Clone(t.Nonces)
+	c.DependsOn = slices.Clone(t.DependsOn)
+	c.MovedFrom = slices.Clone(t.MovedFrom)
+	c.DroppedFrom = slices.Clone(t.DroppedFrom)
+	if t.Transit != nil {
+		c.Transit = &Transit{Move: t.Transit.Move, Record: t.Transit.Record.Clone()}
+	}
+	return c
+}
+
 // Values of Tombstone.Why that change how a tombstone is treated.
 const (
 	WhyRetained     = "retained"                 // a policy kept the object
