@@ -57,6 +57,7 @@ func (s *Set) Merge(declared []template.Parameter, getenv func(string) string) (
 			}
 		}
 	}
+	s.Listed = maps.Clone(s.Listed) // It may be the project file's own map.
 	for name := range s.Values {
 		delete(s.Listed, name)
 	}

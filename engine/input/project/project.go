@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -63,7 +64,7 @@ type Stack struct {
 	ignores Ignores
 }
 
-// Find reads the nearest reclaim.yaml in dir or above.
+// Find reads the nearest reclaim.yaml in dir or above. Callers share the maps and lists of the result, and must not change them.
 func Find(dir string) (File, error) {
 	file, err := os.Open(filepath.Join(dir, FileName))
 	switch missing := errors.Is(err, fs.ErrNotExist); {
@@ -79,7 +80,23 @@ func Find(dir string) (File, error) {
 	if err != nil {
 		return File{}, err
 	}
-	return parse(file.Name(), src)
+	return parseOnce(file.Name(), src)
+}
+
+// parsed has the last *File of each path. The plan of each stack asks for the file many times, and the file grows with the app.
+var parsed sync.Map
+
+// parseOnce parses a file unless its text is the same as last time.
+func parseOnce(path string, src []byte) (File, error) {
+	found, _ := parsed.Load(path)
+	if last, _ := found.(*File); last != nil && bytes.Equal(last.source, src) {
+		return *last, nil
+	}
+	f, err := parse(path, src)
+	if err == nil {
+		parsed.Store(path, &f)
+	}
+	return f, err
 }
 
 var storeLine = lazy.Regexp(`(?i)\bstore["']?\s*:|(s3|file)://`)
