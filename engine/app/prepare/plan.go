@@ -47,10 +47,10 @@ func deploys(inv command.Invocation) bool {
 	return inv.Verb == command.Deploy || inv.Verb == command.Watch
 }
 
-// planDeploy plans the deploy of a template and saves the plan. If only saving fails, it returns both the change and the error.
+// planDeploy plans the deploy of a template. It does not save the plan.
 func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	if r.AsOf != "" {
-		return pl.planAsOf(ctx, r)
+		return pl.MakeAsOf(ctx, r)
 	}
 	t, err := pl.selector.ResolveTarget(ctx, r)
 	if err != nil {
@@ -87,15 +87,14 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Early:    early,
 		Others:   r.others,
 	})
-	if c != nil {
-		c.Asked = pl.invocationOfRequest(c, r.Moves)
-	}
 	if err == nil && deploys(r.Invocation) {
-		if err := pl.checkMovesUnlocked(ctx, c.Plan); err != nil {
-			return nil, err
-		}
+		err = pl.checkMovesUnlocked(ctx, c.Plan)
 	}
-	return c, err
+	if err != nil {
+		return nil, err
+	}
+	c.Asked = pl.invocationOfRequest(c, r.Moves)
+	return c, nil
 }
 
 // withoutRemoved drops the names of what a stack once had, and neither it nor its template has now.
@@ -105,7 +104,7 @@ func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only 
 	})
 }
 
-// planTemplate plans a bound template, and saves the plan. It completes o with all that the target and the workspace know.
+// planTemplate plans a bound template. It completes o with all that the target and the workspace know.
 func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Target, moves []string, o planner.Options) (*Change, error) {
 	request, err := pl.MoveRequest(moves)
 	if err != nil {
@@ -167,7 +166,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 		}
 		return nil, err
 	}
-	return c, pl.save(ctx, c)
+	return c, nil
 }
 
 // addCloudFormationOptions lets a plan ask what CloudFormation has, so that it creates no second copy (S5).
@@ -254,6 +253,7 @@ func (pl *Planner) save(ctx context.Context, c *Change) error {
 }
 
 // replan makes a change again, from its own template file and parameters. A deploy also gets more take-overs and moves.
+// If only saving the plan fails, it returns both the change and the error.
 func (pl *Planner) replan(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	switch p := c.Plan; {
 	case len(p.Removes) > 0:
@@ -265,10 +265,16 @@ func (pl *Planner) replan(ctx context.Context, c *Change, more command.Once) (*C
 		r.Targets = []string{p.RolledBackRun}
 		r.UndoUpdates = p.HasTemplate()
 		return pl.planRollbackOf(ctx, p.Stack, r)
-	case p.Basis.AsOf != "":
-		return pl.replanAsOf(ctx, c, more)
 	}
-	return pl.replanDeploy(ctx, c, more)
+	again := pl.replanDeploy
+	if c.Plan.Basis.AsOf != "" {
+		again = pl.replanAsOf
+	}
+	c, err := again(ctx, c, more)
+	if err != nil {
+		return nil, err
+	}
+	return c, pl.save(ctx, c)
 }
 
 // replanDeploy makes a deploy's plan again, with more take-overs and moves.

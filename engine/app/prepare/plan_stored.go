@@ -167,15 +167,6 @@ func missingUpload(w *workspace.Stack) func(context.Context, []string) (string, 
 	}
 }
 
-// planAsOf is MakeAsOf, and saves the plan. If only saving fails, it returns both the change and the error.
-func (pl *Planner) planAsOf(ctx context.Context, r Request) (*Change, error) {
-	c, err := pl.MakeAsOf(ctx, r)
-	if err != nil {
-		return nil, err
-	}
-	return c, pl.save(ctx, c)
-}
-
 // MakeAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
 func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
@@ -326,7 +317,7 @@ func (pl *Planner) replanAsOf(ctx context.Context, c *Change, more command.Once)
 			r.Parameters = append(r.Parameters, arg)
 		}
 	}
-	return pl.planAsOf(ctx, r)
+	return pl.MakeAsOf(ctx, r)
 }
 
 func (s *StoredTarget) IsOnDisk() bool {

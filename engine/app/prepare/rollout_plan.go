@@ -29,6 +29,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *Rollout {
 		o.place(wave)
 	}
 	r.Steps = o.done
+	pl.saveAll(ctx, r.Planned())
 	for _, step := range r.Steps {
 		pl.hintAtLeftExporters(ctx, step)
 	}
@@ -36,6 +37,16 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *Rollout {
 	r.adopt()
 	r.checkImporters()
 	return r
+}
+
+// saveAll saves the plans once all are made. A write in between would cost the next plan a new copy of the store, while
+// these writes share their commits.
+func (pl *Planner) saveAll(ctx context.Context, planned []*Step) {
+	var saving sync.WaitGroup
+	for _, step := range planned {
+		saving.Go(func() { step.Err = pl.save(ctx, step.Change) })
+	}
+	saving.Wait()
 }
 
 // planStep defers a step that lacks a value which an earlier stack may yet provide.
