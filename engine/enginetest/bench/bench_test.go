@@ -55,8 +55,14 @@ func filesTemplate(n int) []byte {
 
 func content(i int) string { return fmt.Sprintf("this is the content of file number %d\n", i) }
 
-// run runs the binary in dir and returns wall time and peak memory in bytes.
-func run(b *testing.B, dir string, args ...string) (time.Duration, int64) {
+// A cost is what one run of the binary has taken.
+type cost struct {
+	wall, cpu  time.Duration
+	peakMemory int64 // in bytes
+}
+
+// run runs the binary in dir.
+func run(b *testing.B, dir string, args ...string) cost {
 	b.Helper()
 	cmd := exec.Command(binary(b), args...)
 	cmd.Dir = dir
@@ -68,7 +74,8 @@ func run(b *testing.B, dir string, args ...string) (time.Duration, int64) {
 		tail := string(out[max(0, len(out)-2000):])
 		b.Fatalf("reclaim %s: %v\n%s", strings.Join(args, " "), err, tail)
 	}
-	return took, cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss * 1024
+	ended := cmd.ProcessState
+	return cost{wall: took, cpu: ended.UserTime() + ended.SystemTime(), peakMemory: ended.SysUsage().(*syscall.Rusage).Maxrss * 1024}
 }
 
 // TestMain runs a baseline if the environment names one: NAME FOLDER N.

@@ -125,7 +125,7 @@ func (s shape) benchmark(b *testing.B) {
 			dir := b.TempDir()
 			write(b, filepath.Join(dir, "bench.yaml"), text)
 			for _, args := range commands {
-				took, _ := run(b, dir, args...)
+				took := run(b, dir, args...).wall
 				times[args[0]] = append(times[args[0]], took)
 			}
 		}

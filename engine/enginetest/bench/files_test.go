@@ -20,8 +20,9 @@ func BenchmarkDeployFiles(b *testing.B) {
 					write(b, filepath.Join(dir, "files.yaml"), filesTemplate(n))
 					bare = append(bare, baseline(b, bareFiles, folder(b, dir, "bare"), n))
 					durable = append(durable, baseline(b, durableFiles, folder(b, dir, "durable"), n))
-					took, mem := run(b, dir, "deploy", "files.yaml", "--yes", "--parallel", fmt.Sprint(workers))
-					deploy, peak = append(deploy, took), max(peak, mem)
+					ran := run(b, dir, "deploy", "files.yaml", "--yes", "--parallel", fmt.Sprint(workers))
+					deploy = append(deploy, ran.wall)
+					peak = max(peak, ran.peakMemory)
 				}
 				b.ReportMetric(median(deploy).Seconds(), "s/deploy")
 				b.ReportMetric(median(bare).Seconds(), "s/write+sync")
@@ -47,8 +48,9 @@ func BenchmarkPlanUnchanged(b *testing.B) {
 				var peak int64
 				for range rounds {
 					raw = append(raw, baseline(b, parseHash, dir, n))
-					took, mem := run(b, dir, "plan", "files.yaml", "--detailed-exitcode")
-					plan, peak = append(plan, took), max(peak, mem)
+					ran := run(b, dir, "plan", "files.yaml", "--detailed-exitcode")
+					plan = append(plan, ran.wall)
+					peak = max(peak, ran.peakMemory)
 				}
 				b.ReportMetric(median(plan).Seconds(), "s/plan")
 				b.ReportMetric(median(raw).Seconds(), "s/parse+hash")

@@ -37,10 +37,10 @@ func compareWithPeer(b *testing.B, peer string, n int) {
 	parallel := fmt.Sprint("-parallelism=", workers)
 
 	runPeer(b, peer, dir, "init")
-	deploy, _ := run(b, dir, "deploy", "files.yaml", "--yes", "--parallel", fmt.Sprint(workers))
+	deploy := run(b, dir, "deploy", "files.yaml", "--yes", "--parallel", fmt.Sprint(workers)).wall
 	b.ReportMetric(deploy.Seconds(), "s/deploy")
 	b.ReportMetric(runPeer(b, peer, dir, "apply", "-auto-approve", parallel).Seconds(), "s/peer-apply")
-	plan, _ := run(b, dir, "plan", "files.yaml", "--detailed-exitcode")
+	plan := run(b, dir, "plan", "files.yaml", "--detailed-exitcode").wall
 	b.ReportMetric(plan.Seconds(), "s/plan")
 	b.ReportMetric(runPeer(b, peer, dir, "plan", "-detailed-exitcode", parallel).Seconds(), "s/peer-plan")
 }

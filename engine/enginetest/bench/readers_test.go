@@ -29,7 +29,7 @@ func BenchmarkReaders(b *testing.B) {
 				})
 			}
 		})
-		took, _ := run(b, dir, "deploy", "files.yaml", "--yes")
+		took := run(b, dir, "deploy", "files.yaml", "--yes").wall
 		all.Wait()
 		return took.Seconds()
 	}

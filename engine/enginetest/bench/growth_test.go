@@ -1,0 +1,95 @@
+package bench
+
+import (
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+const (
+	fewStacks      = 3
+	manyStacks     = 10 * fewStacks
+	groupsPerStack = 8
+	growthRounds   = 3
+)
+
+// An appForm writes the file that lists some stacks, each with the template NAME.yaml, and returns the argument that names the app.
+type appForm func(b *testing.B, dir string, stacks []string) (target string)
+
+// BenchmarkGrowth divides the program's CPU time for an app of 30 stacks by that for one of 3. Target: at most 15.
+func BenchmarkGrowth(b *testing.B) {
+	b.Run("reclaim.yaml", appForm(listedApp).benchmark)
+	b.Run("CDK", appForm(assembledApp).benchmark)
+}
+
+func (form appForm) benchmark(b *testing.B) {
+	for b.Loop() {
+		few, many := map[string][]time.Duration{}, map[string][]time.Duration{}
+		for range growthRounds {
+			form.live(b, fewStacks, few)
+			form.live(b, manyStacks, many)
+		}
+		for row := range few {
+			b.ReportMetric(median(many[row]).Seconds(), "s/"+row)
+			b.ReportMetric(medianRatio(many[row], few[row]), "x/"+row)
+		}
+	}
+}
+
+// live deploys an app, edits it, gives it to CloudFormation and takes it back on trial. It adds the CPU time of each row to costs.
+func (form appForm) live(b *testing.B, size int, costs map[string][]time.Duration) {
+	startSlowCloud(b, 0)
+	dir := b.TempDir()
+	var stacks []string
+	for i := range size {
+		stacks = append(stacks, fmt.Sprint("s", i))
+		write(b, filepath.Join(dir, stacks[i]+".yaml"), logGroupsKept(7))
+	}
+	target := form(b, dir, stacks)
+	measure := func(row string, args ...string) { costs[row] = append(costs[row], run(b, dir, args...).cpu) }
+
+	run(b, dir, "deploy", target, "--yes", "--scope", cloudScope)
+	measure("plan", "plan", target, "--detailed-exitcode")
+	write(b, filepath.Join(dir, stacks[0]+".yaml"), logGroupsKept(30))
+	measure("edit", "deploy", target, "--yes", "--scope", cloudScope)
+	measure("export-dry-run", "export", target, "--to-cloudformation", "--dry-run")
+	run(b, dir, "export", target, "--to-cloudformation", "--yes", "--scope", cloudScope)
+	measure("import", "import", "--from-cloudformation", target, "--keep-stack", "--yes", "--scope", cloudScope)
+	measure("plan-on-trial", "plan", target)
+}
+
+// logGroupsKept is a template of log groups, of which the first keeps its logs for some days.
+func logGroupsKept(days int) []byte {
+	text := fmt.Appendf(nil, "Resources:\n  G0: {Type: AWS::Logs::LogGroup, Properties: {RetentionInDays: %d}}\n", days)
+	for i := 1; i < groupsPerStack; i++ {
+		text = fmt.Appendf(text, "  G%d: {Type: AWS::Logs::LogGroup}\n", i)
+	}
+	return text
+}
+
+func listedApp(b *testing.B, dir string, stacks []string) string {
+	var text strings.Builder
+	text.WriteString("stacks:\n")
+	for _, name := range stacks {
+		fmt.Fprintf(&text, "  %s: {template: %s.yaml}\n", name, name)
+	}
+	write(b, filepath.Join(dir, "reclaim.yaml"), []byte(text.String()))
+	return "reclaim.yaml"
+}
+
+func assembledApp(b *testing.B, dir string, stacks []string) string {
+	type object = map[string]any
+	artifacts := object{}
+	for _, name := range stacks {
+		artifacts[name] = object{"type": "aws:cloudformation:stack", "properties": object{"templateFile": name + ".yaml"}}
+	}
+	manifest, err := json.Marshal(object{"artifacts": artifacts})
+	if err != nil {
+		b.Fatal(err)
+	}
+	write(b, filepath.Join(dir, "manifest.json"), manifest)
+	return "."
+}
