@@ -60,8 +60,12 @@ func (v *view) Executions(s record.StackID) ([]record.Execution, error) {
 	out, err := listThrough(v.caches.runs, v, bucketExecutions, s, "", 0, func(e *record.Execution) record.StackID { return e.Stack })
 	slices.SortStableFunc(out, func(a, b record.Execution) int { return a.Began.Compare(b.Began) })
 	// Clocks can disagree, so lock numbers decide (S12). Runs of older versions have none, and keep their place.
+	byEpoch := func(a, b record.Execution) int { return cmp.Compare(a.Epoch, b.Epoch) }
+	if slices.IsSortedFunc(out, byEpoch) {
+		return out, err
+	}
 	numbered := slices.DeleteFunc(slices.Clone(out), func(e record.Execution) bool { return e.Epoch == 0 })
-	slices.SortStableFunc(numbered, func(a, b record.Execution) int { return cmp.Compare(a.Epoch, b.Epoch) })
+	slices.SortStableFunc(numbered, byEpoch)
 	for i := range out {
 		if out[i].Epoch != 0 {
 			out[i] = numbered[0]

@@ -8,6 +8,7 @@ import (
 	"hash/fnv"
 	"io"
 	"os"
+	"sync"
 
 	"golang.org/x/sys/unix"
 )
@@ -19,6 +20,7 @@ const (
 	pageSize   = 4096 // independent of the machine's page size
 	headerSize = 16
 	elemSize   = 16
+	metaSize   = headerSize + 64 // bbolt uses no more of a meta page
 
 	metaMagic   = 0xED0CDAED
 	metaVersion = 2
@@ -39,7 +41,7 @@ type meta struct {
 	root     uint64 // page of the bucket of buckets
 	freelist uint64
 	high     uint64 // first page number that was never used
-	page     []byte // the whole page
+	stored   [metaSize]byte
 }
 
 // parseMeta returns false for an invalid or half-written page.
@@ -53,16 +55,24 @@ func parseMeta(page []byte) (meta, bool) {
 		return meta{}, false
 	}
 	return meta{root: byteOrder.Uint64(b[16:]), freelist: byteOrder.Uint64(b[32:]), high: byteOrder.Uint64(b[40:]),
-		txid: byteOrder.Uint64(b[48:]), page: page}, true
+		txid: byteOrder.Uint64(b[48:]), stored: [metaSize]byte(page)}, true
 }
+
+// A metaBuffer has room for both meta pages. Every read of the store needs one, so they are used again.
+type metaBuffer [pageSize + metaSize]byte
+
+var metaBuffers = sync.Pool{New: func() any { return new(metaBuffer) }}
 
 // newestMeta returns the newer meta page. A commit writes one atomically, so an invalid one means damage.
 // Falling back on the other could silently lose the last commit.
 func newestMeta(f io.ReaderAt) (meta, error) {
-	b := make([]byte, 2*pageSize)
-	if _, err := f.ReadAt(b, 0); err != nil && !errors.Is(err, io.EOF) {
+	b := metaBuffers.Get().(*metaBuffer)
+	defer metaBuffers.Put(b)
+	n, err := f.ReadAt(b[:], 0)
+	if err != nil && !errors.Is(err, io.EOF) {
 		return meta{}, err
 	}
+	clear(b[n:]) // or a truncated file would have the header of an earlier read
 	first, firstValid := parseMeta(b[:pageSize])
 	second, secondValid := parseMeta(b[pageSize:])
 	switch {

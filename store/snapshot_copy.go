@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"sync"
 
 	"golang.org/x/sys/unix"
 )
@@ -34,7 +35,7 @@ func copyPages(f *os.File, m meta) (copied *os.File, data []byte, err error) {
 	if err := copyUsedPages(copied, f, m); err != nil {
 		return fail(err)
 	}
-	if _, err := copied.WriteAt(m.page, int64(m.txid%2)*pageSize); err != nil {
+	if _, err := copied.WriteAt(m.stored[:], int64(m.txid%2)*pageSize); err != nil {
 		return fail(err)
 	}
 	data, err = unix.Mmap(int(copied.Fd()), 0, int(size), unix.PROT_READ, unix.MAP_SHARED)
@@ -47,10 +48,15 @@ func copyPages(f *os.File, m meta) (copied *os.File, data []byte, err error) {
 // copyChunk is how many pages are copied at a time.
 const copyChunk = 32
 
+type chunkBuffer [copyChunk * pageSize]byte
+
+var chunkBuffers = sync.Pool{New: func() any { return new(chunkBuffer) }}
+
 // copyUsedPages skips the chunks that are wholly free. Saving large plans leaves much of a file that way.
 func copyUsedPages(to io.WriterAt, from io.ReaderAt, m meta) error {
 	isFree := readFreePages(from, m)
-	buffer := make([]byte, min(copyChunk, m.high)*pageSize)
+	buffer := chunkBuffers.Get().(*chunkBuffer)
+	defer chunkBuffers.Put(buffer)
 	for first := uint64(2); first < m.high; first += copyChunk {
 		end := min(first+copyChunk, m.high)
 		if !slices.Contains(isFree[first:end], false) {

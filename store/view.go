@@ -19,7 +19,7 @@ type view struct {
 	tx     *bolt.Tx
 	path   string
 	ahead  *ahead       // set only on a snapshot
-	caches decodeCaches // set only for Store.Read
+	caches decodeCaches // set only for Store.Read, and for the runs in a commit
 	scans  *scans       // nil for a view that can write
 }
 

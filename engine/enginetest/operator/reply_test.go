@@ -18,6 +18,7 @@ type reply struct {
 	Result   json.RawMessage
 	Problems []problem
 
+	stacks  []reply // of an app, from Result
 	command line
 	killed  bool // so it has printed nothing
 }
@@ -27,7 +28,7 @@ type problem struct{ Message string }
 // problems returns those of the command and of its stacks.
 func (r reply) problems() []problem {
 	all := r.Problems
-	for _, one := range resultOf[struct{ Stacks []reply }](r).Stacks {
+	for _, one := range r.stacks {
 		all = slices.Concat(all, lists.Filter(one.Problems, func(p problem) bool { return !slices.Contains(all, p) }))
 	}
 	return all
@@ -103,12 +104,12 @@ func resultOf[T any](r reply) (result T) {
 	return result
 }
 
-func (r reply) isOfApp() bool { return resultOf[struct{ Stacks []reply }](r).Stacks != nil }
+func (r reply) isOfApp() bool { return r.stacks != nil }
 
 // byStack returns the replies of an app's stacks, or else the reply itself.
 func (r reply) byStack() []reply {
-	if app := resultOf[struct{ Stacks []reply }](r); app.Stacks != nil {
-		return app.Stacks
+	if r.isOfApp() {
+		return r.stacks
 	}
 	return []reply{r}
 }

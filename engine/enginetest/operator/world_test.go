@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -94,6 +95,9 @@ func (w *world) execute(in folder, args line, m mishap) reply {
 	r := reply{command: args, killed: out == "" && m.kind == killed}
 	if !r.killed {
 		check(json.Unmarshal([]byte(out), &r))
+	}
+	if bytes.HasPrefix(r.Result, []byte("{")) {
+		r.stacks = resultOf[struct{ Stacks []reply }](r).Stacks
 	}
 	return r
 }

@@ -1,7 +1,6 @@
 package testtool
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -16,8 +15,15 @@ func Says(text string, fact words.Fact) bool {
 		args[i] = strings.ReplaceAll(arg, "*", wildcard)
 	}
 	fact.Args = args
-	pattern := strings.ReplaceAll(regexp.QuoteMeta(Unwrap(fact.String())), wildcard, ".*")
-	return regexp.MustCompile(pattern).MatchString(Unwrap(text))
+	rest := Unwrap(text)
+	for part := range strings.SplitSeq(Unwrap(fact.String()), wildcard) {
+		_, after, found := strings.Cut(rest, part)
+		if !found {
+			return false
+		}
+		rest = after
+	}
+	return true
 }
 
 // Unwrap puts text on one line. Where a line breaks depends on the length of random names.

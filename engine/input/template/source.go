@@ -9,6 +9,7 @@ import (
 	"maps"
 	"path/filepath"
 	"strings"
+	"sync"
 
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/value"
@@ -124,11 +125,16 @@ func (s *Source) nested(prefix, top string) (*Template, error) {
 // digestLength is in hex digits.
 const digestLength = 32
 
+// compressors are used again, because each takes about 1 MB.
+var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
+
 // Pack compresses and encrypts the source. Equal sources get equal digests. The sealer must have a key.
 func (s *Source) Pack(sealer value.Sealer) (digest string, packed []byte) {
 	text, _ := json.Marshal(s) // it has only texts
 	var compressed bytes.Buffer
-	w := gzip.NewWriter(&compressed)
+	w := compressors.Get().(*gzip.Writer)
+	defer compressors.Put(w)
+	w.Reset(&compressed)
 	_, _ = w.Write(text) // memory cannot fail
 	w.Close()
 	return sealer.Sum(text)[:digestLength], sealer.Encrypt(compressed.String())
