@@ -77,11 +77,15 @@ func (op *operator) checkGetsSomewhere(s suggestion) {
 	if !isBlocked || slices.ContainsFunc(items, item.changes) {
 		return
 	}
-	if len(r.advice().Next) == 0 {
+	if len(r.advice().Next) == 0 && !slices.ContainsFunc(items, offersTakeOver) {
 		fail("a suggested way back is wholly blocked", "%s: %v", s, r.Problems)
 	}
 	op.note("  %s: %s", detour, s)
 }
+
+// offersTakeOver reports whether a blocked item names the flag that takes its object back. No command is suggested for that where
+// nothing proves whose the object is.
+func offersTakeOver(it item) bool { return it.Action == "blocked" && it.says(words.TakeOverWith) }
 
 // textSample says of how many replies one is compared with its text, which costs a second run.
 const textSample = 5
@@ -181,7 +185,10 @@ func (op *operator) needsPerson(c *course) bool {
 	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
 	// The operator has quit a killed deploy, or has passed over a suggested move and made a second resource at the old address.
 	cannotMoveBack := func(it item) bool { return it.says(words.BackMoveUnfinished, words.BackIDTaken) }
-	hasNoWayBack := (c.isRollback() && op.deletedByHand) || (c.goesBack() && slices.ContainsFunc(planIn(op.read(c.preview())).items, cannotMoveBack))
+	isBlockedBack := c.goesBack() && slices.ContainsFunc(planIn(op.read(c.preview())).items, func(it item) bool {
+		return cannotMoveBack(it) || offersTakeOver(it)
+	})
+	hasNoWayBack := isBlockedBack || (c.isRollback() && op.deletedByHand)
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
 	return mustEdit || seemsMoved || hasNoWayBack || needsOthers || c.run.has("--only")
 }

@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
@@ -51,4 +52,15 @@ func checkUndoesEarlierTry(r reply) {
 			}
 		}
 	}
+}
+
+// earlierTries returns the items of the latest commands, as far back as they have deployed the same commit.
+func (op *operator) earlierTries(source commit) (items []item) {
+	for _, earlier := range slices.Backward(op.releases) {
+		if !reflect.DeepEqual(earlier.source, source) {
+			break
+		}
+		items = append(items, earlier.shown.items...)
+	}
+	return items
 }

@@ -30,6 +30,7 @@ type release struct {
 	began   time.Time
 	source  commit
 	moves   []move // that it has named, or the plan that it has deployed
+	shown   plan
 	after   picture
 	objects map[address]string // the physical IDs that it has left, as far as its plan and result tell
 }
@@ -60,6 +61,9 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 	}
 	op.checkNothingIsCalledDeleted(p)
 
+	if s.verb() == "deploy" && s.has("--undo-updates") {
+		o.triedEarlier = op.earlierTries(o.source)
+	}
 	o.losses = lists.Filter(p.items, func(it item) bool { return it.needs("data-loss") && s.names("--allow-data-loss", it) })
 	o.leaves = lists.Filter(p.items, func(it item) bool {
 		warnsOnly := it.says(words.CameFromStack) && it.LeavesData && !it.needs("data-loss")
@@ -117,7 +121,7 @@ func (op *operator) give(o order, m mishap) reply {
 	}
 	op.witness.observe(o.licence)
 	if o.app == shop {
-		op.releases = append(op.releases, release{began, o.source, o.moves, op.witness.now, objectsAfter(o.shown, r)})
+		op.releases = append(op.releases, release{began, o.source, o.moves, o.shown, op.witness.now, objectsAfter(o.shown, r)})
 	}
 	return r
 }

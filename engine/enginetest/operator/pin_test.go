@@ -5,11 +5,19 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 )
 
-// drawnByChance matches what differs between two plays of one story: IDs of runs, plans and requests, and the ends of generated names.
-var drawnByChance = regexp.MustCompile(`\be-[0-9a-f]{8}\b|\(request [^)]*\)|-[0-9a-f]{8}(-\w{6})?\b|\b[0-9a-f]{8}\b`)
+// drawnByChance matches what differs between two plays of one story.
+var drawnByChance = regexp.MustCompile(strings.Join([]string{
+	`\be-[0-9a-f]{8}\b`, // a run
+	`\(request [^)]*\)`,
+	`\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b`, // the end of a CloudFormation stack's ID
+	`secret:secret-[\w-]+`,
+	`-[0-9a-f]{8}(-\w{6})?\b`,       // the end of a generated name
+	`\b[0-9a-f]{8}([0-9a-f]{4})?\b`, // a plan
+}, "|"))
 
 // pin writes the log of a story to a file of its own. What is drawn by chance gets a number, in the order of its first mention.
 func pin(t *testing.T, seed uint64, log string) {

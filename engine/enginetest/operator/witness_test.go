@@ -21,6 +21,9 @@ type witness struct {
 type licence struct {
 	app   folder
 	shown plan
+	// triedEarlier is what the earlier tries of the same release have shown, if an automatic rollback may undo their updates.
+	// Only the text of the deploy lists those again.
+	triedEarlier []item
 	// losses are the items that --allow-data-loss names.
 	losses []item
 	// replaces are the replacements that a flag or reclaim.yaml approves. Their users may leave the old object, also if it is retained.
@@ -123,7 +126,7 @@ func (w *witness) checkObjects(before picture, l licence) {
 		case deleted && was.hasData && !l.allowsLossOf(id):
 			fail("data was deleted without consent", "%s", id)
 		case deleted:
-		case !slices.ContainsFunc(l.shown.items, changes):
+		case !slices.ContainsFunc(slices.Concat(l.shown.items, l.triedEarlier), changes):
 			fail("an object was changed that no plan had shown", "%s\nwas %s\nis  %s", id, was.settings, now.settings)
 		case was.backups && !now.backups && !slices.ContainsFunc(l.losses, changes):
 			fail("backups were deleted without consent", "%s", id)
