@@ -147,7 +147,7 @@ func cleanUp(t *testing.T) {
 	var answers []repair.Answer
 	chosen := map[string]action.Kind{"Unused": action.Delete, "Back": action.Reclaim, "Away": action.Delete, "Alive": action.Forget}
 	for _, o := range must(w.Repair.AllOrphans(w.ctx, true)) {
-		answers = append(answers, repair.Answer{o, chosen[o.ID]})
+		answers = append(answers, repair.Answer{CheckedOrphan: o, To: chosen[o.ID]})
 	}
 	got := map[string]event.Result{}
 	r := must(w.Repair.CleanUp(w.ctx, answers, prepare.Control{Sink: event.SinkFunc(func(e event.Envelope) {

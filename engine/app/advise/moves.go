@@ -283,6 +283,7 @@ func withoutSuggestionsOf(p *plan.Plan, fits func(*plan.Item) bool) *plan.Plan {
 	return withoutSuggestions(p, dropped)
 }
 
+// IsTurnedDown reports whether an approval names a removal, which answers the doubt that its resource may only have moved.
 func IsTurnedDown(it *plan.Item, given plan.Grants) bool {
 	isNamed := given.Has(it.ID, plan.GrantDelete) || given.Has(it.ID, plan.GrantDataLoss)
 	return it.Removal && it.CanRun() && isNamed

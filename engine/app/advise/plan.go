@@ -89,7 +89,7 @@ func (a *Adviser) OnPlan(ctx context.Context, c *prepare.Change, file string) co
 	return a.Advice(a.onProspect(ctx, prospectOf(fresh, c, part), run)...)
 }
 
-// OnRollout is AdviseOnPlan for all stacks of an app.
+// OnRollout is OnPlan for all stacks of an app.
 func (a *Adviser) OnRollout(ctx context.Context, r *prepare.Rollout, file string) command.Advice {
 	return a.Advice(a.onRollout(ctx, r, file, nil)...)
 }

@@ -82,6 +82,7 @@ func (a *Adviser) WithTrialImporters(ctx context.Context, ids ...record.StackID)
 	})
 }
 
+// DestroyEach returns one command line that destroys the stacks in turn.
 func (a *Adviser) DestroyEach(ctx context.Context, ids []record.StackID) string {
 	return strings.Join(lists.Map(ids, func(id record.StackID) string { return a.Line(command.Destroy, a.ShortName(ctx, id)) }), " && ")
 }

@@ -31,7 +31,7 @@ type Export struct {
 	FlagPrefix string `json:"-"`
 
 	selection *prepare.Selection
-	workspace *workspace.Stack
+	opened    *workspace.Stack
 	request   deploy.ExportRequest
 	source    *prepare.StoredTarget // nil without a route
 	neededGap string                // of its run; see deploy.Outcome
@@ -126,7 +126,7 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 	if err != nil {
 		return nil, err
 	}
-	e := &Export{Member: m, FlagPrefix: s.FlagPrefix(m), Cancels: s.Asked.Cancel, selection: s, workspace: w}
+	e := &Export{Member: m, FlagPrefix: s.FlagPrefix(m), Cancels: s.Asked.Cancel, selection: s, opened: w}
 	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.Cloud.CloudFormation(), FlagPrefix: e.FlagPrefix}
 	last := record.CompleteBefore(runs, len(runs))
 	custody := record.CustodyOf(runs)
@@ -193,15 +193,15 @@ func (ho *Handover) recallSentTemplate(ctx context.Context, e *Export, runs []re
 	if i < 0 {
 		return
 	}
-	s, err := ho.planner.LoadStored(ctx, e.workspace, &runs[i])
+	s, err := ho.planner.LoadStored(ctx, e.opened, &runs[i])
 	if err != nil {
 		return
 	}
-	ho.planner.GiveSecrets(e.workspace, s, prepare.Secrets{})
-	if err := ho.planner.BindStored(ctx, e.workspace, s, runs[i].Basis); err != nil {
+	ho.planner.GiveSecrets(e.opened, s, prepare.Secrets{})
+	if err := ho.planner.BindStored(ctx, e.opened, s, runs[i].Basis); err != nil {
 		return
 	}
-	e.request.Service = cfn.Remembering{Service: e.request.Service, Originals: [][]byte{e.workspace.Graph.Portable().JSON}}
+	e.request.Service = cfn.Remembering{Service: e.request.Service, Originals: [][]byte{e.opened.Graph.Portable().JSON}}
 }
 
 // checkCanCancel refuses an export that was killed between its last commit and the end of its run.
@@ -220,7 +220,7 @@ func (ho *Handover) Export(ctx context.Context, e *Export, ctl prepare.Control, 
 		return runner.Result{}, err
 	}
 	if !e.Cancels {
-		if err := ho.runner.BackUp(ctx, e.workspace, record.VerbExport); err != nil {
+		if err := ho.runner.BackUp(ctx, e.opened, record.VerbExport); err != nil {
 			return runner.Result{}, err
 		}
 	}
@@ -233,5 +233,5 @@ func (ho *Handover) Export(ctx context.Context, e *Export, ctl prepare.Control, 
 		}
 		return deploy.Export(ctx, env, request)
 	}
-	return runner.Execute(ctx, ho.runner, e.workspace, ctl, run, e.request)
+	return runner.Execute(ctx, ho.runner, e.opened, ctl, run, e.request)
 }

@@ -111,7 +111,7 @@ func (ho *Handover) ProveExports(s *prepare.Selection, exports []*Export) comman
 func printableContext(typed []string, exports []*Export) []string {
 	return ledger.PrintableContext(typed, func(text string) bool {
 		return slices.ContainsFunc(exports, func(e *Export) bool {
-			return e.workspace != nil && e.workspace.Graph != nil && e.workspace.Graph.Conceals(text)
+			return e.opened != nil && e.opened.Graph != nil && e.opened.Graph.Conceals(text)
 		})
 	})
 }

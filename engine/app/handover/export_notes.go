@@ -15,7 +15,7 @@ import (
 // The notes of an export's review name what does not stop it, but would surprise the user afterwards.
 
 func (v *exportSurvey) addNotes(ctx context.Context) error {
-	if shown := v.workspace.Graph.ImpliedSecrets; len(shown) > 0 {
+	if shown := v.opened.Graph.ImpliedSecrets; len(shown) > 0 {
 		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(workspace.ShortList(shown)).String())
 	}
 	if kept := v.source.Run.Basis.Tags; len(kept) > 0 {
@@ -35,7 +35,7 @@ func (v *exportSurvey) noteUnreviewed() {
 	if v.exportedRun() != record.CompleteBefore(v.runs, len(v.runs)) {
 		v.Notes = append(v.Notes, words.LeaveOfIncomplete.With(v.request.Leave.Of).String())
 	}
-	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.workspace.Graph.Resource(r.ID) == nil })
+	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.opened.Graph.Resource(r.ID) == nil })
 	if len(lacking) > 0 {
 		ids := lists.Map(lacking, func(r record.Record) string { return r.ID })
 		v.Notes = append(v.Notes, words.LeaveUnreviewed.With(v.request.Leave.Of, workspace.ShortList(ids)).String())
@@ -44,7 +44,7 @@ func (v *exportSurvey) noteUnreviewed() {
 
 // noteTrialOrphans names what an ended trial has added, and no deploy has taken back. The user's template may still have it.
 func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
-	orphans, err := v.trialOrphans(ctx, v.workspace.ID)
+	orphans, err := v.trialOrphans(ctx, v.opened.ID)
 	var added []string
 	for _, o := range orphans {
 		if v.records.Current(o.ID) == nil {
@@ -68,7 +68,7 @@ func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	own := v.workspace.ID
+	own := v.opened.ID
 	pending, err := workspace.Read(ctx, v.Workspace, func(view record.View) ([]move.Pair, error) {
 		return lists.Filter(request.Pairs, func(entry move.Pair) bool {
 			if !isCalled(view, own, entry.New.Stack) {

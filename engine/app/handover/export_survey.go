@@ -46,7 +46,7 @@ type exportSurvey struct {
 }
 
 func (v *exportSurvey) make(ctx context.Context) (err error) {
-	w := v.workspace
+	w := v.opened
 	v.records, err = state.Read(ctx, w.Store, w.ID, v.Now())
 	if err != nil {
 		return err
@@ -109,9 +109,9 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 
 // findStack returns CloudFormation's stack of the same name, or nil, and whether this export has made it.
 func (v *exportSurvey) findStack(ctx context.Context) (s *cfn.Stack, isOurs bool, err error) {
-	s, err = v.request.Service.Describe(ctx, v.workspace.ID.Name)
+	s, err = v.request.Service.Describe(ctx, v.opened.ID.Name)
 	if err == nil && s != nil && v.Resumes {
-		isOurs, err = v.request.HasMade(ctx, v.workspace.Store, s)
+		isOurs, err = v.request.HasMade(ctx, v.opened.Store, s)
 	}
 	return s, isOurs, err
 }
@@ -130,9 +130,9 @@ func (v *exportSurvey) exportedRun() int {
 	return slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.Leave.Of })
 }
 
-// bind gives the workspace the graph of the deploy that is exported.
+// bind gives the stack the graph of the deploy that is exported.
 func (v *exportSurvey) bind(ctx context.Context) error {
-	w := v.workspace
+	w := v.opened
 	run := &v.runs[v.exportedRun()]
 	s, err := v.planner.LoadStored(ctx, w, run)
 	if lacking, ok := errors.AsType[prepare.NoSourceError](err); ok {
@@ -166,7 +166,7 @@ func (v *exportSurvey) takeSecrets() error {
 			return words.LeaveParameter.With(name)
 		}
 	}
-	v.planner.GiveSecrets(v.workspace, s, prepare.Secrets{Typed: given})
+	v.planner.GiveSecrets(v.opened, s, prepare.Secrets{Typed: given})
 	for _, name := range lists.SortedKeys(given) {
 		if deployed, isKnown := s.Params.Values[name]; isKnown && deployed != given[name] {
 			v.Tell(words.SecretNotTheOld.With(name, s.Run.ID))
@@ -195,7 +195,7 @@ func (v *exportSurvey) takeSecrets() error {
 
 // consent adds what the flags name to what the export's earlier runs were given.
 func (v *exportSurvey) consent(types leave.Types) (leave.Consent, error) {
-	g := v.workspace.Graph
+	g := v.opened.Graph
 	table := plan.TemplateNames(g)
 	add := func(ids []string, flag string, typed []string, way cfn.Way, noun string) ([]string, error) {
 		fits := func(id string) bool { return g.Resource(id) != nil && types[g.Resource(id).Type].Way == way }
@@ -222,7 +222,7 @@ func (v *exportSurvey) consent(types leave.Types) (leave.Consent, error) {
 
 // checkDeployed needs finished records and an empty plan. CloudFormation compares no values, so that plan is the only proof.
 func (v *exportSurvey) checkDeployed(ctx context.Context) error {
-	w := v.workspace
+	w := v.opened
 	if len(v.records.Bad) > 0 {
 		return fmt.Errorf("%w. See: %s", state.ErrBadRecords, v.Line("state", "check"))
 	}
@@ -279,7 +279,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 
 // halfRolledBack returns the run whose rollback is unfinished, or "".
 func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
-	status, _ := v.ledger.Status(ctx, v.workspace.ID) // The plan has read the store.
+	status, _ := v.ledger.Status(ctx, v.opened.ID) // The plan has read the store.
 	if status.Unfinished == nil {
 		return ""
 	}
@@ -292,7 +292,7 @@ const lateReadPause = 2 * time.Second
 // planWithoutLateReads plans the exported deploy again. A value from before a recent write plans no change and proves nothing, so this
 // waits until the read has caught up, or counts as drift.
 func (v *exportSurvey) planWithoutLateReads(ctx context.Context) (*plan.Plan, error) {
-	w := v.workspace
+	w := v.opened
 	o := v.source.Options(w)
 	o.Exporting = true
 	isLate := func(it *plan.Item) bool {
@@ -332,7 +332,7 @@ func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) er
 	if v.needsDeploy { // That deploy brings the exports up to date too.
 		return nil
 	}
-	impacts, err := planner.Impacts(ctx, v.workspace.Store, p)
+	impacts, err := planner.Impacts(ctx, v.opened.Store, p)
 	for _, i := range lists.Filter(impacts, planner.Impact.NeedsFollower) {
 		v.Block("", words.LeaveExportOutdated.With(i.Lookup.Name, i.By.Name))
 		v.needsDeploy = true
@@ -387,7 +387,7 @@ func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, 
 
 // carryGuardsOut copies termination protection, and names the guards that end.
 func (v *exportSurvey) carryGuardsOut() error {
-	given, err := v.ListedGuards(v.workspace.ID)
+	given, err := v.ListedGuards(v.opened.ID)
 	guards := record.StoredGuards(v.runs).And(given.Guards...)
 	v.request.Protect = guards.Protect()
 	if v.request.Protect {

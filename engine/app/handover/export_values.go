@@ -19,7 +19,7 @@ import (
 // checkOtherStacks looks at the values that the stack has from others, and gives to others.
 func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
 	going := lists.Map(v.selection.Members, func(m *prepare.Member) record.StackID { return m.ID })
-	earlier := going[:slices.Index(going, v.workspace.ID)]
+	earlier := going[:slices.Index(going, v.opened.ID)]
 	return errors.Join(v.checkProducers(ctx, earlier), v.checkConsumers(ctx, going))
 }
 
@@ -27,8 +27,8 @@ func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
 func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.StackID) error {
 	var staying []record.StackID
 	var fromCloudFormation []resource.Answered
-	for _, used := range lists.Filter(v.workspace.Graph.Answers, resource.Answered.IsFromStack) {
-		id := producerOf(used, v.workspace.ID)
+	for _, used := range lists.Filter(v.opened.Graph.Answers, resource.Answered.IsFromStack) {
+		id := producerOf(used, v.opened.ID)
 		if slices.Contains(staying, id) {
 			continue
 		}
@@ -71,7 +71,7 @@ func producerOf(used resource.Answered, reader record.StackID) record.StackID {
 // checkValuesInCloudFormation compares values of CloudFormation's stacks with its own answers. An empty plan does not prove them, because
 // it may take them from the store: CloudFormation does not see what a trial deploys, and keeps no value that has gone.
 func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values []resource.Answered) error {
-	w := v.workspace
+	w := v.opened
 	cloud, canAnswer := v.PlanEnv(w).Cloud.(resource.Answerer)
 	isThereAlready := v.hasStack || record.CustodyOf(v.runs).IsOnTrial()
 	if len(values) == 0 || !canAnswer || isThereAlready {
@@ -85,7 +85,7 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 		if given[used.Lookup].Value.Reveal() == used.Value.Reveal() {
 			continue
 		}
-		id := producerOf(used, v.workspace.ID)
+		id := producerOf(used, v.opened.ID)
 		obstacle := words.LeaveImportGone.With(used.Lookup)
 		if v.ledger.HalfImported(ctx, id) {
 			obstacle = words.LeaveTrialValue.With(used.Lookup, id.Name, v.ledger.FinishImportCommand(ctx, id))
@@ -98,7 +98,7 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 
 // checkConsumers refuses an imported export that would change, and names the consumers that stay in Reclaim.
 func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackID) error {
-	w := v.workspace
+	w := v.opened
 	uses, err := state.ReadUses(ctx, w.Store, w.ID)
 	if !v.Resumes { // The last step of an export that has begun compares the values.
 		for _, o := range record.LastOutputs(v.runs) {

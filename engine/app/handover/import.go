@@ -58,14 +58,14 @@ type Import struct {
 	// FlagPrefix stands before its resources and parameters in flags.
 	FlagPrefix string `json:"-"`
 
-	member    *prepare.Member
-	flags     ImportFlags     // its share
-	target    *prepare.Target // set by bindImport
-	workspace *workspace.Stack
-	service   cfn.Service
-	stacks    []*cfn.Stack        // parents first; none if an earlier import has deleted them
-	answers   []resource.Answered // what CloudFormation's template looks up; set by the review
-	survey    *planner.Import     // nil if the resources are recorded already
+	member  *prepare.Member
+	flags   ImportFlags     // its share
+	target  *prepare.Target // set by bindImport
+	opened  *workspace.Stack
+	service cfn.Service
+	stacks  []*cfn.Stack        // parents first; none if an earlier import has deleted them
+	answers []resource.Answered // what CloudFormation's template looks up; set by the review
+	survey  *planner.Import     // nil if the resources are recorded already
 
 	consent      []string // the values of --allow-unguarded that deleting CloudFormation's stack needs
 	consentLoses string   // what that consent gives up
@@ -86,7 +86,7 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 	if err != nil {
 		return err
 	}
-	im.workspace = w
+	im.opened = w
 	im.Stack = w.ID
 	unmangling := inspect.Unmangling{Service: w.Cloud.CloudFormation(), Cloud: w.Cloud, Scope: w.ID.Scope, Schemas: ho.Types.Lookup}
 	im.service = cfn.Remembering{Service: unmangling, Originals: ho.originalsOf(ctx, im, out)}
@@ -163,7 +163,7 @@ func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 	if err != nil {
 		return err
 	}
-	if err := im.survey.Make(ctx, ho.PlanEnv(im.workspace), im.Stack); err != nil {
+	if err := im.survey.Make(ctx, ho.PlanEnv(im.opened), im.Stack); err != nil {
 		return im.askForAttributes(err)
 	}
 	p := im.survey.Plan
@@ -188,17 +188,17 @@ func (ho *Handover) surveyWayBack(ctx context.Context, im *Import) {
 	g := im.survey.Graph
 	route := leave.Survey(g, im.survey.Records, leave.ReadTypes(ctx, im.service, g), leave.Consent{})
 	route.CheckParameters(im.target.Params.Values)
-	if err := ho.checkSSMParameters(ctx, im.workspace, im.target, route); err != nil {
+	if err := ho.checkSSMParameters(ctx, im.opened, im.target, route); err != nil {
 		route.Block("", words.LeaveUnchecked.With(err)) // It would stop an export, but must not stop the import.
 	}
-	route.Identify(ctx, ho.PlanEnv(im.workspace), im.survey.Records)
+	route.Identify(ctx, ho.PlanEnv(im.opened), im.survey.Records)
 	im.WayBack = route.Obstacles
 }
 
 // bindImport binds the saved template with the stack's own parameters and IDs.
 func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 	stacks := im.stacks
-	w := im.workspace
+	w := im.opened
 	t := &prepare.Target{File: im.Files[0], Name: im.Stack.Name, Basis: &record.Basis{StackID: stacks[0].ID}, KeptTags: stacks[0].Tags}
 	im.target = t
 	defer func() { err = t.Relabel(err) }()

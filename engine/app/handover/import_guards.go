@@ -23,7 +23,7 @@ func (ho *Handover) carryGuards(ctx context.Context, im *Import) error {
 	}
 	stacks := im.stacks
 	im.Guards = underPresentIDs(cfn.Guards(stacks), recorded.Records)
-	im.workspace.Guards = record.GivenGuards{Guards: im.Guards}
+	im.opened.Guards = record.GivenGuards{Guards: im.Guards}
 	runs, _ := ho.Runs(ctx, im.Stack) // alreadyImported has read them
 	stored := record.StoredGuards(runs)
 	onlyLastStepIsLeft := im.survey == nil // It cannot begin until the protection is off.

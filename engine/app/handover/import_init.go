@@ -27,7 +27,7 @@ func (ho *Handover) checkInit(im *Import, stacks []*cfn.Stack, allowed []string)
 	if needsNoConsent { // A mistake in reclaim.yaml must not stop such an import.
 		return nil
 	}
-	c, err := ho.runner.ConsentTo(p, command.Invocation{Allow: command.Allow{Yes: true, Unguarded: allowed}})
+	given, err := ho.runner.Grants(p, command.Invocation{Allow: command.Allow{Yes: true, Unguarded: allowed}})
 	if err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (ho *Handover) checkInit(im *Import, stacks []*cfn.Stack, allowed []string)
 		im.consent = []string{strings.Join(lists.Map(users, func(it *plan.Item) string { return im.qualify(typed(it)) }), ",")}
 		im.consentLoses = prepare.LostGuards(p)
 	}
-	if lacking := c.Given.Lacking(p, plan.GrantUnguarded); len(lacking) > 0 {
+	if lacking := given.Lacking(p, plan.GrantUnguarded); len(lacking) > 0 {
 		flags := command.Shell(command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
 		im.strand(words.ImportStrandsInit.With(strings.Join(lists.Map(lacking, typed), ", "), flags))
 	}

@@ -40,7 +40,7 @@ func splitDoubts(runs []record.Execution, stacks []*cfn.Stack) (corrected, open 
 // takesCorrection reports whether to record the resources again, so that a rollback or an export has the corrected template.
 func takesCorrection(ctx context.Context, im *Import, runs []record.Execution, stacks []*cfn.Stack) bool {
 	corrected, _ := splitDoubts(runs, stacks)
-	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && planner.CanImport(ctx, im.workspace.Store, im.Stack, stacks[0].ID) == nil
+	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && planner.CanImport(ctx, im.opened.Store, im.Stack, stacks[0].ID) == nil
 }
 
 // hasPassedCheck reports whether the last step has set Retain. CloudFormation's template then lacks the user's deletion policies.

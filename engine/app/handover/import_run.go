@@ -48,7 +48,7 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 		if len(set.Stacks) > 1 {
 			label = im.Path
 		}
-		r, err := runner.Execute(ctx, ho.runner, im.workspace, controlOf(label), recordStack, im)
+		r, err := runner.Execute(ctx, ho.runner, im.opened, controlOf(label), recordStack, im)
 		if !results.add(im, r, err) {
 			return results, err
 		}
@@ -57,7 +57,7 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 		return results, nil
 	}
 	for _, im := range slices.Backward(set.Open()) {
-		r, err := runner.Execute(ctx, ho.runner, im.workspace, controlOf(""), letGo, im) // Its only item is the stack.
+		r, err := runner.Execute(ctx, ho.runner, im.opened, controlOf(""), letGo, im) // Its only item is the stack.
 		if !results.add(im, r, err) {
 			return results, err
 		}
@@ -121,7 +121,7 @@ func (ho *Handover) linkToOwnTemplate(ctx context.Context, im *Import) {
 		p.Template.Path = s.Template
 		p.Basis.CDK = record.CDK{Stack: s.Name, Rerun: hasApp && len(s.Assembly.Context) == 0}
 	}
-	source := ho.selector.SourceOf(ctx, im.workspace, p.Template.Path)
+	source := ho.selector.SourceOf(ctx, im.opened, p.Template.Path)
 	p.Basis.Template = source.BesideStore
 	if p.Template.Path != saved {
 		p.Basis.Repository = source.Repository()

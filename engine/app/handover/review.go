@@ -34,7 +34,7 @@ type Review struct {
 	Steps     []ReviewStep
 	Compared  bool // the resources are read, and not only the templates
 
-	app *Handover
+	handover *Handover
 }
 
 // A ReviewStep has a stack's forecast, or why there is none.
@@ -60,7 +60,7 @@ func (ho *Handover) Review(ctx context.Context, r ReviewRequest) (*Review, error
 			return nil, err
 		}
 	}
-	v := &Review{Selection: sel, Steps: make([]ReviewStep, len(sel.Members)), app: ho}
+	v := &Review{Selection: sel, Steps: make([]ReviewStep, len(sel.Members)), handover: ho}
 	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
 		step := &v.Steps[i]
 		step.Path = sel.Members[i].Path
@@ -171,7 +171,7 @@ func (ho *Handover) reviewedTarget(ctx context.Context, m *prepare.Member) (*pre
 
 // Compare reads the resources, and returns the forecasts that have what those show. It leaves the plans of v as they are.
 func (v *Review) Compare(ctx context.Context) (*Review, error) {
-	compared := &Review{Selection: v.Selection, Steps: slices.Clone(v.Steps), Compared: true, app: v.app}
+	compared := &Review{Selection: v.Selection, Steps: slices.Clone(v.Steps), Compared: true, handover: v.handover}
 	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
 		if step := &compared.Steps[i]; step.Err == nil {
 			step.Err = step.stack.Compare(ctx)
@@ -179,8 +179,8 @@ func (v *Review) Compare(ctx context.Context) (*Review, error) {
 	})
 	compared.forecast(ctx)
 	for _, forecast := range compared.Forecasts() {
-		v.app.adviser.TellOfExport(ctx, forecast.Plan.Stack, forecast.Plan.Note)
-		v.app.noteTrialUpdates(ctx, forecast.Plan)
+		v.handover.adviser.TellOfExport(ctx, forecast.Plan.Stack, forecast.Plan.Note)
+		v.handover.noteTrialUpdates(ctx, forecast.Plan)
 	}
 	return compared, ctx.Err()
 }

@@ -29,6 +29,7 @@ type AppStack struct {
 	isInside   func(template string) bool // a template at this path would be of the app
 }
 
+// StackOfAssembly describes a stack of a CDK app.
 func StackOfAssembly(s *assembly.Stack) AppStack {
 	all := s.Assembly
 	return AppStack{

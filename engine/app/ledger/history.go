@@ -47,8 +47,8 @@ func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error
 	return j, cmp.Or(stepErr, err)
 }
 
-// RemovedIDs returns the logical IDs that a stack once had and no longer has. It is empty if the store cannot be read.
-func (lg *Ledger) RemovedIDs(ctx context.Context, id record.StackID) map[string]bool {
+// removedIDs returns the logical IDs that a stack once had and no longer has. It is empty if the store cannot be read.
+func (lg *Ledger) removedIDs(ctx context.Context, id record.StackID) map[string]bool {
 	removed, _ := workspace.Read(ctx, lg.Workspace, func(v record.View) (map[string]bool, error) {
 		ids := map[string]bool{}
 		rolledBack := map[string]bool{} // an older version of these may stay
@@ -144,6 +144,7 @@ func (lg *Ledger) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error)
 	return workspace.Read(ctx, lg.Workspace, p.OutputsDiffer)
 }
 
+// ChangesOnlyOutputs reports whether a plan changes no resource, but an output or an export.
 func ChangesOnlyOutputs(p *plan.Plan, runs []record.Execution) bool {
 	return len(p.Selected) == 0 && p.OnlyOutputsChange(runs) // a deploy with --only cannot resolve every output
 }

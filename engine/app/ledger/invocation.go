@@ -17,6 +17,8 @@ import (
 	"reclaim/engine/words"
 )
 
+// This file has the only ways from a stored plan or run to the invocation that asks for it again. None has a secret (S32).
+
 // Repeated returns the typed flags that hold for any source.
 func (lg *Ledger) Repeated(verb string) command.Invocation {
 	inv := command.Invocation{Verb: verb, Run: lg.Asked.Run}
@@ -151,6 +153,7 @@ func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 	return withItsApp(p)
 }
 
+// TakeOverValues returns the values of --take-over, given the objects by logical ID.
 func TakeOverValues(takeOver map[string]string) (values []string) {
 	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
 		values = append(values, strings.TrimSuffix(id+"="+takeOver[id], "="))

@@ -23,7 +23,7 @@ func (lg *Ledger) Names(ctx context.Context, id record.StackID) *names.Table {
 // RemovedNames returns the names of what a stack once had and no longer has.
 func (lg *Ledger) RemovedNames(ctx context.Context, id record.StackID) *names.Table {
 	return names.New(func(yield func(id, construct string) bool) {
-		for removed, is := range lg.RemovedIDs(ctx, id) {
+		for removed, is := range lg.removedIDs(ctx, id) {
 			if is && !yield(removed, "") {
 				return
 			}

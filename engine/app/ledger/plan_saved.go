@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
+// FingerprintPrefix matches what a user may type to name a saved plan.
 var FingerprintPrefix = lazy.Regexp(`^[0-9a-f]{4,}$`)
 
 // LoadPlan reads a plan from a file, or from the store by the start of its fingerprint.
@@ -62,6 +63,7 @@ type StalePlanError struct {
 
 func (e StalePlanError) Unwrap() error { return e.Fact }
 
+// CheckTemplateUnchanged refuses a saved plan whose template file is gone or was edited.
 func (lg *Ledger) CheckTemplateUnchanged(p *plan.Plan) error {
 	b, err := os.ReadFile(p.Template.Path)
 	if err != nil {

@@ -73,6 +73,7 @@ func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]Rec
 }
 
 // RunOf returns the newest run of a plan, or nil if it was never applied.
+// RunOf returns the first run of a plan, or nil.
 func (lg *Ledger) RunOf(ctx context.Context, p *plan.Plan) (*record.Execution, error) {
 	h, err := lg.History(ctx, p.Stack)
 	return RunOf(h.Runs, p), err

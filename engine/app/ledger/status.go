@@ -55,16 +55,17 @@ type Status struct {
 	Resume   *command.Suggestion // resumes an unfinished destroy, rollback, import or export, or is nil
 	command.Advice
 
-	Suggestions    command.Suggestions // what Advice is written from
+	Suggestions command.Suggestions // what Advice is written from
+	PresentPlan *command.Invocation // plans the template in reclaim.yaml, if Replan plans a stored one
+	Retry       *command.Invocation // set if its last deploy, or a later one of its app, did not get through
+	Fingerprint string              // of the last plan of Template, or ""
+
 	givenUp        bool                // it was destroyed and not planned again, though it may have left notes
 	mayHaveOrphans bool                // it has a note that does more than watch for a late create of what was deleted
-	PresentPlan    *command.Invocation // plans the template in reclaim.yaml, if Replan plans a stored one
 	finish         *command.Suggestion // finishes the import of a stack on trial
 	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
 	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
 	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
-	Fingerprint    string              // of the last plan of Template, or ""
-	Retry          *command.Invocation // set if its last deploy, or a later one of its app, did not get through
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
 

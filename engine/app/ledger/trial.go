@@ -35,6 +35,7 @@ func (lg *Ledger) LettingGo(ctx context.Context, id record.StackID) bool {
 	return begun
 }
 
+// FinishImportCommand ends a stack's trial by finishing its import, together with those of its importers.
 func (lg *Ledger) FinishImportCommand(ctx context.Context, id record.StackID) string {
 	return decide.ImportCommand(lg.Flags(), id, lg.TrialImporters(ctx, id)...)
 }

@@ -165,6 +165,7 @@ func (sl *Selector) OfflineBinding(t *Target) template.Binding {
 	return sl.Binding(t, scope)
 }
 
+// Binding is what a target's template is bound with in a scope.
 func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 	in := template.Binding{
 		Stack:      t.Name,
@@ -182,7 +183,7 @@ func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 		in.Assets = t.CDK.Assets
 		in.MayBeEmpty = true
 	} else {
-		in.Reading = sl.NoteReading
+		in.Reading = sl.noteReading
 	}
 	return in
 }

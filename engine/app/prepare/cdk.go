@@ -89,7 +89,7 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 	if err := cmp.Or(err, sl.readsApp(dir, settings, in.Parameters)); err != nil {
 		return nil, err
 	}
-	output := &noteWriter{app: sl}
+	output := &noteWriter{selector: sl}
 	defer fmt.Fprintln(output) // ends an unfinished line
 	cdk := assembly.App{Dir: fileutil.Absolute(dir), Settings: settings, Context: in.Context, Profile: sl.Profile, Output: output}
 	if use.Offline {
@@ -130,15 +130,15 @@ func (sl *Selector) readAssembly(ctx context.Context, dir string, in command.Inp
 
 // noteWriter passes on what a CDK app prints, line by line.
 type noteWriter struct {
-	app  *Selector
-	rest string
+	selector *Selector
+	rest     string
 }
 
 func (w *noteWriter) Write(b []byte) (int, error) {
 	lines := strings.Split(w.rest+string(b), "\n")
 	for _, line := range lines[:len(lines)-1] {
 		if strings.TrimSpace(line) != "" {
-			w.app.PassOn(line)
+			w.selector.PassOn(line)
 		}
 	}
 	w.rest = lines[len(lines)-1]
@@ -263,6 +263,7 @@ func (t *Target) cdkAnnotations() []words.Fact {
 	return t.CDK.Annotations
 }
 
+// CDKBasis is what a run stores of the target's CDK app. It is zero for a plain template.
 func (t *Target) CDKBasis() record.CDK {
 	if t.CDK == nil {
 		return record.CDK{}

@@ -36,6 +36,7 @@ func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, s *asse
 	return words.Facts{words.PipelineToo.With(DeployedByPipeline(s))}, nil
 }
 
+// DeployedByPipeline says which pipeline deploys a stack.
 func DeployedByPipeline(s *assembly.Stack) words.Fact {
 	if s.Pipeline().Template == s.Template {
 		return words.PipelineUpdatesItself.With(s.Name)

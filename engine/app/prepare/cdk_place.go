@@ -39,7 +39,7 @@ func reaches(d *workspace.Destination, places []place, test func(place, *workspa
 
 // A crossroads chooses between the route of an app's settings and that of the shell.
 type crossroads struct {
-	app      *Selector
+	selector *Selector
 	settings *assembly.Settings
 	file     project.File
 	// only is the stack whose plan is made again or deployed. It alone says where the app belongs, unless it is zero.
@@ -62,15 +62,15 @@ func (sl *Selector) newCrossroads(s *assembly.Settings, only record.StackID) (*c
 	if err := s.CheckConnection(sl.Getenv, accountIsNamed); err != nil {
 		return nil, workspace.BlockedBy(err)
 	}
-	return &crossroads{app: sl, settings: s, file: file, only: only}, nil
+	return &crossroads{selector: sl, settings: s, file: file, only: only}, nil
 }
 
 // offered is the part of the settings that no flag overrides.
 func (c *crossroads) offered() (r workspace.Route) {
-	if c.app.Profile == "" {
+	if c.selector.Profile == "" {
 		r.Profile = c.settings.Profile
 	}
-	if c.app.Region == "" {
+	if c.selector.Region == "" {
 		r.Region = c.settings.Region
 	}
 	return r
@@ -91,7 +91,7 @@ func (c *crossroads) source() string {
 // places returns where the app belongs, by the stacks that were deployed from its folder or have one of the names.
 // --scope narrows those down, and stands for them if it names none.
 func (c *crossroads) places(ctx context.Context, names []string) (known []place) {
-	sl := c.app
+	sl := c.selector
 	add := func(stack, scope string) {
 		listed := c.file.Entry(stack)
 		account, region, inAWS := strings.Cut(scope, "/")
@@ -129,7 +129,7 @@ func (c *crossroads) places(ctx context.Context, names []string) (known []place)
 // choose returns the route that leads to the known places. If it is not sure, the regions of the app's stacks must confirm it.
 func (c *crossroads) choose(ctx context.Context, known []place) (d *workspace.Destination, isSure bool) {
 	if c.bySettings == nil {
-		c.bySettings = c.app.DestinationOf(ctx, c.offered(), "")
+		c.bySettings = c.selector.DestinationOf(ctx, c.offered(), "")
 	}
 	settings := c.bySettings
 	isElsewhere := func(p place) bool { return !p.isAt(settings) }
@@ -137,7 +137,7 @@ func (c *crossroads) choose(ctx context.Context, known []place) (d *workspace.De
 		return settings, true
 	}
 	if c.byShell == nil {
-		c.byShell = c.app.DestinationOf(ctx, workspace.Route{}, "")
+		c.byShell = c.selector.DestinationOf(ctx, workspace.Route{}, "")
 	}
 	shell := c.byShell
 	settingsArrive := reaches(settings, known, place.isAt)
@@ -164,7 +164,7 @@ func (c *crossroads) confirms(d *workspace.Destination, known []place, all *asse
 	for _, p := range known {
 		isMeant := func(s *assembly.Stack) bool { return p.stack == "" || p.stack == s.Name }
 		arrives := func(s *assembly.Stack) bool {
-			region := cmp.Or(c.app.Region, c.file.Entry(s.Name).Region, s.Region, d.Scope.Region)
+			region := cmp.Or(c.selector.Region, c.file.Entry(s.Name).Region, s.Region, d.Scope.Region)
 			return isMeant(s) && p.inAccountOf(d) && p.region == region
 		}
 		switch {
@@ -188,7 +188,7 @@ func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination
 	}
 	guess, _ := c.choose(ctx, known)
 	if guess.Err != nil && isOffered && len(known) == 0 { // An imported stack is known only by its name.
-		guess = c.app.DestinationOf(ctx, workspace.Route{}, "")
+		guess = c.selector.DestinationOf(ctx, workspace.Route{}, "")
 	}
 	if guess.Err != nil {
 		return nil, c.failure(c.bySettings)
@@ -223,7 +223,7 @@ func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination
 		chosen.Notes = words.Facts{words.SettingsPassedOver.With(c.source(), c.offered(), d)}
 	}
 	for _, s := range all.Stacks {
-		c.app.SetRoute(s.Name, chosen)
+		c.selector.SetRoute(s.Name, chosen)
 	}
 	return all, nil
 }

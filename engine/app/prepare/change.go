@@ -22,7 +22,7 @@ func (c *Change) TakeOvers(grants plan.Grants) map[string]string {
 	return approved
 }
 
-// Bind gives a workspace to a change that has only a saved plan.
+// Bind opens the stack of a change that has only a saved plan.
 func (pl *Planner) Bind(ctx context.Context, c *Change) (*Change, error) {
 	switch {
 	case c.Stack != nil:
@@ -77,7 +77,7 @@ type Change struct {
 	Plan        *plan.Plan
 	OnlyOutputs bool // no resource changes, but an output or export does
 
-	Stack    *workspace.Stack
+	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
 	Target   *Target           // nil without a template
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string
@@ -92,7 +92,7 @@ type Change struct {
 	OrphanArgs    []string           // repeat the removal of one orphan
 	Renamings     []Renaming         // of the stack itself
 	ImporterStays error              // its refusal, if an importer would not follow
-	OnlySaved     bool               // see target.deploysOnlySaved
+	OnlySaved     bool               // it may be deployed only from a saved plan
 	wasDeployed   bool               // see WasDeployed
 	LacksBucket   bool               // for its assets
 	// PlanWith plans a variation of the same, and saves nothing. It is nil for a saved plan.

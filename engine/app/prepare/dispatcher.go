@@ -28,8 +28,10 @@ type pause struct {
 	resume chan string // gets the name of a user that has failed or could not start, or ""
 }
 
+// StepState is how far a Dispatcher has got with a step.
 type StepState int
 
+// The states of a step.
 const (
 	StepWaits StepState = iota
 	stepRuns
@@ -158,6 +160,7 @@ func (pl *Planner) Overlap(steps []*Step) bool {
 	return false
 }
 
+// StepsIn returns the steps that are in any of the states, in their order.
 func (d *Dispatcher) StepsIn(states ...StepState) []*Step {
 	return lists.Filter(d.steps, func(s *Step) bool { return slices.Contains(states, d.states[s]) })
 }

@@ -29,7 +29,7 @@ func StackOfApp(t *Target, file project.File) (ledger.AppStack, bool) {
 // A Renaming is a stack that seems to have another name now.
 type Renaming struct {
 	from, to string
-	IsUsed   bool // see AppStack.uses
+	IsUsed   bool // see ledger.AppStack.Uses
 	hasData  bool
 	ids      []string // of the former stack's records
 	// Parameters are those that the former stack was deployed with, apart from defaults and secrets.

@@ -17,6 +17,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
+// This file has the only ways from a target, a change or a rollout to the invocation that asks for it again. None has a secret (S32).
+
 // InvocationOfTarget repeats a request for one template, in the same folder.
 func (sl *Selector) InvocationOfTarget(t *Target, w *workspace.Stack, takeOver map[string]string) command.Invocation {
 	inv := sl.ledger.Repeated(command.Deploy)

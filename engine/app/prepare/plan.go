@@ -104,7 +104,7 @@ func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only 
 	})
 }
 
-// planTemplate plans a bound template. It completes o with all that the target and the workspace know.
+// planTemplate plans a bound template. It completes o with all that the target and the stack know.
 func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Target, moves []string, o planner.Options) (*Change, error) {
 	request, err := pl.MoveRequest(moves)
 	if err != nil {
@@ -222,7 +222,7 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 	return err
 }
 
-// stackAfter returns a change's workspace with the imports that some other plans would leave.
+// stackAfter returns a change's stack with the imports that some other plans would leave.
 func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earlier) (_ *workspace.Stack, err error) {
 	if len(earlier) == 0 || !slices.ContainsFunc(c.Plan.Basis.Answers, resource.Answered.IsFromStack) {
 		return c.Stack, nil

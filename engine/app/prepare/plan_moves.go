@@ -46,7 +46,7 @@ func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Targ
 	if err != nil || !inApp {
 		return planner.Neighbours{}, err
 	}
-	n := &neighbourhood{app: pl, workspace: w}
+	n := &neighbourhood{planner: pl, opened: w}
 	if own.CDK != nil {
 		n.addAssembly(ctx, own.CDK)
 	} else {
@@ -74,15 +74,15 @@ func listedTargets(file project.File) []*Target {
 	})
 }
 
-// neighbourhood collects the neighbours of the workspace's stack.
+// neighbourhood collects the neighbours of one stack.
 type neighbourhood struct {
 	planner.Neighbours
-	app       *Planner
-	workspace *workspace.Stack
+	planner *Planner
+	opened  *workspace.Stack
 }
 
 func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
-	scope := n.workspace.ID.Scope
+	scope := n.opened.ID.Scope
 	for _, t := range assemblyTargets(own.Assembly) {
 		n.add(ctx, t, move.Stack{Path: t.CDK.Path, Stage: path.Dir(t.CDK.Path)}, t.CDK.CheckScope(scope) == nil)
 	}
@@ -93,11 +93,11 @@ func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
 // A stack of another app is added as one that cannot be read.
 func (n *neighbourhood) addFormer(ctx context.Context, own ledger.AppStack, names []string) {
 	for _, name := range names {
-		s := move.Stack{ID: record.StackID{Name: name, Scope: n.workspace.ID.Scope}, Stage: n.Own.Stage}
+		s := move.Stack{ID: record.StackID{Name: name, Scope: n.opened.ID.Scope}, Stage: n.Own.Stage}
 		if own.IsListed(name) {
 			continue
 		}
-		runs, _ := n.app.Runs(ctx, s.ID) // the plan reports an unreadable store
+		runs, _ := n.planner.Runs(ctx, s.ID) // the plan reports an unreadable store
 		if own.HasLeft(ctx, record.LastDeploy(runs)) {
 			s.Left = true
 			s.Graph = &template.Graph{}
@@ -114,13 +114,13 @@ func (n *neighbourhood) addListed(ctx context.Context, file project.File, own st
 		if t.Name != own && t.File == file.Stacks[own].Template { // another environment
 			stage = t.Name
 		}
-		n.add(ctx, t, move.Stack{Stage: stage}, file.Stacks[t.Name].CheckScope(n.workspace.ID.Scope) == nil)
+		n.add(ctx, t, move.Stack{Stage: stage}, file.Stacks[t.Name].CheckScope(n.opened.ID.Scope) == nil)
 	}
 }
 
 func (n *neighbourhood) add(ctx context.Context, t *Target, s move.Stack, inScope bool) {
-	s.ID = record.StackID{Name: t.Name, Scope: n.workspace.ID.Scope}
-	if inScope && s.ID == n.workspace.ID {
+	s.ID = record.StackID{Name: t.Name, Scope: n.opened.ID.Scope}
+	if inScope && s.ID == n.opened.ID {
 		n.Own = s
 		return
 	}
@@ -128,7 +128,7 @@ func (n *neighbourhood) add(ctx context.Context, t *Target, s move.Stack, inScop
 		n.Elsewhere = append(n.Elsewhere, t.Name, cmp.Or(s.Path, t.Name))
 		return
 	}
-	s.Graph = n.app.bindNeighbour(ctx, n.workspace, t)
+	s.Graph = n.planner.bindNeighbour(ctx, n.opened, t)
 	n.Stacks = append(n.Stacks, s)
 }
 

@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// SourceOf says where a workspace's template is kept.
+// SourceOf says where a stack's template is kept.
 func (sl *Selector) SourceOf(ctx context.Context, w *workspace.Stack, template string) planner.Source {
 	checkout := project.CheckoutOf(ctx, template)
 	isLocal := sl.TeamStore() == nil

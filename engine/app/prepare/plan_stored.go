@@ -26,7 +26,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// A StoredTarget target has its template and parameters from an earlier run, instead of files and flags.
+// A StoredTarget has its template and parameters from an earlier run, instead of files and flags.
 type StoredTarget struct {
 	Target
 	Run      *record.Execution
@@ -97,11 +97,12 @@ func (pl *Planner) useParameters(ctx context.Context, w *workspace.Stack, s *Sto
 	return err
 }
 
+// Withholds reports whether a parameter is a secret, of which the run has stored only a hash.
 func (s *StoredTarget) Withholds(name string) bool { return s.Withheld[name].IsSet() }
 
 // GiveSecrets fills in the withheld parameters whose values are known. Only the value of that time counts, whatever its origin.
 func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secrets) {
-	listed, _ := pl.Listed(s.Name) // the workspace has read the file
+	listed, _ := pl.Listed(s.Name) // opening the stack has read the file
 	for _, p := range s.Template.Parameters() {
 		if !s.Withholds(p.Name) {
 			continue
@@ -119,7 +120,7 @@ func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secret
 	}
 }
 
-// BindStored gives the workspace its graph. basis has the answers to its lookups, so that no latest image or zone moves.
+// BindStored gives a stack its graph. basis has the answers to its lookups, so that no latest image or zone moves.
 func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) (err error) {
 	in := pl.selector.Binding(&s.Target, w.ID.Scope)
 	in.Source = s.Source
@@ -320,6 +321,7 @@ func (pl *Planner) replanAsOf(ctx context.Context, c *Change, more command.Once)
 	return pl.MakeAsOf(ctx, r)
 }
 
+// IsOnDisk reports whether the template's file still exists, whatever it has in it now.
 func (s *StoredTarget) IsOnDisk() bool {
 	_, err := os.Stat(s.File)
 	return err == nil

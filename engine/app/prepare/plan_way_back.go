@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
+// MovesBetweenStacks reports whether a plan moves a resource to or from another stack.
 func MovesBetweenStacks(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
 }
@@ -25,6 +26,7 @@ func (pl *Planner) GoesBackWhole(ctx context.Context, run string, deployed []*St
 	return r.GetsBack()
 }
 
+// GetsBack reports whether a planned rollback would run, with no change of its first stack blocked.
 func (r *Rollout) GetsBack() bool {
 	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(IsBlockedChange)
 }

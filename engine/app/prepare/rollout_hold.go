@@ -43,4 +43,5 @@ func (c *Change) MayBePassed(part *plan.Plan) bool {
 	return part.Verb == plan.VerbDeploy && !doesMore
 }
 
+// IsBlockedChange reports whether an item is blocked and is no removal.
 func IsBlockedChange(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }

@@ -69,6 +69,7 @@ func (pl *Planner) tieToImporters(ctx context.Context, steps []*Step) {
 	}
 }
 
+// PlannedStack is for a step that has a plan.
 func (s *Step) PlannedStack() record.StackID { return s.Change.Plan.Stack }
 
 // predecessors returns the steps that it comes after, however indirectly.

@@ -96,11 +96,13 @@ func (r *Rollout) Followers() (paths []string) {
 	return paths
 }
 
+// LacksImporter reports whether the step is refused because a stack that imports from it would not follow.
 func (s *Step) LacksImporter() bool { return s.Change != nil && s.Change.ImporterStays != nil }
 
 // Refusal says which importer would stay as it is, and so keeps the change from running. It is nil if none would.
 func (c *Change) Refusal() error { return c.ImporterStays }
 
+// EndsImportedExport reports whether the change takes away an export that another stack imports.
 func (c *Change) EndsImportedExport() bool { return slices.ContainsFunc(c.Impacts, c.endsImport) }
 
 func (c *Change) endsImport(i planner.Impact) bool {
@@ -123,6 +125,7 @@ func (c *Change) HasBlockedImporter() bool {
 	})
 }
 
+// CheckImportersOf refuses a step whose importers would not follow it. runs says whether an importer's item would run.
 func (r *Rollout) CheckImportersOf(exporter *Step, runs func(*Step, *plan.Item) bool) error {
 	for _, i := range exporter.Change.Impacts {
 		importer := r.StepOf(i.Use)
@@ -215,6 +218,7 @@ func blameOrder(it *plan.Item) int {
 	return 0
 }
 
+// IsChange reports whether an item has something to do, even if that is blocked.
 func IsChange(it *plan.Item) bool { return it.Action != action.Noop }
 
 // Brings reports whether only the run of one of the plans would put an answer into the store.

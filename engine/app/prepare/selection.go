@@ -90,7 +90,7 @@ type Member struct {
 	Template func() *template.Template // nil if it is Saved, and returns nil for a broken file
 	names    *names.Table              // of that template; made on first use
 
-	ExportSecrets *[]string // see secretsOfExport; nil until an earlier stack of the export has asked
+	ExportSecrets *[]string // the secret parameters that its export needs; nil until an earlier stack of the export has asked
 }
 
 func newMember(path, name, file string, r Request) *Member {

@@ -188,14 +188,15 @@ func (sl *Selector) templateNames(m *Member) *names.Table {
 	return plan.TemplateNames(g)
 }
 
-// An approvingFlag has values of the form [STACK:]NAME[=VALUE].
-type approvingFlag struct {
+// An ApprovingFlag has values of the form [STACK:]NAME[=VALUE].
+type ApprovingFlag struct {
 	Grant  plan.Grant
 	Values *[]string
 }
 
-func ApprovingFlags(inv *command.Invocation) []approvingFlag {
-	return []approvingFlag{
+// ApprovingFlags returns the flags of an invocation that approve something by name.
+func ApprovingFlags(inv *command.Invocation) []ApprovingFlag {
+	return []ApprovingFlag{
 		{plan.GrantDelete, &inv.Deletes},
 		{plan.GrantReplace, &inv.Replaces},
 		{plan.GrantDataLoss, &inv.Losses},

@@ -23,8 +23,8 @@ import (
 // ErrNoSources refuses to watch what no edit can change.
 var ErrNoSources = workspace.Sentinel(words.WatchNeedsSources)
 
-// NoteReading names a file or folder that a plan is about to read.
-func (sl *Selector) NoteReading(path string) {
+// noteReading names a file or folder that a plan is about to read.
+func (sl *Selector) noteReading(path string) {
 	if sl.Reading != nil && path != "" {
 		sl.Reading(filewatch.Source{Path: fileutil.Absolute(path)})
 	}
@@ -40,12 +40,12 @@ func (sl *Selector) readsTemplate(t *Target) {
 	if err != nil && listed.Template != fileutil.Absolute(t.File) { // a mistyped argument is not worth waiting for
 		return
 	}
-	sl.NoteReading(t.File)
-	sl.NoteReading(samconfig.Beside(fileutil.Absolute(t.File)))
+	sl.noteReading(t.File)
+	sl.noteReading(samconfig.Beside(fileutil.Absolute(t.File)))
 	sl.readsSettings(t.Params.Given)
 	if t.sam != nil {
 		for _, path := range t.sam.Files {
-			sl.NoteReading(path)
+			sl.noteReading(path)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func (sl *Selector) readsContents(g *template.Graph) {
 	for _, r := range g.Resources {
 		for _, param := range r.Schema.Params {
 			if param.LocalPath && param.WriteOnly { // any other local path is where the resource is written
-				sl.NoteReading(r.Sketch(nil).Text(param.Name))
+				sl.noteReading(r.Sketch(nil).Text(param.Name))
 			}
 		}
 	}
@@ -77,11 +77,11 @@ func (sl *Selector) readsApp(dir string, settings *assembly.Settings, parameters
 
 func (sl *Selector) readsSettings(parameters []string) {
 	file, _ := sl.Project() // planning reports its problems
-	sl.NoteReading(file.Path)
+	sl.noteReading(file.Path)
 	for _, arg := range parameters {
 		stack, path, isFile := strings.Cut(arg, params.FilePrefix) // in an app, STACK: may come first
 		if isFile && !strings.Contains(stack, "=") {
-			sl.NoteReading(path)
+			sl.noteReading(path)
 		}
 	}
 }

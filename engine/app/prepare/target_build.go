@@ -109,7 +109,7 @@ func (sl *Selector) warnOfOldBuild(built string) words.Facts {
 	}
 	sources := template.LocalPaths(samconfig.Unbuilt(samconfig.ProjectOf(built)))
 	for _, source := range sources {
-		sl.NoteReading(source)
+		sl.noteReading(source)
 	}
 	for _, source := range sources {
 		if edited := editedAfter(source, info.ModTime()); edited != "" {

@@ -29,6 +29,7 @@ func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn
 	return stacks, nil
 }
 
+// IsTrialsBlock reports whether the reason for a block goes away once an import is finished.
 func IsTrialsBlock(why words.Fact) bool {
 	return why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
 }

@@ -17,14 +17,20 @@ import (
 
 // consent is what an invocation and reclaim.yaml approve of one plan.
 type consent struct {
-	Given    plan.Grants
+	given    plan.Grants
 	standing plan.Grants // counts once a person says yes; with --yes it is a part of given
 	losses   []string    // the IDs that --allow-data-loss names
 	alarms   []string    // the entries under alarms that --allow-unguarded names
 }
 
-// ConsentTo checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.
-func (rn *Runner) ConsentTo(p *plan.Plan, inv command.Invocation) (consent, error) {
+// Grants returns what an invocation and reclaim.yaml approve of a plan that is not to be run as a Proposal.
+func (rn *Runner) Grants(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
+	c, err := rn.consentTo(p, inv)
+	return c.given, err
+}
+
+// consentTo checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.
+func (rn *Runner) consentTo(p *plan.Plan, inv command.Invocation) (consent, error) {
 	mayUse := func(id string, grant plan.Grant) bool {
 		return p.Any(func(it *plan.Item) bool { return it.ID == id && it.MayUse(grant) })
 	}
@@ -41,13 +47,13 @@ func (rn *Runner) ConsentTo(p *plan.Plan, inv command.Invocation) (consent, erro
 	for _, note := range rn.needless(p, given, inv) {
 		rn.PassOn(table.In(note.String()))
 	}
-	c := consent{Given: given, standing: plan.Grants{}, losses: inv.Losses, alarms: alarms}
+	c := consent{given: given, standing: plan.Grants{}, losses: inv.Losses, alarms: alarms}
 	return c, rn.giveByKind(p, inv.Allow, c)
 }
 
 // CheckFlags reports the mistakes that a deploy of a step would find in its approvals, and notes the needless ones.
 func (rn *Runner) CheckFlags(s *prepare.Step) error {
-	_, err := rn.ConsentTo(s.Change.Plan, s.Request.Invocation)
+	_, err := rn.consentTo(s.Change.Plan, s.Request.Invocation)
 	return err
 }
 
@@ -162,14 +168,14 @@ func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c consent) error
 	if err != nil {
 		return err
 	}
-	c.Given.Allow(p, flags)
+	c.given.Allow(p, flags)
 	if rn.DestroysThrowaway() {
-		c.Given.GiveThrowaway(p)
+		c.given.GiveThrowaway(p)
 	}
 	standing, err := rn.Standing(p)
 	c.standing.Allow(p, standing)
 	if allow.Yes {
-		c.Given.Allow(p, standing)
+		c.given.Allow(p, standing)
 	}
 	return err
 }

@@ -87,7 +87,7 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.Rollout) (*Proposal, e
 	}
 	p.Plan = parts.Merged()
 	for i, e := range parts {
-		for id, grants := range consents[i].Given {
+		for id, grants := range consents[i].given {
 			p.Given[parts.Qualify(e, id)] = grants
 		}
 		for id, grants := range consents[i].standing {
@@ -123,14 +123,14 @@ func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, c
 		return nil, consent{}, err
 	}
 	if inv.Verb == command.Watch {
-		return part, consent{Given: rn.watchGrants(part.Plan)}, nil
+		return part, consent{given: rn.watchGrants(part.Plan)}, nil
 	}
-	c, err := rn.ConsentTo(part.Plan, rn.withoutSpentApprovals(ctx, whole, inv))
+	c, err := rn.consentTo(part.Plan, rn.withoutSpentApprovals(ctx, whole, inv))
 	part.AllowDataLoss = c.losses
 	part.alarms = c.alarms
 	if step.Reviewed != nil && err == nil {
 		part.AllowDataLoss = step.Reviewed.UnusedLosses(c.losses)
-		for _, flag := range c.Given.WithdrawOutdated(step.Reviewed, part.Plan) {
+		for _, flag := range c.given.WithdrawOutdated(step.Reviewed, part.Plan) {
 			rn.Tell(words.ApprovalOutdated.With(flag))
 		}
 	}

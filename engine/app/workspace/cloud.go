@@ -62,8 +62,8 @@ type Stack struct {
 	Others    []string // the stacks that are rolled back together with it
 	Ignores   project.Ignores
 	Guards    record.GivenGuards // besides those of reclaim.yaml
-	Publisher asset.Publisher    // nil until first used; see uploader.publisher
-	Backup    string             // path of the first copy that BackUp made
+	Publisher asset.Publisher    // nil until first used
+	Backup    string             // the path of the first copy of the store that its runs have made
 }
 
 // NewStack leaves the sealer to OpenNamed if the stack has no scope yet.
@@ -82,11 +82,13 @@ func (ws *Workspace) NewStack(ctx context.Context, id record.StackID) (*Stack, e
 	return w, err
 }
 
+// PlanEnv is what the planner needs for a stack.
 func (ws *Workspace) PlanEnv(w *Stack) decide.Env {
 	return decide.Env{Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now, Parallel: ws.Parallel, Flags: ws.Flags(),
 		Earlier: w.Earlier, Ignored: w.Ignores.For, Guards: ws.givenGuards(w)}
 }
 
+// Gatherer collects the evidence on a stack's unfinished creates.
 func (ws *Workspace) Gatherer(w *Stack) *recovery.Gatherer {
 	return &recovery.Gatherer{Parallel: ws.Parallel, Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now}
 }
@@ -115,10 +117,12 @@ func (ws *Workspace) Connect(ctx context.Context, id record.StackID) (*Stack, er
 	return nil, WrongScope(id, scope)
 }
 
+// WrongScope is the error for credentials that lead to another account or region than a stack's (S2).
 func WrongScope(id record.StackID, actual resource.Scope) error {
 	return UnreachableError{words.StackOfOtherScope.With(id, actual, project.ScopeHint)}
 }
 
+// Verify asks a cloud for its account and region. Its error is an UnreachableError.
 func Verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 	scope, err := cloud.Verify(ctx)
 	if err != nil {
@@ -235,6 +239,7 @@ func (ws *Workspace) OpenNamed(ctx context.Context, name, region string, types [
 	return w, err
 }
 
+// LocalScope is that of the stacks which have only this machine's files.
 func (ws *Workspace) LocalScope() resource.Scope {
 	return resource.Scope{Partition: resource.LocalPartition, Account: ws.MachineID()}
 }
@@ -248,6 +253,7 @@ func (ws *Workspace) Inspector(ctx context.Context) (inspect.Env, error) {
 	return ws.InspectorOf(cloud), nil
 }
 
+// InspectorOf is Inspector for a cloud that is open already.
 func (ws *Workspace) InspectorOf(cloud Cloud) inspect.Env {
 	return inspect.Env{Stacks: cloud.ReadOnly(), Cloud: cloud, Schemas: ws.Types.Lookup, Profile: ws.Profile,
 		Parallel: cmp.Or(ws.Parallel, plan.DefaultParallel), Now: ws.Now}

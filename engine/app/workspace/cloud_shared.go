@@ -24,6 +24,7 @@ type sharedCloud struct {
 
 type sharedCloudsKey struct{}
 
+// Attach returns a context in which all that connects to AWS uses these connections.
 func (c *SharedClouds) Attach(ctx context.Context) context.Context {
 	return context.WithValue(ctx, sharedCloudsKey{}, c)
 }
@@ -86,4 +87,5 @@ func (s *sharedCloud) connect(ctx context.Context, open func() (Cloud, error)) {
 	s.err = err
 }
 
+// NewSharedClouds has no connection yet.
 func NewSharedClouds() *SharedClouds { return &SharedClouds{open: map[cloudKey]*sharedCloud{}} }

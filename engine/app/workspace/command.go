@@ -11,8 +11,6 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file has the only ways from a request, a plan or a run to the invocation that asks for it again. None has a secret (S32).
-
 // Command formats an invocation for the user to copy.
 func (ws *Workspace) Command(inv command.Invocation) string { return ws.Line(inv.Args()...) }
 
@@ -24,6 +22,7 @@ func (ws *Workspace) RegionToName(scope resource.Scope) string {
 	return scope.Region
 }
 
+// ShellRegion is the region that the environment's variables name, or "".
 func (ws *Workspace) ShellRegion() string {
 	return cmp.Or(ws.Getenv("AWS_REGION"), ws.Getenv("AWS_DEFAULT_REGION"))
 }
@@ -31,6 +30,7 @@ func (ws *Workspace) ShellRegion() string {
 // Line formats a command for the user to copy. It repeats the flags that select the store and the cloud.
 func (ws *Workspace) Line(args ...string) string { return ws.Flags().Line(args...) }
 
+// Flags are those that select the store and the cloud, as they were typed.
 func (ws *Workspace) Flags() command.Flags {
 	flags := slices.Concat(
 		command.Optional("--store", ws.StorePath),
@@ -56,8 +56,6 @@ func Assignments(flag string, given []string) (map[string]string, error) {
 	}
 	return out, nil
 }
-
-// The advice after a plan. advice_run.go has that after a run, and advice_status.go and advice_resume.go that from the store alone.
 
 // Advice writes suggestions for the user.
 func (ws *Workspace) Advice(suggestions ...command.Suggestion) command.Advice {

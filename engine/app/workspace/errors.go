@@ -23,6 +23,7 @@ func WithExit(code int, err error) error { return &exitError{code, err} }
 // Blocked formats an error with the exit code for "blocked or stale".
 func Blocked(format string, args ...any) error { return BlockedBy(fmt.Errorf(format, args...)) }
 
+// BlockedBy gives an error the exit code for "blocked or stale".
 func BlockedBy(err error) error { return WithExit(deploy.ExitBlocked, err) }
 
 // Sentinel returns an error for errors.Is. A fact itself cannot be compared.

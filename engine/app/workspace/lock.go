@@ -78,6 +78,7 @@ func (ws *Workspace) CheckUnlocked(ctx context.Context, id record.StackID) error
 	return ws.Locked(ctx, lock)
 }
 
+// LockOf is Lock within a view.
 func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
 	h, locked, err := v.Lock(id)
 	if !locked || err != nil {
@@ -86,6 +87,7 @@ func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
 	return ws.WithLiveness(h), nil
 }
 
+// WithLiveness adds to a stored lock whether its process still exists.
 func (ws *Workspace) WithLiveness(h record.Lock) *Lock {
 	lock := &Lock{Lock: h, Alive: ws.IsAlive(h.Owner)}
 	if st := ws.TeamStore(); st != nil {
@@ -133,6 +135,7 @@ func (ws *Workspace) ClearLock(ctx context.Context, id record.StackID, run strin
 	return left, cmp.Or(clearErr, err)
 }
 
+// NextAfterLock follows a run that is alive, and recovers any other.
 func NextAfterLock(stack string, lock *Lock) command.Suggestion {
 	if lock.Alive == resource.Yes {
 		return command.Words("status", stack, "--follow")
@@ -140,6 +143,7 @@ func NextAfterLock(stack string, lock *Lock) command.Suggestion {
 	return command.Words("recover", stack, "--take-lock", lock.Execution)
 }
 
+// AfterLock is NextAfterLock with the stack's short name.
 func (ws *Workspace) AfterLock(ctx context.Context, lock *Lock) command.Suggestion {
 	return NextAfterLock(ws.ShortName(ctx, lock.Stack), lock)
 }

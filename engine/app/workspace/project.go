@@ -25,7 +25,7 @@ func (ws *Workspace) ListedGuards(id record.StackID) (none record.GivenGuards, _
 	return listed.Guards, nil
 }
 
-// givenGuards returns decide.Env.Guards. It adds what only the workspace's own stack has: its CDK app's setting, or an import's guards.
+// givenGuards returns decide.Env.Guards. It adds what only w's own stack has: its CDK app's setting, or an import's guards.
 func (ws *Workspace) givenGuards(w *Stack) func(record.StackID) (record.GivenGuards, error) {
 	return func(id record.StackID) (record.GivenGuards, error) {
 		given, err := ws.ListedGuards(id)

@@ -45,8 +45,10 @@ func (ws *Workspace) RouteOf(stack string, listed project.Stack) (c RouteChoice)
 	return c
 }
 
+// SetRoute notes what was chosen for a stack of a CDK app.
 func (ws *Workspace) SetRoute(stack string, chosen RouteChoice) { ws.cdkRoutes.Store(stack, chosen) }
 
+// HasRoute reports whether a route was chosen for a stack, even if that adds nothing.
 func (ws *Workspace) HasRoute(stack string) bool {
 	_, isChosen := ws.cdkRoutes.Load(stack)
 	return isChosen
@@ -60,6 +62,7 @@ type Destination struct {
 	Err   error
 }
 
+// DestinationOf connects by a route, to learn which account and region that reaches.
 func (ws *Workspace) DestinationOf(ctx context.Context, r Route, role string) *Destination {
 	d := &Destination{Route: r}
 	d.Cloud, d.Err = ws.openCloud(ctx, project.Stack{Profile: r.Profile, Role: role}, r.Region, ws.Types.AnyCloudType())

@@ -58,6 +58,7 @@ func (ws *Workspace) FindStack(ctx context.Context, typed string) (record.StackI
 	})
 }
 
+// SeveralStacks is the error for a name that fits more than one stack.
 func SeveralStacks(typed string, ids []record.StackID) error {
 	list := strings.Join(fullNames(ids), ", ")
 	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Scope.Region != ids[0].Scope.Region }) {
@@ -123,6 +124,7 @@ func (ws *Workspace) InThisCloud(id record.StackID) bool {
 	return sim == "" || id.Scope.Endpoint == sim
 }
 
+// IsSimulated reports whether a scope is that of "reclaim sim".
 func IsSimulated(scope resource.Scope) bool { return strings.HasPrefix(scope.Endpoint, "sim-") }
 
 // OnlyPlanned reports whether the store has nothing of a stack but plans.
@@ -169,6 +171,7 @@ func (ws *Workspace) ShortName(ctx context.Context, id record.StackID) string {
 	return cmp.Or(name, id.String())
 }
 
+// ShortName is Workspace.ShortName within a view.
 func ShortName(v record.View, id record.StackID) string {
 	all, err := v.Stacks()
 	if err != nil || slices.ContainsFunc(all, func(other record.StackID) bool { return other.Name == id.Name && other != id }) {

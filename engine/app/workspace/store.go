@@ -54,6 +54,7 @@ type Store interface {
 }
 
 // StoreOptions say how to open a store.
+// StoreOptions completes o with what the command's flags say.
 type StoreOptions struct {
 	Create   bool // create it if it does not exist (S35)
 	Import   bool // create it even where an earlier one was lost

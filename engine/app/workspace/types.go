@@ -102,6 +102,7 @@ func (t Types) NotFound(query string) error {
 	return words.TypeNoneFits.With(query)
 }
 
+// AllLocal reports whether none of the types needs AWS.
 func (t Types) AllLocal(types []string) bool {
 	return !slices.ContainsFunc(types, func(typ string) bool {
 		schema, ok := t.Lookup(typ)
@@ -135,4 +136,5 @@ func (t Types) Outdated(err error) []string {
 	return types
 }
 
+// SchemaTimeout limits the wait for the schemas that AWS is asked for.
 const SchemaTimeout = 20 * time.Second

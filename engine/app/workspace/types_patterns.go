@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/words"
 )
 
+// AllowProblems checks the patterns under allow: in reclaim.yaml.
 func (t Types) AllowProblems(allow project.Allow) template.Problems {
 	return slices.Concat(t.PatternProblems(allow.Deletes, plan.GrantDelete), t.PatternProblems(allow.Replaces, plan.GrantReplace),
 		t.PatternProblems(allow.Unguarded, plan.GrantUnguarded))

@@ -95,6 +95,7 @@ func (ws *Workspace) Who() string {
 	return o.User + "@" + o.Host
 }
 
+// Tell passes a warning or remark on to the user.
 func (ws *Workspace) Tell(f words.Fact) { ws.PassOn(f.String()) }
 
 // TellOnce is notify for what each plan of a command would repeat.
