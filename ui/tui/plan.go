@@ -225,7 +225,11 @@ func (s *stackPlan) status() widget.Span {
 		return warn("template edited: r plans again")
 	case len(s.since.Runs) > 0:
 		e := &s.since.Runs[0]
-		return warn(e.Owner.User + " " + describe.Ending(describe.Verb(e), 0) + " " + s.ago(cmp.Or(e.Ended, e.Began)))
+		when := s.ago(cmp.Or(e.Ended, e.Began))
+		if e.HasStoppedShort() {
+			return warn(fmt.Sprintf("%s's %s %s: %s", e.Owner.User, describe.Verb(e), when, describe.Ended(e)))
+		}
+		return warn(e.Owner.User + " " + describe.Ended(e) + " " + when)
 	}
 	return dim("planned " + s.ago(s.plan.MadeAt))
 }

@@ -256,3 +256,13 @@ func TestAReplacementFromASnapshotIsNotCalledEmpty(t *testing.T) {
 		w.open("db.yaml").sees("a new one from tuesday", "0 of 1 ticked").seesNo("empty")
 	})
 }
+
+func TestAnOutdatedPlanSaysHowTheOtherRunHasEnded(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.shop()
+		u := w.open("shop.yaml")
+		w.fault(awssim.Denied, "UpdateFunctionConfiguration", 1)
+		w.deploy("tuning/shop.yaml", oldShop(256)...)
+		u.wait(5 * time.Second).seesNo("ops deployed").sees("ops's deploy 10m ago: failed")
+	})
+}
