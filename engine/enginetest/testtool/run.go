@@ -12,13 +12,15 @@ import (
 	"testing"
 )
 
+// programs is the folder of [Build]. It is not in memory, where the system would map a program in smaller pieces at each start.
+var programs string
+
 // Run calls the setup functions and runs the tests in a temporary folder of their own, which it removes afterwards.
 // The folder is in memory if possible: a kill loses no unsynced writes, so a disk would only be slower.
 func Run(m *testing.M, setup ...func() error) {
-	dir, err := os.MkdirTemp(memory(), "reclaim-")
-	if err != nil {
-		panic(err)
-	}
+	programs = newFolder(os.TempDir())
+	defer os.RemoveAll(programs)
+	dir := newFolder(memory())
 	defer os.RemoveAll(dir)
 	os.Setenv("TMPDIR", dir)
 	os.Unsetenv("AWS_CA_BUNDLE") // the SDK would parse it for every session, and no test uses TLS
@@ -31,6 +33,14 @@ func Run(m *testing.M, setup ...func() error) {
 		}
 	}
 	m.Run()
+}
+
+func newFolder(parent string) string {
+	dir, err := os.MkdirTemp(parent, "reclaim-")
+	if err != nil {
+		panic(err)
+	}
+	return dir
 }
 
 // memory returns a folder in memory that has a GiB to spare and can run programs, or "".
@@ -54,9 +64,9 @@ func memory() string {
 	return dir
 }
 
-// Build builds the program in the folder of [Run] and returns its path.
+// Build builds the program and returns its path. [Run] removes it.
 func Build(flags ...string) (string, error) {
-	program := filepath.Join(os.TempDir(), "bin", "reclaim")
+	program := filepath.Join(programs, "reclaim")
 	args := slices.Concat([]string{"build", "-ldflags=-s", "-buildvcs=false"}, flags, []string{"-o", program, "reclaim"})
 	if out, err := Go(args...); err != nil {
 		return "", fmt.Errorf("build the program: %w\n%s", err, out)
