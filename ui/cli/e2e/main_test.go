@@ -25,7 +25,7 @@ var program string
 
 func TestMain(m *testing.M) {
 	flag.Parse()
-	flag.Set("test.parallel", "256") // turns limit the load instead
+	flag.Set("test.parallel", "10000") // turns limit the load instead
 	// Under nohup the program would inherit an ignored SIGHUP. Handling it here restores the default for children.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
 	testtool.Run(m, func() (err error) {
@@ -40,8 +40,8 @@ type turns chan struct{}
 
 var (
 	worldTurns = make(turns, 3*runtime.GOMAXPROCS(0))
-	// A script waits for the simulated cloud about ten times as long as it computes.
-	scriptTurns = make(turns, 12*runtime.GOMAXPROCS(0))
+	// A script waits about fifteen times as long as it computes.
+	scriptTurns = make(turns, 16*runtime.GOMAXPROCS(0))
 )
 
 // take waits for a free turn.

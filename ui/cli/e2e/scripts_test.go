@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -20,9 +21,18 @@ import (
 	"reclaim/store"
 )
 
+// slowScripts wait half a minute or more, mostly for the end of a dead call or of a consistency window.
+// They take no turn, because one that started late would go on alone after all the others.
+var slowScripts = []string{
+	"advice-reverted-key", "app-makes-way", "app-repaired-export", "app-stream", "back", "canary", "delete-first-only-waits",
+	"export-new-values", "export-outside", "gateway-public", "group-refresh", "guards-canary", "import-trial-reused-id",
+	"import-trial-stopped", "move-version", "move-version-outdated", "one-effect-other-stack", "one-effect-replacement", "pipeline",
+	"recover-replace", "rollback-deleted-first", "secret-elsewhere", "throwaway-custom", "way-back",
+}
+
 // TestScripts runs testdata/scripts. rebuild.txtar tests S59.
+// The other tests wait for its end: beside so many scripts, an emulator or the aws CLI could take minutes to start.
 func TestScripts(t *testing.T) {
-	t.Parallel()
 	releases, err := filepath.Abs("../../../testdata/library/out")
 	if err != nil {
 		t.Fatal(err)
@@ -35,6 +45,11 @@ func TestScripts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	for _, name := range slowScripts {
+		if !slices.Contains(scripts, "../../../testdata/scripts/"+name+".txtar") {
+			t.Errorf("slowScripts names %s, which does not exist", name)
+		}
+	}
 	testscript.Run(t, testscript.Params{
 		Files:               scripts,
 		RequireExplicitExec: true,
@@ -46,7 +61,10 @@ func TestScripts(t *testing.T) {
 			env.Setenv("LIBRARY", releases)
 			env.Setenv("CANARY", canaries)
 			env.Setenv("ROLLING", filepath.Join(canaries, "../rolling"))
-			env.Defer(scriptTurns.take())
+			name := strings.TrimPrefix(filepath.Base(env.WorkDir), "script-")
+			if !slices.Contains(slowScripts, name) {
+				env.Defer(scriptTurns.take())
+			}
 			cloud, err := startCloud("sim-script")
 			if err == nil {
 				env.Values[cloudKey{}] = cloud
