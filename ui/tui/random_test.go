@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode"
 
 	"reclaim/engine/model/record"
 )
@@ -72,10 +73,15 @@ var unreadable = regexp.MustCompile(`[0-9]|([A-Z].*){3}`)
 
 // isEndOfRandom reports whether a longer random word begins or ends with a text.
 func isEndOfRandom(text, generated string) bool {
-	return slices.ContainsFunc(alphanumeric.FindAllString(generated, -1), func(whole string) bool {
+	return slices.ContainsFunc(strings.FieldsFunc(generated, isSeparator), func(whole string) bool {
 		isEnd := strings.HasPrefix(whole, text) || strings.HasSuffix(whole, text)
 		return isEnd && len(whole) > max(len(text), shortestRandom) && (unreadable.MatchString(whole) || len(text) < shortestRandom)
 	})
+}
+
+// isSeparator is the opposite of alphanumeric, which would be slow on the whole cloud.
+func isSeparator(r rune) bool {
+	return r > unicode.MaxASCII || !(unicode.IsLetter(r) || unicode.IsDigit(r))
 }
 
 // A word is a fragment if it continues a name up to a cut or the edge of its pane, or if a name continues from there.

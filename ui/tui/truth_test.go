@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/runner"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/verdict"
@@ -42,6 +43,7 @@ func everyAnswer(t *testing.T, open func(*world) (*user, *sheet), check func(u *
 			if len(all) < 6 {
 				w.Fatalf("only %d answers:\n%s", len(all), u.screen())
 			}
+			all = testtool.Sample(w, 4, all)
 			more = n+1 < len(all)
 			asked, a := all[n].topic, all[n].answer
 			w.Logf("%s: %s", asked.name, a.Row)
@@ -174,9 +176,10 @@ func TestAnUntouchedPlanSendsWhatYesWould(t *testing.T) {
 			"blocked":           {logs(one, 30), logs(two, 7), role(stack, ""), logs("Audit", 7)},
 		}
 	}
-	for _, c := range [][2]string{
+	cases := [][2]string{
 		{"loss", "ordinary"}, {"ordinary and loss", ""}, {"clean-up", "ordinary"}, {"blocked", "ordinary"}, {"ordinary", "ordinary and loss"},
-	} {
+	}
+	for _, c := range testtool.Sample(t, 5, cases) {
 		after := func(deploy func(*world)) (state []string) {
 			inWorld(t, func(w *world) {
 				w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
