@@ -14,7 +14,8 @@ GOVULNCHECK ?= $(GO) run golang.org/x/vuln/cmd/govulncheck@v1.11.0
 USER_FLAGS := $(shell $(GO) env GOFLAGS)
 # Packages compile side by side, so threads within one compiler (-c) only cost time. So does frequent garbage collection.
 QUICK      := -dwarf=false -c=1
-LEAN       := -trimpath '-gcflags=all=$(QUICK)' '-gcflags=github.com/aws/aws-sdk-go-v2/service/...=$(QUICK) -l'
+# Only lint runs vet.
+LEAN       := -trimpath -vet=off '-gcflags=all=$(QUICK)' '-gcflags=github.com/aws/aws-sdk-go-v2/service/...=$(QUICK) -l'
 export GOFLAGS := $(LEAN) '-gcflags=work=$(QUICK) -l' $(USER_FLAGS)
 export GOGC := 400
 export CGO_ENABLED := 0
@@ -51,9 +52,9 @@ endif
 publish-as:
 	@.ci/publish-as "$$ADDRESS"
 
-# lint runs vet. Many tests wait, so more of them run at once than there are cores.
+# Many tests wait, so more of them run at once than there are cores.
 # The parsing of certificates would only cost time.
-TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -vet=off -p 4 -parallel 8 -timeout 30m
+TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p 4 -parallel 8 -timeout 30m
 # The same cases are drawn on every run. For others: make test-full RAPID_SEED=2
 test test-full race: export RAPID_SEED ?= 1
 
@@ -63,7 +64,7 @@ EMULATED := $(PYTHON)|MinIO
 
 # These packages' tests cost too much for every run: the providers' need seven more clients of the SDK, inspect's and review's compile
 # engine/app again, and the others deploy thousands of times.
-COSTLY := ./providers/... ./engine/inspect ./engine/review ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench
+COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./providers/... ./engine/inspect ./engine/review
 CHEAP_PACKAGES = $(filter-out $(shell $(GO) list $(COSTLY)),$(shell $(GO) list ./...))
 
 # Every script, and the tests of the other packages. With -short, ui/cli/e2e skips its tests in Go, and rapid draws a fifth of its cases.
@@ -71,10 +72,9 @@ CHEAP_PACKAGES = $(filter-out $(shell $(GO) list $(COSTLY)),$(shell $(GO) list .
 test:
 	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e $(CHEAP_PACKAGES)
 
-# Adds every other test without a build tag. Of the cheap packages, it repeats those that -short cuts down or that use an emulator.
-SAMPLED = $(sort $(dir $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid|func Test.*($(EMULATED))' --include '*_test.go' --exclude-dir enginetest .)))
-test-full: test
-	$(TEST) -skip '^TestScripts$$' ./ui/cli/e2e ./engine/enginetest/... $(COSTLY) $(SAMPLED)
+# Every test without a build tag, with all its cases.
+test-full:
+	$(TEST) ./ui/cli/e2e $(COSTLY) ./...
 
 emulators:
 	$(TEST) -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
@@ -106,11 +106,10 @@ vulnerabilities:
 
 # Rewrites the golden files, and the generated pages of docs/reference.
 golden: references screens
-	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 ./ui/text
-	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 -run TableOfCalls ./engine/deploy
+	RECLAIM_GOLDEN=1 $(GO) test -short -count=1 -run 'GoldenFiles|TableOfCalls' ./ui/text ./engine/deploy
 
 references:
-	RECLAIM_GOLDEN=1 $(GO) test -vet=off -count=1 -run TestTheReference ./engine/words ./engine/input/project ./ui/cli
+	RECLAIM_GOLDEN=1 $(GO) test -count=1 -run TestTheReference ./engine/words ./engine/input/project ./ui/cli
 
 # Writes what is known of AWS's types anew, from a folder of their schemas: *.json, *.jsonl or *.jsonl.gz. AWS publishes them, one archive a region:
 # https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/resource-type-schemas.html
@@ -141,7 +140,7 @@ answers:
 
 # Draws every screen again from runs against the simulated cloud: in testdata/screens, docs/screens and the pages that show one.
 screens:
-	RECLAIM_GOLDEN=1 $(GO) test -vet=off -short -count=1 ./ui/tui
+	RECLAIM_GOLDEN=1 $(GO) test -short -count=1 ./ui/tui
 
 # Kills each changing command at every crash point and at random moments, also against moto if it is installed.
 crash:
@@ -163,7 +162,7 @@ fuzz: FUZZTIME ?= 10m
 fuzz:
 	@grep -roE --include '*_test.go' '^func Fuzz[A-Za-z]+' . | while IFS=': ' read -r file _ target; do \
 		echo "$$target"; \
-		$(GO) test -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 2s $(if $(FUZZERS),-parallel $(FUZZERS)) \
+		$(GO) test -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 2s $(if $(FUZZERS),-parallel $(FUZZERS)) \
 			"$$(dirname "$$file")" </dev/null || exit 1; \
 	done
 
@@ -224,9 +223,10 @@ demo:
 commands:
 	.ci/commands
 
-# The linters get the time that the tests leave. crash and commands mostly wait, so they run beside race.
+# Two targets run at a time, so that one computes while the other waits or ends. What both need is compiled once, before them.
+# The linters get the time that the tests leave.
 check: LINTERS := lint vulnerabilities
-check: FIRST := test-full
-check: TOGETHER := crash race commands
+check: TESTS := test-full commands crash race
 check:
-	@nice -n 19 $(MAKE) $(LINTERS) & linters=$$!; $(MAKE) $(FIRST) && $(MAKE) -j3 $(TOGETHER); tests=$$?; wait $$linters && exit $$tests
+	$(GO) build ./...
+	@nice -n 19 $(MAKE) $(LINTERS) & linters=$$!; $(MAKE) -j2 $(TESTS); tests=$$?; wait $$linters && exit $$tests
