@@ -28,6 +28,10 @@ func TestMain(m *testing.M) {
 	flag.Set("test.parallel", "10000") // turns limit the load instead
 	// Under nohup the program would inherit an ignored SIGHUP. Handling it here restores the default for children.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+	// The same goes for SIGINT, if a shell script has started the tests in the background.
+	if signal.Ignored(os.Interrupt) {
+		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+	}
 	testtool.Run(m, func() (err error) {
 		program, err = testtool.Build(fmt.Sprint("-race=", racing))
 		os.Setenv("PATH", filepath.Dir(program)+string(os.PathListSeparator)+os.Getenv("PATH"))
