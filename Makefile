@@ -72,9 +72,10 @@ CHEAP_PACKAGES = $(filter-out $(shell $(GO) list $(COSTLY)),$(shell $(GO) list .
 test:
 	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e $(CHEAP_PACKAGES)
 
-# Every test without a build tag, with all its cases.
-test-full:
-	$(TEST) ./ui/cli/e2e $(COSTLY) ./...
+# Adds every other test without a build tag. Of the cheap packages, it repeats those that -short cuts down or that use an emulator.
+SAMPLED = $(sort $(dir $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid|func Test.*($(EMULATED))' --include '*_test.go' --exclude-dir enginetest .)))
+test-full: test
+	$(TEST) -skip '^TestScripts$$' ./ui/cli/e2e $(COSTLY) $(SAMPLED)
 
 emulators:
 	$(TEST) -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
