@@ -59,7 +59,7 @@ func (c Choice) IsOfFormerStack(m record.Move) bool {
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
 	c := newChooser(stacks, r)
 	for place, p := range r.Pairs {
-		if c.isForOthers(p, elsewhere) {
+		if c.isForOthers(p, place, elsewhere) {
 			continue
 		}
 		if err := c.add(p, place); err != nil {
@@ -134,12 +134,18 @@ func newChooser(stacks []Stack, r Request) *chooser {
 func (c *chooser) own() *namedStack { return c.stacks[0] }
 
 // isForOthers reports whether a pair names only stacks that this plan knows nothing about. Their own plans see to it.
-func (c *chooser) isForOthers(p Pair, elsewhere []string) bool {
+// Later entries may take an entry's resource further, so the end of its chain counts too.
+func (c *chooser) isForOthers(p Pair, place int, elsewhere []string) bool {
 	isOther := func(name string) bool {
 		unreadable := slices.ContainsFunc(c.stacks, func(s *namedStack) bool { return s.Graph == nil && s.isCalled(name) })
 		return name != "" && (unreadable || slices.Contains(elsewhere, name))
 	}
-	return isOther(p.Old.Stack) && isOther(p.New.Stack)
+	isBetweenOthers := isOther(p.Old.Stack) && isOther(p.New.Stack)
+	if !isBetweenOthers || !p.Standing {
+		return isBetweenOthers
+	}
+	last, _ := c.followChain(p, place)
+	return isOther(last.New.Stack)
 }
 
 func (c *chooser) typed(m record.Move) record.Move {

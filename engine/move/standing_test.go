@@ -27,6 +27,19 @@ func TestAnEntryThatCannotBeCheckedBlocksItsEnd(t *testing.T) {
 }
 
 // S67
+func TestAChainThatCannotBeCheckedBlocksItsEnd(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", role("Role"))
+		w.deploy("api")
+		w.writeFile("reclaim.yaml", project+"  jobs: {template: jobs.yaml}\nmoved: ['api:Role=jobs:Role', 'jobs:Role=data:Role']\n")
+		w.write("api", parameter("Name", "!Ref Typo"))
+		w.write("jobs", parameter("Name", "!Ref Typo"))
+		w.write("data", role("Role"))
+		w.wantItem(w.plan("data"), "Role", action.Blocked, words.EntryUnchecked)
+	})
+}
+
+// S67
 func TestAnEntryMovesFromAStackThatHasLeftTheList(t *testing.T) {
 	for _, entry := range []string{"api:Role=data:Role", "api:*=data:*"} {
 		t.Run(entry, func(t *testing.T) {
