@@ -244,7 +244,7 @@ var motoDisagrees = map[string]string{
 }
 
 func TestMotoAgreesButWhereWeSayWhyNot(t *testing.T) {
-	url := testtool.Moto(t)
+	url := testtool.Moto(t, testtool.ManagedPolicies)
 	known := map[string]bool{}
 	for _, b := range behaviours() {
 		known[b.claim] = true

@@ -93,7 +93,9 @@ func setEnv(t *testing.T, url string) {
 }
 
 // Moto starts moto. That takes seconds, so a package does it once, in TestMoto.
-func Moto(t *testing.T) *Backend { return listening(t, "moto", testtool.Moto(t)) }
+func Moto(t *testing.T, settings ...string) *Backend {
+	return listening(t, "moto", testtool.Moto(t, settings...))
+}
 
 // Ministack starts ministack.
 func Ministack(t *testing.T) *Backend { return listening(t, "ministack", testtool.Ministack(t)) }

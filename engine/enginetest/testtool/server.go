@@ -2,11 +2,13 @@ package testtool
 
 import (
 	"bytes"
+	_ "embed"
 	"fmt"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -92,13 +94,23 @@ func Environ(more ...string) []string {
 	return append(env, more...)
 }
 
-// Moto starts moto and returns its URL.
-func Moto(t testing.TB) string {
+//go:embed lean_moto.py
+var leanMoto []byte
+
+// ManagedPolicies is a setting that gives moto AWS's own IAM policies. Loading them takes most of a second.
+const ManagedPolicies = "MOTO_IAM_LOAD_MANAGED_POLICIES=true"
+
+// Moto starts moto with settings for its environment, and returns its URL.
+func Moto(t testing.TB, settings ...string) string {
 	t.Helper()
 	program := Need(t, "moto_server")
+	modules := t.TempDir()
+	if err := os.WriteFile(filepath.Join(modules, "sitecustomize.py"), leanMoto, 0o600); err != nil {
+		t.Fatal(err)
+	}
 	return Serve(t, "/moto-api/", func(port string) *exec.Cmd {
 		cmd := exec.Command(program, "-H", "127.0.0.1", "-p", port)
-		cmd.Env = Environ("MOTO_IAM_LOAD_MANAGED_POLICIES=true")
+		cmd.Env = append(Environ(settings...), "PYTHONPATH="+modules, "MOTO_DISABLE_GLOBAL_CORS=true")
 		return cmd
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
@@ -83,7 +84,7 @@ func TestRole(t *testing.T) {
 }
 
 func TestMoto(t *testing.T) {
-	b := providertest.Moto(t)
+	b := providertest.Moto(t, testtool.ManagedPolicies)
 	t.Run("Role", func(t *testing.T) {
 		c := roleCase(t, b)
 		c.Page = 5 // slow: a full page takes moto ten seconds
