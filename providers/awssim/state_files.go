@@ -17,7 +17,7 @@ const stateVersion = 1
 // save writes the state file, if one is configured.
 func (s *Server) save() {
 	if s.states.path != "" {
-		s.noteSaveError(s.states.save(mustJSON(s.state)))
+		s.noteSaveError(s.states.save(&s.state))
 	}
 }
 
@@ -30,9 +30,9 @@ func (s *Server) noteSaveError(err error) {
 // stateFiles are the state file and the log file. The log has one JSON value per line, and the last line for each N wins.
 type stateFiles struct{ path string }
 
-type savedState struct {
-	Version int             `json:"version"`
-	State   json.RawMessage `json:"state"`
+type savedState[T any] struct {
+	Version int `json:"version"`
+	State   T   `json:"state"`
 }
 
 func (f stateFiles) logPath() string { return f.path + ".log" }
@@ -48,7 +48,7 @@ func (f stateFiles) load() (State, []Request, error) {
 	if err != nil {
 		return State{}, nil, fmt.Errorf("read state: %w", err)
 	}
-	var saved savedState
+	var saved savedState[json.RawMessage] // The state of another version may not decode.
 	if err := json.Unmarshal(raw, &saved); err != nil {
 		return State{}, nil, fmt.Errorf("read state %s: %w", f.path, err)
 	}
@@ -94,11 +94,8 @@ func (f stateFiles) loadLog() ([]Request, error) {
 }
 
 // save replaces the state file in one step.
-func (f stateFiles) save(state []byte) error {
-	raw, err := json.Marshal(savedState{Version: stateVersion, State: state})
-	if err != nil {
-		return fmt.Errorf("save state: %w", err)
-	}
+func (f stateFiles) save(state *State) error {
+	raw := mustJSON(savedState[*State]{Version: stateVersion, State: state})
 	tmp, err := os.CreateTemp(filepath.Dir(f.path), filepath.Base(f.path)+".*.tmp") // mode 0600
 	if err != nil {
 		return fmt.Errorf("save state: %w", err)
