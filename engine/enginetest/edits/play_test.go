@@ -28,6 +28,8 @@ type player struct {
 	all []template
 	// good is the last complete deploy, to which a rollback returns. It is nil if the story does not know it.
 	good *goodDeploy
+	// rollsBack is set if a step of the story is rolled back. No other story needs good.
+	rollsBack bool
 	// hotfixed has the objects that may have a hotfix which a deploy has to undo. A rollback may leave it, as it leaves other drift.
 	hotfixed []object
 }
@@ -57,6 +59,7 @@ func (pl *player) play(s story) {
 	if s[0].team {
 		pl.useTeamStore()
 	}
+	pl.rollsBack = slices.ContainsFunc(s, func(st step) bool { return st.rollback != nil })
 	for i, step := range s {
 		pl.note("step %d", i+1)
 		if step.changesStack {
@@ -64,7 +67,10 @@ func (pl *player) play(s story) {
 			pl.changeStack(step.mishap)
 			continue
 		}
-		good, earlierRuns := pl.good, len(pl.runs())
+		good, earlierRuns := pl.good, 0
+		if step.rollback != nil {
+			earlierRuns = len(pl.runs())
+		}
 		if step.rotates {
 			pl.rotate()
 		}
@@ -126,7 +132,10 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 	grants.FinishReplacements(change.Plan)
 	given, held := withhold(m, change, grants)
 
-	before := pl.objects(p)
+	var before []object // Only the checks of a stopped run and of retained objects look at them.
+	if !m.harmless() || slices.ContainsFunc(pl.all, template.retains) {
+		before = pl.objects(p)
+	}
 	p.expect(m)
 	result := pl.apply(p, change, rig.Consent{Approvals: given.Approvals(change.Plan)})
 	p.end()
@@ -145,9 +154,13 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 	case result.Exit == deploy.ExitDone:
 		pl.unmeddle(meddled)
 		pl.checkSecretsArrived(change.Plan)
-		pl.checkDeployed(t, before)
+		if pl.isPlainFirstDeploy(m) {
+			pl.checkFirstDeploy(t)
+		} else {
+			pl.checkDeployed(t, before)
+		}
 		pl.tried = []template{t}
-		if result.Execution != "" { // a plan without changes makes no run
+		if pl.rollsBack && result.Execution != "" { // a plan without changes makes no run
 			pl.rememberGood(t)
 		}
 	case m.harmless():
@@ -203,6 +216,25 @@ func withhold(m mishap, change *prepare.Change, grants plan.Grants) (given plan.
 	given = maps.Clone(grants)
 	given[held] = []plan.Grant{plan.GrantChange}
 	return given, held
+}
+
+func (t template) retains() bool {
+	return slices.ContainsFunc(t, func(r resource) bool { return r.policies != "" })
+}
+
+// isPlainFirstDeploy reports whether nothing but its template tells the latest deploy from the first one of another story.
+func (pl *player) isPlainFirstDeploy(m mishap) bool {
+	return len(pl.all) == 1 && m == (mishap{}) && !pl.team && pl.rotations == 0
+}
+
+// soundStarts has the texts of the templates whose first deploy has passed its checks. The tours of one kind all begin alike.
+var soundStarts sync.Map
+
+func (pl *player) checkFirstDeploy(t template) {
+	if _, isSound := soundStarts.Load(t.String()); !isSound {
+		pl.checkDeployed(t, nil)
+		soundStarts.Store(t.String(), true)
+	}
 }
 
 // checkDeployed checks all that must hold after a deploy that succeeded.
