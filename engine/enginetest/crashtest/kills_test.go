@@ -126,7 +126,9 @@ func killDeploys(t *testing.T, clouds []func(*testing.T) *world) {
 		for i, open := range clouds {
 			t.Run(fmt.Sprintf("worker %d", i+1), func(t *testing.T) {
 				t.Parallel()
-				took := open(t).measure(life[0])
+				measured := open(t)
+				took := measured.measure(life[0])
+				measured.finish("destroy")
 				for n := i; n < spread; {
 					t.Run(fmt.Sprintf("moment %d", n+1), func(t *testing.T) {
 						w, fraction := open(t), (float64(n)+0.5)/spread
@@ -135,8 +137,7 @@ func killDeploys(t *testing.T, clouds []func(*testing.T) *world) {
 						} else {
 							n += len(clouds)
 						}
-						w.rerun("destroy")
-						w.wantEnd("destroy")
+						w.finish("destroy")
 					})
 					if t.Failed() {
 						return

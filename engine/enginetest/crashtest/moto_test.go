@@ -5,7 +5,6 @@ package crashtest
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -22,13 +21,13 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/lambda"
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/resource"
 	"reclaim/providers/providertest"
 )
 
 // motoCloud is one moto process for all worlds. Only the program's calls are delayed.
 type motoCloud struct {
-	moto string
 	at   string // of the delaying proxy
 	iam  *iam.Client
 	logs *cloudwatchlogs.Client
@@ -37,17 +36,19 @@ type motoCloud struct {
 	rule *eventbridge.Client
 	data *dynamodb.Client
 
-	strangerApi string // ID, new with each reset
+	strangerApi string // its ID
 	before      string // strangers, as they were made
 }
 
 func startMotoCloud(t *testing.T) *motoCloud {
 	t.Helper()
-	b := providertest.Moto(t)
+	b := providertest.Moto(t, testtool.ManagedPolicies)
 	cfg := b.Session.AWS()
-	return &motoCloud{moto: b.URL, at: withLatency(t, b.URL, 10*time.Millisecond, 40*time.Millisecond),
+	m := &motoCloud{at: withLatency(t, b.URL, 10*time.Millisecond, 40*time.Millisecond),
 		iam: iam.NewFromConfig(cfg), logs: cloudwatchlogs.NewFromConfig(cfg), api: apigatewayv2.NewFromConfig(cfg),
 		fn: lambda.NewFromConfig(cfg), rule: eventbridge.NewFromConfig(cfg), data: dynamodb.NewFromConfig(cfg)}
+	m.seed(t)
+	return m
 }
 
 func (m *motoCloud) url() string { return m.at }
@@ -56,16 +57,9 @@ func (m *motoCloud) scope() string {
 	return account + "/" + region + "+" + strings.TrimPrefix(m.at, "http://")
 }
 
-// world resets moto and adds the strangers' objects. Time is scaled so that 30 s take 1.5 s.
+// world needs the world before it to have destroyed its stack, because a reset of moto takes seconds. Time is scaled so that 30 s take 1.5 s.
 func (m *motoCloud) world(t *testing.T) *world {
 	t.Helper()
-	resp, err := http.Post(m.moto+"/moto-api/reset", "", nil)
-	must(t, err)
-	resp.Body.Close()
-	if resp.StatusCode != http.StatusOK {
-		t.Fatalf("reset moto: %s", resp.Status)
-	}
-	m.seed(t)
 	w := newWorld(t, "0.05", "4")
 	w.cloud = m
 	for _, name := range []string{"first", "updated", "replaced"} {
