@@ -72,7 +72,9 @@ func (w *canaryWorld) killFailure() {
 		w.t.Log("killed at", point)
 		w.restore(start)
 		w.sim.AddFault(fail)
-		w.killAt(point, w.deploy)
+		if !w.killAnew(point, w.deploy) {
+			continue
+		}
 		w.takeLock()
 		if !w.hasRecordedFailure() {
 			w.exits(1, w.deploy...)

@@ -2,6 +2,7 @@
 
 // Package crashtest kills the real program, recovers as a user would, and checks the result in the cloud. It kills at every recorded crash
 // point and at random moments. A point that is not reached fails the test; a moment that comes too late is drawn again.
+// Neighbouring points whose kills leave the same behind share one recovery.
 package crashtest
 
 import (
@@ -203,9 +204,12 @@ func killAtEach(t *testing.T, sc scenario, points []string) {
 			w.t = t
 			defer func() { w.t = nil }()
 			w.restore(start)
-			w.killAt(p, w.command(sc))
+			isNew := w.killAnew(p, w.command(sc))
 			total.add(sc.name, p)
 			w.wantIntentBeforeCall(p)
+			if !isNew {
+				return
+			}
 			w.recoverAsking()
 			if sc.verb == "rollback" {
 				w.finishRollback(sc)
@@ -290,7 +294,8 @@ func (w *simWorld) killAtPoints(text string, command []string, then func(point s
 	}
 	for _, point := range points {
 		w.restore(start)
-		w.killAt(point, command)
-		then(point)
+		if w.killAnew(point, command) {
+			then(point)
+		}
 	}
 }

@@ -65,7 +65,9 @@ func (w *simWorld) killGroupEverywhere(command []string, exit int, faults []awss
 			w.t = sub
 			defer func() { w.t = t }()
 			reset()
-			w.killAt(point, command)
+			if !w.killAnew(point, command) {
+				return
+			}
 			starts := len(w.sent("StartInstanceRefresh"))
 			w.recover()
 			if len(w.sent("StartInstanceRefresh")) != starts {

@@ -67,6 +67,7 @@ func (w *simWorld) prepareMove(sc moveScenario) (command []string, before []obje
 func (w *simWorld) killMove(sc moveScenario) {
 	command, before := w.prepareMove(sc)
 	kills := 0
+	w.otherWaysOn = 1
 	w.killAtPoints("", command, func(point string) {
 		w.t.Log("killed at", point)
 		kills++

@@ -232,6 +232,17 @@ func (w *world) verb(name string) []string {
 // reads opens the store directly, to save a process start. It skips f if nothing was committed.
 func (w *world) reads(f func(record.View, record.StackID) error) {
 	w.t.Helper()
+	w.readsEach(func(v record.View, of record.StackID) error {
+		if of.Name != stack {
+			return nil
+		}
+		return f(v, of)
+	})
+}
+
+// readsEach is reads for the stacks of any name.
+func (w *world) readsEach(f func(record.View, record.StackID) error) {
+	w.t.Helper()
 	s, err := store.Open(w.storeDir(), store.Options{ReadOnly: true})
 	if errors.Is(err, record.ErrNoStore) {
 		return
@@ -241,7 +252,7 @@ func (w *world) reads(f func(record.View, record.StackID) error) {
 	must(w.t, s.Read(w.t.Context(), func(v record.View) error {
 		stacks, err := v.Stacks()
 		for _, of := range stacks {
-			if err == nil && of.Name == stack {
+			if err == nil {
 				err = f(v, of)
 			}
 		}

@@ -228,14 +228,17 @@ func TestAnExportIsKilledAtEveryPoint(t *testing.T) {
 			if t.Log(len(points), "points"); len(rights) != 1 || len(points) < 40 {
 				t.Fatalf("policies: %q, points: %v", rights, points)
 			}
-			for i := shard; i < len(points); i += shards {
-				t.Log("killed at", points[i])
+			for _, point := range points[shard*len(points)/shards : (shard+1)*len(points)/shards] {
+				t.Log("killed at", point)
 				tr.restore(start)
 				stopWatching := tr.watchRights(rights[0])
-				tr.killAt(points[i], tr.exportArgs())
+				if !tr.killAnew(point, tr.exportArgs()) {
+					stopWatching()
+					continue
+				}
 				tr.recoverFromKill()
 				// Points without a call between them leave the same cloud, so one kind is enough for the other way on.
-				if strings.HasPrefix(points[i], string(crash.AfterExecuted)+"@-") {
+				if strings.HasPrefix(point, string(crash.AfterExecuted)+"@-") {
 					tr.cancel()
 				}
 				tr.exits(0, tr.exportArgs()...)

@@ -20,6 +20,8 @@ const (
 	account = "123456789012" // moto's too
 	region  = "eu-west-1"
 	simID   = "crash"
+	// cloudFile has the state of the simulated cloud.
+	cloudFile = "cloud.json"
 	// stranger is the name of someone else's objects.
 	stranger = "someone-else"
 	// simScale makes the services instant. Otherwise the number of polls, and so of crash points, would vary.
@@ -172,6 +174,11 @@ type simWorld struct {
 	*world
 	sim    *awssim.Server
 	before []any // the strangers' objects as they were made
+
+	// These are for killAnew.
+	otherWaysOn   int // how many more ways to go on from a kill the test takes in turn
+	lastAftermath string
+	repeats       int // of that aftermath
 }
 
 func newSimWorld(t *testing.T) *simWorld {
@@ -192,7 +199,7 @@ func newSimWorld(t *testing.T) *simWorld {
 
 func (w *simWorld) openCloud() {
 	w.t.Helper()
-	sim, err := awssim.New(awssim.Config{Account: account, Region: region, ID: simID, StateFile: w.path("cloud.json"), Scale: simScale})
+	sim, err := awssim.New(awssim.Config{Account: account, Region: region, ID: simID, StateFile: w.path(cloudFile), Scale: simScale})
 	must(w.t, err)
 	url, err := sim.Listen("127.0.0.1:0")
 	must(w.t, err)
