@@ -23,6 +23,14 @@ func arnLike(pattern, arn string) bool {
 
 // matchesWildcards matches a text with a pattern of * and ?.
 func matchesWildcards(pattern, text string) bool {
+	// Each call is compared with every action of a policy, and few of those get as far as a regular expression.
+	wildcard := strings.IndexAny(pattern, "*?")
+	if wildcard < 0 {
+		return pattern == text
+	}
+	if !strings.HasPrefix(text, pattern[:wildcard]) {
+		return false
+	}
 	quoted := regexp.QuoteMeta(pattern)
 	quoted = strings.NewReplacer(`\*`, `.*`, `\?`, `.`).Replace(quoted)
 	return regexp.MustCompile(`^(?s:` + quoted + `)$`).MatchString(text)
