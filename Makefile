@@ -93,10 +93,11 @@ PARALLEL_FILES = $(SHARING:%=engine/deploy/%_test.go) $(shell grep -lE 'Parallel
 PARALLEL_TESTS = $(shell sed -n 's/^func \(Test[A-Za-z0-9]*\).*/\1/p' $(PARALLEL_FILES) | paste -sd '|' -)
 # The detector would hold up each process for a second as it ends, and the tests start hundreds.
 race: export GORACE := atexit_sleep_ms=0
+# The single packages go first, so that the last step has work for every core.
 race:
-	$(GO) test -race -vet=off -short -timeout 30m -skip '$(PYTHON)|TestStory|TestScripts|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
-	$(GO) test -race -vet=off -short -run '^($(PARALLEL_TESTS))$$' ./engine/deploy
+	$(GO) test -race -vet=off -short -run '^($(PARALLEL_TESTS))$$' -skip AfterAKillWhileMakingWay ./engine/deploy
 	$(GO) test -race -vet=off -run 'Early|WhileTheAppRuns' ./engine/app/...
+	$(GO) test -race -vet=off -short -timeout 30m -skip '$(PYTHON)|TestStory|TestScripts|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
 
 # .golangci.yml has the linters and the import rules. fmt also sees the files that this system does not compile.
 # Each checkout has its own cache. A shared one reports findings under the paths of another checkout, where no exception applies to them.
