@@ -101,7 +101,7 @@ type chooser struct {
 	stacks      []*namedStack
 	records     index
 	pairs       []Pair
-	entriesFrom map[Name][]int // the places of the entries among the pairs, by their source
+	entriesFrom map[Name][]int // the places of the entries among the pairs, by their source; see byStackName
 	declared    map[Name]bool  // see declares
 	moves       []record.Move
 	open        []openEntry
@@ -125,10 +125,19 @@ func newChooser(stacks []Stack, r Request) *chooser {
 	}
 	for place, p := range r.Pairs {
 		if p.Standing {
-			c.entriesFrom[p.Old] = append(c.entriesFrom[p.Old], place)
+			source := c.byStackName(p.Old)
+			c.entriesFrom[source] = append(c.entriesFrom[source], place)
 		}
 	}
 	return c
+}
+
+// byStackName spells a name with its stack's name in the account, since one entry may have that where the next has the path.
+func (c *chooser) byStackName(name Name) Name {
+	if i := slices.IndexFunc(c.stacks, func(s *namedStack) bool { return s.Path != "" && s.Path == name.Stack }); i >= 0 {
+		name.Stack = c.stacks[i].ID.Name
+	}
+	return name
 }
 
 func (c *chooser) own() *namedStack { return c.stacks[0] }

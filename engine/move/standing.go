@@ -68,7 +68,7 @@ func (c *chooser) followChain(p Pair, place int) (Pair, []record.Address) {
 // nextEntry returns the place of the entry that moves a resource on. An ID may be used and moved again, so that is the first one after
 // the given place, if there is any. An entry that names no stack is for every stack.
 func (c *chooser) nextEntry(source Name, after int) (place int, found bool) {
-	places := c.entriesFrom[source]
+	places := c.entriesFrom[c.byStackName(source)]
 	if source.Stack != "" {
 		places = slices.Concat(places, c.entriesFrom[Name{Resource: source.Resource}])
 		slices.Sort(places)

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -113,6 +115,29 @@ func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
 				w.Errorf("it suggests %q", next)
 			}
 		})
+	})
+}
+
+func TestAChainMayNameAStackByItsPath(t *testing.T) {
+	inWorld(t, func(w *world) {
+		const manifest = `{"artifacts": {
+			"Api": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "api.yaml", "stackName": "api"}},
+			"Data": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "data.yaml", "stackName": "data"}}}}`
+		w.writeFile("manifest.json", manifest)
+		w.writeFile("reclaim.yaml", "moved: [Role=Worker, 'Api:Worker=Data:Worker']\n")
+		planStack := func(path string) *prepare.Change {
+			change, err := rig.Plan(w.Context(), w.app, rig.Request{Target: w.dir, Stack: path})
+			w.must(err)
+			return change
+		}
+		w.write("api", role("Role"))
+		w.write("data", role("Other"))
+		w.succeed(planStack("Api"))
+		w.write("api", parameter("Name", "x"))
+		w.write("data", role("Worker"))
+		if moves := planStack("Data").Plan.Moves; len(moves) != 1 || moves[0].String() != "api:Role=data:Worker" {
+			w.Errorf("the moves are %v", moves)
+		}
 	})
 }
 
