@@ -180,7 +180,9 @@ func (op *operator) checkPersonIsNeeded(c *course, end ending) {
 
 // needsPerson reports whether a template must change, or the operator must ask for more than a part of the app.
 func (op *operator) needsPerson(c *course) bool {
-	hasBadEntry := op.repo.head().hasOutdatedEntry() || op.hasEntryBetweenRecords()
+	contradicts := func(p problem) bool { return testtool.Says(p.Message, words.MoveTwice.With("*", "*")) }
+	contradictsEntry := len(op.repo.head().moved) > 0 && slices.ContainsFunc(op.read(c.preview()).problems(), contradicts)
+	hasBadEntry := contradictsEntry || op.repo.head().hasOutdatedEntry() || op.hasEntryBetweenRecords()
 	mustEdit := c.blind || c.source.find(strangersNumber) != nil || hasBadEntry || op.wantsTakenName(c)
 	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
 	// The operator has quit a killed deploy, or has passed over a suggested move and made a second resource at the old address.
