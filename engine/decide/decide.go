@@ -85,8 +85,12 @@ func (s *Subject) bindToFacts(it *plan.Item) {
 	}
 	look := withAssignedIDs(s.recordedSchema(), s.Look)
 	it.Facts = facts(it, look)
-	if it.Finding == nil {
-		it.Seen = seen(look)
+	if it.Finding != nil {
+		return
+	}
+	it.Seen = seen(look)
+	if hotfix := s.hotfixUnder(it); hotfix != "" {
+		it.Seen[plan.SeenHotfix] = hotfix
 	}
 }
 

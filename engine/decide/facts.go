@@ -31,6 +31,21 @@ func facts(it *plan.Item, l Look) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// hotfixDigits is how many hex digits tell two hotfixes apart.
+const hotfixDigits = 12
+
+// hotfixUnder identifies what somebody else has put in place of a param that only a witness shows, if the item would overwrite that.
+// No compared field has it, since no read returns a function's code (S84). It is "" otherwise, and keyed, as it may be made of secrets.
+func (s *Subject) hotfixUnder(it *plan.Item) string {
+	witness := s.Provider.Schema().Witness
+	isOverwritten := func(f diff.Field) bool { return f.Overwrites && witness.Covers(f.Path) && !it.Manages(f.Path) }
+	if s.Look.Obs == nil || !s.Sealer.HasKey() || !slices.ContainsFunc(it.Fields, isOverwritten) {
+		return ""
+	}
+	digest := value.Digest(s.Sealer.Seal(witness.In(s.Look.Obs)))
+	return s.Sealer.Sum(digest[:])[:hotfixDigits]
+}
+
 // withAssignedIDs lets an assigned ID stand in for a missing identity. One that is made of a name proves no ownership,
 // but it does say which object an approval was for.
 func withAssignedIDs(schema *resource.Schema, l Look) Look {

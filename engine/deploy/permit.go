@@ -131,7 +131,7 @@ func (t *task) withinPlan(it *plan.Item) bool {
 		return p.Action == action.Delete
 	case t.movesRefusedCreate(it):
 		return true
-	case it.ReturnsTo != p.ReturnsTo, it.TakesBack != p.TakesBack:
+	case it.ReturnsTo != p.ReturnsTo, it.TakesBack != p.TakesBack, plan.HotfixedSince(p, it):
 		return false
 	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
 		return true

@@ -16,8 +16,18 @@ import (
 	"reclaim/engine/words"
 )
 
-// SeenObject is a key of Item.Seen. Saved plans contain these keys, so they must not change.
-const SeenObject = "the object"
+// Keys of Item.Seen. Saved plans contain these keys, so they must not change.
+const (
+	SeenObject = "the object"
+	// SeenHotfix identifies what the item overwrites of somebody else's, where only a witness shows that (S84).
+	SeenHotfix = "its hotfix"
+)
+
+// HotfixedSince reports whether a later decision would overwrite a hotfix that the planned one has not shown (S17).
+func HotfixedSince(planned, now *Item) bool {
+	hotfix := now.Seen[SeenHotfix]
+	return hotfix != "" && hotfix != planned.Seen[SeenHotfix] && !planned.showsUnnamedHotfix()
+}
 
 // Moved lists what changed between a plan and a later read: identity, owner, verdict and compared fields.
 func Moved(planned, now *Item) []string {

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -195,13 +196,42 @@ func TestIgnoringAWitnessOrItsSourceCoversBoth(t *testing.T) {
 
 // S17, S84
 func TestAHotfixAfterThePlanIsNotUndoneUnseen(t *testing.T) {
+	const newTopic = "\n  News: {Type: AWS::SNS::Topic}"
+	for name, c := range map[string]struct {
+		release        string
+		hadHotfixFirst bool
+	}{
+		"another setting":                 {release: withCode("one", "MemorySize: 256")},
+		"new code":                        {release: withCode("two", "")},
+		"new code and an unknown value":   {release: withCode("two", "Description: !Ref News") + newTopic},
+		"new code over an earlier hotfix": {release: withCode("two", ""), hadHotfixFirst: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withStack(t, func(s *stack) {
+				s.deploy(withCode("one", ""))
+				if c.hadHotfixFirst {
+					s.hotfix("first")
+				}
+				change := s.plan(c.release)
+				s.hotfix("fix")
+				theirs := s.code()
+				s.wantResult(s.run(change), "Fn", event.Stale)
+				s.wantCode(theirs)
+
+				s.deploy(c.release)
+				s.wantSettled()
+			})
+		})
+	}
+}
+
+func TestAnEarlierPlanMayOverwriteTheHotfixThatItShows(t *testing.T) {
 	withStack(t, func(s *stack) {
 		s.deploy(withCode("one", ""))
-		change := s.plan(withCode("one", "MemorySize: 256"))
 		s.hotfix("fix")
-		theirs := s.code()
-		s.wantResult(s.run(change), "Fn", event.Stale)
-		s.wantCode(theirs)
+		change := s.plan(withCode("two", ""))
+		delete(change.Plan.Item("Fn", 0).Seen, plan.SeenHotfix)
+		s.wantResult(s.run(change), "Fn", event.Done)
 	})
 }
 
