@@ -72,7 +72,7 @@ func (s *stack) hasWorkLeft() bool {
 	if s.Last == nil || s.Resume != nil || s.HalfImported {
 		return true
 	}
-	stoppedShort := (s.Last.Exit != deploy.ExitDone || s.IsRolledBack()) && !s.plannedLast()
+	stoppedShort := (s.StoppedShort || s.IsRolledBack()) && !s.plannedLast()
 	return s.planned.Changes+s.planned.Missing+s.planned.Blocked > 0 || stoppedShort
 }
 

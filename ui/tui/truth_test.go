@@ -269,3 +269,14 @@ func TestAnOutdatedPlanSaysHowTheOtherRunHasEnded(t *testing.T) {
 		u.wait(5 * time.Second).seesNo("ops deployed").sees("ops's deploy 10m ago: failed")
 	})
 }
+
+func TestARecoveredReleaseIsNotListedAsDeployed(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 14))
+		w.write("shop.yaml", role("Pay", ""), strings.Replace(logs("PayLogs", 30), "Properties", "DependsOn: PayRole, Properties", 1))
+		w.kill("shop.yaml", "CreateRole")
+		time.Sleep(12 * time.Minute)
+		w.open("").press("enter D Y").finish().sees("recovered")
+		w.open("").seesNo("DEPLOYED").sees("not all changes were made")
+	})
+}

@@ -27,6 +27,8 @@ type Status struct {
 	Lock     *workspace.Lock  // nil if it is not locked
 	Progress *follow.Progress // of the run that has the lock, or nil
 	Last     *record.Execution
+	// StoppedShort is set if its last run has died or left work. A recovery does not count, since it finishes no release.
+	StoppedShort bool
 	// Unfinished is the destroy or rollback that still has resources to delete, or nil.
 	Unfinished *record.Execution
 
@@ -210,6 +212,7 @@ func (lg *Ledger) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	var planned *record.Execution
 	for i, r := range runs {
 		s.Last = &runs[i]
+		s.StoppedShort = r.HasStoppedShort() || (s.StoppedShort && r.Verb == record.VerbRecover)
 		if !r.Refused || s.Template == "" {
 			use(r.Template, r.Plan)
 		}
