@@ -229,7 +229,7 @@ func (d *deployment) emitBegan() {
 // runItem runs one item and keeps its result. release may be nil.
 func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func()) {
 	follows := d.followsMove(it)
-	if it.Action == action.Noop && !follows {
+	if it.Action == action.Noop && !follows && !d.isAboutToBePublished(it) {
 		d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical})
 		d.publishUnchanged(ctx, it)
 		return
@@ -257,6 +257,23 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	d.rereadFilled(ctx, t)
 	d.noteMove(t, result)
 	d.addResult(it, result)
+}
+
+// isAboutToBePublished reports whether the run is to make a version of a resource's code. Even an unchanged one is then read again,
+// or a hotfix that came after the plan would be published as the release (S69).
+func (d *deployment) isAboutToBePublished(it *plan.Item) bool {
+	source, known := d.env.Cloud.Provider(it.Type)
+	if !known || source.Schema().Witness.Name == "" {
+		return false
+	}
+	return d.req.Plan.Any(func(version *plan.Item) bool {
+		isMade := version.Action == action.Create || version.Action == action.Replace
+		if !isMade || !slices.Contains(version.DependsOn, it.ID) {
+			return false
+		}
+		p, known := d.env.Cloud.Provider(version.Type)
+		return known && p.Schema().Captures
+	})
 }
 
 // whyNotStart ends an item's task before its first read, or lets it proceed.

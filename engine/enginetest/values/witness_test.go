@@ -225,6 +225,19 @@ func TestAHotfixAfterThePlanIsNotUndoneUnseen(t *testing.T) {
 	}
 }
 
+// S17, S69
+func TestAHotfixAfterThePlanIsNotPublished(t *testing.T) {
+	withStack(t, func(s *stack) {
+		const version = "\n  Live: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Fn}}"
+		s.deploy(withCode("one", ""))
+		change := s.plan(withCode("one", "") + version)
+		s.hotfix("fix")
+		result := s.run(change)
+		s.wantResult(result, "Fn", event.Stale)
+		s.wantResult(result, "Live", event.Skipped)
+	})
+}
+
 func TestAnEarlierPlanMayOverwriteTheHotfixThatItShows(t *testing.T) {
 	withStack(t, func(s *stack) {
 		s.deploy(withCode("one", ""))
