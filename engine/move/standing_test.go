@@ -1,6 +1,7 @@
 package move_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -286,6 +287,43 @@ func TestAnEntryThatIsCarriedOutDoesNotConcernANewResourceWithItsID(t *testing.T
 		w.write("api", retainedTable("Logins", "id", standard), parameter("Name", "!Ref Logins"))
 		if blocked := w.plan("api").Plan.CountBlocked(); blocked > 0 {
 			w.Errorf("%d resources are blocked", blocked)
+		}
+	})
+}
+
+func TestAnEntryMovesBetweenStacksWithMacros(t *testing.T) {
+	inWorld(t, func(w *world) {
+		expansions := 0
+		w.cloud.AddMacro("Same", func(template string, _ map[string]string) (string, error) {
+			expansions++
+			var expanded struct{ Resources json.RawMessage }
+			err := json.Unmarshal([]byte(template), &expanded)
+			return `{"Resources": ` + string(expanded.Resources) + `}`, err
+		})
+		write := func(stack string, resources ...string) {
+			w.writeFile(stack+".yaml", "Transform: Same\nResources:\n  "+strings.Join(resources, "\n  "))
+		}
+		layer := func(id string) string {
+			return id + ": {Type: AWS::Lambda::LayerVersion, Properties: {LayerName: tools, Content: {S3Bucket: code, S3Key: " + id + "}}}"
+		}
+		w.writeFile("reclaim.yaml", project+"transform: cloudformation\nmoved: ['api:Role=data:Role']\n")
+		write("api", role("Role"), parameter("Name", "x"))
+		write("data", parameter("Name", "y"))
+		w.deploy("api")
+		write("api", parameter("Name", "x"))
+		write("data", parameter("Name", "y"), role("Role"))
+		change := w.plan("data")
+		if moves := change.Plan.Moves; len(moves) != 1 || moves[0].String() != "api:Role=data:Role" {
+			w.Fatalf("the moves are %v", moves)
+		}
+		w.succeed(change)
+
+		expansions = 0
+		write("api", parameter("Name", "edited"))
+		write("data", parameter("Name", "y"), role("Role"), layer("Tools"))
+		w.plan("data")
+		if expansions != 1 {
+			w.Errorf("a release of a revision took %d expansions, want only that of its own template", expansions)
 		}
 	})
 }

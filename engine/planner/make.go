@@ -63,8 +63,8 @@ type Options struct {
 	Others []string
 	// Move is what the user says about moves.
 	Move move.Request
-	// Neighbours loads the other stacks of the app, and those among also that have left it. It is nil for a stack that has none.
-	Neighbours func(ctx context.Context, also []string) (Neighbours, error)
+	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.
+	Neighbours func(context.Context, NeighbourQuery) (Neighbours, error)
 
 	// Exporting says that the plan only serves an export, as the proof that nothing differs.
 	Exporting bool

@@ -22,7 +22,8 @@ func (m *maker) matchOrphans(ctx context.Context) (err error) {
 	}
 	var neighbours Neighbours
 	if m.opts.Neighbours != nil {
-		if neighbours, err = m.opts.Neighbours(ctx, nil); err != nil {
+		neighbours, err = m.opts.Neighbours(ctx, NeighbourQuery{Expand: true})
+		if err != nil {
 			return err
 		}
 	}

@@ -24,6 +24,13 @@ type Neighbours struct {
 	Elsewhere []string     // the names of the others
 }
 
+// A NeighbourQuery says how far to look for Neighbours.
+type NeighbourQuery struct {
+	Also []string // stacks that count even if they have left the app
+	// Expand has their macros expanded. That takes a call to CloudFormation, but without it such a template cannot be read.
+	Expand bool
+}
+
 // chooseMoves decides about moves. The rest of the plan is made as if they were done.
 func (m *maker) chooseMoves(ctx context.Context) error {
 	neighbours, err := m.neighbours(ctx)
@@ -133,7 +140,18 @@ func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	if m.opts.Neighbours == nil || !mayMove {
 		return Neighbours{}, nil
 	}
-	return m.opts.Neighbours(ctx, m.holdersOfWanted())
+	return m.opts.Neighbours(ctx, NeighbourQuery{Also: m.holdersOfWanted(), Expand: m.moveIsTyped() || !m.swapsOnlyRevisions()})
+}
+
+// swapsOnlyRevisions reports whether all that the template adds or drops are revisions, as in a release of code.
+func (m *maker) swapsOnlyRevisions() bool {
+	dropsOther := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
+		p, known := m.env.Cloud.Provider(r.Type)
+		isRevision := known && p.Schema().Revision
+		return !m.inTemplate(r.ID) && !isRevision
+	})
+	addsOther := slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool { return m.state.Peek(r.ID) == nil && !r.Schema.Revision })
+	return !dropsOther && !addsOther
 }
 
 // holdersOfWanted names the stacks to which a resource has moved that the template has again.

@@ -36,13 +36,14 @@ func (sl *Selector) checkMovedTargets(own *Target) {
 }
 
 // offlineStacks binds templates without an account. One that has problems gets no graph, and its own validation reports them.
+// Nor does one whose macros would add resources.
 func (sl *Selector) offlineStacks(targets []*Target) (stacks []move.Stack) {
 	for _, t := range targets {
 		s := move.Stack{ID: record.StackID{Name: t.Name}}
 		if t.CDK != nil {
 			s.Path = t.CDK.Path
 		}
-		if g, err := sl.BindOffline(t); err == nil {
+		if g, err := sl.BindOffline(t); err == nil && len(g.Unread) == 0 {
 			s.Graph = g
 		}
 		stacks = append(stacks, s)

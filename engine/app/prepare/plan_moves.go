@@ -32,27 +32,28 @@ func (pl *Planner) MoveRequest(flags []string) (move.Request, error) {
 func (pl *Planner) addMoveOptions(o *planner.Options, w *workspace.Stack, t *Target, flags []string) error {
 	request, err := pl.MoveRequest(flags)
 	o.Move = request
-	o.Neighbours = func(ctx context.Context, also []string) (planner.Neighbours, error) {
-		return pl.neighbours(ctx, w, t, request.Pairs, also)
+	o.Neighbours = func(ctx context.Context, q planner.NeighbourQuery) (planner.Neighbours, error) {
+		return pl.neighbours(ctx, w, t, request.Pairs, q)
 	}
 	return err
 }
 
-// neighbours returns the other stacks of a CDK app, or of reclaim.yaml. The sources of pairs, and the stacks in also, count even if they
+// neighbours returns the other stacks of a CDK app, or of reclaim.yaml. The sources of pairs, and the stacks in q.Also, count even if they
 // have left it.
-func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Target, pairs []move.Pair, also []string) (planner.Neighbours, error) {
+func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Target, pairs []move.Pair,
+	q planner.NeighbourQuery) (planner.Neighbours, error) {
 	file, err := pl.Project()
 	stack, inApp := StackOfApp(own, file)
 	if err != nil || !inApp {
 		return planner.Neighbours{}, err
 	}
-	n := &neighbourhood{planner: pl, opened: w}
+	n := &neighbourhood{planner: pl, opened: w, expands: q.Expand}
 	if own.CDK != nil {
 		n.addAssembly(ctx, own.CDK)
 	} else {
 		n.addListed(ctx, file, own.Name)
 	}
-	former := slices.Concat(stack.SourcesOf(pairs), also)
+	former := slices.Concat(stack.SourcesOf(pairs), q.Also)
 	slices.Sort(former)
 	n.addFormer(ctx, stack, slices.Compact(former))
 	return n.Neighbours, nil
@@ -79,6 +80,7 @@ type neighbourhood struct {
 	planner.Neighbours
 	planner *Planner
 	opened  *workspace.Stack
+	expands bool // see planner.NeighbourQuery
 }
 
 func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
@@ -128,13 +130,14 @@ func (n *neighbourhood) add(ctx context.Context, t *Target, s move.Stack, inScop
 		n.Elsewhere = append(n.Elsewhere, t.Name, cmp.Or(s.Path, t.Name))
 		return
 	}
-	s.Graph = n.planner.bindNeighbour(ctx, n.opened, t)
+	s.Graph = n.bind(ctx, t)
 	n.Stacks = append(n.Stacks, s)
 }
 
-// bindNeighbour binds another stack's template as far as it can. It returns nil if that leaves open which resources it has.
+// bind binds another stack's template as far as it can. It returns nil if that leaves open which resources it has.
 // Problems are left for that stack's own plan: they must not stop this one.
-func (pl *Planner) bindNeighbour(ctx context.Context, w *workspace.Stack, t *Target) *template.Graph {
+func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
+	pl, w := n.planner, n.opened
 	stack := record.StackID{Name: t.Name, Scope: w.ID.Scope}
 	if pl.selector.LoadTemplate(t) != nil {
 		return nil
@@ -147,6 +150,13 @@ func (pl *Planner) bindNeighbour(ctx context.Context, w *workspace.Stack, t *Tar
 	}
 	in := pl.selector.Binding(t, stack.Scope)
 	in.MayLackParameters = true
+	if n.expands {
+		sealer, err := w.Store.SealerOf(ctx, stack) // With the neighbour's own key, its own plan shares the expansion.
+		if err != nil {
+			return nil
+		}
+		in.Expand = pl.selector.expand(ctx, &workspace.Stack{ID: stack, Store: w.Store, Cloud: w.Cloud, Sealer: sealer}, t)
+	}
 	g, err := planner.Bind(ctx, pl.PlanEnv(w), t.Template, in, stack, nil)
 	if err != nil { // it may import what this stack is about to export
 		g, err = t.Template.Bind(in)
