@@ -4,6 +4,9 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/words"
 )
 
 // A wish is what the operator wants a command to do.
@@ -159,6 +162,8 @@ func (c *course) choose() (suggestion, ending) {
 		return own, ""
 	case c.last.killed && len(offered) == 0: // It has died without a lock, so there is no trace of it.
 		return own, ""
+	case c.last.command.verb() == "recover" && slices.ContainsFunc(c.last.problems(), saysToDeployAgain):
+		return own, ""
 	case len(offered) == 0 && c.last.isEmptyPlan():
 		return own, done
 	case len(offered) == 0:
@@ -173,6 +178,9 @@ func (c *course) choose() (suggestion, ending) {
 	}
 	return next, ""
 }
+
+// saysToDeployAgain reports whether a recovery cannot repeat a create, because only a deploy has its secret.
+func saysToDeployAgain(p problem) bool { return testtool.Says(p.Message, words.TokenIdle.With("*")) }
 
 // savePlan has a plan written, and returns the deploy that it suggests, or else a plain one.
 func (op *operator) savePlan(w wish) *order {
