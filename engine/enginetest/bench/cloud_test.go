@@ -121,7 +121,7 @@ func (s shape) benchmark(b *testing.B) {
 	for b.Loop() {
 		times := map[string][]time.Duration{}
 		for range cloudRounds {
-			startSlowCloud(b, callTime)
+			startCloud(b, awssim.Config{Latency: callTime})
 			dir := b.TempDir()
 			write(b, filepath.Join(dir, "bench.yaml"), text)
 			for _, args := range commands {
@@ -137,9 +137,10 @@ func (s shape) benchmark(b *testing.B) {
 	}
 }
 
-// startSlowCloud points the environment at a new simulated cloud that takes latency for each answer.
-func startSlowCloud(b *testing.B, latency time.Duration) {
-	sim, err := awssim.New(awssim.Config{ID: "sim-bench", Latency: latency})
+// startCloud points the environment at a new simulated cloud.
+func startCloud(b *testing.B, config awssim.Config) {
+	config.ID = "sim-bench"
+	sim, err := awssim.New(config)
 	if err != nil {
 		b.Fatal(err)
 	}

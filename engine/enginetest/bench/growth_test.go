@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"reclaim/providers/awssim"
 )
 
 const (
@@ -41,7 +43,7 @@ func (form appForm) benchmark(b *testing.B) {
 
 // live deploys an app, edits it, gives it to CloudFormation and takes it back on trial. It adds the CPU time of each row to costs.
 func (form appForm) live(b *testing.B, size int, costs map[string][]time.Duration) {
-	startSlowCloud(b, 0)
+	startCloud(b, awssim.Config{Scale: 0.01}) // Waiting is not measured here, and an export waits for each stack in turn.
 	dir := b.TempDir()
 	var stacks []string
 	for i := range size {

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"reclaim/providers/awssim"
 	"reclaim/store/s3test"
 )
 
@@ -17,7 +18,7 @@ func BenchmarkTeamRequests(b *testing.B) {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		startSlowCloud(b, teamCallTime)
+		startCloud(b, awssim.Config{Latency: teamCallTime})
 		proxy := s3test.NewProxy(b, s3test.Memory(b, storeTime))
 		url := s3test.URL(proxy.URL, "bench")
 		run(b, b.TempDir(), "store", "init", url, "--yes")

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/providers/awssim"
 	"reclaim/store/s3test"
 )
 
@@ -46,7 +47,7 @@ func newTeamStore(b *testing.B) string {
 
 // deployFrom deploys one stack per machine at once, and returns the time of the slowest.
 func deployFrom(b *testing.B, machines int, store string) time.Duration {
-	startSlowCloud(b, teamCallTime)
+	startCloud(b, awssim.Config{Latency: teamCallTime})
 	var deploys []*exec.Cmd
 	for m := range machines {
 		dir, text := b.TempDir(), bytes.NewBufferString("Resources:\n")
