@@ -81,23 +81,17 @@ emulators:
 	$(TEST) -run '$(EMULATED)' ./providers/... ./store/... ./ui/cli/e2e
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
-RACING  := ./engine/planner ./engine/state ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim/sandbox ./providers/std/fs \
+RACING  := ./engine/deploy ./engine/planner ./engine/state ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim/sandbox ./providers/std/fs \
 	./engine/follow ./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test-full` still runs this one.
 UPSTREAM := TestTheInterfaceIsSuspendedAndResumed
-# Most tests of engine/deploy run one resource at a time. These files run several, or reach what a run's goroutines share.
-SHARING := call confirm custom deploy effect exports forget network_recovery registry safety_lock unfinished wait
-PARALLEL_FILES = $(SHARING:%=engine/deploy/%_test.go) $(shell grep -lE 'Parallel: ([2-9]|1[0-9])|go func' engine/deploy/*_test.go)
-PARALLEL_TESTS = $(shell sed -n 's/^func \(Test[A-Za-z0-9]*\).*/\1/p' $(PARALLEL_FILES) | paste -sd '|' -)
 # The detector would hold up each process for a second as it ends, and the tests start hundreds.
 race: export GORACE := atexit_sleep_ms=0
-# The single packages go first, so that the last step has work for every core.
 race:
-	$(GO) test -race -vet=off -short -run '^($(PARALLEL_TESTS))$$' -skip AfterAKillWhileMakingWay ./engine/deploy
-	$(GO) test -race -vet=off -run 'Early|WhileTheAppRuns' ./engine/app/...
-	$(GO) test -race -vet=off -short -timeout 30m -skip '$(PYTHON)|TestStory|TestScripts|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
+	$(GO) test -race -run 'Early|WhileTheAppRuns' ./engine/app/...
+	$(GO) test -race -short -timeout 30m -skip '$(PYTHON)|TestTheWholeAppSurvives|TestExplore|TestStory|TestScripts|TestARecordInAnyStatus|$(DRAWN)|$(PRINTED)|$(UPSTREAM)' $(RACING)
 
 # .golangci.yml has the linters and the import rules. fmt also sees the files that this system does not compile.
 # Each checkout has its own cache. A shared one reports findings under the paths of another checkout, where no exception applies to them.
@@ -151,8 +145,8 @@ screens:
 
 # Kills each changing command at every crash point and at random moments, also against moto if it is installed.
 crash:
-	$(GO) test -tags crash -vet=off -count=1 -run 'Kills|Points' ./store ./providers/aws/session
-	$(GO) test -tags crash -vet=off -count=1 -timeout 40m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
+	$(GO) test -tags crash -count=1 -run 'Kills|Points' ./store ./providers/aws/session
+	$(GO) test -tags crash -count=1 -timeout 40m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
 
 # Puts each template or CDK assembly of FOLDER through its whole life: deployed, killed in the middle, recovered, deployed to the end, updated,
 # exported to CloudFormation, imported, destroyed. CLOUD is sim, ministack, or aws with SCOPE=ACCOUNT/REGION.
