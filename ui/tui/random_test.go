@@ -58,8 +58,10 @@ func differsAtRandom(was, line, generated string) bool {
 		if old == word || !strings.Contains(generated, word) {
 			continue
 		}
-		ofAnotherRun := len(word) >= shortestRandom && !strings.Contains(generated, old) &&
-			(unreadable.MatchString(old) || unreadable.MatchString(word))
+		// Only whole words count, because five hex digits lie inside some hash about once in a hundred runs.
+		isStillThere := slices.Contains(strings.FieldsFunc(generated, isSeparator), old)
+		looksRandom := unreadable.MatchString(old) || unreadable.MatchString(word)
+		ofAnotherRun := len(word) >= shortestRandom && !isStillThere && looksRandom
 		fragment := isFragment(line[:at[0]], line[at[1]:]) && isEndOfRandom(word, generated)
 		if ofAnotherRun || fragment {
 			copy(patched[at[0]:], old)
@@ -99,7 +101,7 @@ func isFragment(before, after string) bool {
 }
 
 func TestAPictureMayDifferOnlyInWhatIsRandom(t *testing.T) {
-	const generated = `{"id": "sg-582b868d14", "Timeout": 600, "Handler": 3, "needs": "create"}`
+	const generated = `{"id": "sg-582b868d14", "Timeout": 600, "Handler": 3, "needs": "create", "hash": "91f57c0ab2"}`
 	for _, c := range []struct {
 		was, line string
 		same      bool
@@ -107,6 +109,7 @@ func TestAPictureMayDifferOnlyInWhatIsRandom(t *testing.T) {
 		{"group sg-0a1b2c3d4e open", "group sg-582b868d14 open", true},
 		{"group sg-0a… open", "group sg-58… open", true},
 		{"│   4e", "│   14", true},
+		{"│   f57c0 becomes", "│   68d14 becomes", true},
 		{"group sg-0a1b2c3d4e shut", "group sg-582b868d14 open", false},
 		{"Handler 600", "Timeout 600", false},
 		{"<text>calls</text>", "<text>needs</text>", false},
