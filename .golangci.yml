@@ -110,8 +110,8 @@ linters:
             - reclaim/engine/support/
             - reclaim/engine/words$
           deny: [{pkg: reclaim/, desc: "plan is only the saved document"}]
-        decide-move-follow-and-release:
-          files: ["${base-path}/engine/{decide,move,follow,release}/**", "!$test"]
+        decide-move-runevents-and-release:
+          files: ["${base-path}/engine/{decide,move,runevents,release}/**", "!$test"]
           list-mode: lax
           allow:
             - reclaim/engine/diff$
@@ -123,8 +123,8 @@ linters:
             - reclaim/engine/support/
             - reclaim/engine/words$
           deny: [{pkg: reclaim/, desc: "imports run app, deploy, planner, decide, plan"}]
-        planner-inspect-and-review:
-          files: ["${base-path}/engine/{planner,inspect,review,leave}/**", "!$test"]
+        planner-inspect-and-forecast:
+          files: ["${base-path}/engine/{planner,inspect,forecast,cfnexport}/**", "!$test"]
           deny: [{pkg: reclaim/engine/deploy, desc: "these packages only read, so they cannot reach the code that sends changes"}]
         below-the-application:
           files: ["${base-path}/engine/**", "!${base-path}/engine/{app,enginetest}/**", "!$test"]
@@ -135,27 +135,27 @@ linters:
           files: ["${base-path}/engine/app/workspace/**", "!$test"]
           list-mode: lax
           deny: [{pkg: reclaim/engine/app, desc: "every layer of app builds on the workspace"}]
-        app-ledger:
-          files: ["${base-path}/engine/app/ledger/**", "!$test"]
+        app-stackinfo:
+          files: ["${base-path}/engine/app/stackinfo/**", "!$test"]
           list-mode: lax
           allow: [reclaim/engine/app/workspace$]
-          deny: [{pkg: reclaim/engine/app, desc: "the ledger reads what is stored, and plans nothing"}]
+          deny: [{pkg: reclaim/engine/app, desc: "stackinfo reads what is stored, and plans nothing"}]
         app-prepare:
           files: ["${base-path}/engine/app/prepare/**", "!$test"]
           list-mode: lax
-          allow: [reclaim/engine/app/workspace$, reclaim/engine/app/ledger$]
+          allow: [reclaim/engine/app/workspace$, reclaim/engine/app/stackinfo$]
           deny: [{pkg: reclaim/engine/app, desc: "plans are made before they are advised on or run"}]
         app-advise:
           files: ["${base-path}/engine/app/advise/**", "!$test"]
           list-mode: lax
-          allow: [reclaim/engine/app/workspace$, reclaim/engine/app/ledger$, reclaim/engine/app/prepare$]
+          allow: [reclaim/engine/app/workspace$, reclaim/engine/app/stackinfo$, reclaim/engine/app/prepare$]
           deny: [{pkg: reclaim/engine/app, desc: "the advice names commands, and runs none"}]
         app-runner:
           files: ["${base-path}/engine/app/runner/**", "!$test"]
           list-mode: lax
           allow:
             - reclaim/engine/app/workspace$
-            - reclaim/engine/app/ledger$
+            - reclaim/engine/app/stackinfo$
             - reclaim/engine/app/prepare$
             - reclaim/engine/app/advise$
           deny: [{pkg: reclaim/engine/app, desc: "repair and handover call the runner, not the other way round"}]
@@ -164,7 +164,7 @@ linters:
           list-mode: lax
           allow:
             - reclaim/engine/app/workspace$
-            - reclaim/engine/app/ledger$
+            - reclaim/engine/app/stackinfo$
             - reclaim/engine/app/prepare$
             - reclaim/engine/app/advise$
             - reclaim/engine/app/runner$
@@ -174,7 +174,7 @@ linters:
           list-mode: lax
           allow:
             - reclaim/engine/app/workspace$
-            - reclaim/engine/app/ledger$
+            - reclaim/engine/app/stackinfo$
             - reclaim/engine/app/prepare$
             - reclaim/engine/app/advise$
             - reclaim/engine/app/runner$

@@ -62,9 +62,9 @@ test test-full race: export RAPID_SEED ?= 1
 PYTHON   := Moto|Ministack|AWSCommandLine
 EMULATED := $(PYTHON)|MinIO
 
-# These packages' tests cost too much for every run: the providers' need seven more clients of the SDK, inspect's and review's compile
+# These packages' tests cost too much for every run: the providers' need seven more clients of the SDK, inspect's and forecast's compile
 # engine/app again, and the others deploy thousands of times.
-COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./providers/... ./engine/inspect ./engine/review
+COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./providers/... ./engine/inspect ./engine/forecast
 CHEAP_PACKAGES = $(filter-out $(shell $(GO) list $(COSTLY)),$(shell $(GO) list ./...))
 
 # Every script, and the tests of the other packages. With -short, ui/cli/e2e skips its tests in Go, and rapid draws a fifth of its cases.
@@ -82,7 +82,7 @@ emulators:
 
 # The concurrent packages, without tests that only drive other tools, compare output or repeat one run. The tmux stories would time out.
 RACING  := ./engine/deploy ./engine/planner ./engine/state ./engine/support/schedule ./store ./providers ./providers/aws/session ./providers/awssim/sandbox ./providers/std/fs \
-	./engine/follow ./ui/cli/... ./ui/text ./ui/tui
+	./engine/runevents ./ui/cli/... ./ui/text ./ui/tui
 DRAWN   := TestHostile|TestScreens|TestNoLowerCaseKey|TestRandomKeys|TestAPageAsMarkdown
 PRINTED := TestReadingCommands|TestNextCommands|TestTextFromOutside|TestTextAndJSON|TestEveryCommandNames|TestEveryCommandOfThePages
 # On resume, bubbletea v2.1.1 sets its terminal again (initInput) while its own resize listener reads it. `make test-full` still runs this one.

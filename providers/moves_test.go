@@ -79,7 +79,7 @@ func TestWhatAStackHandsOver(t *testing.T) {
 		}
 		schema, _ := Lookup(c.typ)
 		var got []value.Path
-		for _, h := range schema.Handovers {
+		for _, h := range schema.ManagedProperties {
 			if h.Through == c.through {
 				got = append(got, h.Paths(own.Fields(), through.Fields())...)
 			}

@@ -151,7 +151,7 @@ func (c *Cloud) Provider(typ string) (resource.Provider, bool) {
 	case isNative:
 		c.add(native.Open(c.aws, typ))
 	default:
-		c.providers[typ] = withFollower(c.aws, cloudcontrol.Provider(c.aws, widened(timed(s, c.timeouts), c.minWindow)))
+		c.providers[typ] = withRolloutProvider(c.aws, cloudcontrol.Provider(c.aws, widened(timed(s, c.timeouts), c.minWindow)))
 	}
 	return c.providers[typ], true
 }

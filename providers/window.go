@@ -56,7 +56,7 @@ type raised struct {
 // Schema implements resource.Provider.
 func (r raised) Schema() *resource.Schema { return r.schema }
 
-// Held implements resource.Releaser.
+// Held implements resource.LingeringProvider.
 func (r raised) Held(ctx context.Context, key resource.Key, params value.Map) (string, error) {
 	return resource.Held(ctx, r.Provider, key, params)
 }

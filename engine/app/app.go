@@ -3,10 +3,10 @@ package app
 import (
 	"reclaim/engine/app/advise"
 	"reclaim/engine/app/handover"
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 )
 
@@ -14,24 +14,24 @@ import (
 type App struct {
 	*workspace.Workspace
 
-	Ledger   *ledger.Ledger
-	Selector *prepare.Selector
-	Planner  *prepare.Planner
-	Adviser  *advise.Adviser
-	Runner   *runner.Runner
-	Repair   *repair.Repair
-	Handover *handover.Handover
+	StackInfo *stackinfo.Reader
+	Selector  *prepare.Selector
+	Planner   *prepare.Planner
+	Adviser   *advise.Adviser
+	Runner    *runner.Runner
+	Repair    *repair.Repair
+	Handover  *handover.Handover
 }
 
 // New builds the layers on a workspace. The caller closes that.
 func New(ws *workspace.Workspace) *App {
 	a := &App{Workspace: ws}
-	a.Ledger = ledger.New(ws)
-	a.Selector = prepare.NewSelector(ws, a.Ledger)
-	a.Planner = prepare.NewPlanner(ws, a.Ledger, a.Selector)
-	a.Adviser = advise.New(ws, a.Ledger, a.Selector, a.Planner)
-	a.Runner = runner.New(ws, a.Ledger, a.Selector, a.Planner, a.Adviser)
-	a.Repair = repair.New(ws, a.Ledger, a.Selector, a.Planner, a.Runner)
-	a.Handover = handover.New(ws, a.Ledger, a.Selector, a.Planner, a.Adviser, a.Runner, a.Repair)
+	a.StackInfo = stackinfo.New(ws)
+	a.Selector = prepare.NewSelector(ws, a.StackInfo)
+	a.Planner = prepare.NewPlanner(ws, a.StackInfo, a.Selector)
+	a.Adviser = advise.New(ws, a.StackInfo, a.Selector, a.Planner)
+	a.Runner = runner.New(ws, a.StackInfo, a.Selector, a.Planner, a.Adviser)
+	a.Repair = repair.New(ws, a.StackInfo, a.Selector, a.Planner, a.Runner)
+	a.Handover = handover.New(ws, a.StackInfo, a.Selector, a.Planner, a.Adviser, a.Runner, a.Repair)
 	return a
 }

@@ -109,7 +109,7 @@ func TestAnUnansweredDeleteRequestIsUncertain(t *testing.T) {
 		Custom: &record.Custom{Request: record.Request{ID: "open", Type: resource.DeleteRequest}}}
 	step := record.Step{Name: record.StepPersist(r.ID)}
 	w.check(must(w.Store()).Write(w.ctx, lock.Fence(), func(tx record.Tx) error { return tx.PutRecord(&r, step) }))
-	if got := must(w.Ledger.Status(w.ctx, id)).Uncertain; !slices.Equal(got, []string{r.ID}) {
+	if got := must(w.StackInfo.Status(w.ctx, id)).Uncertain; !slices.Equal(got, []string{r.ID}) {
 		t.Errorf("uncertain: %q", got)
 	}
 }

@@ -4,7 +4,7 @@
 // Each layer is a package, and imports only those before it:
 //
 //   - [workspace] opens the project file, the store and the clouds.
-//   - [ledger] says how a stack stands.
+//   - [stackinfo] says how a stack stands.
 //   - [prepare] selects stacks and plans them.
 //   - [advise] chooses the command to run next.
 //   - [runner] gathers consent, and runs what is approved.

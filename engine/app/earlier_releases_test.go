@@ -6,8 +6,8 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -37,7 +37,7 @@ func TestAnEarlierPlanMustOrderWhatAPolicyNames(t *testing.T) {
 			_, err := w.Planner.Bind(w.ctx, &prepare.Change{Plan: p})
 			return err
 		}
-		stale, _ := errors.AsType[ledger.StalePlanError](reopenEarlier(edited))
+		stale, _ := errors.AsType[stackinfo.StalePlanError](reopenEarlier(edited))
 		if stale.Why.Code != words.PlanLacksPolicyOrder {
 			t.Errorf("a plan whose hook changes: got %v", stale)
 		}

@@ -39,7 +39,7 @@ func TestADuplicateFromALateRequestIsAnOrphan(t *testing.T) {
 				}
 				time.Sleep(time.Hour)
 				plain := must(w.Repair.Orphans(w.ctx, repair.OrphanQuery{}))
-				if n := len(plain.Orphans) + plain.Hidden + must(w.Ledger.Status(w.ctx, id)).Notes + must(w.Repair.Counts(w.ctx, id)).Orphans; n > 0 {
+				if n := len(plain.Orphans) + plain.Hidden + must(w.StackInfo.Status(w.ctx, id)).Notes + must(w.Repair.Counts(w.ctx, id)).Orphans; n > 0 {
 					t.Errorf("the store alone shows %d", n)
 				}
 				o := w.onlyOrphan()

@@ -58,12 +58,12 @@ func TestAPlanInTheWrongRegionLeavesTheListOnceCorrected(t *testing.T) {
 	w.Region = ""
 	right := w.plan(logGroup)
 	w.apply(0, right)
-	if stacks := must(w.Ledger.Stacks(w.ctx)); len(stacks) != 1 || stacks[0].ID != right.Plan.Stack {
+	if stacks := must(w.StackInfo.Stacks(w.ctx)); len(stacks) != 1 || stacks[0].ID != right.Plan.Stack {
 		t.Errorf("listed %+v", stacks)
 	}
-	must(w.Ledger.LoadPlan(w.ctx, wrong.Plan.Fingerprint))
+	must(w.StackInfo.LoadPlan(w.ctx, wrong.Plan.Fingerprint))
 	w.apply(0, wrong)
-	if stacks := must(w.Ledger.Stacks(w.ctx)); len(stacks) != 2 {
+	if stacks := must(w.StackInfo.Stacks(w.ctx)); len(stacks) != 2 {
 		t.Errorf("after a deploy to both, listed %+v", stacks)
 	}
 }
@@ -73,10 +73,10 @@ func TestAPrefixOfTwoPlansChoosesNeither(t *testing.T) {
 	p := w.plan(optionalFile).Plan
 	twin := record.StackID{Name: "aaa", Scope: p.Stack.Scope}
 	w.check(must(w.Store()).SavePlan(w.ctx, twin, p.Fingerprint[:4]+strings.Repeat("0", 60), []byte("{}")))
-	if _, err := w.Ledger.LoadPlan(w.ctx, p.Fingerprint[:4]); err == nil {
+	if _, err := w.StackInfo.LoadPlan(w.ctx, p.Fingerprint[:4]); err == nil {
 		t.Error("one was chosen")
 	}
-	must(w.Ledger.LoadPlan(w.ctx, p.Fingerprint[:20]))
+	must(w.StackInfo.LoadPlan(w.ctx, p.Fingerprint[:20]))
 }
 
 // S52

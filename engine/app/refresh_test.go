@@ -181,11 +181,11 @@ func TestASavedPlanRemembersThatItDidNotRefresh(t *testing.T) {
 	w.Asked.NoRefresh = true
 	saved := must(plan.Decode(must(plan.Encode(w.plan(groups(1, 3)).Plan))))
 	w.Asked.NoRefresh = false
-	if !saved.NoRefresh || !slices.Contains(w.Ledger.InvocationOf(saved).Args(), "--no-refresh") {
-		t.Errorf("it is planned again by %q", w.Ledger.InvocationOf(saved).Args())
+	if !saved.NoRefresh || !slices.Contains(w.StackInfo.InvocationOf(saved).Args(), "--no-refresh") {
+		t.Errorf("it is planned again by %q", w.StackInfo.InvocationOf(saved).Args())
 	}
 	w.apply(0, &prepare.Change{Plan: saved})
-	if status := must(w.Ledger.Status(w.ctx, saved.Stack)); status.Replan.NoRefresh {
+	if status := must(w.StackInfo.Status(w.ctx, saved.Stack)); status.Replan.NoRefresh {
 		t.Errorf("status suggests %q", status.Next)
 	}
 }

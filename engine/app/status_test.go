@@ -22,7 +22,7 @@ Resources:
 		c := w.plan(content, "More=yes")
 		id, run := c.Plan.Stack, w.apply(0, c).Execution
 		w.apply(0, w.planOne(command.Invocation{Verb: command.Rollback, Targets: []string{run}}), plan.GrantDelete)
-		if args := must(w.Ledger.Status(w.ctx, id)).Replan.Args(); slices.Contains(args, "More=yes") {
+		if args := must(w.StackInfo.Status(w.ctx, id)).Replan.Args(); slices.Contains(args, "More=yes") {
 			t.Errorf("status suggests %q", args)
 		}
 		if p := must(w.Planner.PlanStack(w.ctx, id)).Plan; p.HasChanges() {

@@ -110,7 +110,7 @@ func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 }
 
 // idToCome says that AWS will assign the ID. It adds the last part of the natural key, since people know a route by that and not by its ID.
-func (s *Subject) idToCome() words.Fact {
+func (s *Subject) idToCome() words.Message {
 	if natural := s.Provider.Schema().Natural; len(natural) > 0 {
 		if name := s.Desired.Text(natural[len(natural)-1]); name != "" {
 			return words.AssignedIDOf.With(name)
@@ -119,7 +119,7 @@ func (s *Subject) idToCome() words.Fact {
 	return words.AssignedID.With()
 }
 
-func (s *Subject) planCreate(it *plan.Item, why ...words.Fact) {
+func (s *Subject) planCreate(it *plan.Item, why ...words.Message) {
 	it.Act(action.Create, plan.GrantChange, why...)
 	it.Calls = s.createCalls(s.Desired)
 }

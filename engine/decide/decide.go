@@ -84,7 +84,7 @@ func (s *Subject) bindToFacts(it *plan.Item) {
 		it.ReadAt = f.Looks[len(f.Looks)-1].At
 	}
 	look := withAssignedIDs(s.recordedSchema(), s.Look)
-	it.Facts = facts(it, look)
+	it.InputHash = facts(it, look)
 	if it.Finding != nil {
 		return
 	}
@@ -149,7 +149,7 @@ func (s *Subject) decideExisting(it *plan.Item) {
 }
 
 // whyGone says why a recorded object is missing. The update of a link takes it apart first, so that is no stranger's doing.
-func (s *Subject) whyGone() words.Fact {
+func (s *Subject) whyGone() words.Message {
 	if len(s.recordedSchema().Ends) > 0 && s.Record.Status == record.Updating && s.Record.Pending != nil {
 		return words.LeftApart.With()
 	}
@@ -171,7 +171,7 @@ func (s *Subject) visibleFrom() time.Time {
 }
 
 // wait plans another read for when the window has passed.
-func (s *Subject) wait(it *plan.Item, why words.Fact) {
+func (s *Subject) wait(it *plan.Item, why words.Message) {
 	until := s.visibleFrom()
 	if c := s.Record.InFlight; c != nil && c.SentAt.Add(c.Deadline).After(until) { // A run also waits for an unanswered call (S33).
 		until = c.SentAt.Add(c.Deadline)

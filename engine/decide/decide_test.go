@@ -20,7 +20,7 @@ type decision struct {
 	action action.Kind
 	reason verdict.Kind
 	needs  []plan.Grant
-	says   words.Fact // one of Why, with at least these arguments
+	says   words.Message // one of Why, with at least these arguments
 	check  func(*testing.T, plan.Item)
 }
 
@@ -29,8 +29,8 @@ var (
 	nothing []plan.Grant
 )
 
-func explains(why words.Facts, want words.Fact) bool {
-	return want.IsZero() || slices.ContainsFunc(why, func(f words.Fact) bool {
+func explains(why words.Messages, want words.Message) bool {
+	return want.IsZero() || slices.ContainsFunc(why, func(f words.Message) bool {
 		return f.Code == want.Code && !slices.ContainsFunc(want.Args, func(arg string) bool { return !slices.Contains(f.Args, arg) })
 	})
 }
@@ -112,7 +112,7 @@ func TestEveryDecisionIsComplete(t *testing.T) {
 		for why, c := range list {
 			t.Run(known+"/"+why, func(t *testing.T) {
 				it := Decide(&c.of)
-				if it.Detail == "" || it.Facts == "" || it.ID != "Orders" || it.Gen < 1 {
+				if it.Detail == "" || it.InputHash == "" || it.ID != "Orders" || it.Gen < 1 {
 					t.Errorf("incomplete: %+v", it)
 				}
 				if it.Action == action.Blocked && it.Why.Row() == "" {
@@ -174,7 +174,7 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 
 // S17: facts cover existence, identity and compared fields, but no volatile values.
 func TestFactsChangeWithTheirInputs(t *testing.T) {
-	base := Decide(new(recorded(named))).Facts
+	base := Decide(new(recorded(named))).InputHash
 	for why, c := range map[string]struct {
 		of      Subject
 		changes bool
@@ -189,7 +189,7 @@ func TestFactsChangeWithTheirInputs(t *testing.T) {
 		"a missing object":                {recorded(named, gone), true},
 		"a read that failed":              {recorded(named, failing(resource.Busy)), true},
 	} {
-		if changed := Decide(&c.of).Facts != base; changed != c.changes {
+		if changed := Decide(&c.of).InputHash != base; changed != c.changes {
 			t.Errorf("%s: the facts changed: %v, want %v", why, changed, c.changes)
 		}
 	}

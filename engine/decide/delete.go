@@ -181,7 +181,7 @@ func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Del
 	if d.Expect.IsZero() && obs != nil {
 		d.Recorded = s.respelledAsRead(d.Recorded, obs)
 	}
-	d.Recorded = d.Recorded.Without(r.Follow.Changes()...) // Our own work may change them at any moment; see hideOwnWork.
+	d.Recorded = d.Recorded.Without(r.PendingRollout.Changes()...) // Our own work may change them at any moment; see hideOwnWork.
 	return d
 }
 

@@ -71,8 +71,8 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 	case n > 0:
 		it.Set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
 		s.noteNewEnd(it, obs)
-	case r.Follow != nil: // The read hides what the work has changed, such as a weight on a version that has failed.
-		it.Set(verdict.DriftOwesWork, words.DriftOwesWork.With(NameOfWork(r.Follow.Kind)))
+	case r.PendingRollout != nil: // The read hides what the work has changed, such as a weight on a version that has failed.
+		it.Set(verdict.DriftOwesWork, words.DriftOwesWork.With(NameOfWork(r.PendingRollout.Kind)))
 	case len(plan.Outside(it.Fields)) > 0:
 		it.State = verdict.DriftOutside
 	default:
@@ -85,8 +85,8 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 	if r.Pending != nil && (res.Invalid || n > 0) {
 		it.Also(words.DriftHalfUpdated.With())
 	}
-	if r.Follow != nil && n > 0 {
-		it.Also(words.DriftOwesWork.With(NameOfWork(r.Follow.Kind)))
+	if r.PendingRollout != nil && n > 0 {
+		it.Also(words.DriftOwesWork.With(NameOfWork(r.PendingRollout.Kind)))
 	}
 	if b := count(it.Fields, diff.Blocked); b > 0 {
 		it.Also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))

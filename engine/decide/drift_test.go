@@ -24,7 +24,7 @@ func TestDriftStates(t *testing.T) {
 	for why, c := range map[string]struct {
 		of      Subject
 		state   verdict.Kind
-		says    words.Fact // one of Why, with at least these arguments
+		says    words.Message // one of Why, with at least these arguments
 		differs []string
 	}{
 		"as recorded": {of: removed(named), state: verdict.DriftNone},
@@ -49,7 +49,7 @@ func TestDriftStates(t *testing.T) {
 		"S2: a denied read is not gone": {of: removed(named, failing(resource.AccessDenied)), state: verdict.Denied},
 		"an invalid answer":             {of: removed(named, failing(resource.ReadInvalid)), state: verdict.InvalidRead},
 		"a read that failed":            {of: removed(named, failing(resource.Throttled)), state: verdict.ReadFailed},
-		"S79: work that is owed is not as recorded": {of: removed(named, rec(func(r *record.Record) { r.Follow = &record.Follow{} })),
+		"S79: work that is owed is not as recorded": {of: removed(named, rec(func(r *record.Record) { r.PendingRollout = &record.PendingRollout{} })),
 			state: verdict.DriftOwesWork},
 		"an unfinished update is named as a cause": {of: removed(named, there(read("Size", 9)),
 			rec(func(r *record.Record) { r.Pending = fakes.Params() })), state: verdict.DriftDiffers,

@@ -19,7 +19,7 @@ import (
 //
 // An earlier release may have given another part of an object's key for Ref, or the template's spelling of a name. If that explains
 // a deployed value, nobody has edited it, and it stays for as long as its object does. Everywhere else the corrected value is sent.
-func (sh *Shared) KeepDeployed(r *template.Resource, resolved Resolved, facts template.Facts) Resolved {
+func (sh *Shared) KeepDeployed(r *template.Resource, resolved Resolved, attributes template.AttributeFunc) Resolved {
 	rec := sh.records.Peek(r.ID)
 	if rec == nil || rec.Type != r.Type {
 		return resolved
@@ -36,12 +36,12 @@ func (sh *Shared) KeepDeployed(r *template.Resource, resolved Resolved, facts te
 	}
 	params := &resource.Field{Type: resource.TObject, Fields: r.Schema.Params}
 	kept := value.OfMap(resolved.Desired)
-	for _, answers := range sh.formerAnswers(r, rec, facts) {
+	for _, answers := range sh.formerAnswers(r, rec, attributes) {
 		former := r.Sketch(func(id, attr string) (value.Value, bool) {
 			if v, ok := answers[template.Use{ID: id, Attr: attr}]; ok {
 				return v, true
 			}
-			return facts(id, attr)
+			return attributes(id, attr)
 		})
 		kept = sh.keepExplained(params, kept, value.OfMap(former), value.OfMap(deployed))
 	}
@@ -89,11 +89,11 @@ const maxCombinations = 256
 
 // formerAnswers returns the ways in which an earlier release may have answered a resource's references. Each has only the answers that
 // differ from today's. A reference to an object that has been replaced since is an edit, and has no other answer.
-func (sh *Shared) formerAnswers(r *template.Resource, rec *record.Record, facts template.Facts) []map[template.Use]value.Value {
+func (sh *Shared) formerAnswers(r *template.Resource, rec *record.Record, attributes template.AttributeFunc) []map[template.Use]value.Value {
 	combinations := []map[template.Use]value.Value{{}}
 	for _, use := range r.Uses() {
 		target := sh.records.Current(use.ID)
-		now, known := facts(use.ID, use.Attr)
+		now, known := attributes(use.ID, use.Attr)
 		if !known || target == nil || !slices.Contains(rec.DependsOn, target.Ref()) {
 			continue
 		}
@@ -115,7 +115,7 @@ func otherSpellings(target *record.Record, schema *resource.Schema, attr string,
 	params := plan.Readable(target.Params)
 	recorded := plan.NewKnown()
 	recorded.Set(target.ID, schema, params, plan.Readable(target.Output))
-	if was, ok := recorded.Facts(target.ID, attr); ok && !value.Equal(was, now) {
+	if was, ok := recorded.Attribute(target.ID, attr); ok && !value.Equal(was, now) {
 		return nil // The value has really changed since.
 	}
 	candidates := []value.Value{params[attr]}

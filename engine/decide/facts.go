@@ -18,7 +18,7 @@ import (
 // facts hashes what a decision depends on: existence, identity and compared fields, but no times or counters (S17).
 func facts(it *plan.Item, l Look) string {
 	if it.Finding != nil {
-		return it.Finding.Facts
+		return it.Finding.InputHash
 	}
 	b := appendTexts(make([]byte, 0, 1024), strconv.FormatBool(l.Err != nil), strconv.FormatBool(l.Obs != nil))
 	if l.Obs != nil {

@@ -142,7 +142,7 @@ func judged(v verdict.Kind, candidates ...*resource.Observation) func(*Subject) 
 		s.Look.Obs = nil
 		s.Record.Status, s.Record.Identity, s.Record.Nonce = record.Creating, resource.Identity{}, ""
 		s.Record.Intent = &record.Intent{Nonce: fakes.Nonce, Key: s.Record.Key, Params: fakes.Params()}
-		f := &recovery.Finding{Verdict: v, Why: words.Facts{words.NotChecked.With()}, Facts: "facts", Auto: true}
+		f := &recovery.Finding{Verdict: v, Why: words.Messages{words.NotChecked.With()}, InputHash: "facts", Auto: true}
 		for i, o := range candidates {
 			f.Candidates = append(f.Candidates, recovery.Candidate{N: i + 1, Physical: "orders", Observation: o})
 			f.Default, f.Offered = action.Reclaim, []recovery.Option{{Choice: action.Reclaim, Physical: "orders"}}

@@ -23,7 +23,7 @@ func (s *Subject) requireGuardConsent(it *plan.Item) {
 }
 
 // goWithout adds something that the item cannot carry out.
-func (s *Subject) goWithout(it *plan.Item, why words.Fact) {
+func (s *Subject) goWithout(it *plan.Item, why words.Message) {
 	it.Unguarded = append(it.Unguarded, why)
 	if !s.shared.goesBack() {
 		it.Need(plan.GrantUnguarded)
@@ -54,7 +54,7 @@ func (s *Subject) requireConsentToStart(it *plan.Item, w Work) {
 		unmet = slices.Concat(unmet, g.UnmetUnder(g.Resource(s.ID), w.policy))
 	}
 	for _, u := range unmet {
-		isListed := slices.ContainsFunc(it.Unguarded, func(why words.Fact) bool { return why.String() == u.Why.String() })
+		isListed := slices.ContainsFunc(it.Unguarded, func(why words.Message) bool { return why.String() == u.Why.String() })
 		if slices.ContainsFunc(w.Next.Triggers, u.ConcernsEdit) && !isListed {
 			s.goWithout(it, u.Why)
 		}

@@ -44,7 +44,7 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 }
 
 // whyStays warns of a rename since the import. CloudFormation has not seen the move, and would take the new ID for another resource.
-func whyStays(r *record.Record) words.Fact {
+func whyStays(r *record.Record) words.Message {
 	if id := r.IDAtImport(); id != r.ID {
 		return words.StaysRenamed.With(id)
 	}

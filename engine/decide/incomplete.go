@@ -19,7 +19,7 @@ func (s *Subject) noteIncomplete(it *plan.Item, why string) {
 		return
 	}
 	it.Incomplete = why
-	it.Explain(slices.Concat(words.Facts{words.HalfMade.With(why)}, it.Why)...)
+	it.Explain(slices.Concat(words.Messages{words.HalfMade.With(why)}, it.Why)...)
 	if it.Action != action.Update {
 		return
 	}
@@ -85,6 +85,6 @@ func (s *Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
 }
 
 // GaveUp gives the service's reason for a failed object, and the ways out.
-func GaveUp(id string, obs *resource.Observation) words.Fact {
+func GaveUp(id string, obs *resource.Observation) words.Message {
 	return words.ServiceGaveUp.With(obs.NotReady, plan.ApprovalLine(plan.GrantDeleteFirst, id, ""))
 }

@@ -89,8 +89,8 @@ type Goal struct {
 	Adopt   *string // set if the user asked to take the object over: a physical ID or ""
 	// Planned returns the item of a dependency. It is nil in a run, where the records say what became of the dependencies.
 	Planned func(id string) *plan.Item
-	// Facts resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
-	Facts template.Facts
+	// Attributes resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
+	Attributes template.AttributeFunc
 }
 
 // Rollback says which run is undone.
@@ -181,7 +181,7 @@ func (s *Subject) want(g *Goal) {
 		s.unmet = sh.graph.Unmet(r)
 		s.leftToOthers = r.HandedOver()
 		s.swappedBy = r.Triggers(resource.SwapMachines)
-		s.policy = r.Policy(g.Facts)
+		s.policy = r.Policy(g.Attributes)
 		s.policy.Back = sh.goesBack()
 		s.policyNeeds, s.policyCircle = sh.graph.PolicyNeeds(r)
 		s.template = sh.graph.Path

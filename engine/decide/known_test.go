@@ -35,7 +35,7 @@ func TestDependentsSeeOnlyKnownValues(t *testing.T) {
 		"an undeclared resource is unknown":      {"Nobody", "", value.Value{}, false},
 	} {
 		t.Run(why, func(t *testing.T) {
-			if got, ok := k.Facts(c.id, c.attr); ok != c.ok || !got.Equal(c.want) {
+			if got, ok := k.Attribute(c.id, c.attr); ok != c.ok || !got.Equal(c.want) {
 				t.Errorf("%v, %v; want %v, %v", got, ok, c.want, c.ok)
 			}
 		})
@@ -89,7 +89,7 @@ func TestAValueFromFilesWaitsForTheirWriter(t *testing.T) {
 		t.Fatal(err)
 	}
 	for writer, want := range map[string]value.Kind{"": value.String, "B": value.Unknown} {
-		got, err := Resolve(t.Context(), fakeExpander{fakes.Provider{Type: computed}}, g.Resource("A"), plan.NewKnown().Facts, "orders", "",
+		got, err := Resolve(t.Context(), fakeExpander{fakes.Provider{Type: computed}}, g.Resource("A"), plan.NewKnown().Attribute, "orders", "",
 			strings.Fields(writer))
 		if err != nil {
 			t.Fatal(err)
@@ -104,11 +104,11 @@ func TestAValueFromFilesWaitsForTheirWriter(t *testing.T) {
 			t.Errorf("name %q of %v", got.Name, got.Desired)
 		}
 	}
-	pinned, err := Resolve(t.Context(), fakes.Provider{Type: named}, g.Resource("A"), plan.NewKnown().Facts, "orders", "pinned", nil)
+	pinned, err := Resolve(t.Context(), fakes.Provider{Type: named}, g.Resource("A"), plan.NewKnown().Attribute, "orders", "pinned", nil)
 	if err != nil || pinned.Name != "pinned" || !pinned.Generated {
 		t.Errorf("%+v, %v", pinned, err)
 	}
-	given, err := Resolve(t.Context(), fakes.Provider{Type: named}, g.Resource("B"), plan.NewKnown().Facts, "orders", "pinned", nil)
+	given, err := Resolve(t.Context(), fakes.Provider{Type: named}, g.Resource("B"), plan.NewKnown().Attribute, "orders", "pinned", nil)
 	if err != nil || given.Generated || given.Desired.Text("Name") != "b" {
 		t.Errorf("%+v, %v", given, err)
 	}

@@ -15,7 +15,7 @@ import (
 // does to a log group (S25). If the present value could not be read, the recorded one stands in for it.
 func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observation, write []string) {
 	schema := s.Provider.Schema()
-	var lost words.Facts
+	var lost words.Messages
 	for _, l := range schema.Losses {
 		if !slices.Contains(write, l.Param) || s.partOfCreate(l.Param) {
 			continue
@@ -47,7 +47,7 @@ func (s *Subject) partOfCreate(param string) bool {
 }
 
 // UpdateLosses returns what it destroys to give a param another value.
-func UpdateLosses(schema *resource.Schema, param string, have, want value.Value) (lost words.Facts) {
+func UpdateLosses(schema *resource.Schema, param string, have, want value.Value) (lost words.Messages) {
 	for _, l := range schema.Losses {
 		if l.Param == param && isLost(schema, l, have, want) {
 			lost = append(lost, words.LosesByUpdate.With(l.What))
@@ -71,7 +71,7 @@ func orDefault(v value.Value, f *resource.Field) value.Value {
 // Loss names the user data and kept children that are destroyed with the object, or "".
 func (s *Subject) Loss() string { return plan.LossText(s.lost()) }
 
-func (s *Subject) lost() (out words.Facts) {
+func (s *Subject) lost() (out words.Messages) {
 	if schema := s.recordedSchema(); schema.DataBearing && !s.Superseded() {
 		out = append(out, DataLoss(schema, s.Look.Obs))
 	}
@@ -82,7 +82,7 @@ func (s *Subject) lost() (out words.Facts) {
 }
 
 // DataLoss names the data of an object. obs may be nil.
-func DataLoss(schema *resource.Schema, obs *resource.Observation) words.Fact {
+func DataLoss(schema *resource.Schema, obs *resource.Observation) words.Message {
 	if obs != nil && obs.Holds != "" {
 		return words.LosesCountedData.With(schema.Data, obs.Holds)
 	}

@@ -42,7 +42,7 @@ func (s *Subject) handedOver() []resource.Managed {
 			managed = append(managed, resource.Managed{Path: path, By: by})
 		}
 	}
-	for _, h := range s.Provider.Schema().Handovers {
+	for _, h := range s.Provider.Schema().ManagedProperties {
 		own := value.Map{}
 		maps.Copy(own, s.Desired)
 		maps.Copy(own, s.presentOutput())
@@ -90,7 +90,7 @@ func (s *Subject) othersOfType(typ string) []neighbour {
 	}
 	for _, r := range s.shared.graph.Resources {
 		if r.Type == typ && s.mayBeAbout(r.DependsOn) {
-			others = append(others, neighbour{r.ID, r.Sketch(s.presentFacts)})
+			others = append(others, neighbour{r.ID, r.Sketch(s.presentAttributes)})
 		}
 	}
 	return others
@@ -106,16 +106,16 @@ func (s *Subject) mayBeAbout(dependencies []string) bool {
 	return slices.Contains(dependencies, s.ID) || !slices.ContainsFunc(dependencies, isRival)
 }
 
-// presentFacts is a template.Facts for resources that are planned after the subject. It answers with what exists now. For the rest it
+// presentAttributes is a template.AttributeFunc for resources that are planned after the subject. It answers with what exists now. For the rest it
 // gives a placeholder, since an unknown value would hide the subject's name in a text such as service/CLUSTER/NAME.
-func (s *Subject) presentFacts(id, attr string) (value.Value, bool) {
+func (s *Subject) presentAttributes(id, attr string) (value.Value, bool) {
 	known := plan.NewKnown()
 	if id == s.ID {
 		known.Set(id, s.Provider.Schema(), s.Desired, s.presentOutput())
 	} else if r := s.shared.records.Current(id); r != nil {
 		known.Set(id, s.shared.graph.Resource(id).Schema, plan.Readable(r.Params), plan.Readable(r.Output))
 	}
-	if v, ok := known.Facts(id, attr); ok {
+	if v, ok := known.Attribute(id, attr); ok {
 		return v, true
 	}
 	return value.Of("?"), true

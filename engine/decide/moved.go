@@ -25,7 +25,7 @@ func (s *Subject) tagsOutdated(obs *resource.Observation) bool {
 }
 
 // whereFrom says that the resource has moved.
-func (s *Subject) whereFrom() words.Fact {
+func (s *Subject) whereFrom() words.Message {
 	from := s.Record.LastAddress()
 	from.ID = names.Former(from.ID, s.ID)
 	return words.MovedHere.With(from.In(s.Stack.Name))

@@ -75,7 +75,7 @@ func (s *Subject) missingParents(obs *resource.Observation) []string {
 	})
 }
 
-func takeOver(id, physical string) words.Fact {
+func takeOver(id, physical string) words.Message {
 	return words.TakeOverWith.With(plan.ApprovalLine(plan.GrantAdopt, id, physical))
 }
 
@@ -106,7 +106,7 @@ func (s *Subject) otherStore(o *resource.Observation) string {
 }
 
 // owner says whose an object is, as far as its tags tell.
-func (s *Subject) owner(o *resource.Observation) words.Fact {
+func (s *Subject) owner(o *resource.Observation) words.Message {
 	switch {
 	case !s.Provider.Schema().Taggable():
 		return words.OwnerUntaggable.With()
@@ -137,7 +137,7 @@ func (s *Subject) IsRecorded(obs *resource.Observation) bool {
 // gone from its tags.
 //
 // Zero is no proof. An object with neither identity nor tags always passes, so a delete also checks outsideChanges.
-func (s *Subject) whyStranger(obs *resource.Observation) words.Fact {
+func (s *Subject) whyStranger(obs *resource.Observation) words.Message {
 	same, known := s.Record.Identity.Same(obs.Identity)
 	if known && !same {
 		return words.AnotherOneNow.With(identityWords(s.Record.Identity), identityWords(obs.Identity))
@@ -158,7 +158,7 @@ func (s *Subject) whyStranger(obs *resource.Observation) words.Fact {
 	if !proven && nonce != "" && tagsRead {
 		return words.TagGone.With()
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // CloudFormationByTags returns the ID of the stack whose tag a recorded object has in place of ours, or "". That tag outlasts its stack,

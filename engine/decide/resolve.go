@@ -21,7 +21,7 @@ type Resolved struct {
 
 // Resolve evaluates a resource's params, and lets its provider normalize and complete them. name is the name that was generated for it
 // earlier, or "" to make a new one. writers are the dependencies that may still write local files: see expand.
-func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f template.Facts,
+func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f template.AttributeFunc,
 	stack, name string, writers []string) (Resolved, error) {
 	params, err := r.Resolve(f)
 	if err != nil {

@@ -22,8 +22,8 @@ import (
 // retained is the object of the earlier deploy, which has only a note now.
 type retained struct {
 	note     *record.Tombstone
-	gone     bool       // a read has shown that it no longer exists
-	obstacle words.Fact // why it cannot be taken back although it may exist
+	gone     bool          // a read has shown that it no longer exists
+	obstacle words.Message // why it cannot be taken back although it may exist
 	reason   verdict.Kind
 }
 
@@ -185,7 +185,7 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 	obs := s.Look.Obs
 	physical := s.Record.Physical
 	found := &retained{note: fate.Note}
-	obstacle := func(reason verdict.Kind, why words.Fact) (*retained, error) {
+	obstacle := func(reason verdict.Kind, why words.Message) (*retained, error) {
 		found.reason = reason
 		found.obstacle = why
 		return found, nil
@@ -297,7 +297,7 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 }
 
 // whereIsOldOne says what became of the object that a rollback misses. gone is the answer if it is known to be deleted.
-func (s *Subject) whereIsOldOne(gone words.Fact) words.Fact {
+func (s *Subject) whereIsOldOne(gone words.Message) words.Message {
 	fate := s.fate()
 	foundGone := s.retained != nil && s.retained.gone
 	switch {

@@ -79,7 +79,7 @@ func (s *Subject) replacedAtNewKey() *record.Record {
 }
 
 // RollbackAdvice explains how to return to a replaced generation. A create would collide with it (S23).
-func (s *Subject) RollbackAdvice(old *record.Record) words.Fact {
+func (s *Subject) RollbackAdvice(old *record.Record) words.Message {
 	if old.Status == record.Deleting {
 		return words.OldOneHalfDeleted.With(old.Physical)
 	}
@@ -115,6 +115,6 @@ func outlasts(records *state.Stack, run string, r *record.Record, seen map[recor
 }
 
 // forgetAdvice is the way back once dependents have moved: without the new record, the replaced one is current again.
-func (s *Subject) forgetAdvice(old *record.Record) words.Fact {
+func (s *Subject) forgetAdvice(old *record.Record) words.Message {
 	return words.BackByForgetting.With(old.Physical, s.ForgetCommand(), s.Record.Physical)
 }

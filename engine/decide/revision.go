@@ -43,11 +43,11 @@ func (s *Subject) givesWayTo(r *template.Resource, schema *resource.Schema) bool
 		return false
 	}
 	of := s.Record.Params[schema.RevisionOf]
-	return of.IsSet() && value.Equal(of, s.Sealer.Seal(r.Sketch(s.shared.deployedFact)[schema.RevisionOf]))
+	return of.IsSet() && value.Equal(of, s.Sealer.Seal(r.Sketch(s.shared.deployedAttribute)[schema.RevisionOf]))
 }
 
-// deployedFact is a template.Facts with the values of the last deploy, which a plan and its run agree on.
-func (sh *Shared) deployedFact(id, attribute string) (value.Value, bool) {
+// deployedAttribute is a template.AttributeFunc with the values of the last deploy, which a plan and its run agree on.
+func (sh *Shared) deployedAttribute(id, attribute string) (value.Value, bool) {
 	return RecordedFact(sh.env.Cloud, sh.atStart.Current(id), attribute)
 }
 

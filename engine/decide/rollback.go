@@ -130,7 +130,7 @@ func (s *Subject) canRestore(it *plan.Item) bool {
 		it.Block(verdict.NotRolledBack, words.OldIDMissing.With())
 	case u.OldLook.Err != nil:
 		old.BlockUnread(it)
-		it.Explain(slices.Concat(words.Facts{words.NeedsOldOne.With(u.Old.Physical)}, it.Why)...)
+		it.Explain(slices.Concat(words.Messages{words.NeedsOldOne.With(u.Old.Physical)}, it.Why)...)
 	case obs == nil && old.inWindow():
 		old.wait(it, words.OldOneNotVisible.With(u.Old.Physical))
 	case obs == nil:

@@ -55,7 +55,7 @@ type Subject struct {
 	unmet        []template.Unmet // what the template asks for and cannot get
 	leftToOthers []value.Path     // the params that its UpdatePolicy hands over
 	swappedBy    []string         // the params whose edits that policy wants a new object for
-	policy       resource.Policy  // for a resource.Follower
+	policy       resource.Policy  // for a resource.RolloutProvider
 	policyNeeds  []string         // see template.Graph.PolicyNeeds
 	policyCircle string
 

@@ -57,7 +57,7 @@ func (s *Subject) blockIfNameStopsSwap(it *plan.Item) bool {
 }
 
 // whyNotInPlace explains a replacement by the paths that cause it.
-func (s *Subject) whyNotInPlace(cause []value.Path) words.Fact {
+func (s *Subject) whyNotInPlace(cause []value.Path) words.Message {
 	isImmutable := func(path value.Path) bool { return !s.swapsFor(path) }
 	if len(cause) == 0 || slices.ContainsFunc(cause, isImmutable) {
 		return words.Immutable.With(words.Settings(cause))

@@ -91,11 +91,11 @@ func blockedEdits(fields []diff.Field) (paths []string) {
 }
 
 // describeChanges says how many settings an update changes, how many are not known yet, and whether the object gets new tags after a move.
-func (s *Subject) describeChanges(fields []diff.Field) words.Facts {
+func (s *Subject) describeChanges(fields []diff.Field) words.Messages {
 	known := count(fields, diff.Differs) + count(fields, diff.Changed) + count(fields, diff.Removed)
 	unknown := count(fields, diff.Unknown)
 	moved := s.tagsOutdated(s.Look.Obs)
-	var changes words.Facts
+	var changes words.Messages
 	if known > 0 || (unknown == 0 && !moved) {
 		changes = append(changes, words.ChangesSettings.With(words.Plural(known, "setting", "settings")))
 	}

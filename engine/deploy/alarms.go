@@ -100,20 +100,20 @@ func (w *alarmWatch) begin(ctx context.Context) bool {
 }
 
 // earlyStop says how troubles stop a deploy before its first write.
-func earlyStop(troubles []trouble) (*AlarmStop, words.Facts) {
+func earlyStop(troubles []trouble) (*AlarmStop, words.Messages) {
 	stop := &AlarmStop{Early: true}
 	if i := slices.IndexFunc(troubles, func(t trouble) bool { return !t.firing && !t.alarm.Lifted }); i >= 0 {
-		return stop, words.Facts{troubles[i].why, words.AlarmNeedsMending.With()}
+		return stop, words.Messages{troubles[i].why, words.AlarmNeedsMending.With()}
 	}
 	stop.Passable = lists.Map(troubles, func(t trouble) string { return t.alarm.Name })
-	return stop, words.Facts{troubles[0].why, words.AlarmBeforeStart.With()}
+	return stop, words.Messages{troubles[0].why, words.AlarmBeforeStart.With()}
 }
 
 // check reads the alarms once, and reports whether the watch goes on.
 func (w *alarmWatch) check(ctx context.Context) bool {
 	troubles, answered := w.read(ctx)
 	if len(troubles) > 0 {
-		w.fail(&AlarmStop{}, words.Facts{troubles[0].why})
+		w.fail(&AlarmStop{}, words.Messages{troubles[0].why})
 	}
 	return answered && len(troubles) == 0
 }
@@ -165,7 +165,7 @@ func (d *deployment) confirmWatch() {
 }
 
 // fail ends the deploy as a failed resource would, and stops the rollouts that are under way.
-func (w *alarmWatch) fail(stop *AlarmStop, why words.Facts) {
+func (w *alarmWatch) fail(stop *AlarmStop, why words.Messages) {
 	w.alarmStop = stop
 	w.halt.drain(whyAlarm)
 	w.halt.cancelWork(why[0])

@@ -13,7 +13,7 @@ import (
 // trouble is an alarm that fails the deploy.
 type trouble struct {
 	alarm  plan.Alarm
-	why    words.Fact
+	why    words.Message
 	firing bool
 }
 
@@ -65,7 +65,7 @@ func unread(alarms []plan.Alarm, err error) []trouble {
 
 // ForeseeAlarmStop says how a plan's alarms would stop its run before the first write, or returns nil. passed are as in Request.
 // It leaves two things to the run's own watch: an alarm that a plan of the same deploy may bring, and a failed read that is no denial.
-func ForeseeAlarmStop(ctx context.Context, cloud resource.Cloud, p *plan.Plan, passed []string, together plan.Earlier) (*AlarmStop, words.Facts) {
+func ForeseeAlarmStop(ctx context.Context, cloud resource.Cloud, p *plan.Plan, passed []string, together plan.Earlier) (*AlarmStop, words.Messages) {
 	isPassed := func(a plan.Alarm) bool { return slices.Contains(passed, a.Name) }
 	counted := lists.Filter(p.Watch.Alarms, func(a plan.Alarm) bool { return !(a.Lifted && isPassed(a)) })
 	targets := lists.Map(counted, func(a plan.Alarm) alarmTarget {

@@ -146,7 +146,7 @@ func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resour
 		rec.Pending = t.beforeUpdate.Pending
 		rec.Resolved = t.beforeUpdate.Resolved
 		rec.Lasting = t.beforeUpdate.Lasting
-		rec.Follow = t.beforeUpdate.Follow
+		rec.PendingRollout = t.beforeUpdate.PendingRollout
 		t.beforeUpdate = nil
 	}
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), why); err != nil {

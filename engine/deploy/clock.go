@@ -58,7 +58,7 @@ func windowEnd(rec *record.Record, s *resource.Schema) time.Time {
 func (s *activeRun) now() time.Time { return s.env.Clock.Now() }
 
 // sleepUntil shows why the task waits, unless the time has passed. It ends the task if the run is stopped meanwhile.
-func (t *task) sleepUntil(ctx context.Context, until time.Time, why words.Fact) ending {
+func (t *task) sleepUntil(ctx context.Context, until time.Time, why words.Message) ending {
 	if !until.After(t.now()) {
 		return proceed
 	}

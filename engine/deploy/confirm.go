@@ -75,7 +75,7 @@ func (s *activeRun) confirmDelete(ctx context.Context, p resource.Provider, tomb
 }
 
 // keepAsOrphan turns an unconfirmed delete into an orphan, because an object is at its key.
-func (s *activeRun) keepAsOrphan(ctx context.Context, tomb *record.Tombstone, note, warning words.Fact) {
+func (s *activeRun) keepAsOrphan(ctx context.Context, tomb *record.Tombstone, note, warning words.Message) {
 	orphan := *tomb
 	orphan.Why = "deleted"
 	orphan.Note = note.String()
@@ -85,7 +85,7 @@ func (s *activeRun) keepAsOrphan(ctx context.Context, tomb *record.Tombstone, no
 }
 
 // replaceTombstone drops a tombstone and writes next, unless that is nil.
-func (s *activeRun) replaceTombstone(ctx context.Context, tomb, next *record.Tombstone, why words.Fact) {
+func (s *activeRun) replaceTombstone(ctx context.Context, tomb, next *record.Tombstone, why words.Message) {
 	step := s.step(record.StepConfirmed(tomb.ID), why.String())
 	err := s.env.Store.Write(uncancelled(ctx, tomb.ID), s.journal.fence, func(tx record.Tx) error {
 		if err := tx.DropTombstone(*tomb, step); err != nil || next == nil {

@@ -136,7 +136,7 @@ func (t *task) setToken(in *record.Intent, params value.Map) {
 // send commits an attempt and the other changes in one transaction, sends it, and commits the answer.
 func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, with ...change) ending {
 	if t.mode != recovering { // A recovery has no template, and keeps what the first try has recorded.
-		rec.Follow = s.WorkAfterCreate(rec.Intent.Replaces > 0).ToRecord(s)
+		rec.PendingRollout = s.WorkAfterCreate(rec.Intent.Replaces > 0).ToRecord(s)
 	}
 	if end := t.share(ctx, s, rec, s.Look.Equal, with...); end.ended() {
 		return end

@@ -142,7 +142,7 @@ func conclusive(schema *resource.Schema, rec *record.Record) bool {
 	if schema.Serial.ReadBack {
 		return false
 	}
-	if rec.Follow != nil { // The object counts as ready only after that work, which the next round does.
+	if rec.PendingRollout != nil { // The object counts as ready only after that work, which the next round does.
 		return false
 	}
 	replayed := rec.Intent.Token != "" && len(rec.Intent.Attempts) > 1 // The object may be gone since the first try.

@@ -51,10 +51,10 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 	case claimant != nil:
 		return ends(event.Blocked, plan.InStack(t.provider.Schema(), physical, claimant.ID, claimant.Stack.Name))
 	case rec.Intent.Replaces > 0 && !rec.Intent.DeleteFirst: // The resource still has its old object, so it can take over no other.
-		return ends(event.Blocked, words.Facts{words.RunExistsAlready.With(physical), plan.AskForAnother(t.provider.Schema())})
+		return ends(event.Blocked, words.Messages{words.RunExistsAlready.With(physical), plan.AskForAnother(t.provider.Schema())})
 	}
 	takeOver := words.TakeOverWith.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, physical))
-	return ends(event.Blocked, words.Facts{words.RunExistsAlready.With(physical), takeOver})
+	return ends(event.Blocked, words.Messages{words.RunExistsAlready.With(physical), takeOver})
 }
 
 // metEarlierRevision reports whether "exists" has meant a revision from before the create: after the visibility delay, a whole search
@@ -81,7 +81,7 @@ func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *r
 }
 
 // explainSameRevision suggests a move only if the stack has the newest revision, since any other has older content.
-func (t *task) explainSameRevision(rec *record.Record, newest string) words.Fact {
+func (t *task) explainSameRevision(rec *record.Record, newest string) words.Message {
 	isNewest := func(r *record.Record) bool { return r.Physical == newest }
 	if newest == "" || t.records.Any(isNewest) {
 		return words.RunSameRevision.With()

@@ -26,7 +26,7 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 		return ends(event.Blocked, words.RunNoRequest.With(t.line("recover", t.stack.String(), "--decide", rec.ID+"=let-go")))
 	}
 	if t.attempts >= maxAttempts {
-		why := words.Facts{words.RunTooManyTries.With(t.attempts, s.Finding.Why)}
+		why := words.Messages{words.RunTooManyTries.With(t.attempts, s.Finding.Why)}
 		if last := rec.Intent.Last(); last.Code != "" {
 			why = append(why, words.CreateEndedWith.With(resource.Recorded(last.Message)))
 		}

@@ -159,7 +159,7 @@ func (c *customStep) choose() (record.Decision, ending) {
 		return record.Decision{Choice: f.Default}, proceed
 	}
 	option, offered := f.Option(d.Choice, d.Physical)
-	if !offered || d.Rev != f.Rev || d.Facts != f.Facts {
+	if !offered || d.Rev != f.Rev || d.InputHash != f.InputHash {
 		return *d, ends(event.Stale, words.CustomPlanAgain.With())
 	}
 	c.emitVerdict(f, d.Choice, "decided by "+d.Who)
@@ -192,7 +192,7 @@ func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Deci
 }
 
 // save commits the record with other generations of it. Their secrets are written before, and the outdated ones deleted after.
-func (c *customStep) save(ctx context.Context, why words.Fact, with ...change) ending {
+func (c *customStep) save(ctx context.Context, why words.Message, with ...change) ending {
 	ctx = uncancelled(ctx, c.rec.ID)
 	all := append(with, change{rec: c.rec, step: record.StepPersist(c.rec.ID), why: why.String()})
 	outdated := map[string]bool{}

@@ -62,7 +62,7 @@ func (t *task) applyVerdict(ctx context.Context, s *decide.Subject, it *plan.Ite
 func (t *task) applyDecision(ctx context.Context, s *decide.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
 	//seed:decision-facts
-	if d.Rev != f.Rev || d.Facts != f.Facts || d.Verdict != f.Verdict {
+	if d.Rev != f.Rev || d.InputHash != f.InputHash || d.Verdict != f.Verdict {
 		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), listChanges(changesSince(d, f)), f.Why))
 	}
 	if _, ok := f.Option(d.Choice, d.Physical); !ok {
@@ -175,7 +175,7 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 	if f != nil && f.Verdict == verdict.Unknown {
 		return ends(event.Uncertain, f.Why)
 	}
-	if f == nil || f.Rev != d.Rev || f.Facts != d.Facts {
+	if f == nil || f.Rev != d.Rev || f.InputHash != d.InputHash {
 		return proceed // The first round reports that the decision is void.
 	}
 	if _, offered := f.Option(d.Choice, d.Physical); !offered {

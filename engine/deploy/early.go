@@ -52,7 +52,7 @@ func (d *deployment) awaitOutputs(it *plan.Item) {
 	if it.Action != action.Create || len(it.DependsOn) == 0 {
 		return
 	}
-	if params, err := d.req.Graph.Resource(it.ID).Resolve(d.known.Facts); err == nil && !value.OfMap(params).HasUnknown() {
+	if params, err := d.req.Graph.Resource(it.ID).Resolve(d.known.Attribute); err == nil && !value.OfMap(params).HasUnknown() {
 		return
 	}
 	for _, id := range it.DependsOn {

@@ -110,8 +110,8 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 }
 
 // warnOfUnmoved says which values the service left as they were, although it acknowledged the write. It returns the last warning, if any.
-func (t *task) warnOfUnmoved(w diff.Write) (note words.Fact) {
-	for _, fact := range []words.Fact{
+func (t *task) warnOfUnmoved(w diff.Write) (note words.Message) {
+	for _, fact := range []words.Message{
 		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),
 		words.NotApplied.With(plan.JoinPaths(w.Unmoved(diff.Lost))),
 	} {

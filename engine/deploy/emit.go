@@ -60,7 +60,7 @@ func (t *task) emitVerdict(f *recovery.Finding, c action.Kind, by string) {
 	t.out.emit(event.Judged{ID: f.ID, Gen: f.Gen, Row: f.Row, Verdict: f.Verdict, Choice: c, By: by})
 }
 
-func (t *task) warn(facts ...words.Fact) {
+func (t *task) warn(facts ...words.Message) {
 	for _, f := range facts {
 		t.out.emit(event.Warning{ID: t.planned.ID, Text: f.String()})
 	}

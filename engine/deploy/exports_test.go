@@ -44,7 +44,7 @@ func (w *world) outputs() map[string]string {
 
 func wantCode(t *testing.T, err error, code words.Code) {
 	t.Helper()
-	if f, _ := errors.AsType[words.Fact](err); f.Code != code {
+	if f, _ := errors.AsType[words.Message](err); f.Code != code {
 		t.Errorf("got %v, want %s", err, code)
 	}
 }

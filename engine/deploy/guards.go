@@ -77,7 +77,7 @@ func (t *task) permitByGuards(it *plan.Item) ending {
 	}
 	keys := t.guardsOfStep(it)
 	if staying := t.planned.Never.Under(keys...); len(staying) > 0 {
-		return ends(event.Blocked, words.Facts{plan.WhyForbidden(staying[0]), words.LiftFirst.With()})
+		return ends(event.Blocked, words.Messages{plan.WhyForbidden(staying[0]), words.LiftFirst.With()})
 	}
 	if len(t.planned.Lifted.Under(keys...)) > 0 && !slices.Contains(t.grants, plan.GrantUnguarded) {
 		return notApproved(it, []plan.Grant{plan.GrantUnguarded})

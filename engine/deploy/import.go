@@ -116,7 +116,7 @@ func (t *task) tagImported(ctx context.Context) ending {
 	if err != nil {
 		return ends(event.Done, words.ImportNotTagged.With(err))
 	}
-	var note words.Fact
+	var note words.Message
 	if end := t.runCalls(ctx, rec, calls); end != proceed {
 		note = words.ImportNotTagged.With(end.why)
 	}
@@ -135,7 +135,7 @@ func (t *task) noteAfterTrial(ctx context.Context, rec *record.Record) *record.T
 	if rec.Custom != nil || !isChanged {
 		return nil
 	}
-	note := t.handoverNote(rec, "")
+	note := t.handoverTombstone(rec, "")
 	note.Params = state.SentParams(rec)
 	// A hash shows later whether the code is still the trial's. For code in S3, only a read has one.
 	schema := t.provider.Schema()

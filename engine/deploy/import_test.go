@@ -40,7 +40,7 @@ func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
 				obs, err := provider.Read(t.Context(), r.Key)
 				must(t, err)
 				known.Set(id, provider.Schema(), r.Params, obs.Output)
-				ref, _ := known.Facts(id, "")
+				ref, _ := known.Attribute(id, "")
 				listed[id] = cfn.Resource{Type: r.Type, Physical: cmp.Or(ref.Reveal(), "made-up"), Status: "CREATE_COMPLETE"}
 				_, err = deploy.Forget(t.Context(), w.env(), deploy.ForgetRequest{Stack: w.stack, ID: id, Gen: r.Gen, Rev: r.Rev})
 				must(t, err)

@@ -22,7 +22,9 @@ func unanswered(rec *record.Record) *record.Attempt {
 
 // loadHosts notes which machine each earlier run used, if any of them left a call unanswered.
 func (s *activeRun) loadHosts(ctx context.Context) error {
-	mayHaveOpenCall := func(r record.Record) bool { return r.InFlight != nil || unanswered(&r) != nil || r.Follow.Started() }
+	mayHaveOpenCall := func(r record.Record) bool {
+		return r.InFlight != nil || unanswered(&r) != nil || r.PendingRollout.Started()
+	}
 	if !slices.ContainsFunc(s.atStart.Records(), mayHaveOpenCall) {
 		return nil
 	}

@@ -42,7 +42,7 @@ type exporter struct {
 }
 
 // runLeaving takes the lock, which commits the export, and then calls do. It ends with finished if that returns nil.
-func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished words.Fact, do func(context.Context, *exporter) error) (Outcome, error) {
+func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished words.Message, do func(context.Context, *exporter) error) (Outcome, error) {
 	lock := env.newLock(l.Stack, verb)
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Basis.Leave = &l.Leave
@@ -70,7 +70,7 @@ func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished w
 		if err == nil {
 			err = do(ctx, x)
 		}
-		switch _, isFact := errors.AsType[words.Fact](err); {
+		switch _, isFact := errors.AsType[words.Message](err); {
 		case err == nil:
 			return ends(event.Done, finished)
 		case errors.Is(err, errLetGoStopped):

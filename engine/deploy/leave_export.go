@@ -6,9 +6,9 @@ import (
 	"errors"
 	"strings"
 
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/inspect"
-	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -22,7 +22,7 @@ import (
 type ExportRequest struct {
 	Leaving
 	// Route is identified, and has no obstacle. It is nil if a killed run has dropped the records already.
-	Route      *leave.Route
+	Route      *cfnexport.Route
 	Parameters map[string]string
 	Protect    bool // CloudFormation's stack gets termination protection
 }
@@ -83,7 +83,7 @@ func (x *exporter) handOver(ctx context.Context, r ExportRequest) (*cfn.Stack, e
 		if err == nil {
 			err = r.Route.CheckIDs(s)
 		}
-		if err == nil && stage.Kind == leave.Complete {
+		if err == nil && stage.Kind == cfnexport.Complete {
 			err = x.compareSecrets(ctx, r.Route)
 		}
 		if err != nil {
@@ -91,7 +91,7 @@ func (x *exporter) handOver(ctx context.Context, r ExportRequest) (*cfn.Stack, e
 		}
 	}
 	for i := range stages {
-		if stage := &stages[i]; stage.Kind != leave.Restore && !stage.ReachedBy(s) {
+		if stage := &stages[i]; stage.Kind != cfnexport.Restore && !stage.ReachedBy(s) {
 			return nil, words.LeaveIncomplete.With(stage.Name)
 		}
 	}
@@ -99,7 +99,7 @@ func (x *exporter) handOver(ctx context.Context, r ExportRequest) (*cfn.Stack, e
 }
 
 // take executes one stage's change set, if that shows what it should. s is nil before the first one.
-func (x *exporter) take(ctx context.Context, r ExportRequest, stage *leave.Stage, s *cfn.Stack, earlier map[string]*cfn.ChangeSet) (*cfn.Stack, error) {
+func (x *exporter) take(ctx context.Context, r ExportRequest, stage *cfnexport.Stage, s *cfn.Stack, earlier map[string]*cfn.ChangeSet) (*cfn.Stack, error) {
 	if s != nil && !s.Stable() && !s.InReview() {
 		return nil, words.LeaveUnstable.With(s.Status)
 	}
@@ -107,13 +107,13 @@ func (x *exporter) take(ctx context.Context, r ExportRequest, stage *leave.Stage
 	if err != nil {
 		return nil, err
 	}
-	if stage.Kind != leave.Import && cfn.ChangesNothing(set.Reason) { // Outputs alone may not count, and then come with the next stage.
+	if stage.Kind != cfnexport.Import && cfn.ChangesNothing(set.Reason) { // Outputs alone may not count, and then come with the next stage.
 		return s, x.discard(ctx, &set)
 	}
 	if err := stage.Check(set, s); err != nil {
 		return nil, errors.Join(err, x.discard(ctx, &set))
 	}
-	if stage.Kind == leave.Complete {
+	if stage.Kind == cfnexport.Complete {
 		if err := x.noteSecrets(ctx, r.Route); err != nil {
 			return nil, err
 		}
@@ -125,7 +125,7 @@ func (x *exporter) take(ctx context.Context, r ExportRequest, stage *leave.Stage
 }
 
 // propose returns the stage's change set that an earlier run has left, or else a new one.
-func (x *exporter) propose(ctx context.Context, r ExportRequest, stage *leave.Stage, earlier map[string]*cfn.ChangeSet) (cfn.ChangeSet, error) {
+func (x *exporter) propose(ctx context.Context, r ExportRequest, stage *cfnexport.Stage, earlier map[string]*cfn.ChangeSet) (cfn.ChangeSet, error) {
 	// An executed change set may keep its name, so each run has its own.
 	prefix := x.name + "-" + stage.Name + "-run-"
 	for _, name := range lists.SortedKeys(earlier) {
@@ -155,7 +155,7 @@ func (x *exporter) propose(ctx context.Context, r ExportRequest, stage *leave.St
 }
 
 // execute returns the stack once it has reached the stage.
-func (x *exporter) execute(ctx context.Context, stage *leave.Stage, set cfn.ChangeSet) (*cfn.Stack, error) {
+func (x *exporter) execute(ctx context.Context, stage *cfnexport.Stage, set cfn.ChangeSet) (*cfn.Stack, error) {
 	err := x.change(ctx, "ExecuteChangeSet", &cfn.Stack{Name: x.stack.Name, ID: set.ID}, func(ctx context.Context) error {
 		err := x.service.ExecuteChangeSet(ctx, set.ID)
 		x.executing = err == nil || !resource.DefinitelyNotExecuted(err)
@@ -188,7 +188,7 @@ func (x *exporter) causeOf(ctx context.Context, s *cfn.Stack) string {
 }
 
 // noteSecrets journals each secret's version before an update can touch it.
-func (x *exporter) noteSecrets(ctx context.Context, route *leave.Route) error {
+func (x *exporter) noteSecrets(ctx context.Context, route *cfnexport.Route) error {
 	for _, secret := range route.Secrets() {
 		version, err := x.service.SecretVersion(ctx, secret.Physical)
 		if err != nil {
@@ -202,7 +202,7 @@ func (x *exporter) noteSecrets(ctx context.Context, route *leave.Route) error {
 }
 
 // compareSecrets stops once for each secret that has a new value, since its users may have the old one.
-func (x *exporter) compareSecrets(ctx context.Context, route *leave.Route) error {
+func (x *exporter) compareSecrets(ctx context.Context, route *cfnexport.Route) error {
 	var changed []error
 	for _, secret := range route.Secrets() {
 		before := x.noted[notedSecret+secret.ID]

@@ -131,7 +131,7 @@ func (x *exporter) keyOfListed(like *record.Record, physical string) resource.Ke
 
 // lastNote is what remains of a record once the stack has taken over. A handler may have given that another object.
 func (x *exporter) lastNote(r *record.Record, s *cfn.Stack) *record.Tombstone {
-	note := x.handoverNote(r, s.ID)
+	note := x.handoverTombstone(r, s.ID)
 	if listed := s.Resources[r.ID].Physical; hasOwnHandler(*r) && listed != r.Physical {
 		why := words.LeaveFirstStays.With(x.names.Of(r.ID), listed, r.Physical)
 		x.warn(why)

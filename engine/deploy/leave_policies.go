@@ -8,9 +8,9 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -48,7 +48,7 @@ func (x *exporter) inlinePolicies(ctx context.Context) (policies []*inlinePolicy
 }
 
 // swapPolicies makes way for the policies that CloudFormation is about to create.
-func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.Stack) error {
+func (x *exporter) swapPolicies(ctx context.Context, route *cfnexport.Route, s *cfn.Stack) error {
 	policies := lists.Filter(x.inlinePolicies(ctx), func(p *inlinePolicy) bool { return !s.Has(p.ID) })
 	if len(policies) == 0 {
 		return nil
@@ -57,7 +57,7 @@ func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.
 		return err
 	}
 	mayLack := func(p *inlinePolicy) bool {
-		return slices.ContainsFunc(route.Resources, func(res leave.Resource) bool { return res.ID == p.ID && res.Gap })
+		return slices.ContainsFunc(route.Resources, func(res cfnexport.Resource) bool { return res.ID == p.ID && res.Gap })
 	}
 	// Those that must have a copy get the room first.
 	mustStay := lists.Filter(policies, func(p *inlinePolicy) bool { return !mayLack(p) })
@@ -69,7 +69,7 @@ func (x *exporter) swapPolicies(ctx context.Context, route *leave.Route, s *cfn.
 			return err
 		case !mayLack(p):
 			x.neededGap = x.names.Typed(p.ID)
-			return words.LeaveNoCopy.With(x.names.Of(p.ID), err, command.Shell(leave.GapFlag, x.flagPrefix+x.neededGap))
+			return words.LeaveNoCopy.With(x.names.Of(p.ID), err, command.Shell(cfnexport.GapFlag, x.flagPrefix+x.neededGap))
 		}
 	}
 	if err := x.awaitIAM(ctx, policies); err != nil {

@@ -44,7 +44,7 @@ func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Servi
 		case err == nil:
 			return ends(event.Blocked, words.LetGoAgain.With(words.LetGoLost.With(strings.Join(lost, ", "))))
 		}
-		if _, refused := errors.AsType[words.Fact](err); refused {
+		if _, refused := errors.AsType[words.Message](err); refused {
 			return ends(event.Blocked, err)
 		}
 		if errors.Is(err, errLetGoStopped) {

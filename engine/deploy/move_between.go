@@ -70,7 +70,7 @@ func moveUnderLocks(ctx context.Context, env Env, r *Request, moves []record.Mov
 }
 
 // endMoveRun unlocks a stack. It returns failure, or why the stack stays locked.
-func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Fact, failure error) error {
+func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Message, failure error) error {
 	if failure != nil {
 		return abort(ctx, env, lock, failure)
 	}
@@ -216,7 +216,7 @@ func (t transfer) dropNotes(tx record.Tx, lock record.Lock, notes, departed []re
 }
 
 // fate says whether a move was carried out or undone. The second commit decides that.
-func fate(m record.Move, departed []record.Tombstone) words.Fact {
+func fate(m record.Move, departed []record.Tombstone) words.Message {
 	if hasMove(departed, m) {
 		return words.RunMoved.With(m.From, m.To)
 	}
@@ -240,7 +240,7 @@ func (t transfer) note(stack record.StackID, id string, r *record.Record, transi
 		Nonce: r.Nonce, Why: record.WhyMoving, Who: t.env.Owner.User, At: t.env.Clock.Now().UTC(), Transit: transit}
 }
 
-func (t transfer) step(lock record.Lock, id string, detail words.Fact) record.Step {
+func (t transfer) step(lock record.Lock, id string, detail words.Message) record.Step {
 	return record.Step{At: t.env.Clock.Now().UTC(), Stack: lock.Stack, Name: record.StepMove(id), Detail: detail.String()}
 }
 

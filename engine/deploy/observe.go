@@ -30,7 +30,7 @@ func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 		if resolved.Generated && t.newName == "" { // This is for a replacement that the plan could not foresee.
 			t.newName = decide.NewName(t.stack.Name, t.planned.ID, t.provider.Schema().Name.For(resolved.Desired))
 		}
-		request.Goal = &decide.Goal{Resolved: resolved, NewName: t.newName, Adopt: t.adopt, Facts: t.known.Facts}
+		request.Goal = &decide.Goal{Resolved: resolved, NewName: t.newName, Adopt: t.adopt, Attributes: t.known.Attribute}
 	}
 	t.phase("look", "", time.Time{})
 	s, err := t.refresh(ctx, rec, func() decide.Input {

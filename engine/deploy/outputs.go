@@ -21,7 +21,7 @@ func (d *deployment) outputs() []plan.Output {
 		return nil
 	}
 	d.publishRecorded()
-	resolved, err := d.req.Graph.ResolveOutputs(d.known.Facts)
+	resolved, err := d.req.Graph.ResolveOutputs(d.known.Attribute)
 	if err != nil {
 		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
 		return nil
@@ -112,7 +112,7 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 			d.known.Forget(it.ID)
 		}
 	}
-	resolved, _ := d.req.Graph.ResolveOutputs(d.known.Facts) // The run has already warned of an error.
+	resolved, _ := d.req.Graph.ResolveOutputs(d.known.Attribute) // The run has already warned of an error.
 	return plan.AppendOutputs(nil, resolved, d.env.Sealer)
 }
 

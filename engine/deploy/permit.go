@@ -115,7 +115,7 @@ func (t *task) mayDoUnplanned(it *plan.Item) bool {
 // mayCallForWork reports whether an update changes an object that an UpdatePolicy can guard. Only the template tells whether one does,
 // so a recovery that gave an alias its version would move all traffic past the canary (S79).
 func (t *task) mayCallForWork(it *plan.Item) bool {
-	_, follows := t.provider.(resource.Follower)
+	_, follows := t.provider.(resource.RolloutProvider)
 	return follows && len(decide.ClassifyChanges(it.Fields).Write) > 0
 }
 

@@ -124,7 +124,7 @@ func (c *recoveryRun) inDoubt() []record.Record {
 		if !supported {
 			return r.Uncertain()
 		}
-		return recovery.NeedsVerdict(r, p.Schema()) || (r.Follow.Started() && r.Current())
+		return recovery.NeedsVerdict(r, p.Schema()) || (r.PendingRollout.Started() && r.Current())
 	})
 }
 
@@ -143,10 +143,10 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	}
 	t.provider = p
 	t.gen = rec.Gen
-	if rec.Follow.Started() && c.halt.workCancelled() != nil {
+	if rec.PendingRollout.Started() && c.halt.workCancelled() != nil {
 		return t.end(cmp.Or(t.awaitSuccess(ctx, rec), done))
 	}
-	if rec.Follow.Started() {
+	if rec.PendingRollout.Started() {
 		return t.end(t.reportWork(ctx, rec))
 	}
 	if t.auto && t.decision == nil && t.atStart.OutOfReach(rec, t.env.Cloud.Machine()) {

@@ -43,7 +43,7 @@ func (d *deployment) relabel(ctx context.Context) {
 // mayHaveLabels spares most stacks a look at their records.
 func mayHaveLabels(cloud resource.Cloud, it *plan.Item) bool {
 	p, supported := cloud.Provider(it.Type)
-	takesPolicy := supported && len(p.Schema().Guards.Update) > 0
+	takesPolicy := supported && len(p.Schema().UpdatePolicySupport.Update) > 0
 	return it.Construct != "" || takesPolicy
 }
 

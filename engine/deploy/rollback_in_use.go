@@ -51,7 +51,7 @@ func (d *deployment) strippingDeletes() map[*plan.Item]string {
 }
 
 // skip leaves a step of an automatic rollback to a person.
-func (r *Request) skip(it *plan.Item, why words.Fact) {
+func (r *Request) skip(it *plan.Item, why words.Message) {
 	r.skips.why[it.Ref()] = why
 	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.Approval) bool { return a.ID == it.ID && a.Gen == it.Gen })
 }

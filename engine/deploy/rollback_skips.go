@@ -21,7 +21,7 @@ import (
 
 // skips are the items that an automatic rollback leaves to a person. The zero value skips nothing.
 type skips struct {
-	why map[record.Ref]words.Fact
+	why map[record.Ref]words.Message
 	// inPlace has the resources among them that keep their object and their ID either way, so that their dependents can still go back.
 	inPlace map[string]bool
 }
@@ -158,7 +158,7 @@ func (f *failedRun) presentID(it *plan.Item) string {
 }
 
 func (f *failedRun) skips() skips {
-	s := skips{why: map[record.Ref]words.Fact{}, inPlace: map[string]bool{}}
+	s := skips{why: map[record.Ref]words.Message{}, inPlace: map[string]bool{}}
 	for _, it := range lists.Where(f.back.Items, (*plan.Item).CanRun) {
 		why, skipped := f.whySkipped(it)
 		if !skipped {
@@ -173,7 +173,7 @@ func (f *failedRun) skips() skips {
 	return s
 }
 
-func (f *failedRun) whySkipped(it *plan.Item) (why words.Fact, skipped bool) {
+func (f *failedRun) whySkipped(it *plan.Item) (why words.Message, skipped bool) {
 	if source := f.takesFrom[it.ID]; source != "" {
 		return words.RunWaitsFor.With(source), true
 	}
@@ -189,7 +189,7 @@ func (f *failedRun) whySkipped(it *plan.Item) (why words.Fact, skipped bool) {
 	madeByIt := r.Made().Maker() == f.back.RolledBackRun
 	switch {
 	case alone && r.Refused(): // There is no object, so no run's work is undone.
-		return words.Fact{}, false
+		return words.Message{}, false
 	case !madeByIt, f.changedEarlier[it.ID] && !alone: // What it replaced stays replaced.
 		return words.BackChangedEarlier.With(), true
 	}

@@ -463,10 +463,10 @@ func (d *deployment) source(it *plan.Item) *source {
 				name = it.Name
 			}
 			p, _ := d.env.Cloud.Provider(r.Type)
-			resolved, err := decide.Resolve(ctx, p, r, d.known.Facts, d.stack.Name, name, nil)
+			resolved, err := decide.Resolve(ctx, p, r, d.known.Attribute, d.stack.Name, name, nil)
 			if err != nil {
 				return resolved, err
 			}
-			return d.decisions.KeepDeployed(r, resolved, d.known.Facts), nil
+			return d.decisions.KeepDeployed(r, resolved, d.known.Attribute), nil
 		}}
 }

@@ -225,7 +225,7 @@ func TestAPlanIsNamedByItsContent(t *testing.T) {
 	if !bytes.Equal(b, again) {
 		t.Errorf("encoded again it is\n%s\nand was\n%s", again, b)
 	}
-	if p.Item("Logs", 0).Facts != same.Item("Logs", 0).Facts {
+	if p.Item("Logs", 0).InputHash != same.Item("Logs", 0).InputHash {
 		t.Error("the same look gives other facts")
 	}
 	if _, err := plan.Decode(bytes.Replace(b, []byte(`"replace"`), []byte(`"update"`), 1)); err == nil {

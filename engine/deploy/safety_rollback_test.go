@@ -329,7 +329,7 @@ func TestWhatCannotBeRolledBack(t *testing.T) {
 	back := w.rollback(o.Execution)
 	w.deploy(stack(api))
 	gone := w.destroy()
-	for execution, want := range map[string]words.Fact{
+	for execution, want := range map[string]words.Message{
 		gone.Execution: words.RollbackOfDestroy.With(gone.Execution, "reclaim *"),
 		back.Execution: words.RollbackOfRollback.With(back.Execution, "reclaim *"),
 		"e-none":       words.RollbackNoRun.With("e-none", "*", "reclaim *"),

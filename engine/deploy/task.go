@@ -112,7 +112,7 @@ func (t *task) unplanned() bool { return t.mode != runningItem }
 // ending is a step's result. Without a result, the task continues.
 type ending struct {
 	result event.Result
-	why    error // mostly a words.Fact, which keeps its cause; nil if the result says all
+	why    error // mostly a words.Message, which keeps its cause; nil if the result says all
 }
 
 func (e ending) ended() bool { return e.result != "" }

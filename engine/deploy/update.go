@@ -153,10 +153,10 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		rec.Incomplete = ""
 	}
 	rec.Status = record.Created
-	if t.mode == recovering && rec.Follow != nil { // Only a deploy has the template that says what the work is.
+	if t.mode == recovering && rec.PendingRollout != nil { // Only a deploy has the template that says what the work is.
 		rec.Status = record.Updating
 	} else {
-		rec.Follow = nil
+		rec.PendingRollout = nil
 	}
 	rec.Intent = rec.Intent.Settled()
 	rec.InFlight = nil

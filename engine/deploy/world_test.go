@@ -305,7 +305,7 @@ func (w *world) findings() map[string]recovery.Finding {
 }
 
 func decision(f recovery.Finding, c action.Kind, physical string) record.Decision {
-	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts,
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, InputHash: f.InputHash,
 		Verdict: f.Verdict, Choice: c, Physical: physical, Entered: f.Entered, Who: "ops"}
 }
 

@@ -357,4 +357,4 @@ func (w *walker) differs(p place) {
 }
 
 // waits says what an unknown value waits for.
-func waits(v value.Value) words.Fact { return words.FieldWaits.With(strings.Join(v.Waits(), ", ")) }
+func waits(v value.Value) words.Message { return words.FieldWaits.With(strings.Join(v.Waits(), ", ")) }

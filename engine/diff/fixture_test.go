@@ -79,7 +79,7 @@ func formatField(f Field) string {
 }
 
 // because is what formatField gives for a reason with arguments.
-func because(field string, reason words.Fact) string { return field + " (" + reason.String() + ")" }
+func because(field string, reason words.Message) string { return field + " (" + reason.String() + ")" }
 
 type compareCase struct {
 	schema                               *resource.Schema

@@ -74,7 +74,7 @@ func (w *walker) changedSinceWrite(p place) bool {
 	return false
 }
 
-func reasonOf(g resource.Gap) words.Fact {
+func reasonOf(g resource.Gap) words.Message {
 	if g.Reason == "" {
 		return words.FieldGap.With(string(g.Kind))
 	}

@@ -13,19 +13,19 @@ import (
 
 // invalid says why a read value breaks its schema, or is zero. The reason never contains the value. Loose schemas are too inexact to
 // check.
-func invalid(f *resource.Field, v value.Value) words.Fact {
+func invalid(f *resource.Field, v value.Value) words.Message {
 	opaque := v.Kind() == value.Hash || v.Kind() == value.Unknown
 	if f.Loose || v.IsNil() || opaque {
-		return words.Fact{}
+		return words.Message{}
 	}
 	if f.Equal == resource.IAMPolicy {
 		if document(v).Kind() != value.Object {
 			return words.FieldNotPolicy.With()
 		}
-		return words.Fact{}
+		return words.Message{}
 	}
 	if f.Equal == resource.EmptyIsNil && isEmpty(v) {
-		return words.Fact{}
+		return words.Message{}
 	}
 	switch f.Type {
 	case resource.TString:
@@ -45,10 +45,10 @@ func invalid(f *resource.Field, v value.Value) words.Fact {
 			return words.FieldNotJSON.With()
 		}
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
-func invalidString(f *resource.Field, v value.Value) words.Fact {
+func invalidString(f *resource.Field, v value.Value) words.Message {
 	if !v.IsScalar() {
 		return words.FieldWrongKind.With(article(value.String), article(v.Kind()))
 	}
@@ -65,10 +65,10 @@ func invalidString(f *resource.Field, v value.Value) words.Fact {
 	if !f.Matches(text) {
 		return words.FieldPattern.With(f.Pattern)
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
-func invalidInt(f *resource.Field, v value.Value) words.Fact {
+func invalidInt(f *resource.Field, v value.Value) words.Message {
 	n, ok := v.Int()
 	if !ok {
 		return words.FieldNotInteger.With()
@@ -83,7 +83,7 @@ func invalidInt(f *resource.Field, v value.Value) words.Fact {
 	return outOfRange(f, n, "value")
 }
 
-func invalidList(f *resource.Field, v value.Value) words.Fact {
+func invalidList(f *resource.Field, v value.Value) words.Message {
 	if v.Kind() != value.List {
 		return words.FieldWrongKind.With(article(value.List), article(v.Kind()))
 	}
@@ -98,10 +98,10 @@ func invalidList(f *resource.Field, v value.Value) words.Fact {
 			return words.FieldItem.With(i, why)
 		}
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
-func invalidObject(f *resource.Field, v value.Value) words.Fact {
+func invalidObject(f *resource.Field, v value.Value) words.Message {
 	if v.Kind() != value.Object {
 		return words.FieldWrongKind.With(article(value.Object), article(v.Kind()))
 	}
@@ -110,17 +110,17 @@ func invalidObject(f *resource.Field, v value.Value) words.Fact {
 			return words.FieldWithin.With(k, why)
 		}
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
-func outOfRange(f *resource.Field, n int64, what string) words.Fact {
+func outOfRange(f *resource.Field, n int64, what string) words.Message {
 	switch {
 	case f.Min != nil && n < *f.Min:
 		return words.FieldBelow.With(what, *f.Min)
 	case f.Max != nil && n > *f.Max:
 		return words.FieldAbove.With(what, *f.Max)
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // listAllowed lists up to six allowed values.

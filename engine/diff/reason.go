@@ -54,14 +54,14 @@ var caveatSentences = map[Caveat]words.Code{
 
 // reason explains a field's verdict: to people by its sentence, and to this package by its caveat, if it has one.
 type reason struct {
-	sentence words.Fact
+	sentence words.Message
 	caveat   Caveat
 }
 
 func (c Caveat) reason() reason { return reason{caveatSentences[c].With(), c} }
 
 // plain returns a reason on which no decision depends.
-func plain(sentence words.Fact) reason { return reason{sentence: sentence} }
+func plain(sentence words.Message) reason { return reason{sentence: sentence} }
 
 // setReason replaces the field's reason.
 func (f *Field) setReason(why reason) {

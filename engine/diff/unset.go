@@ -131,24 +131,24 @@ func (w *walker) readsDefault(p place) bool {
 }
 
 // whyNotFilled says why the service cannot have filled in v by itself, or is zero. The reason never contains the value.
-func (w *walker) whyNotFilled(f *resource.Field, v value.Value) words.Fact {
+func (w *walker) whyNotFilled(f *resource.Field, v value.Value) words.Message {
 	switch {
 	case w.compare.empty(f, v):
-		return words.Fact{}
+		return words.Message{}
 	case f.Unfilled:
 		return words.FieldUnfilled.With()
 	case f.Default.IsSet():
 		if a, _ := (comparer{sealer: w.compare.sealer}).same(f, f.Default, v); a == no {
 			return words.FieldNotDefault.With(f.Default.String())
 		}
-		return words.Fact{}
+		return words.Message{}
 	}
 	for _, name := range v.Fields().Keys() {
 		if why := w.whyNotFilled(inheritEmpty(f, member(f, name)), v.Get(name)); !why.IsZero() {
 			return words.FieldWithin.With(name, why)
 		}
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // hasUnexplainedMembers reports whether a list or map in v has members that the service cannot have put there. Our own schemas give a

@@ -222,7 +222,7 @@ func (c *checker) facts(id, attr string) (value.Value, bool) {
 	if physical := c.stack.Resources[id].Physical; attr == "" && physical != "" {
 		return value.Of(physical), true
 	}
-	return c.known.Facts(id, attr)
+	return c.known.Attribute(id, attr)
 }
 
 // declaration returns nil for a resource that the bound template lacks.

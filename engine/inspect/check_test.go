@@ -51,7 +51,7 @@ func TestTheCloudOfAnInspectionCannotWrite(t *testing.T) {
 		err = p.Delete(w.Context(), resource.Delete{Key: obs.Key, Expect: obs.Identity, Consent: true})
 		_, secretErr := env.Cloud.(resource.Vault).Secrets(w.Context(), []string{"{{resolve:secretsmanager:db}}"})
 		for _, err := range []error{err, secretErr} {
-			if fact, _ := errors.AsType[words.Fact](err); fact.Code != words.InspectOnlyReads {
+			if fact, _ := errors.AsType[words.Message](err); fact.Code != words.InspectOnlyReads {
 				w.Errorf("got %v, want Reclaim's own refusal", err)
 			}
 		}
@@ -243,7 +243,7 @@ func TestTheOutlookAgreesWithImport(t *testing.T) {
 				for _, why := range set.Stacks[0].Stranded {
 					err = cmp.Or[error](err, why)
 				}
-				if refusal, _ := errors.AsType[words.Fact](err); foreseen != c.obstacle || refusal.Code != c.obstacle {
+				if refusal, _ := errors.AsType[words.Message](err); foreseen != c.obstacle || refusal.Code != c.obstacle {
 					w.Errorf("inspect says %q and import %v, want %q", foreseen, err, c.obstacle)
 				}
 			})

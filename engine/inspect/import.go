@@ -24,7 +24,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 		if s.Deleted() {
 			continue
 		}
-		if refusal, ok := errors.AsType[words.Fact](s.Check()); ok {
+		if refusal, ok := errors.AsType[words.Message](s.Check()); ok {
 			o.Obstacles = append(o.Obstacles, Remark{Code: refusal.Code, Text: refusal.String()})
 		}
 		allRead = allRead && s.Resources != nil && len(s.Template) > 0

@@ -51,7 +51,7 @@ func (c *chooser) checkLeaving(m record.Move) error {
 		if by, moves := destination(c.moves, source.address(id)); moves && by.To.Stack == m.From.Stack {
 			id = by.To.ID
 		}
-		if r := source.Graph.Resource(id); r != nil && namesExactly(value.OfMap(r.Sketch(plan.NewKnown().Facts)), leaving) {
+		if r := source.Graph.Resource(id); r != nil && namesExactly(value.OfMap(r.Sketch(plan.NewKnown().Attribute)), leaving) {
 			return words.MoveStillUsed.With(m, id, m.From.Stack, m.To.Stack).AsRefusal()
 		}
 	}

@@ -20,7 +20,7 @@ type Choice struct {
 	// Tentative are the moves of revisions that are left out, unless Request.Confirmed has them.
 	Tentative []record.Move
 	Doubts    []Doubt
-	Notes     words.Facts
+	Notes     words.Messages
 
 	chooser *chooser
 }
@@ -28,7 +28,7 @@ type Choice struct {
 // Doubt is a resource of the stack that may belong to a move which cannot be carried out.
 type Doubt struct {
 	ID  string
-	Why words.Fact
+	Why words.Message
 	// Blocks is set if the move could not even be checked. Otherwise a person may still approve the removal by name.
 	Blocks bool
 }

@@ -347,12 +347,12 @@ func (d *detector) unrecorded(ctx context.Context, s *Stack) iter.Seq2[*template
 // resolve returns a resource's params. If the recorded attributes do not fit, it takes their lists as unknown, since the same deploy may
 // add to them: a subnet selects from the IPv6 ranges that its VPC is about to get.
 func resolve(r *template.Resource, known *plan.Known) (value.Map, error) {
-	params, err := r.Resolve(known.Facts)
+	params, err := r.Resolve(known.Attribute)
 	if err == nil {
 		return params, nil
 	}
 	return r.Resolve(func(id, attribute string) (value.Value, bool) {
-		v, isKnown := known.Facts(id, attribute)
+		v, isKnown := known.Attribute(id, attribute)
 		return v, isKnown && v.Kind() != value.List
 	})
 }

@@ -311,7 +311,7 @@ func TestARollbackOfEitherStackLeavesWhatHasMovedBetweenThem(t *testing.T) {
 		}
 		for _, stack := range []string{"api", "data"} {
 			id := w.record(stack, "Name").Stack
-			status, err := w.app.Ledger.Status(w.Context(), id)
+			status, err := w.app.StackInfo.Status(w.Context(), id)
 			w.must(err)
 			change, err := rig.PlanRollback(w.Context(), w.app, status.Last.ID, true)
 			w.must(err)

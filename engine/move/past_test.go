@@ -41,7 +41,7 @@ func (w *world) lastRun(stack string) string {
 	w.Helper()
 	id, err := w.app.FindStack(w.Context(), stack)
 	w.must(err)
-	status, err := w.app.Ledger.Status(w.Context(), id)
+	status, err := w.app.StackInfo.Status(w.Context(), id)
 	w.must(err)
 	return status.Last.ID
 }

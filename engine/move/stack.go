@@ -40,7 +40,7 @@ func (s Stack) losesResource() bool {
 
 // outputs returns the template's outputs. Each waits for all the resources that it is made of, which names them.
 func (s *Stack) outputs() []template.ResolvedOutput {
-	outputs, _ := s.Graph.ResolveOutputs(plan.NewKnown().Facts) // its own plan reports an error
+	outputs, _ := s.Graph.ResolveOutputs(plan.NewKnown().Attribute) // its own plan reports an error
 	return outputs
 }
 

@@ -189,7 +189,7 @@ func (c *chooser) blockIfOutOfReach(p Pair, source Name, target record.Address) 
 	}
 }
 
-func (c *chooser) whyOutOfReach(p Pair, source Name) words.Fact {
+func (c *chooser) whyOutOfReach(p Pair, source Name) words.Message {
 	isExported := func(note record.Tombstone) bool {
 		return note.Why == record.WhyHandedOver && c.means(source, note.Address(), note.Construct)
 	}
@@ -202,7 +202,7 @@ func (c *chooser) whyOutOfReach(p Pair, source Name) words.Fact {
 			return words.LeaveEntrySource.With(p, source.Stack)
 		}
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // doubts returns the open entries whose source no other move takes, and what may be wanted back by a stack that cannot be read.
@@ -255,7 +255,7 @@ func (c *chooser) withMissedEntries(ctx context.Context, d *detector) []Match {
 
 // CheckTargets names the entries that lead to no resource of the stacks, although they are meant for one of them.
 // It needs no records, and so no store.
-func CheckTargets(entries []Pair, stacks []Stack) (problems words.Facts) {
+func CheckTargets(entries []Pair, stacks []Stack) (problems words.Messages) {
 	c := newChooser(stacks, Request{Pairs: entries})
 	for place, p := range entries {
 		last, news := c.followChain(p, place)

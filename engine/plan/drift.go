@@ -29,9 +29,9 @@ type DriftItem struct {
 	Physical string        `json:"physical,omitempty"`
 	State    verdict.Kind  `json:"state"`
 	// Construct is its path in a CDK app.
-	Construct string      `json:"construct,omitempty"`
-	Detail    string      `json:"detail,omitempty"`
-	Why       words.Facts `json:"why,omitempty"` // Detail as codes
+	Construct string         `json:"construct,omitempty"`
+	Detail    string         `json:"detail,omitempty"`
+	Why       words.Messages `json:"why,omitempty"` // Detail as codes
 	// Fields lists those that differ or could not be compared.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields are the same
@@ -102,14 +102,14 @@ func (d *Drift) NoteNotAccepted() {
 }
 
 // Set gives the item its state, and replaces its explanation.
-func (it *DriftItem) Set(state verdict.Kind, why words.Fact) {
+func (it *DriftItem) Set(state verdict.Kind, why words.Message) {
 	it.State = state
 	it.Why = nil
 	it.Also(why)
 }
 
 // Also adds to the item's explanation.
-func (it *DriftItem) Also(why words.Fact) {
+func (it *DriftItem) Also(why words.Message) {
 	it.Why = append(it.Why, why)
 	it.Detail = it.Why.String()
 }

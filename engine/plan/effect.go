@@ -50,12 +50,12 @@ func (i *Item) showsLossOf(later *Item) bool {
 	case len(i.Lost) == 0: // A plan of an older version has no codes to compare.
 		return true
 	}
-	return !slices.ContainsFunc(later.Lost, func(lost words.Fact) bool { return !i.shows(lost) })
+	return !slices.ContainsFunc(later.Lost, func(lost words.Message) bool { return !i.shows(lost) })
 }
 
 // shows reports whether a loss is among the item's, or a part of one.
-func (i *Item) shows(lost words.Fact) bool {
-	return lost.Code == words.LosesAddress || slices.ContainsFunc(i.Lost, func(shown words.Fact) bool {
+func (i *Item) shows(lost words.Message) bool {
+	return lost.Code == words.LosesAddress || slices.ContainsFunc(i.Lost, func(shown words.Message) bool {
 		switch {
 		case isWholeData(shown) && isWholeData(lost): // AWS's count may have moved.
 			return shown.Args[0] == lost.Args[0]
@@ -68,11 +68,11 @@ func (i *Item) shows(lost words.Fact) bool {
 	})
 }
 
-func isWholeData(lost words.Fact) bool {
+func isWholeData(lost words.Message) bool {
 	return (lost.Code == words.LosesData || lost.Code == words.LosesCountedData) && len(lost.Args) > 0
 }
 
-func childrenLost(inside words.Fact) int {
+func childrenLost(inside words.Message) int {
 	if len(inside.Args) < 2 {
 		return 0
 	}

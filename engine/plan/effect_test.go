@@ -10,7 +10,7 @@ import (
 )
 
 func TestAnApprovalCoversOnlyTheEffectThatWasShown(t *testing.T) { // S25, S63
-	losing := func(a action.Kind, lost ...words.Fact) plan.Item {
+	losing := func(a action.Kind, lost ...words.Message) plan.Item {
 		return plan.Item{Action: a, Needs: []plan.Grant{plan.GrantDataLoss}, Lost: lost}
 	}
 	presumed := func(a action.Kind) plan.Item { return plan.Item{Action: a, Needs: []plan.Grant{plan.GrantPresumed}} }

@@ -25,12 +25,12 @@ type Forecast struct {
 
 // Outlook is what only an item of a forecast has.
 type Outlook struct {
-	Risks     []Risk      `json:"risks,omitempty"`
-	Fails     words.Facts `json:"fails,omitempty"`     // why the update would fail
-	MayFail   words.Facts `json:"mayFail,omitempty"`   // why it may fail, where only the deploy can tell
-	Unchecked words.Facts `json:"unchecked,omitempty"` // why only the two templates could be compared
-	Gone      bool        `json:"gone,omitempty"`      // the object no longer exists
-	Drift     []Drifted   `json:"drift,omitempty"`
+	Risks     []Risk         `json:"risks,omitempty"`
+	Fails     words.Messages `json:"fails,omitempty"`     // why the update would fail
+	MayFail   words.Messages `json:"mayFail,omitempty"`   // why it may fail, where only the deploy can tell
+	Unchecked words.Messages `json:"unchecked,omitempty"` // why only the two templates could be compared
+	Gone      bool           `json:"gone,omitempty"`      // the object no longer exists
+	Drift     []Drifted      `json:"drift,omitempty"`
 	// Opened is the access that the drift has opened.
 	Opened []exposure.Change `json:"opened,omitempty"`
 }

@@ -95,7 +95,9 @@ func (i *Item) PassesLifted() bool {
 }
 
 // WhyForbidden explains a guard under never.
-func WhyForbidden(guard record.Guard) words.Fact { return words.Forbidden.With(guard.Key, guard.Value) }
+func WhyForbidden(guard record.Guard) words.Message {
+	return words.Forbidden.With(guard.Key, guard.Value)
+}
 
 // MayBringAlarm reports whether one of the plans may create an alarm. Nobody knows what a custom resource's handler creates.
 func (e Earlier) MayBringAlarm(sc resource.Scope, name string) bool {

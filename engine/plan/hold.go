@@ -175,7 +175,7 @@ func (p *Plan) SplitBy(approved func(*Item) bool) bool {
 func NoneChosen(*Item) bool { return false }
 
 // WhyHeld explains why an item waits for the resource that HeldBack names.
-func (p *Plan) WhyHeld(i *Item, by string) words.Fact {
+func (p *Plan) WhyHeld(i *Item, by string) words.Message {
 	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
 	switch {
 	case i.Removal && i.MovesTo.ID == "":

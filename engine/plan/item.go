@@ -36,14 +36,14 @@ const (
 // Item is what a plan does with one version of a resource.
 // The fingerprint hashes its JSON, so its members must keep their names and their order, and a new one must be left out when empty.
 type Item struct {
-	ID       string       `json:"id"`
-	Type     string       `json:"type"`
-	Gen      int          `json:"gen"` // for a replacement, the new generation
-	Action   action.Kind  `json:"action"`
-	Reason   verdict.Kind `json:"reason,omitempty"` // when blocked
-	Detail   string       `json:"detail"`           // why, in one line, and what to do next
-	Why      words.Facts  `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
-	Physical string       `json:"physical,omitempty"`
+	ID       string         `json:"id"`
+	Type     string         `json:"type"`
+	Gen      int            `json:"gen"` // for a replacement, the new generation
+	Action   action.Kind    `json:"action"`
+	Reason   verdict.Kind   `json:"reason,omitempty"` // when blocked
+	Detail   string         `json:"detail"`           // why, in one line, and what to do next
+	Why      words.Messages `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
+	Physical string         `json:"physical,omitempty"`
 	// Construct is its path in a CDK app, by the template or else by its record. Plan.Names makes names from it.
 	Construct string `json:"construct,omitempty"`
 	// Removal is set if the template no longer names it, or a later generation replaced it.
@@ -68,33 +68,33 @@ type Item struct {
 	// SideEffects are what those calls change beside the resource, and what they leave as it is.
 	SideEffects []SideEffect `json:"sideEffects,omitempty"`
 
-	Order        Order        `json:"order,omitempty"`        // of a replacement
-	Cause        []value.Path `json:"cause,omitempty"`        // fields that force it
-	MaybeReplace []value.Path `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
-	MayNeed      []Grant      `json:"mayNeed,omitempty"`      // what that replacement would need
-	Incomplete   string       `json:"incomplete,omitempty"`   // the service's reason, if the object is half made
-	Old          string       `json:"old,omitempty"`          // physical ID of the replaced object, or of the one that a create leaves behind
-	OldType      string       `json:"oldType,omitempty"`      // its type, if the template has another
-	OldFate      string       `json:"oldFate,omitempty"`      // what becomes of the old object
-	Loss         string       `json:"loss,omitempty"`         // what is destroyed with it
-	Lost         words.Facts  `json:"lost,omitempty"`         // Loss as codes
+	Order        Order          `json:"order,omitempty"`        // of a replacement
+	Cause        []value.Path   `json:"cause,omitempty"`        // fields that force it
+	MaybeReplace []value.Path   `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
+	MayNeed      []Grant        `json:"mayNeed,omitempty"`      // what that replacement would need
+	Incomplete   string         `json:"incomplete,omitempty"`   // the service's reason, if the object is half made
+	Old          string         `json:"old,omitempty"`          // physical ID of the replaced object, or of the one that a create leaves behind
+	OldType      string         `json:"oldType,omitempty"`      // its type, if the template has another
+	OldFate      string         `json:"oldFate,omitempty"`      // what becomes of the old object
+	Loss         string         `json:"loss,omitempty"`         // what is destroyed with it
+	Lost         words.Messages `json:"lost,omitempty"`         // Loss as codes
 
 	// ExpectsNewID is set if a custom resource's update changes the property that gives its ID. It only serves the suggested command.
 	ExpectsNewID bool `json:"-"`
 
 	// Unguarded is what the template asks for around this change, and Reclaim cannot carry out.
-	Unguarded words.Facts `json:"unguarded,omitempty"`
+	Unguarded words.Messages `json:"unguarded,omitempty"`
 	// Never are the stack's guards that fit the resource, and Lifted those that reclaim.yaml has dropped. A run checks each step by them.
 	Never  record.Guards `json:"never,omitempty"`
 	Lifted record.Guards `json:"lifted,omitempty"`
 
 	// Then says what the service does around the item's write, such as a shift of traffic. The run waits for all of it.
-	Then words.Facts `json:"then,omitempty"`
+	Then words.Messages `json:"then,omitempty"`
 	// StartsWork is set if some of that takes a changing call. A run decides afresh, so a saved plan does without it.
 	StartsWork bool `json:"-"`
 
-	// Follows names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
-	Follows []string `json:"follows,omitempty"`
+	// CausedBy names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
+	CausedBy []string `json:"follows,omitempty"`
 	// FollowsAcross is the same for resources of other stacks. It is only shown.
 	FollowsAcross []record.Address `json:"followsAcross,omitempty"`
 	// Superseded is set if what the item deletes, or may replace, is a revision whose place a newer one takes.
@@ -170,10 +170,10 @@ type Item struct {
 	// Outlook is set on the items of a forecast.
 	Outlook *Outlook `json:"outlook,omitempty"`
 
-	Finding *recovery.Finding `json:"finding,omitempty"`
-	Facts   string            `json:"facts,omitempty"` // a hash of what the decision rests on; an approval holds only while it stays the same
-	Seen    map[string]string `json:"seen,omitempty"`  // those facts other than fields, in readable form; see Moved
-	ReadAt  time.Time         `json:"readAt,omitzero"` // when the object was read, by the service's clock
+	Finding   *recovery.Finding `json:"finding,omitempty"`
+	InputHash string            `json:"facts,omitempty"` // a hash of what the decision rests on; an approval holds only while it stays the same
+	Seen      map[string]string `json:"seen,omitempty"`  // those facts other than fields, in readable form; see Moved
+	ReadAt    time.Time         `json:"readAt,omitzero"` // when the object was read, by the service's clock
 	// PolicyDelete and PolicyReplace are the DeletionPolicy and UpdateReplacePolicy of the template or record.
 	PolicyDelete  string `json:"deletionPolicy,omitempty"`
 	PolicyReplace string `json:"updateReplacePolicy,omitempty"`
@@ -208,23 +208,23 @@ func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || len(i.Loo
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }
 
 // Explain replaces the item's explanation.
-func (i *Item) Explain(why ...words.Fact) {
+func (i *Item) Explain(why ...words.Message) {
 	i.Why = why
 	i.Detail = i.Why.String()
 }
 
 // Also adds to the item's explanation.
-func (i *Item) Also(why ...words.Fact) { i.Explain(slices.Concat(i.Why, why)...) }
+func (i *Item) Also(why ...words.Message) { i.Explain(slices.Concat(i.Why, why)...) }
 
 // Act sets the action, the approval that it needs, and the explanation.
-func (i *Item) Act(a action.Kind, needs Grant, why ...words.Fact) {
+func (i *Item) Act(a action.Kind, needs Grant, why ...words.Message) {
 	i.Action = a
 	i.Needs = []Grant{needs}
 	i.Explain(why...)
 }
 
 // Block refuses the item. It then needs no approval and sends no call.
-func (i *Item) Block(r verdict.Kind, why ...words.Fact) {
+func (i *Item) Block(r verdict.Kind, why ...words.Message) {
 	if i.Action == action.Create {
 		i.Fields = nil // There is no object to compare them with.
 	}
@@ -248,14 +248,14 @@ func (i *Item) Need(g Grant) {
 }
 
 // Lose records what the item destroys.
-func (i *Item) Lose(lost ...words.Fact) {
+func (i *Item) Lose(lost ...words.Message) {
 	i.Lost = lost
 	i.Loss = LossText(lost)
 }
 
 // GivesUp names in a few words what the item goes without, or is "".
 func (i *Item) GivesUp() string {
-	return strings.Join(slices.Compact(lists.Map(i.Unguarded, words.Fact.Row)), ", ")
+	return strings.Join(slices.Compact(lists.Map(i.Unguarded, words.Message.Row)), ", ")
 }
 
 // CanRun reports whether the item does anything once it is approved.
@@ -270,7 +270,7 @@ func (i *Item) BlockClaimedBy(schema *resource.Schema, by *record.Record, stack 
 }
 
 // InStack says that an object belongs to another resource, and what to do about that.
-func InStack(schema *resource.Schema, physical, id, stack string) words.Fact {
+func InStack(schema *resource.Schema, physical, id, stack string) words.Message {
 	if schema.HasName() {
 		return words.InStack.With(physical, id, stack)
 	}
@@ -278,7 +278,7 @@ func InStack(schema *resource.Schema, physical, id, stack string) words.Fact {
 }
 
 // AskForAnother says what to do about a stranger's object that is in the way and cannot be taken over.
-func AskForAnother(schema *resource.Schema) words.Fact {
+func AskForAnother(schema *resource.Schema) words.Message {
 	if schema.HasName() {
 		return words.ChooseAnotherName.With()
 	}
@@ -312,9 +312,9 @@ func (i *Item) TakesKey() bool {
 }
 
 // WhyMayReplace says why the item may turn out to be a replacement. It is zero otherwise.
-func (i *Item) WhyMayReplace() words.Fact {
+func (i *Item) WhyMayReplace() words.Message {
 	if len(i.MaybeReplace) == 0 || i.Action == action.Replace {
-		return words.Fact{}
+		return words.Message{}
 	}
 	if resource.IsCustom(i.Type) {
 		return words.CustomMaybeNew.With()
@@ -326,7 +326,7 @@ func (i *Item) WhyMayReplace() words.Fact {
 }
 
 // LossText joins what an item destroys into one line.
-func LossText(lost words.Facts) string {
+func LossText(lost words.Messages) string {
 	var out []string
 	for _, f := range lost {
 		out = append(out, f.String())

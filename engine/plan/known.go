@@ -63,8 +63,8 @@ func (k *Known) Has(id string) bool {
 	return ok
 }
 
-// Facts is a template.Facts. It gives what AWS reported before what the template said.
-func (k *Known) Facts(id, attr string) (value.Value, bool) {
+// Attribute is a template.AttributeFunc. It gives what AWS reported before what the template said.
+func (k *Known) Attribute(id, attr string) (value.Value, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	e, ok := k.m[id]

@@ -22,10 +22,10 @@ type CheckedOrphan struct {
 // Name is its name or ID in AWS.
 func (o *CheckedOrphan) Name() string { return cmp.Or(o.Seen.Physical, o.Physical) }
 
-// Facts returns a text that changes when an earlier answer must no longer count, because people approve what they saw (S17).
-func (o *CheckedOrphan) Facts() string {
+// InputHash returns a text that changes when an earlier answer must no longer count, because people approve what they saw (S17).
+func (o *CheckedOrphan) InputHash() string {
 	return fmt.Sprintln(o.Seen.State, o.Name(), cmp.Or(o.Record, &record.Record{}).Rev,
-		cmp.Or(o.Seen.Finding, &recovery.Finding{}).Facts, cmp.Or(o.Removal, &Item{}).Needs)
+		cmp.Or(o.Seen.Finding, &recovery.Finding{}).InputHash, cmp.Or(o.Removal, &Item{}).Needs)
 }
 
 func (o *CheckedOrphan) ref() record.Ref { return record.Ref{ID: o.ID, Gen: o.Gen} }

@@ -146,7 +146,7 @@ func (p *Plan) Counts() map[action.Kind]int {
 }
 
 // Note adds a warning that belongs to no item.
-func (p *Plan) Note(f words.Fact) { p.Notes = append(p.Notes, f.String()) }
+func (p *Plan) Note(f words.Message) { p.Notes = append(p.Notes, f.String()) }
 
 // Secrets returns the entries of Given or Listed that a deploy needs again, since plans store no secrets: secrets, and files that may have
 // them.

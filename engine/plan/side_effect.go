@@ -25,7 +25,7 @@ const (
 func (e SideEffect) Happens() bool { return e.Kind == Sent || e.Kind == SentAsRoutine }
 
 // Fact is what a plan says of the effect.
-func (e SideEffect) Fact() words.Fact {
+func (e SideEffect) Fact() words.Message {
 	switch {
 	case e.Kind == NotSent:
 		return words.SideEffectNotSent.With(e.Text)

@@ -129,7 +129,7 @@ func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed
 // paths that both decisions have must agree. And a policy is the same if it shows a principal as an ID now, since the deploy
 // itself may have deleted that role to replace it.
 func SameFacts(planned, now *Item, sealer value.Sealer) bool {
-	if planned.Facts == now.Facts {
+	if planned.InputHash == now.InputHash {
 		return true
 	}
 	awaited := map[string]bool{}

@@ -121,7 +121,7 @@ func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 	}
 	for _, used := range uses {
 		for _, attribute := range identifiers {
-			v, _ := m.known.Facts(used, attribute)
+			v, _ := m.known.Attribute(used, attribute)
 			add(used, v)
 		}
 	}

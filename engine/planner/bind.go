@@ -134,7 +134,7 @@ func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, 
 
 // Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports, imports or creates
 // no longer fit.
-func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact, error) {
+func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Message, error) {
 	if err := CheckMadeSinceHandover(ctx, env, p); err != nil {
 		return nil, err
 	}
@@ -148,7 +148,7 @@ func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact,
 }
 
 // MovedAnswers lists the parameters and objects that a plan has read, and that have changed since.
-func MovedAnswers(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fact, error) {
+func MovedAnswers(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Message, error) {
 	var questions []resource.Lookup
 	planned := map[resource.Lookup]resource.Answer{}
 	for _, a := range p.Basis.Answers {
@@ -162,7 +162,7 @@ func MovedAnswers(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Fa
 		return nil, nil
 	}
 	now, err := cloud.Answer(ctx, questions)
-	var out []words.Fact
+	var out []words.Message
 	for _, q := range questions {
 		if a := now[q]; err == nil && (a.Version != planned[q].Version || a.Found() != planned[q].Found()) {
 			out = append(out, words.AnswerMoved.With(q))

@@ -101,9 +101,9 @@ func (t tracer) traceCause(ctx context.Context, it *plan.Item, s *decide.Subject
 	case edited:
 		// It changes in its own right.
 	case len(causes) > 0:
-		it.Follows = sortedSet(causes)
+		it.CausedBy = sortedSet(causes)
 	default: // No value changes, but the item goes with the object that it depends on.
-		it.Follows = t.renewedDependencies(s)
+		it.CausedBy = t.renewedDependencies(s)
 	}
 }
 
@@ -114,7 +114,7 @@ func (t tracer) movedAnswers(s *decide.Subject) map[template.Use]movedAnswer {
 		return nil
 	}
 	r := t.graph.Resource(s.ID)
-	facts := t.factsFor(r)
+	attributes := t.attributesFor(r)
 	deployed := plan.NewKnown()
 	moved := map[template.Use]movedAnswer{}
 	for _, use := range r.Uses() {
@@ -123,8 +123,8 @@ func (t tracer) movedAnswers(s *decide.Subject) map[template.Use]movedAnswer {
 			continue
 		}
 		deployed.Set(use.ID, t.graph.Resource(use.ID).Schema, plan.Readable(used.Params), plan.Readable(used.Output))
-		before, wasKnown := deployed.Facts(use.ID, use.Attr)
-		now, isKnown := facts(use.ID, use.Attr)
+		before, wasKnown := deployed.Attribute(use.ID, use.Attr)
+		now, isKnown := attributes(use.ID, use.Attr)
 		if !wasKnown || (isKnown && value.Equal(before, now)) {
 			continue
 		}
@@ -163,13 +163,13 @@ func (t tracer) uneditedParams(ctx context.Context, s *decide.Subject, moved map
 		return nil
 	}
 	r := t.graph.Resource(s.ID)
-	facts := t.factsFor(r)
-	now := r.Sketch(facts)
+	attributes := t.attributesFor(r)
+	now := r.Sketch(attributes)
 	before := r.Sketch(func(id, attr string) (value.Value, bool) {
 		if answer, ok := moved[template.Use{ID: id, Attr: attr}]; ok {
 			return answer.before, true
 		}
-		return facts(id, attr)
+		return attributes(id, attr)
 	})
 	maps.DeleteFunc(before, func(name string, v value.Value) bool { return value.Equal(v, now[name]) })
 	edited := diff.Edited(r.Schema, resource.Normalized(ctx, t.env.Cloud, r.Type, before), state.SentParams(s.Record), t.env.Sealer)
@@ -206,8 +206,8 @@ func mentions(v, answer value.Value) bool {
 
 // noteSuccessor makes a new resource follow the removal of the one whose place it takes, so that the two count as one edit.
 func (t tracer) noteSuccessor(a movedAnswer) {
-	if successor := t.wanted[a.id]; a.predecessor != "" && len(successor.Follows) == 0 {
-		successor.Follows = []string{a.predecessor}
+	if successor := t.wanted[a.id]; a.predecessor != "" && len(successor.CausedBy) == 0 {
+		successor.CausedBy = []string{a.predecessor}
 	}
 }
 

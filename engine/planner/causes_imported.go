@@ -47,7 +47,7 @@ func renewalsOf(earlier plan.Earlier) (all []renewal) {
 
 // formerObject returns the physical ID of the object whose place an item's new one takes, or "".
 func formerObject(p *plan.Plan, it *plan.Item) string {
-	for _, id := range it.Follows {
+	for _, id := range it.CausedBy {
 		if former := p.Item(id, 0); former != nil && former.Removal {
 			return former.Physical
 		}

@@ -37,7 +37,7 @@ func TestOnlyAChangeWithoutAnEditFollows(t *testing.T) {
 		"its policy is edited":      {thing("User", named.Type, "Name: User, Note: !Ref Table", "DeletionPolicy: Retain"), nil},
 	} {
 		p := deployedWithNotes(t, map[string]string{"Table": "data", "User": "Table"}).plan(resources(renamed, c.user))
-		if got := p.Item("User", 0).Follows; !slices.Equal(got, c.want) {
+		if got := p.Item("User", 0).CausedBy; !slices.Equal(got, c.want) {
 			t.Errorf("%s: it follows %q, want %q", why, got, c.want)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner/doubt"
+	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 )
@@ -30,8 +30,8 @@ func (m *maker) questionMoves(ctx context.Context, items []plan.Item) error {
 	return nil
 }
 
-func (m *maker) doubtInput() *doubt.Input {
-	return &doubt.Input{
+func (m *maker) doubtInput() *movecheck.Input {
+	return &movecheck.Input{
 		Stack: m.stack, Graph: m.graph, Items: m.items, Referenced: m.referenced, Provider: m.env.Cloud.Provider, Flags: m.env.Flags,
 		State: m.state, History: m.history, Runs: m.runs, AppStacks: m.opts.AppStacks, Earlier: m.env.Earlier,
 		Moves: &m.moves, Orphans: m.orphans, Stuck: lists.SortedKeys(m.stuck),

@@ -40,7 +40,7 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	m.concludeDrift(records, d.Items)
 	d.NoteCustom()
 	for _, it := range d.Items {
-		d.Notes = append(d.Notes, lists.Map(acceptedEarlier(it.ID, it.Fields), words.Fact.String)...)
+		d.Notes = append(d.Notes, lists.Map(acceptedEarlier(it.ID, it.Fields), words.Message.String)...)
 	}
 	if m.state.Leaving != nil {
 		d.Notes = append(d.Notes, words.LeaveDriftMeanwhile.With().String())

@@ -107,12 +107,12 @@ func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 
 // StaleImportError means that an imported value has changed since the plan was made.
 type StaleImportError struct {
-	words.Fact
+	words.Message
 	Import resource.Answered
 }
 
 // Unwrap returns the sentence.
-func (e StaleImportError) Unwrap() error { return e.Fact }
+func (e StaleImportError) Unwrap() error { return e.Message }
 
 // CheckImportedValues is the part of RecheckImports that concerns the values which the plan knew. It refuses with a StaleImportError.
 func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) error {
@@ -189,9 +189,9 @@ func (m *maker) isEdited(export plan.Output, was value.Value) bool {
 	}
 	outputs, err := m.graph.ResolveOutputs(func(id, attr string) (value.Value, bool) {
 		if before.Has(id) {
-			return before.Facts(id, attr)
+			return before.Attribute(id, attr)
 		}
-		return m.known.Facts(id, attr)
+		return m.known.Attribute(id, attr)
 	})
 	edited := func(o template.ResolvedOutput) bool {
 		return o.Export == export.Export && !o.Value.HasUnknown() && !value.Equal(o.Value, was)

@@ -27,7 +27,7 @@ func TestTheFingerprintCoversEverythingButTimes(t *testing.T) {
 		"a parameter":              {func(p *plan.Plan) { p.Template.Parameters = nil }, false},
 		"an action":                {func(p *plan.Plan) { p.Items[0].Action = action.Delete }, false},
 		"an item's approvals":      {func(p *plan.Plan) { p.Items[0].Needs = nil }, false},
-		"facts of an observation":  {func(p *plan.Plan) { p.Items[1].Facts = "00" }, false},
+		"facts of an observation":  {func(p *plan.Plan) { p.Items[1].InputHash = "00" }, false},
 		"the revision of a record": {func(p *plan.Plan) { p.Items[1].Rev++ }, false},
 		"one item less":            {func(p *plan.Plan) { p.Items = p.Items[:1] }, false},
 		"the order of items":       {func(p *plan.Plan) { p.Items[0], p.Items[1] = p.Items[1], p.Items[0] }, false},

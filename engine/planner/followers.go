@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner/doubt"
+	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -101,7 +101,7 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 				return err
 			}
 			if run != "" && !slices.Contains(p.Undone, run) {
-				noteOnce(p, words.BackToUnfinished.With(importer.Name, doubt.RollbackLine(m.env.Flags, run)))
+				noteOnce(p, words.BackToUnfinished.With(importer.Name, movecheck.RollbackLine(m.env.Flags, run)))
 			}
 		}
 		return err
@@ -110,14 +110,14 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 
 // ImporterAheadError means that a stack cannot go back, because another imports a value that would change or go.
 type ImporterAheadError struct {
-	words.Fact
+	words.Message
 	Export, Importer string
 	// Run is the deploy whose rollback would take the importer off that value: together with the exporter, or else alone.
 	Run string
 }
 
 // Unwrap returns the sentence.
-func (e ImporterAheadError) Unwrap() error { return e.Fact }
+func (e ImporterAheadError) Unwrap() error { return e.Message }
 
 // refuseGoingBack is for a plan that would change an imported output. target is the run that it returns to, or "" if it only removes.
 func (m *maker) refuseGoingBack(ctx context.Context, target string, imported record.Output, importer record.StackID) error {
@@ -140,7 +140,7 @@ func (m *maker) refuseGoingBack(ctx context.Context, target string, imported rec
 			return words.ExportInUse.With(export, importer.Name).AsRefusal()
 		}
 		why := words.ExportNeedsTemplates.With(export, importer.Name).AsRefusal()
-		return ImporterAheadError{Fact: why, Export: export, Importer: importer.Name, Run: run}
+		return ImporterAheadError{Message: why, Export: export, Importer: importer.Name, Run: run}
 	})
 }
 

@@ -183,7 +183,7 @@ func (im *Import) addNotes() {
 		p.Note(words.ImportLeftAlone.With(strings.Join(paths, ", ")))
 	}
 	for _, notice := range im.Graph.UnmetNotices() {
-		p.Note(notice.Fact)
+		p.Note(notice.Message)
 	}
 	if tags := im.Stacks[0].Tags; len(tags) > 0 {
 		p.Note(words.ImportStackTags.With(strings.Join(slices.Sorted(maps.Keys(tags)), ", ")))
@@ -231,7 +231,7 @@ func (im *Import) hasSecrets() bool {
 }
 
 // waysPast says what to do about the resources that differ. No flag accepts the unfit ones.
-func (im *Import) waysPast(drifted, unfit []string) (ways words.Facts) {
+func (im *Import) waysPast(drifted, unfit []string) (ways words.Messages) {
 	if im.hasSecrets() {
 		ways = append(ways, words.ImportCheckSecrets.With())
 	}

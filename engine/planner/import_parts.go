@@ -35,7 +35,7 @@ func (im *importer) locatePart(ctx context.Context, part *template.Resource) (*r
 // findByNaturalKey returns nil if there is no such object. It needs none of the other parts to be found yet.
 func (im *importer) findByNaturalKey(ctx context.Context, part *template.Resource) (*resource.Observation, error) {
 	p, _ := im.env.Cloud.Provider(part.Type) // The graph has only supported types.
-	params := part.Sketch(im.known.Facts)
+	params := part.Sketch(im.known.Attribute)
 	found := im.reader(p).Find(ctx, resource.Query{Key: part.Schema.Place(params), Like: params})
 	matching := lists.Filter(found.Found, func(c resource.Candidate) bool { return c.ByKey })
 	if len(matching) != 1 {
@@ -55,7 +55,7 @@ func (im *importer) findThroughUser(ctx context.Context, part *template.Resource
 		return nil, err
 	}
 	p, _ := im.env.Cloud.Provider(part.Type)
-	found := Locate(ctx, im.reader(p), lastPart(obs.Params.Text(param)), decide.Resolved{Desired: part.Sketch(im.known.Facts)})
+	found := Locate(ctx, im.reader(p), lastPart(obs.Params.Text(param)), decide.Resolved{Desired: part.Sketch(im.known.Attribute)})
 	return found.Object, found.Err
 }
 
@@ -65,7 +65,7 @@ func (im *importer) userOf(part *template.Resource) (user *template.Resource, pa
 		if im.Graph.WholeOf(r.ID) == "" || !slices.Contains(r.DependsOn, part.ID) {
 			continue
 		}
-		for name, written := range r.WrittenProperties(im.known.Facts) {
+		for name, written := range r.WrittenProperties(im.known.Attribute) {
 			if slices.Contains(written.Uses, template.Use{ID: part.ID}) {
 				return r, name
 			}

@@ -56,7 +56,7 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 		rec.DependsOn = append(rec.DependsOn, record.Ref{ID: id, Gen: 1})
 	}
 	p, _ := im.env.Cloud.Provider(r.Type) // The graph has only supported types.
-	res, err := decide.Resolve(ctx, p, r, im.known.Facts, im.stack.Name, "", nil)
+	res, err := decide.Resolve(ctx, p, r, im.known.Attribute, im.stack.Name, "", nil)
 	if err != nil {
 		return rec, err
 	}

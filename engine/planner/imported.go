@@ -17,7 +17,7 @@ import (
 // UnfinishedImport says that CloudFormation still has a stack, and names the two ways to end that.
 // If that stack may be deleted already, only finishing is sure to work.
 // A saved plan can outlast the trial, so the sentence says how long its destroy is harmless.
-func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string, obstacles words.Facts, lettingGo bool) words.Fact {
+func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string, obstacles words.Messages, lettingGo bool) words.Message {
 	finish := decide.ImportCommand(flags, stack, importers...)
 	if lettingGo {
 		return words.ImportLettingGo.With(finish)

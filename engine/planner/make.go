@@ -246,7 +246,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	env := m.env
 	g := m.graph
 	o := m.opts
-	outputs, err := g.ResolveOutputs(m.factsFor(nil))
+	outputs, err := g.ResolveOutputs(m.attributesFor(nil))
 	if err != nil {
 		return nil, err
 	}
@@ -408,7 +408,7 @@ func finish(p *plan.Plan) (*plan.Plan, error) {
 }
 
 // PartialError means that some nested templates could not be read.
-type PartialError struct{ words.Fact }
+type PartialError struct{ words.Message }
 
 // Unwrap returns the sentence.
-func (e PartialError) Unwrap() error { return e.Fact }
+func (e PartialError) Unwrap() error { return e.Message }

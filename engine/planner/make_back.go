@@ -194,7 +194,7 @@ func renumbersOnly(it *plan.Item, s *decide.Subject) bool {
 }
 
 // thirdValue says that a field has somebody else's value. Of code, no read shows which.
-func thirdValue(f diff.Field, schema *resource.Schema) words.Fact {
+func thirdValue(f diff.Field, schema *resource.Schema) words.Message {
 	if schema.Witness.HasSource(f.Path) && f.Observed.IsNil() {
 		return words.BackThirdContent.With(f.Path)
 	}

@@ -50,7 +50,7 @@ func (m *maker) templateItems(ctx context.Context, planOne func(context.Context,
 
 // planResource reads one resource of the template, if it must, and decides about it.
 func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.Item, error) {
-	in, err := m.input(ctx, r, m.factsFor(r), m.planned)
+	in, err := m.input(ctx, r, m.attributesFor(r), m.planned)
 	if err != nil {
 		return plan.Item{}, err
 	}
@@ -67,24 +67,24 @@ func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.It
 func (m *maker) planned(id string) *plan.Item { return m.items[id] }
 
 // input resolves a resource's params. planned gives the items of its dependencies; if it is nil, their records stand for them.
-func (m *maker) input(ctx context.Context, r *template.Resource, facts template.Facts, planned func(string) *plan.Item) (decide.Input, error) {
+func (m *maker) input(ctx context.Context, r *template.Resource, attributes template.AttributeFunc, planned func(string) *plan.Item) (decide.Input, error) {
 	p, ok := m.env.Cloud.Provider(r.Type)
 	if !ok {
 		return decide.Input{}, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
 	}
 	rec := m.state.Peek(r.ID)
-	res, err := decide.Resolve(ctx, p, r, facts, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
+	res, err := decide.Resolve(ctx, p, r, attributes, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
 	if err != nil {
 		return decide.Input{}, err
 	}
-	goal := m.goal(r, m.decisions.KeepDeployed(r, res, facts))
+	goal := m.goal(r, m.decisions.KeepDeployed(r, res, attributes))
 	goal.Planned = planned
 	return m.decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: goal, Prefetched: m.prefetched[r.ID]}), nil
 }
 
 // observe resolves a resource's params and reads its object.
 func (m *maker) observe(ctx context.Context, r *template.Resource) (*decide.Subject, error) {
-	in, err := m.input(ctx, r, m.factsFor(r), m.planned)
+	in, err := m.input(ctx, r, m.attributesFor(r), m.planned)
 	if err != nil {
 		return nil, err
 	}
@@ -278,9 +278,9 @@ func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 	}
 }
 
-// factsFor returns the facts for a resource's params or, if user is nil, for the stack's outputs.
+// attributesFor returns the facts for a resource's params or, if user is nil, for the stack's outputs.
 // An attribute is unknown if a resource that fills it in changes first, as an address block does a network's list of blocks.
-func (m *maker) factsFor(user *template.Resource) template.Facts {
+func (m *maker) attributesFor(user *template.Resource) template.AttributeFunc {
 	changesFirst := func(filler string) bool {
 		first := user == nil || m.graph.Precedes(filler, user.ID)
 		return first && m.items[filler].CanRun()
@@ -289,6 +289,6 @@ func (m *maker) factsFor(user *template.Resource) template.Facts {
 		if slices.ContainsFunc(m.graph.Fillers(id, attr), changesFirst) {
 			return value.Value{}, false
 		}
-		return m.known.Facts(id, attr)
+		return m.known.Attribute(id, attr)
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner/doubt"
+	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -183,7 +183,7 @@ func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step, up
 	}
 	if withdrawn := withdrawnOutputs(p, way); len(withdrawn) > 0 {
 		p.LeavesUpdates = true
-		p.Note(words.OutputsStayWithdrawn.With(strings.Join(withdrawn, ", "), doubt.RollbackLine(m.env.Flags, way.Run)))
+		p.Note(words.OutputsStayWithdrawn.With(strings.Join(withdrawn, ", "), movecheck.RollbackLine(m.env.Flags, way.Run)))
 	}
 	recorded := record.Names(m.state.Records()) // The plan has no item for what stays, so it cannot name that later.
 	for _, why := range slices.Sorted(maps.Keys(staying)) {

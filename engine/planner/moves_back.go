@@ -14,7 +14,7 @@ import (
 // stuckMove is a move that cannot be reversed.
 type stuckMove struct {
 	at  string // the ID that the object keeps
-	why words.Fact
+	why words.Message
 }
 
 // movesBack returns the moves that reverse those within the stack since the earlier deploy, as far as that is possible.
@@ -39,7 +39,7 @@ func (m *maker) movesBack() []record.Move {
 }
 
 // whyNotBack says why one of the moves back is impossible, if it is.
-func (m *maker) whyNotBack(mv record.Move, all []record.Move) (why words.Fact, stuck bool) {
+func (m *maker) whyNotBack(mv record.Move, all []record.Move) (why words.Message, stuck bool) {
 	vacated := slices.ContainsFunc(all, func(other record.Move) bool { return other.From == mv.To })
 	unfinished := func(r record.Record) bool { return move.Unfinished(&r) }
 	switch {
@@ -48,7 +48,7 @@ func (m *maker) whyNotBack(mv record.Move, all []record.Move) (why words.Fact, s
 	case slices.ContainsFunc(m.state.Generations(mv.From.ID), unfinished):
 		return words.BackMoveUnfinished.With(mv.From.ID), true
 	}
-	return words.Fact{}, false
+	return words.Message{}, false
 }
 
 // blockIfStuck blocks a resource whose earlier object cannot move back to it.

@@ -46,7 +46,7 @@ func (m *maker) knownKey(r *template.Resource) resource.Key {
 	case rec != nil:
 		return state.RecordedKey(rec)
 	}
-	params, err := r.Resolve(m.known.Facts) // An error is reported by the decision.
+	params, err := r.Resolve(m.known.Attribute) // An error is reported by the decision.
 	if key, ok := r.Schema.KeyOf(params, m.env.Cloud.Machine()); ok && err == nil {
 		return key
 	}

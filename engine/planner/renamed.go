@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner/doubt"
+	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/words"
 )
 
@@ -47,7 +47,7 @@ func (m *maker) blockRename(from, to *plan.Item) {
 
 // keepRenamed says how to keep an object under its new logical ID. It suggests the move, which detection misses if the name
 // comes from a take-over or from a read. A move cannot change the type, as two types for one kind of object would need.
-func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
+func (m *maker) keepRenamed(from, to *plan.Item) words.Message {
 	mayMove := from.Type == to.Type && !m.inTemplate(from.ID) && m.state.Current(to.ID) == nil
 	if mayMove && m.back == nil && !m.opts.Move.None {
 		mv := record.Move{From: m.address(from.ID), To: m.address(to.ID)}
@@ -55,7 +55,7 @@ func (m *maker) keepRenamed(from, to *plan.Item) words.Fact {
 			return slices.Contains(other.Old, mv.From) || slices.Contains(other.New, mv.To)
 		})
 		m.moves.Matches = append(m.moves.Matches, move.Match{Old: []record.Address{mv.From}, New: []record.Address{mv.To}, Evidence: move.SameKey})
-		return words.KeepByMoving.With(doubt.MoveFlag(&m.moves, mv))
+		return words.KeepByMoving.With(movecheck.MoveFlag(&m.moves, mv))
 	}
 	forget := m.env.Flags.Line("state", "forget", m.stack.String(), from.ID, "--gen", strconv.Itoa(from.Gen))
 	return words.KeepRenamed.With(forget, plan.ApprovalLine(plan.GrantAdopt, to.ID, from.Physical))

@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner/doubt"
+	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -30,7 +30,7 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 	wanted := wantedByID(p.Items)
 	outdated := m.outdatedImports()
 	for _, revision := range staying {
-		for _, id := range doubt.SubjectsOfRevision(m.state, m.schemaOf(revision.Type), revision) {
+		for _, id := range movecheck.SubjectsOfRevision(m.state, m.schemaOf(revision.Type), revision) {
 			change := wanted[id]
 			if change == nil || change.Intended() != action.Update {
 				continue

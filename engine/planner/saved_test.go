@@ -88,7 +88,7 @@ func TestDecodeRefusesDamagedPlans(t *testing.T) {
 	damaged := words.PlanDamaged.With(p.Fingerprint[:12])
 	for why, c := range map[string]struct {
 		text string
-		says words.Fact
+		says words.Message
 	}{
 		"an action was edited":               {strings.Replace(whole, `"action":"update"`, `"action":"noop"`, 1), damaged},
 		"a name was edited":                  {strings.Replace(whole, `"physical":"a"`, `"physical":"z"`, 1), damaged},

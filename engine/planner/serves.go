@@ -29,7 +29,7 @@ func (m *maker) markServants(items []plan.Item) {
 		for served != "" && wanted[served].Action == action.Noop {
 			served = purposes.of(served)
 		}
-		if served != "" && len(wanted[served].Follows) == 0 {
+		if served != "" && len(wanted[served].CausedBy) == 0 {
 			it.Serves = served
 		}
 	}

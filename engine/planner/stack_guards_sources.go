@@ -81,13 +81,13 @@ func mergeGroups(items []plan.Item, it, newcomer *plan.Item) {
 // Then an earlier deploy may have moved that attribute, and there is no edit left to undo.
 func (m *maker) noteMovedSource(it *plan.Item, fields []diff.Field) {
 	r := m.graph.Resource(it.ID)
-	facts := m.factsFor(r)
+	attributes := m.attributesFor(r)
 	unexplained := lists.Filter(fields, func(f diff.Field) bool {
 		isNoDrift := f.Edited || f.Verdict == diff.Unknown
 		return isNoDrift && len(f.Follows) == 0 && !f.Recorded.IsNil()
 	})
 	for _, use := range r.Uses() {
-		answer, isKnown := facts(use.ID, use.Attr)
+		answer, isKnown := attributes(use.ID, use.Attr)
 		i := slices.IndexFunc(unexplained, func(f diff.Field) bool {
 			hasAnswer := isKnown && slices.Equal(state.Scalars(f.Desired), state.Scalars(answer))
 			return hasAnswer || slices.Contains(plan.Awaited(f.Desired), use.ID)

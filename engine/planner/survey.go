@@ -139,7 +139,7 @@ func searchFinds(schema *resource.Schema) bool {
 func (su *surveyor) addExports(ctx context.Context) error {
 	isImport := func(a resource.Answered) bool { return a.Kind == resource.LookupExport }
 	su.result.Basis.Answers = lists.Filter(su.graph.Answers, isImport)
-	outputs, err := su.graph.ResolveOutputs(su.proven.Facts)
+	outputs, err := su.graph.ResolveOutputs(su.proven.Attribute)
 	if err != nil {
 		return err
 	}

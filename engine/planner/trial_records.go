@@ -199,7 +199,7 @@ func (im *Import) checkCanRecord(ctx context.Context, env decide.Env, stack reco
 }
 
 // restartTrial is the way on where another import would overwrite what a deploy has recorded.
-func restartTrial(env decide.Env, s *state.Stack) words.Facts {
+func restartTrial(env decide.Env, s *state.Stack) words.Messages {
 	again := decide.ImportCommand(env.Flags, s.ID, s.TrialImporters...) + " --keep-stack"
 	restart := words.TrialRestart.With(endTrialCommand(env.Flags, s.ID, s.TrialImporters), again)
 	return append(slices.Clip(s.TrialObstacles), restart)

@@ -39,7 +39,7 @@ func (i Impact) NeedsFollower() bool { return i.Changes && !i.IsWeak() }
 func (i Impact) Breaks() bool { return i.GoesFirst != "" && !i.Returns && !i.IsWeak() }
 
 // Refusal says why the plan cannot run while the importer stays as it is.
-func (i Impact) Refusal(p *plan.Plan) words.Fact {
+func (i Impact) Refusal(p *plan.Plan) words.Message {
 	name, importer := i.Lookup.Name, i.By.Name
 	planned, stays := i.In(p.Outputs)
 	switch {
@@ -339,7 +339,7 @@ func (m *maker) noteKeptImports(ctx context.Context, p *plan.Plan) error {
 	return err
 }
 
-func noteOnce(p *plan.Plan, note words.Fact) {
+func noteOnce(p *plan.Plan, note words.Message) {
 	if !slices.Contains(p.Notes, note.String()) {
 		p.Note(note)
 	}

@@ -27,7 +27,7 @@ func noteCodeThatStays(p *plan.Plan) {
 }
 
 // acceptedEarlier returns a note for each field whose change by hand an earlier release has let the user accept.
-func acceptedEarlier(id string, fields []diff.Field) (notes words.Facts) {
+func acceptedEarlier(id string, fields []diff.Field) (notes words.Messages) {
 	for _, f := range fields {
 		if f.AcceptedEarlier() {
 			notes = append(notes, words.AcceptedStays.With(id+"'s "+f.Path.Top()))

@@ -18,7 +18,7 @@ import (
 // Reply is what became of a custom resource's open request.
 type Reply struct {
 	Answer *resource.CustomAnswer // nil while there is none
-	Notes  []words.Fact
+	Notes  []words.Message
 }
 
 // ReadReply checks for the answer to a record's open request. A type that Reclaim handles itself has no handler, so it never has an answer.
@@ -32,25 +32,25 @@ func ReadReply(ctx context.Context, from resource.Reader, r *record.Record) (Rep
 	}
 	answer, err := from.Provider.(resource.Handler).Answer(ctx, request.Bucket, request.ID)
 	if answer != nil && answer.RequestID != request.ID {
-		return Reply{Notes: []words.Fact{words.CustomOtherAnswer.With(answer.RequestID)}}, nil
+		return Reply{Notes: []words.Message{words.CustomOtherAnswer.With(answer.RequestID)}}, nil
 	}
 	return Reply{Answer: answer}, err
 }
 
 // HandlerLog returns what the function logged for a request. Handlers log their requests, so one with secrets gets no lines (S32).
-func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []words.Fact {
+func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []words.Message {
 	group, lines, err := h.Log(ctx, q.Properties.Text(resource.ServiceToken), q.Bucket, q.SentAt, q.ID, cmp.Or(q.Delivery, q.ID))
 	switch {
 	case err != nil:
-		return []words.Fact{words.CustomLogFailed.With(err)}
+		return []words.Message{words.CustomLogFailed.With(err)}
 	case group == "":
 		return nil
 	case len(lines) == 0:
-		return []words.Fact{words.CustomLogEmpty.With(group)}
+		return []words.Message{words.CustomLogEmpty.With(group)}
 	case value.OfMap(q.Properties).HasSensitive() || value.OfMap(q.Old).HasSensitive():
-		return []words.Fact{words.CustomLogHidden.With(group)}
+		return []words.Message{words.CustomLogHidden.With(group)}
 	}
-	out := make([]words.Fact, len(lines))
+	out := make([]words.Message, len(lines))
 	for i, line := range lines {
 		out[i] = words.CustomLog.With(line)
 	}
@@ -58,7 +58,7 @@ func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []wo
 }
 
 // TimedOut says what to check when a handler has not answered.
-func TimedOut(q *record.Request) words.Fact {
+func TimedOut(q *record.Request) words.Message {
 	return words.CustomTimedOut.With(q.Type, words.Clock(q.Deadline), q.Bucket)
 }
 
@@ -83,7 +83,7 @@ func judgeRequest(e Evidence) Finding {
 		Physical: r.Physical, Entered: e.Entered, Looks: []record.Look{}, Lines: requestLines(e), Answer: e.Reply.Answer,
 		Timeline: []Moment{{Seq: r.Seq, At: q.SentAt, Text: words.CustomRecorded.With(q.Type, q.ID).String()}}}
 	// unasked is the choice that a run may carry out without a question, or "" if the user must decide.
-	conclude := func(row string, v verdict.Kind, unasked action.Kind, summary words.Fact, offered ...Option) {
+	conclude := func(row string, v verdict.Kind, unasked action.Kind, summary words.Message, offered ...Option) {
 		f.Row = row
 		f.Verdict = v
 		f.Offered = append(offered, later())
@@ -118,14 +118,14 @@ func judgeRequest(e Evidence) Finding {
 	if f.Verdict == verdict.NotVisible {
 		f.Until = q.Deadline
 	}
-	f.Facts = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, q.ID, f.Row, e.Entered)))
+	f.InputHash = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, q.ID, f.Row, e.Entered)))
 	return f
 }
 
 // requestLines lists the evidence about an open request.
 func requestLines(e Evidence) (lines []Line) {
 	q := e.Record.OpenRequest()
-	add := func(source string, at time.Time, f words.Fact) {
+	add := func(source string, at time.Time, f words.Message) {
 		lines = append(lines, Line{Side: Neutral, Code: f.Code, Text: f.String(), Source: source, At: at})
 	}
 	add("store", q.SentAt, words.CustomRecorded.With(q.Type, q.ID))

@@ -54,14 +54,14 @@ type Moment struct {
 
 // Option is one thing that can be done.
 type Option struct {
-	Choice   action.Kind `json:"choice"`
-	Physical string      `json:"physical,omitempty"` // the ID of the candidate that it is about
-	Call     string      `json:"call"`               // what it sends: "none", "DeleteRole"
-	Loss     string      `json:"loss"`               // what is lost, or "nothing"
-	Follows  string      `json:"follows"`            // what happens afterwards, as a sentence
-	Effect   words.Facts `json:"effect,omitempty"`   // Follows as codes
-	Typed    string      `json:"typed,omitempty"`    // text that must be typed to confirm; "" for none
-	Data     string      `json:"data,omitempty"`     // the data destroyed with the object, which needs its own consent (S25)
+	Choice   action.Kind    `json:"choice"`
+	Physical string         `json:"physical,omitempty"` // the ID of the candidate that it is about
+	Call     string         `json:"call"`               // what it sends: "none", "DeleteRole"
+	Loss     string         `json:"loss"`               // what is lost, or "nothing"
+	Follows  string         `json:"follows"`            // what happens afterwards, as a sentence
+	Effect   words.Messages `json:"effect,omitempty"`   // Follows as codes
+	Typed    string         `json:"typed,omitempty"`    // text that must be typed to confirm; "" for none
+	Data     string         `json:"data,omitempty"`     // the data destroyed with the object, which needs its own consent (S25)
 }
 
 // Candidate is one object that the create may have made.
@@ -91,10 +91,10 @@ type Finding struct {
 	Entered  string         `json:"entered,omitempty"` // an ID that the user typed
 	Naming
 
-	Row     string       `json:"row"` // the row of the verdict table, such as "2" or "1b"; only for display
-	Verdict verdict.Kind `json:"verdict"`
-	Summary string       `json:"summary"`       // one or two sentences for the user
-	Why     words.Facts  `json:"why,omitempty"` // Summary as codes
+	Row     string         `json:"row"` // the row of the verdict table, such as "2" or "1b"; only for display
+	Verdict verdict.Kind   `json:"verdict"`
+	Summary string         `json:"summary"`       // one or two sentences for the user
+	Why     words.Messages `json:"why,omitempty"` // Summary as codes
 	// Auto is set if deploy and `recover --yes` may apply Default without asking (S19).
 	Auto bool `json:"auto"`
 	// Default is the table's default; "" when it is blocked or must be chosen.
@@ -111,7 +111,7 @@ type Finding struct {
 	Request string `json:"request,omitempty"`
 	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string        `json:"incomplete,omitempty"`
-	Facts      string        `json:"facts"` // SHA-256 of the facts used (S17)
+	InputHash  string        `json:"facts"` // SHA-256 of the facts used (S17)
 	Looks      []record.Look `json:"looks"`
 	// NeverRan is set if the service refused every try of the create, so that nothing about it is uncertain.
 	NeverRan bool `json:"neverRan,omitempty"`
@@ -127,7 +127,7 @@ type Finding struct {
 }
 
 // setWhy sets the finding's reasons and summary. It replaces what was set before.
-func (f *Finding) setWhy(why ...words.Fact) {
+func (f *Finding) setWhy(why ...words.Message) {
 	f.Why = why
 	f.Summary = f.Why.String()
 }
@@ -141,7 +141,7 @@ func (f *Finding) defaultWithoutAsking(choice action.Kind) {
 }
 
 // then returns the option with more that follows from it.
-func (o Option) then(effect ...words.Fact) Option {
+func (o Option) then(effect ...words.Message) Option {
 	o.Effect = slices.Concat(o.Effect, effect)
 	o.Follows = o.Effect.String()
 	return o

@@ -29,7 +29,7 @@ type object struct {
 	rivals            []record.Record // other unfinished records that it is equal to as well
 	claim             *record.Record  // another resource's record that claims it
 	ruledOutBy        Exclusion       // empty if it may be ours
-	why               words.Fact      // why it is ruled out
+	why               words.Message   // why it is ruled out
 	owner             string          // with MarkedByOther: the owner that the user must type
 	retired           *record.Record  // with ReplacedVersion: the record of that version
 	fields            []diff.Field

@@ -78,7 +78,7 @@ func keepCall(fields []diff.Field) string {
 }
 
 // afterKeeping says what follows from keeping an object. That depends on how it differs from what the create sent (S16).
-func afterKeeping(o *object) words.Fact {
+func afterKeeping(o *object) words.Message {
 	if next, needed := workAfterKeeping(o); needed {
 		return next
 	}
@@ -86,7 +86,7 @@ func afterKeeping(o *object) words.Fact {
 }
 
 // workAfterKeeping describes the work that a kept object needs, or returns false if it needs none.
-func workAfterKeeping(o *object) (words.Fact, bool) {
+func workAfterKeeping(o *object) (words.Message, bool) {
 	var update []value.Path
 	for _, f := range o.fields {
 		switch {
@@ -104,7 +104,7 @@ func workAfterKeeping(o *object) (words.Fact, bool) {
 	case len(update) > 0:
 		return words.ThenUpdated.With(words.Settings(update)), true
 	}
-	return words.Fact{}, false
+	return words.Message{}, false
 }
 
 // immutableChanges are the fields that differ and cannot be changed in place.

@@ -260,7 +260,7 @@ func whyDropped(t *record.Tombstone) string {
 	case t.Note == record.NoteUnanswered:
 		return words.OrphanWatched.With().String()
 	}
-	why := words.Facts{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
+	why := words.Messages{words.OrphanDropped.With(cmp.Or(t.Who, "somebody"), words.WhyDropped(t.Why))}
 	if t.Note != "" {
 		why = append(why, words.OrphanNote.With(t.Note))
 	}

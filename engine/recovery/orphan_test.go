@@ -100,7 +100,7 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 		lock: &record.Lock{Stack: stack}}
 	list, err := Orphans(v, stack, nil, func(record.Owner) resource.Tri { return resource.Yes })
 	if err != nil || len(list) != 1 || list[0].Kind != OrphanTombstone ||
-		list[0].Why != (words.Facts{words.OrphanDropped.With("ann", "let go"), words.OrphanNote.With("ticket 7")}).String() ||
+		list[0].Why != (words.Messages{words.OrphanDropped.With("ann", "let go"), words.OrphanNote.With("ticket 7")}).String() ||
 		list[0].Tombstone == nil {
 		t.Errorf("%+v, %v", list, err)
 	}

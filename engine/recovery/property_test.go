@@ -127,7 +127,7 @@ func TestInvariantsForAnyEvidence(t *testing.T) {
 func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		e := anyEvidence(rt, t)
-		before := Judge(e).Facts
+		before := Judge(e).InputHash
 		by := time.Duration(rapid.IntRange(1, 1e6).Draw(rt, "seconds")) * time.Second
 		e.Now = e.Now.Add(by)
 		e.Record.Rev, e.Record.Seq, e.Record.UpdatedAt = e.Record.Rev+1, e.Record.Seq+1, e.Now
@@ -135,7 +135,7 @@ func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 		for i := range e.Candidates {
 			e.Candidates[i].ServedAt = e.Now
 		}
-		if Judge(e).Facts != before {
+		if Judge(e).InputHash != before {
 			rt.Fatal("the facts changed with time alone")
 		}
 	})
@@ -151,7 +151,7 @@ func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := classes["Named taggable"]
-			if Judge(evidence(t, s, changes[0]...)).Facts == Judge(evidence(t, s, changes[1]...)).Facts {
+			if Judge(evidence(t, s, changes[0]...)).InputHash == Judge(evidence(t, s, changes[1]...)).InputHash {
 				t.Error("the facts are the same")
 			}
 		})

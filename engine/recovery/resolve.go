@@ -52,6 +52,6 @@ func (o *Orphan) Decision(to action.Kind, seen *OrphanCheck) (record.Decision, b
 		return record.Decision{}, false
 	}
 	f := seen.Finding
-	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict, Choice: opt.Choice,
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, InputHash: f.InputHash, Verdict: f.Verdict, Choice: opt.Choice,
 		Physical: opt.Physical, Entered: f.Entered, Looks: f.Looks}, true
 }

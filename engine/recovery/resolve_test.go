@@ -51,10 +51,10 @@ func TestResolutionsOfAnOrphan(t *testing.T) {
 // S17: a decision carries the revision and facts, and must be one of the options.
 func TestADecisionAboutAnOrphanIsBoundToItsCheck(t *testing.T) {
 	o := Orphan{Kind: OrphanUnfinished, Record: &record.Record{}}
-	seen := &OrphanCheck{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Looks: []record.Look{{Call: "GetApis"}},
+	seen := &OrphanCheck{Finding: &Finding{ID: "Api", Gen: 2, Rev: 7, InputHash: "f00", Verdict: verdict.Ours, Looks: []record.Look{{Call: "GetApis"}},
 		Offered: []Option{{Choice: action.Reclaim, Physical: "a1"}}}}
 	got, ok := o.Decision(action.Reclaim, seen)
-	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, Facts: "f00", Verdict: verdict.Ours, Choice: action.Reclaim, Physical: "a1",
+	want := record.Decision{ID: "Api", Gen: 2, Rev: 7, InputHash: "f00", Verdict: verdict.Ours, Choice: action.Reclaim, Physical: "a1",
 		Looks: []record.Look{{Call: "GetApis"}}}
 	if d := cmp.Diff(want, got); d != "" || !ok {
 		t.Errorf("%v %s", ok, d)

@@ -110,8 +110,8 @@ func (q *inquiry) reportOurs(f *Finding) {
 }
 
 // whyOurs names the proof, and says that any other candidates are left alone.
-func (q *inquiry) whyOurs(o *object) words.Facts {
-	var why words.Facts
+func (q *inquiry) whyOurs(o *object) words.Messages {
+	var why words.Messages
 	switch {
 	case o.hasNonce:
 		why = append(why, words.YoursByTag.With())
@@ -214,12 +214,12 @@ func (q *inquiry) reportUnproven(f *Finding) {
 
 // doubt says "maybe yours" of an object that only lacks proof, and "probably not yours" if something speaks against it or no try can have
 // run.
-func (q *inquiry) doubt(o *object) words.Facts {
+func (q *inquiry) doubt(o *object) words.Messages {
 	against := slices.ContainsFunc(q.linesOf(o), func(l Line) bool { return l.Side == Against })
 	if !against && q.maybeSent() {
-		return words.Facts{words.MaybeYours.With(o.physical)}
+		return words.Messages{words.MaybeYours.With(o.physical)}
 	}
-	why := words.Facts{words.ProbablyNotYours.With(o.physical)}
+	why := words.Messages{words.ProbablyNotYours.With(o.physical)}
 	if tags := q.unsentTags(o); len(tags) > 0 {
 		why = append(why, words.OwnerTags.With(words.Some(tags, 3)))
 	}

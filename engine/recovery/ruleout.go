@@ -49,7 +49,7 @@ func (q *inquiry) ruleOut(o *object) {
 	}
 }
 
-func (o *object) exclude(reason Exclusion, why words.Fact) {
+func (o *object) exclude(reason Exclusion, why words.Message) {
 	o.ruledOutBy = reason
 	o.why = why
 }

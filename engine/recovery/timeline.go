@@ -42,7 +42,7 @@ func (q *inquiry) timeline() []Moment {
 }
 
 // prepared says what the check before a create found.
-func prepared(i *record.Intent) words.Fact {
+func prepared(i *record.Intent) words.Message {
 	code := words.TimelinePrepared
 	switch p := i.Preflight; {
 	case p.Absent:

@@ -284,7 +284,7 @@ func TestVerdictTable(t *testing.T) {
 				if d := cmp.Diff(c.want, formatFinding(f)); d != "" {
 					t.Errorf("-want +got\n%s\n%s", d, f.Summary)
 				}
-				if f.Why.Row() == "" || len(f.Lines) == 0 || f.Facts == "" || f.Rev != 7 {
+				if f.Why.Row() == "" || len(f.Lines) == 0 || f.InputHash == "" || f.Rev != 7 {
 					t.Errorf("a finding without summary, evidence, facts or revision: %+v", f)
 				}
 				for _, o := range f.Offered {

@@ -43,8 +43,8 @@ type Stack struct {
 	Disowned []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
 	TrialImporters []string
-	TrialRebuilt   bool        // see record.TrialRebuilt
-	TrialObstacles words.Facts // see TrialObstacles
+	TrialRebuilt   bool           // see record.TrialRebuilt
+	TrialObstacles words.Messages // see TrialObstacles
 	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
 	LettingGo bool
 

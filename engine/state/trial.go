@@ -11,7 +11,7 @@ import (
 // TrialObstacles names the imports that keep some stacks, and their importers on trial, from ending their trials. Each stack takes
 // a destroy of its own, so without this check the refusal of a later one would leave the app half in CloudFormation.
 // It serves only advice, so it passes over what cannot be read.
-func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Facts) {
+func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messages) {
 	ending := slices.Clone(ids)
 	for _, id := range ids {
 		for _, name := range record.TrialImporters(v, id) {

@@ -66,7 +66,7 @@ func (u *Use) HoldsObject() bool { return u.Standing == Ended || u.MovedOut }
 func (u *Use) isPartedByMove() bool { return u.Lookup == resource.Lookup{} }
 
 // Interruption says that the user is without an object for a moment, because that is deleted before its successor is made.
-func (u *Use) Interruption(object string) words.Fact {
+func (u *Use) Interruption(object string) words.Message {
 	if u.isPartedByMove() {
 		return words.FormerInterrupted.With(u.By.Name, object)
 	}
@@ -74,7 +74,7 @@ func (u *Use) Interruption(object string) words.Fact {
 }
 
 // WhyKept explains why an object that the value is made of cannot go yet.
-func (u *Use) WhyKept() words.Fact {
+func (u *Use) WhyKept() words.Message {
 	if u.isPartedByMove() {
 		return words.UsedByFormerStack.With(u.By.Name)
 	}
@@ -278,7 +278,7 @@ func ReadUses(ctx context.Context, st record.Store, stack record.StackID) (uses 
 // UsesOf returns what the other stacks of an account have from any of its stacks. It reads none of them for a stack that can have no
 // users.
 func UsesOf(v record.View, stack record.StackID) (Uses, error) {
-	l := &ledger{view: v, runs: map[record.StackID][]record.Execution{}}
+	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
 	if !l.mayHaveUsers(stack) {
 		return nil, l.err
 	}
@@ -301,7 +301,7 @@ func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 	return all, cmp.Or(err, l.err)
 }
 
-func (l *ledger) markMovedOut(stack record.StackID, uses Uses) {
+func (l *runReader) markMovedOut(stack record.StackID, uses Uses) {
 	for _, u := range lists.Where(uses, func(u *Use) bool { return u.Of != stack && !u.IsWeak() }) {
 		u.MovedOut = slices.ContainsFunc(l.recordsOf(stack), func(r record.Record) bool { return cameFrom(&r, u.Of) && u.Names(&r) })
 	}
@@ -313,7 +313,7 @@ func cameFrom(r *record.Record, former record.StackID) bool {
 
 // partedByMove returns the uses of a stack's objects by records that a move has put into another stack than theirs. Until their next
 // deploy, those name the objects without an import.
-func (l *ledger) partedByMove(stack, other record.StackID, known Uses) (uses Uses) {
+func (l *runReader) partedByMove(stack, other record.StackID, known Uses) (uses Uses) {
 	theirs := l.recordsOf(other)
 	departed := lists.Filter(theirs, func(r record.Record) bool {
 		hasFormerImports := r.MovedIn() && r.TagsBehind // Its new stack has not updated it yet.
@@ -335,7 +335,7 @@ func (l *ledger) partedByMove(stack, other record.StackID, known Uses) (uses Use
 }
 
 // hasExchanged reports whether a resource has ever moved between a stack and another one.
-func (l *ledger) hasExchanged(stack record.StackID) bool {
+func (l *runReader) hasExchanged(stack record.StackID) bool {
 	hasMoveRun := slices.ContainsFunc(l.runsOf(stack), func(e record.Execution) bool { return e.Verb == record.VerbMove })
 	return hasMoveRun || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
 }
@@ -343,20 +343,20 @@ func (l *ledger) hasExchanged(stack record.StackID) bool {
 // UsesBy returns what a stack has from others, the newest first. A run counts once it has ended with results: until then, nothing
 // says that its imports were still to be had.
 func UsesBy(v record.View, stack record.StackID) (Uses, error) {
-	l := &ledger{view: v, runs: map[record.StackID][]record.Execution{}}
+	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
 	checked := lists.Filter(l.runsOf(stack), func(e record.Execution) bool { return !e.Ended.IsZero() && (e.Exit == 0 || len(e.Counts) > 0) })
 	all := l.usesBy(stack, checked)
 	return all, l.err
 }
 
-// A ledger reads each stack's runs once, and keeps the first error.
-type ledger struct {
+// A runReader reads each stack's runs once, and keeps the first error.
+type runReader struct {
 	view record.View
 	runs map[record.StackID][]record.Execution
 	err  error
 }
 
-func (l *ledger) runsOf(stack record.StackID) []record.Execution {
+func (l *runReader) runsOf(stack record.StackID) []record.Execution {
 	runs, known := l.runs[stack]
 	if !known {
 		var err error
@@ -367,13 +367,13 @@ func (l *ledger) runsOf(stack record.StackID) []record.Execution {
 	return runs
 }
 
-func (l *ledger) recordsOf(stack record.StackID) []record.Record {
+func (l *runReader) recordsOf(stack record.StackID) []record.Record {
 	records, _, err := l.view.Records(stack)
 	l.err = cmp.Or(l.err, err)
 	return records
 }
 
-func (l *ledger) mayHaveUsers(stack record.StackID) bool {
+func (l *runReader) mayHaveUsers(stack record.StackID) bool {
 	if stack.Scope.IsLocal() {
 		return false
 	}
@@ -381,7 +381,7 @@ func (l *ledger) mayHaveUsers(stack record.StackID) bool {
 	return hadOutputs || l.hasExchanged(stack)
 }
 
-func (l *ledger) usesBy(stack record.StackID, runs []record.Execution) (all Uses) {
+func (l *runReader) usesBy(stack record.StackID, runs []record.Execution) (all Uses) {
 	needed, inLeftovers := record.UsedApart(runs)
 	if len(needed)+len(inLeftovers) == 0 || !l.isInForce(stack) {
 		return nil
@@ -401,7 +401,7 @@ func (l *ledger) usesBy(stack record.StackID, runs []record.Execution) (all Uses
 }
 
 // isInForce counts a lock too, because a stack's first deploy may be using an import before it has any record.
-func (l *ledger) isInForce(stack record.StackID) bool {
+func (l *runReader) isInForce(stack record.StackID) bool {
 	_, locked, lockErr := l.view.Lock(stack)
 	stands, err := record.Stands(l.view, stack, l.runsOf(stack))
 	l.err = cmp.Or(l.err, lockErr, err)
@@ -409,7 +409,7 @@ func (l *ledger) isInForce(stack record.StackID) bool {
 }
 
 // stillInRecords keeps the answers that a record of the stack was deployed with.
-func (l *ledger) stillInRecords(stack record.StackID, answers []resource.Answered) []resource.Answered {
+func (l *runReader) stillInRecords(stack record.StackID, answers []resource.Answered) []resource.Answered {
 	if len(answers) == 0 {
 		return nil
 	}
@@ -431,7 +431,7 @@ func isMadeOf(text string, part value.Value) bool {
 const longestChain = 8
 
 // trace finds the run that put out an answer. It returns false for one that is not from a stack of this store.
-func (l *ledger) trace(by record.StackID, a resource.Answered, depth int) (Use, bool) {
+func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Use, bool) {
 	if !a.IsFromStack() || depth == longestChain {
 		return Use{}, false
 	}
@@ -471,7 +471,7 @@ func (l *ledger) trace(by record.StackID, a resource.Answered, depth int) (Use, 
 }
 
 // passedOn returns the origins of the values that a run has imported, and made a part of an output.
-func (l *ledger) passedOn(stack record.StackID, run *record.Execution, output string, depth int) (origins []origin) {
+func (l *runReader) passedOn(stack record.StackID, run *record.Execution, output string, depth int) (origins []origin) {
 	for _, a := range lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return isMadeOf(output, a.Value) }) {
 		u, _ := l.trace(stack, a, depth+1)
 		origins = append(origins, u.origins...)

@@ -72,7 +72,7 @@ var unlocked = map[string]func(*fixture){
 		})
 	},
 	"a decision is kept without a lock, and its outcome with one": func(f *fixture) { // S17
-		d := record.Decision{Stack: orders, ID: "A", Gen: 1, Rev: 3, Facts: "f", Verdict: "ours", Choice: action.Reclaim,
+		d := record.Decision{Stack: orders, ID: "A", Gen: 1, Rev: 3, InputHash: "f", Verdict: "ours", Choice: action.Reclaim,
 			Who: "ann", At: now, Looks: []record.Look{{Call: "GetRole", At: now, Result: "found"}}}
 		f.must(f.s.SaveDecision(ctx, d))
 		later := d

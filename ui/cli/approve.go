@@ -67,7 +67,7 @@ func (s *session) askToLift(ctx context.Context, p *plan.Plan) error {
 
 // checkScopeOfOnly checks --scope for a single stack. Those of an app were checked before their plans were shown.
 func (s *session) checkScopeOfOnly(p *runner.Proposal) error {
-	if p.Rollout.Selection.OfApp {
+	if p.PlanSet.Selection.OfApp {
 		return nil
 	}
 	return s.checkScope(p.Plan.Stack.Scope)

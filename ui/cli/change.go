@@ -57,7 +57,7 @@ func (s *session) reportUnplanned(sel *selection, err error) error {
 
 // apply shows plans, has them approved, and runs them. Those that were already reviewed get only their heading.
 // It returns the stacks that need a new plan first, or nil.
-func (s *session) apply(ctx context.Context, sel *selection, r *prepare.Rollout, reviewed bool) (*prepare.Selection, error) {
+func (s *session) apply(ctx context.Context, sel *selection, r *prepare.PlanSet, reviewed bool) (*prepare.Selection, error) {
 	p, err := s.propose(ctx, r)
 	if err != nil {
 		return nil, s.reportRefusal(ctx, sel, r, p, err)
@@ -71,7 +71,7 @@ func (s *session) apply(ctx context.Context, sel *selection, r *prepare.Rollout,
 }
 
 // applyAlone is apply for plans that no command line has selected.
-func (s *session) applyAlone(ctx context.Context, r *prepare.Rollout, reviewed bool) error {
+func (s *session) applyAlone(ctx context.Context, r *prepare.PlanSet, reviewed bool) error {
 	sel := newSelection(r.Selection)
 	defer s.endStacks(sel)
 	rest, err := s.apply(ctx, sel, r, reviewed)
@@ -82,7 +82,7 @@ func (s *session) applyAlone(ctx context.Context, r *prepare.Rollout, reviewed b
 }
 
 // propose applies the flags to the plans. It asks nothing.
-func (s *session) propose(ctx context.Context, r *prepare.Rollout) (*runner.Proposal, error) {
+func (s *session) propose(ctx context.Context, r *prepare.PlanSet) (*runner.Proposal, error) {
 	if err := s.checkScopes(r); err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func (s *session) propose(ctx context.Context, r *prepare.Rollout) (*runner.Prop
 }
 
 // checkScopes checks --scope for all stacks of an app before the first is changed. That of a single stack comes after its plan.
-func (s *session) checkScopes(r *prepare.Rollout) error {
+func (s *session) checkScopes(r *prepare.PlanSet) error {
 	if !r.Selection.OfApp {
 		return nil
 	}
@@ -130,7 +130,7 @@ func (s *session) checkScopes(r *prepare.Rollout) error {
 
 // reportRefusal makes the reply for plans that did not run. p is nil if the flags do not fit the plans.
 // It returns the error unless the reply of the only stack has it.
-func (s *session) reportRefusal(ctx context.Context, sel *selection, r *prepare.Rollout, p *runner.Proposal, why error) error {
+func (s *session) reportRefusal(ctx context.Context, sel *selection, r *prepare.PlanSet, p *runner.Proposal, why error) error {
 	// The next command of a throwaway stack has the scope in the stack's name.
 	lacksScope := s.app.DestroysThrowaway() && s.app.Scope == ""
 	isAdvised := p != nil && (s.isRefusal(why) || lacksScope)
@@ -167,7 +167,7 @@ func (s *session) replyUnrun(sel *selection, step *prepare.Step, result any, why
 }
 
 // rememberRefusal has the store keep what was asked for, so that status can repeat it.
-func (s *session) rememberRefusal(ctx context.Context, r *prepare.Rollout, why error) {
+func (s *session) rememberRefusal(ctx context.Context, r *prepare.PlanSet, why error) {
 	for _, step := range r.Planned() {
 		if err := s.app.Runner.Refuse(ctx, step.Change, why); err != nil {
 			s.note("%s", words.RefusalNotRecorded.With(err))

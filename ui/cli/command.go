@@ -132,7 +132,7 @@ func onInferredStack(run func(*session, context.Context, record.StackID) error) 
 		if len(s.args) > 0 && s.args[0] == "" { // an unset shell variable must not mean "the only stack"
 			return errors.New("expected a STACK, got an empty argument")
 		}
-		id, err := s.app.Ledger.InferStack(ctx, s.arg(0))
+		id, err := s.app.StackInfo.InferStack(ctx, s.arg(0))
 		if err != nil {
 			return err
 		}

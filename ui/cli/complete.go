@@ -128,12 +128,12 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 			c.add(lock.Execution, lock.Verb+of)
 		}
 	case "RUN":
-		h, _ := c.app.Ledger.History(c.ctx, id)
+		h, _ := c.app.StackInfo.History(c.ctx, id)
 		for _, run := range h.Runs {
 			c.add(run.ID, run.Verb+of)
 		}
 	case "OUTPUT":
-		if outputs, err := c.app.Ledger.Outputs(c.ctx, id); err == nil {
+		if outputs, err := c.app.StackInfo.Outputs(c.ctx, id); err == nil {
 			for _, o := range outputs.Run.Outputs {
 				c.add(o.Name, "")
 			}
@@ -151,11 +151,11 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 			c.addResource(table, note.ID, "note: "+words.WhyDropped(note.Why))
 		}
 	case "FINGERPRINT", "DEPLOY":
-		if p, _ := c.app.Ledger.LastPlan(c.ctx, id); p != nil && (kind != "DEPLOY" || p.Verb == plan.VerbDeploy) {
+		if p, _ := c.app.StackInfo.LastPlan(c.ctx, id); p != nil && (kind != "DEPLOY" || p.Verb == plan.VerbDeploy) {
 			c.add(words.Short(p.Fingerprint), string(p.Verb)+of+", "+words.Stamp(p.MadeAt))
 		}
 	case "CHANGE":
-		p, _ := c.app.Ledger.CurrentPlan(c.ctx, id)
+		p, _ := c.app.StackInfo.CurrentPlan(c.ctx, id)
 		p = cmp.Or(p, &plan.Plan{})
 		table := p.Names()
 		for _, it := range p.Items {

@@ -76,7 +76,7 @@ func (s *session) checkSource(ctx context.Context, p *plan.Plan) error {
 }
 
 // checkSources is checkSource for all stacks of an app.
-func (s *session) checkSources(ctx context.Context, r *prepare.Rollout) error {
+func (s *session) checkSources(ctx context.Context, r *prepare.PlanSet) error {
 	for _, step := range r.Planned() {
 		if err := s.checkSource(ctx, step.Change.Plan); err != nil {
 			return err

@@ -53,7 +53,7 @@ func (s *session) planToDraw(ctx context.Context) (*plan.Plan, error) {
 		if inv.Stack != "" || len(inv.Parameters) > 0 {
 			s.note("--stack and --parameters have no effect on a saved plan")
 		}
-		return s.app.Ledger.LoadPlan(ctx, inv.Targets[0])
+		return s.app.StackInfo.LoadPlan(ctx, inv.Targets[0])
 	}
 	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{OneTemplate: true})
 	if err != nil {

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/diff"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/record"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -58,11 +58,11 @@ func runToJSON(e *record.Execution) *runJSON {
 
 // history also takes a run without its stack, since a run's ID is unique in the store.
 func (s *session) history(ctx context.Context) error {
-	if id, err := s.app.Ledger.FindRun(ctx, s.arg(0)); err == nil && len(s.args) == 1 {
+	if id, err := s.app.StackInfo.FindRun(ctx, s.arg(0)); err == nil && len(s.args) == 1 {
 		s.args = []string{id.String(), s.arg(0)}
 	}
 	err := onInferredStack((*session).stackHistory)(s, ctx)
-	fact, _ := errors.AsType[words.Fact](err)
+	fact, _ := errors.AsType[words.Message](err)
 	if fact.Code == words.NameStack && len(s.args) == 0 && !s.json {
 		return s.releases(ctx)
 	}
@@ -75,7 +75,7 @@ func (s *session) releases(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	releases, err := s.app.Ledger.Releases(ctx, stacks)
+	releases, err := s.app.StackInfo.Releases(ctx, stacks)
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (s *session) releases(ctx context.Context) error {
 }
 
 func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
-	h, err := s.app.Ledger.History(ctx, id)
+	h, err := s.app.StackInfo.History(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	if i < 0 {
 		return fmt.Errorf("no run %s in %s. Next: %s", run, id, s.app.Line("history", h.Name))
 	}
-	past, err := s.app.Ledger.Past(ctx, h.Runs[i])
+	past, err := s.app.StackInfo.Past(ctx, h.Runs[i])
 	if err != nil {
 		return err
 	}
@@ -120,17 +120,17 @@ type timelineJSON struct {
 }
 
 type taskJSON struct {
-	*follow.Task
+	*runevents.Task
 	Changes []*diff.Field `json:"changes,omitempty"`
 }
 
-func timelineToJSON(past *ledger.Past) timelineJSON {
+func timelineToJSON(past *stackinfo.Past) timelineJSON {
 	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Review: describe.ReviewOfRun(past.Plan)})
-	j := timelineJSON{FromJournal: past.Retold, HasPlan: past.Plan != nil, LongestPath: lists.Map(story.Longest, (*follow.Task).Ref)}
+	j := timelineJSON{FromJournal: past.Retold, HasPlan: past.Plan != nil, LongestPath: lists.Map(story.Longest, (*runevents.Task).Ref)}
 	if story.Cause != nil {
 		j.Cause = new(story.Cause.Ref())
 	}
-	j.Resources = lists.Map(story.Tasks, func(t *follow.Task) taskJSON {
+	j.Resources = lists.Map(story.Tasks, func(t *runevents.Task) taskJSON {
 		return taskJSON{t, lists.Map(story.Changed(t), func(c describe.Change) *diff.Field { return c.Field })}
 	})
 	return j

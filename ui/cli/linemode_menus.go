@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -20,7 +20,7 @@ import (
 )
 
 func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
-	stacks, err := s.app.Ledger.Stacks(ctx)
+	stacks, err := s.app.StackInfo.Stacks(ctx)
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		return nil, err
 	}
@@ -41,7 +41,7 @@ func (s *session) stacksMenu(ctx context.Context) (entries []entry, _ error) {
 	return entries, nil
 }
 
-func stackLabel(stack *ledger.Status) string {
+func stackLabel(stack *stackinfo.Status) string {
 	label := "stack " + stack.ID.String()
 	if n := len(stack.Uncertain); n > 0 {
 		label += fmt.Sprintf(", %d uncertain", n)

@@ -4,12 +4,12 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 )
 
 func TestAStacksLabelNamesItsUnfinishedRun(t *testing.T) {
-	if label := stackLabel(&ledger.Status{Unfinished: &record.Execution{Verb: "destroy"}}); !strings.Contains(label, "destroy") {
+	if label := stackLabel(&stackinfo.Status{Unfinished: &record.Execution{Verb: "destroy"}}); !strings.Contains(label, "destroy") {
 		t.Error(label)
 	}
 }

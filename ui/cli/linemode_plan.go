@@ -15,11 +15,11 @@ import (
 
 func (s *session) openNamed(inv command.Invocation) step {
 	return func(ctx context.Context) error {
-		r, err := asking(ctx, s, func() (*prepare.Rollout, error) { return s.app.Planner.Open(ctx, inv) })
+		r, err := asking(ctx, s, func() (*prepare.PlanSet, error) { return s.app.Planner.Open(ctx, inv) })
 		if err != nil {
 			return err
 		}
-		return s.submenu((&planMenu{session: s, rollout: r}).entries)(ctx)
+		return s.submenu((&planMenu{session: s, planSet: r}).entries)(ctx)
 	}
 }
 
@@ -29,18 +29,18 @@ func (s *session) openLastDeploy(id record.StackID) step {
 		if err != nil {
 			return err
 		}
-		return s.submenu((&planMenu{session: s, rollout: prepare.Alone(c, command.Invocation{})}).entries)(ctx)
+		return s.submenu((&planMenu{session: s, planSet: prepare.Alone(c, command.Invocation{})}).entries)(ctx)
 	}
 }
 
 // lastDeployPlan plans again unless the stack's current plan is of a deploy that was not cut off.
 func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*prepare.Change, error) {
-	p, err := s.app.Ledger.CurrentPlan(ctx, id)
+	p, err := s.app.StackInfo.CurrentPlan(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	if p != nil && p.Verb == plan.VerbDeploy {
-		if run, err := s.app.Ledger.RunOf(ctx, p); run == nil || !run.Ended.IsZero() {
+		if run, err := s.app.StackInfo.RunOf(ctx, p); run == nil || !run.Ended.IsZero() {
 			return &prepare.Change{Plan: p}, err
 		}
 	}
@@ -50,15 +50,15 @@ func (s *session) lastDeployPlan(ctx context.Context, id record.StackID) (*prepa
 // A planMenu stays with its own plans, whatever others plan meanwhile.
 type planMenu struct {
 	*session
-	rollout *prepare.Rollout
-	shown   *prepare.Rollout // repeating the plans would scroll an error or a result away
+	planSet *prepare.PlanSet
+	shown   *prepare.PlanSet // repeating the plans would scroll an error or a result away
 }
 
 func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
-	r := m.rollout
+	r := m.planSet
 	parts := r.Selected()
 	if m.shown != r {
-		m.rep.text = m.page().Plan(describe.NewReview(describe.RolloutOf(r, parts)), command.Advice{})
+		m.rep.text = m.page().Plan(describe.NewReview(describe.PlanSetOf(r, parts)), command.Advice{})
 	}
 	m.shown = r
 	entries := []entry{
@@ -66,7 +66,7 @@ func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
 		{"one resource in full", func(ctx context.Context) error { return m.showItem(ctx, r.Bundle().Merged()) }},
 	}
 	for _, e := range parts {
-		run, err := m.app.Ledger.RunOf(ctx, e.Plan)
+		run, err := m.app.StackInfo.RunOf(ctx, e.Plan)
 		if run != nil {
 			m.printf("This plan was applied by run %s. Refresh to plan again.", run.ID)
 			return entries, nil
@@ -87,9 +87,9 @@ func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
 
 func (m *planMenu) replan(more command.Once) step {
 	return func(ctx context.Context) error {
-		fresh, err := asking(ctx, m.session, func() (*prepare.Rollout, error) { return m.app.Planner.Replan(ctx, m.rollout, more) })
+		fresh, err := asking(ctx, m.session, func() (*prepare.PlanSet, error) { return m.app.Planner.Replan(ctx, m.planSet, more) })
 		if err == nil {
-			m.rollout = fresh
+			m.planSet = fresh
 		}
 		return err
 	}
@@ -97,7 +97,7 @@ func (m *planMenu) replan(more command.Once) step {
 
 // deployShown first asks for a dead run's lock, after which it only plans again, and for the secrets that a saved plan lacks.
 func (m *planMenu) deployShown(ctx context.Context) error {
-	for _, step := range m.rollout.Planned() {
+	for _, step := range m.planSet.Planned() {
 		if locked := m.app.CheckUnlocked(ctx, step.Change.Plan.Stack); locked != nil {
 			if err := m.resume(ctx, locked, true); err != nil {
 				return err
@@ -110,14 +110,14 @@ func (m *planMenu) deployShown(ctx context.Context) error {
 		}
 		step.Change = bound
 	}
-	if err := m.checkSources(ctx, m.rollout); err != nil {
+	if err := m.checkSources(ctx, m.planSet); err != nil {
 		return err
 	}
-	return m.applyAlone(ctx, m.rollout, true)
+	return m.applyAlone(ctx, m.planSet, true)
 }
 
 func (s *session) reportSince(ctx context.Context, p *plan.Plan) error {
-	since, err := s.app.Ledger.ChangedSince(ctx, p)
+	since, err := s.app.StackInfo.ChangedSince(ctx, p)
 	if since.Edited {
 		s.printf("The template was edited after this plan. Refresh to see the edit.")
 	}

@@ -42,9 +42,9 @@ type outputValueJSON struct {
 // output also takes the name of an output without its stack, if there is only one stack.
 func (s *session) output(ctx context.Context) error {
 	if _, notStack := s.app.FindStack(ctx, s.arg(0)); notStack != nil && len(s.args) == 1 {
-		only, _ := s.app.Ledger.InferStack(ctx, "") // if there is none, the argument is reported as an unknown stack
+		only, _ := s.app.StackInfo.InferStack(ctx, "") // if there is none, the argument is reported as an unknown stack
 		named := func(o record.Output) bool { return o.Name == s.arg(0) }
-		if outputs, err := s.app.Ledger.Outputs(ctx, only); err == nil && slices.ContainsFunc(outputs.Run.Outputs, named) {
+		if outputs, err := s.app.StackInfo.Outputs(ctx, only); err == nil && slices.ContainsFunc(outputs.Run.Outputs, named) {
 			s.args = []string{only.String(), s.arg(0)}
 		}
 	}
@@ -52,7 +52,7 @@ func (s *session) output(ctx context.Context) error {
 }
 
 func (s *session) stackOutput(ctx context.Context, id record.StackID) error {
-	outputs, err := s.app.Ledger.Outputs(ctx, id)
+	outputs, err := s.app.StackInfo.Outputs(ctx, id)
 	if err != nil {
 		return err
 	}

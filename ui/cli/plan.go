@@ -71,12 +71,12 @@ func (s *session) plan(ctx context.Context) error {
 }
 
 // planAsking plans some stacks, and asks for what they lack. It returns the rollout even if some could not be planned.
-func (s *session) planAsking(ctx context.Context, stacks *prepare.Selection) (*prepare.Rollout, error) {
-	return asking(ctx, s, func() (*prepare.Rollout, error) { return s.app.Planner.Plan(ctx, stacks) })
+func (s *session) planAsking(ctx context.Context, stacks *prepare.Selection) (*prepare.PlanSet, error) {
+	return asking(ctx, s, func() (*prepare.PlanSet, error) { return s.app.Planner.Plan(ctx, stacks) })
 }
 
 // presentPlans shows and writes the plans. One that could not be saved is shown too, since reading it needs no write access.
-func (s *session) presentPlans(ctx context.Context, sel *selection, r *prepare.Rollout) error {
+func (s *session) presentPlans(ctx context.Context, sel *selection, r *prepare.PlanSet) error {
 	defer s.endStacks(sel)
 	file := s.opt.out
 	for _, step := range r.Steps {
@@ -95,7 +95,7 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *prepare.R
 		})
 	}
 	if len(r.Planned()) == 0 && s.opt.markdown {
-		s.rep.text += text.MarkdownUnplanned(describe.RolloutOf(r, nil).Errors)
+		s.rep.text += text.MarkdownUnplanned(describe.PlanSetOf(r, nil).Errors)
 	}
 	if len(r.Steps) == 1 || len(r.Planned()) == 0 {
 		return nil
@@ -107,7 +107,7 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *prepare.R
 	if err := s.writePlan(file, func() ([]byte, error) { return plan.EncodeBundle(r.Bundle()) }); err != nil {
 		return err
 	}
-	s.reportRollout(ctx, sel, r, file)
+	s.reportPlanSet(ctx, sel, r, file)
 	return nil
 }
 
@@ -120,9 +120,9 @@ func stackFile(file, path string) string {
 	return strings.TrimSuffix(file, ext) + "." + strings.ReplaceAll(path, "/", ".") + ext
 }
 
-// reportRollout prints the plans of several stacks. file is where they are written, or "".
-func (s *session) reportRollout(ctx context.Context, sel *selection, r *prepare.Rollout, file string) {
-	sel.result.Advice = s.app.Adviser.OnRollout(ctx, r, file)
+// reportPlanSet prints the plans of several stacks. file is where they are written, or "".
+func (s *session) reportPlanSet(ctx context.Context, sel *selection, r *prepare.PlanSet, file string) {
+	sel.result.Advice = s.app.Adviser.OnPlanSet(ctx, r, file)
 	if len(sel.result.Next) == 0 {
 		dropAdviceOnPlans(sel.result.Stacks)
 	}
@@ -130,7 +130,7 @@ func (s *session) reportRollout(ctx context.Context, sel *selection, r *prepare.
 	if r.Selection.IsSaved() {
 		all = s.app.Line("show", file, "--all")
 	}
-	s.reportReview(s.reviewOf(ctx, describe.RolloutOf(r, r.Selected())), sel.result.Advice, all)
+	s.reportReview(s.reviewOf(ctx, describe.PlanSetOf(r, r.Selected())), sel.result.Advice, all)
 }
 
 // dropAdviceOnPlans is for an app that no command takes further. The advice on a single stack does not know what holds the app up.
@@ -154,7 +154,7 @@ func (s *session) reportReview(r *describe.Review, next command.Advice, all stri
 }
 
 // reviewOf is nil for JSON, which prints none.
-func (s *session) reviewOf(ctx context.Context, plans describe.Rollout) *describe.Review {
+func (s *session) reviewOf(ctx context.Context, plans describe.PlanSet) *describe.Review {
 	if s.json && !s.opt.markdown {
 		return nil
 	}
@@ -171,7 +171,7 @@ func (s *session) inOwnNames(ctx context.Context, r *describe.Review) {
 	}
 }
 
-func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *prepare.Rollout, file string) error {
+func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *prepare.PlanSet, file string) error {
 	step := r.Steps[0]
 	next, err := s.keepPlan(ctx, step, file)
 	if err != nil {
@@ -182,7 +182,7 @@ func (s *session) presentOnlyPlan(ctx context.Context, sel *selection, r *prepar
 		return err
 	}
 	sel.result.Advice = next
-	s.reportReview(s.reviewOf(ctx, describe.RolloutOf(r, r.Selected())), next, s.app.Adviser.ShowAllCommand(step.Change))
+	s.reportReview(s.reviewOf(ctx, describe.PlanSetOf(r, r.Selected())), next, s.app.Adviser.ShowAllCommand(step.Change))
 	return nil
 }
 
@@ -204,7 +204,7 @@ func (s *session) reportPlan(ctx context.Context, c *prepare.Change, next comman
 	if err != nil {
 		return err
 	}
-	s.reportReview(s.reviewOf(ctx, describe.RolloutOfChange(c, p)), next, s.app.Adviser.ShowAllCommand(c))
+	s.reportReview(s.reviewOf(ctx, describe.PlanSetOfChange(c, p)), next, s.app.Adviser.ShowAllCommand(c))
 	return nil
 }
 

@@ -24,7 +24,7 @@ func withReview(p *runner.Proposal) proposal {
 		parts[i].Plan = new(*e.Plan)
 		parts[i].Plan.Outputs = nil
 	}
-	return proposal{p, describe.NewReview(describe.RolloutOf(p.Rollout, parts))}
+	return proposal{p, describe.NewReview(describe.PlanSetOf(p.PlanSet, parts))}
 }
 
 // preview shows what a proposal would do.
@@ -42,7 +42,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 			continue
 		}
 		if flags := part.Flags(); flags.RollsBack() {
-			if len(p.Rollout.Steps) > 1 {
+			if len(p.PlanSet.Steps) > 1 {
 				s.rep.text += "\n"
 				s.printf("in %s:", part.Path)
 			}

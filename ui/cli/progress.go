@@ -7,8 +7,8 @@ import (
 	"os"
 	"sync/atomic"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
+	"reclaim/engine/runevents"
 	"reclaim/ui/text"
 )
 
@@ -34,8 +34,8 @@ func (s *session) mayRedraw() bool {
 // runOutput is where the events of runs go: to the progress on stderr, and to the file of --events.
 type runOutput struct {
 	live   *text.Live
-	file   *os.File       // nil without --events
-	events *follow.Writer // of that file
+	file   *os.File          // nil without --events
+	events *runevents.Writer // of that file
 }
 
 // openRunOutput prints the text so far, and starts showing progress. The caller closes the result.
@@ -48,7 +48,7 @@ func (s *session) openRunOutput() (*runOutput, error) {
 			return nil, fmt.Errorf("open events file: %w", err)
 		}
 		out.file = file
-		out.events = follow.NewWriter(file)
+		out.events = runevents.NewWriter(file)
 	}
 	pg := s.page()
 	pg.Color = pg.Color && s.Terminal.Err
@@ -74,7 +74,7 @@ func (o *runOutput) sink(label string) event.Sink {
 	if o.file == nil {
 		return o.live.Stack(label)
 	}
-	return follow.Tee(o.events, o.live.Stack(label))
+	return runevents.Tee(o.events, o.live.Stack(label))
 }
 
 func (o *runOutput) close() error {

@@ -93,7 +93,7 @@ func (s *session) recover(ctx context.Context, id record.StackID) error {
 
 // gatherEvidence reads the stack's lock and findings. If AWS cannot be asked, the findings come from the store alone.
 func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check bool) (*evidence, error) {
-	status, err := s.app.Ledger.Status(ctx, id)
+	status, err := s.app.StackInfo.Status(ctx, id)
 	if err != nil {
 		return nil, err
 	}

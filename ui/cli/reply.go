@@ -90,7 +90,7 @@ func (s *session) fail(err error) {
 			s.rep.problem(Problem{Exit: deploy.ExitError, Code: p.Code, Count: p.Count, Message: p.Message(),
 				File: p.File, Line: p.Line, Column: p.Col})
 		}
-		if remedy, _ := errors.AsType[words.Fact](err); remedy.Next() != "" {
+		if remedy, _ := errors.AsType[words.Message](err); remedy.Next() != "" {
 			s.rep.problem(problemOf(remedy))
 		}
 		return
@@ -111,7 +111,7 @@ func (s *session) fail(err error) {
 }
 
 func problemOf(err error) Problem {
-	fact, _ := errors.AsType[words.Fact](err)
+	fact, _ := errors.AsType[words.Message](err)
 	p := Problem{Exit: workspace.ExitCode(err), Code: fact.Code, Message: err.Error()}
 	if line := fact.Next(); line != "" {
 		p.Next = []string{line}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -31,17 +31,17 @@ For an exit code that tells, use "reclaim drift --detailed-exitcode".` + inferre
 }
 
 type deployedJSON struct {
-	*ledger.Deployed
+	*stackinfo.Deployed
 	Resources []linkedResourceJSON `json:"resources"`
 }
 
 type linkedResourceJSON struct {
-	ledger.Resource
+	stackinfo.Resource
 	ConsoleLink string `json:"consoleLink,omitempty"`
 }
 
 func (s *session) resources(ctx context.Context, id record.StackID) error {
-	read := s.app.Ledger.Deployed
+	read := s.app.StackInfo.Deployed
 	if s.opt.check {
 		read = s.app.Repair.Checked
 	}
@@ -56,7 +56,7 @@ func (s *session) resources(ctx context.Context, id record.StackID) error {
 	}
 	inFull := len(s.args) > 1 || s.opt.all
 	if inFull || s.json {
-		histories, err := s.app.Ledger.Histories(ctx, id)
+		histories, err := s.app.StackInfo.Histories(ctx, id)
 		if err != nil {
 			return err
 		}
@@ -66,7 +66,7 @@ func (s *session) resources(ctx context.Context, id record.StackID) error {
 	}
 	d.Outputs = orEmpty(d.Outputs)
 	d.Unreadable = orEmpty(d.Unreadable)
-	withLink := func(r ledger.Resource) linkedResourceJSON {
+	withLink := func(r stackinfo.Resource) linkedResourceJSON {
 		return linkedResourceJSON{r, describe.ConsoleLink(r.Record)}
 	}
 	s.rep.result = deployedJSON{d, orEmpty(lists.Map(d.Resources, withLink))}
@@ -79,7 +79,7 @@ func (s *session) resources(ctx context.Context, id record.StackID) error {
 }
 
 // narrowResources keeps the resources that a name means, and those inside its construct.
-func (s *session) narrowResources(d *ledger.Deployed, name string) error {
+func (s *session) narrowResources(d *stackinfo.Deployed, name string) error {
 	ids := slices.Concat(d.Names.Lookup(name), d.Names.Under(name))
 	if len(ids) == 0 {
 		if hint := template.DidYouMean(name, d.Names.All()); hint != "" {
@@ -87,6 +87,6 @@ func (s *session) narrowResources(d *ledger.Deployed, name string) error {
 		}
 		return fmt.Errorf("%s has no resource %q. Next: %s", d.Stack.Name, name, s.app.Line("resources", s.arg(0)))
 	}
-	d.Resources = slices.DeleteFunc(d.Resources, func(r ledger.Resource) bool { return !slices.Contains(ids, r.ID) })
+	d.Resources = slices.DeleteFunc(d.Resources, func(r stackinfo.Resource) bool { return !slices.Contains(ids, r.ID) })
 	return nil
 }

@@ -71,13 +71,13 @@ func (s *session) useSignalCode(o *deploy.Outcome) {
 }
 
 // printShortfall says in one line how far each stack of an app has got.
-func (r *runReport) printShortfall(rollout *prepare.Rollout) {
+func (r *runReport) printShortfall(planSet *prepare.PlanSet) {
 	var parts []string
-	for _, steps := range lists.GroupBy(rollout.Steps, r.fateOf) {
+	for _, steps := range lists.GroupBy(planSet.Steps, r.fateOf) {
 		paths := lists.Map(steps, func(step *prepare.Step) string { return step.Path })
 		parts = append(parts, workspace.ShortList(paths)+" "+r.fateOf(steps[0]))
 	}
-	r.rep.text += r.page().Shortfall(words.Join(": ", rollout.Selection.AppName(), strings.Join(parts, "; ")))
+	r.rep.text += r.page().Shortfall(words.Join(": ", planSet.Selection.AppName(), strings.Join(parts, "; ")))
 }
 
 func (r *runReport) fateOf(step *prepare.Step) string {

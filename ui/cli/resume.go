@@ -18,7 +18,7 @@ import (
 )
 
 // planResuming plans again after taking each dead run's lock that stops it. For a deploy it also finishes what is certain.
-func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare.Selection) (*prepare.Rollout, error) {
+func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare.Selection) (*prepare.PlanSet, error) {
 	if stacks.IsSaved() && (s.opt.resume || s.opt.takeLock != "") {
 		next := s.app.Line("recover", stacks.Members[0].Saved.Stack.String())
 		if stacks.OfApp {

@@ -12,9 +12,9 @@ import (
 	"reclaim/engine/app/handover"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/forecast"
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
-	"reclaim/engine/review"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text"
@@ -112,7 +112,7 @@ func isTemplateFile(path string) bool {
 	return err == nil && !info.IsDir() && filepath.Base(path) != project.FileName
 }
 
-func (s *session) reviewGate() (gate review.Gate, _ error) {
+func (s *session) reviewGate() (gate forecast.Gate, _ error) {
 	known := lists.Map(plan.Risks(), func(r plan.Risk) string { return string(r) })
 	for _, typed := range s.opt.failOn {
 		if err := oneOf("--fail-on", typed, known...); err != nil {
@@ -124,7 +124,7 @@ func (s *session) reviewGate() (gate review.Gate, _ error) {
 	return gate, nil
 }
 
-func (s *session) reportForecasts(v *handover.Review, gate review.Gate) {
+func (s *session) reportForecasts(v *handover.Review, gate forecast.Gate) {
 	sel := newSelection(v.Selection)
 	var used, stops []string
 	for _, step := range v.Steps {
@@ -145,7 +145,7 @@ func (s *session) reportForecasts(v *handover.Review, gate review.Gate) {
 	for _, name := range lists.Filter(gate.Allowed, func(name string) bool { return !slices.Contains(used, name) }) {
 		s.note("--allow %s has no effect: the forecast has no such row", name)
 	}
-	s.reportReview(describe.NewReview(describe.RolloutOfReview(v)), command.Advice{}, "the same command with --all and without --markdown")
+	s.reportReview(describe.NewReview(describe.PlanSetOfReview(v)), command.Advice{}, "the same command with --all and without --markdown")
 	if s.opt.markdown {
 		s.rep.text += text.MarkdownGate(stops, lists.Unique(used))
 	}
@@ -153,7 +153,7 @@ func (s *session) reportForecasts(v *handover.Review, gate review.Gate) {
 }
 
 // exitAsShown gives the screen the exit code that a pipe would have for the same rows. shown may be nil.
-func (s *session) exitAsShown(shown *handover.Review, err error, gate review.Gate) {
+func (s *session) exitAsShown(shown *handover.Review, err error, gate forecast.Gate) {
 	s.fail(err)
 	if shown == nil {
 		return
@@ -178,7 +178,7 @@ func (s *session) noteStops(stops []string) {
 }
 
 // replyWithForecast sets all of a stack's reply except its text. It returns the rows that fail the gate, for people.
-func (s *session) replyWithForecast(step handover.ReviewStep, stopped []review.Stopped, qualifies bool) (stops []string) {
+func (s *session) replyWithForecast(step handover.ReviewStep, stopped []forecast.Stopped, qualifies bool) (stops []string) {
 	p := *step.Plan
 	p.Items = slices.Clone(p.Items)
 	for i := range p.Items {

@@ -24,7 +24,7 @@ func (s *session) run(ctx context.Context, sel *selection, p *runner.Proposal, t
 	if err != nil {
 		return nil, err
 	}
-	steps := p.Rollout.Steps
+	steps := p.PlanSet.Steps
 	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*prepare.Step]*runner.StackRun{},
 		several: len(steps) > 1, overlaps: s.app.Planner.Overlap(steps)}
 	ran, err := s.app.Runner.Run(ctx, p, runner.Hooks{
@@ -41,7 +41,7 @@ func (s *session) run(ctx context.Context, sel *selection, p *runner.Proposal, t
 	if exit == deploy.ExitDone {
 		report.printResult(p, tally)
 	} else if report.several {
-		report.printShortfall(p.Rollout)
+		report.printShortfall(p.PlanSet)
 	}
 	onlyCleanUpFailed := !report.heldUp && s.interrupt.Code() == 0 && err == nil
 	if exit == deploy.ExitDone || (onlyCleanUpFailed && rest != nil) {

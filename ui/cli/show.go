@@ -60,19 +60,19 @@ func (s *session) showApp(ctx context.Context, file string) error {
 			return err
 		})
 	}
-	s.reportRollout(ctx, sel, r, file)
+	s.reportPlanSet(ctx, sel, r, file)
 	return nil
 }
 
 func (s *session) findPlan(ctx context.Context, name, stack string) (*plan.Plan, error) {
 	if name != "" {
-		return s.app.Ledger.LoadPlan(ctx, name)
+		return s.app.StackInfo.LoadPlan(ctx, name)
 	}
 	ids, err := s.stackOrAll(ctx, stack)
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.app.Ledger.LastPlan(ctx, ids...)
+	p, err := s.app.StackInfo.LastPlan(ctx, ids...)
 	if err == nil && p == nil {
 		err = fmt.Errorf("there is no plan yet. Next: %s", s.app.Line("plan", "FILE"))
 	}

@@ -20,7 +20,7 @@ type readsStack = func(*session, context.Context, record.StackID) error
 // findDeployedApp selects stacks for a command that needs no template. It returns nil if the arguments fit one recorded stack,
 // which spares running the app. maxArgs is how many arguments the command takes with one stack.
 func (s *session) findDeployedApp(ctx context.Context, maxArgs int) (*selection, error) {
-	_, notOne := s.app.Ledger.InferStack(ctx, s.arg(0))
+	_, notOne := s.app.StackInfo.InferStack(ctx, s.arg(0))
 	fitsOne := notOne == nil && len(s.args) <= maxArgs
 	if fitsOne || !s.app.Selector.NamesApp(s.invocation(command.Plan)) {
 		return nil, nil

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/record"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
@@ -40,13 +40,13 @@ type stackJSON struct {
 	HandedOver   bool                  `json:"exported,omitempty"`
 	Removed      bool                  `json:"removed,omitempty"` // from its CDK app
 	Destroyed    bool                  `json:"destroyed,omitempty"`
-	Progress     *follow.Progress      `json:"progress"` // of the run that has the lock
+	Progress     *runevents.Progress   `json:"progress"` // of the run that has the lock
 	Next         []string              `json:"next"`
 	Loses        map[string]string     `json:"loses,omitempty"`   // see command.Advice
 	Records      []record.Record       `json:"records,omitempty"` // only with STACK
 }
 
-func stackToJSON(s *ledger.Status, records []record.Record) stackJSON {
+func stackToJSON(s *stackinfo.Status, records []record.Record) stackJSON {
 	return stackJSON{
 		Stack:        s.ID.String(),
 		Lock:         s.Lock,
@@ -79,7 +79,7 @@ func (s *session) status(ctx context.Context) error {
 	case len(s.args) > 0:
 		return onInferredStack((*session).stackStatus)(s, ctx)
 	}
-	stacks, err := s.app.Ledger.ListStacks(ctx, s.json)
+	stacks, err := s.app.StackInfo.ListStacks(ctx, s.json)
 	if err != nil {
 		return err
 	}
@@ -89,18 +89,18 @@ func (s *session) status(ctx context.Context) error {
 	}
 	s.printf("store %s", location)
 	s.rep.text += "\n" + s.page().Stacks(stacks)
-	s.rep.result = lists.Map(stacks, func(stack ledger.Status) stackJSON { return stackToJSON(&stack, nil) })
+	s.rep.result = lists.Map(stacks, func(stack stackinfo.Status) stackJSON { return stackToJSON(&stack, nil) })
 	return err
 }
 
 func (s *session) stackStatus(ctx context.Context, id record.StackID) error {
-	status, statusErr := s.app.Ledger.Status(ctx, id)
+	status, statusErr := s.app.StackInfo.Status(ctx, id)
 	state, stateErr := s.app.State(ctx, id)
 	if err := cmp.Or(statusErr, stateErr); err != nil {
 		return err
 	}
 	s.rep.result = []stackJSON{stackToJSON(&status, state.Records)}
-	s.rep.text = s.page().Status([]ledger.Status{status}) + "\n" +
+	s.rep.text = s.page().Status([]stackinfo.Status{status}) + "\n" +
 		s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id)))
 	return nil
 }
@@ -118,8 +118,8 @@ func (s *session) follow(ctx context.Context, id record.StackID) error {
 	pg.Redraws = s.mayRedraw()
 	live := text.NewLive(s.Stdout, pg)
 	defer live.Close()
-	o, err := s.app.Ledger.Follow(ctx, lock.Lock, live)
-	if died, ok := errors.AsType[*follow.DiedError](err); ok {
+	o, err := s.app.StackInfo.Follow(ctx, lock.Lock, live)
+	if died, ok := errors.AsType[*runevents.DiedError](err); ok {
 		s.printf("%s. Next: %s", died, strings.Join(o.Next, "; "))
 		return nil
 	}

@@ -34,11 +34,11 @@ type validJSON struct {
 }
 
 type noticeJSON struct {
-	words.Fact
-	Message string `json:"message"`
-	ID      string `json:"id,omitempty"`
-	Line    int    `json:"line"`
-	Column  int    `json:"column"`
+	words.Message
+	Text   string `json:"message"`
+	ID     string `json:"id,omitempty"`
+	Line   int    `json:"line"`
+	Column int    `json:"column"`
 }
 
 type resourceJSON struct {
@@ -71,7 +71,7 @@ func (s *session) validateStack(ctx context.Context, m *prepare.Member) error {
 		v.Outputs = append(v.Outputs, o.Name)
 	}
 	for _, n := range slices.Concat(g.Notices, g.UnmetNotices()) {
-		v.Notices = append(v.Notices, noticeJSON{n.Fact, n.String(), n.ID, n.Line, n.Col})
+		v.Notices = append(v.Notices, noticeJSON{n.Message, n.String(), n.ID, n.Line, n.Col})
 		s.note("%s:%d:%d: %s", file, n.Line, n.Col, n)
 	}
 	s.rep.result = v

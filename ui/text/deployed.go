@@ -3,7 +3,7 @@ package text
 import (
 	"fmt"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/names"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -14,12 +14,12 @@ var standingTones = map[describe.Standing]tone{describe.ChangedOutside: bad, des
 	describe.AsDeployed: bold}
 
 // Deployed lists a stack's resources, one line each, with those that need attention on top.
-func (pg Page) Deployed(d *ledger.Deployed) string {
+func (pg Page) Deployed(d *stackinfo.Deployed) string {
 	w := pg.open()
 	w.deployedHead(d)
 	w.para(0, plain, words.Join(", ", words.Count(len(d.Resources), "resource"), describe.DeployedSummary(d)))
 	for _, standing := range describe.Standings() {
-		resources := lists.Where(d.Resources, func(r *ledger.Resource) bool { return describe.StandingOf(r) == standing })
+		resources := lists.Where(d.Resources, func(r *stackinfo.Resource) bool { return describe.StandingOf(r) == standing })
 		if len(resources) == 0 {
 			continue
 		}
@@ -35,13 +35,13 @@ func (pg Page) Deployed(d *ledger.Deployed) string {
 // deployedNameWidth fits most names. A longer one moves only its own row.
 const deployedNameWidth = 40
 
-func (w *page) deployedRow(r *ledger.Resource, table *names.Table) {
+func (w *page) deployedRow(r *stackinfo.Resource, table *names.Table) {
 	about := words.Join(w.sign("  ", ", "), describe.Noun(r.Type), w.spoken(describe.DeployedRow(r, table)), describe.Unchecked(r).Full)
 	w.line(plain, w.sign(describe.DeployedSign(r)+" "+fit(r.Name+" ", deployedNameWidth), r.Name+", "), about)
 }
 
 // Resources shows all that is known of some of a stack's resources.
-func (pg Page) Resources(d *ledger.Deployed) string {
+func (pg Page) Resources(d *stackinfo.Deployed) string {
 	w := pg.open()
 	w.deployedHead(d)
 	for i := range d.Resources {
@@ -58,7 +58,7 @@ func (pg Page) Resources(d *ledger.Deployed) string {
 	return w.String()
 }
 
-func (w *page) deployedHead(d *ledger.Deployed) {
+func (w *page) deployedHead(d *stackinfo.Deployed) {
 	source := "from the store; AWS was not read"
 	if !d.CheckedAt.IsZero() {
 		source = "compared with AWS"

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"reclaim/engine/app/handover"
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -27,7 +27,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	for i := range p.Items {
 		it := &p.Items[i]
 		it.ID, it.Type, it.Physical, it.Name, it.Detail, it.Loss, it.OldFate = evil, evil, evil, evil, evil, evil, evil
-		it.Why, it.Lost = words.Facts{words.InStack.With(evil, evil, evil)}, words.Facts{words.LosesData.With(evil)}
+		it.Why, it.Lost = words.Messages{words.InStack.With(evil, evil, evil)}, words.Messages{words.LosesData.With(evil)}
 		it.Calls, it.Cause = []string{evil}, []value.Path{evil}
 		it.Desired = value.Map{evil: value.Of(evil)}
 		for j := range it.Fields {
@@ -54,7 +54,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 		"plan": pg.Plan(alone(p), command.Advice{Next: []string{evil}}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
 		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec, nil),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),
-		"status":  pg.Status([]ledger.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),
+		"status":  pg.Status([]stackinfo.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),
 		"outcome": pg.Outcome(&deploy.Outcome{Summary: evil, Emergency: evil,
 			Items: []deploy.ItemResult{{ID: evil, Reason: evil, Result: event.Failed}}}),
 		"types": pg.Types([]*resource.Schema{{Type: evil}}, 0) + pg.Type(&resource.Schema{Type: evil}),

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"reclaim/engine/app/handover"
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/leave"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -37,8 +37,8 @@ func (pg Page) Export(e *handover.Export) string {
 		return w.String()
 	}
 	w.blank()
-	shown := lists.Filter(e.Resources, func(r leave.Resource) bool { return r.Way != cfn.Added })
-	w.table(2, lists.Map(shown, func(r leave.Resource) []string {
+	shown := lists.Filter(e.Resources, func(r cfnexport.Resource) bool { return r.Way != cfn.Added })
+	w.table(2, lists.Map(shown, func(r cfnexport.Resource) []string {
 		return []string{cmp.Or(string(r.Way), "blocked"), r.Name, describe.Noun(r.Type), r.Physical}
 	}))
 	w.blank()
@@ -57,20 +57,20 @@ func (pg Page) Export(e *handover.Export) string {
 	return w.String()
 }
 
-func (w *page) ways(route *leave.Route) {
+func (w *page) ways(route *cfnexport.Route) {
 	f := w.facts(0, 11)
 	for _, way := range []cfn.Way{cfn.Swapped, cfn.Overwritten, cfn.Recreated} {
 		if len(route.Taking(way)) > 0 {
 			f.add(string(way)+":", ways[way])
 		}
 	}
-	for _, r := range lists.Filter(route.Resources, func(r leave.Resource) bool { return r.Gap }) {
+	for _, r := range lists.Filter(route.Resources, func(r cfnexport.Resource) bool { return r.Gap }) {
 		f.toned(warn, "gap:", "the rights of "+r.Name+" are missing for a moment, if IAM refuses its copy")
 	}
 }
 
 // obstacles lists what keeps a stack from going to CloudFormation, unless there is nothing.
-func (w *page) obstacles(heading string, list []leave.Obstacle, flagPrefix string) {
+func (w *page) obstacles(heading string, list []cfnexport.Obstacle, flagPrefix string) {
 	if len(list) == 0 {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -49,7 +49,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 		"findings.golden": pg.Findings(stack, &lock, []recovery.Finding{sampleFinding()},
 			[]string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"lock.golden": pg.Lock(lock, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
-		"status.golden": pg.Status([]ledger.Status{{ID: stack, Lock: &lock, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
+		"status.golden": pg.Status([]stackinfo.Status{{ID: stack, Lock: &lock, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
 			Uncertain: []string{"OrdersRole"}, Notes: 1, Unreadable: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
 			Last:   &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)},
 			Advice: command.Advice{Next: []string{"reclaim recover orders-prod --take-lock e-9c41"}}},

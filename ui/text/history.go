@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -32,12 +32,12 @@ func (pg Page) History(stack record.StackID, runs []record.Execution, lock *work
 }
 
 // Releases lists the commands that have run in several stacks, each with what it set out to change.
-func (pg Page) Releases(releases []ledger.Release) string {
+func (pg Page) Releases(releases []stackinfo.Release) string {
 	w := pg.open()
 	if len(releases) == 0 {
 		w.para(0, plain, "No runs yet.")
 	}
-	folded(w, releases, historyFold, "and %d older ones; --all lists them", func(of *ledger.Release) {
+	folded(w, releases, historyFold, "and %d older ones; --all lists them", func(of *stackinfo.Release) {
 		r := describe.TellRelease(*of)
 		first := &r.Runs[0]
 		t := bad

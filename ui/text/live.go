@@ -10,12 +10,12 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
@@ -46,7 +46,7 @@ type Live struct {
 type liveRun struct {
 	live     *Live
 	label    string // names the stack in each line; may be ""
-	timeline *follow.Timeline
+	timeline *runevents.Timeline
 	begun    int             // runs; a second one is a rollback
 	printed  map[string]int  // lines by their kind
 	seen     map[string]bool // retries and waits that have had their line
@@ -74,7 +74,7 @@ func (l *Live) Stack(label string) event.Sink { return &liveRun{live: l, label: 
 
 // begin starts the counts anew, since a rollback after a failed run has its own.
 func (r *liveRun) begin() {
-	r.timeline = &follow.Timeline{WithoutLogs: true}
+	r.timeline = &runevents.Timeline{WithoutLogs: true}
 	r.begun++
 	r.printed = map[string]int{}
 	r.seen = map[string]bool{}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/engine/follow"
+	"reclaim/engine/runevents"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
@@ -54,9 +54,9 @@ func barLine(story *describe.Story) string {
 }
 
 // longestFirst returns the tasks under way.
-func longestFirst(story *describe.Story) []*follow.Task {
+func longestFirst(story *describe.Story) []*runevents.Task {
 	return slices.SortedStableFunc(slices.Values(story.In(describe.StageRunning)),
-		func(a, b *follow.Task) int { return a.Started.Compare(b.Started) })
+		func(a, b *runevents.Task) int { return a.Started.Compare(b.Started) })
 }
 
 // stackLines has a bar for each stack under way, and the resource that it has been busy with longest.

@@ -51,7 +51,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	list(m, "", r.Refusals, func(why string) {
 		m.linef("\n**Nothing can be sent:** <code>%s</code>", inertUpTo(why, commandRunes))
 	})
-	list(m, "", r.Dropped, func(note words.Fact) { m.linef("\n**Left behind:** %s", code(note.String())) })
+	list(m, "", r.Dropped, func(note words.Message) { m.linef("\n**Left behind:** %s", code(note.String())) })
 	switch {
 	case r.OnlyGuards() != "" && r.Size.Resources == 0:
 		m.linef("\n**%s**", r.OnlyGuards())

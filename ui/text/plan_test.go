@@ -52,7 +52,7 @@ func TestFlagsCanBePasted(t *testing.T) {
 func TestARowThatSendsNothingListsNoChange(t *testing.T) {
 	code := diff.Field{Path: "Code", Verdict: diff.Changed, Desired: value.Of("pass")}
 	for why, listed := range map[words.Code]bool{words.ChangesSettings: true, words.FinishesOnly: false} {
-		row := describe.Row(&plan.Item{Action: action.Update, Fields: []diff.Field{code}, Why: words.Facts{{Code: why}}})
+		row := describe.Row(&plan.Item{Action: action.Update, Fields: []diff.Field{code}, Why: words.Messages{{Code: why}}})
 		if strings.Contains(row, "pass") != listed {
 			t.Errorf("%s: %q", why, row)
 		}

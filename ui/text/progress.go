@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"time"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
 // howFar says how far the run is: "3 of 10 finished (1 failed, 2 done)".
-func howFar(p *follow.Progress) string {
+func howFar(p *runevents.Progress) string {
 	text := fmt.Sprintf("%d of %d finished", p.Done(), p.Total)
 	if p.Done() > 0 {
 		text += bracketed(describe.Counts(p.Settled))
@@ -22,8 +22,8 @@ func howFar(p *follow.Progress) string {
 }
 
 // underWay names a few active resources: "OrdersRole: creating (0:05)".
-func underWay(p *follow.Progress, now time.Time) string {
-	return words.Some(lists.Map(p.UnderWay, func(a follow.Activity) string {
+func underWay(p *runevents.Progress, now time.Time) string {
+	return words.Some(lists.Map(p.UnderWay, func(a runevents.Activity) string {
 		phase := describe.Phase(event.Phase{Phase: a.Phase}, now).Row
 		text := fmt.Sprintf("%s: %s (%s)", cmp.Or(a.Name, a.ID), phase, describe.Stopwatch(now.Sub(a.Since)))
 		if !a.Until.IsZero() {

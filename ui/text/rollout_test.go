@@ -27,7 +27,7 @@ func TestAnAppFitsOneCommentAndNoStackCrowdsOutALoss(t *testing.T) {
 		{ID: "Orders", Type: "T::Table", Action: action.Delete, Loss: "items", Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
 	}}}
 	for _, stacks := range []int{2, 10, 70} {
-		var r describe.Rollout
+		var r describe.PlanSet
 		for i := range stacks - 1 {
 			r.Plans = append(r.Plans, wordy(fmt.Sprint("Stack", i)))
 		}

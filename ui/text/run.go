@@ -7,11 +7,11 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
@@ -25,7 +25,7 @@ const timelineRoom = 20
 const fewSteps = 30
 
 // Run tells one run: who ran it, why it failed, its timeline, what it changed, and its decisions and steps. lock may be nil.
-func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *ledger.Past) string {
+func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *stackinfo.Past) string {
 	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Live: lock.Runs(e), Now: pg.Now, Review: describe.ReviewOfRun(past.Plan)})
 	w := pg.open()
 	w.runHead(e, lock)
@@ -42,7 +42,7 @@ func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *ledger.Past)
 }
 
 // Steps lists what a run wrote to the journal, and the decisions that it applied.
-func (pg Page) Steps(e *record.Execution, lock *workspace.Lock, journal ledger.Journal) string {
+func (pg Page) Steps(e *record.Execution, lock *workspace.Lock, journal stackinfo.Journal) string {
 	w := pg.open()
 	w.runHead(e, lock)
 	w.decisions(journal.Decisions)
@@ -71,7 +71,7 @@ func (w *page) problems(story *describe.Story) {
 			w.para(2, faint, story.Cause.Reason)
 		}
 	}
-	others := lists.Filter(story.Tasks, func(t *follow.Task) bool {
+	others := lists.Filter(story.Tasks, func(t *runevents.Task) bool {
 		return t != story.Cause && t.Result != "" && story.StageOf(t) < describe.StageRunning
 	})
 	switch {
@@ -81,7 +81,7 @@ func (w *page) problems(story *describe.Story) {
 	default:
 		w.section(plain, "not done")
 	}
-	folded(w, others, resultFold, "  and %d more; --all lists them", func(t **follow.Task) {
+	folded(w, others, resultFold, "  and %d more; --all lists them", func(t **runevents.Task) {
 		w.facts(2, 11).toned(resultTone((*t).Result), describe.Result((*t).Result).Row, (*t).Label()+": "+story.Reason(*t))
 	})
 }
@@ -175,11 +175,11 @@ func cellKeepingEnd(text string, width int) string {
 
 // changed shows old and new values of what existed before the run.
 func (w *page) changed(story *describe.Story) {
-	tasks := lists.Filter(story.In(describe.StageDone), func(t *follow.Task) bool { return len(story.Changed(t)) > 0 })
+	tasks := lists.Filter(story.In(describe.StageDone), func(t *runevents.Task) bool { return len(story.Changed(t)) > 0 })
 	if len(tasks) > 0 {
 		w.section(plain, "changed")
 	}
-	folded(w, tasks, resultFold, "  and %d more; --all lists them", func(t **follow.Task) {
+	folded(w, tasks, resultFold, "  and %d more; --all lists them", func(t **runevents.Task) {
 		w.line(plain, "  "+words.Join("  ", (*t).Label(), describe.Noun((*t).Type)))
 		w.details(w.fields(nil, story.Changed(*t))...)
 	})
@@ -203,7 +203,7 @@ func (w *page) someSteps(steps []record.Step, story *describe.Story) {
 		w.steps(steps, "steps")
 		return
 	}
-	cause := cmp.Or(story.Cause, &follow.Task{})
+	cause := cmp.Or(story.Cause, &runevents.Task{})
 	if own := lists.Filter(steps, func(s record.Step) bool { return s.ID != "" && s.ID == cause.ID }); len(own) > 0 {
 		w.steps(own, "steps of "+cause.Label())
 	}

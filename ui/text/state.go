@@ -85,8 +85,8 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 	if c := r.InFlight; c != nil {
 		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no answer recorded", c.Call, words.Stamp(c.SentAt), c.Execution))
 	}
-	if r.Follow != nil {
-		f.toned(warn, "unfinished", describe.OwedWork(r.Follow))
+	if r.PendingRollout != nil {
+		f.toned(warn, "unfinished", describe.OwedWork(r.PendingRollout))
 	}
 	if create := r.Intent; create != nil {
 		f.addf("create", "one-time tag %s, written %s by %s", create.Nonce, words.Stamp(create.At), create.Execution)

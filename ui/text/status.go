@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -16,8 +16,8 @@ import (
 )
 
 // Stacks is Status for a whole store. It only names the stacks that were destroyed.
-func (pg Page) Stacks(stacks []ledger.Status) string {
-	standing := lists.Filter(stacks, func(s ledger.Status) bool { return !s.Destroyed })
+func (pg Page) Stacks(stacks []stackinfo.Status) string {
+	standing := lists.Filter(stacks, func(s stackinfo.Status) bool { return !s.Destroyed })
 	if len(standing) == len(stacks) {
 		return pg.Status(stacks)
 	}
@@ -41,11 +41,11 @@ func (pg Page) Stacks(stacks []ledger.Status) string {
 }
 
 // Status shows each stack's lock, its uncertain resources and what to run next.
-func (pg Page) Status(stacks []ledger.Status) string {
+func (pg Page) Status(stacks []stackinfo.Status) string {
 	return cmp.Or(strings.Join(lists.Map(stacks, pg.stack), "\n"), "No stacks yet; plan FILE makes one.\n")
 }
 
-func (pg Page) stack(s ledger.Status) string {
+func (pg Page) stack(s stackinfo.Status) string {
 	w := pg.open()
 	w.line(bold, s.ID.String())
 	f := w.facts(2, 11)

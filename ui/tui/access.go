@@ -32,7 +32,7 @@ func (m *model) openAccess(plans *planScreen) {
 	switch {
 	case plans.whole.IsForecast(): // No plan is saved that a command could show.
 	case plans.whole.Several():
-		s.command = m.app.Adviser.ReplanCommand(plans.rollout) + " --all"
+		s.command = m.app.Adviser.ReplanCommand(plans.planSet) + " --all"
 	default:
 		s.command = m.app.Line("show", words.Short(plans.stacks[0].plan.Fingerprint), "--all")
 	}

@@ -88,7 +88,7 @@ func (s *planScreen) askDeploy() {
 	ticked := lists.Map(sending, (*stackPlan).chosenRows)
 	stale := s.staleCount()
 	q := s.askAbout(sending)
-	proposal := runner.ProposeTicked(s.rollout, ticked)
+	proposal := runner.ProposeTicked(s.planSet, ticked)
 	q.yes = func() { s.deploy(proposal, sending) }
 	q.refusal = func() string {
 		switch why := s.whyNoDeploy(); {

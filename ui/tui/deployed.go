@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -21,22 +21,22 @@ import (
 // deployedScreen shows a stack's resources from the store. It needs no template, and no credentials until d reads AWS.
 type deployedScreen struct {
 	view
-	deployed  *ledger.Deployed // nil until the store was read
-	histories map[string][]ledger.Touch
+	deployed  *stackinfo.Deployed // nil until the store was read
+	histories map[string][]stackinfo.Touch
 	tab       int // an index into deployedTabs
 	flat      bool
 	drifted   bool
 }
 
 // A resourceNode is a resource, or a fold of several.
-type resourceNode = describe.Construct[*ledger.Resource]
+type resourceNode = describe.Construct[*stackinfo.Resource]
 
 // openDeployed shows the store's rows at once. With check, it goes on to read AWS.
 func (m *model) openDeployed(id record.StackID, check bool) {
 	s := &deployedScreen{view: m.newView(id)}
 	m.open(s)
-	read := func(ctx context.Context) (*ledger.Deployed, error) { return s.app.Ledger.Deployed(ctx, id) }
-	load(&s.view, "reading the store", read, func(d *ledger.Deployed) {
+	read := func(ctx context.Context) (*stackinfo.Deployed, error) { return s.app.StackInfo.Deployed(ctx, id) }
+	load(&s.view, "reading the store", read, func(d *stackinfo.Deployed) {
 		s.take(d)
 		if check {
 			s.check()
@@ -49,25 +49,25 @@ func (s *deployedScreen) refresh() {
 		s.check()
 		return
 	}
-	load(&s.view, "reading the store", func(ctx context.Context) (*ledger.Deployed, error) { return s.app.Ledger.Deployed(ctx, s.stack) }, s.take)
+	load(&s.view, "reading the store", func(ctx context.Context) (*stackinfo.Deployed, error) { return s.app.StackInfo.Deployed(ctx, s.stack) }, s.take)
 }
 
 func (s *deployedScreen) check() {
-	load(&s.view, "checking AWS", func(ctx context.Context) (*ledger.Deployed, error) { return s.app.Repair.Checked(ctx, s.stack) }, s.take)
+	load(&s.view, "checking AWS", func(ctx context.Context) (*stackinfo.Deployed, error) { return s.app.Repair.Checked(ctx, s.stack) }, s.take)
 }
 
 func (s *deployedScreen) checked() bool { return s.deployed != nil && !s.deployed.CheckedAt.IsZero() }
 
 // take shows new rows. Their histories follow, since the journal may be long.
-func (s *deployedScreen) take(d *ledger.Deployed) {
+func (s *deployedScreen) take(d *stackinfo.Deployed) {
 	s.uncover()
 	s.deployed = d
-	s.drifted = slices.ContainsFunc(d.Resources, func(r ledger.Resource) bool { return r.Drift != nil && r.Drift.Drifted() })
+	s.drifted = slices.ContainsFunc(d.Resources, func(r stackinfo.Resource) bool { return r.Drift != nil && r.Drift.Drifted() })
 	s.arrange()
-	read := func(ctx context.Context) (map[string][]ledger.Touch, error) {
-		return s.app.Ledger.Histories(ctx, s.stack)
+	read := func(ctx context.Context) (map[string][]stackinfo.Touch, error) {
+		return s.app.StackInfo.Histories(ctx, s.stack)
 	}
-	background(&s.view, read, func(histories map[string][]ledger.Touch, err error) {
+	background(&s.view, read, func(histories map[string][]stackinfo.Touch, err error) {
 		s.histories = histories
 		if err != nil {
 			s.tell("The history cannot be read: " + err.Error())
@@ -89,7 +89,7 @@ func (s *deployedScreen) arrange() {
 	}
 	var rows []widget.Row
 	for _, standing := range describe.Standings() {
-		resources := lists.Where(s.deployed.Resources, func(r *ledger.Resource) bool { return describe.StandingOf(r) == standing })
+		resources := lists.Where(s.deployed.Resources, func(r *stackinfo.Resource) bool { return describe.StandingOf(r) == standing })
 		if len(resources) == 0 {
 			continue
 		}
@@ -102,11 +102,11 @@ func (s *deployedScreen) arrange() {
 			rows = append(rows, widget.Heading(role, fmt.Sprint(standing.Title(), " ", len(resources)), ""))
 		}
 		if calm && !s.flat {
-			rows = s.appendTree(rows, describe.Constructs(resources, func(r *ledger.Resource) string { return s.deployed.Names.Path(r.ID) }), 0)
+			rows = s.appendTree(rows, describe.Constructs(resources, func(r *stackinfo.Resource) string { return s.deployed.Names.Path(r.ID) }), 0)
 			continue
 		}
 		for _, r := range resources {
-			rows = append(rows, s.resourceRow(resourceNode{Path: r.Name, Label: r.Name, Things: []*ledger.Resource{r}}))
+			rows = append(rows, s.resourceRow(resourceNode{Path: r.Name, Label: r.Name, Things: []*stackinfo.Resource{r}}))
 		}
 	}
 	s.list.Set(rows)
@@ -148,7 +148,7 @@ func foldRow(node resourceNode, table *names.Table) widget.Row {
 }
 
 // ownResource returns the resource that a node is named after, or nil for a mere fold.
-func ownResource(node resourceNode) *ledger.Resource {
+func ownResource(node resourceNode) *stackinfo.Resource {
 	switch {
 	case len(node.Things) == 1:
 		return node.Things[0]
@@ -158,7 +158,7 @@ func ownResource(node resourceNode) *ledger.Resource {
 	return nil
 }
 
-func uncheckedAside(resources ...*ledger.Resource) widget.Aside {
+func uncheckedAside(resources ...*stackinfo.Resource) widget.Aside {
 	counts := describe.Unchecked(resources...)
 	aside := widget.Aside{Role: theme.Dim, Full: counts.Row, Short: counts.Row}
 	if slices.ContainsFunc(resources, hasBlockedFields) {
@@ -167,12 +167,12 @@ func uncheckedAside(resources ...*ledger.Resource) widget.Aside {
 	return aside
 }
 
-func hasBlockedFields(r *ledger.Resource) bool {
+func hasBlockedFields(r *stackinfo.Resource) bool {
 	return r.Drift != nil && len(describe.BlockedFields(r.Drift.Fields)) > 0
 }
 
 // resourceTerms is what find and filter see of a resource beside its row.
-func resourceTerms(r *ledger.Resource) string {
+func resourceTerms(r *stackinfo.Resource) string {
 	terms := []string{r.Name, r.ID, r.Physical, typeTerms(r.Type), value.OfMap(r.Settings).String(), value.OfMap(r.Outputs).String()}
 	if hasBlockedFields(r) {
 		terms = append(terms, "field:blocked")
@@ -183,7 +183,7 @@ func resourceTerms(r *ledger.Resource) string {
 	return strings.Join(terms, "\n")
 }
 
-func (s *deployedScreen) selected() *ledger.Resource {
+func (s *deployedScreen) selected() *stackinfo.Resource {
 	return ownResource(current[resourceNode](&s.view))
 }
 
@@ -212,7 +212,7 @@ func (s *deployedScreen) frame() widget.Frame {
 func (s *deployedScreen) copies() []clip {
 	r := s.selected()
 	if r == nil {
-		return outputClips(cmp.Or(s.deployed, &ledger.Deployed{}).Outputs)
+		return outputClips(cmp.Or(s.deployed, &stackinfo.Deployed{}).Outputs)
 	}
 	return slices.Concat([]clip{{"ID", r.Physical}}, nameClips(r.Name, r.ID), attributes(r.Record))
 }

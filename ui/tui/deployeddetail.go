@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -18,7 +18,7 @@ var deployedTabs = []string{"settings", "uses", "history"}
 // labelsWidth is the most room that a detail gives to its column of labels.
 const labelsWidth = 24
 
-func (s *deployedScreen) tabSections(r *ledger.Resource, reveal bool) [][]describe.Topic {
+func (s *deployedScreen) tabSections(r *stackinfo.Resource, reveal bool) [][]describe.Topic {
 	return [][]describe.Topic{
 		describe.DeployedSettings(r, s.deployed.Names, reveal),
 		describe.DeployedUses(r, s.deployed.Names),
@@ -52,7 +52,7 @@ func (s *deployedScreen) tabBar() string {
 }
 
 // finding says what is wrong with a resource, unless its changed values say so themselves.
-func (s *deployedScreen) finding(r *ledger.Resource) (out widget.Text) {
+func (s *deployedScreen) finding(r *stackinfo.Resource) (out widget.Text) {
 	standing := describe.StandingOf(r)
 	switch {
 	case standing == describe.NotFinished:
@@ -64,13 +64,13 @@ func (s *deployedScreen) finding(r *ledger.Resource) (out widget.Text) {
 }
 
 // kindsOf counts resources by type: "4 subnets, 1 vpc".
-func kindsOf(resources []*ledger.Resource) string {
-	kinds := lists.GroupBy(resources, func(r *ledger.Resource) string { return r.Type })
-	return strings.Join(lists.Map(kinds, func(same []*ledger.Resource) string { return describe.Nouns(len(same), same[0].Type) }), ", ")
+func kindsOf(resources []*stackinfo.Resource) string {
+	kinds := lists.GroupBy(resources, func(r *stackinfo.Resource) string { return r.Type })
+	return strings.Join(lists.Map(kinds, func(same []*stackinfo.Resource) string { return describe.Nouns(len(same), same[0].Type) }), ", ")
 }
 
 // openResource shows all tabs on one page.
-func (s *deployedScreen) openResource(r *ledger.Resource) {
+func (s *deployedScreen) openResource(r *stackinfo.Resource) {
 	s.openPage(func(*page) widget.Detail {
 		sections := slices.Concat(s.tabSections(r, true)...)
 		return widget.Detail{Title: title(r.Name, r.Type, r.Physical), Lead: s.finding(r), Facts: sectionText(sections, s.canvas.Width)}

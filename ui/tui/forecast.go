@@ -51,7 +51,7 @@ func withForecasts(v *handover.Review, err error) (*handover.Review, error) {
 func (s *forecastScreen) show(v *handover.Review) {
 	s.uncover()
 	s.shown = v
-	s.whole = describe.NewReview(describe.RolloutOfReview(v))
+	s.whole = describe.NewReview(describe.PlanSetOfReview(v))
 	for _, step := range lists.Filter(v.Steps, func(step handover.ReviewStep) bool { return step.Err != nil }) {
 		s.whole.Notes = append(s.whole.Notes, describe.Note{Text: step.Path + ": " + step.Err.Error()})
 	}

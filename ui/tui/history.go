@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
@@ -23,7 +23,7 @@ import (
 // historyScreen lists the runs of a stack.
 type historyScreen struct {
 	view
-	history ledger.History
+	history stackinfo.History
 	reads   poller
 }
 
@@ -35,7 +35,7 @@ func (m *model) openHistory(id record.StackID) {
 }
 
 func (s *historyScreen) tick() {
-	poll(&s.view, &s.reads, func(ctx context.Context) (ledger.History, error) { return s.app.Ledger.History(ctx, s.stack) }, func(h ledger.History, err error) {
+	poll(&s.view, &s.reads, func(ctx context.Context) (stackinfo.History, error) { return s.app.StackInfo.History(ctx, s.stack) }, func(h stackinfo.History, err error) {
 		s.err = err
 		if err == nil {
 			s.history = h
@@ -88,7 +88,7 @@ func problemsText(e *record.Execution) string {
 	return strings.Join(lists.Map(e.Problems, func(p record.Problem) string { return " " + p.ID + " " + p.Name + " " + p.Reason }), "")
 }
 
-func (m *model) recentRuns(h ledger.History) (out widget.Text) {
+func (m *model) recentRuns(h stackinfo.History) (out widget.Text) {
 	for i := range min(len(h.Runs), 3) {
 		row := m.runRow(&h.Runs[i], h.Lock)
 		out.Fact(row.Name, row.Type+", "+row.Text)
@@ -162,7 +162,7 @@ func (m *model) openRun(e *record.Execution) {
 }
 
 func (s *historyScreen) openSteps(e *record.Execution) {
-	loadOver(&s.view, func(ctx context.Context) (ledger.Past, error) { return s.app.Ledger.Past(ctx, *e) }, func(past ledger.Past) {
+	loadOver(&s.view, func(ctx context.Context) (stackinfo.Past, error) { return s.app.StackInfo.Past(ctx, *e) }, func(past stackinfo.Past) {
 		s.openPrinted("Steps", func(p text.Page) string { return p.Steps(e, s.history.Lock, past.Journal) })
 	})
 }

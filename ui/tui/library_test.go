@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/support/command"
@@ -34,12 +34,12 @@ func (w *world) deployRelease(r library.Release) {
 }
 
 // resourceNamed returns a deployed resource of the app.
-func (w *world) resourceNamed(name string) ledger.Resource {
+func (w *world) resourceNamed(name string) stackinfo.Resource {
 	w.Helper()
 	a := w.as("ops")
 	id, err := a.FindStack(w.Context(), library.Stack)
 	w.must(err)
-	deployed, err := a.Ledger.Deployed(w.Context(), id)
+	deployed, err := a.StackInfo.Deployed(w.Context(), id)
 	w.must(err)
 	for _, r := range deployed.Resources {
 		if r.Name == name {
@@ -47,7 +47,7 @@ func (w *world) resourceNamed(name string) ledger.Resource {
 		}
 	}
 	w.Fatalf("%s is not deployed", name)
-	return ledger.Resource{}
+	return stackinfo.Resource{}
 }
 
 // tamper changes the app behind Reclaim's back: it opens a port, and gives a function more time and a secret.

@@ -124,7 +124,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		typ:      o.Type,
 		physical: o.Name(),
 		group:    unclear,
-		facts:    o.Facts(),
+		facts:    o.InputHash(),
 		answers:  s.answersOf(o),
 		terms:    fmt.Sprintf("stack:%s status:%s seen:%s", o.Stack, o.Status, state),
 	}

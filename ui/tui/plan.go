@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -36,7 +36,7 @@ type planScreen struct {
 	listing listing
 	wayBack wayBack // of a rollback that is one of several
 
-	rollout  *prepare.Rollout // nil until the first plans are there
+	planSet  *prepare.PlanSet // nil until the first plans are there
 	whole    *describe.Review
 	stacks   []*stackPlan
 	stackOf  map[*describe.Stack]*stackPlan
@@ -55,7 +55,7 @@ type stackPlan struct {
 	sincePoll poller
 }
 
-func (s *planScreen) ofApp() bool { return s.rollout.Selection.OfApp }
+func (s *planScreen) ofApp() bool { return s.planSet.Selection.OfApp }
 
 func (s *stackPlan) path() string { return s.step.Path }
 
@@ -98,8 +98,8 @@ func (s *stackPlan) hasTicksByHand() bool {
 
 // pollSince keeps the review up to date with what others deploy.
 func (s *stackPlan) pollSince() {
-	poll(&s.view, &s.sincePoll, func(ctx context.Context) (ledger.Since, error) { return s.app.Ledger.ChangedSince(ctx, s.plan) },
-		func(since ledger.Since, err error) {
+	poll(&s.view, &s.sincePoll, func(ctx context.Context) (stackinfo.Since, error) { return s.app.StackInfo.ChangedSince(ctx, s.plan) },
+		func(since stackinfo.Since, err error) {
 			if err != nil { // the run checks every resource again anyway
 				return
 			}
@@ -112,7 +112,7 @@ func (s *stackPlan) pollSince() {
 }
 
 func (s *planScreen) arrange() {
-	if s.rollout == nil {
+	if s.planSet == nil {
 		return
 	}
 	for _, st := range s.stacks {
@@ -176,7 +176,7 @@ func (s *planScreen) frame() widget.Frame {
 
 // stacksShown names the only stack of an app, or counts them.
 func (s *planScreen) stacksShown() string {
-	if len(s.rollout.Steps) == 1 {
+	if len(s.planSet.Steps) == 1 {
 		return s.stacks[0].path()
 	}
 	return s.whole.CountStacks()
@@ -338,7 +338,7 @@ func (s *planScreen) keys() widget.Keys {
 		return widget.Keys{{Names: "enter", Word: "type " + missing.Name, Help: "type the parameter", Do: func() { s.askParameter(missing) }},
 			s.refreshKey(s.refresh), s.editKey()}
 	}
-	if s.rollout == nil {
+	if s.planSet == nil {
 		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
 	}
 	return s.focused().rowKeys()

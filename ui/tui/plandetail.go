@@ -160,7 +160,7 @@ func driftText(it *plan.Item, all bool) (out widget.Text) {
 
 func (s *stackPlan) relations(it *plan.Item) widget.Text {
 	var out widget.Text
-	out.Fact("follows", some(s.names.OfEach(it.Follows)))
+	out.Fact("follows", some(s.names.OfEach(it.CausedBy)))
 	out.Fact("calls", describe.Calls(it))
 	leaves := it.Removal || it.Action == action.Delete || !s.plan.HasTemplate() // then the order is reversed
 	if leaves {

@@ -16,7 +16,7 @@ import (
 )
 
 // planner makes or reads the plans of some stacks.
-type planner func(context.Context) (*prepare.Rollout, error)
+type planner func(context.Context) (*prepare.PlanSet, error)
 
 func (m *model) openPlan(id record.StackID, first planner) *planScreen {
 	s := &planScreen{view: m.newView(id), planner: first}
@@ -27,12 +27,12 @@ func (m *model) openPlan(id record.StackID, first planner) *planScreen {
 
 // openNamed plans what an invocation names. id is its stack, if that is known already.
 func (m *model) openNamed(id record.StackID, inv command.Invocation) *planScreen {
-	return m.openPlan(id, func(ctx context.Context) (*prepare.Rollout, error) { return m.app.Planner.Open(ctx, inv) })
+	return m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.Open(ctx, inv) })
 }
 
 // openChange opens a plan that only the store can name.
 func (m *model) openChange(id record.StackID, find func(context.Context, record.StackID) (*prepare.Change, error)) {
-	m.openPlan(id, func(ctx context.Context) (*prepare.Rollout, error) {
+	m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) {
 		c, err := find(ctx, id)
 		if err != nil {
 			return nil, err
@@ -44,7 +44,7 @@ func (m *model) openChange(id record.StackID, find func(context.Context, record.
 // openSavedPlan shows the stack's last plan, or makes one if there is none.
 func (m *model) openSavedPlan(id record.StackID) {
 	m.openChange(id, func(ctx context.Context, id record.StackID) (*prepare.Change, error) {
-		p, err := m.app.Ledger.LastPlan(ctx, id)
+		p, err := m.app.StackInfo.LastPlan(ctx, id)
 		if err != nil {
 			return nil, err
 		}
@@ -58,7 +58,7 @@ func (m *model) openSavedPlan(id record.StackID) {
 func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.Planner.PlanStack) }
 
 func (m *model) openRest(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*prepare.Rollout, error) { return m.app.Planner.PlanRest(ctx, id) })
+	m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.PlanRest(ctx, id) })
 }
 
 func (m *model) openDestroy(id record.StackID) {
@@ -73,13 +73,13 @@ func (s *planScreen) refresh() { s.replan(s.planner) }
 
 // replanWith plans again with a choice that the user has made. All stacks follow, since they may import from the one that it is about.
 func (s *planScreen) replanWith(chosen command.Once) {
-	r := s.rollout
-	s.replan(func(ctx context.Context) (*prepare.Rollout, error) { return s.app.Planner.Replan(ctx, r, chosen) })
+	r := s.planSet
+	s.replan(func(ctx context.Context) (*prepare.PlanSet, error) { return s.app.Planner.Replan(ctx, r, chosen) })
 }
 
 // reviewed is a rollout with the review of each stack that has a plan.
 type reviewed struct {
-	rollout *prepare.Rollout
+	planSet *prepare.PlanSet
 	whole   *describe.Review
 	reviews []*review
 	dead    *workspace.Lock // in place of all that: a stack that must be recovered first
@@ -88,7 +88,7 @@ type reviewed struct {
 // replan replaces the plans. It first waits until the last ticks are saved, since the new reviews read them from the store.
 func (s *planScreen) replan(makePlans planner) {
 	saved := s.saved
-	isFirst := s.rollout == nil
+	isFirst := s.planSet == nil
 	load(&s.view, "planning", func(ctx context.Context) (reviewed, error) {
 		r, err := makePlans(ctx)
 		if text, ok := prepare.TransformQuestion(err); ok {
@@ -101,7 +101,7 @@ func (s *planScreen) replan(makePlans planner) {
 			return reviewed{}, err
 		}
 		<-saved
-		plans := reviewed{rollout: r, whole: describe.NewReview(describe.RolloutOf(r, r.Selected()))}
+		plans := reviewed{planSet: r, whole: describe.NewReview(describe.PlanSetOf(r, r.Selected()))}
 		plans.whole.NameCode(ctx, s.app)
 		plans.whole.NameObjects()
 		for i, step := range r.Planned() {
@@ -135,9 +135,9 @@ func (s *planScreen) show(plans reviewed) {
 		s.notice = ""
 	}
 	old := s.stacks
-	r := plans.rollout
-	s.rollout = r
-	s.planner = func(ctx context.Context) (*prepare.Rollout, error) {
+	r := plans.planSet
+	s.planSet = r
+	s.planner = func(ctx context.Context) (*prepare.PlanSet, error) {
 		return s.app.Planner.Replan(ctx, r, command.Once{})
 	}
 	s.whole = plans.whole

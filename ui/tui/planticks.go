@@ -251,7 +251,7 @@ func (s *stackPlan) waysOut(it *plan.Item) []choice {
 			do: func() { s.tell(s.nameOf(it) + " stays out of this deploy.") }},
 		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: s.editKey().Do},
 		{number: 3, name: "take it over", effect: "shows the changes; you confirm by typing its name", alias: "A", do: func() {
-			s.replanWith(command.Once{TakeOver: []string{s.rollout.Qualify(s.step, it.ID) + "=" + it.Physical}})
+			s.replanWith(command.Once{TakeOver: []string{s.planSet.Qualify(s.step, it.ID) + "=" + it.Physical}})
 		}},
 	}
 }

@@ -37,7 +37,7 @@ func (w *world) generated() string {
 func (w *world) generatedFor(id record.StackID) string {
 	a := w.as("ops")
 	state, _ := a.State(w.Context(), id) // some stories damage the store
-	last, _ := a.Ledger.LastPlan(w.Context(), id)
+	last, _ := a.StackInfo.LastPlan(w.Context(), id)
 	return asJSON(state) + asJSON(last)
 }
 

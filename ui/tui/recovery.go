@@ -128,7 +128,7 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 		typ:      f.Type,
 		physical: f.Physical,
 		group:    needsYou,
-		facts:    fmt.Sprintln(f.Rev, f.Facts, f.Verdict),
+		facts:    fmt.Sprintln(f.Rev, f.InputHash, f.Verdict),
 		kind:     f.Row,
 	}
 	for _, offered := range describe.Answers(&f) {

@@ -38,7 +38,7 @@ func (s *releasesScreen) tick() {
 func (s *releasesScreen) refresh() {
 	s.runsSeen = s.runsEnded
 	load(&s.view, "reading the store", func(ctx context.Context) ([]*describe.Release, error) {
-		releases, err := s.app.Ledger.Releases(ctx, s.stacks)
+		releases, err := s.app.StackInfo.Releases(ctx, s.stacks)
 		return lists.Map(releases, describe.TellRelease), err
 	}, func(releases []*describe.Release) { s.list.Set(lists.Map(releases, s.row)) })
 }

@@ -4,11 +4,11 @@ import (
 	"context"
 	"time"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/runevents"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -33,10 +33,10 @@ func (m *model) openPast(e *record.Execution, play bool) {
 	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
 	r.superseded = st.Last == nil || st.Last.ID != e.ID
 	if e.Ended.IsZero() {
-		r.failure = &follow.DiedError{Execution: e.ID}
+		r.failure = &runevents.DiedError{Execution: e.ID}
 	}
-	read := func(ctx context.Context) (ledger.Past, error) { return m.app.Ledger.Past(ctx, *e) }
-	loadOver(m.top().base(), read, func(past ledger.Past) {
+	read := func(ctx context.Context) (stackinfo.Past, error) { return m.app.StackInfo.Past(ctx, *e) }
+	loadOver(m.top().base(), read, func(past stackinfo.Past) {
 		m.open(r)
 		r.plan = describe.ReviewOfRun(past.Plan)
 		r.gaps = describe.Gaps(e, &past)
@@ -66,7 +66,7 @@ func (r *runScreen) seek(to int) {
 	f := r.film
 	to = min(max(to, 1), len(f.events))
 	if to < f.at { // a timeline cannot go back, so it starts anew
-		r.timeline = &follow.Timeline{}
+		r.timeline = &runevents.Timeline{}
 		f.at = 0
 	}
 	for ; f.at < to; f.at++ {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -21,10 +21,10 @@ import (
 // editResult is what became of one row of the review.
 type editResult struct {
 	*describe.Entry
-	stage  describe.Stage // the worst among its resources
-	run    *runScreen     // of the resource that has that stage; nil if its stack sent nothing
-	task   *follow.Task   // of that resource; nil if it has none
-	inPart bool           // some of its resources are done, and some are not
+	stage  describe.Stage  // the worst among its resources
+	run    *runScreen      // of the resource that has that stage; nil if its stack sent nothing
+	task   *runevents.Task // of that resource; nil if it has none
+	inPart bool            // some of its resources are done, and some are not
 }
 
 // hasResult reports whether the series is over, and is of more than one stack.
@@ -39,7 +39,7 @@ func (s *series) sumUp() {
 		id    string
 	}
 	runs := map[*describe.Stack]*seriesRun{}
-	tasks := map[resource][]*follow.Task{}
+	tasks := map[resource][]*runevents.Task{}
 	for _, r := range s.runs {
 		runs[r.plan] = r
 		for _, t := range r.timeline.Tasks {
@@ -66,15 +66,15 @@ func (s *series) sumUp() {
 func (s *series) hasDone(e *describe.Entry) bool { return s.isDone[e] }
 
 // resultOf says how far a run has got with an item. tasks are those of all versions of its resource.
-func resultOf(it *plan.Item, r *seriesRun, tasks []*follow.Task) editResult {
+func resultOf(it *plan.Item, r *seriesRun, tasks []*runevents.Task) editResult {
 	if r == nil || r.leftOut[refKey(r.stack, it.ID, it.Gen)] {
 		return editResult{stage: describe.StageLeftOut}
 	}
-	tasks = lists.Filter(tasks, func(t *follow.Task) bool { return r.story.StageOf(t) != describe.StageLeftOut })
+	tasks = lists.Filter(tasks, func(t *runevents.Task) bool { return r.story.StageOf(t) != describe.StageLeftOut })
 	if len(tasks) == 0 {
 		return editResult{stage: describe.StageQueued, run: r.runScreen}
 	}
-	worst := slices.MinFunc(tasks, func(a, b *follow.Task) int { return cmp.Compare(r.story.StageOf(a), r.story.StageOf(b)) })
+	worst := slices.MinFunc(tasks, func(a, b *runevents.Task) int { return cmp.Compare(r.story.StageOf(a), r.story.StageOf(b)) })
 	return editResult{stage: min(r.story.StageOf(worst), describe.StageDone), run: r.runScreen, task: worst}
 }
 
@@ -171,9 +171,9 @@ func (r *runScreen) resultDetail() (d widget.Detail) {
 }
 
 // task returns the task under the cursor with its run, or nil.
-func (r *runScreen) task() (*follow.Task, *runScreen) {
+func (r *runScreen) task() (*runevents.Task, *runScreen) {
 	if e := current[*editResult](&r.view); e != nil {
 		return e.task, e.run
 	}
-	return current[*follow.Task](&r.view), r
+	return current[*runevents.Task](&r.view), r
 }

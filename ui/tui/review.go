@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"reclaim/engine/app"
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -37,7 +37,7 @@ type review struct {
 	selection  plan.Selection        // what D would send, and what waits
 	holdsUp    string                // the resource for whose approval later stacks wait, or ""
 	heldBy     string                // that of an earlier stack for which this one waits, as STACK:NAME, or ""
-	since      ledger.Since
+	since      stackinfo.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
@@ -54,7 +54,7 @@ func (r *review) someOf(items []*plan.Item) string { return some(lists.Map(items
 // readReview adds what the store knows to a change.
 func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *describe.Stack) (*review, error) {
 	unticked, ticksErr := a.Runner.Ticks(c.Plan)
-	since, sinceErr := a.Ledger.ChangedSince(ctx, c.Plan)
+	since, sinceErr := a.StackInfo.ChangedSince(ctx, c.Plan)
 	state, stateErr := a.State(ctx, c.Plan.Stack)
 	if err := cmp.Or(ticksErr, sinceErr, stateErr); err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *des
 	r := newReview(c, outline, unticked, state.Records)
 	r.setSince(since)
 	var err error
-	r.onlyOutputs, err = a.Ledger.OutputsDiffer(ctx, c.Plan)
+	r.onlyOutputs, err = a.StackInfo.OutputsDiffer(ctx, c.Plan)
 	return r, err
 }
 
@@ -110,7 +110,7 @@ func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, re
 	return r
 }
 
-func (r *review) setSince(since ledger.Since) {
+func (r *review) setSince(since stackinfo.Since) {
 	r.since = since
 	r.stale = map[string]*record.Execution{}
 	for _, c := range since.Changed {

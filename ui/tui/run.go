@@ -14,10 +14,10 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
@@ -28,7 +28,7 @@ import (
 // runScreen shows a run: one of ours, one of another process, or a past one. One of ours goes on when its screen is left.
 type runScreen struct {
 	view
-	timeline *follow.Timeline
+	timeline *runevents.Timeline
 	verb     string
 	several  string               // names the stacks of a recovery that has more than one
 	plan     *describe.Stack      // nil if the run has none, or it is not read yet
@@ -65,7 +65,7 @@ type intention struct{ sign, text string }
 func (m *model) newRun(id record.StackID, verb, command string) *runScreen {
 	r := &runScreen{view: m.newView(id), verb: verb, asked: map[string]intention{}, leftOut: map[string]bool{}}
 	r.command = command
-	r.timeline = &follow.Timeline{Began: event.Began{Stack: id}}
+	r.timeline = &runevents.Timeline{Began: event.Began{Stack: id}}
 	r.arrange()
 	return r
 }
@@ -143,14 +143,14 @@ func (m *model) watch(st *stack) {
 	r := m.newRun(st.ID, st.Lock.Verb, m.app.Line("status", st.word, "--follow"))
 	r.timeline.Began.Owner = st.Lock.Owner
 	r.timeline.Since = st.Lock.Since
-	readPlan := func(ctx context.Context) (*plan.Plan, error) { return m.app.Ledger.PlanOfRun(ctx, st.Lock.Plan) }
+	readPlan := func(ctx context.Context) (*plan.Plan, error) { return m.app.StackInfo.PlanOfRun(ctx, st.Lock.Plan) }
 	background(&r.view, readPlan, func(p *plan.Plan, _ error) { // without it, the rows only say less
 		r.plan = describe.ReviewOfRun(p)
 		r.arrange()
 	})
 	r.open(r)
 	r.follow(func(sink event.Sink) (runner.Result, error) {
-		outcome, err := m.app.Ledger.Follow(r.ctx, st.Lock.Lock, sink)
+		outcome, err := m.app.StackInfo.Follow(r.ctx, st.Lock.Lock, sink)
 		return runner.Result{Outcome: outcome}, err
 	})
 }
@@ -209,7 +209,7 @@ func (r *runScreen) tick() {
 }
 
 func (r *runScreen) died() bool {
-	_, ok := errors.AsType[*follow.DiedError](r.failure)
+	_, ok := errors.AsType[*runevents.DiedError](r.failure)
 	return ok
 }
 
@@ -261,7 +261,7 @@ func (r *runScreen) askStop() {
 func (r *runScreen) anyLive() bool { return r.live || (r.series != nil && r.series.live) }
 
 func (r *runScreen) underWay() []string {
-	return lists.Map(lists.Filter(r.timeline.Tasks, (*follow.Task).Busy), (*follow.Task).Label)
+	return lists.Map(lists.Filter(r.timeline.Tasks, (*runevents.Task).Busy), (*runevents.Task).Label)
 }
 
 func (r *runScreen) keys() widget.Keys {
@@ -305,7 +305,7 @@ func (r *runScreen) enter() {
 
 func (r *runScreen) copies() []clip {
 	t, run := r.task()
-	t = cmp.Or(t, &follow.Task{})
+	t = cmp.Or(t, &runevents.Task{})
 	run = cmp.Or(run, r)
 	var clips []clip
 	if cause := r.story.Cause; cause != nil {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -21,7 +21,7 @@ var stageRoles = map[describe.Stage]theme.Role{
 const unfoldHint = "x shows them"
 
 // foldedTasks is the data of a row that stands for several tasks.
-type foldedTasks []*follow.Task
+type foldedTasks []*runevents.Task
 
 // arrange tells the run's story anew, and lists its timeline.
 func (r *runScreen) arrange() {
@@ -30,7 +30,7 @@ func (r *runScreen) arrange() {
 		run.Now = r.timeline.Latest
 	}
 	if len(r.leftOut) > 0 {
-		run.LeftOut = func(t *follow.Task) bool { return r.leftOut[keyOf(t)] }
+		run.LeftOut = func(t *runevents.Task) bool { return r.leftOut[keyOf(t)] }
 	}
 	r.story = describe.Tell(run)
 	r.silence = r.timeline.SilentSince()
@@ -53,7 +53,7 @@ func (r *runScreen) arrange() {
 }
 
 // focus is the task that the cursor stands on until the user moves it, or nil.
-func (r *runScreen) focus() *follow.Task {
+func (r *runScreen) focus() *runevents.Task {
 	for stage := describe.StageFailed; stage <= describe.StageRunning; stage++ {
 		if tasks := r.story.In(stage); len(tasks) > 0 {
 			return cmp.Or(r.story.Cause, tasks[0])
@@ -75,7 +75,7 @@ func (r *runScreen) room() int {
 	return max(min(height*3/5, height-detailLines)-rulerLines, 4)
 }
 
-func keyOf(t *follow.Task) string { return refKey(t.Stack, t.ID, t.Gen) }
+func keyOf(t *runevents.Task) string { return refKey(t.Stack, t.ID, t.Gen) }
 
 // timelineRows returns the ruler and the rows below it.
 func (r *runScreen) timelineRows(timeline []describe.TimelineRow) []widget.Row {

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -52,11 +52,11 @@ func (r *runScreen) answersCarriedOut() bool {
 	return endedWell && r.story.UpTo(describe.StageQueued) == len(r.leftForLater())
 }
 
-func (r *runScreen) leftForLater() []*follow.Task {
+func (r *runScreen) leftForLater() []*runevents.Task {
 	return lists.Filter(r.story.In(describe.StageUncertain), r.isLeftForLater)
 }
 
-func (r *runScreen) isLeftForLater(t *follow.Task) bool {
+func (r *runScreen) isLeftForLater(t *runevents.Task) bool {
 	_, answered := r.asked[keyOf(t)]
 	return t.LeftOpen() && !answered
 }
@@ -180,7 +180,7 @@ func (r *runScreen) ending() widget.Span {
 }
 
 func (r *runScreen) detail() (d widget.Detail) {
-	t := current[*follow.Task](&r.view)
+	t := current[*runevents.Task](&r.view)
 	switch warning := current[string](&r.view); {
 	case warning != "":
 		d.Title = "Warning"
@@ -201,7 +201,7 @@ func (r *runScreen) detail() (d widget.Detail) {
 			outlook += " Or S stops it, and R finds out later what happened."
 		}
 		d.Facts.Say(theme.Plain, outlook)
-		d.Facts.Fact("last error", cmp.Or(t, &follow.Task{}).Lost)
+		d.Facts.Fact("last error", cmp.Or(t, &runevents.Task{}).Lost)
 	case t != nil:
 		return r.taskDetail(t, false)
 	case len(r.timeline.Tasks) == 0 && r.control != nil:
@@ -221,11 +221,11 @@ func (r *runScreen) foldedText() widget.Text {
 	if tasks == nil {
 		return nil
 	}
-	return paragraphs(some(lists.Map(*tasks, (*follow.Task).Label)))
+	return paragraphs(some(lists.Map(*tasks, (*runevents.Task).Label)))
 }
 
 // taskDetail says how a task stands, what it has changed and what it has sent. Only a whole page has room for request IDs.
-func (r *runScreen) taskDetail(t *follow.Task, whole bool) widget.Detail {
+func (r *runScreen) taskDetail(t *runevents.Task, whole bool) widget.Detail {
 	d := widget.Detail{Title: title(t.Label(), t.Type, t.Physical), Facts: r.changedText(t)}
 	now := cmp.Or(r.story.Reason(t), "Not started yet.")
 	if t.Busy() {
@@ -240,7 +240,7 @@ func (r *runScreen) taskDetail(t *follow.Task, whole bool) widget.Detail {
 }
 
 // changedText has the old and new values of what a task has changed.
-func (r *runScreen) changedText(t *follow.Task) widget.Text {
+func (r *runScreen) changedText(t *runevents.Task) widget.Text {
 	return lists.Map(describe.Lines(r.story.Changed(t), false), diffLine)
 }
 
@@ -264,7 +264,7 @@ func (r *runScreen) logText(log []event.Envelope, names, requestIDs bool) (out w
 }
 
 // endDetail says how a run has ended and how to go on. t is the task under the cursor, or nil.
-func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
+func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 	d := widget.Detail{Title: "What next"}
 	nothing := len(r.timeline.Tasks) == 0
 	switch {
@@ -281,7 +281,7 @@ func (r *runScreen) endDetail(t *follow.Task) widget.Detail {
 			d.Facts.Say(theme.Dim, t.Reason)
 		}
 	case r.succeeded() && len(r.leftForLater()) > 0:
-		d.Lead.Say(theme.Plain, "Your answers are carried out. Still uncertain: "+some(lists.Map(r.leftForLater(), (*follow.Task).Label))+".")
+		d.Lead.Say(theme.Plain, "Your answers are carried out. Still uncertain: "+some(lists.Map(r.leftForLater(), (*runevents.Task).Label))+".")
 	case t != nil && r.story.StageOf(t) <= describe.StageQueued:
 		d.Lead.Say(stageRoles[r.story.StageOf(t)], t.Label()+": "+cmp.Or(r.story.Reason(t), describe.Result(event.Skipped).Full))
 	case r.succeeded() && r.verb == verbRecover && nothing:
@@ -380,7 +380,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 
 // runToRollBack returns the run that the advice names, or else this one if it has created something. It may be "".
 func (r *runScreen) runToRollBack() string {
-	created := func(t *follow.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
+	created := func(t *runevents.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
 	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers()        // What it has replaced is being deleted.
 	hasAdvice := len(r.outcome.Next) > 0 && r.in(describe.StageFailed) > 0 // That has a rollback unless none would get through.

@@ -8,8 +8,8 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -259,7 +259,7 @@ func (s *series) keys(shown *runScreen) widget.Keys {
 }
 
 // tasks are those of all its runs.
-func (s *series) tasks() (all []*follow.Task) {
+func (s *series) tasks() (all []*runevents.Task) {
 	for _, r := range s.runs {
 		all = append(all, r.timeline.Tasks...)
 	}

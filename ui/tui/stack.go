@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -16,7 +16,7 @@ import (
 
 // stack is what the store says about one stack.
 type stack struct {
-	ledger.Status
+	stackinfo.Status
 	word    string // names it in a command
 	planned repair.Counts
 }

@@ -10,8 +10,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -45,7 +45,7 @@ type stacksScreen struct {
 // stackExtra takes longer to read, so the first picture does not wait for it.
 type stackExtra struct {
 	counts  repair.Counts
-	history ledger.History
+	history stackinfo.History
 }
 
 func (m *model) openStacks(o Options) {
@@ -59,7 +59,7 @@ func (s *stacksScreen) lookup(id record.StackID) *stack {
 	if st := s.byID[id]; st != nil {
 		return st
 	}
-	return &stack{Status: ledger.Status{ID: id}, word: id.String()}
+	return &stack{Status: stackinfo.Status{ID: id}, word: id.String()}
 }
 
 // diedWith returns a stack, and the others whose locks the same release has left behind, by name.
@@ -100,7 +100,7 @@ func (s *stacksScreen) refresh() {
 // snapshot is one read of the store.
 type snapshot struct {
 	revision string // "" if it cannot be reused
-	stacks   []ledger.Status
+	stacks   []stackinfo.Status
 	teamCopy *record.Copy // nil for a local store
 }
 
@@ -109,9 +109,9 @@ func (s *stacksScreen) tick() {
 	known := s.snapshot
 	poll(&s.view, &s.stackPoll, func(ctx context.Context) (now snapshot, err error) {
 		now.stacks = known.stacks
-		now.revision, err = s.app.Ledger.Revision(ctx)
+		now.revision, err = s.app.StackInfo.Revision(ctx)
 		if now.revision == "" || now.revision != known.revision {
-			now.stacks, err = s.app.Ledger.Stacks(ctx)
+			now.stacks, err = s.app.StackInfo.Stacks(ctx)
 		}
 		now.teamCopy = s.app.StoreCopy()
 		return now, err
@@ -131,7 +131,7 @@ func (s *stacksScreen) tick() {
 	})
 }
 
-func (s *stacksScreen) take(list []ledger.Status) {
+func (s *stacksScreen) take(list []stackinfo.Status) {
 	named := map[string]int{}
 	for i := range list {
 		named[list[i].ID.Name]++
@@ -149,13 +149,13 @@ func (s *stacksScreen) take(list []ledger.Status) {
 	s.arrange()
 }
 
-func (s *stacksScreen) readExtras(list []ledger.Status, revision string) {
+func (s *stacksScreen) readExtras(list []stackinfo.Status, revision string) {
 	poll(&s.view, &s.extraPoll, func(ctx context.Context) (map[record.StackID]stackExtra, error) {
 		extras := map[record.StackID]stackExtra{}
 		var failure error
 		for i := range list {
 			counts, countErr := s.app.Repair.Counts(ctx, list[i].ID)
-			history, historyErr := s.app.Ledger.History(ctx, list[i].ID)
+			history, historyErr := s.app.StackInfo.History(ctx, list[i].ID)
 			extras[list[i].ID] = stackExtra{counts, history}
 			failure = cmp.Or(failure, countErr, historyErr)
 		}

@@ -85,7 +85,7 @@ func TestTheScreenAfterEachAnswerOfARecoveryAgreesWithStatusAndTheCloud(t *testi
 		u := w.open("").press("enter")
 		return u, &u.m.top().(*recoveryScreen).sheet
 	}, func(u *user, asked *topic, a *answer) {
-		status, err := u.m.app.Ledger.Status(u.Context(), asked.finding.Stack)
+		status, err := u.m.app.StackInfo.Status(u.Context(), asked.finding.Stack)
 		u.must(err)
 		if cause := event.Cause(status.Last.Problems); cause != nil || slices.Contains(status.Uncertain, asked.id) {
 			u.Errorf("status has the cause %v, and %v are uncertain", cause, status.Uncertain)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
@@ -21,24 +21,24 @@ func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *
 	c := at.Change
 	runs, _ := a.Runs(ctx, c.Plan.Stack) // The other way on does without them.
 	if suspect := record.Unwatched(runs); suspect != nil {
-		advice = a.onOwnRollback(ctx, c, ledger.Undoing(suspect.ID))
+		advice = a.onOwnRollback(ctx, c, stackinfo.Undoing(suspect.ID))
 	}
 	if len(stop.Passable) == 0 {
-		if c.Rollout != nil {
-			c.Rollout.AwaitsMending.Store(true)
+		if c.PlanSet != nil {
+			c.PlanSet.AwaitsMending.Store(true)
 		}
 		return advice
 	}
 	alarms := slices.Concat(at.PassedAlarms, stop.Passable)
-	p := prospectOf(a.ledger.InvocationOf(at.Part), c, at.Part)
+	p := prospectOf(a.stackInfo.InvocationOf(at.Part), c, at.Part)
 	p.inv.Only = at.Only
 	p.inv.Moves = a.openMoves(ctx, a.planner.Invocation(c).Moves, c)
 	flags := lists.Map(alarms, prepare.CSVField)
-	if c.Rollout != nil {
-		p = a.prospectOfRollout(c.Rollout, nil)
-		flags = c.Rollout.AlarmValues(c, alarms)
+	if c.PlanSet != nil {
+		p = a.prospectOfPlanSet(c.PlanSet, nil)
+		flags = c.PlanSet.AlarmValues(c, alarms)
 	}
-	canNamePlans := c.Rollout == nil || c.Rollout.Selection.File != ""
+	canNamePlans := c.PlanSet == nil || c.PlanSet.Selection.File != ""
 	if p.deploysOnlySaved() && canNamePlans {
 		p.inv = a.invocationOfSamePlans(c)
 	}
@@ -50,13 +50,13 @@ func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *
 
 // invocationOfSamePlans deploys a saved plan again, with the others in its file.
 func (a *Adviser) invocationOfSamePlans(c *prepare.Change) command.Invocation {
-	inv := a.ledger.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
+	inv := a.stackInfo.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
 	inv.Only = a.Asked.Only
-	if r := c.Rollout; r != nil {
+	if r := c.PlanSet; r != nil {
 		inv.SavedPlan = r.Selection.File
-		inv.TakeOver = a.planner.InvocationOfRollout(r).TakeOver
+		inv.TakeOver = a.planner.InvocationOfPlanSet(r).TakeOver
 		inv.Parameters = r.FlagValues(func(s *prepare.Step) []string {
-			return a.ledger.InvocationOfSaved(s.Change.Plan, inv.SavedPlan).Parameters
+			return a.stackInfo.InvocationOfSaved(s.Change.Plan, inv.SavedPlan).Parameters
 		})
 	}
 	return inv

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -18,7 +18,7 @@ import (
 
 // allowing is a command with the approvals that a plan needs, and with what those give up.
 func (a *Adviser) allowing(inv command.Invocation, p *plan.Plan) command.Suggestion {
-	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: words.Join(", ", ledger.LostData(p), prepare.LostGuards(p))}
+	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: words.Join(", ", stackinfo.LostData(p), prepare.LostGuards(p))}
 }
 
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.

@@ -11,7 +11,7 @@ import (
 // DeployAlone returns the command that deploys only this stack, since the rest of its app may be in CloudFormation already.
 // It returns nil if the stack's source is not known.
 func (a *Adviser) DeployAlone(ctx context.Context, id record.StackID) command.Suggestions {
-	status, err := a.ledger.Status(ctx, id)
+	status, err := a.stackInfo.Status(ctx, id)
 	if err != nil || status.Replan == nil {
 		return nil
 	}
@@ -27,7 +27,7 @@ func (a *Adviser) WarnIfExporting(ctx context.Context, name string) {
 }
 
 // TellOfExport says if a stack's export is unfinished.
-func (a *Adviser) TellOfExport(ctx context.Context, id record.StackID, say func(words.Fact)) {
+func (a *Adviser) TellOfExport(ctx context.Context, id record.StackID, say func(words.Message)) {
 	runs, _ := a.Runs(ctx, id) // An inspection and a review need no store.
 	if record.CustodyOf(runs).Holder == record.Leaving {
 		say(words.LeaveInspected.With(id, a.Line("status", a.ShortName(ctx, id))))

@@ -6,8 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -27,9 +27,9 @@ func adviserOf(o workspace.Options) *Adviser {
 		Getwd:    func() (string, error) { return "/shop", nil },
 		Discover: func(string) (string, bool) { return "", false },
 	}}
-	lg := ledger.New(ws)
-	sl := prepare.NewSelector(ws, lg)
-	return New(ws, lg, sl, prepare.NewPlanner(ws, lg, sl))
+	si := stackinfo.New(ws)
+	sl := prepare.NewSelector(ws, si)
+	return New(ws, si, sl, prepare.NewPlanner(ws, si, sl))
 }
 
 // deployOf is the change that "deploy shop.yaml" has planned.

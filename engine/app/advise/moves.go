@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -46,7 +46,7 @@ func (a *Adviser) addStackMoves(advice *command.Suggestions, p prospect, moves [
 		return slices.ContainsFunc(c.Renamings, func(r prepare.Renaming) bool { return r.IsUsed })
 	}
 	if !slices.ContainsFunc(p.changes, replacesUsedStack) {
-		line = ledger.Remarked(line, words.PlanIfRenamed)
+		line = stackinfo.Remarked(line, words.PlanIfRenamed)
 	}
 	advice.Add(line)
 }
@@ -95,7 +95,7 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 		err := p.planAgain(ctx)
 		var onTrial planner.MoveOnTrialError
 		if errors.As(err, &onTrial) { // Until the import is finished, even the plan would be refused.
-			advice.Add(ledger.Remarked(command.Verbatim(onTrial.Finish), words.TrialFinishes))
+			advice.Add(stackinfo.Remarked(command.Verbatim(onTrial.Finish), words.TrialFinishes))
 		}
 		if err != nil {
 			break
@@ -146,21 +146,21 @@ func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestio
 	}
 	p.inv.Moves = slices.Concat(p.inv.Moves, []string{plan.MoveNone})
 	if err := p.planAgain(ctx); err != nil { // That plan says what it needs.
-		advice.Add(ledger.Remarked(p.inv.As(command.Plan).Suggest(), words.IfNothingMoved))
+		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.IfNothingMoved))
 		return
 	}
 	merged := p.parts.Merged()
 	runsUnattended := merged.HasChanges() && !merged.Any(needsPerson)
 	if runsUnattended && !a.getsNowhere(p.inv, merged) && !p.isStuck() {
-		advice.Add(ledger.Remarked(a.newWay(p.inv, merged), words.IfNothingMoved))
+		advice.Add(stackinfo.Remarked(a.newWay(p.inv, merged), words.IfNothingMoved))
 	}
 }
 
 // hasBlockedFollower reports whether a stack that must run whole has something blocked, so that the deploy would be refused (S62).
 func (p prospect) hasBlockedFollower() bool {
-	rollout := p.changes[0].Rollout
-	return rollout != nil && slices.ContainsFunc(p.parts, func(e plan.Entry) bool {
-		return e.Plan.CountBlocked() > 0 && slices.Contains(rollout.Followers(), e.Path)
+	planSet := p.changes[0].PlanSet
+	return planSet != nil && slices.ContainsFunc(p.parts, func(e plan.Entry) bool {
+		return e.Plan.CountBlocked() > 0 && slices.Contains(planSet.Followers(), e.Path)
 	})
 }
 
@@ -170,7 +170,7 @@ func (a *Adviser) addHintedMoves(advice *command.Suggestions, p prospect) {
 	isOpen := p.inv.Verb == command.Deploy && !slices.Contains(p.inv.Moves, plan.MoveNone)
 	if isOpen && len(values) > 0 {
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
-		advice.Add(ledger.Remarked(p.inv.As(command.Plan).Suggest(), words.PlanIfRenamed))
+		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.PlanIfRenamed))
 	}
 }
 

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -33,9 +33,9 @@ func prospectOf(inv command.Invocation, c *prepare.Change, part *plan.Plan) pros
 	return prospect{inv: inv, changes: []*prepare.Change{c}, parts: plan.Bundle{{Plan: part}}}
 }
 
-// prospectOfRollout leaves out what the stacks' runs have done so far. reached is as in an aftermath, and nil before any run.
-func (a *Adviser) prospectOfRollout(r *prepare.Rollout, reached []*prepare.Step) prospect {
-	p := prospect{inv: a.planner.InvocationOfRollout(r), parts: r.Selected()}
+// prospectOfPlanSet leaves out what the stacks' runs have done so far. reached is as in an aftermath, and nil before any run.
+func (a *Adviser) prospectOfPlanSet(r *prepare.PlanSet, reached []*prepare.Step) prospect {
+	p := prospect{inv: a.planner.InvocationOfPlanSet(r), parts: r.Selected()}
 	p.heldUp = a.heldUpByBlock(r, p.parts, reached)
 	for i, s := range r.Planned() {
 		p.changes = append(p.changes, s.Change)
@@ -48,7 +48,7 @@ func (a *Adviser) prospectOfRollout(r *prepare.Rollout, reached []*prepare.Step)
 
 // heldUpByBlock returns the changes that a run did not reach, or would not, because it meets a blocked stack first. That stops all
 // further stacks, also those that need nothing from it.
-func (a *Adviser) heldUpByBlock(r *prepare.Rollout, parts plan.Bundle, reached []*prepare.Step) map[*prepare.Change]bool {
+func (a *Adviser) heldUpByBlock(r *prepare.PlanSet, parts plan.Bundle, reached []*prepare.Step) map[*prepare.Change]bool {
 	heldUp := map[*prepare.Change]bool{}
 	steps := r.Planned()
 	for i, blocked := range steps {
@@ -76,7 +76,7 @@ func (a *Adviser) OnPlan(ctx context.Context, c *prepare.Change, file string) co
 	if err != nil {
 		part = c.Plan // it is already a part
 	}
-	fresh := a.ledger.InvocationOf(c.Plan)
+	fresh := a.stackInfo.InvocationOf(c.Plan)
 	if c.Asked.Verb != "" {
 		fresh = c.Asked
 		fresh.Out = file
@@ -84,21 +84,21 @@ func (a *Adviser) OnPlan(ctx context.Context, c *prepare.Change, file string) co
 	run := fresh
 	isSaved := file != "" || c.Asked.Verb == "" || c.OnlySaved
 	if isSaved && part.Verb == plan.VerbDeploy {
-		run = a.ledger.InvocationOfSaved(c.Plan, cmp.Or(file, words.Short(c.Plan.Fingerprint)))
+		run = a.stackInfo.InvocationOfSaved(c.Plan, cmp.Or(file, words.Short(c.Plan.Fingerprint)))
 	}
 	return a.Advice(a.onProspect(ctx, prospectOf(fresh, c, part), run)...)
 }
 
-// OnRollout is OnPlan for all stacks of an app.
-func (a *Adviser) OnRollout(ctx context.Context, r *prepare.Rollout, file string) command.Advice {
-	return a.Advice(a.onRollout(ctx, r, file, nil)...)
+// OnPlanSet is OnPlan for all stacks of an app.
+func (a *Adviser) OnPlanSet(ctx context.Context, r *prepare.PlanSet, file string) command.Advice {
+	return a.Advice(a.onPlanSet(ctx, r, file, nil)...)
 }
 
-func (a *Adviser) onRollout(ctx context.Context, r *prepare.Rollout, file string, reached []*prepare.Step) command.Suggestions {
+func (a *Adviser) onPlanSet(ctx context.Context, r *prepare.PlanSet, file string, reached []*prepare.Step) command.Suggestions {
 	if r.AwaitsMending.Load() {
 		return nil
 	}
-	p := a.prospectOfRollout(r, reached)
+	p := a.prospectOfPlanSet(r, reached)
 	if r.Err() != nil {
 		return a.preparations(ctx, p)
 	}
@@ -112,7 +112,7 @@ func (a *Adviser) onRollout(ctx context.Context, r *prepare.Rollout, file string
 	if file != "" {
 		run = command.Invocation{Verb: command.Deploy, Once: command.Once{TakeOver: p.inv.TakeOver}, Run: p.inv.Run}
 		run.SavedPlan = file
-		run.Parameters = r.FlagValues(func(s *prepare.Step) []string { return a.ledger.InvocationOfSaved(s.Change.Plan, file).Parameters })
+		run.Parameters = r.FlagValues(func(s *prepare.Step) []string { return a.stackInfo.InvocationOfSaved(s.Change.Plan, file).Parameters })
 	}
 	return a.onProspect(ctx, p, run)
 }
@@ -127,13 +127,13 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	}
 	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused.
 		if p.inv.Verb == command.Deploy { // A recovery goes on with what the other run was asked for.
-			unlocking = append(unlocking, ledger.Remarked(p.inv.As(command.Plan).Suggest(), words.OwnAfterLock))
+			unlocking = append(unlocking, stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.OwnAfterLock))
 		}
 		return unlocking
 	}
 	if prepare.WereDeployed(p.changes) { // Its approvals would warn of a loss that has happened.
 		p.inv.Once = command.Once{}
-		return command.Suggestions{ledger.Remarked(p.inv.As(command.Plan).Suggest(), words.PlanWasDeployed)}
+		return command.Suggestions{stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.PlanWasDeployed)}
 	}
 	needsPlanFile := p.deploysOnlySaved() && p.inv.Verb == command.Deploy
 	if needsPlanFile {
@@ -197,7 +197,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	}
 	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
 	if stoppedAtBlock && len(advice) == 0 { // The same deploy would stop there again, and lifting the block changes the plan.
-		advice.Add(ledger.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterUnblocking, Blockers(merged)))
+		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterUnblocking, Blockers(merged)))
 	}
 	return advice
 }
@@ -374,7 +374,9 @@ func (p *prospect) takeBackMore() (added []string) {
 // unsayLeaving drops an item's warning that it leaves retained objects which are taken over. It is still there if no new plan
 // could be made, as for a saved one.
 func unsayLeaving(it *plan.Item, taken []string) {
-	it.Lost = lists.Filter(it.Lost, func(f words.Fact) bool { return f.Code != words.LeavesRetained || !slices.Contains(taken, f.Args[0]) })
+	it.Lost = lists.Filter(it.Lost, func(f words.Message) bool {
+		return f.Code != words.LeavesRetained || !slices.Contains(taken, f.Args[0])
+	})
 	it.LeavesData = it.LeavesData && len(it.Lost) > 0
 }
 
@@ -393,7 +395,7 @@ func (a *Adviser) onRecreating(ctx context.Context, p *plan.Plan) command.Sugges
 		return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 	}
 	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
-	if !hasTarget || !p.Any(needsNewOne) || p.Any(ledger.IsElsewhere) {
+	if !hasTarget || !p.Any(needsNewOne) || p.Any(stackinfo.IsElsewhere) {
 		return nil
 	}
 	var r prepare.Request
@@ -414,8 +416,8 @@ func (a *Adviser) onRecreating(ctx context.Context, p *plan.Plan) command.Sugges
 }
 
 // ReplanCommand returns the command that plans a rollout again. It does no I/O.
-func (a *Adviser) ReplanCommand(r *prepare.Rollout) string {
-	inv := a.planner.InvocationOfRollout(r)
+func (a *Adviser) ReplanCommand(r *prepare.PlanSet) string {
+	inv := a.planner.InvocationOfPlanSet(r)
 	if inv.Verb == command.Deploy { // The other verbs show their plans before they ask.
 		inv.Verb = command.Plan
 	}

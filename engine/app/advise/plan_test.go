@@ -74,11 +74,11 @@ func TestAnAppsDeployIsSuggestedOnlyIfItWouldSendSomething(t *testing.T) {
 		"they take turns, and the first is blocked": {data: blocked("Table"), parallel: 1},
 		"a blocked clean-up holds nobody up":        {data: cleanUp, dependent: true, want: []string{"deploy reclaim.yaml"}},
 	} {
-		r := &prepare.Rollout{Selection: &prepare.Selection{OfApp: true, Asked: command.Invocation{Targets: []string{"reclaim.yaml"}}}}
+		r := &prepare.PlanSet{Selection: &prepare.Selection{OfApp: true, Asked: command.Invocation{Targets: []string{"reclaim.yaml"}}}}
 		add := func(name string, it plan.Item) {
 			change := deployOf(it)
 			change.Plan.Stack.Name = name
-			change.Rollout = r
+			change.PlanSet = r
 			r.Steps = append(r.Steps, &prepare.Step{Member: &prepare.Member{Path: name, Name: name}, Change: change})
 		}
 		add("data", c.data)
@@ -86,6 +86,6 @@ func TestAnAppsDeployIsSuggestedOnlyIfItWouldSendSomething(t *testing.T) {
 		if c.dependent {
 			r.Steps[1].After = r.Steps[:1]
 		}
-		wantNext(t, why, adviserOf(workspace.Options{Parallel: c.parallel}).OnRollout(t.Context(), r, ""), c.want...)
+		wantNext(t, why, adviserOf(workspace.Options{Parallel: c.parallel}).OnPlanSet(t.Context(), r, ""), c.want...)
 	}
 }

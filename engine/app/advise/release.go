@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
@@ -22,7 +22,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 	})
 	var stuck []string
 	for _, run := range standing {
-		if c.Rollout.Undoes(run) {
+		if c.PlanSet.Undoes(run) {
 			continue
 		}
 		r, err := a.planner.PlanWholeRollback(ctx, run.ID, nil)
@@ -31,7 +31,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 			continue
 		}
 		if r.Selected().Merged().HasChanges() {
-			advice.Add(ledger.Remarked(a.allowing(ledger.Undoing(run.ID), r.Selected().Merged()), words.ReleaseStaysIn, run.Stack.Name))
+			advice.Add(stackinfo.Remarked(a.allowing(stackinfo.Undoing(run.ID), r.Selected().Merged()), words.ReleaseStaysIn, run.Stack.Name))
 			return
 		}
 	}
@@ -42,7 +42,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 }
 
 // isAllBack reports whether no stack of a rollback has work left, once some have finished. The rollout may be nil.
-func isAllBack(r *prepare.Rollout, finished []*Attempt) bool {
+func isAllBack(r *prepare.PlanSet, finished []*Attempt) bool {
 	return r == nil || !slices.ContainsFunc(r.Planned(), func(s *prepare.Step) bool {
 		isBack := slices.ContainsFunc(finished, func(at *Attempt) bool { return at.Part.Stack == s.PlannedStack() })
 		return !isBack && s.Change.Plan.HasChanges()
@@ -59,7 +59,7 @@ func (a *Adviser) addImportersOfRenewed(ctx context.Context, advice *command.Sug
 			last := record.CompleteBefore(runs, len(runs))
 			if last >= 0 && !c.RunsWith(importer) && release.IsBehindARollback(v, importer) {
 				planning := command.Words("plan", "--as-of", release.OriginOf(&runs[last], runs).ID)
-				lines = append(lines, ledger.Remarked(planning, words.ImportDidNotReturn, importer.Name))
+				lines = append(lines, stackinfo.Remarked(planning, words.ImportDidNotReturn, importer.Name))
 			}
 		}
 		return lines, err

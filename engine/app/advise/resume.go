@@ -24,7 +24,7 @@ func (a *Adviser) addResumption(ctx context.Context, advice *command.Suggestions
 		rest.Add(a.onDeadRun(ctx, dead)...)
 	}
 	if e.Run.Verb == record.VerbRecover && len(rest) == 0 && !waitsForOther {
-		status, _ := a.ledger.Status(ctx, e.Run.Stack) // likewise
+		status, _ := a.stackInfo.Status(ctx, e.Run.Stack) // likewise
 		rest = status.Suggestions
 	}
 	advice.Add(rest...)
@@ -33,7 +33,7 @@ func (a *Adviser) addResumption(ctx context.Context, advice *command.Suggestions
 // onDeadRun resumes a run. That command shows its plan, and advises if it cannot get further.
 func (a *Adviser) onDeadRun(ctx context.Context, dead *record.Execution) command.Suggestions {
 	advice, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (resuming command.Suggestions, _ error) { // the recovery counts even if this read fails
-		if resume := a.ledger.Resumption(v, dead, dead.Stack.String()); resume != nil {
+		if resume := a.stackInfo.Resumption(v, dead, dead.Stack.String()); resume != nil {
 			resuming.Add(*resume)
 		}
 		return resuming, nil

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -27,8 +27,8 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	left := at.left()
 	o := at.outcome()
 	retained := at.wasRolledBack() && slices.ContainsFunc(at.ending.Items, wasKept)
-	p := prospectOf(a.ledger.InvocationOf(left), c, left)
-	p.inv.TakeOver = ledger.TakeOverValues(c.TakeOversIn(left))
+	p := prospectOf(a.stackInfo.InvocationOf(left), c, left)
+	p.inv.TakeOver = stackinfo.TakeOverValues(c.TakeOversIn(left))
 	if p.looksMoved() && c.Asked.Verb != "" { // It is the command that the plan has suggested, too.
 		p.inv = c.Asked
 	}
@@ -41,9 +41,9 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	p.inv.Moves = a.openMoves(ctx, a.planner.Invocation(c).Moves, c)
 	// A pattern passes over a stack that has nothing left that it created (S25), so that stack must be named.
 	leavesPattern := a.DestroysThrowaway() && !left.Any(func(it *plan.Item) bool { return it.Disposable })
-	if c.Rollout != nil && !leavesPattern {
-		p = a.prospectOfRollout(c.Rollout, reached)
-		if len(p.changes) == len(c.Rollout.Steps) { // A stack without a plan may still need its move.
+	if c.PlanSet != nil && !leavesPattern {
+		p = a.prospectOfPlanSet(c.PlanSet, reached)
+		if len(p.changes) == len(c.PlanSet.Steps) { // A stack without a plan may still need its move.
 			p.inv.Moves = a.openMoves(ctx, p.inv.Moves, p.changes...)
 		}
 	}
@@ -69,15 +69,15 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
 		again := p.inv.Suggest()
 		if merged := p.parts.Merged(); merged.CountBlocked() > 0 {
-			again = ledger.Remarked(again, words.AfterUnblocking, Blockers(merged))
+			again = stackinfo.Remarked(again, words.AfterUnblocking, Blockers(merged))
 		}
 		rest.Add(again)
 	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.
 		rest.Add(planning...)
 	}
 	advice.Add(rest...)
-	if c.Rollout != nil && leavesPattern { // for the stacks that have not started
-		advice.Add(a.planner.InvocationOfRollout(c.Rollout).Suggest())
+	if c.PlanSet != nil && leavesPattern { // for the stacks that have not started
+		advice.Add(a.planner.InvocationOfPlanSet(c.PlanSet).Suggest())
 	}
 }
 
@@ -98,13 +98,13 @@ func (a *Adviser) openMoves(ctx context.Context, values []string, changes ...*pr
 func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggestions, at *Attempt, reached []*prepare.Step) {
 	c := at.Change
 	e := at.ending
-	if c.Plan.Verb == plan.VerbRollback && c.Rollout != nil { // Its own rollback would forget the other stacks.
-		p := a.prospectOfRollout(c.Rollout, reached)
+	if c.Plan.Verb == plan.VerbRollback && c.PlanSet != nil { // Its own rollback would forget the other stacks.
+		p := a.prospectOfPlanSet(c.PlanSet, reached)
 		advice.Add(a.onProspect(ctx, p, p.inv)...)
 		return
 	}
 	left := remaining(e.Plan, &e.Outcome)
-	inv := a.ledger.InvocationOf(left)
+	inv := a.stackInfo.InvocationOf(left)
 	inv.Only = stillNamed(e.Run.Only, left)
 	wasBlocked := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Result == event.Blocked })
 	if wasBlocked && len(inv.Only) == 0 { // The run may have met what its plan could not know, and the same command would stop there again.
@@ -119,7 +119,7 @@ func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggest
 // orphansCommand continues a clean-up of orphans. If that has left only what is still in use, nothing but a deploy moves those users on.
 func (a *Adviser) orphansCommand(ctx context.Context, c *prepare.Change, o *deploy.Outcome) command.Suggestion {
 	if onlyAwaitsUsers(o) {
-		status, err := a.ledger.Status(ctx, c.Plan.Stack)
+		status, err := a.stackInfo.Status(ctx, c.Plan.Stack)
 		if err == nil && status.Replan != nil {
 			return status.Replan.Suggest()
 		}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -34,7 +34,7 @@ func (a *Adviser) onWayBack(ctx context.Context, e deploy.Ending, at *Attempt) c
 		return nil
 	}
 	if run := a.runThatTakesAlong(ctx, exporter, at); run != "" { // Alone, this stack would part from the other importers.
-		return command.Suggestions{ledger.Undoing(run).Suggest()}
+		return command.Suggestions{stackinfo.Undoing(run).Suggest()}
 	}
 	return a.onOwnRollback(ctx, at.Change, back)
 }
@@ -55,7 +55,7 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 		return nil
 	case err != nil: // The command itself says what it lacks.
 		return command.Suggestions{back.Suggest()}
-	case len(p.Items) == 0, p.Any(ledger.IsElsewhere):
+	case len(p.Items) == 0, p.Any(stackinfo.IsElsewhere):
 		return nil
 	case a.getsNowhere(back, p):
 		return a.onRecreating(ctx, p)
@@ -66,11 +66,11 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 // followedExporter returns the first stack of the deploy whose changed exports this one has yet to follow, or nil.
 // The store knows that also when the exporter has changed in an earlier try of the release.
 func (a *Adviser) followedExporter(ctx context.Context, c *prepare.Change) (exporter *prepare.Step) {
-	if c.Rollout == nil {
+	if c.PlanSet == nil {
 		return nil
 	}
 	importer := c.Plan.Stack
-	for _, s := range slices.Backward(c.Rollout.Planned()) {
+	for _, s := range slices.Backward(c.PlanSet.Planned()) {
 		isBehind, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (bool, error) { // the importer's own rollback serves if the store cannot tell
 			behind, err := planner.ImportersBehind(v, s.PlannedStack())
 			if slices.Contains(behind, importer) || exporter == nil || err != nil {
@@ -98,7 +98,7 @@ func (a *Adviser) runThatTakesAlong(ctx context.Context, exporter *prepare.Step,
 	run, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (string, error) { // the importer's own rollback serves if the store cannot tell
 		return planner.UnfinishedRelease(v, exporter.PlannedStack(), importer.Part.Stack)
 	})
-	if !a.planner.GoesBackWhole(ctx, run, importer.Change.Rollout.Planned()) {
+	if !a.planner.GoesBackWhole(ctx, run, importer.Change.PlanSet.Planned()) {
 		return ""
 	}
 	return run
@@ -119,10 +119,10 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 	for _, run := range lists.Unique(readers) {
 		r, err := a.planner.PlanWholeRollback(ctx, run, nil)
 		if err == nil && r.GetsBack() {
-			advice.Add(a.allowing(ledger.Undoing(run), r.Selected().Merged()))
+			advice.Add(a.allowing(stackinfo.Undoing(run), r.Selected().Merged()))
 		}
 	}
-	canFinish := !p.Any(ledger.IsElsewhere)
+	canFinish := !p.Any(stackinfo.IsElsewhere)
 	if len(*advice) > before && canFinish {
 		advice.Add(rollback.Suggest())
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -32,7 +32,7 @@ type Attempt struct {
 // End keeps how a run has ended, and tells its rollout what is left.
 func (at *Attempt) End(e deploy.Ending) {
 	at.ending = e
-	at.Change.Rollout.NoteLeft(at.left())
+	at.Change.PlanSet.NoteLeft(at.left())
 }
 
 func (at *Attempt) wasRolledBack() bool { return at.ending.Plan.Verb != at.Part.Verb }
@@ -77,7 +77,7 @@ func (a *Adviser) OnRun(ctx context.Context, e deploy.Ending) command.Suggestion
 // OnEnding gives the advice of a run's last event. Among several stacks that is only the stack's own commands, since the others
 // are still to end; see OnApp.
 func (a *Adviser) OnEnding(ctx context.Context, at *Attempt) command.Suggestions {
-	if at.Change.Rollout != nil {
+	if at.Change.PlanSet != nil {
 		return append(firstCommands(at.ending), forgetCommands(at.ending)...)
 	}
 	return a.onAftermath(ctx, Aftermath{Attempts: []*Attempt{at}})
@@ -85,11 +85,11 @@ func (a *Adviser) OnEnding(ctx context.Context, at *Attempt) command.Suggestions
 
 // OnApp advises once for several stacks, after the last has ended.
 // Where no run leads on, as when a stack was left out or not reached, the plans do.
-func (a *Adviser) OnApp(ctx context.Context, r *prepare.Rollout, after Aftermath) command.Suggestions {
+func (a *Adviser) OnApp(ctx context.Context, r *prepare.PlanSet, after Aftermath) command.Suggestions {
 	advice := a.onAftermath(ctx, after)
 	aRunLeadsOn := len(advice) > 0 && slices.ContainsFunc(after.Attempts, (*Attempt).hasStoppedShort)
 	if after.HasWorkLeft && !aRunLeadsOn {
-		return append(a.onRollout(ctx, r, "", after.Reached), advice...)
+		return append(a.onPlanSet(ctx, r, "", after.Reached), advice...)
 	}
 	return advice
 }
@@ -133,7 +133,7 @@ func firstCommands(e deploy.Ending) (advice command.Suggestions) {
 	if needsRecovering(e) {
 		recovery := command.Words("recover", stack)
 		if e.Run.Verb == record.VerbRecover { // It would look like the command that has just ended.
-			recovery = ledger.Remarked(recovery, words.RecoverShowsChoices)
+			recovery = stackinfo.Remarked(recovery, words.RecoverShowsChoices)
 		}
 		advice.Add(recovery)
 	}
@@ -188,7 +188,7 @@ func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions,
 		a.addRestOfRollback(ctx, advice, stopped[0], after.Reached)
 	}
 	for i, at := range slices.Backward(back) {
-		if isLast := i == len(back)-1; isLast && isAllBack(at.Change.Rollout, back) {
+		if isLast := i == len(back)-1; isLast && isAllBack(at.Change.PlanSet, back) {
 			a.addRestOfRelease(ctx, advice, at.Change)
 		} else {
 			a.addImportersOfRenewed(ctx, advice, at.Change)
@@ -201,7 +201,7 @@ func forgetCommands(e deploy.Ending) (lines command.Suggestions) {
 	for _, it := range e.Items {
 		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < workspace.MaxListed {
 			forget := command.Words("state", "forget", e.Run.Stack.String(), it.ID, "--gen", strconv.Itoa(it.Gen))
-			lines = append(lines, ledger.Remarked(forget, words.ForgetIfUndeletable))
+			lines = append(lines, stackinfo.Remarked(forget, words.ForgetIfUndeletable))
 		}
 	}
 	return lines
@@ -211,7 +211,7 @@ func forgetCommands(e deploy.Ending) (lines command.Suggestions) {
 // One of several stacks leaves that to OnApp.
 func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Suggestions {
 	hasWorkLeft := part.CountBlocked() > 0 || part.LeavesUpdates
-	if !hasWorkLeft || c.Rollout != nil {
+	if !hasWorkLeft || c.PlanSet != nil {
 		return nil
 	}
 	idle := *c
@@ -226,8 +226,8 @@ func (a *Adviser) OnRefusal(ctx context.Context, c *prepare.Change, part *plan.P
 
 func (a *Adviser) onRefusal(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Suggestions {
 	switch {
-	case c.Rollout != nil:
-		return a.onRollout(ctx, c.Rollout, c.Rollout.Selection.File, nil)
+	case c.PlanSet != nil:
+		return a.onPlanSet(ctx, c.PlanSet, c.PlanSet.Selection.File, nil)
 	case len(part.Removes) > 0: // It removes orphans, and the refusal names the flags.
 		return nil
 	}
@@ -235,7 +235,7 @@ func (a *Adviser) onRefusal(ctx context.Context, c *prepare.Change, part *plan.P
 	fresh.Only = lists.Or(fresh.Only, a.Asked.Only)
 	run := fresh
 	if c.Asked.Verb == "" && part.Verb == plan.VerbDeploy {
-		run = a.ledger.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
+		run = a.stackInfo.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
 		run.Only = a.Asked.Only
 	}
 	return a.onProspect(ctx, prospectOf(fresh, c, part), run)

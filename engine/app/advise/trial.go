@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -21,11 +21,11 @@ func (a *Adviser) addFinishingTrials(ctx context.Context, advice *command.Sugges
 		if !part.Any(isBlockedByTrial) || slices.Contains(finished, part.Stack) {
 			continue
 		}
-		if !a.ledger.HalfImported(ctx, part.Stack) { // The plan was saved, and the import has been finished since.
+		if !a.stackInfo.HalfImported(ctx, part.Stack) { // The plan was saved, and the import has been finished since.
 			advice.Add(p.inv.As(command.Plan).Suggest())
 			return
 		}
-		advice.Add(ledger.Remarked(command.Verbatim(a.ledger.FinishImportCommand(ctx, part.Stack)), words.TrialFinishUnblocks))
+		advice.Add(stackinfo.Remarked(command.Verbatim(a.stackInfo.FinishImportCommand(ctx, part.Stack)), words.TrialFinishUnblocks))
 		finished = append(finished, a.WithTrialImporters(ctx, part.Stack)...)
 	}
 }
@@ -40,7 +40,7 @@ func (a *Adviser) addTrialParameters(advice *command.Suggestions, p prospect) {
 	}
 	if len(values) > 0 && p.inv.Verb == command.Deploy {
 		p.inv.Parameters = slices.Concat(p.inv.Parameters, values)
-		advice.Add(ledger.Remarked(p.inv.As(command.Plan).Suggest(), words.TrialKeepsParameters))
+		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.TrialKeepsParameters))
 	}
 }
 
@@ -53,7 +53,7 @@ func (a *Adviser) addEndingTrials(ctx context.Context, advice *command.Suggestio
 	}
 	var onTrial []record.StackID
 	for _, part := range lists.Filter(p.plans(), (*plan.Plan).DestroysStack) {
-		if a.ledger.HalfImported(ctx, part.Stack) {
+		if a.stackInfo.HalfImported(ctx, part.Stack) {
 			onTrial = append(onTrial, part.Stack)
 		}
 	}
@@ -66,19 +66,19 @@ func (a *Adviser) addEndingTrials(ctx context.Context, advice *command.Suggestio
 
 // OfferEndOfTrial adds the line that ends the trials of some stacks, or says why a part of it would be refused.
 func (a *Adviser) OfferEndOfTrial(ctx context.Context, advice *command.Suggestions, ids []record.StackID, line string) {
-	obstacles := a.ledger.TrialObstacles(ctx, ids...)
+	obstacles := a.stackInfo.TrialObstacles(ctx, ids...)
 	for _, obstacle := range obstacles {
 		a.Tell(obstacle)
 	}
 	if len(obstacles) == 0 {
-		advice.Add(ledger.Remarked(command.Verbatim(line), words.TrialEndsAlone))
+		advice.Add(stackinfo.Remarked(command.Verbatim(line), words.TrialEndsAlone))
 	}
 }
 
 // WithTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.
 func (a *Adviser) WithTrialImporters(ctx context.Context, ids ...record.StackID) []record.StackID {
 	return lists.Postorder(ids, func(id record.StackID) []record.StackID {
-		return lists.Map(a.ledger.TrialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
+		return lists.Map(a.stackInfo.TrialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
 	})
 }
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -30,7 +30,7 @@ func (a *Adviser) addImporters(ctx context.Context, advice *command.Suggestions,
 		// A stack to which an importer passes the value on must follow too.
 		mustFollow := func(i planner.Impact) bool { return i.NeedsFollower() || (i.Of != c.Plan.Stack && !i.IsWeak()) }
 		for _, i := range lists.Filter(c.Impacts, mustFollow) {
-			isInDeploy := c.Rollout != nil && c.Rollout.StepOf(i.Use) != nil
+			isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(i.Use) != nil
 			if !isInDeploy && !i.Breaks() {
 				missing = append(missing, a.pathInApp(c, i.By.Name))
 			}
@@ -49,7 +49,7 @@ func (a *Adviser) addImporters(ctx context.Context, advice *command.Suggestions,
 	case len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack:
 		advice.Add(a.planAlso(ctx, inv, refused[0], missing)...)
 	case len(obsolete) > 0 && inv.Verb == command.Deploy: // A destroy does not know which release has waited for it.
-		advice.Add(ledger.Remarked(inv.As(command.Plan).Suggest(), words.AfterDestroy))
+		advice.Add(stackinfo.Remarked(inv.As(command.Plan).Suggest(), words.AfterDestroy))
 	}
 	return len(refused) > 0
 }
@@ -63,7 +63,7 @@ func (a *Adviser) addReaders(ctx context.Context, advice *command.Suggestions, p
 	var readers []string
 	for _, c := range p.changes {
 		for _, i := range c.Impacts {
-			isInDeploy := c.Rollout != nil && c.Rollout.StepOf(i.Use) != nil
+			isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(i.Use) != nil
 			losesObject := i.Repairs || (i.IsWeak() && i.Changes && i.Removes)
 			if path := a.pathInApp(c, i.By.Name); losesObject && !isInDeploy && path != "" {
 				readers = append(readers, path)
@@ -113,7 +113,7 @@ func (a *Adviser) addDestroyAfterUsers(ctx context.Context, advice *command.Sugg
 	})
 	isBehind := func(u state.Use) bool { return u.MovedOut || u.IsOutdatedImportFrom(stack) }
 	for _, u := range lists.Filter(uses, isBehind) {
-		status, err := a.ledger.Status(ctx, u.By)
+		status, err := a.stackInfo.Status(ctx, u.By)
 		if err == nil && status.Replan != nil {
 			advice.Add(status.Replan.Suggest(), destroy.Suggest())
 			return
@@ -131,7 +131,7 @@ func (a *Adviser) planWithStacksBehind(ctx context.Context, inv command.Invocati
 	})
 	var behind []string
 	for _, u := range uses {
-		isInDeploy := c.Rollout != nil && c.Rollout.StepOf(u) != nil
+		isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(u) != nil
 		path := a.pathInApp(c, u.By.Name)
 		if !u.HoldsObject() || isInDeploy || path == "" {
 			continue
@@ -158,7 +158,7 @@ func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepa
 	stacks = slices.Compact(slices.Sorted(slices.Values(stacks)))
 	inv = inv.As(command.Plan)
 	wider := inv
-	if c.Rollout == nil { // The flags of a rollout name their stacks already.
+	if c.PlanSet == nil { // The flags of a rollout name their stacks already.
 		wider = qualified(inv, a.pathInApp(c, c.Plan.Stack.Name))
 	}
 	wider.Targets = slices.Concat(inv.Targets, stacks)
@@ -171,7 +171,7 @@ func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepa
 	}
 	wider.Tags = nil // A tag cannot name a stack, since its key may have a colon.
 	inv.Once = command.Once{}
-	return command.Suggestions{wider.Suggest(), ledger.Remarked(inv.Suggest(), words.TagsAfterwards)}
+	return command.Suggestions{wider.Suggest(), stackinfo.Remarked(inv.Suggest(), words.TagsAfterwards)}
 }
 
 // givenAgain repeats the --parameters of a stack that keeps none by itself, because reclaim.yaml lists some for it.

@@ -8,9 +8,9 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -21,7 +21,7 @@ import (
 // An Export is one stack's way to CloudFormation, or the cancelling of that, ready for review.
 type Export struct {
 	// Route is nil if only the last step is left, and for a cancelling.
-	*leave.Route
+	*cfnexport.Route
 	Resumes        bool `json:"resumes,omitempty"` // an earlier run has begun it
 	Cancels        bool `json:"cancels,omitempty"`
 	command.Advice      // of a review that does not run
@@ -97,9 +97,9 @@ func (ho *Handover) OrderExports(ctx context.Context, s *prepare.Selection) erro
 
 // distributeConsent goes by all stacks that were named, so that the same command works again after some have gone.
 func (ho *Handover) distributeConsent(ctx context.Context, s *prepare.Selection) error {
-	gaps, gapErr := ho.selector.ByResource(ctx, s, leave.GapFlag, s.Asked.Gaps)
-	recreates, recreateErr := ho.selector.ByResource(ctx, s, leave.RecreateFlag, s.Asked.Recreates)
-	overwrites, overwriteErr := ho.selector.ByResource(ctx, s, leave.OverwriteFlag, s.Asked.Overwrites)
+	gaps, gapErr := ho.selector.ByResource(ctx, s, cfnexport.GapFlag, s.Asked.Gaps)
+	recreates, recreateErr := ho.selector.ByResource(ctx, s, cfnexport.RecreateFlag, s.Asked.Recreates)
+	overwrites, overwriteErr := ho.selector.ByResource(ctx, s, cfnexport.OverwriteFlag, s.Asked.Overwrites)
 	for _, m := range s.Members {
 		m.Request.Overwrites = overwrites[m]
 		m.Request.Gaps = gaps[m]

@@ -5,10 +5,10 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/deploy"
-	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -28,7 +28,7 @@ func (ho *Handover) adviseOnLeaving(ctx context.Context, e deploy.Ending, export
 	if len(exports) > 1 {
 		advice.Add(adviseOnExports(exports[0].selection, exports)...)
 	} else {
-		advice.Add(command.Words(slices.Concat(run.ResumeArgs(stack), command.Optional(leave.GapFlag, e.NeededGap))...))
+		advice.Add(command.Words(slices.Concat(run.ResumeArgs(stack), command.Optional(cfnexport.GapFlag, e.NeededGap))...))
 	}
 	advice.Add(command.Words(run.Basis.Leave.Args(stack, run.Verb != record.VerbCancel)...))
 	return advice
@@ -60,12 +60,12 @@ func adviseOnExports(s *prepare.Selection, exports []*Export) (advice command.Su
 			flags = append(flags, command.Each(flag, values)...)
 		}
 		add("--parameters", lists.Map(e.request.Leave.Secrets, command.Secret)...)
-		add(leave.GapFlag, e.Member.Request.Gaps...)
+		add(cfnexport.GapFlag, e.Member.Request.Gaps...)
 		if e.neededGap != "" {
-			add(leave.GapFlag, e.neededGap)
+			add(cfnexport.GapFlag, e.neededGap)
 		}
-		add(leave.RecreateFlag, e.Member.Request.Recreates...)
-		add(leave.OverwriteFlag, e.Member.Request.Overwrites...)
+		add(cfnexport.RecreateFlag, e.Member.Request.Recreates...)
+		add(cfnexport.OverwriteFlag, e.Member.Request.Overwrites...)
 		advice.Add(e.remedy...)
 		for _, o := range e.Obstacles {
 			switch {
@@ -109,7 +109,7 @@ func (ho *Handover) ProveExports(s *prepare.Selection, exports []*Export) comman
 
 // printableContext hides the values that are secrets of the exported stacks, or that look like secrets (S32).
 func printableContext(typed []string, exports []*Export) []string {
-	return ledger.PrintableContext(typed, func(text string) bool {
+	return stackinfo.PrintableContext(typed, func(text string) bool {
 		return slices.ContainsFunc(exports, func(e *Export) bool {
 			return e.opened != nil && e.opened.Graph != nil && e.opened.Graph.Conceals(text)
 		})

@@ -12,10 +12,10 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/diff"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/params"
-	"reclaim/engine/leave"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -40,9 +40,9 @@ type exportSurvey struct {
 	overwrites []string   // the logical IDs that --allow-overwrite names
 	// hasStack is set if CloudFormation has resources of an export that has begun. Policies may then be missing, so no plan is made.
 	hasStack    bool
-	lacking     map[string]words.Fact // the secret parameters without their deployed values, and why
-	needsDeploy bool                  // only a deploy gets past some obstacle
-	undeployed  int                   // how many obstacles need only a deploy of this stack, with no edit
+	lacking     map[string]words.Message // the secret parameters without their deployed values, and why
+	needsDeploy bool                     // only a deploy gets past some obstacle
+	undeployed  int                      // how many obstacles need only a deploy of this stack, with no edit
 }
 
 func (v *exportSurvey) make(ctx context.Context) (err error) {
@@ -63,19 +63,19 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	if err := v.bind(ctx); err != nil {
 		return err
 	}
-	types := leave.ReadTypes(ctx, v.request.Service, w.Graph)
+	types := cfnexport.ReadTypes(ctx, v.request.Service, w.Graph)
 	consent, err := v.consent(types)
 	if err != nil {
 		return err
 	}
-	v.Route = leave.Survey(w.Graph, v.records.Records(), types, consent)
+	v.Route = cfnexport.Survey(w.Graph, v.records.Records(), types, consent)
 	v.request.Route = v.Route
 	v.CheckParameters(v.request.Parameters)
 	v.needsDeploy = slices.ContainsFunc(v.Obstacles, hasNoFlag) // So far, all are in the source.
 
 	switch {
-	case record.CustodyOf(v.runs).IsOnTrial() && v.ledger.LettingGo(ctx, w.ID):
-		v.Block("", words.ImportLettingGo.With(v.ledger.FinishImportCommand(ctx, w.ID)))
+	case record.CustodyOf(v.runs).IsOnTrial() && v.stackInfo.LettingGo(ctx, w.ID):
+		v.Block("", words.ImportLettingGo.With(v.stackInfo.FinishImportCommand(ctx, w.ID)))
 	case record.CustodyOf(v.runs).IsOnTrial():
 		v.Block("", v.wayOutOfTrial(ctx, w.ID))
 	case nameIsTaken:
@@ -91,7 +91,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	if v.emptyPlan != nil && !v.Resumes { // An export that has begun has had this consent, or had no need of it.
 		v.CheckOutside(v.emptyPlan, w.Ignores.For, v.overwrites)
 	}
-	if slices.ContainsFunc(v.Obstacles, func(o leave.Obstacle) bool { return o.Code == words.LeaveGone }) {
+	if slices.ContainsFunc(v.Obstacles, func(o cfnexport.Obstacle) bool { return o.Code == words.LeaveGone }) {
 		v.needsDeploy = true // A resumed export makes no plan that would have found it.
 	}
 	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
@@ -116,10 +116,10 @@ func (v *exportSurvey) findStack(ctx context.Context) (s *cfn.Stack, isOurs bool
 	return s, isOurs, err
 }
 
-func hasNoFlag(o leave.Obstacle) bool { return o.Flag == nil }
+func hasNoFlag(o cfnexport.Obstacle) bool { return o.Flag == nil }
 
 // blockUntilDeployed adds an obstacle that the next complete deploy of this stack removes.
-func (v *exportSurvey) blockUntilDeployed(id string, why words.Fact) {
+func (v *exportSurvey) blockUntilDeployed(id string, why words.Message) {
 	v.Block(id, why)
 	v.needsDeploy = true
 	v.undeployed++
@@ -173,7 +173,7 @@ func (v *exportSurvey) takeSecrets() error {
 		}
 	}
 	v.request.Leave.Secrets = s.Withheld.Keys()
-	v.lacking = map[string]words.Fact{}
+	v.lacking = map[string]words.Message{}
 	for _, p := range s.Template.Parameters() {
 		if _, known := s.Params.Values[p.Name]; known || !s.Withholds(p.Name) {
 			continue
@@ -194,7 +194,7 @@ func (v *exportSurvey) takeSecrets() error {
 }
 
 // consent adds what the flags name to what the export's earlier runs were given.
-func (v *exportSurvey) consent(types leave.Types) (leave.Consent, error) {
+func (v *exportSurvey) consent(types cfnexport.Types) (cfnexport.Consent, error) {
 	g := v.opened.Graph
 	table := plan.TemplateNames(g)
 	add := func(ids []string, flag string, typed []string, way cfn.Way, noun string) ([]string, error) {
@@ -214,10 +214,10 @@ func (v *exportSurvey) consent(types leave.Types) (leave.Consent, error) {
 	kept := &v.request.Leave
 	typed := v.Member.Request.Allow
 	var gapErr, recreateErr, overwriteErr error
-	kept.Gaps, gapErr = add(kept.Gaps, leave.GapFlag, typed.Gaps, cfn.Swapped, "inline policy")
-	kept.Recreates, recreateErr = add(kept.Recreates, leave.RecreateFlag, typed.Recreates, cfn.Recreated, "custom resource")
-	v.overwrites, overwriteErr = add(nil, leave.OverwriteFlag, typed.Overwrites, cfn.Imported, "importable resource")
-	return leave.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr, overwriteErr)
+	kept.Gaps, gapErr = add(kept.Gaps, cfnexport.GapFlag, typed.Gaps, cfn.Swapped, "inline policy")
+	kept.Recreates, recreateErr = add(kept.Recreates, cfnexport.RecreateFlag, typed.Recreates, cfn.Recreated, "custom resource")
+	v.overwrites, overwriteErr = add(nil, cfnexport.OverwriteFlag, typed.Overwrites, cfn.Imported, "importable resource")
+	return cfnexport.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr, overwriteErr)
 }
 
 // checkDeployed needs finished records and an empty plan. CloudFormation compares no values, so that plan is the only proof.
@@ -232,7 +232,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	}
 	named := map[string]bool{}
 	for _, r := range v.records.Records() {
-		isFinished := r.Status == record.Created && r.Current() && r.Follow == nil
+		isFinished := r.Status == record.Created && r.Current() && r.PendingRollout == nil
 		if !isFinished && !named[r.ID] {
 			named[r.ID] = true
 			v.blockUntilDeployed(r.ID, words.LeaveUnfinished.With())
@@ -279,7 +279,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 
 // halfRolledBack returns the run whose rollback is unfinished, or "".
 func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
-	status, _ := v.ledger.Status(ctx, v.opened.ID) // The plan has read the store.
+	status, _ := v.stackInfo.Status(ctx, v.opened.ID) // The plan has read the store.
 	if status.Unfinished == nil {
 		return ""
 	}
@@ -357,7 +357,7 @@ func (v *exportSurvey) checkExportsDeployed() {
 
 // checkSSMParameters refuses a parameter of an SSM type that names nothing. A deploy reads only those that it uses, but CloudFormation
 // reads all. For example, every CDK template has one for the bootstrap's version.
-func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, t *prepare.Target, route *leave.Route) error {
+func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, t *prepare.Target, route *cfnexport.Route) error {
 	questions := map[string]resource.Lookup{}
 	for _, p := range t.Template.Parameters() {
 		if p.FromSSM() && !p.NoEcho { // An obstacle must not show a secret.

@@ -87,8 +87,8 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 		}
 		id := producerOf(used, v.opened.ID)
 		obstacle := words.LeaveImportGone.With(used.Lookup)
-		if v.ledger.HalfImported(ctx, id) {
-			obstacle = words.LeaveTrialValue.With(used.Lookup, id.Name, v.ledger.FinishImportCommand(ctx, id))
+		if v.stackInfo.HalfImported(ctx, id) {
+			obstacle = words.LeaveTrialValue.With(used.Lookup, id.Name, v.stackInfo.FinishImportCommand(ctx, id))
 		}
 		v.Block("", obstacle)
 		v.needsDeploy = true

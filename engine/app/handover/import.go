@@ -9,15 +9,15 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/inspect"
-	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -43,10 +43,10 @@ type Import struct {
 	// Gone says that CloudFormation no longer has the stack, although the import is unfinished. Its resources may have gone with it.
 	Gone bool `json:"gone,omitempty"`
 	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. Stays is the same for JSON.
-	Stranded words.Facts      `json:"-"`
+	Stranded words.Messages   `json:"-"`
 	Stays    []inspect.Remark `json:"stays,omitempty"`
 	// WayBack has what would keep the stack from being exported later. Only a dry run with a Plan sets it, and then it is not nil.
-	WayBack []leave.Obstacle `json:"wayBack,omitzero"`
+	WayBack []cfnexport.Obstacle `json:"wayBack,omitzero"`
 	// Guards are those of CloudFormation's stack. GuardLines has them for reclaim.yaml, and GuardNotes says how they differ there.
 	Guards     record.Guards `json:"guards,omitempty"`
 	GuardLines []string      `json:"guardLines,omitempty"`
@@ -107,7 +107,7 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 	if recorded { // The stack may be changing, or gone.
 		im.stacks, err = cfn.ReadRemaining(ctx, im.service, typed)
 		if err == nil && len(im.stacks) == 0 {
-			im.Gone = ho.ledger.HalfImported(ctx, im.Stack)
+			im.Gone = ho.stackInfo.HalfImported(ctx, im.Stack)
 			im.Finished = !im.Gone
 		}
 		return err
@@ -120,7 +120,7 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 // routeAsOnTrial lets a stack's name alone lead where the profile of its app has led the import that is to be finished.
 func (ho *Handover) routeAsOnTrial(ctx context.Context, name string) {
 	ids := ho.StacksNamed(ctx, name)
-	if len(ids) != 1 || ho.Profile != "" || !ho.ledger.HalfImported(ctx, ids[0]) {
+	if len(ids) != 1 || ho.Profile != "" || !ho.stackInfo.HalfImported(ctx, ids[0]) {
 		return
 	}
 	listed, _ := ho.Listed(name) // Opening the stack reports its problems.
@@ -159,7 +159,7 @@ func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 	if err := ho.bindImport(ctx, im); err != nil {
 		return err
 	}
-	im.survey.Attributes, err = ledger.AttributesByID(im.survey.Graph, attributes)
+	im.survey.Attributes, err = stackinfo.AttributesByID(im.survey.Graph, attributes)
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 // surveyWayBack asks what an export would ask, of the records that the import would write.
 func (ho *Handover) surveyWayBack(ctx context.Context, im *Import) {
 	g := im.survey.Graph
-	route := leave.Survey(g, im.survey.Records, leave.ReadTypes(ctx, im.service, g), leave.Consent{})
+	route := cfnexport.Survey(g, im.survey.Records, cfnexport.ReadTypes(ctx, im.service, g), cfnexport.Consent{})
 	route.CheckParameters(im.target.Params.Values)
 	if err := ho.checkSSMParameters(ctx, im.opened, im.target, route); err != nil {
 		route.Block("", words.LeaveUnchecked.With(err)) // It would stop an export, but must not stop the import.

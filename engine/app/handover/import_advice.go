@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/params"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -23,7 +23,7 @@ func (ho *Handover) AdviseOnImport(ctx context.Context, set *ImportSet, results 
 	r := set.request
 	isRecorded := func(im *Import) bool { return im.survey == nil || results[im] != nil }
 	allRecorded := len(lists.Filter(set.Stacks, isRecorded)) == len(set.Stacks)
-	onTrial := lists.Filter(set.Stacks, func(im *Import) bool { return ho.ledger.HalfImported(ctx, im.Stack) })
+	onTrial := lists.Filter(set.Stacks, func(im *Import) bool { return ho.stackInfo.HalfImported(ctx, im.Stack) })
 	switch {
 	case len(set.readable()) < len(set.Stacks):
 		ho.addAllowingDrift(&advice, set)
@@ -58,7 +58,7 @@ func (ho *Handover) addAllowingDrift(advice *command.Suggestions, set *ImportSet
 		allowing.request.AllowDrift = slices.Concat(allowing.request.AllowDrift, drifted)
 	}
 	keepStack := set.request.KeepStack || set.request.DryRun
-	advice.Add(ledger.Remarked(ho.importAgain(&allowing, keepStack), words.ImportAcceptsDrift))
+	advice.Add(stackinfo.Remarked(ho.importAgain(&allowing, keepStack), words.ImportAcceptsDrift))
 }
 
 // importArgs name a set's stacks as the user did.
@@ -77,7 +77,7 @@ func (set *ImportSet) contextArgs() []string {
 	conceals := func(text string) bool {
 		return slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Plan != nil && im.survey.Graph.Conceals(text) })
 	}
-	return command.Each("--context", ledger.PrintableContext(set.request.Context, conceals))
+	return command.Each("--context", stackinfo.PrintableContext(set.request.Context, conceals))
 }
 
 // recordingArgs repeat the flags that recording needs, with a prefix before each value.
@@ -113,17 +113,17 @@ func (ho *Handover) addFinishing(advice *command.Suggestions, set *ImportSet) {
 		others := slices.DeleteFunc(slices.Clone(im.importers), func(name string) bool { return name == im.Stack.Name })
 		if len(others) > 0 {
 			first := command.Words(ho.InRegion(im.Stack.Scope, slices.Concat([]string{"import", "--from-cloudformation"}, others))...)
-			advice.Add(ledger.Remarked(first, words.ImportOfImporters))
+			advice.Add(stackinfo.Remarked(first, words.ImportOfImporters))
 		}
 		if len(im.stacks) > 0 && im.stacks[0].Protected {
-			advice.Add(ledger.Remarked(command.Verbatim(ho.unprotectCommand(im)), words.OnlyToFinish).Losing(im.unprotectingLoses()))
+			advice.Add(stackinfo.Remarked(command.Verbatim(ho.unprotectCommand(im)), words.OnlyToFinish).Losing(im.unprotectingLoses()))
 		}
 		args = append(args, command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
 		loses = words.Join(", ", loses, im.consentLoses)
 	}
 	line := command.Words(args...)
 	if set.StaysOnTrial() { // Nobody has asked to finish yet.
-		line = ledger.Remarked(line, words.TrialFinishes)
+		line = stackinfo.Remarked(line, words.TrialFinishes)
 	}
 	advice.Add(line.Losing(loses))
 }
@@ -156,12 +156,12 @@ func (ho *Handover) endOfTrial(ctx context.Context, set *ImportSet, onTrial []re
 }
 
 // wayOutOfTrial is for a user who wants to export a stack that is on trial.
-func (ho *Handover) wayOutOfTrial(ctx context.Context, id record.StackID) words.Fact {
-	obstacles := ho.ledger.TrialObstacles(ctx, id)
+func (ho *Handover) wayOutOfTrial(ctx context.Context, id record.StackID) words.Message {
+	obstacles := ho.stackInfo.TrialObstacles(ctx, id)
 	if len(obstacles) > 0 {
-		return words.TrialUnfinishedHeld.With(ho.ledger.FinishImportCommand(ctx, id), obstacles)
+		return words.TrialUnfinishedHeld.With(ho.stackInfo.FinishImportCommand(ctx, id), obstacles)
 	}
-	return words.LeaveOnTrial.With(ho.ledger.FinishImportCommand(ctx, id), ho.adviser.DestroyEach(ctx, ho.adviser.WithTrialImporters(ctx, id)))
+	return words.LeaveOnTrial.With(ho.stackInfo.FinishImportCommand(ctx, id), ho.adviser.DestroyEach(ctx, ho.adviser.WithTrialImporters(ctx, id)))
 }
 
 // plansAfterImport plan the app if one was named, and otherwise each stack by the source that its import has found.
@@ -170,7 +170,7 @@ func (ho *Handover) plansAfterImport(ctx context.Context, set *ImportSet) (lines
 		return command.Suggestions{ho.planOfImportedApp(ctx, set)}
 	}
 	for _, im := range set.Stacks {
-		status, _ := ho.ledger.Status(ctx, im.Stack) // The import counts even if this read fails.
+		status, _ := ho.stackInfo.Status(ctx, im.Stack) // The import counts even if this read fails.
 		planning := cmp.Or(status.PresentPlan, status.Replan)
 		if planning == nil {
 			continue
@@ -203,5 +203,5 @@ func (ho *Handover) planOfImportedApp(ctx context.Context, set *ImportSet) comma
 // secretsOfImport has a placeholder for each parameter of which the import, or a deploy on trial, has stored only a hash.
 func (ho *Handover) secretsOfImport(ctx context.Context, im *Import) []string {
 	runs, _ := ho.Runs(ctx, im.Stack) // The import counts even if this read fails.
-	return ho.ledger.SecretsToGive(runs)
+	return ho.stackInfo.SecretsToGive(runs)
 }

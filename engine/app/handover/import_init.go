@@ -58,7 +58,7 @@ func initUsers(stacks []*cfn.Stack) (*plan.Plan, error) {
 			it := plan.Item{ID: s.Path + id, Type: s.Resources[id].Type, Construct: declared.Construct, Action: action.Noop}
 			if declared.UsesInit {
 				it.Act(action.Update, plan.GrantUnguarded)
-				it.Unguarded = words.Facts{words.NoInit.With()}
+				it.Unguarded = words.Messages{words.NoInit.With()}
 			}
 			p.Items = append(p.Items, it)
 		}

@@ -19,7 +19,7 @@ import (
 // An import's last step deletes CloudFormation's stack. What stops only that is part of the review, and lets a trial go on.
 
 // strand adds a reason why CloudFormation's stack must stay.
-func (im *Import) strand(why words.Fact) {
+func (im *Import) strand(why words.Message) {
 	im.Stranded = append(im.Stranded, why.AsRefusal())
 	im.Stays = append(im.Stays, inspect.Remark{Code: why.Code, Text: why.String()})
 }
@@ -54,12 +54,12 @@ func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Impor
 
 // checkReaders strands a stack whose outputs are read by one that stays on trial. The update that sets Retain there would fail without them.
 func (ho *Handover) checkReaders(ctx context.Context, set *ImportSet, im *Import) {
-	for _, name := range ho.ledger.TrialImporters(ctx, im.Stack) {
+	for _, name := range ho.stackInfo.TrialImporters(ctx, im.Stack) {
 		reader := record.StackID{Name: name, Scope: im.Stack.Scope}
 		goesFirst := slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other.Stack == reader })
 		if !goesFirst && readsOutputOf(ho.answersInCloudFormation(ctx, reader), reader, im.Stack) {
 			im.strand(words.ImportOutputRead.With(name))
-			im.importers = lists.Unique(slices.Concat(im.importers, ho.ledger.TrialImporters(ctx, reader), []string{name}))
+			im.importers = lists.Unique(slices.Concat(im.importers, ho.stackInfo.TrialImporters(ctx, reader), []string{name}))
 		}
 	}
 }

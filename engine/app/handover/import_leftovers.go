@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/forecast"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
-	"reclaim/engine/review"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -54,11 +54,11 @@ func lastIDIn(stack string, note *record.Tombstone) string {
 }
 
 // leftByTrial returns a stack's trial orphans for its forecast.
-func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []review.Leftover) {
+func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []forecast.Leftover) {
 	orphans, _ := ho.trialOrphans(ctx, id) // A review needs no store.
 	for _, o := range orphans {
 		if schema, known := ho.Types.Lookup(o.Type); known {
-			left = append(left, review.Leftover{ID: o.ID, Type: o.Type, Physical: schema.Physical(o.Tombstone.Key)})
+			left = append(left, forecast.Leftover{ID: o.ID, Type: o.Type, Physical: schema.Physical(o.Tombstone.Key)})
 		}
 	}
 	return left

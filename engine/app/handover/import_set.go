@@ -127,7 +127,7 @@ func (ho *Handover) openImports(ctx context.Context, set *ImportSet) error {
 		}
 		im := &Import{Path: m.Path, member: m, FlagPrefix: set.Selection.FlagPrefix(m)}
 		im.Err = ho.openImport(ctx, im, cmp.Or(m.Request.Target, m.Name), set.request.Folder)
-		why, _ := errors.AsType[words.Fact](im.Err)
+		why, _ := errors.AsType[words.Message](im.Err)
 		isAbsent := why.Code == words.ImportNoStack
 		if isAbsent && set.namesApp {
 			absent = append(absent, im)

@@ -7,14 +7,14 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/forecast"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/review"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
@@ -43,7 +43,7 @@ type ReviewStep struct {
 	Plan *plan.Plan
 	Err  error
 
-	stack  *review.Stack
+	stack  *forecast.Stack
 	target *prepare.Target // nil for a change set
 }
 
@@ -71,7 +71,7 @@ func (ho *Handover) Review(ctx context.Context, r ReviewRequest) (*Review, error
 }
 
 func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare.Member, r ReviewRequest) (err error) {
-	request := review.Request{Stack: r.Stack, ChangeSet: r.ChangeSet, RevertDrift: r.RevertDrift}
+	request := forecast.Request{Stack: r.Stack, ChangeSet: r.ChangeSet, RevertDrift: r.RevertDrift}
 	t := &prepare.Target{Name: r.Stack}
 	if r.ChangeSet == "" {
 		t, err = ho.reviewedTarget(ctx, m)
@@ -104,7 +104,7 @@ func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare
 			return err
 		}
 	}
-	step.stack, err = review.Open(ctx, ho.InspectorOf(cloud), request)
+	step.stack, err = forecast.Open(ctx, ho.InspectorOf(cloud), request)
 	if err != nil {
 		return err
 	}
@@ -145,12 +145,12 @@ func (ho *Handover) planInsteadOfReview(ctx context.Context, r ReviewRequest, st
 		isParameter := func(text string) bool {
 			return slices.Contains(slices.Collect(maps.Values(step.target.Params.Values)), text)
 		}
-		ref := plan.AppRef{Stack: s.Path, HasNeeds: len(s.Needs) > 0, Context: ledger.PrintableContext(r.Context, isParameter)}
-		ledger.NameStackOfApp(&alone, &ref, dir)
+		ref := plan.AppRef{Stack: s.Path, HasNeeds: len(s.Needs) > 0, Context: stackinfo.PrintableContext(r.Context, isParameter)}
+		stackinfo.NameStackOfApp(&alone, &ref, dir)
 		return ho.Command(alone.As(command.Plan))
 	}
 	listed, _ := ho.Listed(step.target.Name)
-	status, err := ho.ledger.Status(ctx, record.StackID{Name: step.target.Name, Scope: step.stack.Scope()})
+	status, err := ho.stackInfo.Status(ctx, record.StackID{Name: step.target.Name, Scope: step.stack.Scope()})
 	if listed.Template != "" && err == nil && status.Replan != nil {
 		return ho.Command(*cmp.Or(status.PresentPlan, status.Replan))
 	}
@@ -195,7 +195,7 @@ func (v *Review) forecast(ctx context.Context) {
 		v.forecastStep(ctx, i)
 	}
 	for i := range v.Steps {
-		if step := &v.Steps[i]; step.Err == nil && len(v.Steps) > 1 && review.LacksValue(step.Plan) {
+		if step := &v.Steps[i]; step.Err == nil && len(v.Steps) > 1 && forecast.LacksValue(step.Plan) {
 			v.forecastStep(ctx, i)
 		}
 	}
@@ -207,7 +207,7 @@ func (v *Review) forecastStep(ctx context.Context, at int) {
 		return
 	}
 	var others plan.Earlier
-	var before []*review.Stack
+	var before []*forecast.Stack
 	for i, other := range v.Steps {
 		if other.Plan == nil || i == at {
 			continue

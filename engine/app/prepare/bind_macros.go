@@ -52,14 +52,14 @@ func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) f
 }
 
 // macroConsentError means that a template has macros, and the user has not allowed CloudFormation to expand them.
-type macroConsentError struct{ words.Fact }
+type macroConsentError struct{ words.Message }
 
-func (e macroConsentError) Unwrap() error { return e.Fact }
+func (e macroConsentError) Unwrap() error { return e.Message }
 
 // TransformQuestion returns what to ask the user if a plan failed for lack of consent to expand macros.
 func TransformQuestion(err error) (question string, ok bool) {
 	lacking, ok := errors.AsType[macroConsentError](err)
-	return words.Fact{Code: words.MacroQuestion, Args: lacking.Args}.String(), ok
+	return words.Message{Code: words.MacroQuestion, Args: lacking.Args}.String(), ok
 }
 
 // AllowTransform saves the user's consent in reclaim.yaml.

@@ -19,7 +19,7 @@ func (sl *Selector) warnOfNamesake(ctx context.Context, stack record.StackID) {
 		if id == stack {
 			continue
 		}
-		history, _ := sl.ledger.History(ctx, stack) // the plan reports an unreadable store
+		history, _ := sl.stackInfo.History(ctx, stack) // the plan reports an unreadable store
 		if state, _ := sl.Records(ctx, id); len(history.Runs) == 0 && len(state.Records)+len(state.Unreadable) > 0 {
 			sl.Tell(words.NewNamesake.With(stack, id, howToReach(id.Scope, stack.Scope)))
 			return
@@ -27,7 +27,7 @@ func (sl *Selector) warnOfNamesake(ctx context.Context, stack record.StackID) {
 	}
 }
 
-func howToReach(wanted, current resource.Scope) words.Fact {
+func howToReach(wanted, current resource.Scope) words.Message {
 	switch {
 	case wanted.Endpoint == current.Endpoint:
 		return words.ReachByRegion.With()

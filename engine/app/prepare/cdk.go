@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/asset"
@@ -54,7 +54,7 @@ func (sl *Selector) cdkStacks(ctx context.Context, dir string, patterns []string
 }
 
 // removedStacks names the stacks that were deployed from an assembly and have left it.
-func (sl *Selector) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Fact) {
+func (sl *Selector) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Message) {
 	ids, _ := sl.StackIDs(ctx) // the plan reports an unreadable store
 	for _, id := range ids {
 		if sl.IsDroppedFrom(ctx, all, id) {
@@ -72,7 +72,7 @@ func (sl *Selector) IsDroppedFrom(ctx context.Context, all *assembly.Assembly, i
 	if last, _ := sl.LastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
 		return false
 	}
-	needed, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) { return ledger.StillNeeded(ctx, v, id, all), nil })
+	needed, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) { return stackinfo.StillNeeded(ctx, v, id, all), nil })
 	state, _ := sl.Records(ctx, id)
 	return len(state.Records) > 0 && !needed
 }
@@ -193,12 +193,12 @@ func (t *Target) appRef(g *template.Graph) *plan.AppRef {
 	}
 	all := t.CDK.Assembly
 	return &plan.AppRef{Dir: cmp.Or(all.AppDir, all.Dir), Stack: t.CDK.Path, HasNeeds: len(t.CDK.Needs) > 0,
-		Context: ledger.PrintableContext(all.Context, g.Conceals), Tags: t.appTags}
+		Context: stackinfo.PrintableContext(all.Context, g.Conceals), Tags: t.appTags}
 }
 
 // rerunApp runs the app that wrote a change's template again, if there is one, and points t at its new output.
 func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, early *earlyReading) error {
-	ref := ledger.AppOf(c.Plan)
+	ref := stackinfo.AppOf(c.Plan)
 	if ref == nil || !assembly.IsApp(ref.Dir) {
 		return nil
 	}
@@ -256,7 +256,7 @@ func (sl *Selector) checkCDKStack(ctx context.Context, w *workspace.Stack, t *Ta
 	return t.CDK.CheckScope(w.ID.Scope)
 }
 
-func (t *Target) cdkAnnotations() []words.Fact {
+func (t *Target) cdkAnnotations() []words.Message {
 	if t.CDK == nil {
 		return nil
 	}
@@ -286,12 +286,12 @@ func (t *Target) hasBootstrapAssets() bool {
 
 // warnOfCleanUp warns of cdk gc until a stack has been deployed with assets. That command takes an asset for unused if no template
 // of a CloudFormation stack names it: https://docs.aws.amazon.com/cdk/v2/guide/ref-cli-cmd-gc.html
-func (sl *Selector) warnOfCleanUp(ctx context.Context, id record.StackID, planned record.CDK) words.Facts {
+func (sl *Selector) warnOfCleanUp(ctx context.Context, id record.StackID, planned record.CDK) words.Messages {
 	if !planned.HasAssets {
 		return nil
 	}
 	if last, _ := sl.LastDeploy(ctx, id); last.Basis.CDK.HasAssets { // the plan reports an unreadable store
 		return nil
 	}
-	return words.Facts{words.AssetsCollectable.With()}
+	return words.Messages{words.AssetsCollectable.With()}
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
@@ -148,7 +148,7 @@ func (sl *Selector) lastStacksOf(ctx context.Context, cdk *assembly.App, caller 
 
 // deployedFrom returns the stacks that were last deployed from an app's output and with its context.
 func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found []deployedStack) {
-	given := ledger.PrintableContext(cdk.Context, func(string) bool { return false })
+	given := stackinfo.PrintableContext(cdk.Context, func(string) bool { return false })
 	for _, s := range sl.deployedFromFolder(ctx, cdk.Settings.OutputDir()) {
 		p, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) })
 		if p != nil && p.Template.App != nil && slices.Equal(p.Template.App.Context, given) {

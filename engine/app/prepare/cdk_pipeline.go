@@ -16,7 +16,7 @@ import (
 
 // checkPipeline refuses to create a stack that a pipeline deploys. It only warns if the stack has records, or if the user wants it all
 // the same. s is nil for a plain template.
-func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, s *assembly.Stack) (warnings words.Facts, err error) {
+func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, s *assembly.Stack) (warnings words.Messages, err error) {
 	isCopy := s != nil && s.Name != id.Name // --stack has given it a name that the pipeline does not use.
 	if s == nil || isCopy || s.Pipeline() == nil {
 		return nil, nil
@@ -33,11 +33,11 @@ func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, s *asse
 	if !isManaged && !pl.Asked.IgnoreCloudFormation {
 		return nil, words.PipelineCreates.With(DeployedByPipeline(s)).AsRefusal()
 	}
-	return words.Facts{words.PipelineToo.With(DeployedByPipeline(s))}, nil
+	return words.Messages{words.PipelineToo.With(DeployedByPipeline(s))}, nil
 }
 
 // DeployedByPipeline says which pipeline deploys a stack.
-func DeployedByPipeline(s *assembly.Stack) words.Fact {
+func DeployedByPipeline(s *assembly.Stack) words.Message {
 	if s.Pipeline().Template == s.Template {
 		return words.PipelineUpdatesItself.With(s.Name)
 	}

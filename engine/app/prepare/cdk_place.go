@@ -218,9 +218,9 @@ func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination
 	switch {
 	case !isOffered:
 	case d == c.bySettings:
-		chosen.Notes = words.Facts{words.SettingsFollowed.With(c.source(), d.Route)}
+		chosen.Notes = words.Messages{words.SettingsFollowed.With(c.source(), d.Route)}
 	default:
-		chosen.Notes = words.Facts{words.SettingsPassedOver.With(c.source(), c.offered(), d)}
+		chosen.Notes = words.Messages{words.SettingsPassedOver.With(c.source(), c.offered(), d)}
 	}
 	for _, s := range all.Stacks {
 		c.selector.SetRoute(s.Name, chosen)

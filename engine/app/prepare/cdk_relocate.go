@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
@@ -51,7 +51,7 @@ func candidates(p *plan.Plan) (moved []*plan.Plan) {
 	}
 	for theirs := innermost; theirs != filepath.Dir(theirs); theirs = filepath.Dir(theirs) {
 		for _, ours := range slices.Compact([]string{project.Root(wd), wd}) {
-			moved = append(moved, ledger.MovedPlan(p, theirs, ours))
+			moved = append(moved, stackinfo.MovedPlan(p, theirs, ours))
 		}
 	}
 	slices.Reverse(moved)

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -88,7 +88,7 @@ type Change struct {
 
 	// These serve the advice.
 	Asked         command.Invocation // it has no verb if only the plan is known
-	Rollout       *Rollout           // nil unless it is one of several stacks
+	PlanSet       *PlanSet           // nil unless it is one of several stacks
 	OrphanArgs    []string           // repeat the removal of one orphan
 	Renamings     []Renaming         // of the stack itself
 	ImporterStays error              // its refusal, if an importer would not follow
@@ -112,7 +112,7 @@ func (c *Change) WasDeployed() bool { return c.wasDeployed }
 func (pl *Planner) wasDeployed(ctx context.Context, p *plan.Plan) bool {
 	runs, _ := pl.Runs(ctx, p.Stack) // the run reports an unreadable store
 	for _, e := range slices.Backward(runs) {
-		if !ledger.IsRunOf(&e, p) {
+		if !stackinfo.IsRunOf(&e, p) {
 			return false
 		}
 		if e.Complete() && !e.CleanUpLeft {

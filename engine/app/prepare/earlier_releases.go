@@ -25,7 +25,7 @@ func (pl *Planner) checkPolicyOrder(p *plan.Plan, g *template.Graph) error {
 		earlier, _ := p.WithDependencies([]string{it.ID})
 		for _, other := range changing {
 			if slices.Contains(named, other.ID) && !earlier[other.ID] {
-				return pl.ledger.StalePlan(p, words.PlanLacksPolicyOrder.With(it.ID, other.ID))
+				return pl.stackInfo.StalePlan(p, words.PlanLacksPolicyOrder.With(it.ID, other.ID))
 			}
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
@@ -18,18 +18,18 @@ import (
 )
 
 // StackOfApp returns false for a template that is in no app.
-func StackOfApp(t *Target, file project.File) (ledger.AppStack, bool) {
+func StackOfApp(t *Target, file project.File) (stackinfo.AppStack, bool) {
 	if t.CDK != nil {
-		return ledger.StackOfAssembly(t.CDK), true
+		return stackinfo.StackOfAssembly(t.CDK), true
 	}
-	s := ledger.StackOfProject(file, t.Name, t.File)
+	s := stackinfo.StackOfProject(file, t.Name, t.File)
 	return s, file.Stacks[t.Name].Template == s.File
 }
 
 // A Renaming is a stack that seems to have another name now.
 type Renaming struct {
 	from, to string
-	IsUsed   bool // see ledger.AppStack.Uses
+	IsUsed   bool // see stackinfo.AppStack.Uses
 	hasData  bool
 	ids      []string // of the former stack's records
 	// Parameters are those that the former stack was deployed with, apart from defaults and secrets.
@@ -87,7 +87,7 @@ func (pl *Planner) hasAppData(records []record.Record) bool {
 }
 
 // RenameRefusal refuses to start a stack empty that was likely renamed and had data. It would be too late for the move then (S74).
-func (r *Rollout) RenameRefusal(c *Change) error {
+func (r *PlanSet) RenameRefusal(c *Change) error {
 	if slices.Contains(r.Selection.Asked.Moves, plan.MoveNone) {
 		return nil
 	}
@@ -105,7 +105,7 @@ func (r *Rollout) RenameRefusal(c *Change) error {
 }
 
 // findDropped sets r.Dropped. The user has heard of a CDK app's stacks already, when the others were selected.
-func (pl *Planner) findDropped(ctx context.Context, r *Rollout) {
+func (pl *Planner) findDropped(ctx context.Context, r *PlanSet) {
 	r.Dropped = pl.unlistedStacks(ctx, r)
 	for _, note := range r.Dropped {
 		pl.Tell(note)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
@@ -21,14 +21,14 @@ import (
 
 // InvocationOfTarget repeats a request for one template, in the same folder.
 func (sl *Selector) InvocationOfTarget(t *Target, w *workspace.Stack, takeOver map[string]string) command.Invocation {
-	inv := sl.ledger.Repeated(command.Deploy)
+	inv := sl.stackInfo.Repeated(command.Deploy)
 	inv.Targets = t.typed
 	inv.Stack = t.typedStack
 	inv.Parameters = t.Params.GivenArgs(w.Graph.Parameters, filepath.Clean)
 	inv.Tags = t.TagArgs
 	inv.ConfigEnv = t.configEnv()
 	inv.Reset = t.Params.Reset
-	inv.TakeOver = ledger.TakeOverValues(takeOver)
+	inv.TakeOver = stackinfo.TakeOverValues(takeOver)
 	inv.Transform = sl.Asked.Transform && len(t.Expansions) > 0
 	return inv
 }
@@ -40,7 +40,7 @@ func (pl *Planner) invocationOfRequest(c *Change, moves []string) command.Invoca
 	inv.Only = p.Selected
 	inv.Moves = moves
 	if ref := p.Template.App; ref != nil {
-		ledger.NameStackOfApp(&inv, ref, fileutil.Relative(ref.Dir))
+		stackinfo.NameStackOfApp(&inv, ref, fileutil.Relative(ref.Dir))
 	}
 	if pl.selector.acceptsSource(p.Stack, p.Template.App) {
 		nameByFlag(&inv, p)
@@ -62,14 +62,14 @@ func nameByFlag(inv *command.Invocation, p *plan.Plan) {
 	inv.Targets = slices.DeleteFunc(slices.Clone(inv.Targets), func(word string) bool { return word == inv.Stack })
 }
 
-// InvocationOfRollout repeats the request for an app, in the same folder. For a plan file it asks for new plans of the same stacks.
-func (pl *Planner) InvocationOfRollout(r *Rollout) command.Invocation {
+// InvocationOfPlanSet repeats the request for an app, in the same folder. For a plan file it asks for new plans of the same stacks.
+func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
 	inv := r.Selection.named()
 	plans := plansOf(r.Steps)
 	if r.Selection.File != "" {
 		inv = pl.nameSavedStacks(r)
 	}
-	typed := pl.ledger.Repeated(command.Deploy)
+	typed := pl.stackInfo.Repeated(command.Deploy)
 	inv.Verb = command.Deploy
 	if len(plans) > 0 {
 		inv.Verb = string(plans[0].Verb)
@@ -81,21 +81,21 @@ func (pl *Planner) InvocationOfRollout(r *Rollout) command.Invocation {
 	inv.NoRefresh = typed.NoRefresh
 	inv.Throwaway = cmp.Or(typed.Throwaway, inv.Throwaway)
 	inv.Transform = pl.Asked.Transform && slices.ContainsFunc(plans, func(p *plan.Plan) bool { return len(p.Template.Expansions) > 0 })
-	inv.Context = ledger.PrintableContext(inv.Context, r.conceals)
+	inv.Context = stackinfo.PrintableContext(inv.Context, r.conceals)
 	inv.Parameters = r.FlagValues(func(s *Step) []string { return s.Change.Plan.Template.Given })
 	inv.Reset = r.FlagValues(func(s *Step) []string { return r.LeftOf(s.Change.Plan).Template.Reset })
-	inv.TakeOver = r.FlagValues(func(s *Step) []string { return ledger.TakeOverValues(s.Change.TakeOversIn(r.LeftOf(s.Change.Plan))) })
+	inv.TakeOver = r.FlagValues(func(s *Step) []string { return stackinfo.TakeOverValues(s.Change.TakeOversIn(r.LeftOf(s.Change.Plan))) })
 	inv.Only = r.FlagValues(func(s *Step) []string { return lists.Or(s.Request.Only, s.Change.Plan.Selected) })
 	return inv
 }
 
 // nameSavedStacks names the stacks of a plan file as their app does, with the moves and tags of their plans.
-func (pl *Planner) nameSavedStacks(r *Rollout) command.Invocation {
-	first := pl.ledger.InvocationOf(r.Steps[0].Saved)
+func (pl *Planner) nameSavedStacks(r *PlanSet) command.Invocation {
+	first := pl.stackInfo.InvocationOf(r.Steps[0].Saved)
 	var inv command.Invocation
 	inv.Context = first.Context
 	inv.Tags = first.Tags
-	if ledger.AppOf(r.Steps[0].Saved) != nil {
+	if stackinfo.AppOf(r.Steps[0].Saved) != nil {
 		inv.Targets = []string{first.Targets[0]}
 	}
 	for _, s := range r.Steps {
@@ -135,7 +135,7 @@ func throwawayPattern(steps []*Step) string {
 }
 
 // conceals reports whether a text is a secret of one of the stacks.
-func (r *Rollout) conceals(text string) bool {
+func (r *PlanSet) conceals(text string) bool {
 	return slices.ContainsFunc(r.Planned(), func(s *Step) bool {
 		w := s.Change.Stack
 		return w != nil && w.Graph != nil && w.Graph.Conceals(text)
@@ -143,7 +143,7 @@ func (r *Rollout) conceals(text string) bool {
 }
 
 // FlagValues returns the values of a flag for all planned steps, with the step's name in each.
-func (r *Rollout) FlagValues(valuesOf func(*Step) []string) (values []string) {
+func (r *PlanSet) FlagValues(valuesOf func(*Step) []string) (values []string) {
 	for _, s := range r.Planned() {
 		for _, v := range valuesOf(s) {
 			values = append(values, plan.Qualified(s.Path, v))
@@ -155,12 +155,12 @@ func (r *Rollout) FlagValues(valuesOf func(*Step) []string) (values []string) {
 // Invocation repeats a change: with its whole app, as it was asked for, or else from its plan alone.
 func (pl *Planner) Invocation(c *Change) command.Invocation {
 	switch {
-	case c.Rollout != nil:
-		return pl.InvocationOfRollout(c.Rollout)
+	case c.PlanSet != nil:
+		return pl.InvocationOfPlanSet(c.PlanSet)
 	case c.Asked.Verb != "":
 		return c.Asked
 	}
-	return pl.ledger.InvocationOf(c.Plan)
+	return pl.stackInfo.InvocationOf(c.Plan)
 }
 
 // StoredRequest is what a run keeps of its invocation, for status. Where other stacks are concerned too, that names them all.
@@ -169,7 +169,7 @@ func (pl *Planner) StoredRequest(c *Change) *command.Invocation {
 	inv := pl.Invocation(c)
 	switch {
 	case c.Plan.Verb == plan.VerbRollback: // Its run says all that is needed to resume it.
-	case c.Rollout != nil, MovesBetweenStacks(c.Plan):
+	case c.PlanSet != nil, MovesBetweenStacks(c.Plan):
 		inv.Targets = pl.selector.withAppFolder(inv)
 		inv.Region = cmp.Or(inv.Region, pl.Region, pl.ShellRegion()) // Whoever reads the status may have another shell.
 		return &inv

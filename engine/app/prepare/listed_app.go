@@ -22,7 +22,7 @@ import (
 
 // withExporters selects the stacks of a rollout again, with the undeployed ones of their reclaim.yaml that have the values which they
 // lack. It returns nil if there are none. Only a plan can tell that a value is lacking, because CloudFormation may have it.
-func (pl *Planner) withExporters(ctx context.Context, r *Rollout) (*Selection, error) {
+func (pl *Planner) withExporters(ctx context.Context, r *PlanSet) (*Selection, error) {
 	file, _ := pl.Project() // the plans have reported its problems
 	inv := r.Selection.Asked
 	if !namesListedStacks(inv, file) {
@@ -181,7 +181,7 @@ func (sl *Selector) appStacks(t *Target) []string {
 }
 
 // unlistedStacks names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
-func (pl *Planner) unlistedStacks(ctx context.Context, r *Rollout) (notes []words.Fact) {
+func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []words.Message) {
 	file, _ := pl.Project() // the plans have reported its problems
 	isPlanned := func(name string) bool {
 		return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.Name == name })
@@ -201,7 +201,7 @@ func (pl *Planner) unlistedStacks(ctx context.Context, r *Rollout) (notes []word
 // IsUnlisted is IsDroppedFrom for a reclaim.yaml.
 func (sl *Selector) IsUnlisted(ctx context.Context, id record.StackID) bool {
 	unlisted, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) { // the plans have reported an unreadable store
-		_, isObsolete := sl.ledger.HasLeftList(ctx, v, id)
+		_, isObsolete := sl.stackInfo.HasLeftList(ctx, v, id)
 		return isObsolete, nil
 	})
 	return unlisted

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/decide"
 	"reclaim/engine/input/assembly"
@@ -69,7 +69,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	}
 	pl.selector.warnOfIdleTypes(w.ID.Name, w.Graph)
 	pl.selector.warnOfIdleSigning(t, w.Graph)
-	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 // withoutRemoved drops the names of what a stack once had, and neither it nor its template has now.
 func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only []string) []string {
 	return lists.Filter(only, func(name string) bool {
-		return w.Graph.Resource(name) != nil || Knows(plan.TemplateNames(w.Graph), name) || !Knows(pl.ledger.RemovedNames(ctx, w.ID), name)
+		return w.Graph.Resource(name) != nil || Knows(plan.TemplateNames(w.Graph), name) || !Knows(pl.stackInfo.RemovedNames(ctx, w.ID), name)
 	})
 }
 
@@ -218,7 +218,7 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 	}
 	runs, err := pl.Runs(ctx, c.Plan.Stack)
 	c.storedOutputs = record.LastOutputs(runs)
-	c.OnlyOutputs = ledger.ChangesOnlyOutputs(c.Plan, runs)
+	c.OnlyOutputs = stackinfo.ChangesOnlyOutputs(c.Plan, runs)
 	return err
 }
 
@@ -282,7 +282,7 @@ func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Onc
 	p := c.Plan
 	set := p.SetParameters()
 	early := pl.selector.newEarlyReading([]string{p.Stack.Name}, true, p.Selected)
-	if ledger.AppOf(p) != nil && workspace.SharedCloudsOf(ctx) == nil { // The app, the early reads and the plan need only one connection.
+	if stackinfo.AppOf(p) != nil && workspace.SharedCloudsOf(ctx) == nil { // The app, the early reads and the plan need only one connection.
 		ctx = workspace.NewSharedClouds().Attach(ctx)
 	}
 	t, err := pl.targetOfPlan(ctx, p, set)
@@ -305,10 +305,10 @@ func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Onc
 	for _, name := range t.planned.Keys() {
 		if now := w.Graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.Sealer.Seal(now)) {
 			pl.selector.forgetParameter(t, name)
-			return nil, words.LastPlanSecretDiffers.With(name, pl.ledger.PlanCommand(p))
+			return nil, words.LastPlanSecretDiffers.With(name, pl.stackInfo.PlanCommand(p))
 		}
 	}
-	takeOver, err := workspace.Assignments("--take-over", append(ledger.TakeOverValues(p.TakeOvers()), more.TakeOver...))
+	takeOver, err := workspace.Assignments("--take-over", append(stackinfo.TakeOverValues(p.TakeOvers()), more.TakeOver...))
 	if err != nil {
 		return nil, err
 	}
@@ -337,7 +337,7 @@ func (t *Target) relist(ref plan.TemplateRef) plan.TemplateRef {
 
 // PlanStack plans a stack with the template and parameters of its last deploy, or of its last plan if it was never deployed.
 func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, error) {
-	status, err := pl.ledger.Status(ctx, id)
+	status, err := pl.stackInfo.Status(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -349,7 +349,7 @@ func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, e
 			if p != nil && p.Basis.AsOf != "" {
 				p.Template.Given = release.GivenAtDeploy(v, id)
 			}
-			return ledger.AsItRan(p, status.Template), err
+			return stackinfo.AsItRan(p, status.Template), err
 		}
 		basis, err := plan.LastBasis(v, id)
 		set := basis.Parameters
@@ -365,7 +365,7 @@ func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, e
 	last.Selected = nil
 	last.UseFiles()
 	last.Moves = nil
-	return pl.replan(ctx, &Change{Plan: pl.ledger.InThisCheckout(last)}, command.Once{})
+	return pl.replan(ctx, &Change{Plan: pl.stackInfo.InThisCheckout(last)}, command.Once{})
 }
 
 // planDestroy plans to delete a stack's resources, and saves the plan.

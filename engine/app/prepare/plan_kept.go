@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
@@ -38,7 +38,7 @@ func (pl *Planner) KeepAppPlan(b plan.Bundle) error {
 // the newest of all.
 func (pl *Planner) KeptAppPlan(ctx context.Context, id string) string {
 	folder, err := pl.appPlanFolder()
-	if err != nil || (id != "" && !ledger.FingerprintPrefix().MatchString(id)) {
+	if err != nil || (id != "" && !stackinfo.FingerprintPrefix().MatchString(id)) {
 		return ""
 	}
 	entries, _ := os.ReadDir(folder) // No app may have been planned here.
@@ -62,13 +62,13 @@ func (pl *Planner) isNewest(ctx context.Context, b plan.Bundle) bool {
 	if err != nil {
 		return false
 	}
-	newest, err := pl.ledger.LastPlan(ctx, stacks...)
+	newest, err := pl.stackInfo.LastPlan(ctx, stacks...)
 	if err != nil || newest == nil {
 		return false
 	}
 	hasNewest := false
 	for _, e := range b {
-		last, err := pl.ledger.LastPlan(ctx, e.Plan.Stack)
+		last, err := pl.stackInfo.LastPlan(ctx, e.Plan.Stack)
 		if err != nil || last == nil || last.Fingerprint != e.Plan.Fingerprint {
 			return false
 		}

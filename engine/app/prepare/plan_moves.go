@@ -6,7 +6,7 @@ import (
 	"path"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
@@ -93,7 +93,7 @@ func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
 // addFormer adds stacks that have left the app, and so want none of their resources. Only those count that a move names, asked for
 // or made: an app that is run with another context has other stacks too, and those are other environments.
 // A stack of another app is added as one that cannot be read.
-func (n *neighbourhood) addFormer(ctx context.Context, own ledger.AppStack, names []string) {
+func (n *neighbourhood) addFormer(ctx context.Context, own stackinfo.AppStack, names []string) {
 	for _, name := range names {
 		s := move.Stack{ID: record.StackID{Name: name, Scope: n.opened.ID.Scope}, Stage: n.Own.Stage}
 		if own.IsListed(name) {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -13,8 +13,8 @@ import (
 
 // PlanRest plans what is left to do for a stack, as its status suggests: an unfinished destroy or rollback, the deploy that
 // has stopped, or else its template.
-func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*Rollout, error) {
-	status, err := pl.ledger.Status(ctx, id)
+func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, error) {
+	status, err := pl.stackInfo.Status(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*Rollout, e
 }
 
 // canRetry reports whether a deploy has stopped, and would be the same from this process. The store has only the names of its secrets.
-func (pl *Planner) canRetry(ctx context.Context, s *ledger.Status) bool {
+func (pl *Planner) canRetry(ctx context.Context, s *stackinfo.Status) bool {
 	if !s.HasStoppedDeploy() || s.ID.Scope.IsLocal() || slices.ContainsFunc(s.Retry.Parameters, command.IsSecret) {
 		return false
 	}

@@ -20,8 +20,8 @@ import (
 )
 
 // planRollbacks plans each selected stack's way back.
-func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*Rollout, error) {
-	r := s.rollout()
+func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, error) {
+	r := s.planSet()
 	if err := r.planInTurn(ctx, pl.planRollbackOf); err != nil {
 		return nil, pl.withWayBack(ctx, r.Steps[0].ID, err)
 	}
@@ -29,7 +29,7 @@ func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*Rollout, e
 }
 
 // planInTurn plans the rollback of each stack with the exports that those before it will have again.
-func (r *Rollout) planInTurn(ctx context.Context, planOne func(context.Context, record.StackID, Request) (*Change, error)) (err error) {
+func (r *PlanSet) planInTurn(ctx context.Context, planOne func(context.Context, record.StackID, Request) (*Change, error)) (err error) {
 	for i, step := range r.Steps {
 		request := step.Request
 		request.earlier = plansOf(r.Steps[:i])
@@ -74,7 +74,7 @@ func (pl *Planner) planRollbackOf(ctx context.Context, stack record.StackID, r R
 	pl.selector.CleanUpMacros(ctx, w)
 	c, err := pl.planRollback(ctx, w, r.Targets[0], r.UndoUpdates, Secrets{Typed: given})
 	if err == nil && !c.Plan.HasTemplate() {
-		pl.ledger.WarnIfHalfImported(ctx, stack)
+		pl.stackInfo.WarnIfHalfImported(ctx, stack)
 	}
 	if err != nil || len(c.Plan.Items) == 0 {
 		return c, err

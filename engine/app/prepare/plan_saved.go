@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/diff"
 	"reclaim/engine/input/params"
@@ -22,7 +22,7 @@ import (
 func (pl *Planner) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
 	pl.warnIfImportedSince(ctx, p)
 	runs, err := pl.Runs(ctx, p.Stack) // A copied file can be read without its store.
-	return &Change{Plan: p, OnlyOutputs: err == nil && ledger.ChangesOnlyOutputs(p, runs), storedOutputs: record.LastOutputs(runs)}
+	return &Change{Plan: p, OnlyOutputs: err == nil && stackinfo.ChangesOnlyOutputs(p, runs), storedOutputs: record.LastOutputs(runs)}
 }
 
 // warnIfImportedSince corrects a plan of a trial, whose notes say that a destroy deletes nothing. The plan itself must stay as it was saved.
@@ -38,7 +38,7 @@ func (pl *Planner) warnIfImportedSince(ctx context.Context, p *plan.Plan) {
 func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change, error) {
 	pl.warnIfImportedSince(ctx, p)
 	if p.Verb != plan.VerbDeploy {
-		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, pl.Command(pl.ledger.InvocationOf(p)))
+		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, pl.Command(pl.stackInfo.InvocationOf(p)))
 	}
 	if p.Basis.AsOf != "" {
 		return pl.reopenStored(ctx, p, r)
@@ -56,7 +56,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 	t.Expansions = p.Template.Expansions
 	t.earlier = r.earlier
 	t.Params.Values, err = params.Parse(r.Parameters)
-	if err := cmp.Or(err, pl.ledger.CheckTemplateUnchanged(p)); err != nil {
+	if err := cmp.Or(err, pl.stackInfo.CheckTemplateUnchanged(p)); err != nil {
 		return nil, err
 	}
 	w, err := pl.selector.OpenTemplate(ctx, t)
@@ -74,7 +74,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 			return nil, err
 		}
 	}
-	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func (pl *Planner) targetOfPlan(ctx context.Context, p *plan.Plan, inherited val
 	t := &Target{File: p.Template.Path, Name: p.Stack.Name, region: p.Stack.Scope.Region, planned: p.SetParameters(),
 		Params: params.Set{Values: map[string]string{}, Inherited: params.Readable(inherited)}}
 	t.plannedFor = p.Stack
-	if ref := ledger.AppOf(p); ref != nil {
+	if ref := stackinfo.AppOf(p); ref != nil {
 		t.appDir = ref.Dir
 		t.appTags = ref.Tags
 	}
@@ -144,11 +144,11 @@ func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) er
 			pl.selector.forgetParameter(t, name)
 			return workspace.BlockedBy(words.PlanSecretDiffers.With(name, command.Secret(name)))
 		default:
-			return pl.ledger.StalePlan(p, words.ParameterChanged.With(name, planned, now[name]))
+			return pl.stackInfo.StalePlan(p, words.ParameterChanged.With(name, planned, now[name]))
 		}
 	}
 	if w.Graph.Sources != p.Template.Sources {
-		return pl.ledger.StalePlan(p, words.SourcesChanged.With())
+		return pl.stackInfo.StalePlan(p, words.SourcesChanged.With())
 	}
 	return nil
 }
@@ -163,7 +163,7 @@ func (pl *Planner) checkParametersKept(ctx context.Context, p *plan.Plan) error 
 	for _, name := range last.Basis.Parameters.Keys() {
 		planned, isDeclared := p.Template.Parameters[name]
 		if isDeclared && !value.Equal(planned, last.Basis.Parameters[name]) {
-			return pl.ledger.StalePlan(p, words.ParameterSetSince.With(last.ID, name, p.Stack.Name))
+			return pl.stackInfo.StalePlan(p, words.ParameterSetSince.With(last.ID, name, p.Stack.Name))
 		}
 	}
 	return nil
@@ -181,7 +181,7 @@ func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 		for _, ignored := range w.Ignores.For(r.ID, r.Construct(), r.Schema) {
 			writes := func(f diff.Field) bool { return f.Changes() && f.Path.Overlaps(ignored.Path) }
 			if !it.Manages(ignored.Path) && slices.ContainsFunc(it.Fields, writes) {
-				return pl.ledger.StalePlan(p, words.NowIgnored.With(ignored.Path, it.ID))
+				return pl.stackInfo.StalePlan(p, words.NowIgnored.With(ignored.Path, it.ID))
 			}
 		}
 	}
@@ -191,7 +191,7 @@ func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 // checkDeclared refuses a declaration that comes after the review of a saved plan.
 func (pl *Planner) checkDeclared(p *plan.Plan) error {
 	if pl.selector.declaresThrowaway(p.Stack) && !p.Basis.Throwaway {
-		inv := pl.ledger.InvocationOf(p).As(command.Plan)
+		inv := pl.stackInfo.InvocationOf(p).As(command.Plan)
 		inv.Throwaway = pl.Asked.Throwaway
 		return words.ThrowawaySaved.With(pl.Command(inv))
 	}
@@ -199,7 +199,7 @@ func (pl *Planner) checkDeclared(p *plan.Plan) error {
 }
 
 // recheckSaved refuses a plan that no longer fits the store or CloudFormation. It lists the lookups whose answers have changed.
-func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]words.Fact, error) {
+func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]words.Message, error) {
 	changed, err := planner.Overtaken(ctx, pl.PlanEnv(w), p)
 	if err != nil {
 		return changed, err

@@ -47,7 +47,7 @@ func (sl *Selector) CheckSource(p *plan.Plan) error {
 
 // acceptCommand plans a stack again, by the flag that accepts its source.
 func (sl *Selector) acceptCommand(p *plan.Plan) string {
-	inv := sl.ledger.InvocationOf(p).As(command.Plan)
+	inv := sl.stackInfo.InvocationOf(p).As(command.Plan)
 	nameByFlag(&inv, p)
 	return sl.Command(inv)
 }

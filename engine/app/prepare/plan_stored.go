@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
@@ -54,7 +54,7 @@ func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, run *reco
 	var packed []byte
 	err := w.Store.Read(ctx, func(v record.View) (err error) {
 		if p, _ := plan.Load(v, run.Plan); p != nil { // without it, the path stays that of the machine that deployed
-			here := pl.ledger.InThisCheckout(p).Template
+			here := pl.stackInfo.InThisCheckout(p).Template
 			s.File = here.Path
 			s.app = here.App
 		}
@@ -202,7 +202,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
@@ -218,7 +218,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	o := s.Options(w)
-	o.Notes = append(o.Notes, lists.Map(ofPipeline, words.Fact.String)...)
+	o.Notes = append(o.Notes, lists.Map(ofPipeline, words.Message.String)...)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {
 		r.Only = pl.withoutRemoved(ctx, w, r.Only)
@@ -239,7 +239,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 
 // openAsOf opens the stack of a run, and loads that run's source.
 func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *StoredTarget, error) {
-	stack, err := pl.ledger.FindRun(ctx, id)
+	stack, err := pl.stackInfo.FindRun(ctx, id)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -294,7 +294,7 @@ func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*
 	if err := pl.checkCanRun(ctx, p, w, &s.Target); err != nil {
 		return nil, err
 	}
-	takeOver, err := ledger.TakeOversByID(w.Graph, r.TakeOver)
+	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)
 	if err != nil {
 		return nil, err
 	}
@@ -307,7 +307,7 @@ func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*
 func (pl *Planner) replanAsOf(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	var r Request
 	r.AsOf = c.Plan.Basis.AsOf
-	r.TakeOver = append(ledger.TakeOverValues(c.Plan.TakeOvers()), more.TakeOver...)
+	r.TakeOver = append(stackinfo.TakeOverValues(c.Plan.TakeOvers()), more.TakeOver...)
 	r.Only = c.Plan.Selected
 	r.Moves = append(c.Plan.MoveValues(), more.Moves...)
 	for _, arg := range c.Plan.Template.Given {

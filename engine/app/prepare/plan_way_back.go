@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -27,15 +27,15 @@ func (pl *Planner) GoesBackWhole(ctx context.Context, run string, deployed []*St
 }
 
 // GetsBack reports whether a planned rollback would run, with no change of its first stack blocked.
-func (r *Rollout) GetsBack() bool {
+func (r *PlanSet) GetsBack() bool {
 	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(IsBlockedChange)
 }
 
 var errNoRollback = errors.New("there is no run to roll back")
 
 // PlanWholeRollback makes the plans of undoing, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
-func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed []*Step) (*Rollout, error) {
-	s := newSelection(ledger.Undoing(run), pl.Now())
+func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed []*Step) (*PlanSet, error) {
+	s := newSelection(stackinfo.Undoing(run), pl.Now())
 	if run == "" || pl.selector.selectRun(ctx, s) != nil {
 		return nil, errNoRollback
 	}
@@ -43,7 +43,7 @@ func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed [
 	for _, step := range deployed {
 		known[step.PlannedStack()] = Secrets{inMemory: step.Change.params}
 	}
-	r := s.rollout()
+	r := s.planSet()
 	err := r.planInTurn(ctx, func(ctx context.Context, stack record.StackID, request Request) (*Change, error) {
 		w, err := pl.connectForRollback(ctx, stack, request)
 		if err != nil {

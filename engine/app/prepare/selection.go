@@ -45,7 +45,7 @@ type Selection struct {
 
 	Asked  command.Invocation
 	Clouds *workspace.SharedClouds
-	// release is stored with each run. It keeps all stacks when only some are planned again; see Rollout.adopt.
+	// release is stored with each run. It keeps all stacks when only some are planned again; see PlanSet.adopt.
 	release *record.Release
 }
 

@@ -83,7 +83,7 @@ func (sl *Selector) ByResource(ctx context.Context, s *Selection, flag string, v
 		return names.IsPattern(command.NameOf(v)) || sl.HasResource(ctx, m, command.NameOf(v))
 	}
 	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
-		return slices.ContainsFunc(sl.StacksNamed(ctx, m.Name), func(id record.StackID) bool { return Knows(sl.ledger.RemovedNames(ctx, id), command.NameOf(v)) })
+		return slices.ContainsFunc(sl.StacksNamed(ctx, m.Name), func(id record.StackID) bool { return Knows(sl.stackInfo.RemovedNames(ctx, id), command.NameOf(v)) })
 	}
 	watches := func(m *Member, v string) bool {
 		return flag == plan.GrantUnguarded.Flag() && sl.HasOrHadAlarm(ctx, m.Name, v)

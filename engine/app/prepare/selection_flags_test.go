@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -54,9 +54,9 @@ func TestHowFlagsAreSharedAmongStacks(t *testing.T) {
 			want: "api[A=B] data[A=B]"},
 	} {
 		s := &Selection{Asked: c.asked, Members: []*Member{savedMember("api", "Memory", "Handler"), savedMember("data", "Size", "Table")}}
-		err := NewSelector(ws, ledger.New(ws)).distributeFlags(t.Context(), s)
+		err := NewSelector(ws, stackinfo.New(ws)).distributeFlags(t.Context(), s)
 		if err != nil {
-			if got, _ := errors.AsType[words.Fact](err); got.IsZero() || got.Code != c.refusal || strings.Contains(err.Error(), "hunter22") {
+			if got, _ := errors.AsType[words.Message](err); got.IsZero() || got.Code != c.refusal || strings.Contains(err.Error(), "hunter22") {
 				t.Errorf("%s: got %v, want the code %q and no value", why, err, c.refusal)
 			}
 			continue

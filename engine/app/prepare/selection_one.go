@@ -47,7 +47,7 @@ func (sl *Selector) selectTemplate(ctx context.Context, s *Selection) error {
 
 // loadMember gives a member the saved plan that has a file or a fingerprint.
 func (sl *Selector) loadMember(ctx context.Context, m *Member, name string) (err error) {
-	m.Saved, err = sl.ledger.LoadPlan(ctx, name)
+	m.Saved, err = sl.stackInfo.LoadPlan(ctx, name)
 	if err := cmp.Or(err, checkFlagsOfSavedPlan(m.Request.Invocation)); err != nil {
 		return err
 	}
@@ -75,7 +75,7 @@ func checkFlagsOfSavedPlan(inv command.Invocation) error {
 // selectRun selects the stack of the run to roll back, and those that must go back with it.
 func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 	run := s.Asked.Targets[0]
-	id, err := sl.ledger.FindRun(ctx, run)
+	id, err := sl.stackInfo.FindRun(ctx, run)
 	s.selectRecorded(id)
 	isWhole := s.Asked.UndoUpdates && len(s.Asked.Only) == 0
 	if err != nil || !isWhole {

@@ -3,7 +3,7 @@ package prepare
 import (
 	"sync"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/support/filewatch"
 )
@@ -11,7 +11,7 @@ import (
 // A Selector turns what was typed into stacks with bound templates.
 type Selector struct {
 	*workspace.Workspace
-	ledger *ledger.Ledger
+	stackInfo *stackinfo.Reader
 
 	// Reading is told of each file or folder before a plan reads it, from any goroutine. It may be nil.
 	Reading func(filewatch.Source)
@@ -21,6 +21,6 @@ type Selector struct {
 }
 
 // NewSelector builds on a workspace and the lower layers on it.
-func NewSelector(ws *workspace.Workspace, lg *ledger.Ledger) *Selector {
-	return &Selector{Workspace: ws, ledger: lg}
+func NewSelector(ws *workspace.Workspace, si *stackinfo.Reader) *Selector {
+	return &Selector{Workspace: ws, stackInfo: si}
 }

@@ -28,7 +28,7 @@ func (t *Target) CDKGuards() (given record.GivenGuards) {
 
 // checkUnprotected refuses to destroy a stack whose termination protection is stored, or stands in reclaim.yaml.
 func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) error {
-	if sl.Asked.IgnoreProtection || sl.ledger.HalfImported(ctx, id) { // The end of a trial deletes nothing, and CloudFormation keeps its guards.
+	if sl.Asked.IgnoreProtection || sl.stackInfo.HalfImported(ctx, id) { // The end of a trial deletes nothing, and CloudFormation keeps its guards.
 		return nil
 	}
 	runs, err := sl.Runs(ctx, id)
@@ -69,14 +69,14 @@ func (sl *Selector) checkGuardsKnown(ctx context.Context, p *plan.Plan, w *works
 		return err
 	}
 	if added := given.Guards.Without(p.Basis.Wanted()); len(added) > 0 {
-		return sl.ledger.StalePlan(p, words.GuardIsNew.With(p.Stack.Name, added[0].Key))
+		return sl.stackInfo.StalePlan(p, words.GuardIsNew.With(p.Stack.Name, added[0].Key))
 	}
 	if err := sl.checkPlanLacksNoGuard(p); err != nil {
 		return err
 	}
 	err = w.Store.Read(ctx, func(v record.View) error { return deploy.CheckGuards(v, p) })
-	if why, _ := errors.AsType[words.Fact](err); words.IsRefusal(err) {
-		return sl.ledger.StalePlan(p, why)
+	if why, _ := errors.AsType[words.Message](err); words.IsRefusal(err) {
+		return sl.stackInfo.StalePlan(p, why)
 	}
 	return err
 }
@@ -142,7 +142,7 @@ func (sl *Selector) listsOwnAlarm(ctx context.Context, id record.StackID, entrie
 }
 
 // AlarmValues returns the values of --allow-unguarded that pass some alarms of one stack, and those that were passed for the others.
-func (r *Rollout) AlarmValues(c *Change, alarms []string) (values []string) {
+func (r *PlanSet) AlarmValues(c *Change, alarms []string) (values []string) {
 	for _, s := range r.Planned() {
 		passed, _ := SplitAlarms(s.Change.Plan, s.Request.Unguarded)
 		if s.Change.Plan.Stack == c.Plan.Stack {

@@ -29,9 +29,9 @@ func (sl *Selector) strayGuards(ctx context.Context, known []string, use Use) []
 }
 
 // strayGuardsOfApp warns of the guards that fit no stack of a CDK app.
-func (sl *Selector) strayGuardsOfApp(ctx context.Context, all *assembly.Assembly, use Use) []words.Fact {
+func (sl *Selector) strayGuardsOfApp(ctx context.Context, all *assembly.Assembly, use Use) []words.Message {
 	known := lists.Map(all.Stacks, func(s *assembly.Stack) string { return s.Name })
-	return lists.Map(sl.strayGuards(ctx, known, use), func(entry string) words.Fact { return whyStray(entry, meantStacks(entry, known)) })
+	return lists.Map(sl.strayGuards(ctx, known, use), func(entry string) words.Message { return whyStray(entry, meantStacks(entry, known)) })
 }
 
 // warnOfStrayGuards is for a stack that is named without its app. It warns only of the guards that seem to be meant for that stack.
@@ -88,7 +88,7 @@ func meantStacks(entry string, stacks []string) []string {
 	return inStages
 }
 
-func whyStray(entry string, meant []string) words.Fact {
+func whyStray(entry string, meant []string) words.Message {
 	if len(meant) == 0 {
 		return words.GuardsFitNoStack.With(entry)
 	}

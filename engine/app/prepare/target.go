@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strconv"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/params"
@@ -60,7 +60,7 @@ type Target struct {
 
 	sam      *samconfig.Config // nil unless one is used
 	usedEnvs []string          // of that file, by the stack's runs; set only if it is not used now
-	notes    words.Facts       // for the plan
+	notes    words.Messages    // for the plan
 
 	CDK         *assembly.Stack    // nil for a plain template
 	CDKSettings *assembly.Settings // nil without a cdk.json
@@ -180,17 +180,17 @@ func (sl *Selector) soleTarget(ctx context.Context, listed []string) (file, stac
 	if len(listed) == 1 {
 		return "", listed[0], nil
 	}
-	stacks, err := sl.ledger.Stacks(ctx)
+	stacks, err := sl.stackInfo.Stacks(ctx)
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		return "", "", err
 	}
-	stacks = slices.DeleteFunc(stacks, func(s ledger.Status) bool { return s.Template == "" })
-	stacks = slices.CompactFunc(stacks, func(x, y ledger.Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
+	stacks = slices.DeleteFunc(stacks, func(s stackinfo.Status) bool { return s.Template == "" })
+	stacks = slices.CompactFunc(stacks, func(x, y stackinfo.Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
 	if len(stacks) == 1 && fileutil.IsInside(fileutil.Absolute("."), stacks[0].Template) { // never a colleague's checkout
 		return sl.recordedTemplate(stacks[0]), stacks[0].ID.Name, nil
 	}
 	if len(stacks) > 1 {
-		return "", "", words.NameFileOrStack.With(workspace.ShortList(lists.Map(stacks, func(s ledger.Status) string { return s.ID.Name })))
+		return "", "", words.NameFileOrStack.With(workspace.ShortList(lists.Map(stacks, func(s stackinfo.Status) string { return s.ID.Name })))
 	}
 	if built := samconfig.BuiltByDefault(fileutil.Absolute(".")); built != "" && len(stacks) == 0 {
 		sl.Tell(words.UsingAsSAM.With(fileutil.Relative(built)))
@@ -213,20 +213,20 @@ func (sl *Selector) soleTarget(ctx context.Context, listed []string) (file, stac
 }
 
 // recordedTarget returns the stack that an argument names, if it names no file and the stack's template is known.
-func (sl *Selector) recordedTarget(ctx context.Context, arg string) (stack ledger.Status, ok bool) {
+func (sl *Selector) recordedTarget(ctx context.Context, arg string) (stack stackinfo.Status, ok bool) {
 	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
 		return stack, false
 	}
 	id, err := sl.FindStack(ctx, arg)
 	if err == nil {
-		stack, err = sl.ledger.Status(ctx, id)
+		stack, err = sl.stackInfo.Status(ctx, id)
 	}
 	return stack, err == nil && stack.Replan != nil
 }
 
 // resolveRecorded points t at the template of a stack's last deploy.
 // It never picks one in a colleague's checkout, or in an assembly that may be stale (S52).
-func (sl *Selector) resolveRecorded(ctx context.Context, t *Target, r Request, stack ledger.Status) error {
+func (sl *Selector) resolveRecorded(ctx context.Context, t *Target, r Request, stack stackinfo.Status) error {
 	last, err := sl.LastDeploy(ctx, stack.ID)
 	switch name := stack.ID.Name; {
 	case err != nil:
@@ -246,7 +246,7 @@ func (sl *Selector) resolveRecorded(ctx context.Context, t *Target, r Request, s
 }
 
 // recordedTemplate returns the template for a stack of the store, and tells the user which it is.
-func (sl *Selector) recordedTemplate(stack ledger.Status) string {
+func (sl *Selector) recordedTemplate(stack stackinfo.Status) string {
 	if built := builtInstead(stack); built != "" {
 		sl.Tell(words.UsingAsSAM.With(fileutil.Relative(built)))
 		return fileutil.Relative(built)

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
@@ -24,7 +24,7 @@ import (
 
 // builtInstead returns the built template if a stack is to begin with that in place of its recorded one, or else "".
 // A deploy that was refused or destroyed has left nothing that could keep its template.
-func builtInstead(stack ledger.Status) string {
+func builtInstead(stack stackinfo.Status) string {
 	here := fileutil.Absolute(".")
 	if len(stack.Counts) > 0 || stack.Template != samconfig.Unbuilt(here) {
 		return ""
@@ -33,7 +33,7 @@ func builtInstead(stack ledger.Status) string {
 }
 
 // builtAlike returns the template to suggest for a stack of another checkout: this folder's only one, built if the stack's was.
-func builtAlike(only string, stack ledger.Status) string {
+func builtAlike(only string, stack stackinfo.Status) string {
 	here := fileutil.Absolute(".")
 	unbuilt := samconfig.Unbuilt(here)
 	switch {
@@ -53,12 +53,12 @@ func (sl *Selector) keptTemplate(ctx context.Context, c *samconfig.Config, name 
 	}
 	dir := filepath.Dir(c.Path)
 	name = cmp.Or(name, c.Stack, fileutil.Stem(samconfig.BuildPath(dir)))
-	stacks, _ := sl.ledger.Stacks(ctx) // The plan reports an unreadable store.
-	stacks = lists.Filter(stacks, func(s ledger.Status) bool {
+	stacks, _ := sl.stackInfo.Stacks(ctx) // The plan reports an unreadable store.
+	stacks = lists.Filter(stacks, func(s stackinfo.Status) bool {
 		isInRegion := s.ID.Scope.Region == cmp.Or(sl.Region, c.Region, s.ID.Scope.Region)
 		return s.ID.Name == name && isInRegion && len(s.Counts) > 0
 	})
-	templates := lists.Map(stacks, func(s ledger.Status) string { return s.Template })
+	templates := lists.Map(stacks, func(s stackinfo.Status) string { return s.Template })
 	switch {
 	case slices.ContainsFunc(templates, samconfig.IsBuilt):
 		return samconfig.BuildPath(dir)
@@ -78,7 +78,7 @@ func (t *Target) checkBuildExists() error {
 }
 
 // warnOfBuild warns if a target passes over a build, or takes one that lacks the latest edits.
-func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Facts {
+func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Messages {
 	file := fileutil.Absolute(t.File)
 	dir := samconfig.ProjectOf(file)
 	built := samconfig.Built(dir)
@@ -91,18 +91,18 @@ func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Facts {
 		return nil
 	}
 	if listed, _ := sl.Listed(t.Name); listed.Template != "" { // Opening the stack has read the file.
-		return words.Facts{words.BuildNotListed.With(fileutil.Relative(file), fileutil.Relative(built))}
+		return words.Messages{words.BuildNotListed.With(fileutil.Relative(file), fileutil.Relative(built))}
 	}
-	switching := sl.ledger.Repeated(command.Plan)
+	switching := sl.stackInfo.Repeated(command.Plan)
 	switching.Targets = []string{fileutil.Relative(built)}
 	switching.Stack = t.Name
 	switching.ConfigEnv = t.configEnv()
 	switching.Region = sl.RegionToName(w.ID.Scope)
-	return words.Facts{words.BuildPassedOver.With(fileutil.Relative(file), fileutil.Relative(built), sl.Command(switching))}
+	return words.Messages{words.BuildPassedOver.With(fileutil.Relative(file), fileutil.Relative(built), sl.Command(switching))}
 }
 
 // warnOfOldBuild also has watch follow the build's sources. An edit of one then brings this warning, instead of silence.
-func (sl *Selector) warnOfOldBuild(built string) words.Facts {
+func (sl *Selector) warnOfOldBuild(built string) words.Messages {
 	info, err := os.Stat(built)
 	if err != nil { // Another build has just begun.
 		return nil
@@ -113,7 +113,7 @@ func (sl *Selector) warnOfOldBuild(built string) words.Facts {
 	}
 	for _, source := range sources {
 		if edited := editedAfter(source, info.ModTime()); edited != "" {
-			return words.Facts{words.BuildOutdated.With(fileutil.Relative(built), fileutil.Relative(edited))}
+			return words.Messages{words.BuildOutdated.With(fileutil.Relative(built), fileutil.Relative(edited))}
 		}
 	}
 	return nil

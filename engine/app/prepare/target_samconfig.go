@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/samconfig"
@@ -72,7 +72,7 @@ func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, fil
 		if known := sl.stacksOfTemplate(ctx, t); len(known) > 0 {
 			t.stayWith(known, c)
 			sl.findOwnEnvs(ctx, t)
-			names := lists.Map(known, func(s ledger.Status) string { return s.ID.Name })
+			names := lists.Map(known, func(s stackinfo.Status) string { return s.ID.Name })
 			t.notes = append(t.notes, words.ConfigStackKnown.With(fileutil.Relative(path), workspace.ShortList(names), t.envToSuggest()))
 			return nil
 		}
@@ -222,18 +222,18 @@ func (sl *Selector) checkMayDeployUnsaved(t *Target, r Request, same command.Inv
 }
 
 // stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
-func (sl *Selector) stacksOfTemplate(ctx context.Context, t *Target) []ledger.Status {
-	stacks, _ := sl.ledger.Stacks(ctx) // the plan reports an unreadable store
-	return lists.Filter(stacks, func(s ledger.Status) bool {
+func (sl *Selector) stacksOfTemplate(ctx context.Context, t *Target) []stackinfo.Status {
+	stacks, _ := sl.stackInfo.Stacks(ctx) // the plan reports an unreadable store
+	return lists.Filter(stacks, func(s stackinfo.Status) bool {
 		return len(s.Counts) > 0 && (s.Template == fileutil.Absolute(t.File) || s.ID.Name == t.Name)
 	})
 }
 
 // stayWith is for a samconfig.toml that is not used. If the file once named the template's only stack, t goes on meaning that stack.
 // c is nil if the file cannot be read.
-func (t *Target) stayWith(known []ledger.Status, c *samconfig.Config) {
-	names := lists.Map(known, func(s ledger.Status) string { return s.ID.Name })
-	isNamed := func(s ledger.Status) bool { return c != nil && s.ID.Name == c.Stack }
+func (t *Target) stayWith(known []stackinfo.Status, c *samconfig.Config) {
+	names := lists.Map(known, func(s stackinfo.Status) string { return s.ID.Name })
+	isNamed := func(s stackinfo.Status) bool { return c != nil && s.ID.Name == c.Stack }
 	if i := slices.IndexFunc(known, isNamed); i >= 0 && (len(known) == 1 || !slices.Contains(names, t.Name)) {
 		t.recorded = known[i].ID
 		t.Name = t.recorded.Name

@@ -12,7 +12,7 @@ import (
 // stacksOfTrial reads what CloudFormation has of a stack whose trial is to end. It refuses if that stack is gone, as when an import was
 // killed after it had deleted it. Nobody would know the resources afterwards (S50).
 func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn.Stack, error) {
-	if !pl.ledger.HalfImported(ctx, id) {
+	if !pl.stackInfo.HalfImported(ctx, id) {
 		return nil, nil
 	}
 	w, err := pl.Connect(ctx, id)
@@ -24,12 +24,12 @@ func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn
 	case err != nil:
 		return nil, fmt.Errorf("ask CloudFormation what it still has of %s: %w", id.Name, err)
 	case len(stacks) == 0:
-		return nil, words.TrialIsOver.With(id.Name, pl.ledger.FinishImportCommand(ctx, id)).AsRefusal()
+		return nil, words.TrialIsOver.With(id.Name, pl.stackInfo.FinishImportCommand(ctx, id)).AsRefusal()
 	}
 	return stacks, nil
 }
 
 // IsTrialsBlock reports whether the reason for a block goes away once an import is finished.
-func IsTrialsBlock(why words.Fact) bool {
+func IsTrialsBlock(why words.Message) bool {
 	return why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
 }

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -31,7 +31,7 @@ func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(comman
 	}
 	if o.AddedInTrial && o.StackLeft && o.Seen.State == verdict.OrphanFound {
 		again := append(rp.InRegion(o.Stack.Scope, record.ImportArgs(o.Stack.Name)), "--keep-stack")
-		next = append(next, ledger.Remarked(command.Words(again...), words.TrialAgainToKeep))
+		next = append(next, stackinfo.Remarked(command.Words(again...), words.TrialAgainToKeep))
 	}
 	for _, to := range o.Resolutions(o.Seen) {
 		resolving := command.Words(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...)
@@ -45,7 +45,7 @@ func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(comman
 	}
 	if o.Tombstone != nil && o.Seen.State == verdict.OrphanFound {
 		forget := command.Words("state", "forget", o.Stack.String(), o.ID, "--note", "--gen", strconv.Itoa(o.Gen))
-		next = append(next, ledger.Remarked(forget, words.ForgetKeepsResource))
+		next = append(next, stackinfo.Remarked(forget, words.ForgetKeepsResource))
 	}
 	return next
 }
@@ -82,7 +82,7 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 		inv.SavedPlan = words.Short(p.Fingerprint)
 		inv.Parameters = p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
 	} else {
-		inv = rp.ledger.InvocationOf(p)
+		inv = rp.stackInfo.InvocationOf(p)
 	}
 	approved := plan.GrantsOf(approvals)
 	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil })

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/recovery"
 )
 
-// Counts are figures for a list of stacks that take longer to compute than Status. Their plan is Ledger.CurrentPlan.
+// Counts are figures for a list of stacks that take longer to compute than Status. Their plan is stackinfo.Reader.CurrentPlan.
 type Counts struct {
 	Blocked   int       // in the plan, or in the last run if that is newer
 	BlockedAt time.Time // the time of that plan or run
@@ -30,13 +30,13 @@ type Counts struct {
 // Counts reads only the store.
 func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (c Counts, _ error) {
-		last := rp.ledger.CurrentPlanIn(v, id)
+		last := rp.stackInfo.CurrentPlanIn(v, id)
 		deploys := last != nil && last.Verb == plan.VerbDeploy
 		runs, runErr := workspace.RunsOf(v, id)
 		records, _, recordErr := v.Records(id)
 		orphans, orphanErr := rp.StoredOrphans(v, id, rp.namedByDeploy(v, id, records))
 		if last != nil {
-			c.countPlan(last, deploys && ledger.RunOf(runs, last) == nil)
+			c.countPlan(last, deploys && stackinfo.RunOf(runs, last) == nil)
 		}
 		if len(runs) > 0 && runs[0].Ended.After(c.BlockedAt) {
 			c.Blocked = runs[0].Counts[string(event.Blocked)]

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
@@ -45,13 +45,13 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 		next = append(next, rp.Line("recover", rp.ShortName(ctx, id)))
 	}
 	if custody.Holder == record.Leaving { // A plan would be refused.
-		status, err := rp.ledger.Status(ctx, id)
+		status, err := rp.stackInfo.Status(ctx, id)
 		return d, status.Next, err
 	}
 	if !d.Drifted() && !d.OwesWork() {
 		return d, next, nil
 	}
-	status, err := rp.ledger.Status(ctx, id)
+	status, err := rp.stackInfo.Status(ctx, id)
 	switch {
 	case status.Unfinished != nil: // A plan would bring back what that rollback or destroy is taking away.
 		next = append(next, rp.Line("status", rp.ShortName(ctx, id)))
@@ -87,12 +87,12 @@ func (rp *Repair) AcceptDrift(ctx context.Context, d *plan.Drift, ctl prepare.Co
 }
 
 // Checked is Deployed with each resource compared with AWS. It changes nothing.
-func (rp *Repair) Checked(ctx context.Context, id record.StackID) (*ledger.Deployed, error) {
+func (rp *Repair) Checked(ctx context.Context, id record.StackID) (*stackinfo.Deployed, error) {
 	drift, _, err := rp.Drift(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	d, err := rp.ledger.Deployed(ctx, id)
+	d, err := rp.stackInfo.Deployed(ctx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -3,7 +3,7 @@ package repair
 import (
 	"context"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -35,5 +35,5 @@ func repairOf(runs ...record.Execution) *Repair {
 		Discover:  func(string) (string, bool) { return "/shop/.reclaim", true },
 		OpenStore: func(string, workspace.StoreOptions) (workspace.Store, error) { return st, nil },
 	}}
-	return &Repair{Workspace: ws, ledger: ledger.New(ws)}
+	return &Repair{Workspace: ws, stackInfo: stackinfo.New(ws)}
 }

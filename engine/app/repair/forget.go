@@ -70,8 +70,8 @@ func (rp *Repair) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetti
 		if err := rp.checkMayForget(ctx, found[0], state.Records); err != nil {
 			return nil, err
 		}
-		if !r.Note && rp.ledger.HalfImported(ctx, r.Stack) {
-			rp.Tell(words.TrialForget.With(rp.ledger.FinishImportCommand(ctx, r.Stack)))
+		if !r.Note && rp.stackInfo.HalfImported(ctx, r.Stack) {
+			rp.Tell(words.TrialForget.With(rp.stackInfo.FinishImportCommand(ctx, r.Stack)))
 		}
 		found[0].Names = table
 		found[0].request.Why = cmp.Or(r.Why, "no reason given")
@@ -166,7 +166,7 @@ func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting
 	return f
 }
 
-func (f *Forgetting) addLoss(loss words.Fact) { f.Lost = append(f.Lost, loss.String()) }
+func (f *Forgetting) addLoss(loss words.Message) { f.Lost = append(f.Lost, loss.String()) }
 
 func (f *Forgetting) addFact(name, what string) {
 	if what != "" {

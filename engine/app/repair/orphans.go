@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/template"
@@ -129,7 +129,7 @@ func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...
 				recorded[records[i].ID] = true
 			}
 			found = slices.Concat(found, deleted, late)
-			table := ledger.NamesWithOrphans(records, found)
+			table := stackinfo.NamesWithOrphans(records, found)
 			for _, o := range found {
 				o.Naming = recovery.NamingOf(table, o.ID)
 				if schema, ok := rp.Types.Lookup(o.Type); ok && o.Tombstone != nil {

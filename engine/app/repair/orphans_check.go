@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -79,8 +79,8 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		case stays != nil:
 			o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + stays.String()
 			return nil
-		case mayBeImported && rp.ledger.HalfImported(ctx, o.Stack): // it would be refused
-			return command.Suggestions{ledger.Remarked(command.Verbatim(rp.ledger.FinishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
+		case mayBeImported && rp.stackInfo.HalfImported(ctx, o.Stack): // it would be refused
+			return command.Suggestions{stackinfo.Remarked(command.Verbatim(rp.stackInfo.FinishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
 		}
 		return command.Suggestions{deletion}
 	}
@@ -92,7 +92,7 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 // CloudFormation's own tag outlasts its stack, so it counts only while that stack exists. During a trial both tools have the object.
 func (rp *Repair) checkTakenByCloudFormation(ctx context.Context, w *workspace.Stack, o *Orphan) {
 	seen := o.Seen
-	if o.Tombstone == nil || seen.Object == nil || rp.ledger.HalfImported(ctx, o.Stack) {
+	if o.Tombstone == nil || seen.Object == nil || rp.stackInfo.HalfImported(ctx, o.Stack) {
 		return
 	}
 	stack, err := rp.lastOwnerInCloudFormation(ctx, w, o)

@@ -65,7 +65,7 @@ func (rp *Repair) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind
 	case c.Found == nil || to == action.Forget:
 		err = refuseAnswer(&notes[0], to)
 	case to == action.Reclaim && c.Found.StackLeft:
-		err = workspace.BlockedBy(words.NoteStackLeft.With(c.Found.ID, rp.ledger.FinishImportCommand(ctx, w.ID)))
+		err = workspace.BlockedBy(words.NoteStackLeft.With(c.Found.ID, rp.stackInfo.FinishImportCommand(ctx, w.ID)))
 	case to == action.Reclaim && notes[0].superseded:
 		err = workspace.BlockedBy(words.NoteSuperseded.With(c.Found.ID, nextOf(rp.wayBackTo(&notes[0]))))
 	}
@@ -102,8 +102,8 @@ func (rp *Repair) Restore(ctx context.Context, note *recovery.Orphan, to action.
 	if err != nil {
 		return runner.Result{}, err
 	}
-	if to == action.Delete && rp.ledger.HalfImported(ctx, note.Stack) { // a note does not say whose its object was
-		return runner.Result{}, workspace.BlockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, rp.ledger.FinishImportCommand(ctx, note.Stack)))
+	if to == action.Delete && rp.stackInfo.HalfImported(ctx, note.Stack) { // a note does not say whose its object was
+		return runner.Result{}, workspace.BlockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, rp.stackInfo.FinishImportCommand(ctx, note.Stack)))
 	}
 	if to == action.Delete {
 		_, why, err := rp.whyStays(ctx, note)

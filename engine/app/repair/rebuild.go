@@ -6,9 +6,9 @@ import (
 	"os"
 	"slices"
 
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
@@ -137,7 +137,7 @@ func (rp *Repair) withSomeStore() (_ *prepare.Selector, discard func(), err erro
 		scratch.Close()
 		os.RemoveAll(scratch.StorePath)
 	}
-	return prepare.NewSelector(scratch, ledger.New(scratch)), discard, err
+	return prepare.NewSelector(scratch, stackinfo.New(scratch)), discard, err
 }
 
 // Rebuild records what PrepareRebuild found. It creates the store if needed.

@@ -27,13 +27,13 @@ func (rp *Repair) Findings(ctx context.Context, id record.StackID, check bool) (
 	if err != nil {
 		return nil, err
 	}
-	rp.ledger.WarnBeforeRecovery(ctx, id)
+	rp.stackInfo.WarnBeforeRecovery(ctx, id)
 	findings, err := rp.Gatherer(w).Survey(ctx, id, check)
 	if err != nil {
 		return nil, fmt.Errorf("check %s: %w", id, err)
 	}
 	if len(findings) > 0 {
-		table := rp.ledger.Names(ctx, id)
+		table := rp.stackInfo.Names(ctx, id)
 		for i := range findings {
 			findings[i].Naming = recovery.NamingOf(table, findings[i].ID)
 		}
@@ -68,7 +68,7 @@ func (rp *Repair) Identify(ctx context.Context, f *recovery.Finding, physical st
 
 // Decision binds one of a finding's options to the facts that the user saw. Recover refuses it if they change.
 func (rp *Repair) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
-	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict,
+	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, InputHash: f.InputHash, Verdict: f.Verdict,
 		Choice: o.Choice, Physical: o.Physical, Entered: f.Entered, Who: rp.Who(), At: rp.Now().UTC(), Looks: f.Looks}
 }
 

@@ -1,22 +1,22 @@
 package repair
 
 import (
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 )
 
 // Repair checks and mends records outside a deploy.
 type Repair struct {
 	*workspace.Workspace
-	ledger   *ledger.Ledger
-	selector *prepare.Selector
-	planner  *prepare.Planner
-	runner   *runner.Runner
+	stackInfo *stackinfo.Reader
+	selector  *prepare.Selector
+	planner   *prepare.Planner
+	runner    *runner.Runner
 }
 
 // New builds on a workspace and the lower layers on it.
-func New(ws *workspace.Workspace, lg *ledger.Ledger, sl *prepare.Selector, pl *prepare.Planner, rn *runner.Runner) *Repair {
-	return &Repair{Workspace: ws, ledger: lg, selector: sl, planner: pl, runner: rn}
+func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner, rn *runner.Runner) *Repair {
+	return &Repair{Workspace: ws, stackInfo: si, selector: sl, planner: pl, runner: rn}
 }

@@ -19,7 +19,7 @@ import (
 // It is too late for its moves as well, which are made before its run reads the records.
 
 // foreseeAlarmStop says how a stack's alarms would stop its run before the first write, or returns nil.
-func (p *Proposal) foreseeAlarmStop(ctx context.Context, part *Part) (*deploy.AlarmStop, words.Facts) {
+func (p *Proposal) foreseeAlarmStop(ctx context.Context, part *Part) (*deploy.AlarmStop, words.Messages) {
 	plans := lists.Map(p.Parts, func(other *Part) *plan.Plan { return other.Plan })
 	stop, why := deploy.ForeseeAlarmStop(ctx, part.Change.Stack.Cloud, part.Change.Plan, part.alarms, plans)
 	fires := stop != nil && len(stop.Passable) > 0
@@ -60,7 +60,7 @@ func (rn *Runner) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, 
 		return nil, nil
 	}
 	found, err := rn.Records(ctx, part.Plan.Stack)
-	working := lists.Filter(found.Records, func(r record.Record) bool { return r.Follow.Started() && r.Current() })
+	working := lists.Filter(found.Records, func(r record.Record) bool { return r.PendingRollout.Started() && r.Current() })
 	if len(working) == 0 || err != nil {
 		return nil, err
 	}
@@ -71,10 +71,10 @@ func (rn *Runner) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, 
 	request := deploy.StopRequest{Stack: part.Plan.Stack, Why: why[0], Parallel: rn.Parallel}
 	for _, r := range working {
 		if part.Plan.Item(plannedID(part.Change.Plan, r.Address()), 0) == nil {
-			ends = append(ends, plan.Qualified(part.Step.Path, r.ID)+": "+words.RolloutLeftOut.With(decide.NameOfJob(r.Follow.Job)).String())
+			ends = append(ends, plan.Qualified(part.Step.Path, r.ID)+": "+words.RolloutLeftOut.With(decide.NameOfJob(r.PendingRollout.Job)).String())
 			continue
 		}
-		rn.Tell(words.WorkStopping.With(decide.NameOfJob(r.Follow.Job)))
+		rn.Tell(words.WorkStopping.With(decide.NameOfJob(r.PendingRollout.Job)))
 		request.IDs = append(request.IDs, r.ID)
 	}
 	if len(request.IDs) == 0 {

@@ -25,7 +25,7 @@ import (
 // have ended early. This can only approve less.
 func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) command.Invocation {
 	present := sync.OnceValue(p.Names)
-	removed := sync.OnceValue(func() *names.Table { return rn.ledger.RemovedNames(ctx, p.Stack) })
+	removed := sync.OnceValue(func() *names.Table { return rn.stackInfo.RemovedNames(ctx, p.Stack) })
 	inv.Unguarded = lists.Filter(inv.Unguarded, func(typed string) bool {
 		_, rest := prepare.SplitAlarms(p, []string{typed})
 		isUnknown := len(rest) > 0 && !isPattern(typed) && present().Lookup(typed) == nil
@@ -60,7 +60,7 @@ func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only 
 		return nil
 	}
 	_, unknown := p.WithDependencies(only)
-	removed := sync.OnceValue(func() *names.Table { return rn.ledger.RemovedNames(ctx, p.Stack) })
+	removed := sync.OnceValue(func() *names.Table { return rn.stackInfo.RemovedNames(ctx, p.Stack) })
 	return lists.Filter(only, func(id string) bool {
 		spent := slices.Contains(unknown, id) && prepare.Knows(removed(), id)
 		if spent {
@@ -106,7 +106,7 @@ var grantEffects = map[plan.Grant]string{
 }
 
 // needless names the approvals that have no effect.
-func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Fact) {
+func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Message) {
 	takeOvers, _ := workspace.Assignments("--take-over", inv.TakeOver) // grantsByName has checked them
 	used := usedGrants(p, given)
 	for _, id := range slices.Sorted(maps.Keys(given)) {

@@ -9,9 +9,9 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
-	"reclaim/engine/follow"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -25,10 +25,10 @@ type Result struct {
 // Execute calls the engine. Every run that changes something goes through it.
 func Execute[R any](ctx context.Context, rn *Runner, w *workspace.Stack, ctl prepare.Control,
 	run func(context.Context, deploy.Env, R) (deploy.Outcome, error), request R) (Result, error) {
-	events := &follow.Recorder{Files: w.Store, Failed: func(err error) { rn.Tell(words.RunUnwatchable.With(err)) }}
+	events := &runevents.Recorder{Files: w.Store, Failed: func(err error) { rn.Tell(words.RunUnwatchable.With(err)) }}
 	defer events.Close()
 	env := deploy.Env{Store: w.Store, Cloud: w.Cloud, Clock: rn.Clock, Sealer: w.Sealer, Owner: rn.Owner(), Alive: rn.IsAlive, Git: gitOf,
-		Flags: rn.Flags(), Ignored: w.Ignores.For, Drain: ctl.Stop, Turns: &rn.turns, Sink: follow.Tee(ctl.Sink, events)}
+		Flags: rn.Flags(), Ignored: w.Ignores.For, Drain: ctl.Stop, Turns: &rn.turns, Sink: runevents.Tee(ctl.Sink, events)}
 	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
 		return rn.Advice(rn.adviser.OnRun(ctx, e)...)
 	}

@@ -18,7 +18,7 @@ import (
 
 // A Proposal is a rollout as far as it is selected and approved. A UI may ask for more approvals, and then gives it to Run.
 type Proposal struct {
-	Rollout *prepare.Rollout
+	PlanSet *prepare.PlanSet
 	Parts   []*Part
 	Plan    *plan.Plan  // all parts as one; see plan.Bundle.Merged
 	Given   plan.Grants // by the IDs of Plan
@@ -56,11 +56,11 @@ func (p *Part) Flags() command.Run { return p.Request.Run }
 
 // Propose applies --only, the approving flags and reclaim.yaml to the plans of a rollout. It asks nothing.
 // It refuses at once what would stop a later stack, since by then an earlier one has changed.
-func (rn *Runner) Propose(ctx context.Context, r *prepare.Rollout) (*Proposal, error) {
+func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, error) {
 	if err := rn.checkAllPlanned(ctx, r); err != nil {
 		return nil, err
 	}
-	p := &Proposal{Rollout: r, Given: plan.Grants{}, standing: plan.Grants{}, steps: r.Steps}
+	p := &Proposal{PlanSet: r, Given: plan.Grants{}, standing: plan.Grants{}, steps: r.Steps}
 	var consents []consent
 	for _, step := range r.Planned() {
 		part, given, err := rn.proposePart(ctx, step)
@@ -169,8 +169,8 @@ func (t Ticked) Approvals() []plan.Approval {
 
 // ProposeTicked proposes only the given stacks, and of those only what is ticked. A person who has chosen each row has chosen a part
 // knowingly, so all or nothing does not apply (S61).
-func ProposeTicked(r *prepare.Rollout, stacks []Ticked) *Proposal {
-	p := &Proposal{Rollout: r, picked: true}
+func ProposeTicked(r *prepare.PlanSet, stacks []Ticked) *Proposal {
+	p := &Proposal{PlanSet: r, picked: true}
 	for _, t := range stacks {
 		p.steps = append(p.steps, t.Step)
 		p.Parts = append(p.Parts, &Part{Step: t.Step, Plan: t.Step.Change.Plan, approvals: t.Approvals(), picked: true})

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"reclaim/engine/app/advise"
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
@@ -33,7 +33,7 @@ func (p *Proposal) checkEnoughApproved() error {
 	if p.picked || !p.Plan.HasChanges() {
 		return nil
 	}
-	asked := p.Rollout.Selection.Asked
+	asked := p.PlanSet.Selection.Asked
 	if asked.Verb == command.Watch {
 		return p.checkWatched()
 	}
@@ -100,7 +100,7 @@ func (p *Proposal) checkWatched() error {
 	return nil
 }
 
-func (p *Proposal) leftForDeploy() words.Fact {
+func (p *Proposal) leftForDeploy() words.Message {
 	table := p.Plan.Names()
 	typed := lists.Map(p.unapproved(), func(it *plan.Item) string { return table.Typed(it.ID) })
 	return words.WatchLeavesOut.With(workspace.ShortList(slices.Compact(slices.Sorted(slices.Values(typed)))))
@@ -112,7 +112,7 @@ func (p *Proposal) unapproved() []*plan.Item {
 
 // LeftOut says what a run would leave out for want of an approval, or is "".
 func (p *Proposal) LeftOut() string {
-	if p.Rollout.Selection.Asked.Verb == command.Watch && len(p.unapproved()) > 0 {
+	if p.PlanSet.Selection.Asked.Verb == command.Watch && len(p.unapproved()) > 0 {
 		return p.leftForDeploy().String()
 	}
 	runsWhole := p.Given.MissingFlags(p.Plan) == "" && p.Plan.CountBlocked() == 0 // A suggested move alone holds nothing back.
@@ -154,14 +154,14 @@ func (p *Proposal) HowToAllow() string {
 	if how == "" || p.needsMove(p.Plan) || !p.Plan.Any(mayBeRenamed) {
 		return how
 	}
-	moves := command.Shell(command.Each("--move", advise.HintedMoves(p.Rollout.Selected()))...)
+	moves := command.Shell(command.Each("--move", advise.HintedMoves(p.PlanSet.Selected()))...)
 	return how + "\n" + words.MoveInstead.With(moves).String()
 }
 
 // howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
 func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	missing := advise.MissingFlags(p.Given, merged)
-	if p.needsMove(merged) && p.Rollout.Selection.IsSaved() {
+	if p.needsMove(merged) && p.PlanSet.Selection.IsSaved() {
 		return words.MoveAndPlan.With(missing).String()
 	}
 	if p.needsMove(merged) && slices.ContainsFunc(p.Parts, (*Part).seemsToMoveOutOfTrial) {
@@ -184,7 +184,7 @@ func (p *Proposal) needsMove(merged *plan.Plan) bool {
 }
 
 // checkAllPlanned is all or nothing for stacks that have no plan yet, or a saved one.
-func (rn *Runner) checkAllPlanned(ctx context.Context, r *prepare.Rollout) error {
+func (rn *Runner) checkAllPlanned(ctx context.Context, r *prepare.PlanSet) error {
 	for _, step := range r.Steps {
 		if !step.Deferred && step.Saved == nil {
 			continue
@@ -205,21 +205,21 @@ func (rn *Runner) checkAllPlanned(ctx context.Context, r *prepare.Rollout) error
 
 // checkNotOvertaken refuses a plan of which a run would leave a part out as stale, as far as the store can tell.
 func (rn *Runner) checkNotOvertaken(ctx context.Context, c *prepare.Change, file string) error {
-	since, err := rn.ledger.ChangedSince(ctx, c.Plan)
+	since, err := rn.stackInfo.ChangedSince(ctx, c.Plan)
 	if len(since.Changed) == 0 || err != nil {
 		return err
 	}
-	changed := lists.Map(since.Changed, func(r ledger.RecordChange) string { return r.ID })
+	changed := lists.Map(since.Changed, func(r stackinfo.RecordChange) string { return r.ID })
 	again := rn.planner.Invocation(c).As(command.Plan)
 	again.Out = file
 	return nothingSent(words.WholeOvertaken.With(workspace.ShortList(changed), rn.Command(again)))
 }
 
-func nothingSent(why words.Fact) error { return workspace.BlockedBy(words.NothingSent.With(why)) }
+func nothingSent(why words.Message) error { return workspace.BlockedBy(words.NothingSent.With(why)) }
 
 func (p *Proposal) checkNoneRenamed() error {
 	for _, part := range p.Parts {
-		if err := p.Rollout.RenameRefusal(part.Change); err != nil {
+		if err := p.PlanSet.RenameRefusal(part.Change); err != nil {
 			return err
 		}
 	}

@@ -50,8 +50,8 @@ func proposalOf(t *testing.T, s *prepare.Step, allow command.Allow) *Proposal {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &prepare.Rollout{Selection: &prepare.Selection{Asked: asked}, Steps: []*prepare.Step{s}}
-	return &Proposal{Rollout: r, Parts: []*Part{{Step: s, Plan: p}}, Plan: p, Given: given}
+	r := &prepare.PlanSet{Selection: &prepare.Selection{Asked: asked}, Steps: []*prepare.Step{s}}
+	return &Proposal{PlanSet: r, Parts: []*Part{{Step: s, Plan: p}}, Plan: p, Given: given}
 }
 
 func idsOf(items []*plan.Item) string {
@@ -59,7 +59,7 @@ func idsOf(items []*plan.Item) string {
 }
 
 func codeOf(err error) words.Code {
-	f, _ := errors.AsType[words.Fact](err)
+	f, _ := errors.AsType[words.Message](err)
 	return f.Code
 }
 
@@ -165,21 +165,21 @@ func TestAnImporterIsTickedOnlyWithWhatMakesItsValue(t *testing.T) {
 		Lookup: resource.Lookup{Kind: resource.LookupExport, Name: "events"},
 		Answer: resource.Answer{From: "data", Value: value.Wait("data:Events")},
 	}}
-	r := &prepare.Rollout{Steps: []*prepare.Step{data, api}}
+	r := &prepare.PlanSet{Steps: []*prepare.Step{data, api}}
 	tick := func(s *prepare.Step, id string) Ticked {
 		return Ticked{Step: s, Items: []*plan.Item{s.Change.Plan.Item(id, 0)}}
 	}
 	for why, c := range map[string]struct {
 		ticks []Ticked
-		want  words.Fact
+		want  words.Message
 	}{
-		"both ends":                        {[]Ticked{tick(data, "Events"), tick(api, "Address")}, words.Fact{}},
-		"only the exporter":                {[]Ticked{tick(data, "Events")}, words.Fact{}},
+		"both ends":                        {[]Ticked{tick(data, "Events"), tick(api, "Address")}, words.Message{}},
+		"only the exporter":                {[]Ticked{tick(data, "Events")}, words.Message{}},
 		"only the importer":                {[]Ticked{tick(api, "Address")}, words.ImportUnticked.With("api", "data")},
 		"another resource of the exporter": {[]Ticked{tick(data, "Logs"), tick(api, "Address")}, words.ImportUnticked.With("api", "data:Events")},
 	} {
 		err := ProposeTicked(r, c.ticks).Check()
-		if got, _ := errors.AsType[words.Fact](err); !got.Equal(c.want) {
+		if got, _ := errors.AsType[words.Message](err); !got.Equal(c.want) {
 			t.Errorf("%s: got %v, want %q", why, err, c.want)
 		}
 	}

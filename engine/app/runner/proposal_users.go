@@ -21,7 +21,7 @@ func (p *Proposal) checkImportersFollow() error {
 	}
 	runs := func(s *prepare.Step, it *plan.Item) bool { return it.CanRun() && granted[s].Covers(it) }
 	for _, part := range p.Parts {
-		if err := p.Rollout.CheckImportersOf(part.Step, runs); err != nil {
+		if err := p.PlanSet.CheckImportersOf(part.Step, runs); err != nil {
 			return err
 		}
 	}
@@ -47,7 +47,7 @@ func (p *Proposal) checkValuesTicked() error {
 func (p *Proposal) untickedSource(answer resource.Answered) string {
 	i := slices.IndexFunc(p.Parts, func(part *Part) bool { return part.Plan.Stack.Name == answer.From })
 	switch {
-	case i < 0 && p.Rollout.Brings(answer):
+	case i < 0 && p.PlanSet.Brings(answer):
 		return answer.From
 	case i < 0:
 		return ""

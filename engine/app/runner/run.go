@@ -10,11 +10,11 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -81,7 +81,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 			if len(p.steps) == 1 {
 				return Ran{Advice: held.Advice}, nil
 			}
-			return Ran{Rest: p.Rollout.Rest(lists.Without(p.steps, part.Step)), Advice: held.Advice}, nil
+			return Ran{Rest: p.PlanSet.Rest(lists.Without(p.steps, part.Step)), Advice: held.Advice}, nil
 		}
 	}
 	stacks := rn.planner.NewDispatcher(p.steps)
@@ -91,11 +91,11 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		}
 		ctl := prepare.Control{Stop: h.Stop, Sink: stacks.Watch(step)}
 		if h.Began != nil {
-			ctl.Sink = follow.Tee(ctl.Sink, h.Began(step))
+			ctl.Sink = runevents.Tee(ctl.Sink, h.Began(step))
 		}
 		if part := runs[step].Part; part != nil {
-			part.others = p.Rollout.OthersOf(step)
-			part.fellows = p.Rollout.FellowsOf(step)
+			part.others = p.PlanSet.OthersOf(step)
+			part.fellows = p.PlanSet.FellowsOf(step)
 			part.awaitOthers = func(users []string) string { return stacks.Pause(step, users) }
 		}
 		return func() { rn.runStack(ctx, runs[step], ctl) }
@@ -107,7 +107,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 			h.Ended(runs[step])
 		}
 		if r := runs[step]; r.Part != nil && !r.Outdated && r.LeftOut() {
-			p.Rollout.LacksApproval.Store(true)
+			p.PlanSet.LacksApproval.Store(true)
 		}
 		return runs[step].state()
 	}
@@ -119,8 +119,8 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	rn.recordHoldUps(ctx, all)
 	ran := Ran{Rest: p.restAfter(stacks, runs)}
 	switch {
-	case len(p.Rollout.Steps) > 1:
-		ran.Advice = rn.Advice(rn.adviser.OnApp(ctx, p.Rollout, aftermathOf(ended, wasInterrupted))...)
+	case len(p.PlanSet.Steps) > 1:
+		ran.Advice = rn.Advice(rn.adviser.OnApp(ctx, p.PlanSet, aftermathOf(ended, wasInterrupted))...)
 	case len(ended) == 1 && ended[0].Result != nil:
 		ran.Advice = ended[0].Result.Advice
 	}
@@ -133,7 +133,7 @@ func (p *Proposal) restAfter(stacks *prepare.Dispatcher, runs map[*prepare.Step]
 		return nil
 	}
 	isPlannedAgain := len(stacks.StepsIn(prepare.StepFailed)) == 0 && len(stacks.StepsIn(prepare.StepPutBack)) > 0
-	return p.Rollout.Rest(lists.Filter(p.steps, func(s *prepare.Step) bool {
+	return p.PlanSet.Rest(lists.Filter(p.steps, func(s *prepare.Step) bool {
 		return slices.Contains(left, s) || (isPlannedAgain && runs[s].awaitedInVain())
 	}))
 }

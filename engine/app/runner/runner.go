@@ -4,8 +4,8 @@ import (
 	"sync"
 
 	"reclaim/engine/app/advise"
-	"reclaim/engine/app/ledger"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 )
@@ -13,10 +13,10 @@ import (
 // A Runner gathers consent, and runs what is approved.
 type Runner struct {
 	*workspace.Workspace
-	ledger   *ledger.Ledger
-	selector *prepare.Selector
-	planner  *prepare.Planner
-	adviser  *advise.Adviser
+	stackInfo *stackinfo.Reader
+	selector  *prepare.Selector
+	planner   *prepare.Planner
+	adviser   *advise.Adviser
 
 	turns     deploy.Turns // shared by all runs
 	outputs   outputsFiles
@@ -24,6 +24,6 @@ type Runner struct {
 }
 
 // New builds on a workspace and the lower layers on it.
-func New(ws *workspace.Workspace, lg *ledger.Ledger, sl *prepare.Selector, pl *prepare.Planner, a *advise.Adviser) *Runner {
-	return &Runner{Workspace: ws, ledger: lg, selector: sl, planner: pl, adviser: a}
+func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner, a *advise.Adviser) *Runner {
+	return &Runner{Workspace: ws, stackInfo: si, selector: sl, planner: pl, adviser: a}
 }

@@ -44,7 +44,7 @@ func (e *LockedError) Error() string {
 	if l.Alive == resource.Perhaps {
 		next = words.LockNextIfEnded
 	}
-	facts := words.Facts{
+	facts := words.Messages{
 		words.LockHeld.With(l.Stack, l.Verb, l.Execution, l.Owner.User, l.Owner.Host, l.Owner.PID, words.Stamp(l.Since), l.Liveness()),
 	}
 	if !l.LastWrite.IsZero() {

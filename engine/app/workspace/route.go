@@ -34,7 +34,7 @@ func (r Route) String() string {
 // A RouteChoice is the route of a stack, with the note that names it.
 type RouteChoice struct {
 	Route
-	Notes words.Facts
+	Notes words.Messages
 }
 
 // RouteOf returns what was chosen for a stack of a CDK app. A stack with a profile in reclaim.yaml takes nothing from cdk.json.

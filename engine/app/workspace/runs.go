@@ -13,7 +13,7 @@ import (
 )
 
 // MissingRuns detects a store that was restored from an old backup. It returns nil if no run is missing. The zero stack means all stacks.
-func MissingRuns(ctx context.Context, st Store, stack record.StackID) (*words.Fact, error) {
+func MissingRuns(ctx context.Context, st Store, stack record.StackID) (*words.Message, error) {
 	files, err := st.UnknownRuns(ctx, stack)
 	if err != nil || len(files) == 0 {
 		return nil, err

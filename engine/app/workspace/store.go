@@ -9,10 +9,10 @@ import (
 	"path/filepath"
 	"time"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
@@ -21,7 +21,7 @@ import (
 // Store is the engine's store plus maintenance.
 type Store interface {
 	record.Store
-	follow.Files
+	runevents.Files
 	// Dir returns the store's folder on this machine.
 	Dir() string
 	// ReadAhead loads the records of the stacks with this name, so that a later Read is fast.

@@ -30,7 +30,7 @@ func TestAPatternIsRefusedOnlyIfItCanNeverFit(t *testing.T) {
 		{plan.GrantReplace, queue + "=later", words.BadOrder},
 	} {
 		err := types.CheckPattern(c.pattern, c.grant)
-		if got, _ := errors.AsType[words.Fact](err); got.Code != c.want || (err == nil) != (c.want == "") {
+		if got, _ := errors.AsType[words.Message](err); got.Code != c.want || (err == nil) != (c.want == "") {
 			t.Errorf("%s %s: got %v, want the code %q", c.grant.Flag(), c.pattern, err, c.want)
 		}
 	}

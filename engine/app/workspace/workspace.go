@@ -96,10 +96,10 @@ func (ws *Workspace) Who() string {
 }
 
 // Tell passes a warning or remark on to the user.
-func (ws *Workspace) Tell(f words.Fact) { ws.PassOn(f.String()) }
+func (ws *Workspace) Tell(f words.Message) { ws.PassOn(f.String()) }
 
 // TellOnce is notify for what each plan of a command would repeat.
-func (ws *Workspace) TellOnce(f words.Fact) {
+func (ws *Workspace) TellOnce(f words.Message) {
 	if _, isSaid := ws.said.LoadOrStore(f.String(), true); !isSaid {
 		ws.Tell(f)
 	}

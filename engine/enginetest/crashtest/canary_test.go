@@ -88,7 +88,7 @@ func (w *canaryWorld) killFailure() {
 // hasRecordedFailure reports whether a deployment was made, and the record no longer counts it as running.
 func (w *canaryWorld) hasRecordedFailure() bool {
 	for _, r := range w.records() {
-		if r.ID == w.alias && r.Follow.Started() {
+		if r.ID == w.alias && r.PendingRollout.Started() {
 			return false
 		}
 	}

@@ -114,7 +114,7 @@ func (w *world) apply(p *process, change *prepare.Change, request rig.Consent) r
 func (w *world) recoverStack(stack record.StackID) runner.Result {
 	p := w.start()
 	defer p.end()
-	status := must(p.Ledger.Status(p.ctx, stack))
+	status := must(p.StackInfo.Status(p.ctx, stack))
 	if status.Lock == nil && len(status.Uncertain)+len(status.Moving) == 0 {
 		return runner.Result{}
 	}
@@ -176,10 +176,10 @@ func (w *world) objects(p *process) []object {
 
 // outputs is nil for a stack whose first deploy was killed after its last change, if no later one had anything to store.
 func (w *world) outputs(p *process) []record.Output {
-	if plan.LastWithOutputs(must(p.Ledger.History(p.ctx, w.stack)).Runs) == nil {
+	if plan.LastWithOutputs(must(p.StackInfo.History(p.ctx, w.stack)).Runs) == nil {
 		return nil
 	}
-	return must(p.Ledger.Outputs(p.ctx, w.stack)).Run.Outputs
+	return must(p.StackInfo.Outputs(p.ctx, w.stack)).Run.Outputs
 }
 
 func (w *world) notePlan(change *prepare.Change) {

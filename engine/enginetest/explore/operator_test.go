@@ -127,7 +127,7 @@ func (x *run) runRecovery(p *process) {
 	}
 	for _, f := range found {
 		if o, ok := x.decide(p, &f); ok {
-			r.Decide = append(r.Decide, record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, Facts: f.Facts, Verdict: f.Verdict,
+			r.Decide = append(r.Decide, record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, InputHash: f.InputHash, Verdict: f.Verdict,
 				Choice: o.Choice, Physical: o.Physical, Who: "ops", At: x.clock.now, Looks: f.Looks})
 			p.decided = append(p.decided, decided{id: f.ID, typ: f.Type, gen: f.Gen, deletes: o.Choice == action.Delete || o.Choice == action.Replace})
 			d := &p.decided[len(p.decided)-1]

@@ -35,7 +35,7 @@ func TestAPlanTellsEditsFromWhatFollows(t *testing.T) {
 				names, got := p.Names(), map[string]string{}
 				for _, it := range p.Items {
 					if it.Action != action.Noop {
-						got[names.Of(it.ID)] = words.Some(lists.Map(it.Follows, names.Of), 3)
+						got[names.Of(it.ID)] = words.Some(lists.Map(it.CausedBy, names.Of), 3)
 					}
 				}
 				if d := cmp.Diff(want, got); d != "" {

@@ -65,9 +65,9 @@ func TestTheSavedPlanOfAnAppIsDeployed(t *testing.T) {
 		for _, member := range selection.Members {
 			member.Saved.Template.Path = p.path(member.Name + ".yaml") // A plan names its template by the path on the machine that made it.
 		}
-		rollout, err := p.app.Planner.Plan(p.Context(), selection)
+		planSet, err := p.app.Planner.Plan(p.Context(), selection)
 		must(p.T, err)
-		for _, step := range rollout.Steps {
+		for _, step := range planSet.Steps {
 			p.deploy(step.Change)
 		}
 		p.wantAppSettled("5")
@@ -127,10 +127,10 @@ func (p *pinned) planApp(version string) []*prepare.Change {
 	p.Helper()
 	inv := command.PlanOf(p.path("reclaim.yaml"), "")
 	inv.Parameters = []string{"Version=" + version}
-	rollout, err := p.app.Planner.Open(p.Context(), inv)
+	planSet, err := p.app.Planner.Open(p.Context(), inv)
 	must(p.T, err)
 	var changes []*prepare.Change
-	for _, step := range rollout.Steps {
+	for _, step := range planSet.Steps {
 		changes = append(changes, step.Change)
 	}
 	if len(changes) != 2 {

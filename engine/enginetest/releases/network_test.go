@@ -79,7 +79,7 @@ func (p *pinned) planNetwork(version string) *prepare.Change {
 // recoverNetwork does what needs no decision. It takes the lock of a killed run.
 func (p *pinned) recoverNetwork() {
 	p.Helper()
-	status, err := p.app.Ledger.Status(p.Context(), p.stack("network"))
+	status, err := p.app.StackInfo.Status(p.Context(), p.stack("network"))
 	must(p.T, err)
 	if len(status.Uncertain) == 0 {
 		p.Fatal("no create is uncertain")

@@ -35,7 +35,7 @@ func TestASavedPlanKeepsItsFingerprint(t *testing.T) {
 		for _, file := range []string{"shop.plan", "jobs.plan"} {
 			want := p.planHead(file).Fingerprint
 			for _, name := range []string{p.path(file), want} {
-				saved, err := p.app.Ledger.LoadPlan(p.Context(), name)
+				saved, err := p.app.StackInfo.LoadPlan(p.Context(), name)
 				must(p.T, err)
 				if saved.Fingerprint != want {
 					p.Errorf("%s has the fingerprint %s, want %s", name, saved.Fingerprint, want)
@@ -140,7 +140,7 @@ func (p *pinned) planShop(version string) *prepare.Change {
 // reopen checks a saved plan as its deploy does.
 func (p *pinned) reopen(file, template string, secrets ...string) *prepare.Change {
 	p.Helper()
-	saved, err := p.app.Ledger.LoadPlan(p.Context(), p.path(file))
+	saved, err := p.app.StackInfo.LoadPlan(p.Context(), p.path(file))
 	must(p.T, err)
 	saved.Template.Path = p.path(template) // A plan names its template by the path on the machine that made it.
 	change, err := rig.Reopen(p.Context(), p.app, saved, secrets...)
@@ -171,7 +171,7 @@ func (p *pinned) deploy(change *prepare.Change) {
 func (p *pinned) finishJobs() {
 	p.Helper()
 	jobs := p.stack("jobs")
-	status, err := p.app.Ledger.Status(p.Context(), jobs)
+	status, err := p.app.StackInfo.Status(p.Context(), jobs)
 	must(p.T, err)
 	if status.Lock == nil || len(status.Uncertain) != 3 {
 		p.Fatalf("want the killed run's lock and three uncertain creates, got %+v", status)
@@ -213,7 +213,7 @@ func (p *pinned) wantSettled(change *prepare.Change) {
 
 func (p *pinned) wantOutput(name, want string) {
 	p.Helper()
-	outputs, err := p.app.Ledger.Outputs(p.Context(), p.stack("shop"))
+	outputs, err := p.app.StackInfo.Outputs(p.Context(), p.stack("shop"))
 	must(p.T, err)
 	for _, output := range outputs.Run.Outputs {
 		if output.Name == name && output.Value.Reveal() == want {

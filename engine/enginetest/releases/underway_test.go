@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/providers/awssim"
@@ -209,9 +209,9 @@ func (p *pinned) takeLock(stack string) {
 	p.approved(deploy.ExitDone, "recover", stack, "--take-lock", p.status(stack).Lock.Execution)
 }
 
-func (p *pinned) status(stack string) ledger.Status {
+func (p *pinned) status(stack string) stackinfo.Status {
 	p.Helper()
-	status, err := p.app.Ledger.Status(p.Context(), p.stack(stack))
+	status, err := p.app.StackInfo.Status(p.Context(), p.stack(stack))
 	must(p.T, err)
 	return status
 }

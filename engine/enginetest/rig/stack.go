@@ -62,7 +62,7 @@ func planOne(ctx context.Context, a *app.App, inv command.Invocation) (*prepare.
 	return only(a.Planner.Plan(ctx, stacks))
 }
 
-func only(r *prepare.Rollout, err error) (*prepare.Change, error) {
+func only(r *prepare.PlanSet, err error) (*prepare.Change, error) {
 	if r == nil {
 		return nil, err
 	}

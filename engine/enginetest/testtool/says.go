@@ -8,7 +8,7 @@ import (
 )
 
 // Says reports whether text has the fact's sentence, however it is wrapped. A missing argument, or * in one, matches anything.
-func Says(text string, fact words.Fact) bool {
+func Says(text string, fact words.Message) bool {
 	const wildcard = "\x00"
 	args := slices.Repeat([]string{wildcard}, 9)
 	for i, arg := range fact.Args {

@@ -104,7 +104,7 @@ func TestAnEditOfAManagedValueIsSent(t *testing.T) {
 
 // reopen binds a plan as a later process does.
 func (s *stack) reopen(change *prepare.Change) (*prepare.Change, error) {
-	saved, err := s.app.Ledger.LoadPlan(s.Context(), change.Plan.Fingerprint)
+	saved, err := s.app.StackInfo.LoadPlan(s.Context(), change.Plan.Fingerprint)
 	s.must(err)
 	return rig.Reopen(s.Context(), s.app, saved)
 }

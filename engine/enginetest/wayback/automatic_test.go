@@ -49,7 +49,7 @@ func (w world) planMoving(template string, moves ...string) *prepare.Change {
 // wantRecords wants exactly these IDs in the stack that a run belongs to, each as often as it has versions.
 func (w world) wantRecords(run string, want ...string) {
 	w.Helper()
-	stack, err := w.App.Ledger.FindRun(w.Context(), run)
+	stack, err := w.App.StackInfo.FindRun(w.Context(), run)
 	w.Must(err)
 	found, err := w.App.Records(w.Context(), stack)
 	w.Must(err)

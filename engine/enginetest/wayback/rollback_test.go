@@ -31,7 +31,7 @@ func (w world) wantQueue(delay, timeout int) {
 	}
 }
 
-func says(notes []string, fact words.Fact) bool {
+func says(notes []string, fact words.Message) bool {
 	return slices.ContainsFunc(notes, func(note string) bool { return testtool.Says(note, fact) })
 }
 

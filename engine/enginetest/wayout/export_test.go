@@ -61,7 +61,7 @@ func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
 		w.wantRefusal(err, words.LeaveSince)
 		_, err = rig.PlanRollback(w.Context(), w.App, first, true)
 		w.wantRefusal(err, words.LeaveSince)
-		if status, _ := w.App.Ledger.Status(w.Context(), w.id("shop")); !status.HandedOver || status.Notes > 0 || status.Next != nil {
+		if status, _ := w.App.StackInfo.Status(w.Context(), w.id("shop")); !status.HandedOver || status.Notes > 0 || status.Next != nil {
 			t.Errorf("the status is %+v", status)
 		}
 	})

@@ -12,11 +12,11 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/cfnexport"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/leave"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -133,7 +133,7 @@ func (w world) ends(result runner.Result, exit int, texts ...string) {
 
 func (w world) wantObstacles(inv command.Invocation, want ...string) {
 	w.Helper()
-	got := lists.Map(w.review(inv)[0].Obstacles, func(o leave.Obstacle) string { return strings.TrimSpace(o.ID + " " + string(o.Code)) })
+	got := lists.Map(w.review(inv)[0].Obstacles, func(o cfnexport.Obstacle) string { return strings.TrimSpace(o.ID + " " + string(o.Code)) })
 	if !slices.Equal(got, want) {
 		w.Errorf("the obstacles are %q, want %q", got, want)
 	}
@@ -141,7 +141,7 @@ func (w world) wantObstacles(inv command.Invocation, want ...string) {
 
 func (w world) wantRefusal(err error, code words.Code) {
 	w.Helper()
-	if f, _ := errors.AsType[words.Fact](err); f.Code != code || workspace.ExitCode(err) != deploy.ExitBlocked {
+	if f, _ := errors.AsType[words.Message](err); f.Code != code || workspace.ExitCode(err) != deploy.ExitBlocked {
 		w.Errorf("got %v, want the refusal %s", err, code)
 	}
 }

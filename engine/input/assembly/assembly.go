@@ -25,7 +25,7 @@ type Assembly struct {
 	Dir     string
 	Stacks  []*Stack // each after those that it depends on
 	Missing []Lookup
-	Notes   []words.Fact
+	Notes   []words.Message
 	// AppDir and Context say how the app was run. They are empty for an assembly that was only read.
 	AppDir  string
 	Context []string

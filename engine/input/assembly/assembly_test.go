@@ -28,7 +28,7 @@ func folder(t *testing.T, files map[string]string) string {
 
 func wantCode(t *testing.T, err error, code words.Code) {
 	t.Helper()
-	if f, _ := errors.AsType[words.Fact](err); f.Code != code {
+	if f, _ := errors.AsType[words.Message](err); f.Code != code {
 		t.Errorf("want %s, got %v", code, err)
 	}
 }

@@ -25,8 +25,8 @@ const userFile = "~/." + projectFile
 type Settings struct {
 	Profile, Region string
 	Tags            map[string]string
-	OutputsFile     string      // absolute, or ""
-	Unused          words.Facts // one for each file with keys that a plan must name
+	OutputsFile     string         // absolute, or ""
+	Unused          words.Messages // one for each file with keys that a plan must name
 
 	app, build, output                 string
 	lookups, staging, assetMetadata    bool

@@ -25,8 +25,8 @@ type Stack struct {
 	Protected       bool
 	Needs           []*Stack
 	Assets          []asset.Asset // without the stack's own template
-	Notes           []words.Fact
-	Annotations     []words.Fact // the app's own warnings and remarks
+	Notes           []words.Message
+	Annotations     []words.Message // the app's own warnings and remarks
 	Assembly        *Assembly
 
 	errors     []error
@@ -147,7 +147,7 @@ func (s *Stack) LookupRoleFrom(caller resource.Scope) string {
 
 // assetsOutside names the assets that do not lie in the assembly. "cdk synth --no-staging" writes such paths, but so could somebody who hands over
 // an assembly in order to get at the user's other files.
-func (s *Stack) assetsOutside() (notes []words.Fact) {
+func (s *Stack) assetsOutside() (notes []words.Message) {
 	var named []string
 	root := followLinks(s.Assembly.Dir)
 	for _, a := range s.Assets {

@@ -129,7 +129,7 @@ func (a Asset) currentHash() string {
 }
 
 // Publish uploads what is missing (S51). It never calls progress concurrently.
-func Publish(ctx context.Context, p Publisher, assets []Asset, progress func(words.Fact)) error {
+func Publish(ctx context.Context, p Publisher, assets []Asset, progress func(words.Message)) error {
 	missing, err := Missing(ctx, p, assets)
 	if err != nil {
 		return err
@@ -156,11 +156,11 @@ type uploads struct {
 	to Publisher
 
 	mu          sync.Mutex
-	progress    func(words.Fact)
+	progress    func(words.Message)
 	done, total int
 }
 
-func (u *uploads) report(f words.Fact) {
+func (u *uploads) report(f words.Message) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	u.progress(f)
@@ -199,7 +199,7 @@ func (u *uploads) publishImage(ctx context.Context, a Asset) error {
 }
 
 // NoBootstrapError means that an asset's bucket does not exist, because the account and Region are not bootstrapped.
-type NoBootstrapError struct{ words.Fact }
+type NoBootstrapError struct{ words.Message }
 
 // Unwrap returns the sentence.
-func (e NoBootstrapError) Unwrap() error { return e.Fact }
+func (e NoBootstrapError) Unwrap() error { return e.Message }

@@ -37,7 +37,7 @@ func (b *bucket) Registry(context.Context, Asset) (Registry, error) {
 }
 
 func (b *bucket) publish(t *testing.T, assets ...Asset) error {
-	return Publish(t.Context(), b, assets, func(words.Fact) {})
+	return Publish(t.Context(), b, assets, func(words.Message) {})
 }
 
 func (b *bucket) get(key string) []byte {
@@ -60,7 +60,7 @@ func write(t *testing.T, dir, name, text string, mode os.FileMode) {
 
 func wantCode(t *testing.T, err error, code words.Code) {
 	t.Helper()
-	if f, _ := errors.AsType[words.Fact](err); f.Code != code {
+	if f, _ := errors.AsType[words.Message](err); f.Code != code {
 		t.Errorf("want %s, got %v", code, err)
 	}
 }

@@ -64,7 +64,7 @@ type Importing struct {
 	LeavesOutside bool
 	Removes       []string
 	// Refuses says why one resource cannot take that way, or returns the zero fact. It may be nil.
-	Refuses func(params value.Map) words.Fact
+	Refuses func(params value.Map) words.Message
 	// Fills says what a resource takes of the room that IAM has for inline policies. ref is what Ref gives. It may be nil.
 	Fills func(ref string, params value.Map) []Share
 }

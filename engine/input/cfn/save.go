@@ -67,12 +67,12 @@ func SavedTemplates(folder, stack string) (files []string) {
 
 // FileTakenError means that a file has the name of a stack's template, but other content. No file has been written.
 type FileTakenError struct {
-	words.Fact
+	words.Message
 	File string
 }
 
 // Unwrap returns the sentence.
-func (e FileTakenError) Unwrap() error { return e.Fact }
+func (e FileTakenError) Unwrap() error { return e.Message }
 
 // isSaved reports whether a file has a template already. Only what a killed import left may be overwritten: the beginning of the same text.
 func isSaved(file string, text []byte) (bool, error) {

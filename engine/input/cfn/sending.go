@@ -16,7 +16,7 @@ const (
 // Sending is what a forecast must know of a type beyond its schema.
 type Sending struct {
 	// Refuses says why AWS would refuse what an update sends for one resource. It may be nil.
-	Refuses func(Sent) words.Facts
+	Refuses func(Sent) words.Messages
 	// Fills is that of Importing.
 	Fills func(ref string, params value.Map) []Share
 }

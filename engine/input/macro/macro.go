@@ -37,7 +37,7 @@ type Expander struct {
 	Owner   func() record.Owner
 	Alive   func(record.Owner) resource.Tri
 	Now     func() time.Time
-	Notify  func(words.Fact)
+	Notify  func(words.Message)
 	// Consent is called before anything is written to AWS. An error stops the expansion.
 	Consent func(macros string) error
 

@@ -36,7 +36,7 @@ func newWorld(t *testing.T) *world {
 	w := &world{t: t, sim: b.Sim, alive: resource.Perhaps}
 	w.Expander = &macro.Expander{Service: func() macro.Service { return cloudformation.Open(b.Session) }, Scope: scope, Dir: t.TempDir(),
 		Owner: func() record.Owner { return record.Owner{} }, Alive: func(record.Owner) resource.Tri { return w.alive },
-		Now: time.Now, Notify: func(words.Fact) {}, Consent: func(string) error { return nil }}
+		Now: time.Now, Notify: func(words.Message) {}, Consent: func(string) error { return nil }}
 	b.Sim.AddMacro("Echo", func(_ string, parameters map[string]string) (string, error) {
 		if reason, fails := strings.CutPrefix(parameters["P"], "fail "); fails {
 			return "", errors.New(reason + " in " + parameters["P"])

@@ -9,7 +9,7 @@ import (
 )
 
 // Doubts point out what another tool would have read differently. They are no errors, because the user may mean it.
-func (s *Set) Doubts(declared []template.Parameter, getenv func(string) string) (doubts words.Facts) {
+func (s *Set) Doubts(declared []template.Parameter, getenv func(string) string) (doubts words.Messages) {
 	for _, arg := range s.Given {
 		if !assignment().MatchString(arg) {
 			continue

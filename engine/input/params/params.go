@@ -173,9 +173,9 @@ func redact(arg string, bound value.Map) string {
 
 // SecretNeededError means that a NoEcho parameter must be given again.
 type SecretNeededError struct {
-	words.Fact
+	words.Message
 	Name string
 }
 
 // Unwrap returns the sentence.
-func (e SecretNeededError) Unwrap() error { return e.Fact }
+func (e SecretNeededError) Unwrap() error { return e.Message }

@@ -149,7 +149,7 @@ func environments(file value.Value) []string {
 }
 
 // NoEnvError means that the file lacks the environment that was asked for.
-type NoEnvError struct{ words.Fact }
+type NoEnvError struct{ words.Message }
 
 // Unwrap returns the sentence.
-func (e NoEnvError) Unwrap() error { return e.Fact }
+func (e NoEnvError) Unwrap() error { return e.Message }

@@ -65,7 +65,7 @@ func (b *binder) constants(t *Template, into *Problems) *evaluation {
 	return e
 }
 
-func (b *binder) fail(n *node, hint string, f words.Fact) {
+func (b *binder) fail(n *node, hint string, f words.Message) {
 	b.evaluation().fail(n, hint, f)
 }
 

@@ -12,31 +12,31 @@ import (
 // evaluation computes a bound template's values. An error becomes an Unknown that waits for nothing, so that it is reported only once.
 type evaluation struct {
 	*bound
-	facts    Facts                         // nil: nothing is known
-	problems *Problems                     // collects what is wrong
-	warnings []Notice                      // collects what is only doubtful
-	asked    map[resource.Lookup]retention // collects the lookups; nil when nobody wants them
-	lenient  bool                          // treat missing values as unknown, not as problems
-	needs    map[string]*node              // the first reference to each resource; nil if not needed
+	attributes AttributeFunc                 // nil: nothing is known
+	problems   *Problems                     // collects what is wrong
+	warnings   []Notice                      // collects what is only doubtful
+	asked      map[resource.Lookup]retention // collects the lookups; nil when nobody wants them
+	lenient    bool                          // treat missing values as unknown, not as problems
+	needs      map[string]*node              // the first reference to each resource; nil if not needed
 	// optional means that a missing parameter decides whether this value is used.
 	// All parameters and conditions then count as unknown, because a user who enables the value may change them too.
 	optional bool
 }
 
-func (e *evaluation) fail(n *node, hint string, f words.Fact) {
+func (e *evaluation) fail(n *node, hint string, f words.Message) {
 	p := parser{path: e.path, from: e.from, problems: *e.problems}
 	p.fail(n, hint, f)
 	*e.problems = p.problems
 }
 
 // bad records a problem and returns a placeholder.
-func (e *evaluation) bad(n *node, hint string, f words.Fact) result {
+func (e *evaluation) bad(n *node, hint string, f words.Message) result {
 	e.fail(n, hint, f)
 	return result{v: value.Wait(), at: n}
 }
 
 // badOfKind is bad for a problem that callers tell from the others.
-func (e *evaluation) badOfKind(kind ProblemKind, n *node, hint string, f words.Fact) result {
+func (e *evaluation) badOfKind(kind ProblemKind, n *node, hint string, f words.Message) result {
 	before := len(*e.problems)
 	placeholder := e.bad(n, hint, f)
 	e.problems.mark(before, kind)
@@ -191,8 +191,8 @@ func (e *evaluation) fact(n *node) result {
 	if e.byID[n.text].typ == stackType {
 		return e.nestedFact(n)
 	}
-	if e.facts != nil {
-		if v, ok := e.facts(e.prefix+n.text, n.attr); ok {
+	if e.attributes != nil {
+		if v, ok := e.attributes(e.prefix+n.text, n.attr); ok {
 			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
 				return e.badOfKind(MissingCustomAttribute, n, words.HintCustomAttribute, words.CustomNoAttribute.With(n.text, quote(n.attr)))
 			}

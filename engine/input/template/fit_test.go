@@ -23,7 +23,7 @@ func withRegistryType(in *Binding) {
 func TestOneMistakeInAnObjectIsOneProblem(t *testing.T) {
 	resource := func(props string) string { return "Resources: {R: {Type: Test::Loose, Properties: {" + props + "}}}" }
 	for props, want := range map[string]struct {
-		fact words.Fact
+		fact words.Message
 		hint string
 	}{
 		"Keys: [{Keytype: a}]":       {words.UnknownProperty.With("Keys", `"Keytype"`), "KeyType"},

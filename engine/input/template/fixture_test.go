@@ -57,7 +57,7 @@ func problems(t *testing.T, src string, change ...func(*Binding)) Problems {
 }
 
 // resolve returns the params of one resource.
-func resolve(t *testing.T, g *Graph, id string, f Facts) value.Map {
+func resolve(t *testing.T, g *Graph, id string, f AttributeFunc) value.Map {
 	t.Helper()
 	m, err := g.Resource(id).Resolve(f)
 	if err != nil {
@@ -67,6 +67,6 @@ func resolve(t *testing.T, g *Graph, id string, f Facts) value.Map {
 }
 
 // says reports whether err has the fact's sentence.
-func says(err error, fact words.Fact) bool { return err != nil && testtool.Says(err.Error(), fact) }
+func says(err error, fact words.Message) bool { return err != nil && testtool.Says(err.Error(), fact) }
 
 func format(s string, args ...any) string { return fmt.Sprintf(s, args...) }

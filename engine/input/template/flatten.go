@@ -53,7 +53,7 @@ func (b *binder) flatten(g *Graph) {
 
 // reads returns the resources whose values r uses, through any parameters and outputs.
 func (r *Resource) reads() (ids []string) {
-	e := &evaluation{bound: r.bound, problems: &Problems{}, facts: func(id, _ string) (value.Value, bool) {
+	e := &evaluation{bound: r.bound, problems: &Problems{}, attributes: func(id, _ string) (value.Value, bool) {
 		ids = append(ids, id)
 		return value.Value{}, false
 	}}

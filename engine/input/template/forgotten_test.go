@@ -35,7 +35,9 @@ func TestARefInPlaceOfAnARN(t *testing.T) {
 	bind(t, usesRef("Arn", "Role"), withARNs)
 
 	g := bind(t, usesRef("Id", "Role"), withARNs) // only the value tells
-	is := func(text string) Facts { return func(_, _ string) (value.Value, bool) { return value.Of(text), true } }
+	is := func(text string) AttributeFunc {
+		return func(_, _ string) (value.Value, bool) { return value.Of(text), true }
+	}
 	resolve(t, g, "B", is("arn:aws:a"))
 	_, err := g.Resource("B").Resolve(is("a"))
 	check(err, "Id")

@@ -36,7 +36,7 @@ Resources:
         V: `
 
 // evaluate returns the value of one expression, written as a flow value of YAML.
-func evaluate(t *testing.T, expr string, f Facts, change ...func(*Binding)) value.Value {
+func evaluate(t *testing.T, expr string, f AttributeFunc, change ...func(*Binding)) value.Value {
 	t.Helper()
 	return resolve(t, bind(t, head+expr+"\n", change...), "R", f)["Doc"].Get("V")
 }

@@ -52,7 +52,7 @@ type Binding struct {
 
 // Notice warns of a template feature that is not carried out.
 type Notice struct {
-	words.Fact
+	words.Message
 	ID        string // the resource, if any
 	Line, Col int
 
@@ -127,8 +127,8 @@ type ResolvedOutput struct {
 	Export            string // the export name, if any
 }
 
-// Facts returns a resource's attribute, or its Ref if attr is "". If ok is false, the value becomes Unknown.
-type Facts func(id, attr string) (v value.Value, ok bool)
+// AttributeFunc returns a resource's attribute, or its Ref if attr is "". If ok is false, the value becomes Unknown.
+type AttributeFunc func(id, attr string) (v value.Value, ok bool)
 
 // Resource returns the resource of a logical ID, nil when there is none.
 func (g *Graph) Resource(id string) *Resource { return g.byID[id] }
@@ -138,12 +138,12 @@ func (r *Resource) StackID() string { return r.bound.pseudo["AWS::StackId"].Reve
 
 // Resolve returns the resource's params in the schema's types. AWS::NoValue is absent, unresolved references are Unknown, values from
 // NoEcho parameters are sensitive, and local paths are absolute. The error is Problems. The result may be shared: do not change it.
-func (r *Resource) Resolve(f Facts) (value.Map, error) {
+func (r *Resource) Resolve(f AttributeFunc) (value.Map, error) {
 	if r.constant != nil {
 		return r.constant, nil
 	}
 	var ps Problems
-	e := &evaluation{bound: r.bound, facts: f, problems: &ps}
+	e := &evaluation{bound: r.bound, attributes: f, problems: &ps}
 	m := e.properties(r)
 	if err := ps.sorted(); err != nil {
 		return nil, err
@@ -155,7 +155,7 @@ func (r *Resource) Resolve(f Facts) (value.Map, error) {
 func (g *Graph) Conceals(text string) (found bool) {
 	anything := func(string, string) (value.Value, bool) { return value.Of("-"), true } // an unknown part would hide the text around it
 	for _, r := range g.Resources {
-		e := &evaluation{bound: r.bound, facts: anything, problems: new(Problems)}
+		e := &evaluation{bound: r.bound, attributes: anything, problems: new(Problems)}
 		value.OfMap(e.properties(r)).Walk("", func(_ value.Path, v value.Value) bool {
 			if v.Sensitive() && strings.Contains(v.Reveal(), text) {
 				found = true
@@ -167,11 +167,11 @@ func (g *Graph) Conceals(text string) (found bool) {
 }
 
 // ResolveOutputs returns the outputs' values, in the order of Outputs. The error is Problems.
-func (g *Graph) ResolveOutputs(f Facts) ([]ResolvedOutput, error) {
+func (g *Graph) ResolveOutputs(f AttributeFunc) ([]ResolvedOutput, error) {
 	var ps Problems
 	out := make([]ResolvedOutput, 0, len(g.Outputs))
 	for _, o := range g.Outputs {
-		e := &evaluation{bound: o.bound, facts: f, problems: &ps}
+		e := &evaluation{bound: o.bound, attributes: f, problems: &ps}
 		r := ResolvedOutput{Name: o.Name, Description: o.Description, Value: e.output(o.value)}
 		if o.export != nil {
 			r.Export = e.exportName(o.export)

@@ -21,7 +21,7 @@ var inPlaceKeys = []string{"EnableVersionUpgrade", "UseOnlineResharding"}
 
 // Unmet is something that a template asks for, and that Reclaim cannot carry out.
 type Unmet struct {
-	Why words.Fact
+	Why words.Message
 	// OfNew is set if it concerns each new object, OfReplacement if it concerns one that takes another's place.
 	OfNew, OfReplacement bool
 	// OfEdits is set if it concerns updates: those of Params, or all if that is nil.
@@ -107,18 +107,18 @@ func (t *Template) Declaration(id string) Declaration {
 	return Declaration{Construct: d.construct(), UsesInit: d.usesInit()}
 }
 
-// guards returns what the resource's type knows of the two policies.
-func (r *Resource) guards() resource.Guards {
+// updatePolicySupport returns what the resource's type knows of the two policies.
+func (r *Resource) updatePolicySupport() resource.UpdatePolicySupport {
 	if r.Schema == nil {
-		return resource.Guards{}
+		return resource.UpdatePolicySupport{}
 	}
-	return r.Schema.Guards
+	return r.Schema.UpdatePolicySupport
 }
 
 // updateRequests returns what those keys of the UpdatePolicy ask for that fit the type.
 func (r *Resource) updateRequests() (requests []resource.UpdateGuard) {
 	for _, key := range r.updatePolicy.Keys() {
-		if read := r.guards().Update[key]; read != nil {
+		if read := r.updatePolicySupport().Update[key]; read != nil {
 			requests = append(requests, read(r.updatePolicy[key]))
 		}
 	}
@@ -164,7 +164,7 @@ func (g *Graph) UnmetUnder(r *Resource, updatePolicy value.Map) []Unmet {
 }
 
 func (r *Resource) unmetOfCreation() (unmet []Unmet) {
-	add := func(why words.Fact) {
+	add := func(why words.Message) {
 		unmet = append(unmet, Unmet{Why: why, OfNew: true, at: r.declared.creationPolicy})
 	}
 	for _, key := range r.creationPolicy.Keys() {
@@ -173,7 +173,7 @@ func (r *Resource) unmetOfCreation() (unmet []Unmet) {
 		case key == signalKey && counted && count == 0:
 		case key == signalKey:
 			add(words.NoSignals.With("CreationPolicy"))
-		case !slices.Contains(r.guards().SignalOptions, key):
+		case !slices.Contains(r.updatePolicySupport().SignalOptions, key):
 			add(words.NoCreationKey.With(quote(key)))
 		}
 	}
@@ -186,7 +186,7 @@ func (r *Resource) unmetOfUpdate() (unmet []Unmet) {
 		if slices.Contains(inPlaceKeys, key) { // KeptInPlace blocks the replacement that would go against it.
 			continue
 		}
-		read := r.guards().Update[key]
+		read := r.updatePolicySupport().Update[key]
 		if read == nil {
 			unmet = append(unmet, Unmet{Why: words.NoUpdateKey.With(quote(key)), OfReplacement: true, OfEdits: true, at: at})
 			continue
@@ -205,7 +205,7 @@ func (g *Graph) unmetInit(r *Resource) []Unmet {
 	if at := r.declared.initMetadata(); at != nil {
 		return []Unmet{{Why: words.NoInit.With(), OfNew: true, OfEdits: len(rolls) > 0, Params: rolls, at: at}}
 	}
-	types := r.guards().BootsFrom
+	types := r.updatePolicySupport().BootsFrom
 	if len(types) == 0 {
 		return nil
 	}

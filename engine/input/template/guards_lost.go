@@ -9,7 +9,7 @@ import (
 
 // LostPolicies names each key of CreationPolicy and UpdatePolicy that an earlier source wrote on a resource of the graph, and that the
 // graph no longer writes. It compares what is written, in any branch, because the source's parameters are not at hand.
-func (g *Graph) LostPolicies(earlier *Source) (lost []words.Fact) {
+func (g *Graph) LostPolicies(earlier *Source) (lost []words.Message) {
 	templates := map[string]*Template{}
 	for prefix, f := range earlier.Templates {
 		if strings.Contains(f.Text, "UpdatePolicy") || strings.Contains(f.Text, "CreationPolicy") { // Most plans can spare the parse.

@@ -8,7 +8,7 @@ import (
 )
 
 // Policy returns the resource's CreationPolicy and UpdatePolicy. What f does not know is Unknown, and f may be nil.
-func (r *Resource) Policy(f Facts) resource.Policy {
+func (r *Resource) Policy(f AttributeFunc) resource.Policy {
 	if f == nil {
 		return resource.Policy{Creation: r.creationPolicy, Update: r.updatePolicy}
 	}
@@ -16,7 +16,7 @@ func (r *Resource) Policy(f Facts) resource.Policy {
 		if n == nil {
 			return nil
 		}
-		e := &evaluation{bound: r.bound, facts: f, problems: new(Problems)}
+		e := &evaluation{bound: r.bound, attributes: f, problems: new(Problems)}
 		return e.policyKeys(n, e.resolved(e.eval(n)))
 	}
 	return resource.Policy{Creation: evaluate(r.declared.creationPolicy), Update: evaluate(r.declared.updatePolicy)}

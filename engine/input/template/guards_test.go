@@ -14,7 +14,7 @@ import (
 func withGroup(in *Binding) {
 	group := *schemas["Test::Any"]
 	group.Type = "Test::Group"
-	group.Guards = resource.Guards{
+	group.UpdatePolicySupport = resource.UpdatePolicySupport{
 		Update: map[string]func(value.Value) resource.UpdateGuard{
 			"Roll": func(setting value.Value) resource.UpdateGuard {
 				return resource.UpdateGuard{Rollout: resource.RollMachines, Triggers: []string{"Text"}, Signals: setting.Get("Wait").IsTrue()}

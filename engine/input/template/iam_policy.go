@@ -15,7 +15,7 @@ var (
 )
 
 // policyProblems lists what breaks the grammar of every kind of policy. Unknown and secret parts pass.
-func policyProblems(doc value.Value) []words.Fact {
+func policyProblems(doc value.Value) []words.Message {
 	if doc.Sensitive() {
 		return nil
 	}
@@ -63,7 +63,7 @@ func plainText(v value.Value) (string, bool) {
 	return text, ok && !v.HasReference()
 }
 
-func strayMembers(object value.Value, known []string) (problems []words.Fact) {
+func strayMembers(object value.Value, known []string) (problems []words.Message) {
 	for _, name := range object.Fields().Keys() {
 		if !slices.Contains(known, name) {
 			problems = append(problems, words.PolicyMember.With(quote(name), strings.Join(known, ", ")))
@@ -72,9 +72,9 @@ func strayMembers(object value.Value, known []string) (problems []words.Fact) {
 	return problems
 }
 
-func notOneOf(object value.Value, member string, allowed ...string) []words.Fact {
+func notOneOf(object value.Value, member string, allowed ...string) []words.Message {
 	if text, ok := plainText(object.Get(member)); ok && !slices.Contains(allowed, text) {
-		return []words.Fact{words.PolicyValue.With(member, quote(text), strings.Join(allowed, " or "))}
+		return []words.Message{words.PolicyValue.With(member, quote(text), strings.Join(allowed, " or "))}
 	}
 	return nil
 }

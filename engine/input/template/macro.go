@@ -65,7 +65,7 @@ func (p *parser) withMacros(root *node, macros []string) *Template {
 	}
 	p.open = true
 	p.refs = nil
-	p.notices = append(p.notices, Notice{Fact: words.MacroNotChecked.With(printable(strings.Join(macros, ", "))), Line: 1, Col: 1})
+	p.notices = append(p.notices, Notice{Message: words.MacroNotChecked.With(printable(strings.Join(macros, ", "))), Line: 1, Col: 1})
 	if onlySAM {
 		withoutSAM(root)
 	} else {

@@ -30,7 +30,7 @@ func (e *evaluation) findInMap(n *node) result {
 	keys := e.scalars(&m, n.items[:3], "Fn::FindInMap")
 	if m.unknown {
 		if hasDefault(n) { // the default may be used, so what it refers to is a dependency
-			(&evaluation{bound: e.bound, facts: e.facts, needs: e.needs, problems: &Problems{}}).eval(n.items[3])
+			(&evaluation{bound: e.bound, attributes: e.attributes, needs: e.needs, problems: &Problems{}}).eval(n.items[3])
 		}
 		return result{v: m.apply(value.Value{}), at: n}
 	}

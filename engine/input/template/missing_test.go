@@ -35,7 +35,7 @@ func TestMissingParametersCauseNoFalseProblems(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := bind(t, withoutEnv+rest, mayLack)
-			if !slices.Equal(g.Missing, []string{"Env", "Zones"}) || !says(g.Notices[0].Fact, words.ParametersNeeded.With("Env, Zones")) {
+			if !slices.Equal(g.Missing, []string{"Env", "Zones"}) || !says(g.Notices[0].Message, words.ParametersNeeded.With("Env, Zones")) {
 				t.Errorf("missing %v, notices %v", g.Missing, g.Notices)
 			}
 			if !slices.Contains(g.Resources, g.Resource("A")) {

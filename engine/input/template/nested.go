@@ -58,7 +58,7 @@ func (b *binder) nest(g *Graph) {
 			continue
 		}
 		b.unread = append(b.unread, b.prefix+id)
-		g.Notices = append(g.Notices, Notice{Fact: words.NestedNotChecked.With(id), Line: int(d.line), Col: int(d.col)})
+		g.Notices = append(g.Notices, Notice{Message: words.NestedNotChecked.With(id), Line: int(d.line), Col: int(d.col)})
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 
 // in continues an evaluation in the parent or in a nested stack.
 func (e *evaluation) in(other *bound) *evaluation {
-	return &evaluation{bound: other, facts: e.facts, problems: e.problems, asked: e.asked, lenient: e.lenient, optional: e.optional}
+	return &evaluation{bound: other, attributes: e.attributes, problems: e.problems, asked: e.asked, lenient: e.lenient, optional: e.optional}
 }
 
 // argumentText evaluates and checks what the parent passes for a parameter.

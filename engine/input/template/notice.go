@@ -7,8 +7,8 @@ import (
 )
 
 // notice places a notice at n's key. id is the resource that it is about, or "".
-func (n *node) notice(id string, f words.Fact) Notice {
-	return Notice{Fact: f, ID: id, Line: int(n.keyLine), Col: int(n.keyCol)}
+func (n *node) notice(id string, f words.Message) Notice {
+	return Notice{Message: f, ID: id, Line: int(n.keyLine), Col: int(n.keyCol)}
 }
 
 // warnOfSecretName only warns, because the resource may exist already. A plan blocks its create.

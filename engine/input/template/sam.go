@@ -79,7 +79,7 @@ func (p *parser) checkBuilt(n *node) {
 		p.refuse(file, "building the images of a SAM template is", words.HintSAMPackage)
 	}
 	if method := metadata.get("BuildMethod"); method != nil && metadata.get("SamResourceId") == nil { // sam build adds the ID
-		p.notices = append(p.notices, Notice{Fact: words.CodeNotBuilt.With(n.key), Line: int(method.line), Col: int(method.col)})
+		p.notices = append(p.notices, Notice{Message: words.CodeNotBuilt.With(n.key), Line: int(method.line), Col: int(method.col)})
 	}
 }
 

@@ -87,7 +87,7 @@ func cutType(name string) (product, resource string) {
 }
 
 // typeProblem says why a type cannot be used, and what to do. A near miss is a typo, not a limit of Reclaim.
-func (b *binder) typeProblem(typ string) (kind ProblemKind, hint string, f words.Fact) {
+func (b *binder) typeProblem(typ string) (kind ProblemKind, hint string, f words.Message) {
 	f = words.UnsupportedType.With(quote(typ))
 	if b.Refused != nil {
 		if why := b.Refused(typ); why != "" {

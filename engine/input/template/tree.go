@@ -184,7 +184,7 @@ type parser struct {
 }
 
 // fail records a problem at n.
-func (p *parser) fail(n *node, hint string, f words.Fact) {
+func (p *parser) fail(n *node, hint string, f words.Message) {
 	if p.problems.full() {
 		return
 	}
@@ -222,11 +222,11 @@ func (p *parser) refuse(n *node, feature, hint string) {
 }
 
 // failKey records a problem at the key of n.
-func (p *parser) failKey(n *node, hint string, f words.Fact) {
+func (p *parser) failKey(n *node, hint string, f words.Message) {
 	p.fail(n.atKey(), hint, f)
 }
 
-func (p *parser) failAt(line, col int, where, hint string, f words.Fact) {
+func (p *parser) failAt(line, col int, where, hint string, f words.Message) {
 	p.problems = append(p.problems, Problem{File: p.path, Line: max(line, 1), Col: max(col, 1), Where: where,
 		Code: f.Code, Text: f.String(), Hint: hint})
 }

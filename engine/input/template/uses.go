@@ -33,8 +33,8 @@ func (r *Resource) Awaits(id string) bool {
 }
 
 // Sketch is Resolve for facts that may be made up. A value that cannot be computed from them is Unknown, and no error.
-func (r *Resource) Sketch(f Facts) value.Map {
-	e := &evaluation{bound: r.bound, facts: f, problems: new(Problems)}
+func (r *Resource) Sketch(f AttributeFunc) value.Map {
+	e := &evaluation{bound: r.bound, attributes: f, problems: new(Problems)}
 	return e.properties(r)
 }
 

@@ -242,9 +242,9 @@ func aroundVariables(text string, rewrite func(string) string) string {
 
 // SecretDecidesError means that a condition depends on a withheld value.
 type SecretDecidesError struct {
-	words.Fact
+	words.Message
 	Parameter string
 }
 
 // Unwrap returns the sentence.
-func (e SecretDecidesError) Unwrap() error { return e.Fact }
+func (e SecretDecidesError) Unwrap() error { return e.Message }

@@ -35,7 +35,7 @@ func (w Written) Floats() bool {
 }
 
 // WrittenProperties returns the properties that are set. Dynamic references stay as text.
-func (r *Resource) WrittenProperties(f Facts) map[string]Written {
+func (r *Resource) WrittenProperties(f AttributeFunc) map[string]Written {
 	written := map[string]Written{}
 	for _, n := range r.declared.props.members() {
 		w := r.written(n, f)
@@ -52,7 +52,7 @@ func (r *Resource) WrittenProperties(f Facts) map[string]Written {
 
 // WrittenAttributes returns what else makes CloudFormation update a resource: its policies and its metadata. Functions in the
 // metadata are not evaluated.
-func (r *Resource) WrittenAttributes(f Facts) map[string]Written {
+func (r *Resource) WrittenAttributes(f AttributeFunc) map[string]Written {
 	written := map[string]Written{}
 	add := func(name string, v value.Value) {
 		if text, isText := v.Str(); len(v.Fields()) > 0 || (isText && text != "") {
@@ -108,7 +108,7 @@ func (g *Graph) NestedPolicies() map[string]string {
 }
 
 // WrittenOutputs returns the outputs by their names.
-func (g *Graph) WrittenOutputs(f Facts) map[string]Written {
+func (g *Graph) WrittenOutputs(f AttributeFunc) map[string]Written {
 	written := map[string]Written{}
 	for _, o := range g.Outputs {
 		written[o.Name] = o.bound.written(o.value, f)
@@ -117,7 +117,7 @@ func (g *Graph) WrittenOutputs(f Facts) map[string]Written {
 }
 
 // WrittenExports returns the exported outputs by the names of their exports.
-func (g *Graph) WrittenExports(f Facts) map[string]Written {
+func (g *Graph) WrittenExports(f AttributeFunc) map[string]Written {
 	outputs := g.WrittenOutputs(f)
 	written := map[string]Written{}
 	for output, export := range g.ExportNames() {
@@ -141,7 +141,7 @@ func (g *Graph) ExportNames() map[string]string {
 	return names
 }
 
-func (r *Resource) written(n *node, f Facts) Written {
+func (r *Resource) written(n *node, f AttributeFunc) Written {
 	if r.declared.badProps { // Its functions may not be compiled.
 		v := n.unevaluated()
 		return Written{Value: v, Form: formOfValue(v)}
@@ -149,14 +149,14 @@ func (r *Resource) written(n *node, f Facts) Written {
 	return r.bound.written(n, f)
 }
 
-func (b *bound) written(n *node, f Facts) (w Written) {
+func (b *bound) written(n *node, f AttributeFunc) (w Written) {
 	noting := func(id, attr string) (value.Value, bool) {
 		if use := (Use{id, attr}); !slices.Contains(w.Uses, use) {
 			w.Uses = append(w.Uses, use)
 		}
 		return f(id, attr)
 	}
-	e := &evaluation{bound: b, facts: noting, problems: new(Problems)}
+	e := &evaluation{bound: b, attributes: noting, problems: new(Problems)}
 	w.Value = e.eval(n).value()
 	w.Form = e.form(n)
 	if len(WithheldIn(w.Value)) > 0 {

@@ -94,7 +94,7 @@ func (p *parser) yamlSyntax(src []byte, err error) {
 	}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(src))
 	lines := strings.Split("\n"+strings.TrimRight(text, "\n"), "\n")
-	fail := func(line int, mark *regexp.Regexp, hint string, f words.Fact) {
+	fail := func(line int, mark *regexp.Regexp, hint string, f words.Message) {
 		p.failAt(line, column(lines[line], mark), "", hint, f)
 	}
 	got = tryYAML(lines)

@@ -14,7 +14,7 @@ type Decision struct {
 	ID        string       `json:"id"`
 	Gen       int          `json:"gen"`
 	Rev       uint64       `json:"rev"`
-	Facts     string       `json:"facts"` // hash of Finding.Facts
+	InputHash string       `json:"facts"` // hash of Finding.InputHash
 	Verdict   verdict.Kind `json:"verdict"`
 	Choice    action.Kind  `json:"choice"`
 	Physical  string       `json:"physical,omitempty"` // which candidate

@@ -162,7 +162,7 @@ func (s *scanner) record(r *Record) {
 		unmarshal(s, &r.Custom)
 	}
 	if s.has("follow") {
-		unmarshal(s, &r.Follow)
+		unmarshal(s, &r.PendingRollout)
 	}
 	if s.has("rolledOut") {
 		unmarshal(s, &r.RolledOut)

@@ -97,9 +97,9 @@ func (p *printer) record(r *Record) {
 		p.name("custom")
 		p.marshal(r.Custom)
 	}
-	if r.Follow != nil {
+	if r.PendingRollout != nil {
 		p.name("follow")
-		p.marshal(r.Follow)
+		p.marshal(r.PendingRollout)
 	}
 	if r.RolledOut != nil {
 		p.name("rolledOut")

@@ -164,8 +164,8 @@ type Record struct {
 	Lasting Lasting `json:"lasting,omitzero"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
-	// Follow is work that must succeed before the last write counts as deployed, or nil.
-	Follow *Follow `json:"follow,omitempty"`
+	// PendingRollout is work that must succeed before the last write counts as deployed, or nil.
+	PendingRollout *PendingRollout `json:"follow,omitempty"`
 	// RolledOut is of the latest such work that has begun under an UpdatePolicy, or nil.
 	RolledOut *RolledOut `json:"rolledOut,omitempty"`
 }
@@ -203,7 +203,7 @@ func (r *Record) MadeNothing() bool {
 
 // Uncompared reports whether the record is Updating only because a rebuild or a take-over found its object, and no deploy has compared it yet.
 func (r *Record) Uncompared() bool {
-	writing := r.Pending != nil || r.InFlight != nil || r.Follow != nil
+	writing := r.Pending != nil || r.InFlight != nil || r.PendingRollout != nil
 	return r.Status == Updating && r.TouchedAt.IsZero() && !writing
 }
 
@@ -216,7 +216,7 @@ func (r *Record) Restore() {
 	r.DeleteRefused = false
 	switch {
 	case r.isBeingCreated(): // The rest of its create is still to do.
-	case r.Pending != nil || r.InFlight != nil || r.Follow != nil:
+	case r.Pending != nil || r.InFlight != nil || r.PendingRollout != nil:
 		r.Status = Updating
 	default:
 		r.Status = Created

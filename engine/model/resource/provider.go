@@ -61,7 +61,7 @@ type Change struct {
 	Disown []string
 	// Spare is as in Create.
 	Spare bool
-	// Policy is only set for a Follower.
+	// Policy is only set for a RolloutProvider.
 	Policy Policy
 }
 
@@ -204,15 +204,15 @@ func Normalized(ctx context.Context, cloud Cloud, typ string, params value.Map) 
 	return params
 }
 
-// Releaser is a Provider whose objects hold on to something for a while after they are gone. What they depend on must stay until then.
-type Releaser interface {
+// LingeringProvider is a Provider whose objects hold on to something for a while after they are gone. What they depend on must stay until then.
+type LingeringProvider interface {
 	// Held names what a deleted object with these params still holds, or returns "". It only reads.
 	Held(ctx context.Context, key Key, params value.Map) (string, error)
 }
 
-// Held asks a provider that may be no Releaser.
+// Held asks a provider that may be no LingeringProvider.
 func Held(ctx context.Context, p Provider, key Key, params value.Map) (string, error) {
-	if r, ok := p.(Releaser); ok {
+	if r, ok := p.(LingeringProvider); ok {
 		return r.Held(ctx, key, params)
 	}
 	return "", nil

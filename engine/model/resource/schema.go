@@ -178,10 +178,10 @@ type Schema struct {
 	RefOf func(params, output value.Map) (v value.Value, known bool) `json:"-"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
-	// Handovers are the ways in which a stack lets the service move params.
-	Handovers []Handover `json:"-"`
-	// Guards says what CreationPolicy and UpdatePolicy can ask of the type.
-	Guards Guards `json:"-"`
+	// ManagedProperties are the ways in which a stack lets the service move params.
+	ManagedProperties []ManagedProperties `json:"-"`
+	// UpdatePolicySupport says what CreationPolicy and UpdatePolicy can ask of the type.
+	UpdatePolicySupport UpdatePolicySupport `json:"-"`
 	// Exposure says which params open access to the object, grant permissions, or protect its data.
 	Exposure []exposure.Rule `json:"-"`
 	// PolicyType names the type of the object's access policy, if that is a resource of its own whose key is this object's ID.

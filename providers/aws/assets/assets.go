@@ -87,7 +87,7 @@ func (p *Publisher) Published(ctx context.Context, a asset.Asset) (bool, error) 
 	case a.Store == asset.Bucket(scope):
 		return false, nil
 	}
-	return false, asset.NoBootstrapError{Fact: words.AssetBootstrap.With(a.Store, scope.Account, scope.Region)}
+	return false, asset.NoBootstrapError{Message: words.AssetBootstrap.With(a.Store, scope.Account, scope.Region)}
 }
 
 // exists reports whether an asset's file or image is there. An archive without files does not count.

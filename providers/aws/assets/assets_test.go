@@ -29,7 +29,7 @@ func TestAnUploadUsesThePublishingRoleWhereItCan(t *testing.T) {
 	for role, denied := range map[string]bool{ours + ":role/none": false, theirs + ":role/publish": false, theirs + ":role/none": true} {
 		account, _, _ := strings.Cut(role, ":")
 		p, a := assets.New(b.Session), asset.Asset{Path: "assets.go", Store: account, Key: "k", Region: "us-east-1", Role: "arn:aws:iam::" + role}
-		err := asset.Publish(t.Context(), p, []asset.Asset{a}, func(words.Fact) {})
+		err := asset.Publish(t.Context(), p, []asset.Asset{a}, func(words.Message) {})
 		if published, _ := p.Published(t.Context(), a); published == denied || resource.Is(err, resource.AccessDenied) != denied {
 			t.Errorf("%s: published %v, %v", role, published, err)
 		}

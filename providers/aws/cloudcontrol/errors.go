@@ -144,7 +144,7 @@ func (p *provider) updateFailed(s status) *resource.Error {
 }
 
 // refusal finds a hook that stopped the request before the handler ran. A later hook leaves the object behind.
-func refusal(hooks []value.Value) (words.Fact, bool) {
+func refusal(hooks []value.Value) (words.Message, bool) {
 	for _, hook := range hooks {
 		h := hook.Fields()
 		failed := slices.Contains([]string{"HOOK_COMPLETE_FAILED", "HOOK_FAILED"}, h.Text("HookStatus"))
@@ -152,7 +152,7 @@ func refusal(hooks []value.Value) (words.Fact, bool) {
 			return words.HookRefused.With(h.Text("HookTypeName"), cmp.Or(h.Text("HookStatusMessage"), words.NoReason.With().String())), true
 		}
 	}
-	return words.Fact{}, false
+	return words.Message{}, false
 }
 
 // permissions are the actions that the type's handler calls in the caller's name.

@@ -11,12 +11,12 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
-	"reclaim/providers/aws/guards"
-	"reclaim/providers/aws/handover"
 	"reclaim/providers/aws/lossy"
+	"reclaim/providers/aws/managedprops"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/snapshot"
+	"reclaim/providers/aws/updatepolicy"
 )
 
 // Values that the registry does not give.
@@ -97,8 +97,8 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		s.Parent = parents(t, s)
 	}
 	tag(t, s)
-	s.Handovers = handover.Of(t.Name)
-	s.Guards = guards.Of(t.Name)
+	s.ManagedProperties = managedprops.Of(t.Name)
+	s.UpdatePolicySupport = updatepolicy.Of(t.Name)
 	s.Exposure = exposed.Rules(s)
 	s.PermissionDelay = exposed.PermissionDelay(s.Type)
 	s.Exclusive = exclusivesOf(t, s)

@@ -83,11 +83,11 @@ func importingOf(t *registry.Type) cfn.Importing {
 }
 
 // outsideDefaultGroup refuses a schedule that its name alone does not find.
-func outsideDefaultGroup(params value.Map) words.Fact {
+func outsideDefaultGroup(params value.Map) words.Message {
 	if group := params["GroupName"]; group.IsSet() && group.Reveal() != "default" {
 		return words.LeaveSchedule.With()
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // inlineLimits say how many characters IAM takes in all inline policies of one role, user or group.

@@ -14,7 +14,7 @@ import (
 // A refusal is a failure of an update that two templates alone can show. A check returns the zero fact unless it is sure.
 type refusal struct {
 	typ   string
-	check func(cfn.Sent) words.Fact
+	check func(cfn.Sent) words.Message
 }
 
 // refusals have their sources beside them. What a type's schema refuses needs no row.
@@ -35,7 +35,7 @@ var refusals = []refusal{
 
 // Sending implements cfn.Reader.
 func (c *Client) Sending(typ string) cfn.Sending {
-	return cfn.Sending{Fills: BuiltInImporting(typ).Fills, Refuses: func(sent cfn.Sent) (found words.Facts) {
+	return cfn.Sending{Fills: BuiltInImporting(typ).Fills, Refuses: func(sent cfn.Sent) (found words.Messages) {
 		for _, r := range lists.Filter(refusals, func(r refusal) bool { return r.typ == typ }) {
 			if why := r.check(sent); !why.IsZero() {
 				found = append(found, why)
@@ -46,21 +46,21 @@ func (c *Client) Sending(typ string) cfn.Sending {
 }
 
 // severalIndexes counts a new name as a delete and a create.
-func severalIndexes(s cfn.Sent) words.Fact {
+func severalIndexes(s cfn.Sent) words.Message {
 	const indexes = "GlobalSecondaryIndexes"
 	if !s.Edits(indexes) {
-		return words.Fact{}
+		return words.Message{}
 	}
 	before := wire.Index(s.Before[indexes], "IndexName")
 	after := wire.Index(s.After[indexes], "IndexName")
 	if n := len(before.Without(after.Keys()...)) + len(after.Without(before.Keys()...)); n > 1 {
 		return words.FailsSeveralIndexes.With(n)
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // otherSignIn lets a default be written out, and a list be sorted in another way.
-func otherSignIn(s cfn.Sent) words.Fact {
+func otherSignIn(s cfn.Sent) words.Message {
 	for _, name := range []string{"AliasAttributes", "UsernameAttributes"} {
 		sorted := func(params value.Map) []string { return slices.Sorted(slices.Values(texts(params[name].Items()))) }
 		if s.Edits(name) && !slices.Equal(sorted(s.Before), sorted(s.After)) {
@@ -72,13 +72,13 @@ func otherSignIn(s cfn.Sent) words.Fact {
 	if s.Edits(names) && ignoresCase(s.Before) != ignoresCase(s.After) {
 		return words.FailsSignIn.With(names)
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // otherAttribute lets a pool gain attributes, unless its users would have to have them.
-func otherAttribute(s cfn.Sent) words.Fact {
+func otherAttribute(s cfn.Sent) words.Message {
 	if !s.Edits("Schema") {
-		return words.Fact{}
+		return words.Message{}
 	}
 	before := wire.Index(s.Before["Schema"], "Name")
 	after := wire.Index(s.After["Schema"], "Name")
@@ -90,7 +90,7 @@ func otherAttribute(s cfn.Sent) words.Fact {
 			return words.FailsPoolAttribute.With(wire.Shown(all[name].Get("Name")))
 		}
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // differsWhereBothSet passes over a member that only one side has, since that may be its default.
@@ -108,19 +108,19 @@ const (
 )
 
 // shortVisibility is checked only when a mapping gets its function. A later edit of the queue or of the function goes through.
-func shortVisibility(s cfn.Sent) words.Fact {
+func shortVisibility(s cfn.Sent) words.Message {
 	sourceType, queue := s.Named("EventSourceArn")
 	targetType, function := s.Named("FunctionName")
 	connects := sourceType == "AWS::SQS::Queue" && targetType == "AWS::Lambda::Function"
 	if !connects || !s.Sets("FunctionName") {
-		return words.Fact{}
+		return words.Message{}
 	}
 	visibility, knowsVisibility := seconds(queue["VisibilityTimeout"], defaultVisibility)
 	timeout, knowsTimeout := seconds(function["Timeout"], defaultTimeout)
 	if knowsVisibility && knowsTimeout && visibility < timeout {
 		return words.FailsVisibility.With(visibility, timeout)
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // seconds takes a secret for unknown, because the row would show it.
@@ -136,9 +136,9 @@ func seconds(v value.Value, otherwise int64) (n int64, known bool) {
 var retiredRuntimes = strings.Fields(`nodejs nodejs4.3 nodejs4.3-edge nodejs6.10 nodejs8.10 nodejs10.x nodejs12.x nodejs14.x
 	python2.7 python3.6 python3.7 java8 go1.x provided ruby2.5 ruby2.7 dotnetcore1.0 dotnetcore2.0 dotnetcore2.1 dotnetcore3.1`)
 
-func retiredRuntime(s cfn.Sent) words.Fact {
+func retiredRuntime(s cfn.Sent) words.Message {
 	if runtime := s.After["Runtime"]; s.Sets("Runtime") && slices.Contains(retiredRuntimes, runtime.Reveal()) {
 		return words.FailsRuntime.With(wire.Shown(runtime))
 	}
-	return words.Fact{}
+	return words.Message{}
 }

@@ -46,7 +46,7 @@ func (f *follower) prepareRefresh(ctx context.Context, work resource.FollowUp) (
 	return prepared, nil
 }
 
-// Start implements resource.Follower.
+// Start implements resource.RolloutProvider.
 func (f *follower) Start(ctx context.Context, j resource.Job) (string, error) {
 	members := value.Map{
 		nameParam:              value.Of(j.Key[nameParam]),
@@ -98,7 +98,7 @@ func (f *follower) search(ctx context.Context, j resource.Job) (resource.Progres
 	return resource.Progress{State: resource.JobAbsent}, nil
 }
 
-// Stop implements resource.Follower. A cancel takes no ID and hits whichever refresh is running, so it follows a read and is not repeated.
+// Stop implements resource.RolloutProvider. A cancel takes no ID and hits whichever refresh is running, so it follows a read and is not repeated.
 func (f *follower) Stop(ctx context.Context, j resource.Job) error {
 	r, err := f.find(ctx, j)
 	if err != nil || r == nil || !slices.Contains([]string{"Pending", "InProgress", "Baking"}, r.status()) {

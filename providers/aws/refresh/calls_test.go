@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/words"
 	"reclaim/providers"
 	"reclaim/providers/aws/api"
-	"reclaim/providers/aws/guards"
+	"reclaim/providers/aws/updatepolicy"
 	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 )
@@ -30,7 +30,7 @@ var key = resource.Key{"AutoScalingGroupName": "web"}
 
 // fleet is a group called web, and its follower.
 type fleet struct {
-	resource.Follower
+	resource.RolloutProvider
 	*providertest.Backend
 	t *testing.T
 }
@@ -48,8 +48,8 @@ func parsed(text string) value.Map { return must(value.ParseJSON([]byte(text))).
 func simulated(t *testing.T, test func(f *fleet)) (log []awssim.Request) {
 	synctest.Test(t, func(t *testing.T) {
 		b := providertest.Sim(t)
-		f := &fleet{b.Provider(t, guards.Group, "").(resource.Follower), b, t}
-		f.do("CreateResource", map[string]any{"TypeName": guards.Group, "DesiredState": `{"AutoScalingGroupName":"web","MinSize":"4","MaxSize":"8"}`})
+		f := &fleet{b.Provider(t, updatepolicy.Group, "").(resource.RolloutProvider), b, t}
+		f.do("CreateResource", map[string]any{"TypeName": updatepolicy.Group, "DesiredState": `{"AutoScalingGroupName":"web","MinSize":"4","MaxSize":"8"}`})
 		time.Sleep(time.Second)
 		b.Sim.State() // This lets the create run.
 		test(f)
@@ -114,7 +114,7 @@ func TestARefreshSucceedsFailsAndIsStopped(t *testing.T) {
 		time.Sleep(time.Second)
 		f.is(stalled, resource.JobFailed)
 	})
-	actions := providers.Actions(guards.Group)
+	actions := providers.Actions(updatepolicy.Group)
 	for _, r := range log {
 		allowed := actions["read"]
 		if r.Changing {
@@ -174,7 +174,7 @@ func TestOnlyProcessesThatARefreshNeedsMustRun(t *testing.T) {
 			work := f.prepared(rollingUpdate).FollowUp
 			f.do("SuspendProcesses", map[string]any{"AutoScalingGroupName": "web", "ScalingProcesses": []string{process}})
 			_, err := f.Prepare(f.t.Context(), work)
-			if why, _ := errors.AsType[words.Fact](err); (why.Code == words.GroupSuspended) != stalls {
+			if why, _ := errors.AsType[words.Message](err); (why.Code == words.GroupSuspended) != stalls {
 				f.t.Errorf("%s is suspended: %v", process, err)
 			}
 		})
@@ -208,7 +208,7 @@ func TestMinistack(t *testing.T) {
 	if _, _, err := client.Call(t.Context(), api.Request{Operation: "CreateAutoScalingGroup", Members: group}); err != nil {
 		t.Fatal(err)
 	}
-	f := &fleet{b.Provider(t, guards.Group, "").(resource.Follower), b, t}
+	f := &fleet{b.Provider(t, updatepolicy.Group, "").(resource.RolloutProvider), b, t}
 	for _, policy := range []string{rollingUpdate, everySetting} {
 		j := f.prepared(policy)
 		f.is(j, resource.JobAbsent)

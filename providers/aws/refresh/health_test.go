@@ -19,7 +19,7 @@ func TestHealthCountsAfterTheGracePeriodAndByWeight(t *testing.T) {
 			`<HealthCheckGracePeriod>600</HealthCheckGracePeriod><Instances>`+instance+instance+
 			`</Instances></member></AutoScalingGroups></DescribeAutoScalingGroupsResult></Response>`)
 	})
-	f := &fleet{Follower: refresh.Open(s, nil), t: t}
+	f := &fleet{RolloutProvider: refresh.Open(s, nil), t: t}
 	for _, c := range []struct {
 		signal string
 		waited time.Duration

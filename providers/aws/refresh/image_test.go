@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
-	"reclaim/providers/aws/guards"
+	"reclaim/providers/aws/updatepolicy"
 	"reclaim/providers/awssim"
 )
 
@@ -22,7 +22,7 @@ func TestMatchingInstancesAreSkippedOnlyWhereAWSCanCompareTheImage(t *testing.T)
 			simulated(t, func(f *fleet) {
 				f.do("CreateResource", map[string]any{"TypeName": "AWS::EC2::LaunchTemplate",
 					"DesiredState": `{"LaunchTemplateName":"web","LaunchTemplateData":{"ImageId":"` + c.image + `"}}`})
-				f.do("UpdateResource", map[string]any{"TypeName": guards.Group, "Identifier": "web",
+				f.do("UpdateResource", map[string]any{"TypeName": updatepolicy.Group, "Identifier": "web",
 					"PatchDocument": `[{"op":"add","path":"/LaunchTemplate","value":{"LaunchTemplateName":"web","Version":"1"}}]`})
 				time.Sleep(time.Second)
 				if c.denied {

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
-	"reclaim/providers/aws/guards"
+	"reclaim/providers/aws/updatepolicy"
 )
 
 // The strategies of a refresh.
@@ -25,7 +25,7 @@ const signalTime = 5 * time.Minute
 // uncompared are the launch params that SkipMatching does not look at. With it, an edit of one would reach no instance.
 var uncompared = []string{"VPCZoneIdentifier", "PlacementGroup", "LaunchConfigurationName"}
 
-// FollowUp implements resource.Follower. A refresh also shows that a new group is healthy, so no change calls for both.
+// FollowUp implements resource.RolloutProvider. A refresh also shows that a new group is healthy, so no change calls for both.
 func (*follower) FollowUp(c resource.Change) (*resource.FollowUp, error) {
 	work, err := refreshAfter(c)
 	if work == nil && err == nil && c.Policy.New {
@@ -37,17 +37,17 @@ func (*follower) FollowUp(c resource.Change) (*resource.FollowUp, error) {
 // refreshAfter returns the refresh that a change calls for, or nil. Its Request has the members of StartInstanceRefresh that the template
 // decides. That of a rolling update also has Batches and Pause, from which the group's size and warm-up make further preferences.
 func refreshAfter(c resource.Change) (work *resource.FollowUp, err error) {
-	if c.Policy.Back && c.Policy.Replaces && guards.WillReplace(c.Policy.Update) { // The old group is gone, and a rollback creates none.
-		c.Policy.Update = value.Map{guards.InstanceRefresh: value.OfMap(value.Map{"Strategy": value.Of(rolling)})}
+	if c.Policy.Back && c.Policy.Replaces && updatepolicy.WillReplace(c.Policy.Update) { // The old group is gone, and a rollback creates none.
+		c.Policy.Update = value.Map{updatepolicy.InstanceRefresh: value.OfMap(value.Map{"Strategy": value.Of(rolling)})}
 	}
 	update := c.Policy.Update
-	triggers := lists.Filter(c.Write, func(param string) bool { return slices.Contains(guards.LaunchParams, param) })
-	rolls := !update[guards.RollingUpdate].IsNil()
-	refreshes := !update[guards.InstanceRefresh].IsNil()
+	triggers := lists.Filter(c.Write, func(param string) bool { return slices.Contains(updatepolicy.LaunchParams, param) })
+	rolls := !update[updatepolicy.RollingUpdate].IsNil()
+	refreshes := !update[updatepolicy.InstanceRefresh].IsNil()
 	work = &resource.FollowUp{Kind: resource.RollMachines, Key: c.Key, Triggers: triggers,
 		Call: "StartInstanceRefresh", Cancel: "CancelInstanceRefresh"}
 	switch {
-	case len(triggers) == 0, !rolls && !refreshes, guards.WillReplace(update):
+	case len(triggers) == 0, !rolls && !refreshes, updatepolicy.WillReplace(update):
 		return nil, nil
 	case rolls && refreshes:
 		return nil, words.GroupTwoPolicies.With()
@@ -67,12 +67,12 @@ func skipsMatching(work *resource.FollowUp) value.Value {
 }
 
 func describeRolling(work *resource.FollowUp, update value.Map) error {
-	policy := update[guards.RollingUpdate]
-	if err := mapOf(rollingRules).check(guards.RollingUpdate, policy); err != nil {
+	policy := update[updatepolicy.RollingUpdate]
+	if err := mapOf(rollingRules).check(updatepolicy.RollingUpdate, policy); err != nil {
 		return err
 	}
 	var pause time.Duration
-	if guards.WaitsOnSignals(update) {
+	if updatepolicy.WaitsOnSignals(update) {
 		pause = signalTime
 	}
 	work.Request = value.Map{
@@ -105,8 +105,8 @@ func describeRolling(work *resource.FollowUp, update value.Map) error {
 }
 
 func describeRefresh(work *resource.FollowUp, c resource.Change) error {
-	policy := c.Policy.Update[guards.InstanceRefresh]
-	if err := mapOf(refreshRules).check(guards.InstanceRefresh, policy); err != nil {
+	policy := c.Policy.Update[updatepolicy.InstanceRefresh]
+	if err := mapOf(refreshRules).check(updatepolicy.InstanceRefresh, policy); err != nil {
 		return err
 	}
 	preferences := value.Map{"SkipMatching": skipsMatching(work)}
@@ -162,8 +162,8 @@ func healthAfter(c resource.Change) (*resource.FollowUp, error) {
 	signal := policy["ResourceSignal"]
 	count := number(signal.Get("Count"), -1)
 	signals := !signal.IsNil() && count != 0
-	swaps := c.Policy.Replaces && guards.WillReplace(c.Policy.Update)
-	if !signals && !swaps && !guards.WaitsOnSignals(c.Policy.Update) {
+	swaps := c.Policy.Replaces && updatepolicy.WillReplace(c.Policy.Update)
+	if !signals && !swaps && !updatepolicy.WaitsOnSignals(c.Policy.Update) {
 		return nil, nil
 	}
 	if err := mapOf(creationRules).check("CreationPolicy", value.OfMap(policy)); err != nil {

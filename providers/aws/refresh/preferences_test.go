@@ -135,7 +135,7 @@ func TestWhichWorkFollows(t *testing.T) {
 func TestWhatCannotBeCarriedOutIsNamed(t *testing.T) {
 	why := func(update value.Map) words.Code {
 		_, err := new(follower).FollowUp(resource.Change{Write: []string{"LaunchTemplate"}, Policy: resource.Policy{Update: update}})
-		fact, _ := errors.AsType[words.Fact](err)
+		fact, _ := errors.AsType[words.Message](err)
 		return fact.Code
 	}
 	for policy, want := range map[string]words.Code{

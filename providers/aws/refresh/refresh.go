@@ -30,11 +30,11 @@ const nameParam = "AutoScalingGroupName"
 type follower struct{ client, ec2 *api.Client }
 
 // Open returns the follower of groups. It reads them through Auto Scaling, since Cloud Control shows no instances.
-func Open(s *session.Session, _ resource.Provider) resource.Follower {
+func Open(s *session.Session, _ resource.Provider) resource.RolloutProvider {
 	return &follower{client: api.Open(s, service), ec2: api.Open(s, ec2Service)}
 }
 
-// Prepare implements resource.Follower.
+// Prepare implements resource.RolloutProvider.
 func (f *follower) Prepare(ctx context.Context, work resource.FollowUp) (resource.Prepared, error) {
 	if work.Kind == resource.AwaitHealth {
 		return resource.Prepared{}, nil
@@ -42,7 +42,7 @@ func (f *follower) Prepare(ctx context.Context, work resource.FollowUp) (resourc
 	return f.prepareRefresh(ctx, work)
 }
 
-// Poll implements resource.Follower.
+// Poll implements resource.RolloutProvider.
 func (f *follower) Poll(ctx context.Context, j resource.Job) (resource.Progress, error) {
 	switch {
 	case j.Kind == resource.AwaitHealth:

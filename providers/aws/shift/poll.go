@@ -62,7 +62,7 @@ func (d *deployment) mayYetRollBack() bool {
 	return isAsked && !isExplained && d.servedAt.Sub(wire.Time(d.info["completeTime"])) < crash.Scale(rollbackLag)
 }
 
-// Poll implements resource.Follower.
+// Poll implements resource.RolloutProvider.
 func (f *follower) Poll(ctx context.Context, j resource.Job) (resource.Progress, error) {
 	d, err := f.find(ctx, j)
 	if err != nil {

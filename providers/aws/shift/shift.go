@@ -1,6 +1,6 @@
 // Package shift moves the traffic of a Lambda alias through CodeDeploy, as the UpdatePolicy CodeDeployLambdaAliasUpdate asks.
 //
-// It is the [resource.Follower] of AWS::Lambda::Alias. The pace, the alarms and the automatic rollback are the deployment group's own.
+// It is the [resource.RolloutProvider] of AWS::Lambda::Alias. The pace, the alarms and the automatic rollback are the deployment group's own.
 // The sources are CodeDeploy's API model and its user guide on the AppSpec file. docs/dev/aws.md lists what they do not confirm.
 //
 // Start with FollowUp in shift.go. start.go sends the deployment, and poll.go reads it.
@@ -50,11 +50,11 @@ type follower struct {
 }
 
 // Open returns the follower. It reads aliases through their provider.
-func Open(s *session.Session, aliases resource.Provider) resource.Follower {
+func Open(s *session.Session, aliases resource.Provider) resource.RolloutProvider {
 	return &follower{client: api.Open(s, codeDeploy), aliases: aliases}
 }
 
-// FollowUp implements resource.Follower. A new alias has no traffic to shift, and a rollback takes it back at once.
+// FollowUp implements resource.RolloutProvider. A new alias has no traffic to shift, and a rollback takes it back at once.
 func (f *follower) FollowUp(c resource.Change) (*resource.FollowUp, error) {
 	settings := c.Policy.Update[policyKey]
 	if !settings.IsSet() || c.Policy.Back || !slices.Contains(c.Write, versionParam) {
@@ -100,9 +100,9 @@ func setsWeights(routing value.Value) bool {
 }
 
 // check returns what is wrong with the policy's settings, or the zero fact. A misspelt hook must not pass as no hook.
-func check(settings value.Value, request value.Map) words.Fact {
+func check(settings value.Value, request value.Map) words.Message {
 	if settings.Kind() == value.Unknown {
-		return words.Fact{}
+		return words.Message{}
 	}
 	for _, name := range settings.Fields().Keys() {
 		if !slices.Contains([]string{application, group, beforeHook, afterHook}, name) {
@@ -120,7 +120,7 @@ func check(settings value.Value, request value.Map) words.Fact {
 			return words.ShiftLacks.With(name)
 		}
 	}
-	return words.Fact{}
+	return words.Message{}
 }
 
 // describe words a request for a plan.

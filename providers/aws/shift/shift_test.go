@@ -36,7 +36,7 @@ func must(t *testing.T, err error) {
 }
 
 // prepared returns a job that is about to shift the alias to version 2 in the group "live" of the application "shop".
-func prepared(t *testing.T, f resource.Follower) resource.Job {
+func prepared(t *testing.T, f resource.RolloutProvider) resource.Job {
 	t.Helper()
 	settings := map[string]string{"ApplicationName": "shop", "DeploymentGroupName": "live", "BeforeAllowTrafficHook": "test"}
 	observed, _ := aliasAtOne{}.Read(t.Context(), aliasKey)
@@ -52,7 +52,7 @@ func prepared(t *testing.T, f resource.Follower) resource.Job {
 }
 
 // startAndFind starts a job, and checks that a poll finds it without its ID, and takes it for no other job.
-func startAndFind(t *testing.T, f resource.Follower) {
+func startAndFind(t *testing.T, f resource.RolloutProvider) {
 	t.Helper()
 	job := prepared(t, f)
 	wantPoll := func(j resource.Job, state resource.JobState, id string) {

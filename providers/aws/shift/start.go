@@ -23,7 +23,7 @@ const (
 // clockMargin allows for the clocks of CodeDeploy's servers, and for a Date in whole seconds.
 const clockMargin = time.Minute
 
-// Prepare implements resource.Follower.
+// Prepare implements resource.RolloutProvider.
 func (f *follower) Prepare(ctx context.Context, work resource.FollowUp) (resource.Prepared, error) {
 	busy, servedAt, err := f.busy(ctx, work)
 	if err != nil || busy != "" {
@@ -53,7 +53,7 @@ func (f *follower) busy(ctx context.Context, work resource.FollowUp) (_ string, 
 	return words.ShiftOfOthers.With(ids[0], work.Request[group].Reveal()).String(), servedAt, nil
 }
 
-// Start implements resource.Follower. CreateDeployment takes no token, so the description carries the nonce.
+// Start implements resource.RolloutProvider. CreateDeployment takes no token, so the description carries the nonce.
 func (f *follower) Start(ctx context.Context, j resource.Job) (string, error) {
 	spec, err := appSpec(j)
 	if err != nil {
@@ -114,7 +114,7 @@ func appSpec(j resource.Job) (string, error) {
 	return string(text), err
 }
 
-// Stop implements resource.Follower. It asks for a rollback even if the group has none, since nobody would finish the shift.
+// Stop implements resource.RolloutProvider. It asks for a rollback even if the group has none, since nobody would finish the shift.
 func (f *follower) Stop(ctx context.Context, j resource.Job) error {
 	members := value.Map{"deploymentId": value.Of(j.ID), "autoRollbackEnabled": value.Of(true)}
 	_, _, err := f.client.Call(ctx, api.Request{Operation: j.Cancel, Members: members, Once: true})

@@ -81,7 +81,7 @@ func TestAChangeStaysWithItsTemplateAndParameters(t *testing.T) {
 	w.file("theirs.yaml", pageTemplate)
 	w.exits(0, "deploy", "theirs.yaml", "--stack", "page", "--parameters", "Text=theirs", "--yes")
 
-	since, err := a.Ledger.ChangedSince(t.Context(), mine.Plan)
+	since, err := a.StackInfo.ChangedSince(t.Context(), mine.Plan)
 	if err != nil || since.Edited || len(since.Changed) != 1 || since.Changed[0].ID != "Page" || since.Changed[0].Run.ID != w.status().Last.ID {
 		t.Errorf("since the plan: %+v, %v", since, err)
 	}
@@ -94,7 +94,7 @@ func TestAChangeStaysWithItsTemplateAndParameters(t *testing.T) {
 		t.Fatalf("replanned %s", fresh.Plan.Template.Path)
 	}
 	w.file("page.yaml", strings.ReplaceAll(pageTemplate, "!Ref Text", "edited"))
-	if since, err := a.Ledger.ChangedSince(t.Context(), fresh.Plan); err != nil || !since.Edited || len(since.Changed) > 0 {
+	if since, err := a.StackInfo.ChangedSince(t.Context(), fresh.Plan); err != nil || !since.Edited || len(since.Changed) > 0 {
 		t.Errorf("since the new plan: %+v, %v", since, err)
 	}
 	if r, err := rig.Apply(t.Context(), a, fresh, rig.Consent{Approvals: approveOrdinary(fresh)}, prepare.Control{}); err != nil || r.Exit != 0 {
@@ -169,7 +169,7 @@ func TestTheStoreCanBeReadDuringARun(t *testing.T) {
 		return err
 	})
 	<-began
-	h, err := a.Ledger.History(t.Context(), id)
+	h, err := a.StackInfo.History(t.Context(), id)
 	close(proceed)
 	if err := errors.Join(err, run.Wait()); err != nil || len(h.Runs) != 2 {
 		t.Errorf("%d runs, %v", len(h.Runs), err)

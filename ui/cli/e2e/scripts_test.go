@@ -112,7 +112,7 @@ func repeatUntil(ts *testscript.TestScript, _ bool, args []string) {
 
 // says FILE CODE ARGS… checks for the sentence of a code in engine/words. A missing argument, or * in one, matches anything.
 func says(ts *testscript.TestScript, neg bool, args []string) {
-	fact := words.Fact{Code: words.Code(args[1]), Args: args[2:]}
+	fact := words.Message{Code: words.Code(args[1]), Args: args[2:]}
 	if fact.Code.With().String() == args[1] {
 		ts.Fatalf("unknown code %s", fact.Code)
 	}

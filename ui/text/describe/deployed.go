@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -35,7 +35,7 @@ func (s Standing) Title() string {
 }
 
 // StandingOf says how a resource stands.
-func StandingOf(r *ledger.Resource) Standing {
+func StandingOf(r *stackinfo.Resource) Standing {
 	switch {
 	case r.Drift != nil && r.Drift.Drifted():
 		return ChangedOutside
@@ -48,7 +48,7 @@ func StandingOf(r *ledger.Resource) Standing {
 }
 
 // DeployedSign marks a resource's row. Only a read of AWS earns the equals sign.
-func DeployedSign(r *ledger.Resource) string {
+func DeployedSign(r *stackinfo.Resource) string {
 	if standing := StandingOf(r); standing != AsDeployed {
 		return [...]string{"≠", "!", "?"}[standing]
 	}
@@ -59,7 +59,7 @@ func DeployedSign(r *ledger.Resource) string {
 }
 
 // DeployedRow says what is wrong with a resource, or else what AWS calls it.
-func DeployedRow(r *ledger.Resource, table *names.Table) string {
+func DeployedRow(r *stackinfo.Resource, table *names.Table) string {
 	switch StandingOf(r) {
 	case ChangedOutside:
 		return driftRow(r.Drift, table)
@@ -137,7 +137,7 @@ func OutsideChanges(fields []diff.Field, reveal bool) []Change {
 }
 
 // DeployedSummary counts a stack's resources, and those that need attention.
-func DeployedSummary(d *ledger.Deployed) string {
+func DeployedSummary(d *stackinfo.Deployed) string {
 	counts := map[Standing]int{}
 	for i := range d.Resources {
 		counts[StandingOf(&d.Resources[i])]++
@@ -155,7 +155,7 @@ func DeployedSummary(d *ledger.Deployed) string {
 }
 
 // Unchecked counts the settings that a read of AWS could not compare: "1 blocked, 2 unverified", or for a row "!1 ?2".
-func Unchecked(resources ...*ledger.Resource) Text {
+func Unchecked(resources ...*stackinfo.Resource) Text {
 	var blocked, unverified int
 	for _, r := range resources {
 		if r.Drift != nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -55,7 +55,7 @@ func (t *Topic) IsEmpty() bool {
 
 // DeployedSettings has what a read of AWS found, and then the settings and outputs in the store.
 // reveal also shows the values that others have set and that may be secrets.
-func DeployedSettings(r *ledger.Resource, table *names.Table, reveal bool) []Topic {
+func DeployedSettings(r *stackinfo.Resource, table *names.Table, reveal bool) []Topic {
 	var topics []Topic
 	if r.Drift != nil {
 		fields := r.Drift.Fields
@@ -134,7 +134,7 @@ func (t *Topic) addValue(indent, path string, v value.Value) {
 }
 
 // DeployedUses says what a resource is, what it needs, and who needs it.
-func DeployedUses(r *ledger.Resource, table *names.Table) []Topic {
+func DeployedUses(r *stackinfo.Resource, table *names.Table) []Topic {
 	uses := Topic{Title: "USES"}
 	uses.addList("used by", slices.Sorted(slices.Values(table.OfEach(r.UsedBy))))
 	for _, o := range r.InOutputs {
@@ -157,9 +157,9 @@ func DeployedUses(r *ledger.Resource, table *names.Table) []Topic {
 }
 
 // DeployedHistory lists what runs did to a resource. clock writes a time.
-func DeployedHistory(history []ledger.Touch, clock func(time.Time) string) []Topic {
+func DeployedHistory(history []stackinfo.Touch, clock func(time.Time) string) []Topic {
 	s := Topic{Title: "HISTORY"}
-	several := slices.ContainsFunc(history, func(t ledger.Touch) bool { return t.Gen != history[0].Gen })
+	several := slices.ContainsFunc(history, func(t stackinfo.Touch) bool { return t.Gen != history[0].Gen })
 	for _, t := range history {
 		what := touched(t)
 		if several {
@@ -171,7 +171,7 @@ func DeployedHistory(history []ledger.Touch, clock func(time.Time) string) []Top
 }
 
 // touched names the calls that were sent. Whether they took effect is in the resource's status.
-func touched(t ledger.Touch) string {
+func touched(t stackinfo.Touch) string {
 	var parts []string
 	if t.Create {
 		parts = append(parts, "create")

@@ -23,9 +23,9 @@ const ForecastTitle = "forecast for CloudFormation"
 // ForecastCaveat closes every page of a forecast. It fits a narrow screen.
 const ForecastCaveat = "No forecast knows quotas, permissions, or all that a service refuses."
 
-// RolloutOfReview describes the forecasts of some stacks. At least one must have been made.
-func RolloutOfReview(v *handover.Review) Rollout {
-	d := Rollout{App: v.Selection.AppName(), Plans: v.Forecasts(), OnlyOutputs: map[string]bool{}}
+// PlanSetOfReview describes the forecasts of some stacks. At least one must have been made.
+func PlanSetOfReview(v *handover.Review) PlanSet {
+	d := PlanSet{App: v.Selection.AppName(), Plans: v.Forecasts(), OnlyOutputs: map[string]bool{}}
 	for _, step := range v.Steps {
 		switch {
 		case step.Err != nil:

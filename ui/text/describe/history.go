@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
-	"reclaim/engine/follow"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/runevents"
 	"reclaim/engine/words"
 )
 
@@ -39,9 +39,9 @@ func onlyDroppedRecords(e *record.Execution) bool {
 const nothingDeleted = "nothing deleted"
 
 // Success is Ending for runs that have succeeded with these tasks.
-func Success(verb string, tasks []*follow.Task) string {
+func Success(verb string, tasks []*runevents.Task) string {
 	has := func(r event.Result) bool {
-		return slices.ContainsFunc(tasks, func(t *follow.Task) bool { return t.Result == r })
+		return slices.ContainsFunc(tasks, func(t *runevents.Task) bool { return t.Result == r })
 	}
 	if verb == record.VerbDestroy && has(event.Kept) && !has(event.Done) {
 		return nothingDeleted
@@ -89,7 +89,7 @@ func Unfinished(e *record.Execution) string {
 }
 
 // Gaps says what is no longer known of a past run, or "".
-func Gaps(e *record.Execution, past *ledger.Past) string {
+func Gaps(e *record.Execution, past *stackinfo.Past) string {
 	var gaps []string
 	if past.Retold && len(past.Steps) > 0 {
 		gaps = append(gaps, "This machine has no recording of the run. The times are those of its writes to the journal.")

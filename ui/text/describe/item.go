@@ -72,7 +72,7 @@ func row(it *plan.Item, changes []Change, names *names.Table) string {
 }
 
 // thenRow says what AWS does around an item's write, or is "".
-func thenRow(it *plan.Item) string { return words.Join(", ", lists.Map(it.Then, words.Fact.Row)...) }
+func thenRow(it *plan.Item) string { return words.Join(", ", lists.Map(it.Then, words.Message.Row)...) }
 
 // unguardedRow says what an item goes without, or is "".
 func unguardedRow(it *plan.Item) string {
@@ -109,7 +109,7 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 		}
 		return cmp.Or(words.Join("; ", opened, words.Join(": ", why, name)), "deleted")
 	case action.Retain:
-		if renamed := lists.Filter(it.Why, func(f words.Fact) bool { return f.Code == words.MaybeRenamedTo }); len(renamed) > 0 {
+		if renamed := lists.Filter(it.Why, func(f words.Message) bool { return f.Code == words.MaybeRenamedTo }); len(renamed) > 0 {
 			why = names.In(words.Join("; ", it.Why.Without(words.MaybeRenamedTo).Row(), renamed[0].Row()))
 		}
 	case action.Replace:
@@ -146,8 +146,8 @@ func chosenName(it *plan.Item) string {
 	if it.Name != "" {
 		return ""
 	}
-	natural := lists.Filter(it.Why, func(f words.Fact) bool { return f.Code == words.AssignedIDOf })
-	return cmp.Or(it.Physical, words.Facts(natural).Row(), it.Desired.Text("Name"))
+	natural := lists.Filter(it.Why, func(f words.Message) bool { return f.Code == words.AssignedIDOf })
+	return cmp.Or(it.Physical, words.Messages(natural).Row(), it.Desired.Text("Name"))
 }
 
 // whyBlocked says in a few words why an item is blocked.

@@ -83,7 +83,7 @@ func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
 func TestRowsAndSentencesStartWithTheLoss(t *testing.T) {
 	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
 	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", action.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
-	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Facts{words.LosesCountedData.With("items", 12)}
+	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Messages{words.LosesCountedData.With("items", 12)}
 	if got := Row(&it); got != "all items lost: key id → sku" {
 		t.Error(got)
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/ledger"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -17,14 +17,14 @@ const editsNamed = 3
 
 // Release is one command of the history, in words.
 type Release struct {
-	ledger.Release
+	stackinfo.Release
 	Worst  *record.Execution // the run that says most of how it ended
 	Ending string            // "died, recovered"
 	Edits  []*Entry          // that its plans had, the most dangerous first; none once the store has dropped those
 }
 
 // TellRelease puts a command of the history into words.
-func TellRelease(of ledger.Release) *Release {
+func TellRelease(of stackinfo.Release) *Release {
 	r := &Release{Release: of, Worst: &of.Runs[0]}
 	for _, says := range []func(record.Execution) bool{
 		func(e record.Execution) bool { return e.Exit != deploy.ExitDone },
@@ -54,7 +54,7 @@ func TellRelease(of ledger.Release) *Release {
 		r.Ending += ", " + Ended(&of.Recoveries[n-1])
 	}
 	if len(of.Plans) > 0 {
-		r.Edits = NewReview(Rollout{Plans: of.Plans}).Edits()
+		r.Edits = NewReview(PlanSet{Plans: of.Plans}).Edits()
 	}
 	return r
 }

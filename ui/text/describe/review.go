@@ -14,7 +14,7 @@ import (
 // Review is what the plans of an app would change, as one list: its edits by danger, each with what follows from it. A single stack is
 // an app of one. Screens and pages only draw it. It is made from the plans' items alone, and knows nothing of ticks or runs.
 type Review struct {
-	Rollout
+	PlanSet
 	Stacks []*Stack
 	// Sections have all that changes or is blocked, and a forecast's remarks. None is empty.
 	Sections []Section
@@ -54,8 +54,8 @@ func (s Section) Title() string {
 }
 
 // NewReview arranges the changes of some plans.
-func NewReview(of Rollout) *Review {
-	r := &Review{Rollout: of}
+func NewReview(of PlanSet) *Review {
+	r := &Review{PlanSet: of}
 	for _, e := range of.Plans {
 		s := newStack(e)
 		s.earlier = r.Stacks

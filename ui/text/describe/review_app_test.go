@@ -54,14 +54,14 @@ func redeployed(method string) []plan.Item {
 	old.ID = "RestDeployment11111111"
 	old.Superseded = true
 	successor := construct("Rest/Deployment", "ApiGateway::Deployment", action.Create, method)
-	successor.Follows = []string{old.ID}
+	successor.CausedBy = []string{old.ID}
 	stage := tagged("Rest/Stage", "ApiGateway::Stage",
 		diff.Field{Path: "DeploymentId", Verdict: diff.Differs, Desired: value.Of("new"), Observed: value.Of("old"), Follows: []string{successor.ID}})
 	return []plan.Item{construct("Rest", "ApiGateway::RestApi", action.Noop), successor, stage, old}
 }
 
 func appOf(stacks ...[]plan.Item) *Review {
-	var r Rollout
+	var r PlanSet
 	for i, items := range stacks {
 		r.Plans = append(r.Plans, plan.Entry{Path: []string{"Data", "Api", "Jobs"}[i], Plan: &plan.Plan{Verb: plan.VerbDeploy, Items: items}})
 	}
@@ -132,7 +132,7 @@ func TestWhatIsNoNewsTakesOneLine(t *testing.T) {
 	stack := func(path string, a action.Kind) plan.Entry {
 		return plan.Entry{Path: path, Plan: &plan.Plan{Verb: plan.VerbDeploy, Notes: notes, Items: []plan.Item{construct("Fn", "Lambda::Function", a)}}}
 	}
-	r := NewReview(Rollout{Plans: plan.Bundle{stack("Data", action.Noop), stack("Api", action.Update), stack("Jobs", action.Noop)}})
+	r := NewReview(PlanSet{Plans: plan.Bundle{stack("Data", action.Noop), stack("Api", action.Update), stack("Jobs", action.Noop)}})
 	if got, want := r.Rest(r.NotesOf(Repeats)), "no changes in Data, Jobs; did not check for drift; 1 CDK warning"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}

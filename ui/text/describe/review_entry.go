@@ -65,7 +65,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		Name:       s.Names.Of(it.ID),
 		Noun:       Noun(it.Type),
 		Change:     row(it, changes, s.Names),
-		Causes:     lists.Map(it.Follows, s.Names.Of),
+		Causes:     lists.Map(it.CausedBy, s.Names.Of),
 		Unverified: len(Unverified(it.Fields)),
 		Unreadable: len(BlockedFields(it.Fields)),
 		changes:    changes,

@@ -70,8 +70,8 @@ func (f following) rank(e *Entry) Class {
 func (f following) causesOf(e *Entry) (ids []string) {
 	it := e.Item()
 	switch {
-	case len(it.Follows) > 0:
-		return it.Follows
+	case len(it.CausedBy) > 0:
+		return it.CausedBy
 	case it.Removal && it.Superseded:
 		return e.Stack.revised(it)
 	case !e.isPlainChange() || !f.tags[e.tags]:
@@ -104,7 +104,7 @@ func (s *Stack) revised(old *plan.Item) (ids []string) {
 }
 
 func takesPlace(it, of *plan.Item) bool {
-	return of.Removal && it.Intended() == action.Create && slices.Contains(it.Follows, of.ID)
+	return of.Removal && it.Intended() == action.Create && slices.Contains(it.CausedBy, of.ID)
 }
 
 // cause returns the item that the followers of a resource follow. In a rollback, that is the old version and not the newest.

@@ -16,7 +16,7 @@ import (
 func edited(id string, follows ...string) plan.Item {
 	it := update("Size", value.Of(1), value.Of(id))
 	it.ID = id
-	it.Follows = follows
+	it.CausedBy = follows
 	return it
 }
 
@@ -62,12 +62,12 @@ func TestAConsequenceIsFoldedUnlessItNeedsAttention(t *testing.T) {
 }
 
 func TestTheRowOfARetainedResourceSaysThatItStays(t *testing.T) {
-	for want, why := range map[string]words.Facts{
+	for want, why := range map[string]words.Messages{
 		"stays, unmanaged; New takes its place": {words.Retained.With("DeletionPolicy")},
 		"stays, unmanaged; renamed to New?":     {words.Retained.With("DeletionPolicy"), words.MaybeRenamedTo.With("New", "--move Old=New")},
 	} {
 		old := plan.Item{ID: "Old", Removal: true, Action: action.Retain, Why: why}
-		successor := plan.Item{ID: "New", Action: action.Create, Follows: []string{"Old"}}
+		successor := plan.Item{ID: "New", Action: action.Create, CausedBy: []string{"Old"}}
 		review := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{successor, old}}))
 		if got := review.Sections[0].Entries[0].Change; got != want {
 			t.Errorf("%q, want %q", got, want)

@@ -119,7 +119,7 @@ var statuses = map[record.Status]string{record.Adopting: "taking over", record.R
 func Status(s record.Status) string { return cmp.Or(statuses[s], string(s)) }
 
 // OwedWork says which work a record's last write still owes, and whether that was started.
-func OwedWork(f *record.Follow) string {
+func OwedWork(f *record.PendingRollout) string {
 	name := words.Work(string(f.Kind))
 	if !f.Started() {
 		return name + ", which the next deploy begins"

@@ -6,7 +6,7 @@ import (
 )
 
 // sideEffects are the changes beside an item's resource that its row and its reasons name. Calls has the routine ones.
-func sideEffects(it *plan.Item) (facts words.Facts) {
+func sideEffects(it *plan.Item) (facts words.Messages) {
 	for _, e := range it.SideEffects {
 		if e.Kind != plan.SentAsRoutine {
 			facts = append(facts, e.Fact())

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 )
 
@@ -42,11 +42,11 @@ func (s Stage) Mark() string { return stageMarks[s] }
 
 // Run is a run to be told: one that goes on, has just ended or is long past.
 type Run struct {
-	*follow.Timeline
+	*runevents.Timeline
 	Live    bool
-	Now     time.Time               // while it is live
-	Review  *Stack                  // of its plan; nil if it had none, or that is gone
-	LeftOut func(*follow.Task) bool // the user's own choice, which is no problem; may be nil
+	Now     time.Time                  // while it is live
+	Review  *Stack                     // of its plan; nil if it had none, or that is gone
+	LeftOut func(*runevents.Task) bool // the user's own choice, which is no problem; may be nil
 }
 
 // ReviewOfRun returns what the review said of the stack of a run. Its plan may be nil.
@@ -60,11 +60,11 @@ func ReviewOfRun(p *plan.Plan) *Stack {
 // Story is a run as the UI and the commands show it: its cause, its tasks by stage, and its longest path.
 type Story struct {
 	Run
-	Cause   *follow.Task // the first failure, or nil
-	Longest []*follow.Task
+	Cause   *runevents.Task // the first failure, or nil
+	Longest []*runevents.Task
 	Took    time.Duration
 
-	stages [stageCount][]*follow.Task
+	stages [stageCount][]*runevents.Task
 }
 
 // Tell makes the story of a run as it stands now.
@@ -77,7 +77,7 @@ func Tell(run Run) *Story {
 	s.Took = max(s.Now.Sub(run.Since), 0)
 	tasks := run.Tasks
 	if run.Began.Verb == "recover" { // in the order of the recovery's own list
-		tasks = slices.SortedStableFunc(slices.Values(tasks), func(a, b *follow.Task) int { return cmp.Compare(a.ID, b.ID) })
+		tasks = slices.SortedStableFunc(slices.Values(tasks), func(a, b *runevents.Task) int { return cmp.Compare(a.ID, b.ID) })
 	}
 	for _, t := range tasks {
 		stage := s.StageOf(t)
@@ -87,7 +87,7 @@ func Tell(run Run) *Story {
 }
 
 // StageOf returns the stage of one of the story's tasks.
-func (s *Story) StageOf(t *follow.Task) Stage {
+func (s *Story) StageOf(t *runevents.Task) Stage {
 	switch {
 	case t.Result == event.Failed:
 		return StageFailed
@@ -115,12 +115,12 @@ func (s *Story) StageOf(t *follow.Task) Stage {
 
 // onlyReads reports a task that a plan's run has not announced, and that is no old version either: it reads a secret output of an
 // unchanged resource, and never reports an end.
-func (s *Story) onlyReads(t *follow.Task) bool {
+func (s *Story) onlyReads(t *runevents.Task) bool {
 	return s.Began.Plan != "" && t.Action == "" && t.Type == ""
 }
 
 // In returns the tasks of a stage, in plan order.
-func (s *Story) In(stage Stage) []*follow.Task { return s.stages[stage] }
+func (s *Story) In(stage Stage) []*runevents.Task { return s.stages[stage] }
 
 // UpTo counts the tasks of all stages up to and including last.
 func (s *Story) UpTo(last Stage) (n int) {
@@ -143,7 +143,7 @@ func (s *Story) Progress() (done, all int) {
 	for _, it := range s.Began.Items {
 		planned[record.Ref{ID: it.ID, Gen: it.Gen}] = true
 	}
-	isCleanUp := func(t *follow.Task) bool { return replaced[t.ID] && !planned[t.Ref()] }
+	isCleanUp := func(t *runevents.Task) bool { return replaced[t.ID] && !planned[t.Ref()] }
 	unfinished := map[string]bool{}
 	for _, t := range slices.Concat(s.stages[:StageDone]...) {
 		if isCleanUp(t) {
@@ -171,7 +171,7 @@ func (s *Story) HowFar() string {
 }
 
 // TookOf is how long a task has run.
-func (s *Story) TookOf(t *follow.Task) time.Duration {
+func (s *Story) TookOf(t *runevents.Task) time.Duration {
 	if t.Started.IsZero() {
 		return 0
 	}
@@ -179,7 +179,7 @@ func (s *Story) TookOf(t *follow.Task) time.Duration {
 }
 
 // Reason is the whole of why a task ended as it did.
-func (s *Story) Reason(t *follow.Task) string {
+func (s *Story) Reason(t *runevents.Task) string {
 	if s.Review == nil || t.Result.Fails() { // a failure quotes AWS
 		return cmp.Or(t.Reason, Result(t.Result).Full)
 	}
@@ -187,7 +187,7 @@ func (s *Story) Reason(t *follow.Task) string {
 }
 
 // Failure names a resource with AWS's own sentence, or else with the reason.
-func Failure(t *follow.Task) string {
+func Failure(t *runevents.Task) string {
 	return Cause(&record.Problem{ID: t.ID, Name: t.Name, Result: string(t.Result), Reason: t.Reason, Answer: t.Answer})
 }
 
@@ -207,9 +207,9 @@ func (s *Story) Path() string {
 	if !s.hasPath() {
 		return ""
 	}
-	slowest := slices.SortedStableFunc(slices.Values(s.Longest), func(a, b *follow.Task) int { return cmp.Compare(s.TookOf(b), s.TookOf(a)) })
+	slowest := slices.SortedStableFunc(slices.Values(s.Longest), func(a, b *runevents.Task) int { return cmp.Compare(s.TookOf(b), s.TookOf(a)) })
 	slowest = slowest[:min(len(slowest), pathShown)]
-	steps := lists.Map(s.Longest, func(t *follow.Task) string {
+	steps := lists.Map(s.Longest, func(t *runevents.Task) string {
 		if !slices.Contains(slowest, t) {
 			return "…"
 		}
@@ -223,7 +223,7 @@ func (s *Story) hasPath() bool {
 }
 
 // entry returns what the plan's review said of a task, or nil.
-func (s *Story) entry(t *follow.Task) *Entry {
+func (s *Story) entry(t *runevents.Task) *Entry {
 	if s.Review == nil {
 		return nil
 	}
@@ -235,7 +235,7 @@ func (s *Story) entry(t *follow.Task) *Entry {
 }
 
 // Sign is the sign of a task's action.
-func (s *Story) Sign(t *follow.Task) string {
+func (s *Story) Sign(t *runevents.Task) string {
 	if e := s.entry(t); e != nil && e.Items[0].Action == t.Action {
 		return e.Sign
 	}
@@ -243,7 +243,7 @@ func (s *Story) Sign(t *follow.Task) string {
 }
 
 // Says tells in a few words where a task stands, or once it is done what it has changed.
-func (s *Story) Says(t *follow.Task) string {
+func (s *Story) Says(t *runevents.Task) string {
 	switch stage := s.StageOf(t); {
 	case stage == StageRunning && t.Phase.Phase == "wait":
 		return Phase(t.Phase, s.Now).Row + ": " + t.Phase.Detail
@@ -279,7 +279,7 @@ func (s *Story) Says(t *follow.Task) string {
 
 // Changed lists the settings that a task has changed, old and new. A new resource has none.
 // The values are the plan's, so secrets are masked, and what only the run could tell stays unknown.
-func (s *Story) Changed(t *follow.Task) []Change {
+func (s *Story) Changed(t *runevents.Task) []Change {
 	e := s.entry(t)
 	if e == nil || t.Action == action.Create || t.Result != event.Done {
 		return nil

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -16,8 +16,8 @@ import (
 // TimelineRow is one line of a timeline: a task, or several that are folded.
 type TimelineRow struct {
 	Stage  Stage
-	Task   *follow.Task   // nil if the row is folded
-	Folded []*follow.Task // what it stands for then
+	Task   *runevents.Task   // nil if the row is folded
+	Folded []*runevents.Task // what it stands for then
 	Name   string
 	// From and To count from the start of the run. They mean nothing unless Ran is set.
 	From, To time.Duration
@@ -28,13 +28,13 @@ type TimelineRow struct {
 // Rows returns the timeline: what was refused, then what ran in the order of its start, then what did not start.
 // It folds what went well, so as to need at most room lines if it can. With room 0 nothing is folded.
 func (s *Story) Rows(room int) []TimelineRow {
-	onPath := map[*follow.Task]bool{}
+	onPath := map[*runevents.Task]bool{}
 	if s.hasPath() {
 		for _, t := range s.Longest {
 			onPath[t] = true
 		}
 	}
-	rowOf := func(t *follow.Task) TimelineRow {
+	rowOf := func(t *runevents.Task) TimelineRow {
 		row := TimelineRow{Stage: s.StageOf(t), Task: t, Name: t.Label(), OnPath: onPath[t]}
 		s.span(&row, t)
 		return row
@@ -55,7 +55,7 @@ func (s *Story) Rows(room int) []TimelineRow {
 	shown := slices.Concat(s.stages[:StageQueued]...)
 	done := s.In(StageDone)
 	if free := room - len(shown) - len(rest); room > 0 && len(done) > max(free, 1) {
-		var others []*follow.Task
+		var others []*runevents.Task
 		done, others = s.worthARow(done, free-1, onPath)
 		if len(others) > 0 {
 			folded := TimelineRow{Stage: StageDone, Folded: others, Name: words.Count(len(others), "other")}
@@ -67,7 +67,7 @@ func (s *Story) Rows(room int) []TimelineRow {
 		}
 	}
 	shown = append(shown, done...)
-	slices.SortStableFunc(shown, func(a, b *follow.Task) int { return a.Started.Compare(b.Started) })
+	slices.SortStableFunc(shown, func(a, b *runevents.Task) int { return a.Started.Compare(b.Started) })
 	return append(lists.Map(shown, rowOf), rest...)
 }
 
@@ -85,9 +85,9 @@ func (s *Story) foldName(stage Stage, n int) string {
 
 // worthARow picks up to n of the finished tasks. While the run goes on they are the latest, as in a log. Afterwards they are those that
 // decided how long it took, then changes to what existed, and then the slow ones.
-func (s *Story) worthARow(done []*follow.Task, n int, onPath map[*follow.Task]bool) (picked, others []*follow.Task) {
+func (s *Story) worthARow(done []*runevents.Task, n int, onPath map[*runevents.Task]bool) (picked, others []*runevents.Task) {
 	const dull = 3
-	rank := func(t *follow.Task) int {
+	rank := func(t *runevents.Task) int {
 		slow := s.TookOf(t) > s.Took/10
 		switch {
 		case s.Live, onPath[t] && slow:
@@ -99,7 +99,7 @@ func (s *Story) worthARow(done []*follow.Task, n int, onPath map[*follow.Task]bo
 		}
 		return dull
 	}
-	ranked := slices.SortedStableFunc(slices.Values(done), func(a, b *follow.Task) int {
+	ranked := slices.SortedStableFunc(slices.Values(done), func(a, b *runevents.Task) int {
 		if s.Live {
 			return b.Ended.Compare(a.Ended)
 		}
@@ -113,7 +113,7 @@ func (s *Story) worthARow(done []*follow.Task, n int, onPath map[*follow.Task]bo
 }
 
 // span sets a row's time to that from the first start of the tasks to their last end.
-func (s *Story) span(row *TimelineRow, tasks ...*follow.Task) {
+func (s *Story) span(row *TimelineRow, tasks ...*runevents.Task) {
 	for _, t := range tasks {
 		if t.Started.IsZero() {
 			continue

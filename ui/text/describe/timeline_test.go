@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/follow"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 )
 
@@ -33,7 +33,7 @@ func failedDeploy() *Story {
 	for i := range 27 {
 		add(fmt.Sprint("Later", i), 10, 10, event.Skipped)
 	}
-	timeline := &follow.Timeline{}
+	timeline := &runevents.Timeline{}
 	timeline.Add(event.Envelope{At: start, Event: began})
 	for _, e := range events {
 		timeline.Add(e)

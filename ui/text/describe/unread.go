@@ -72,7 +72,7 @@ func hidesDrift(f diff.Field) bool {
 	return isUnread(f) || gap(resource.GapDenied) || gap(resource.GapUndecodable)
 }
 
-func isFailedRead(why words.Fact) bool {
+func isFailedRead(why words.Message) bool {
 	return why.Code == words.ReadDenied || why.Code == words.ReadFailed || why.Code == words.AnswerUnreadable
 }
 

@@ -63,9 +63,9 @@ func (w *world) synthesize(stacks ...cdkStack) {
 func (w *world) deployApp(noRefresh bool) (took time.Duration, resources, changes int) {
 	took = w.timed(func(a *app.App) {
 		a.Asked.NoRefresh = noRefresh
-		rollout, err := a.Planner.Open(w.Context(), command.PlanOf(w.dir, ""))
+		planSet, err := a.Planner.Open(w.Context(), command.PlanOf(w.dir, ""))
 		w.must(err)
-		proposal, err := a.Runner.Propose(w.Context(), rollout)
+		proposal, err := a.Runner.Propose(w.Context(), planSet)
 		w.must(err)
 		for _, item := range proposal.Plan.Items {
 			proposal.Given.Give(item.ID, item.Needs...)

@@ -21,9 +21,9 @@ func (w *world) planApp(target string) time.Duration {
 				time.Sleep(synthesisTime)
 			}
 		}
-		rollout, err := a.Planner.Open(w.Context(), command.PlanOf(target, ""))
+		planSet, err := a.Planner.Open(w.Context(), command.PlanOf(target, ""))
 		w.must(err)
-		for _, step := range rollout.Steps {
+		for _, step := range planSet.Steps {
 			if !step.Change.Plan.Unchanged() {
 				w.Errorf("%s has changes: %v", step.Path, step.Change.Plan.Counts())
 			}

@@ -6,7 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/providers/aws/handover"
+	"reclaim/providers/aws/managedprops"
 	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
@@ -71,12 +71,12 @@ func tableSchema() *resource.Schema {
 			"ImportSourceSpecification": "an interrupted import cannot be recovered; import with the AWS CLI, then take over the table",
 			"VectorIndexes":             "Reclaim cannot build vector indexes; add them with the AWS CLI, and they are left alone",
 		},
-		Tags:      resource.TagList,
-		Data:      "items",
-		Losses:    losses,
-		Replaces:  retypedKeys,
-		Handovers: handover.Of("AWS::DynamoDB::Table"),
-		Deadlines: resource.Deadlines{Call: time.Minute, Settle: 30 * time.Minute, Delete: 10 * time.Minute},
+		Tags:              resource.TagList,
+		Data:              "items",
+		Losses:            losses,
+		Replaces:          retypedKeys,
+		ManagedProperties: managedprops.Of("AWS::DynamoDB::Table"),
+		Deadlines:         resource.Deadlines{Call: time.Minute, Settle: 30 * time.Minute, Delete: 10 * time.Minute},
 	}
 }
 

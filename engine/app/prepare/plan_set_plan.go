@@ -1,0 +1,262 @@
+package prepare
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// planDeploys plans every selected stack, each with the exports that the plans before it will leave. An error of one stack does not
+// keep the others from being planned: see PlanSet.Err. The order changes where the plans show that another stack must go first.
+func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
+	r := s.planSet()
+	o := &ordering{todo: r.Steps}
+	for len(o.todo) > 0 {
+		wave := o.nextWave(pl.StacksAtOnce())
+		earlier := plansOf(o.done)
+		var planning sync.WaitGroup
+		for _, step := range wave {
+			planning.Go(func() { pl.planStep(ctx, step, earlier, r.OthersOf(step)) })
+		}
+		planning.Wait()
+		o.place(wave)
+	}
+	r.Steps = o.done
+	pl.saveAll(ctx, r.Planned())
+	for _, step := range r.Steps {
+		pl.hintAtLeftExporters(ctx, step)
+	}
+	pl.tieToImporters(ctx, r.Planned())
+	r.adopt()
+	r.checkImporters()
+	return r
+}
+
+// saveAll saves the plans once all are made. A write in between would cost the next plan a new copy of the store, while
+// these writes share their commits.
+func (pl *Planner) saveAll(ctx context.Context, planned []*Step) {
+	var saving sync.WaitGroup
+	for _, step := range planned {
+		saving.Go(func() { step.Err = pl.save(ctx, step.Change) })
+	}
+	saving.Wait()
+}
+
+// planStep defers a step that lacks a value which an earlier stack may yet provide.
+func (pl *Planner) planStep(ctx context.Context, s *Step, earlier plan.Earlier, others []string) {
+	request := s.Request
+	request.others = others
+	request.earlier = earlier
+	s.Change, s.Err = pl.planDeploy(ctx, request)
+	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Change == nil })
+	s.Deferred = LacksValue(s.Err) && (waitsToo || s.FollowsChanges())
+}
+
+// ordering finds the order of a rollout while its steps are planned.
+type ordering struct{ done, todo []*Step }
+
+// nextWave returns steps that can be planned together. In a CDK app, those are all that need no unplanned stack.
+// The stacks of a reclaim.yaml show new imports only in their plans, so none overtakes a stack that has to wait.
+func (o *ordering) nextWave(width int) []*Step {
+	var wave []*Step
+	for i, s := range o.todo {
+		waits := s.dependsOnAny(o.todo[:i])
+		if len(wave) == width || (waits && s.Request.CDK == nil) {
+			break
+		}
+		if !waits {
+			wave = append(wave, s)
+		}
+	}
+	return wave
+}
+
+func (s *Step) dependsOnAny(steps []*Step) bool {
+	return slices.ContainsFunc(s.After, func(earlier *Step) bool { return slices.Contains(steps, earlier) })
+}
+
+// place accepts the steps of a wave, except those that must be planned again after another one.
+func (o *ordering) place(wave []*Step) {
+	first := len(o.done)
+	for _, s := range wave {
+		if !s.leavesToAny(o.done[first:]) && !o.makesWay(s, wave) {
+			o.accept(s)
+		}
+	}
+}
+
+// leavesToAny reports whether the step's plan counts on one of the stacks to keep a shared object, which that may give up too (S81).
+func (s *Step) leavesToAny(steps []*Step) bool {
+	return s.Change != nil && slices.ContainsFunc(steps, func(other *Step) bool {
+		return s.Change.Plan.Any(func(it *plan.Item) bool { return slices.Contains(it.LeavesTo, other.Name) })
+	})
+}
+
+func (o *ordering) accept(s *Step) {
+	s.tieTo(o.done)
+	o.done = append(o.done, s)
+	o.todo = lists.Without(o.todo, s)
+}
+
+// makesWay reports whether a step has to be planned again, and changes the order so that this can succeed.
+func (o *ordering) makesWay(s *Step, wave []*Step) bool {
+	planned := lists.Without(wave, s)
+	progress := s.postponedAt < len(o.done) // without any, another try would end as this one did
+	othersMayHelp := len(plansOf(planned)) > 0 || (progress && len(o.todo) > 1)
+	awaitsValue := LacksValue(s.Err) && othersMayHelp
+	sources := s.sourcesAmong(slices.Concat(planned, o.todo))
+	if awaitsValue {
+		dropPastTies(s, o.todo)
+	}
+	if progress {
+		dropPastTies(s, sources)
+	}
+	cameTooEarly := slices.ContainsFunc(sources, func(source *Step) bool {
+		if progress {
+			return !slices.Contains(source.predecessors(), s)
+		}
+		return source.Change != nil && !o.leadsTo(source, s)
+	})
+	if awaitsValue || cameTooEarly {
+		o.postpone(s)
+	}
+	return awaitsValue || cameTooEarly
+}
+
+// dropPastTies lets some stacks of a reclaim.yaml go before one that they imported from so far, since the reference may have turned round.
+// Their plans show whether they still need it.
+func dropPastTies(s *Step, others []*Step) {
+	for _, other := range lists.Filter(others, func(other *Step) bool { return other.Request.CDK == nil }) {
+		other.After = lists.Without(other.After, s)
+	}
+}
+
+// sourcesAmong returns the other steps from whose stacks the step's plan has a value.
+func (s *Step) sourcesAmong(steps []*Step) []*Step {
+	return lists.Filter(steps, func(other *Step) bool {
+		return other != s && s.Change != nil && importsFrom(s.Change.Plan.Basis.Answers, other.Name)
+	})
+}
+
+// leadsTo reports whether one step waits for another, however indirectly, by a tie or by what its last plan imports.
+func (o *ordering) leadsTo(from, to *Step) bool {
+	reached := []*Step{from}
+	for i := 0; i < len(reached); i++ {
+		awaited := slices.Concat(reached[i].After, reached[i].sourcesAmong(o.todo))
+		reached = append(reached, lists.Filter(awaited, func(s *Step) bool { return !slices.Contains(reached, s) })...)
+	}
+	return slices.Contains(reached, to)
+}
+
+// postpone moves a step to the end, together with those that depend on it.
+func (o *ordering) postpone(s *Step) {
+	var rest []*Step
+	late := []*Step{s}
+	for _, other := range lists.Without(o.todo, s) {
+		if other.dependsOnAny(late) {
+			late = append(late, other)
+		} else {
+			rest = append(rest, other)
+		}
+	}
+	o.todo = append(rest, late...)
+	s.postponedAt = len(o.done)
+}
+
+// planDestroys plans to destroy the recorded ones among the selected stacks, each after those that need it.
+// It fails if one cannot be destroyed.
+func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, error) {
+	r := &PlanSet{Selection: s}
+	stacks := map[*Step]record.StackID{}
+	for _, m := range slices.Backward(s.Members) {
+		id, recorded, err := pl.selector.RecordedID(ctx, m)
+		if err != nil {
+			return nil, err
+		}
+		if !recorded {
+			pl.Tell(words.NotInStore.With(id))
+			continue
+		}
+		step := &Step{Member: m}
+		stacks[step] = id
+		r.Steps = append(r.Steps, step)
+	}
+	if len(r.Steps) == 0 {
+		return nil, words.NothingToDestroy.With(pl.Line("status"))
+	}
+	var err error
+	r.Steps, err = pl.usersFirst(ctx, r.Steps, stacks)
+	if err != nil {
+		return nil, err
+	}
+	err = pl.inOrder(r.Steps, func(step *Step) error { return pl.planDestroyStep(ctx, step, stacks[step]) })
+	if err != nil {
+		return nil, err
+	}
+	r.adopt()
+	return r, nil
+}
+
+// usersFirst orders and ties the steps of a destroy by what their stacks have imported. An app need not declare that, and may declare
+// the opposite by now, so its own order counts only where the imports leave room.
+func (pl *Planner) usersFirst(ctx context.Context, steps []*Step, stacks map[*Step]record.StackID) ([]*Step, error) {
+	importers := map[*Step][]*Step{}
+	for _, s := range steps {
+		runs, err := pl.Runs(ctx, stacks[s])
+		if err != nil {
+			return nil, err
+		}
+		used := record.Used(runs)
+		for _, exporter := range lists.Filter(steps, func(other *Step) bool { return importsFrom(used, other.Name) }) {
+			importers[exporter] = append(importers[exporter], s)
+		}
+	}
+	users := func(s *Step) []*Step {
+		return lists.Filter(steps, func(other *Step) bool {
+			if !slices.Contains(other.Needs, s.Path) {
+				return slices.Contains(importers[s], other)
+			}
+			itsImporters := lists.Postorder(importers[other], func(importer *Step) []*Step { return importers[importer] })
+			return !slices.Contains(itsImporters, s) || slices.Contains(importers[s], other)
+		})
+	}
+	ordered := lists.Postorder(steps, users)
+	for i, s := range ordered {
+		s.After = lists.Filter(users(s), func(user *Step) bool { return slices.Contains(ordered[:i], user) })
+	}
+	return ordered, nil
+}
+
+func (pl *Planner) planDestroyStep(ctx context.Context, s *Step, id record.StackID) (err error) {
+	if err := pl.CheckUnlocked(ctx, id); err != nil {
+		return err
+	}
+	s.OnlyPlanned, err = workspace.Read(ctx, pl.Workspace, func(v record.View) (bool, error) { return workspace.OnlyPlanned(v, id) })
+	if s.OnlyPlanned || err != nil {
+		s.Change = &Change{Plan: &plan.Plan{Stack: id, Verb: plan.VerbDestroy}}
+		return err
+	}
+	s.Change, err = pl.planDestroy(ctx, id, plansOf(s.predecessors()))
+	return err
+}
+
+// inOrder does something for each step, independent ones together. It starts none after an error, and returns that of the first step.
+func (pl *Planner) inOrder(steps []*Step, do func(*Step) error) error {
+	errs := make([]error, len(steps))
+	pl.NewDispatcher(steps).Run(func(s *Step) func() {
+		return func() { errs[slices.Index(steps, s)] = do(s) }
+	}, func(s *Step) StepState {
+		if errs[slices.Index(steps, s)] != nil {
+			return StepFailed
+		}
+		return StepSucceeded
+	})
+	return cmp.Or(errs...)
+}

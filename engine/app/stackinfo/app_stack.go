@@ -1,0 +1,153 @@
+package stackinfo
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+)
+
+// A stack that has left its app may still have what the app needs. It seems renamed if a stack without records has its resources, as
+// after a move into a CDK Stage. Unless the app uses its data or needs its names, nothing waits for that, because a name that comes
+// from a context value looks the same (S67).
+
+// AppStack is a stack of a CDK app or a reclaim.yaml, with what it takes to tell the app's former stacks.
+type AppStack struct {
+	Name, File string
+	context    []string
+	IsListed   func(stack string) bool
+	isInside   func(template string) bool // a template at this path would be of the app
+}
+
+// StackOfAssembly describes a stack of a CDK app.
+func StackOfAssembly(s *assembly.Stack) AppStack {
+	all := s.Assembly
+	return AppStack{
+		Name:     s.Name,
+		File:     s.Template,
+		context:  PrintableContext(all.Context, func(string) bool { return false }),
+		IsListed: all.Has,
+		isInside: func(template string) bool { return assembly.Root(template) == all.Dir },
+	}
+}
+
+// StackOfProject takes a template for a stack of a reclaim.yaml, whether or not that lists it.
+func StackOfProject(file project.File, name, template string) AppStack {
+	return AppStack{
+		Name:     name,
+		File:     fileutil.Absolute(template),
+		IsListed: func(stack string) bool { return file.Stacks[stack].Template != "" },
+		isInside: func(other string) bool { return fileutil.IsInside(filepath.Dir(file.Path), other) },
+	}
+}
+
+// HasLeft reports whether a deploy was of a stack that this one's app had, and no longer has. It may have run in another checkout.
+func (s AppStack) HasLeft(ctx context.Context, last *record.Execution) bool {
+	if last == nil || s.IsListed(last.Stack.Name) {
+		return false
+	}
+	if s.isInside(last.Template) {
+		return true
+	}
+	was := last.Basis.Repository
+	if was.Name == "" {
+		return false
+	}
+	checkout := project.CheckoutOf(ctx, s.File)
+	top, found := strings.CutSuffix(s.File, filepath.FromSlash(checkout.Path))
+	return found && slices.Contains(checkout.Names, was.Name) && s.isInside(filepath.Join(top, was.Path))
+}
+
+// Succeeds reports whether another stack seems to be this one under its former name. What cannot be read speaks against that.
+func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackID) bool {
+	if s.IsListed(old.Name) {
+		return false
+	}
+	runs, _ := v.Executions(old)
+	last := record.LastDeploy(runs)
+	if !s.HasLeft(ctx, last) || last.Basis.Throwaway {
+		return false
+	}
+	if s.hasOtherContext(v, last) {
+		return false
+	}
+	own, _, err := v.Records(record.StackID{Name: s.Name, Scope: old.Scope})
+	if err != nil || len(own) > 0 {
+		return false
+	}
+	records, _, _ := v.Records(old)
+	declared, _ := template.ParseFile(s.File)
+	isDeclared := func(r *record.Record) bool { return declared != nil && declared.Line(r.ID) > 0 }
+	// The CDK puts the stack's path into a few logical IDs, such as those of a function's permissions.
+	return lists.Most(records, isDeclared) || (len(lists.Where(records, isDeclared)) > 0 && s.Uses(v, old))
+}
+
+// hasOtherContext reports whether a deploy ran the app with other context values than this one.
+func (s AppStack) hasOtherContext(v record.View, deploy *record.Execution) bool {
+	p, _ := plan.Load(v, deploy.Plan)
+	return p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context)
+}
+
+// isOtherEnvironment reports whether another stack seems to belong to another environment of the app, as production does for a preview.
+// It was then deployed with none of the app's present stacks, and with another context or without being throwaway as they are.
+func (s AppStack) isOtherEnvironment(v record.View, other record.StackID) bool {
+	runs, _ := v.Executions(other)
+	theirs := record.LastDeploy(runs)
+	if theirs == nil || slices.ContainsFunc(theirs.Basis.AppStacks, s.IsListed) {
+		return false
+	}
+	runs, _ = v.Executions(record.StackID{Name: s.Name, Scope: other.Scope})
+	ours := record.LastDeploy(runs)
+	return s.hasOtherContext(v, theirs) || (ours != nil && ours.Basis.Throwaway != theirs.Basis.Throwaway)
+}
+
+// wantsBack reports whether another stack has a resource that moved there from this one, and that this one's template has again.
+func (s AppStack) wantsBack(v record.View, old record.StackID) bool {
+	theirs, _, _ := v.Records(old)
+	for i := range theirs {
+		for _, was := range lists.Filter(theirs[i].MovedFrom, func(d record.Departure) bool { return d.From.Stack == s.Name }) {
+			own, _, _ := v.Records(record.StackID{Name: s.Name, Scope: old.Scope})
+			recorded := slices.ContainsFunc(own, func(r record.Record) bool { return r.ID == was.From.ID })
+			if declared, _ := template.ParseFile(s.File); !recorded && declared != nil && declared.Line(was.From.ID) > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// StillNeeded reports whether a stack that is not in an assembly seems to be in use all the same. No destroy is suggested then.
+func StillNeeded(ctx context.Context, v record.View, old record.StackID, all *assembly.Assembly) bool {
+	return all != nil && slices.ContainsFunc(all.Stacks, func(s *assembly.Stack) bool {
+		own := StackOfAssembly(s)
+		return own.isOtherEnvironment(v, old) || own.Succeeds(ctx, v, old) || own.wantsBack(v, old)
+	})
+}
+
+// Uses reports whether a stack that is still in the app has a value of another. That one is then of the same environment.
+func (s AppStack) Uses(v record.View, old record.StackID) bool {
+	uses, _ := state.UsesOf(v, old) // the plan reports an unreadable store
+	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.Of == old && s.IsListed(u.By.Name) })
+}
+
+// SourcesOf returns the stacks from which pairs move something into the app. An entry under moved: that leads elsewhere is for
+// another environment, such as production as seen from a preview.
+func (s AppStack) SourcesOf(pairs []move.Pair) (stacks []string) {
+	for _, p := range slices.Backward(pairs) { // A chain of entries ends with the app's stack.
+		leadsHere := s.IsListed(p.New.Stack) || slices.Contains(stacks, p.New.Stack)
+		if p.Old.Stack != "" && (leadsHere || !p.Standing) {
+			stacks = append(stacks, p.Old.Stack)
+		}
+	}
+	return stacks
+}

@@ -1,0 +1,131 @@
+package stackinfo
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+)
+
+// Deployed is what a stack has in AWS, according to the store.
+type Deployed struct {
+	Stack      record.StackID     `json:"stack"`
+	Resources  []Resource         `json:"resources"` // by name, the newest version first
+	Outputs    []record.Output    `json:"outputs"`
+	Unreadable []record.BadRecord `json:"unusable"`
+	CheckedAt  time.Time          `json:"checkedAt,omitzero"` // when AWS was read; see Checked
+	Notes      []string           `json:"notes,omitempty"`    // of that read
+
+	Names *names.Table `json:"-"`
+}
+
+// Resource is one recorded version of a resource.
+type Resource struct {
+	ID        string        `json:"id"`
+	Name      string        `json:"name"`
+	Construct string        `json:"construct,omitempty"`
+	Type      string        `json:"type"`
+	Gen       int           `json:"gen"`
+	Status    record.Status `json:"status"`
+	Physical  string        `json:"physical,omitempty"`
+
+	Settings value.Map `json:"settings,omitempty"` // as last deployed; sealed
+	Outputs  value.Map `json:"outputs,omitempty"`  // what AWS gave it; sealed
+
+	Uses      []string      `json:"uses,omitempty"`   // logical IDs
+	UsedBy    []string      `json:"usedBy,omitempty"` // logical IDs
+	InOutputs []StackOutput `json:"inOutputs,omitempty"`
+
+	History []Touch         `json:"history,omitempty"` // newest first; see Histories
+	Drift   *plan.DriftItem `json:"drift,omitempty"`   // nil unless it was compared with AWS
+
+	Record *record.Record `json:"-"`
+}
+
+// StackOutput is an output of the stack that a resource's values go into.
+type StackOutput struct {
+	Name       string   `json:"name"`
+	ImportedBy []string `json:"importedBy,omitempty"` // names of stacks
+}
+
+// Deployed reads only the store. It leaves out the histories, which take a read of the whole journal.
+func (si *Reader) Deployed(ctx context.Context, id record.StackID) (*Deployed, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*Deployed, error) {
+		records, bad, recordErr := v.Records(id)
+		runs, runErr := v.Executions(id)
+		if err := cmp.Or(recordErr, runErr); err != nil {
+			return nil, err
+		}
+		d := &Deployed{Stack: id, Unreadable: bad, Names: record.Names(records)}
+		if len(records) > 0 {
+			d.Outputs = record.LastOutputs(runs)
+		}
+		inOutputs, err := outputsByResource(v, id, d.Outputs, plan.LastWithOutputs(runs))
+		d.Resources = resourcesOf(records, d.Names, inOutputs)
+		return d, err
+	})
+}
+
+func resourcesOf(records []record.Record, table *names.Table, inOutputs map[record.Ref][]StackOutput) []Resource {
+	users := map[record.Ref][]string{}
+	for i := range records {
+		for _, used := range records[i].DependsOn {
+			// The versions of one resource are neighbours.
+			if known := users[used]; len(known) == 0 || known[len(known)-1] != records[i].ID {
+				users[used] = append(known, records[i].ID)
+			}
+		}
+	}
+	resources := make([]Resource, len(records))
+	for i := range records {
+		r := &records[i]
+		resources[i] = Resource{
+			ID:        r.ID,
+			Name:      table.Of(r.ID),
+			Construct: r.Construct,
+			Type:      r.Type,
+			Gen:       r.Gen,
+			Status:    r.Status,
+			Physical:  r.Physical,
+			Settings:  r.Params,
+			Outputs:   r.Output,
+			UsedBy:    users[r.Ref()],
+			InOutputs: inOutputs[r.Ref()],
+			Record:    r,
+		}
+		for _, used := range r.DependsOn {
+			resources[i].Uses = append(resources[i].Uses, used.ID)
+		}
+	}
+	slices.SortFunc(resources, func(x, y Resource) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(y.Gen, x.Gen)) })
+	return resources
+}
+
+// outputsByResource says which outputs each resource goes into. run is the one that stored them.
+func outputsByResource(v record.View, id record.StackID, outputs []record.Output, run *record.Execution) (map[record.Ref][]StackOutput, error) {
+	if run == nil {
+		return nil, nil
+	}
+	uses, err := state.UsesOf(v, id)
+	if err != nil {
+		return nil, err
+	}
+	byResource := map[record.Ref][]StackOutput{}
+	for _, o := range outputs {
+		use := StackOutput{Name: o.Name}
+		for _, stack := range uses.Importers(id, o) {
+			use.ImportedBy = append(use.ImportedBy, stack.Name)
+		}
+		for _, source := range run.OutputSources[o.Name] {
+			byResource[source] = append(byResource[source], use)
+		}
+	}
+	return byResource, nil
+}

@@ -1,0 +1,82 @@
+package stackinfo
+
+import (
+	"context"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/runevents"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// eachEvent visits the events that a run has written so far. Those of old runs are deleted.
+func (si *Reader) eachEvent(run string, visit func(event.Envelope)) error {
+	st, err := si.Store()
+	if err != nil {
+		return err
+	}
+	return runevents.Replay(st, run, visit)
+}
+
+func (si *Reader) addProgress(s *Status) (err error) {
+	if s.Lock == nil {
+		return nil
+	}
+	var timeline runevents.Timeline
+	err = si.eachEvent(s.Lock.Execution, timeline.Add)
+	if p := timeline.Progress(); p.Events > 0 {
+		s.Progress = p
+	}
+	return err
+}
+
+// Follow sends all events of another process's run to sink, and returns its outcome. It does not slow the run down.
+// If the process dies, the error is a *follow.DiedError and the outcome has the commands to run next.
+func (si *Reader) Follow(ctx context.Context, lock record.Lock, sink event.Sink) (deploy.Outcome, error) {
+	o := deploy.Outcome{Execution: lock.Execution}
+	st, err := si.Store()
+	if err != nil {
+		return o, err
+	}
+	source := runevents.File(st, lock.Execution)
+	if written, _ := st.ReadSpool(lock.Execution, 0, func([]byte) {}); written == 0 && si.TeamStore() != nil {
+		if si.Offline {
+			return o, words.FollowOffline.With()
+		}
+		source = runevents.Journal(st, lock)
+	}
+	end, err := source.Follow(ctx, func() bool { return si.IsAlive(lock.Owner) == resource.No }, sink)
+	if end != nil {
+		o.Summary = end.Summary
+		o.Exit = end.Exit
+		o.Exits = end.Exits
+		o.Advice = end.Advice
+		return o, err
+	}
+	if err != nil {
+		return o, err
+	}
+	return si.afterDeath(ctx, lock)
+}
+
+// afterDeath is what Watch returns for a run whose process is gone.
+func (si *Reader) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome, error) {
+	name := si.ShortName(ctx, dead.Stack)
+	o := deploy.Outcome{Execution: dead.Execution}
+	o.Advice = si.Advice(command.Words("status", name))
+	lock, err := si.Lock(ctx, dead.Stack)
+	if err != nil {
+		return o, err
+	}
+	stillLocked := lock != nil && lock.Execution == dead.Execution
+	if stillLocked {
+		o.Exit = deploy.ExitLocked
+		o.Exits = []int{deploy.ExitLocked}
+		o.Advice = si.Advice(workspace.NextAfterLock(name, lock))
+	}
+	return o, &runevents.DiedError{Execution: dead.Execution, Locked: stillLocked}
+}

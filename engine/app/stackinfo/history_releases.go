@@ -1,0 +1,57 @@
+package stackinfo
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+)
+
+// A Release is one command in the history of an app, with what it set out to change.
+type Release struct {
+	*release.Entry
+	Plans plan.Bundle     // as far as the store still keeps them; without those of automatic rollbacks
+	Lock  *workspace.Lock // that one of its runs still has, or nil
+}
+
+// Releases lists the commands that have run in some stacks, the newest first. It reads only the store.
+func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Release, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Release, error) {
+		entries, err := release.Log(v, stacks)
+		if err != nil {
+			return nil, err
+		}
+		var locks []*workspace.Lock
+		for _, stack := range stacks {
+			lock, err := si.LockOf(v, stack)
+			if err != nil {
+				return nil, err
+			}
+			if lock != nil {
+				locks = append(locks, lock)
+			}
+		}
+		releases := make([]Release, len(entries))
+		for i, entry := range entries {
+			releases[i] = releaseOf(v, entry, locks)
+		}
+		return releases, nil
+	})
+}
+
+func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) Release {
+	r := Release{Entry: entry}
+	for _, run := range entry.Runs {
+		if i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run.ID }); i >= 0 {
+			r.Lock = locks[i]
+		}
+		p, _ := plan.Load(v, run.Plan) // "state check" reports an unreadable plan
+		if p != nil && run.Verb == entry.Runs[0].Verb {
+			r.Plans = append(r.Plans, plan.Entry{Path: run.Stack.Name, Plan: p})
+		}
+	}
+	return r
+}

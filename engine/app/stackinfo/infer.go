@@ -1,0 +1,43 @@
+package stackinfo
+
+import (
+	"context"
+	"os"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// InferStack is FindStack for commands that change nothing. It also takes a stack's template file, and "" for the only stack.
+func (si *Reader) InferStack(ctx context.Context, typed string) (record.StackID, error) {
+	id, notFound := si.FindStack(ctx, typed)
+	_, statErr := os.Stat(typed)
+	mayInfer := typed == "" || statErr == nil
+	if notFound == nil || !mayInfer {
+		return id, notFound
+	}
+	stacks, err := si.Stacks(ctx)
+	if deployed := lists.Filter(stacks, func(s Status) bool { return s.Last != nil }); typed == "" && deployed != nil {
+		stacks = deployed
+	}
+	stacks = lists.Filter(stacks, func(s Status) bool { return typed == "" || s.Template == fileutil.Absolute(typed) })
+	if here := lists.Filter(stacks, func(s Status) bool { return si.InThisCloud(s.ID) }); here != nil {
+		stacks = here
+	}
+	switch {
+	case err != nil:
+		return id, err
+	case len(stacks) == 1:
+		return stacks[0].ID, nil
+	case len(stacks) > 1:
+		names := lists.Map(stacks, func(s Status) string { return si.ShortName(ctx, s.ID) })
+		return record.StackID{}, words.NameStack.With(workspace.ShortList(names))
+	case typed == "":
+		return id, words.NoStacks.With(si.Line("plan", "FILE"))
+	default:
+		return id, notFound
+	}
+}

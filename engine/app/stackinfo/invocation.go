@@ -1,0 +1,208 @@
+package stackinfo
+
+import (
+	"cmp"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/samconfig"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// This file has the only ways from a stored plan or run to the invocation that asks for it again. None has a secret (S32).
+
+// Repeated returns the typed flags that hold for any source.
+func (si *Reader) Repeated(verb string) command.Invocation {
+	inv := command.Invocation{Verb: verb, Run: si.Asked.Run}
+	inv.IgnoreCloudFormation = si.Asked.IgnoreCloudFormation
+	inv.IgnoreProtection = si.Asked.IgnoreProtection
+	inv.NoRefresh = si.Asked.NoRefresh
+	inv.Throwaway = si.Asked.Throwaway
+	return inv
+}
+
+// InvocationOf makes a plan again, from any folder.
+func (si *Reader) InvocationOf(p *plan.Plan) command.Invocation {
+	inv := si.Repeated(string(p.Verb))
+	switch p.Verb {
+	case plan.VerbRollback:
+		inv.Targets = []string{p.RolledBackRun}
+		inv.UndoUpdates = p.HasTemplate()
+		inv.Parameters = p.Template.Given
+	case plan.VerbDestroy:
+		if si.DestroysThrowaway() {
+			inv.Throwaway = p.Stack.String()
+		} else {
+			inv.Targets = []string{p.Stack.String()}
+		}
+	default:
+		return si.InvocationOfDeploy(p)
+	}
+	return inv
+}
+
+// InvocationOfDeploy deploys the template of a plan again, whatever that plan's own verb.
+func (si *Reader) InvocationOfDeploy(p *plan.Plan) command.Invocation {
+	inv := si.Repeated(command.Deploy)
+	si.nameSource(&inv, p)
+	inv.Tags = p.Template.Tags
+	inv.ConfigEnv = p.Template.ConfigEnv
+	inv.Once = command.Once{Reset: p.Template.Reset, TakeOver: TakeOverValues(p.TakeOvers()), Only: p.Selected, Moves: p.MoveValues()}
+	inv.Region = si.RegionToName(p.Stack.Scope)
+	inv.Transform = si.Asked.Transform && len(p.Template.Expansions) > 0
+	inv.NoRefresh = p.NoRefresh
+	inv.Throwaway = ""
+	if p.Basis.Throwaway { // No later deploy could make up for the declaration.
+		inv.Throwaway = p.Stack.Name
+	}
+	return inv
+}
+
+// PlanCommand is the command that makes the plan of a deploy again.
+func (si *Reader) PlanCommand(p *plan.Plan) string {
+	return si.Command(si.InvocationOfDeploy(p).As(command.Plan))
+}
+
+// nameSource names a plan's template and parameters. It leaves out what reclaim.yaml or samconfig.toml provides.
+func (si *Reader) nameSource(inv *command.Invocation, p *plan.Plan) {
+	inv.Parameters = p.Template.Given
+	if p.Basis.AsOf != "" {
+		inv.AsOf = p.Basis.AsOf
+		return
+	}
+	p = si.InThisCheckout(p)
+	inv.Parameters = p.Template.Given
+	listed, _ := si.Listed(p.Stack.Name)
+	switch ref := AppOf(p); {
+	case listed.Template == p.Template.Path:
+		inv.Targets = []string{p.Stack.Name}
+	case ref != nil:
+		NameStackOfApp(inv, ref, ref.Dir)
+	case p.Template.ConfigEnv != "":
+		inv.Targets = []string{p.Template.Path}
+		inv.Stack = p.Stack.Name
+	default:
+		inv.Targets = []string{p.Template.Path}
+		inv.Parameters = slices.Concat(p.Template.Listed, p.Template.Given)
+		if fileutil.Stem(p.Template.Path) != p.Stack.Name {
+			inv.Stack = p.Stack.Name
+		}
+	}
+}
+
+// NameStackOfApp names one stack of a CDK app, so that the command runs the app again.
+func NameStackOfApp(inv *command.Invocation, ref *plan.AppRef, dir string) {
+	inv.Targets = []string{dir, ref.Stack}
+	inv.Stack = ""
+	inv.Exclusively = ref.HasNeeds
+	inv.Context = ref.Context
+}
+
+// InvocationOfSaved deploys a saved plan. name is its file or its fingerprint.
+func (si *Reader) InvocationOfSaved(p *plan.Plan, name string) command.Invocation {
+	inv := command.Invocation{Verb: command.Deploy, Run: si.Asked.Run}
+	inv.SavedPlan = name
+	inv.Parameters = p.Secrets(si.InvocationOf(p).Parameters)
+	inv.TakeOver = TakeOverValues(p.TakeOvers())
+	return inv
+}
+
+// invocationOfRun repeats the stored request of a run, in this checkout. It has no verb if that takes a plan which is gone.
+func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.Invocation {
+	inv := *run.Request
+	asked := run.Stack.Scope
+	asked.Region = inv.Region // The stack may have a region of its own, which is not for the others.
+	inv.Region = si.RegionToName(asked)
+	p := deployPlanOf(v, run)
+	lacksSource := len(inv.Targets) == 0 && inv.AsOf == "" && inv.Verb == command.Deploy
+	switch {
+	case lacksSource && p == nil:
+		return command.Invocation{}
+	case lacksSource:
+		inv = si.InvocationOfDeploy(openTakeOvers(v, p))
+		inv.Moves = run.Request.Moves
+		inv.Run = run.Request.Run
+	case len(inv.Targets) == 0:
+	case filepath.Base(inv.Targets[0]) == project.FileName:
+		file, _ := si.Project() // the command reports its problems
+		inv.Targets = slices.Concat([]string{fileutil.Relative(cmp.Or(file.Path, inv.Targets[0]))}, inv.Targets[1:])
+	case p != nil && AppOf(p) != nil:
+		inv.Targets = slices.Concat([]string{fileutil.Relative(AppOf(si.InThisCheckout(p)).Dir)}, inv.Targets[1:])
+	}
+	return inv
+}
+
+// deployPlanOf returns the plan of a run or, if that is no deploy, of its stack's last one. It is nil if the store no longer has it.
+func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
+	if run.Verb != command.Deploy {
+		runs, _ := v.Executions(run.Stack) // the caller has read them
+		run = cmp.Or(record.LastDeploy(runs), run)
+	}
+	p, _ := plan.Load(v, run.Plan) // "state check" reports an unreadable one
+	if p == nil {
+		return nil
+	}
+	return withItsApp(p)
+}
+
+// TakeOverValues returns the values of --take-over, given the objects by logical ID.
+func TakeOverValues(takeOver map[string]string) (values []string) {
+	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
+		values = append(values, strings.TrimSuffix(id+"="+takeOver[id], "="))
+	}
+	return values
+}
+
+// preferSAMProject points a plan at the template of the samconfig.toml in this folder, if the stack has only been imported, and that
+// file names it. The import's run cannot name that template, because samconfig.toml is passed over for one that has a stack already.
+func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Execution) {
+	listed, _ := si.Listed(p.Stack.Name) // The plan reports a broken file.
+	path := samconfig.In(fileutil.Absolute("."))
+	hasOwnSource := last.Verb != record.VerbImport || last.Basis.CDK.Stack != "" || listed.Template != ""
+	if hasOwnSource || path == "" {
+		return
+	}
+	c, err := samconfig.Read(path, samconfig.DefaultEnv)
+	if err == nil && c.Stack == p.Stack.Name && project.IsSource(c.DefaultTemplate()) {
+		p.Template = plan.TemplateRef{Path: c.DefaultTemplate(), ConfigEnv: c.Env}
+	}
+}
+
+// SecretsToGive has a placeholder for each secret parameter that the next plan of a stack needs on its command line.
+func (si *Reader) SecretsToGive(runs []record.Execution) (args []string) {
+	last := record.LastWithParameters(runs)
+	if last == nil {
+		return nil
+	}
+	listed, _ := si.Listed(last.Stack.Name) // The plan reports a broken file.
+	for _, name := range last.Basis.Parameters.Keys() {
+		_, isListed := listed.Parameters[name]
+		isLacking := last.Basis.Parameters[name].HasSensitive() && last.Basis.Encrypted[name] == nil
+		isInEnvironment := last.Verb != record.VerbImport && si.Getenv(params.Variable(name)) != ""
+		if isLacking && !isListed && !isInEnvironment {
+			args = append(args, command.Secret(name))
+		}
+	}
+	return args
+}
+
+// Remarked gives a suggestion a comment. The sentence takes the command's line before its other arguments.
+func Remarked(s command.Suggestion, sentence words.Code, args ...any) command.Suggestion {
+	s.Remark = func(line string) string { return sentence.With(append([]any{line}, args...)...).String() }
+	return s
+}
+
+// Undoing is the rollback of a run with its updates.
+func Undoing(run string) command.Invocation {
+	back := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
+	back.UndoUpdates = true
+	return back
+}

@@ -1,0 +1,68 @@
+package stackinfo
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// LostData names the data that a plan deletes or leaves behind, or is "".
+func LostData(p *plan.Plan) string {
+	losing := lists.Where(p.Items, func(it *plan.Item) bool {
+		return it.CanRun() && (it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss))
+	})
+	if len(losing) == 0 {
+		return ""
+	}
+	table := p.Names()
+	find := p.Finder()
+	deleted := map[string]bool{}
+	for _, it := range losing {
+		if it.Action == action.Delete {
+			deleted[it.Physical] = true
+		}
+	}
+	var losses []string
+	for _, it := range losing {
+		name := table.Typed(it.ID)
+		if isReplacedVersion := it.Removal && find(it.ID, 0) != it; isReplacedVersion {
+			name = "the old " + name
+		}
+		losses = append(losses, lossesOf(it, name, p.Stack.Name, deleted)...)
+	}
+	return strings.Join(lists.Unique(losses), ", ") // A shortened list could hide a table behind ten log groups.
+}
+
+// lossOfOther has the losses that a user's item tells of another object, each with the words that name that object once.
+var lossOfOther = map[words.Code]words.Code{
+	words.LeavesFormerStack: words.OfFormerStack,
+	words.LeavesReplaced:    words.LeftByUsers,
+	words.LeavesRetained:    words.LeftByUsers,
+	words.ReturnsToReplaced: words.LeftForEarlier,
+}
+
+// lossesOf words what one item loses. It leaves the deleted objects, by physical ID, to their own items.
+func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losses []string) {
+	ofOthers := lists.Filter(it.Lost, func(lost words.Message) bool { return lossOfOther[lost.Code] != "" })
+	for _, lost := range ofOthers {
+		if !deleted[lost.Args[0]] {
+			losses = append(losses, lossOfOther[lost.Code].With(path.Base(lost.Args[0])).String())
+		}
+	}
+	if len(ofOthers) > 0 && len(ofOthers) == len(it.Lost) {
+		return losses
+	}
+	what := it.Loss
+	if it.LeavesData {
+		what = it.Lost[len(it.Lost)-1].Row()
+	}
+	if it.MovedFrom.ID != "" { // The plan that the user has just read may call it new.
+		what += "; it was " + it.MovedFrom.In(stack)
+	}
+	return append(losses, name+" ("+what+")")
+}

@@ -1,0 +1,64 @@
+package stackinfo
+
+import (
+	"context"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
+)
+
+// Past is all that is known of one run.
+type Past struct {
+	Journal
+	Events []event.Envelope
+	// Retold is set if this machine has no whole event file of the run. Then Events come from the journal, which has no reads or waits.
+	Retold bool
+	Plan   *plan.Plan // nil if the run had none, or the store no longer keeps it
+}
+
+// Past reads only the store.
+func (si *Reader) Past(ctx context.Context, run record.Execution) (Past, error) {
+	var written []event.Envelope
+	if err := si.eachEvent(run.ID, func(e event.Envelope) { written = append(written, e) }); err != nil {
+		return Past{}, err
+	}
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (past Past, err error) {
+		past.Journal, err = journalOf(v, run.Stack, run.ID)
+		if err != nil {
+			return past, err
+		}
+		past.Plan, _ = plan.Load(v, run.Plan) // "state check" reports an unreadable plan
+		past.Events = written
+		past.Retold = !coversRun(written, run)
+		if past.Retold {
+			past.Events = runevents.Retell(v, run, past.Plan, past.Steps)
+		}
+		return past, nil
+	})
+}
+
+// coversRun reports whether events reach as far as the run got. A full disk can cut an event file short.
+func coversRun(events []event.Envelope, run record.Execution) bool {
+	if len(events) == 0 {
+		return false
+	}
+	_, ends := events[len(events)-1].Event.(event.Ended)
+	return ends || run.Ended.IsZero()
+}
+
+// Timeline takes in all events.
+func (p *Past) Timeline() *runevents.Timeline {
+	timeline := &runevents.Timeline{}
+	for _, e := range p.Events {
+		timeline.Add(e)
+	}
+	return timeline
+}
+
+// PlanOfRun returns the plan with a run's fingerprint, or nil if the store no longer keeps it.
+func (si *Reader) PlanOfRun(ctx context.Context, fingerprint string) (*plan.Plan, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, fingerprint) })
+}

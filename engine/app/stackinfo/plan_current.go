@@ -1,0 +1,49 @@
+package stackinfo
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/fileutil"
+)
+
+// CurrentPlan returns the plan that tells how a stack stands, or nil. That is its last plan, unless this is of a branch or of
+// another template, and never ran. Then it is the plan that ran last.
+func (si *Reader) CurrentPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return si.CurrentPlanIn(v, id), nil })
+}
+
+// CurrentPlanIn is CurrentPlan within a view. It leaves what cannot be read for "state check" to report.
+func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) *plan.Plan {
+	last, _ := plan.Last(v, id)
+	runs, _ := v.Executions(id)
+	if last != nil && si.isOfThisCheckout(last, record.LastWithParameters(runs)) {
+		return last
+	}
+	for _, run := range slices.Backward(runs) {
+		if run.Refused {
+			continue
+		}
+		if p, _ := plan.Load(v, run.Plan); p != nil {
+			return p
+		}
+	}
+	return nil
+}
+
+// isOfThisCheckout reports whether a plan is of the stack's own template, as that file is here and now. deployed may be nil.
+func (si *Reader) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) bool {
+	switch {
+	case p.Verb != plan.VerbDeploy:
+		return true
+	case si.CheckTemplateUnchanged(p) != nil:
+		return false
+	case deployed == nil || deployed.Verb == record.VerbImport || deployed.Template == p.Template.Path:
+		return true
+	}
+	return deployed.Basis.Template == p.Basis.Template && fileutil.IsInside(project.Root(fileutil.Absolute(".")), p.Template.Path)
+}

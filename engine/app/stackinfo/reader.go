@@ -1,0 +1,13 @@
+package stackinfo
+
+import "reclaim/engine/app/workspace"
+
+// A Reader answers questions about stacks from the store.
+type Reader struct {
+	*workspace.Workspace
+}
+
+// New builds on a workspace.
+func New(ws *workspace.Workspace) *Reader {
+	return &Reader{Workspace: ws}
+}

@@ -1,0 +1,91 @@
+package stackinfo
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+)
+
+// HasLeftList reports whether a stack was deployed or planned as one of the reclaim.yaml, and is no longer listed. isObsolete is set if
+// it has resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
+func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool) {
+	file, _ := si.Project() // a plan reports its problems
+	if len(file.Stacks) == 0 || file.Stacks[id.Name].Name != "" {
+		return false, false
+	}
+	last := lastDeployedOrPlanned(v, id)
+	wasListed := last != nil && last.Basis.CDK.Stack == "" && slices.Contains(last.Basis.AppStacks, id.Name)
+	if !wasListed {
+		return false, false
+	}
+	isNeeded := false
+	for _, name := range file.Names() {
+		s := StackOfProject(file, name, file.Stacks[name].Template)
+		// Another reclaim.yaml may lie in a folder below this one, and have no stack in common with it.
+		isSameApp := slices.Contains(last.Basis.AppStacks, s.Name) && s.HasLeft(ctx, last)
+		hasLeft = hasLeft || isSameApp
+		isNeeded = isNeeded || s.Succeeds(ctx, v, id) || s.wantsBack(v, id)
+	}
+	records, _, _ := v.Records(id)
+	return hasLeft, hasLeft && len(records) > 0 && !isNeeded
+}
+
+// lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack that never ran, its last plan stands in.
+// What cannot be read is left for "state check" to report.
+func lastDeployedOrPlanned(v record.View, id record.StackID) *record.Execution {
+	runs, _ := v.Executions(id)
+	if len(runs) > 0 {
+		return record.LastDeploy(runs)
+	}
+	p, _ := plan.Last(v, id)
+	if p == nil {
+		return nil
+	}
+	return &record.Execution{Stack: id, Template: p.Template.Path, Basis: p.Basis}
+}
+
+// markUnlisted is markRemoved for a stack that has left a reclaim.yaml.
+func (si *Reader) markUnlisted(v record.View, s *Status) {
+	hasLeft, isObsolete := si.HasLeftList(context.Background(), v, s.ID)
+	s.Removed = s.Removed || hasLeft
+	s.Unlisted = hasLeft
+	if isObsolete {
+		s.destroy = new(command.Words(command.Destroy, workspace.ShortName(v, s.ID)))
+	}
+}
+
+// markRemoved offers a destroy in place of a plan, if the stack has left its CDK app.
+func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assembly.Cache) {
+	for _, r := range runs {
+		if r.Template == s.Template && r.Plan != "" {
+			s.Removed = r.Basis.CDK.Stack != "" && apps.Removed(r.Template, r.Basis.CDK.Stack)
+		}
+	}
+	if dir, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
+		s.Replan = new(command.PlanOf(fileutil.Relative(dir), "")) // A plan that names the stack would not find it.
+		s.Removed = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
+	}
+	if s.Removed && len(s.Counts) > 0 && !StillNeeded(context.Background(), v, s.ID, apps[assembly.Root(s.Template)]) {
+		s.destroy = new(command.Words(command.Destroy, workspace.ShortName(v, s.ID))) // only a guess, so it never lifts termination protection
+	}
+}
+
+// deployedWithout reports whether the newest deploy from the assembly in a folder was of an app that lacked a stack.
+func deployedWithout(v record.View, stack, dir string) bool {
+	newest := &record.Execution{}
+	ids, _ := v.Stacks() // "state check" reports what cannot be read
+	for _, id := range ids {
+		runs, _ := v.Executions(id)
+		last := record.LastWithParameters(runs)
+		if last != nil && assembly.Root(last.Template) == dir && last.Began.After(newest.Began) {
+			newest = last
+		}
+	}
+	return len(newest.Basis.AppStacks) > 0 && !slices.Contains(newest.Basis.AppStacks, stack)
+}

@@ -1,0 +1,94 @@
+package stackinfo
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+)
+
+// Since is what happened after a plan was made.
+type Since struct {
+	Edited  bool               // the template file has changed
+	Runs    []record.Execution // newest first
+	Changed []RecordChange     // sorted by ID
+}
+
+// RecordChange names a resource whose record changed, and the last run that changed it. Run.Owner says who.
+type RecordChange struct {
+	ID  string
+	Run *record.Execution
+}
+
+// ChangedSince returns what happened after a plan was made. It does not call AWS.
+func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error) {
+	since := Since{Edited: p.Verb == plan.VerbDeploy && p.Basis.AsOf == "" && si.CheckTemplateUnchanged(p) != nil}
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (Since, error) {
+		runs, err := workspace.RunsOf(v, p.Stack)
+		lock, lockErr := si.LockOf(v, p.Stack)
+		since.Runs = slices.DeleteFunc(runs, func(e record.Execution) bool {
+			stillRuns := lock != nil && lock.Execution == e.ID
+			return e.Began.Before(p.MadeAt) && !e.Ended.After(p.MadeAt) && !stillRuns
+		})
+		if err := errors.Join(err, lockErr); err != nil || len(since.Runs) == 0 {
+			return since, err
+		}
+		since.Changed, err = changedRecords(v, p, since.Runs)
+		return since, err
+	})
+}
+
+// changedRecords takes who wrote a record from the journal. The revision tells whether the plan already saw that write.
+func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]RecordChange, error) {
+	writers := map[string]*record.Execution{}
+	err := eachStep(v, p.Stack, func(step *record.Step) {
+		if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == step.Execution }); i >= 0 && step.ID != "" {
+			writers[step.ID] = &runs[i]
+		}
+	})
+	records, _, recordErr := v.Records(p.Stack)
+	newest := map[string]record.Record{}
+	for _, r := range records {
+		newest[r.ID] = r
+	}
+	var changed []RecordChange
+	find := p.Finder()
+	for _, id := range slices.Sorted(maps.Keys(writers)) {
+		it := cmp.Or(find(id, 0), &plan.Item{})
+		plannedGen := it.Gen
+		if it.Action == action.Replace {
+			plannedGen-- // the item has the number of the new one
+		}
+		if now := newest[id]; now.Rev != it.Rev || now.Gen > plannedGen {
+			changed = append(changed, RecordChange{id, writers[id]})
+		}
+	}
+	return changed, errors.Join(err, recordErr)
+}
+
+// RunOf returns the newest run of a plan, or nil if it was never applied.
+// RunOf returns the first run of a plan, or nil.
+func (si *Reader) RunOf(ctx context.Context, p *plan.Plan) (*record.Execution, error) {
+	h, err := si.History(ctx, p.Stack)
+	return RunOf(h.Runs, p), err
+}
+
+// IsRunOf goes by the time too, because planning again can give the same fingerprint.
+func IsRunOf(e *record.Execution, p *plan.Plan) bool {
+	return e.Plan == p.Fingerprint && !e.Began.Before(p.MadeAt)
+}
+
+func RunOf(runs []record.Execution, p *plan.Plan) *record.Execution {
+	for i := range runs {
+		if e := &runs[i]; IsRunOf(e, p) {
+			return e
+		}
+	}
+	return nil
+}

@@ -1,0 +1,392 @@
+package stackinfo
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/release"
+	"reclaim/engine/runevents"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+)
+
+// Status is how one stack stands, from the store alone.
+type Status struct {
+	ID       record.StackID
+	Lock     *workspace.Lock     // nil if it is not locked
+	Progress *runevents.Progress // of the run that has the lock, or nil
+	Last     *record.Execution
+	// StoppedShort is set if its last run has died or left work. A recovery does not count, since it finishes no release.
+	StoppedShort bool
+	// Unfinished is the destroy or rollback that still has resources to delete, or nil.
+	Unfinished *record.Execution
+
+	Counts      map[record.Status]int
+	Uncertain   []string     // logical IDs
+	Refused     []string     // those whose create was refused
+	Deleting    []string     // those whose delete has begun
+	Names       *names.Table // of these three; nil if they are empty
+	Uncompared  int          // of those that are updating; see record.Record.Uncompared
+	Notes       int
+	Unconfirmed int // accepted deletes that no read has confirmed
+	Unreadable  []record.BadRecord
+	Moving      []record.Move // to and from other stacks, unfinished
+
+	HalfImported bool // CloudFormation has not let go yet
+	LettingGo    bool // it is HalfImported, but CloudFormation may have deleted its stack
+	Leaving      bool // its export to CloudFormation is unfinished
+	HandedOver   bool // that export has finished
+	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
+	TrialEnded   bool // a destroy has given it back to CloudFormation, and it has not been planned again
+	Removed      bool // its app no longer has it
+	Unlisted     bool // it is Removed, and that app is a reclaim.yaml
+
+	Template string
+	Replan   *command.Invocation // plans it again; nil if no template is known
+	Resume   *command.Suggestion // resumes an unfinished destroy, rollback, import or export, or is nil
+	command.Advice
+
+	Suggestions command.Suggestions // what Advice is written from
+	PresentPlan *command.Invocation // plans the template in reclaim.yaml, if Replan plans a stored one
+	Retry       *command.Invocation // set if its last deploy, or a later one of its app, did not get through
+	Fingerprint string              // of the last plan of Template, or ""
+
+	givenUp        bool                // it was destroyed and not planned again, though it may have left notes
+	mayHaveOrphans bool                // it has a note that does more than watch for a late create of what was deleted
+	finish         *command.Suggestion // finishes the import of a stack on trial
+	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
+	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
+	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
+	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
+}
+
+// HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
+func (s *Status) HasStoppedDeploy() bool { return s.Retry != nil && !s.Removed }
+
+// KeepsUndoneRelease reports whether the stack still has a failed release that another stack has rolled back.
+func (s *Status) KeepsUndoneRelease() bool { return s.failedRelease != "" }
+
+// UndoneReleaseRun returns the run whose rollback takes that release out of the stack too. It is "" if that would be refused.
+func (s *Status) UndoneReleaseRun() string {
+	if !s.mayRollBack {
+		return ""
+	}
+	return s.failedRelease
+}
+
+// IsRolledBack reports whether that deploy has undone its own work, or tried to.
+func (s *Status) IsRolledBack() bool {
+	if !s.HasStoppedDeploy() {
+		return false
+	}
+	rollbackHasEnded := s.Last.Of != "" && !s.Last.Ended.IsZero()
+	return s.Retry.RollsBack() && rollbackHasEnded
+}
+
+// Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
+func (si *Reader) Stacks(ctx context.Context) ([]Status, error) { return si.ListStacks(ctx, false) }
+
+// ListStacks is Stacks, but can include the mistakes: they are only a guess, which must not hide a stack from a script.
+func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
+	stacks, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]Status, error) {
+		all, err := v.Stacks()
+		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !mistakes && workspace.PlannedByMistake(v, id, all) })
+		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
+		stacks := make([]Status, len(ids))
+		apps := assembly.Cache{}
+		v = runsReadOnce{v, map[record.StackID][]record.Execution{}}
+		for i := 0; i < len(ids) && err == nil; i++ {
+			stacks[i], err = si.status(v, ids[i], apps)
+		}
+		return stacks, err
+	})
+	for i := 0; i < len(stacks) && err == nil; i++ {
+		err = si.addProgress(&stacks[i])
+	}
+	return stacks, err
+}
+
+// runsReadOnce is a view for many statuses, each of which looks at the runs of all stacks of its app.
+type runsReadOnce struct {
+	record.View
+	runs map[record.StackID][]record.Execution
+}
+
+func (v runsReadOnce) Executions(id record.StackID) ([]record.Execution, error) {
+	if runs, known := v.runs[id]; known {
+		return runs, nil
+	}
+	runs, err := v.View.Executions(id)
+	if err == nil {
+		v.runs[id] = runs
+	}
+	return runs, err
+}
+
+// Status returns the status of one stack. It reads only the store.
+func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error) {
+	s, err := workspace.Read(ctx, si.Workspace, func(v record.View) (Status, error) {
+		return si.status(v, id, assembly.Cache{})
+	})
+	if err == nil {
+		err = si.addProgress(&s)
+	}
+	return s, err
+}
+
+// status is Status without the progress, which is not in the store. apps spares reading one CDK app again for each of its stacks.
+func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) (Status, error) {
+	records, bad, recordErr := v.Records(id)
+	lock, lockErr := si.LockOf(v, id)
+	notes, noteErr := v.Tombstones(id)
+	moving := record.Moving(notes)
+	_, unconfirmed := record.SplitTombstones(notes)
+	notes = recovery.OrphanNotes(notes, records)
+	isTakenOver := recovery.TakenOver(v, si.Types.Lookup)
+	notes = slices.DeleteFunc(notes, func(t record.Tombstone) bool { return isTakenOver(&t) })
+	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
+	s.mayHaveOrphans = slices.ContainsFunc(notes, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
+	for i := range records {
+		r := &records[i]
+		s.Counts[r.Status]++
+		switch {
+		case r.Uncertain() && inProgress(r, lock): // its run will finish it
+		case r.Refused():
+			s.Refused = append(s.Refused, r.ID)
+		case r.Uncertain():
+			s.Uncertain = append(s.Uncertain, r.ID)
+		case r.Uncompared():
+			s.Uncompared++
+		case r.Status == record.Deleting:
+			s.Deleting = append(s.Deleting, r.ID)
+		}
+	}
+	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting) > 0 {
+		s.Names = record.Names(records)
+	}
+	if err := cmp.Or(recordErr, lockErr, noteErr, si.addLastRun(v, &s, apps)); err != nil {
+		return s, err
+	}
+	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
+	s.Advice = si.Advice(s.Suggestions...)
+	return s, nil
+}
+
+// inProgress reports whether a running process is creating or taking over the resource.
+func inProgress(r *record.Record, lock *workspace.Lock) bool {
+	if lock == nil || lock.Alive != resource.Yes {
+		return false
+	}
+	if q := r.OpenRequest(); q != nil {
+		return q.Execution == lock.Execution
+	}
+	if last := r.Intent.Last(); last != nil && r.Status == record.Creating {
+		return last.Execution == lock.Execution
+	}
+	return r.CreatedBy == lock.Execution
+}
+
+// addLastRun fills in the last run, the last template, and the commands that continue from there.
+func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
+	runs, err := v.Executions(s.ID)
+	if err != nil {
+		return err
+	}
+	use := func(file, fingerprint string) { // a recovery names a template but no plan
+		if file != "" && (fingerprint != "" || file != s.Template) {
+			s.Template = file
+			s.Fingerprint = fingerprint
+		}
+	}
+	var planned *record.Execution
+	for i, r := range runs {
+		s.Last = &runs[i]
+		s.StoppedShort = r.HasStoppedShort() || (s.StoppedShort && r.Verb == record.VerbRecover)
+		if !r.Refused || s.Template == "" {
+			use(r.Template, r.Plan)
+		}
+		if r.Verb == record.VerbImport && !r.Refused { // An earlier plan's parameters would undo what CloudFormation has deployed since.
+			s.Fingerprint = ""
+		}
+		if r.Of != "" { // or the next plan would repeat what was rolled back
+			if last := basisAfterRollback(v, runs[:i+1]); last != nil && last.Template != "" {
+				s.Template = last.Template
+				s.Fingerprint = last.Plan
+			}
+		}
+		if r.Plan != "" {
+			planned = &runs[i]
+		}
+	}
+	if planned != nil {
+		si.addRest(v, s, planned)
+	}
+	if s.Lock != nil {
+		use(s.Lock.Template, s.Lock.Plan)
+	}
+	custody := record.CustodyOf(runs)
+	s.HalfImported = custody.IsOnTrial()
+	s.LettingGo = s.HalfImported && record.LettingGo(v, s.ID)
+	if s.HalfImported && s.Resume == nil {
+		si.addRestOfImport(v, s, runs)
+	}
+	if export := custody.Export(); export != nil {
+		s.Leaving = true
+		s.Resume = new(command.Words(export.ResumeArgs(workspace.ShortName(v, s.ID))...))
+		if export.Verb == record.VerbExport {
+			s.cancel = new(command.Words(export.Basis.Leave.Args(workspace.ShortName(v, s.ID), true)...))
+		}
+	}
+	s.HandedOver = custody.Holder == record.HandedOver
+	if s.HandedOver {
+		return nil
+	}
+	var onlyPlan *plan.Plan
+	if record.LastDeploy(runs) == nil || s.Template == "" {
+		onlyPlan, _ = plan.Last(v, s.ID) // "state check" reports an unreadable one
+	}
+	s.Replan = si.replanning(v, s, onlyPlan)
+	si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan))
+	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
+	s.mayRollBack = s.failedRelease != "" && release.MayRollBack(v, s.ID, runs, s.failedRelease)
+	s.givenUp = record.DestroyedLast(runs) && !si.plannedSince(v, s.ID, s.Last.Ended)
+	s.Destroyed = s.givenUp && s.leavesNothing()
+	s.TrialEnded = custody.Holder == record.TrialEnded && !si.plannedSince(v, s.ID, s.Last.Ended)
+	s.markRemoved(v, runs, apps)
+	si.markUnlisted(v, s)
+	return nil
+}
+
+// addRestOfImport resumes an import only if it has stopped. A trial may last for many releases, and finishing it deletes
+// CloudFormation's stack, so that must not pass for the way to go on with another run.
+func (si *Reader) addRestOfImport(v record.View, s *Status, runs []record.Execution) {
+	finish := si.InRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, record.TrialImporters(v, s.ID)...))
+	stopped := stoppedImport(runs)
+	ofImporter := stoppedImportOfImporter(v, s.ID)
+	switch {
+	case s.LettingGo && stopped == nil && ofImporter != nil: // That command may have been meant to leave this stack on trial.
+		s.Resume = new(command.Words(si.InRegion(s.ID.Scope, ofImporter.ResumeArgs(ofImporter.Stack.Name))...))
+	case s.LettingGo:
+		s.Resume = new(command.Words(finish...))
+	case stopped != nil:
+		s.Resume = new(command.Words(si.InRegion(s.ID.Scope, stopped.ResumeArgs(s.ID.Name))...))
+	case ofImporter != nil: // The status of that stack says how to go on.
+	case record.Imported(runs) != nil: // Otherwise records may be missing, and the plan says how to get them back.
+		s.finish = new(command.Words(finish...))
+	}
+}
+
+// stoppedImport returns the step of an import that did not get through, unless a plan has been run since. It may be nil.
+func stoppedImport(runs []record.Execution) *record.Execution {
+	for i, r := range slices.Backward(runs) {
+		isOfImport := r.Verb == record.VerbImport || r.Verb == record.VerbLetGo
+		if isOfImport && r.HasStoppedShort() {
+			return &runs[i]
+		}
+		if isOfImport || r.Plan != "" {
+			break
+		}
+	}
+	return nil
+}
+
+// stoppedImportOfImporter is stoppedImport for the stacks on trial that import from one.
+func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution {
+	for _, name := range record.TrialImporters(v, id) {
+		runs, _ := v.Executions(record.StackID{Name: name, Scope: id.Scope}) // Its own status reports an error.
+		if stopped := stoppedImport(runs); stopped != nil {
+			return stopped
+		}
+	}
+	return nil
+}
+
+// basisAfterRollback returns the run whose request a plan should repeat, or nil. The last of runs is the rollback.
+// One that has stopped at a move never finishes, so its target stands in for it.
+func basisAfterRollback(v record.View, runs []record.Execution) *record.Execution {
+	rollback := &runs[len(runs)-1]
+	target := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == rollback.Basis.AsOf })
+	if target >= 0 && stoppedAtMove(v, rollback) {
+		return &runs[target]
+	}
+	return record.LastWithParameters(runs)
+}
+
+// addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
+func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) {
+	stopped := release.StoppedInApp(v, s.ID, runs, appStacks)
+	switch {
+	case stopped == nil:
+	case release.IsOfDeploy(stopped):
+		s.Retry = si.retryOf(v, stopped)
+	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
+		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
+	}
+}
+
+func (s *Status) leavesNothing() bool {
+	hasRecords := len(s.Counts) > 0 || len(s.Unreadable) > 0
+	return s.Lock == nil && !hasRecords && s.Notes == 0
+}
+
+// plannedSince reports whether a deploy of the stack was planned after a time.
+func (si *Reader) plannedSince(v record.View, id record.StackID, at time.Time) bool {
+	p := si.CurrentPlanIn(v, id)
+	return p != nil && p.Verb == plan.VerbDeploy && p.MadeAt.After(at)
+}
+
+// addRest notes what the last run of a plan has left to resume.
+func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
+	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
+	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
+	leftWork := r.HasStoppedShort() && len(s.Counts) > 0
+	if deletesAll && leftWork && !neverBegan && !stoppedAtMove(v, r) {
+		s.Unfinished = r
+	}
+	if r.Ended.IsZero() || s.Unfinished != nil {
+		s.Resume = si.Resumption(v, r, workspace.ShortName(v, s.ID))
+	}
+}
+
+// stoppedAtMove reports whether a run is a rollback that only a move between stacks could finish.
+func stoppedAtMove(v record.View, r *record.Execution) bool {
+	if r.Of == "" || r.Exit != deploy.ExitBlocked {
+		return false
+	}
+	p, _ := plan.Load(v, r.Plan) // the store keeps only the newest plans
+	return p != nil && p.Any(IsElsewhere)
+}
+
+// Revision changes when a stack gets a new plan, run or lock. It reads no record, so a UI can poll it however large the stacks are.
+// It is "" while a run may be changing records.
+func (si *Reader) Revision(ctx context.Context) (string, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (string, error) {
+		var facts []byte
+		ids, err := v.Stacks()
+		for _, id := range ids {
+			last, planErr := v.LastPlan(id)
+			runs, runErr := v.Executions(id)
+			lock, lockErr := si.LockOf(v, id)
+			mayRun := lock != nil && lock.Alive != resource.No
+			if err := cmp.Or(planErr, runErr, lockErr); err != nil || mayRun {
+				return "", err
+			}
+			facts = fmt.Appendln(facts, id, last, lock != nil)
+			for i := range runs {
+				facts = fmt.Appendln(facts, runs[i].ID, runs[i].Ended)
+			}
+		}
+		return fileutil.Digest(facts), err
+	})
+}

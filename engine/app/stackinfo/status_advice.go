@@ -1,0 +1,154 @@
+package stackinfo
+
+import (
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// replanning plans a stack again, and points s at this checkout's template. It is nil if no template is known.
+// onlyPlan stands in for a deploy that never ran, and may be nil. Unreadable plans are left for "state check" to report.
+func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *command.Invocation {
+	if s.Template == "" {
+		if onlyPlan != nil && onlyPlan.Verb == plan.VerbDeploy {
+			return new(si.InvocationOfDeploy(withItsApp(onlyPlan)).As(command.Plan))
+		}
+		return nil
+	}
+	p, err := plan.Load(v, s.Fingerprint)
+	p = AsItRan(p, s.Template)
+	if err != nil || p == nil || p.Template.Path != s.Template { // The store keeps only the newest plans, and none of an import.
+		runs, _ := v.Executions(s.ID) // the caller has read them
+		p = &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: s.Template}}
+		if last := record.LastDeploy(runs); last != nil {
+			p.Basis.CDK = last.Basis.CDK
+			si.preferSAMProject(p, last)
+		}
+		p.Template.Given = si.SecretsToGive(runs)
+		return new(si.InvocationOfDeploy(p).As(command.Plan))
+	}
+	p = withItsApp(p)
+	s.Template = si.InThisCheckout(p).Template.Path
+	// These were for that run only.
+	p.Template.Reset = nil
+	p.Selected = nil
+	p.NoRefresh = false
+	p.Moves = nil
+	p.NothingElseMoved = false
+	listed, _ := si.Listed(s.ID.Name) // a plan reports a broken reclaim.yaml
+	if p.Basis.AsOf != "" && listed.Template != "" {
+		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}
+		s.PresentPlan = new(si.InvocationOfDeploy(present).As(command.Plan))
+	}
+	return new(si.InvocationOfDeploy(openTakeOvers(v, p)).As(command.Plan))
+}
+
+// openTakeOvers returns the items of a plan whose take-over has not happened.
+func openTakeOvers(v record.View, p *plan.Plan) *plan.Plan {
+	return p.Filter(func(it *plan.Item) bool { return it.Action == action.Adopt && !takenOver(v, p.Stack, it) })
+}
+
+// takenOver reports whether a planned take-over has happened, so that a suggested command need not repeat it.
+func takenOver(v record.View, id record.StackID, it *plan.Item) bool {
+	r, found, err := v.Record(id, it.ID, it.Gen)
+	if !found || err != nil {
+		return false
+	}
+	return r.Origin == record.ByAdopt && r.Rev != it.Rev
+}
+
+func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggestions) {
+	switch {
+	case len(s.Unreadable) > 0: // every run would refuse to start
+		advice.Add(command.Words("state", "check"))
+	case s.Lock != nil:
+		advice.Add(workspace.NextAfterLock(name, s.Lock))
+	case len(s.Uncertain) > 0, len(s.Moving) > 0:
+		advice.Add(command.Words("recover", name))
+	case s.Resume != nil:
+		if s.IsRolledBack() { // Nobody has asked for the rest of that rollback, which may lose data.
+			advice.Add(s.Retry.As(command.Plan).Suggest())
+		}
+		advice.Add(*s.Resume)
+		if s.cancel != nil {
+			advice.Add(Remarked(*s.cancel, words.LeaveCancelInstead))
+		}
+	case s.TrialEnded && s.mayHaveOrphans:
+		advice.Add(command.Words("orphans", "--stack", name))
+	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.
+	case s.destroy != nil:
+		advice.Add(*s.destroy)
+	case s.HasStoppedDeploy():
+		advice.Add(s.Retry.As(command.Plan).Suggest())
+		si.addUndoingFailedRelease(&advice, name, s)
+	case s.givenUp && s.mayHaveOrphans:
+		advice.Add(command.Words("orphans", "--stack", name))
+	case s.Replan != nil && !s.Removed && !s.givenUp:
+		planning := s.Replan.Suggest()
+		if s.failedRelease != "" && !s.mayRollBack { // Its last run has succeeded, so nothing else would say so.
+			planning = Remarked(planning, words.ReleaseNeedsTemplates, name)
+		}
+		advice.Add(planning)
+		if s.PresentPlan != nil {
+			advice.Add(Remarked(s.PresentPlan.Suggest(), words.AsOfPresent))
+		}
+		si.addUndoingFailedRelease(&advice, name, s)
+		if s.finish != nil {
+			advice.Add(Remarked(*s.finish, words.TrialFinishes))
+		}
+	}
+	return advice
+}
+
+// addUndoingFailedRelease comes after the plan, since the store alone cannot always tell whether the rollback gets through.
+func (si *Reader) addUndoingFailedRelease(advice *command.Suggestions, name string, s *Status) {
+	if s.mayRollBack {
+		advice.Add(Remarked(Undoing(s.failedRelease).Suggest(), words.ReleaseStaysIn, name))
+	}
+}
+
+// retryOf returns what a run of a stopped deploy was asked for. It is nil if that takes a plan which is gone.
+func (si *Reader) retryOf(v record.View, last *record.Execution) *command.Invocation {
+	inv := si.invocationOfRun(v, last)
+	if inv.Verb == "" {
+		return nil
+	}
+	inv.NoRefresh = false
+	if last.Complete() { // Its clean-up may wait for weeks, and the flag would hide the renames of later releases.
+		inv.Moves = lists.Filter(inv.Moves, func(value string) bool { return value != plan.MoveNone })
+	}
+	hasStoredParameters := !last.Refused && !inv.RollsBack()
+	if release.IsOfSeveral(last) {
+		inv.Parameters = release.WithNewerParameters(v, last, inv.Parameters)
+	} else if hasStoredParameters {
+		inv.Reset = nil
+	}
+	return &inv
+}
+
+// Resumption returns the command that resumes a run, with the data that it would leave behind without asking. It is nil for a deploy.
+func (si *Reader) Resumption(v record.View, run *record.Execution, stack string) *command.Suggestion {
+	args := run.ResumeArgs(stack)
+	if args == nil {
+		return nil
+	}
+	resume := command.Words(args...)
+	if run.Request != nil { // It is the destroy of an app.
+		resume = si.invocationOfRun(v, run).Suggest()
+	}
+	if p, _ := plan.Load(v, run.Plan); p != nil { // the store keeps only the newest plans
+		resume.Loses = LostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
+	}
+	return &resume
+}
+
+// IsElsewhere reports whether an item of a rollback is blocked because its object has gone to another stack.
+func IsElsewhere(it *plan.Item) bool {
+	return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice
+}

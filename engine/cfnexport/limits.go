@@ -1,0 +1,85 @@
+package cfnexport
+
+import (
+	"encoding/json"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lazy"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// CloudFormation's further limits for one stack, from its page of quotas and its API model. A deploy already keeps to those for logical IDs,
+// and for the lengths of tags and of the stack's name.
+const (
+	maxEntries     = 200 // of Parameters, Outputs and Mappings, and of one mapping
+	maxTags        = 50
+	maxDescription = 1024
+	maxParameter   = 4096
+	maxExportName  = 255
+)
+
+var (
+	stackName  = lazy.Regexp(`^[a-zA-Z][-a-zA-Z0-9]*$`)
+	exportName = lazy.Regexp(`^[-:a-zA-Z0-9]+$`)
+)
+
+func (r *Route) checkNames() {
+	if name := r.graph.Stack; !stackName().MatchString(name) {
+		valid := validStackName(name)
+		r.Block("", words.LeaveStackName.With(valid, command.Shell("--move", name+":*="+valid+":*")))
+	}
+	exports := r.graph.ExportNames()
+	for _, output := range lists.SortedKeys(exports) {
+		if name := exports[output]; len(name) > maxExportName || !exportName().MatchString(name) {
+			r.Block("", words.LeaveExportName.With(output, maxExportName))
+		}
+	}
+}
+
+// validStackName returns a name like one of Reclaim's that CloudFormation takes.
+func validStackName(name string) string {
+	name = strings.NewReplacer("_", "-", ".", "-").Replace(name)
+	if stackName().MatchString(name) {
+		return name
+	}
+	return "stack-" + name
+}
+
+func (r *Route) checkSizes() {
+	if n := len(r.portable.Declared); n > cfn.MaxResources {
+		r.Block("", words.LeaveTooMany.With(n, cfn.MaxResources))
+	}
+	if n := len(r.portable.JSON); n > cfn.MaxTemplateBytes {
+		r.Block("", words.LeaveTooLong.With(n, cfn.MaxTemplateBytes))
+	}
+	var sections struct {
+		Description         string
+		Parameters, Outputs map[string]json.RawMessage
+		Mappings            map[string]map[string]json.RawMessage
+	}
+	_ = json.Unmarshal(r.portable.JSON, &sections) // Only a transform gives a section another shape, and that is an obstacle itself.
+	r.limit(len(r.portable.Tags), maxTags, "tags on a stack")
+	r.limit(len(sections.Description), maxDescription, "bytes in the Description")
+	r.limit(len(sections.Parameters), maxEntries, "parameters")
+	r.limit(len(sections.Outputs), maxEntries, "outputs")
+	r.limit(len(sections.Mappings), maxEntries, "mappings")
+	for _, name := range lists.SortedKeys(sections.Mappings) {
+		r.limit(len(sections.Mappings[name]), maxEntries, "keys in the mapping "+name)
+	}
+}
+
+// CheckParameters adds the obstacles in the values that CloudFormation is to be given.
+func (r *Route) CheckParameters(values map[string]string) {
+	for _, name := range lists.SortedKeys(values) {
+		r.limit(len(values[name]), maxParameter, "bytes in the parameter "+name)
+	}
+}
+
+func (r *Route) limit(count, most int, what string) {
+	if count > most {
+		r.Block("", words.LeaveOverLimit.With(most, what, count))
+	}
+}

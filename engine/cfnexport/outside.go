@@ -1,0 +1,102 @@
+package cfnexport
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// An import is no mere read. CloudFormation runs each type's update handler to set its tags, and a handler may remove what the template
+// lacks. No rollback brings that back.
+
+// CheckOutside asks for consent where the import may remove a value. The route must be identified. p is the stack's empty plan, and
+// allowed has the logical IDs that OverwriteFlag names.
+func (r *Route) CheckOutside(p *plan.Plan, ignored decide.Ignored, allowed []string) {
+	var unblocked []string
+	for _, res := range r.Taking(cfn.Imported) {
+		it := p.Item(res.ID, 0)
+		if it == nil || res.read == nil {
+			continue
+		}
+		paths := r.setOutside(res, it.Fields, ignored)
+		atRisk := lists.Filter(paths, func(path string) bool { return !res.Importing.LeavesOutside && !isOfTags(value.Path(path).Top()) })
+		if len(atRisk) > 0 && !slices.Contains(allowed, res.ID) {
+			r.Block(res.ID, words.LeaveOverwrite.With(strings.Join(atRisk, ", ")), OverwriteFlag, r.names.Typed(res.ID))
+			continue
+		}
+		unblocked = append(unblocked, lists.Map(paths, func(path string) string { return res.Name + "." + path })...)
+	}
+	if len(unblocked) > 0 {
+		r.Notes = append(r.Notes, words.LeaveSetOutside.With(strings.Join(unblocked, ", ")).String())
+	}
+}
+
+// setOutside returns the paths of what somebody has set. To accept or ignore such a value keeps it only from Reclaim's deploys.
+func (r *Route) setOutside(res *Resource, fields []diff.Field, ignored decide.Ignored) (paths []string) {
+	declared := r.graph.Resource(res.ID)
+	ignoredPaths := ignored(res.ID, declared.Construct(), declared.Schema)
+	for _, f := range fields {
+		isIgnored := f.ManagedBy != "" && resource.Manages(ignoredPaths, f.Path)
+		differs := f.Observed.IsSet() && !value.Equal(f.Observed, f.Desired)
+		if f.Outside || f.Accepted || (isIgnored && differs) {
+			paths = append(paths, string(f.Path))
+		}
+	}
+	// A plan takes what an object had when Reclaim took it over for the service's own.
+	written := declared.WrittenProperties(r.known.Attribute)
+	for _, name := range res.Importing.Removes {
+		_, isWritten := written[name]
+		if !isWritten && res.read.Params[name].IsSet() {
+			paths = append(paths, name)
+		}
+	}
+	return lists.Unique(paths)
+}
+
+func isOfTags(param string) bool { return strings.HasSuffix(param, "Tags") }
+
+// CompareReads reads the imported objects again, and says what differs from the reads of Identify. It names no value, since any may be
+// a secret.
+func (r *Route) CompareReads(ctx context.Context, env decide.Env) words.Messages {
+	imported := r.Taking(cfn.Imported)
+	found := make(words.Messages, len(imported))
+	schedule.Each(ctx, len(imported), cmp.Or(env.Parallel, plan.DefaultParallel), func(i int) {
+		res := imported[i]
+		p, _ := env.Cloud.Provider(res.Type) // It has been read.
+		look := decide.At(ctx, env.Cloud, p, r.graph.Scope, res.read.Key)
+		if look.Obs == nil {
+			found[i] = words.LeaveNotReread.With(res.Name, cmp.Or[error](look.Err, words.LeaveGone.With()))
+			return
+		}
+		if changed := changedParams(p.Schema(), res.read.Params, look.Obs.Params, env.Sealer); len(changed) > 0 {
+			found[i] = words.LeaveChanged.With(res.Name, strings.Join(changed, ", "))
+		}
+	})
+	return slices.DeleteFunc(found, words.Message.IsZero)
+}
+
+// changedParams passes over tags, which the export itself changes, and over what others add to a shared list.
+func changedParams(schema *resource.Schema, before, after value.Map, sealer value.Sealer) (names []string) {
+	for i := range schema.Params {
+		f := &schema.Params[i]
+		was, now := before[f.Name], after[f.Name]
+		isLost := func(item value.Value) bool { return !slices.ContainsFunc(now.Items(), item.Equal) }
+		onlyGrew := f.Shared && f.Type == resource.TList && !slices.ContainsFunc(was.Items(), isLost)
+		isSame := value.Equal(was, now) || (diff.Equal(f, was, now, sealer) && diff.Equal(f, now, was, sealer))
+		if !isSame && !onlyGrew && !isOfTags(f.Name) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}

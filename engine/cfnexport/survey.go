@@ -1,0 +1,226 @@
+package cfnexport
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Survey finds each resource's way, and all obstacles that the template shows. records make the sizes of policies exact, and may be nil.
+func Survey(g *template.Graph, records []record.Record, types Types, consent Consent) *Route {
+	r := &Route{Resources: []Resource{}, Obstacles: []Obstacle{}, Unconfirmed: []string{},
+		graph: g, portable: g.Portable(), names: plan.TemplateNames(g), declared: map[string]*template.PortableResource{}}
+	for i, d := range r.portable.Declared {
+		r.declared[d.ID] = &r.portable.Declared[i]
+	}
+	r.addResources(types, consent)
+	r.known = knownFrom(g, records)
+	attributes := withUsualIDs(r.known)
+
+	r.checkWhole()
+	for i := range r.Resources {
+		r.checkWay(&r.Resources[i], attributes, consent)
+	}
+	r.checkReferences()
+	r.checkStackID()
+	r.checkRoom(attributes)
+	r.addDoubts()
+	return r
+}
+
+// addResources orders them by both branches of each condition, as CloudFormation does when it checks a template.
+func (r *Route) addResources(types Types, consent Consent) {
+	seen := map[string]bool{}
+	var add func(id string)
+	add = func(id string) {
+		d := r.declared[id]
+		if seen[id] || d == nil {
+			return
+		}
+		seen[id] = true
+		for _, earlier := range slices.Concat(d.Refers, d.Awaits) {
+			add(earlier)
+		}
+		if !d.Exists {
+			return
+		}
+		res := Resource{ID: id, Name: r.names.Of(id), Type: d.Type, Importing: types[d.Type], Way: types[d.Type].Way}
+		if r.graph.Resource(id) == nil && template.MakesNothing(d.Type) {
+			res.Way = cfn.Added
+		}
+		res.Gap = res.Way == cfn.Swapped && slices.Contains(consent.Gaps, id)
+		r.Resources = append(r.Resources, res)
+	}
+	for _, d := range r.portable.Declared {
+		add(d.ID)
+	}
+}
+
+func knownFrom(g *template.Graph, records []record.Record) *plan.Known {
+	known := plan.NewKnown()
+	for i := range records {
+		rec := &records[i]
+		if declared := g.Resource(rec.ID); declared != nil && rec.Current() && declared.Type == rec.Type {
+			known.Set(rec.ID, declared.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
+		}
+	}
+	return known
+}
+
+// usualID is about as long as an ARN.
+const usualID = 80
+
+// withUsualIDs gives a text of the usual length for what is not known.
+func withUsualIDs(known *plan.Known) template.AttributeFunc {
+	return func(id, attr string) (value.Value, bool) {
+		if v, ok := known.Attribute(id, attr); ok {
+			return v, true
+		}
+		return value.Of(id + strings.Repeat("-", max(0, usualID-len(id)))), true
+	}
+}
+
+func (r *Route) checkWhole() {
+	if r.portable.Transforms {
+		r.Block("", words.LeaveTransforms.With())
+	}
+	if r.portable.Secrets {
+		r.Block("", words.LeaveSecretText.With())
+	}
+	r.checkNames()
+	r.checkSizes()
+	if len(r.Taking(cfn.Imported, cfn.NoWay)) == 0 { // A resource without a way says more.
+		r.Block("", words.LeaveNothing.With())
+	}
+}
+
+func (r *Route) checkWay(res *Resource, attributes template.AttributeFunc, consent Consent) {
+	hasParts := slices.ContainsFunc(r.graph.Resources, func(part *template.Resource) bool { return strings.HasPrefix(part.ID, res.ID+"/") })
+	switch {
+	case res.Type == cfn.NestedType:
+		r.Block(res.ID, words.LeaveNested.With())
+	case hasParts:
+		r.Block(res.ID, words.LeaveOpenAPI.With())
+	case res.Way == cfn.NoWay:
+		r.Block(res.ID, words.LeaveType.With(res.Type))
+	case res.Way == cfn.Recreated && !slices.Contains(consent.Recreates, res.ID):
+		r.Block(res.ID, words.LeaveRecreate.With(), RecreateFlag, r.names.Typed(res.ID))
+	case res.Importing.Refuses != nil:
+		if why := res.Importing.Refuses(r.graph.Resource(res.ID).Sketch(attributes)); !why.IsZero() {
+			r.Block(res.ID, why)
+		}
+	}
+}
+
+// checkReferences refuses an imported resource that names one which only the step after the import creates.
+func (r *Route) checkReferences() {
+	later := idsOf(r.leftOut())
+	for _, res := range r.Taking(cfn.Imported) {
+		var lacking []string
+		for _, id := range append(r.unmadeFor(res.ID), res.ID) {
+			lacking = append(lacking, lists.Filter(r.declared[id].Refers, func(other string) bool { return slices.Contains(later, other) })...)
+		}
+		if len(lacking) > 0 {
+			r.Block(res.ID, words.LeaveRefers.With(strings.Join(r.names.OfEach(lacking), ", ")))
+		}
+	}
+}
+
+// leftOut returns the resources that CloudFormation creates after the import.
+func (r *Route) leftOut() []*Resource {
+	return r.Taking(cfn.Overwritten, cfn.Swapped, cfn.Recreated, cfn.Added)
+}
+
+// unmadeFor returns the resources with a false condition that some others name, also through each other. A template must declare them.
+func (r *Route) unmadeFor(ids ...string) (unmade []string) {
+	for todo := slices.Clone(ids); len(todo) > 0; todo = todo[1:] {
+		for _, id := range r.declared[todo[0]].Refers {
+			if d := r.declared[id]; d != nil && !d.Exists && !slices.Contains(unmade, id) {
+				unmade = append(unmade, id)
+				todo = append(todo, id)
+			}
+		}
+	}
+	return unmade
+}
+
+// checkStackID refuses what the new AWS::StackId would replace, and notes its other uses.
+func (r *Route) checkStackID() {
+	var others []string
+	for _, res := range r.Taking(cfn.Imported, cfn.Swapped) {
+		for _, path := range r.declared[res.ID].FromStackID {
+			overlaps := func(fixed string) bool {
+				return strings.HasPrefix(path+"/", fixed+"/") || strings.HasPrefix(fixed, path+"/")
+			}
+			if slices.ContainsFunc(res.Importing.CreateOnly, overlaps) {
+				r.Block(res.ID, words.LeaveStackID.With(path))
+			} else if res.Way == cfn.Imported {
+				others = append(others, res.Name+" ("+path+")")
+			}
+		}
+	}
+	if len(others) > 0 {
+		r.Notes = append(r.Notes, words.LeaveStackIDUsed.With(strings.Join(others, ", ")).String())
+	}
+}
+
+// CheckImported refuses an output that another stack imports, if it is made from an ID that CloudFormation gives out anew.
+func (r *Route) CheckImported(output record.Output, importer string) {
+	renewed := append(idsOf(r.Taking(cfn.Recreated)), "AWS::StackId")
+	for _, o := range lists.Filter(r.graph.Outputs, func(o template.OutputDef) bool { return o.Name == output.Name }) {
+		changing := lists.Filter(o.Refs(), func(name string) bool { return slices.Contains(renewed, name) })
+		if len(changing) > 0 {
+			r.Block("", words.LeaveExportChanges.With(output.Export, importer, changing[0]))
+		}
+	}
+}
+
+// checkRoom asks for consent where IAM would refuse the copy of an inline policy. What other stacks add shows only in the export.
+func (r *Route) checkRoom(attributes template.AttributeFunc) {
+	used := map[string]int{}
+	shares := map[string][]cfn.Share{}
+	for _, res := range lists.Where(r.Resources, func(res *Resource) bool { return res.Importing.Fills != nil }) {
+		ref, _ := attributes(res.ID, "")
+		shares[res.ID] = res.Importing.Fills(ref.Reveal(), r.graph.Resource(res.ID).Sketch(attributes))
+		for _, share := range shares[res.ID] {
+			used[share.Of] += share.Size
+		}
+	}
+	for _, res := range lists.Filter(r.Taking(cfn.Swapped), func(res *Resource) bool { return !res.Gap }) {
+		full := slices.IndexFunc(shares[res.ID], func(share cfn.Share) bool { return used[share.Of]+share.Size > share.Limit })
+		if full >= 0 {
+			kind, _, _ := strings.Cut(shares[res.ID][full].Of, " ")
+			r.Block(res.ID, words.LeaveGap.With(kind), GapFlag, r.names.Typed(res.ID))
+			continue
+		}
+		for _, share := range shares[res.ID] {
+			used[share.Of] += share.Size
+		}
+	}
+}
+
+// maxDoubted is how many resources a doubt names.
+const maxDoubted = 5
+
+func (r *Route) addDoubts() {
+	doubt := func(code words.Code, resources []*Resource) {
+		if len(resources) > 0 {
+			r.Unconfirmed = append(r.Unconfirmed, code.With(words.Some(r.names.OfEach(idsOf(resources)), maxDoubted)).String())
+		}
+	}
+	doubt(words.LeaveDoubtCopy, r.Taking(cfn.Swapped))
+	doubt(words.LeaveDoubtCreate, r.Taking(cfn.Recreated))
+	doubt(words.LeaveDoubtSecret, r.Secrets())
+}
+
+// Secrets returns the resources whose value must outlast the export.
+func (r *Route) Secrets() []*Resource {
+	return lists.Where(r.Resources, func(res *Resource) bool { return res.Importing.IsSecret })
+}

@@ -1,0 +1,49 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// The template's policy alone does not say what is owed. What an earlier run has begun under another policy must be finished by a
+// deploy, and undone by a rollback, or machines of two releases would stay in service (S79).
+
+// workFor returns the work that the template's policy asks for after a change, or else what an earlier run's policy does.
+func (s *Subject) workFor(rolloutProvider resource.RolloutProvider, c resource.Change) Work {
+	own := s.askRolloutProvider(rolloutProvider, c)
+	c.Policy.Update = s.earlierPolicy()
+	if own.starts() || !own.unmet.IsZero() || len(c.Policy.Update) == 0 {
+		return own
+	}
+	c.Policy.Replaces = c.Policy.Replaces || s.replacesTarget()
+	earlier := s.askRolloutProvider(rolloutProvider, c)
+	if own.Next != nil && !earlier.starts() { // The template's wait stands in for an earlier wait, but replaces no machine.
+		return own
+	}
+	earlier.isInherited = earlier.Next != nil
+	return earlier
+}
+
+// starts reports whether the work is more than a wait.
+func (w Work) starts() bool { return w.Next != nil && w.Next.Call != "" }
+
+// earlierPolicy returns the UpdatePolicy of an earlier run that still counts, or nil.
+//
+// In a rollback that is the one by which the undone runs may have rolled something out. In a deploy it is that of the owed work,
+// unless the template asks for no rollout at all, which is the way to give up work that cannot succeed.
+func (s *Subject) earlierPolicy() value.Map {
+	switch owed := s.owed(); {
+	case s.Record == nil:
+	case s.policy.Back && owed.Started():
+		return owed.Policy
+	case s.policy.Back:
+		if last := s.Record.RolledOut; last != nil && slices.Contains(s.shared.undone, last.Run) {
+			return last.Policy
+		}
+	case owed != nil && s.shared.graph.Resource(s.ID).AsksForRollout():
+		return owed.Policy
+	}
+	return nil
+}

@@ -1,0 +1,28 @@
+package forecast
+
+import (
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// askHandlerForLoss notes what the Delete of a removed custom resource destroys. CloudFormation sends that last, so the handler finds
+// the other resources updated.
+func (f *forecaster) askHandlerForLoss(r *row) {
+	staying := func(property string) value.Map {
+		used := f.namedBy(r.old, property)
+		if used == nil || used.next == nil || (used.Action != action.Noop && used.Action != action.Update) {
+			return nil
+		}
+		return f.paramsAfter(used)
+	}
+	withLoss := *r.schema
+	p, _ := f.env.Cloud.Provider(r.Type)
+	if handler, foresees := p.(resource.Foreseer); foresees {
+		withLoss.Data = handler.LostByDelete(r.old.Sketch(f.factsBefore), staying)
+	}
+	if withLoss.Data != "" {
+		r.lose(decide.DataLoss(&withLoss, nil))
+	}
+}

@@ -1,0 +1,230 @@
+package forecast
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+func (r *row) fail(why words.Message) { r.Outlook.Fails = append(r.Outlook.Fails, why) }
+
+// LacksValue reports whether a forecast fails for want of something outside the stack, such as an export.
+func LacksValue(p *plan.Plan) bool {
+	return slices.ContainsFunc(slices.Concat(p.Forecast.Obstacles, p.Items), func(it plan.Item) bool { return it.Outlook.Fails.Has(words.FailsLacksValue) })
+}
+
+// findFailures gives each change the reasons for which CloudFormation would refuse it.
+func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
+	changing := lists.Filter(rows, func(r *row) bool { return r.Action != action.Noop })
+	denied := cfn.Guards(f.deployed.Stacks())
+	for _, r := range changing {
+		if r.Action == action.Replace && r.Order == plan.CreateFirst && r.keepsName() {
+			r.fail(words.FailsFixedName.With(cmp.Or(r.fixedName(), r.Physical)))
+		}
+		f.checkPolicy(r, denied)
+		f.checkGone(r)
+		f.checkSnapshot(r)
+		f.checkRefusals(r)
+	}
+	f.checkSizes()
+	f.checkRoom(rows)
+	if f.live != nil {
+		schedule.Each(ctx, len(changing), f.env.Parallel, func(i int) { f.checkName(ctx, changing[i]) })
+	}
+	for _, r := range changing {
+		f.checkPlace(r, changing)
+		f.checkStrayPolicy(r)
+	}
+	f.findTwins(rows)
+	f.findHandovers(rows)
+	f.noteFreed(changing)
+	if f.Exists() && f.top.PolicyErr != nil && slices.ContainsFunc(changing, func(r *row) bool { return !r.isNewToStack() }) {
+		f.addOwnRow(doubt(f.Name(), stackType, words.ForecastNoPolicy.With(f.top.PolicyErr)))
+	}
+	if f.Exists() && !f.acceptsDeploy() {
+		f.addOwnRow(obstacle(f.Name(), stackType, words.FailsStatus.With(f.top.Status, f.Name())))
+	}
+	if f.Exists() && f.top.Status == "UPDATE_FAILED" { // An edit that the failed update never made may look deployed.
+		f.doubtWholeForecast(words.ForecastHalfUpdated.With())
+	}
+}
+
+func (f *forecaster) acceptsDeploy() bool {
+	return f.top.Stable() || (f.request.StartsAgain && f.top.Status == "ROLLBACK_COMPLETE")
+}
+
+func obstacle(name, typ string, why words.Message) plan.Item {
+	outlook := &plan.Outlook{Risks: []plan.Risk{plan.RiskFailure}, Fails: words.Messages{why}}
+	return plan.Item{ID: name, Type: typ, Action: action.Noop, Outlook: outlook}
+}
+
+// doubt is the row of something that may be an obstacle.
+func doubt(name, typ string, why words.Message) plan.Item {
+	outlook := &plan.Outlook{Risks: []plan.Risk{plan.RiskFailure}, Unchecked: words.Messages{why}}
+	return plan.Item{ID: name, Type: typ, Action: action.Noop, Outlook: outlook}
+}
+
+// doubtWholeForecast gives the stack's row every risk, since any row may be missing.
+func (f *forecaster) doubtWholeForecast(why words.Message) {
+	it := doubt(f.Name(), stackType, why)
+	it.Outlook.Risks = plan.Risks()
+	f.addOwnRow(it)
+}
+
+// checkPolicy goes by the guards that the stack policy stands for.
+func (f *forecaster) checkPolicy(r *row, denied record.Guards) {
+	switch {
+	case r.Removal && r.isDenied(denied, record.NeverDelete):
+		r.fail(words.FailsPolicy.With("Update:Delete"))
+	case r.Action == action.Replace && r.isDenied(denied, record.NeverReplace):
+		r.fail(words.FailsPolicy.With("Update:Replace"))
+	case r.Action == action.Update && r.isDenied(denied, record.NeverUpdate):
+		r.fail(words.FailsPolicy.With("Update:Modify"))
+	}
+}
+
+func (r *row) isDenied(denied record.Guards, key record.GuardKey) bool {
+	return slices.Contains(denied, record.Guard{Key: key, Value: r.ID})
+}
+
+// checkSnapshot finds a DeletionPolicy that the type cannot have, unless CloudFormation has accepted it in a deploy or a change set.
+func (f *forecaster) checkSnapshot(r *row) {
+	asks := func(declared *template.Resource) bool {
+		return declared != nil && declared.WrittenDeletionPolicy() == record.PolicySnapshot
+	}
+	if !asks(r.next) || asks(r.old) || f.proposal != nil {
+		return
+	}
+	if rules := f.env.Stacks.Replacing(r.Type); rules.Known && !rules.Snapshots {
+		r.fail(words.FailsNoSnapshot.With(r.Type))
+	}
+}
+
+// checkGone finds a change that needs an object which no longer exists: its own, or one of which it uses an attribute.
+func (f *forecaster) checkGone(r *row) {
+	if r.next == nil || f.reverts(r) {
+		return
+	}
+	if r.Action == action.Update && !r.editsProperties() {
+		return
+	}
+	if r.Action == action.Update && f.isGone(r.ID) {
+		r.fail(f.whyGoneFails(r))
+	}
+	uses := r.next.Uses()
+	isGoneParent := func(use template.Use) bool { // Another service may take the name of what is gone for a mere text.
+		return f.isGone(use.ID) && !f.rows[use.ID].BringsNew() && state.Service(f.rows[use.ID].Type) == state.Service(r.Type)
+	}
+	if why, lacks := f.lackingAttribute(uses); lacks {
+		r.fail(why)
+	} else if i := slices.IndexFunc(uses, isGoneParent); i >= 0 && r.makesObject() {
+		r.fail(words.FailsParentGone.With(uses[i].ID))
+	}
+}
+
+// lackingAttribute finds the use of an attribute that its resource will not have.
+func (f *forecaster) lackingAttribute(uses []template.Use) (why words.Message, lacks bool) {
+	for _, use := range uses {
+		used := f.rows[use.ID]
+		if use.Attr == "" || used == nil {
+			continue
+		}
+		if f.isGone(use.ID) && !used.BringsNew() {
+			return words.FailsUsesGone.With(use.ID, use.Attr), true
+		}
+		if param := used.paramNeededFor(use.Attr); param != "" && !f.paramsAfter(used)[param].IsSet() {
+			return words.FailsNoAttribute.With(use.ID, use.Attr, param), true
+		}
+	}
+	return words.Message{}, false
+}
+
+func (r *row) paramNeededFor(attr string) string {
+	if r.schema == nil || r.next == nil || r.schema.Output(attr) == nil {
+		return ""
+	}
+	return r.schema.Output(attr).Needs
+}
+
+// whyGoneFails names what must change beside the logical ID, if the clean-up is known to take a new object for the old one.
+func (f *forecaster) whyGoneFails(r *row) words.Message {
+	params := textsOf(f.paramsAfter(r))
+	if key := r.sharedAddress(params, params); key != "" {
+		return words.FailsGoneNamed.With(r.Physical, key)
+	}
+	return words.FailsGone.With(r.Physical)
+}
+
+// checkName reads whether the name of a new object is free. CloudFormation creates before it deletes, so a removal frees none.
+func (f *forecaster) checkName(ctx context.Context, r *row) {
+	if !r.takesName() || r.uniqueName() == "" {
+		return
+	}
+	if r.Order == plan.CreateFirst && r.changesOnlyCase() && !f.isGone(r.ID) {
+		r.fail(words.FailsOnlyCase.With(r.uniqueName()))
+		return
+	}
+	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.factsForNames)))
+	switch {
+	case err != nil:
+		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastNameUnread.With(err))
+	case occupant == "", f.isFreed(r, occupant):
+	case r.Order == plan.DeleteFirst && f.goesBy(r.ID, occupant):
+	case r.schema.Name == nil && f.goesBy(r.ID, occupant): // checkPlace says what must change.
+	default:
+		r.fail(f.whyNameIsTaken(r, occupant))
+	}
+}
+
+// changesOnlyCase reports whether a replacement's new name is the old one to a service that ignores case, as IAM does.
+func (r *row) changesOnlyCase() bool {
+	isKeyedByName := len(r.schema.Key) == 1 // A further part, such as a table's database, may make it another object.
+	if r.Action != action.Replace || !r.schema.FoldKey || !isKeyedByName {
+		return false
+	}
+	name := r.uniqueName()
+	return name != r.Physical && strings.EqualFold(name, r.Physical)
+}
+
+// whyNameIsTaken names the resource of the stack that has the name, if one does. Its declaration tells where its read has failed.
+func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Message {
+	for _, id := range lists.SortedKeys(f.rows) {
+		other := f.rows[id]
+		if other.Type != r.Type || other.isNewToStack() || f.isGone(id) {
+			continue
+		}
+		declaresIt := other != r && other.old != nil && other.sharedAddress(textsOf(f.paramsBefore(other)), textsOf(f.paramsAfter(r))) != ""
+		switch {
+		case !declaresIt && !f.goesBy(id, occupant):
+		case other == r && !r.editsProperty(r.schema.Name.Param):
+			return words.FailsFixedName.With(r.uniqueName())
+		case other == r:
+			return words.FailsOwnName.With(r.uniqueName())
+		case other.Removal:
+			return words.FailsNameHeld.With(r.uniqueName(), id)
+		default:
+			return words.FailsNameInUse.With(r.uniqueName(), id)
+		}
+	}
+	if r.Action == action.Replace { // An import adds a resource to the stack, and this logical ID has its object already.
+		return words.FailsNewNameTaken.With(r.uniqueName())
+	}
+	return words.FailsNameTaken.With(r.uniqueName())
+}
+
+// goesBy reports whether the object of one of the stack's resources has a physical ID, as Reclaim writes it.
+func (f *forecaster) goesBy(id, physical string) bool {
+	live := f.live[id]
+	return live != nil && live.Object != nil && f.rows[id].schema.Physical(live.Object.Key) == physical
+}

@@ -1,0 +1,184 @@
+package forecast
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// findAccess applies the types' rules to the two templates. Both name a resource by its ID, so a replacement alone changes no access.
+func (f *forecaster) findAccess(rows []*row) {
+	var all []*exposure.Change
+	for _, r := range rows {
+		if r.Action == action.Noop || r.Action == action.Retain || r.Action == action.Adopt {
+			continue
+		}
+		r.Access = f.weakenedPolicies(r)
+		if r.schema == nil || len(r.schema.Exposure) == 0 {
+			continue
+		}
+		f.doubtAccess(r)
+		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next), MayUnset: r.Action == action.Update}
+		isMadeAgain := r.Action == action.Replace && f.isGone(r.ID)
+		if r.Action != action.Create && !isMadeAgain {
+			compared.Old = f.withSwitchesSetOutside(r, f.mentioning(r.old))
+		}
+		if r.Action == action.Replace {
+			compared.Replacement = &exposure.Replacement{GetsOutboundRule: func() bool { return f.next.HasOutboundRuleOf(r.ID) }}
+		}
+		r.Access = slices.DeleteFunc(append(exposure.Compare(r.schema.Exposure, compared), r.Access...), func(c exposure.Change) bool {
+			return c.Deny && c.Removed && f.actionOn(c.Subject) == action.Delete // Nothing is left to reach.
+		})
+		for i := range r.Access {
+			c := &r.Access[i]
+			c.Initial = r.Action == action.Create && f.actionOn(c.Subject) == action.Create
+			isRevokedAlready := r.Removal && f.isGone(r.ID) && !c.Deny
+			if !isRevokedAlready { // Whoever declares such a rule next grants it anew.
+				all = append(all, c)
+			}
+		}
+		if r.Action == action.Create && !r.OpensAccess() {
+			f.weighHiddenAccess(r)
+		}
+	}
+	exposure.SettleMoves(all)
+}
+
+// withSwitchesSetOutside adds the object's own switches, such as a deletion protection, where the update begins to declare them.
+// Other values could not be compared, since an object names by an ID what a template names by a reference.
+func (f *forecaster) withSwitchesSetOutside(r *row, old value.Map) value.Map {
+	for _, e := range r.edits {
+		now := f.setOutside(r, e)
+		if now.IsTrue() || now.IsFalse() {
+			old = old.With(e.name, now)
+		}
+	}
+	return old
+}
+
+// weakenedPolicies finds a DeletionPolicy or UpdateReplacePolicy that keeps less than before. Nothing is lost yet, but it is like a
+// deletion protection that is switched off.
+func (f *forecaster) weakenedPolicies(r *row) (dropped []exposure.Change) {
+	if r.old == nil || r.next == nil || r.Action == action.Create {
+		return nil
+	}
+	check := func(name, old, next, otherwise string) {
+		old = cmp.Or(old, otherwise)
+		next = cmp.Or(next, otherwise)
+		if keepingRank(next) < keepingRank(old) {
+			dropped = append(dropped, droppedProtection(r.ID, name, old, next))
+		}
+	}
+	onRemoval := "Delete"
+	if r.schema != nil && r.schema.SnapshotByDefault != nil && r.schema.SnapshotByDefault(f.paramsAfter(r)) {
+		onRemoval = record.PolicySnapshot
+	}
+	check("DeletionPolicy", r.old.WrittenDeletionPolicy(), r.next.WrittenDeletionPolicy(), onRemoval)
+	check("UpdateReplacePolicy", r.old.UpdateReplacePolicy, r.next.UpdateReplacePolicy, "Delete")
+	return dropped
+}
+
+// keepingRank is the higher, the more a policy keeps.
+func keepingRank(policy string) int {
+	switch {
+	case state.Keeps(policy):
+		return 2
+	case policy == record.PolicySnapshot:
+		return 1
+	}
+	return 0
+}
+
+func droppedProtection(id, setting, old, next string) exposure.Change {
+	return exposure.Change{Area: exposure.Protection, Kind: exposure.Setting, Effect: exposure.Wider, Path: value.Path(setting),
+		Subject: exposure.Mention(id), Setting: setting, Old: old, New: next}
+}
+
+// actionOn returns what happens to the subject of a change of access, or "" if that is no resource of the stack.
+func (f *forecaster) actionOn(subject string) action.Kind {
+	if id, ours := exposure.Mentioned(subject); ours && f.rows[id] != nil {
+		return f.rows[id].Action
+	}
+	return ""
+}
+
+// mentioning returns the properties of a resource, which may be nil, as the rules of access need them: sealed, and without unknowns.
+func (f *forecaster) mentioning(r *template.Resource) value.Map {
+	if r == nil {
+		return nil
+	}
+	sealed := f.sealer.SealMap(valuesOf(r.WrittenProperties(mention)))
+	return exposure.WithTexts(sealed, exposure.Awaited)
+}
+
+func mention(id, attr string) (value.Value, bool) {
+	if identifies(attr) {
+		return value.Of(exposure.Mention(id)), true
+	}
+	return value.Of(exposure.Mention(id) + "." + attr), true
+}
+
+// weigh gives a row its risks. A change that was not checked has all that such a change could have.
+func (f *forecaster) weigh(r *row) {
+	o := r.Outlook
+	losesData := r.LeavesData || slices.Contains(r.Needs, plan.GrantDataLoss)
+	if o.WouldFail() { // The update would be rolled back before it deletes anything. The risk stays, for when the failure is mended.
+		if r.Loss != "" && slices.Contains(r.Needs, plan.GrantDataLoss) && !r.LeavesData {
+			r.Also(words.ForecastLosesLater.With(r.Loss))
+		}
+		r.Lose()
+		r.LeavesData = false
+		r.OldFate = ""
+		r.Needs = slices.DeleteFunc(r.Needs, func(g plan.Grant) bool { return g == plan.GrantDataLoss })
+	}
+	unchecked := len(o.Unchecked) > 0
+	mayDestroy := unchecked && !r.isNewToStack() && r.Action != action.Retain
+	destroys := (r.Action == action.Delete || r.Action == action.Replace) && !r.Superseded
+	has := map[plan.Risk]bool{
+		plan.RiskFailure: o.WouldFail() || len(o.MayFail) > 0 || (unchecked && !r.Removal),
+		plan.RiskLoss:    losesData || r.risksLoss || r.mayLoseData() || mayDestroy,
+		plan.RiskDelete:  destroys || r.risksDelete || r.mayBeReplacedByAWS() || mayDestroy,
+		plan.RiskAccess:  r.OpensAccess() || r.risksAccess || unchecked,
+		plan.RiskDrift:   o.HasDrift() || (!r.Removal && f.isUnreadable(r.ID)),
+	}
+	o.Risks = lists.Filter(plan.Risks(), func(risk plan.Risk) bool { return has[risk] })
+}
+
+// Gate says on which rows a forecast fails.
+type Gate struct {
+	Risks   []plan.Risk
+	Allowed []string // the names of rows that are excused
+}
+
+// Stopped is a row that fails a gate.
+type Stopped struct {
+	ID    string
+	Risks []plan.Risk
+}
+
+// Check returns the rows of one stack that fail the gate, and the allowed names that fit a row. path is the stack's name in flags.
+func (g Gate) Check(path string, p *plan.Plan) (stopped []Stopped, used []string) {
+	table := p.Names()
+	for _, it := range slices.Concat(p.Forecast.Obstacles, p.Items) {
+		excuses := lists.Filter(g.Allowed, func(typed string) bool {
+			name := strings.TrimPrefix(typed, plan.Qualified(path, ""))
+			isWholeExport := it.Type == exportType && typed == it.Physical
+			return name == it.ID || isWholeExport || slices.Equal(table.Lookup(name), []string{it.ID})
+		})
+		used = append(used, excuses...)
+		if risks := lists.Filter(g.Risks, it.Outlook.Has); len(risks) > 0 && len(excuses) == 0 {
+			stopped = append(stopped, Stopped{ID: it.ID, Risks: risks})
+		}
+	}
+	return stopped, used
+}

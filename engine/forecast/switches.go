@@ -1,0 +1,177 @@
+package forecast
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// For an app, a table that nobody reads any more is as gone as a deleted one. Its users tell that, however unlike the new one is (S74).
+// Package move finds the same from records, which a stack in CloudFormation does not have.
+
+// A setting is a place in a resource or an output. A list is one place, since its items may move.
+type setting struct {
+	user, userType string // an output has no type
+	path           value.Path
+}
+
+// usage has the settings of one template that refer to each resource. That of another stack goes by STACK:ID.
+type usage map[string][]setting
+
+func usageOf(g *template.Graph) usage {
+	u := usage{}
+	if g == nil {
+		return u
+	}
+	unknown := func(string, string) (value.Value, bool) { return value.Value{}, false }
+	for _, r := range g.Resources {
+		u.add(setting{user: r.ID, userType: r.Type}, value.OfMap(valuesOf(r.WrittenProperties(unknown))))
+	}
+	for name, w := range g.WrittenOutputs(unknown) {
+		u.add(setting{user: "Outputs." + name}, w.Value)
+	}
+	return u
+}
+
+func (u usage) add(at setting, v value.Value) {
+	if v.Kind() != value.Object {
+		for _, id := range plan.Awaited(v) {
+			u[id] = append(u[id], at)
+		}
+		return
+	}
+	for name, member := range v.Fields() {
+		u.add(setting{user: at.user, userType: at.userType, path: at.path.Child(name)}, member)
+	}
+}
+
+// of leaves out the resource's own parts, such as a bucket's policy.
+func (u usage) of(name, typ string) []setting {
+	return lists.Filter(u[name], func(s setting) bool { return s.userType == "" || state.Service(s.userType) != state.Service(typ) })
+}
+
+// A dataStore is a resource with an app's data.
+type dataStore struct {
+	*row
+	name         string    // STACK:ID, if it is of an earlier stack
+	lost, gained []setting // those of this stack that stop and begin to name it
+	isUsed       bool      // in its own stack, before or after the deploy
+}
+
+// holdsSameAs is true of a table and a global table, for example.
+func (d dataStore) holdsSameAs(other dataStore) bool {
+	return state.Service(d.Type) == state.Service(other.Type) && d.schema.Data == other.schema.Data
+}
+
+// takenFrom counts the settings that switch to this one.
+func (d dataStore) takenFrom(old dataStore) int {
+	return len(old.lost) - len(without(old.lost, d.gained))
+}
+
+func without(all, some []setting) []setting {
+	return lists.Filter(all, func(s setting) bool { return !slices.Contains(some, s) })
+}
+
+// dataStores returns those of this stack, and those that the app's earlier stacks create or retain.
+func (f *forecaster) dataStores(rows []*row) (own, earlier []dataStore) {
+	before, after := usageOf(f.old), usageOf(f.next)
+	isUser := func(s setting) bool { return !resource.IsCustom(s.userType) } // One that empties a bucket does not need its data.
+	for _, r := range lists.Filter(rows, (*row).holdsAppData) {
+		was, now := before.of(r.ID, r.Type), after.of(r.ID, r.Type)
+		isUsed := slices.ContainsFunc(slices.Concat(was, now), isUser)
+		own = append(own, dataStore{row: r, name: r.ID, lost: without(was, now), gained: without(now, was), isUsed: isUsed})
+	}
+	for _, s := range f.before {
+		for _, d := range s.after.unpaired {
+			name := plan.Qualified(s.Name(), d.ID)
+			earlier = append(earlier, dataStore{row: d.row, name: name, gained: after.of(name, d.Type), isUsed: d.isUsed})
+		}
+	}
+	return own, earlier
+}
+
+// findSwitches finds the data that stays behind. It first goes by the settings that switch, and then guesses among what is left.
+func (f *forecaster) findSwitches(rows []*row) {
+	if !slices.ContainsFunc(rows, (*row).holdsAppData) {
+		return
+	}
+	own, earlier := f.dataStores(lists.Filter(rows, func(r *row) bool { return !f.isGone(r.ID) }))
+	all := slices.Concat(own, earlier)
+	paired := map[*row]bool{}
+	for _, old := range own {
+		successors := old.successorsAmong(all)
+		old.switchTo(successors)
+		for _, next := range successors {
+			paired[old.row] = true
+			paired[next.row] = true
+		}
+	}
+	isUnpaired := func(d dataStore) bool {
+		comesOrStaysBehind := d.Action == action.Create || d.Action == action.Retain
+		return comesOrStaysBehind && !paired[d.row] && !d.LeavesData
+	}
+	f.after.unpaired = lists.Filter(own, isUnpaired)
+	left := lists.Filter(all, isUnpaired)
+	for _, d := range f.after.unpaired {
+		if successors := lists.Filter(left, d.mayGiveWayTo); len(successors) > 0 {
+			d.riskLoss(words.ForecastMayStayBehind.With(storeNames(successors), d.schema.Data))
+		}
+		// The forecast of an earlier stack is finished, so the new resource's row has to say it.
+		if olds := lists.Filter(earlier, func(old dataStore) bool { return old.mayGiveWayTo(d) }); len(olds) > 0 {
+			d.riskLoss(words.ForecastStartsWithout.With(storeNames(olds), d.schema.Data))
+		}
+	}
+}
+
+// successorsAmong returns those that take the most of its settings. One policy may name several tables, but a variable tells them apart.
+func (d dataStore) successorsAmong(all []dataStore) []dataStore {
+	alike := lists.Filter(all, d.holdsSameAs)
+	most := 1
+	for _, next := range alike {
+		most = max(most, next.takenFrom(d))
+	}
+	return lists.Filter(alike, func(next dataStore) bool { return next.takenFrom(d) == most })
+}
+
+// switchTo notes the loss on the row that changes.
+func (d dataStore) switchTo(successors []dataStore) {
+	empty := lists.Filter(successors, func(next dataStore) bool { return next.makesObject() })
+	deployed := lists.Filter(successors, func(next dataStore) bool { return !next.BringsNew() }) // An imported one may be the very same.
+	switch {
+	case d.Action == action.Retain && len(empty) > 0:
+		d.startEmptyAs(storeNames(empty))
+	case d.Action == action.Retain && len(deployed) > 0:
+		d.riskLoss(words.ForecastMayStayBehind.With(storeNames(deployed), d.schema.Data))
+	case !d.Removal:
+		for _, next := range lists.Filter(empty, dataStore.isOwn) {
+			next.riskLoss(words.ForecastStartsWithout.With(d.name, d.schema.Data))
+		}
+	}
+}
+
+func (d dataStore) isOwn() bool { return d.name == d.ID }
+
+// mayGiveWayTo is for two that no setting connects, as when the users are renamed too, or move along to another stack.
+func (d dataStore) mayGiveWayTo(next dataStore) bool {
+	goesAndComes := d.Action == action.Retain && next.Action == action.Create
+	areUsed := d.isUsed && next.isUsed
+	seemRelated := areUsed || d.ID == next.ID
+	return goesAndComes && d.holdsSameAs(next) && seemRelated
+}
+
+func (r *row) startEmptyAs(successor string) {
+	r.LeavesData = true
+	r.Lose(words.StartsEmptyAs.With(successor, r.schema.Data))
+}
+
+func storeNames(stores []dataStore) string {
+	return strings.Join(lists.Map(stores, func(d dataStore) string { return d.name }), " or ")
+}

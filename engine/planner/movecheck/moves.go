@@ -1,0 +1,384 @@
+package movecheck
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ends has the items that can be one end of a move: the template's, and the removals of what it has dropped.
+type ends map[record.Address]*plan.Item
+
+// among returns the items at some addresses. Those of other stacks have none.
+func (e ends) among(addresses ...record.Address) (items []*plan.Item) {
+	for _, at := range addresses {
+		if it := e[at]; it != nil {
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// openTargets leaves out the targets of a move that get another object. One that takes its object over counts only if no other fits,
+// since the old resource would otherwise go without a question.
+func (e ends) openTargets(targets []record.Address) []record.Address {
+	open := lists.Filter(targets, func(at record.Address) bool { return e[at] == nil || !e[at].TakesBack })
+	withoutObject := lists.Filter(open, func(at record.Address) bool { return !existsAlready(e[at]) })
+	if len(withoutObject) > 0 {
+		return withoutObject
+	}
+	return open
+}
+
+func (in *Input) endsOf(items []plan.Item) ends {
+	own := make(ends, len(items))
+	for i := range items {
+		if it := &items[i]; !it.Removal || (!in.inTemplate(it.ID) && in.State.IsCurrent(it.Ref())) {
+			own[in.address(it.ID)] = it
+		}
+	}
+	return own
+}
+
+// Question marks what may only have moved, and holds back what would lose it (S67, S74).
+func (in *Input) Question(items []plan.Item) {
+	own := in.endsOf(items)
+	for _, match := range slices.Concat(in.Moves.Matches, in.matchesByUsers(own), in.matchesOfRevisions(items, own)) {
+		match.New = own.openTargets(match.New)
+		if len(match.New) > 0 {
+			in.suggest(own, match)
+			in.holdBothEnds(own, match)
+		}
+	}
+	in.blockRenamesUndoneByImport(own)
+	in.guardData(own)
+	in.raiseDoubts(own)
+	in.recallDoubts(own)
+	in.warnOfMovedRevisions(own)
+	if !in.NothingMoved {
+		in.hintAtMoves(items, own)
+	}
+	in.blockMovedAway(items)
+}
+
+// maxSuggestions limits how many of several fits one item lists.
+const maxSuggestions = 5
+
+// suggest gives each end of a match the moves that would keep the object.
+func (in *Input) suggest(own ends, match move.Match) {
+	for _, it := range own.among(match.Old...) {
+		in.suggestTo(it, match, []record.Address{in.address(it.ID)}, match.New)
+	}
+	for _, it := range own.among(match.New...) {
+		in.suggestTo(it, match, match.Old, []record.Address{in.address(it.ID)})
+	}
+}
+
+// suggestTo gives an item the moves between two lists of addresses, of which one has only the item's own.
+func (in *Input) suggestTo(it *plan.Item, match move.Match, olds, news []record.Address) {
+	if slices.Contains(in.Stuck, it.ID) { // Its row says why that move would be refused.
+		return
+	}
+	var flags []string
+	for _, from := range olds[:min(len(olds), maxSuggestions)] {
+		for _, to := range news[:min(len(news), maxSuggestions)] {
+			mv := record.Move{From: from, To: to}
+			guessed := match.Evidence.Guessed() || in.Moves.IsOfFormerStack(mv)
+			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{Move: mv, Typed: in.Moves.Typed(mv), Certain: match.Certain(), Guessed: guessed})
+			flags = append(flags, in.flagsMakingRoom(mv))
+		}
+	}
+	if match.Entry != "" {
+		it.Also(words.EntryMissed.With(match.Entry))
+	}
+	to, from := suggestionWords(match.Evidence)
+	switch {
+	case it.Why.Has(words.KeepByMoving):
+		// The explanation already suggests this move.
+	case !match.Certain():
+		it.Also(words.SeveralFitMove.With(strings.Join(flags, " or ")))
+	case it.Removal:
+		it.Also(to.With(news[0].In(in.Stack.Name), flags[0]))
+	default:
+		it.Also(from.With(olds[0].In(in.Stack.Name), flags[0]))
+	}
+	if from := olds[0]; match.Certain() && !it.Removal && from.Stack == in.Stack.Name {
+		it.CausedBy = []string{from.ID}
+	}
+}
+
+// suggestionWords returns the sentences for the old and the new end of a move.
+func suggestionWords(evidence move.Evidence) (to, from words.Code) {
+	switch {
+	case evidence == move.FormerAddress:
+		return words.MovedBackTo, words.MovedBackFrom
+	case evidence.Guessed():
+		return words.RenamedIfTo, words.RenamedIfFrom
+	}
+	return words.MaybeRenamedTo, words.MaybeRenamedFrom
+}
+
+// flagsMakingRoom is moveFlag, after the flag of the suggested move that frees the target, if there is one.
+func (in *Input) flagsMakingRoom(mv record.Move) string {
+	for _, match := range in.Moves.Matches {
+		if match.Certain() && match.Old[0] == mv.To {
+			return in.flagsMakingRoom(record.Move{From: mv.To, To: match.New[0]}) + " " + MoveFlag(in.Moves, mv)
+		}
+	}
+	return MoveFlag(in.Moves, mv)
+}
+
+// holdBothEnds keeps a deploy from putting an empty resource in the place of one that may only have moved. After that nothing would
+// look moved any more, and the next plan would offer to delete the old one.
+//
+// Likeness holds only what would lose data or an address. A former address or an entry under moved: holds anything, since somebody has said
+// that the two are one. Within a stack, the create waits until the removal is approved (S61). Two stacks have no run in common,
+// so there the user must say.
+func (in *Input) holdBothEnds(own ends, match move.Match) {
+	declared := match.Evidence == move.FormerAddress || match.Entry != ""
+	startsEmpty := slices.ContainsFunc(match.New, func(at record.Address) bool { return !existsAlready(own[at]) })
+	leavesData := startsEmpty && slices.ContainsFunc(match.Old, in.isWorthWaitingFor)
+	losesData := leavesData || slices.ContainsFunc(match.Old, in.deletesData) || slices.ContainsFunc(match.Old, in.strandsData)
+	ours := own.among(slices.Concat(match.Old, match.New)...)
+	withinStack := len(ours) == len(match.Old)+len(match.New)
+	losesAddress := withinStack && slices.ContainsFunc(match.Old, in.deletesAddress)
+	if !declared && !losesData && !losesAddress {
+		in.blockTwinOnTrial(own, match)
+		return
+	}
+	if withinStack {
+		joinGroup(ours)
+	}
+	isFinal := losesAddress || leavesData || in.deletesData(match.Old[0])
+	if withinStack && match.Certain() && isFinal { // A group alone could be split by --only.
+		waitFor(own[match.Old[0]], lists.Filter(own.among(match.New...), func(it *plan.Item) bool { return it.Action == action.Create }))
+	}
+	for _, it := range ours {
+		emptyOne := it.Action == action.Create && match.Evidence != move.SameKey
+		wantedElsewhere := it.Removal && (declared || (it.Action == action.Delete && match.Evidence == move.SameKey))
+		switch {
+		case !it.CanRun():
+		case !withinStack && (emptyOne || wantedElsewhere):
+			it.Block(verdict.ClaimedTwice, slices.Concat(words.Messages{words.NotAMove.With()}, aboutMove(it, match))...)
+		case it.Action == action.Retain && (declared || leavesData):
+			in.holdRetained(it)
+		}
+	}
+}
+
+// joinGroup puts the ends of a move that have no group into one. An ID that one move frees for another ties the two moves together.
+func joinGroup(items []*plan.Item) {
+	group := items[0].ID
+	if i := slices.IndexFunc(items, func(it *plan.Item) bool { return it.Status == record.Created && !it.Removal }); i >= 0 {
+		group = items[i].ID
+	}
+	for _, it := range lists.Filter(items, (*plan.Item).CanRun) {
+		it.Group = cmp.Or(it.Group, group)
+	}
+}
+
+// aboutMove returns what suggestTo has added to an item's explanation.
+func aboutMove(it *plan.Item, match move.Match) words.Messages {
+	sentences := 1
+	if match.Entry != "" {
+		sentences++
+	}
+	return it.Why[max(len(it.Why)-sentences, 0):]
+}
+
+// holdRetained keeps a plain yes from letting go of what may only have moved.
+func (in *Input) holdRetained(it *plan.Item) {
+	if schema := in.schemaOf(it.Type); schema.DataBearing {
+		needConsentToLeave(it, words.LeftUnused.With(schema.Data))
+		return
+	}
+	it.Block(verdict.ClaimedTwice, append(it.Why.Without(words.Retained), words.NotMovedAtAll.With())...)
+}
+
+// deletesData reports whether removing a resource of this stack or another would delete data.
+func (in *Input) deletesData(at record.Address) bool {
+	r := in.recordAt(at)
+	return r != nil && in.schemaOf(r.Type).DataBearing && !state.Keeps(r.DeletionPolicy)
+}
+
+// deletesAddress reports whether removing a resource would give up something that no new one gets, such as an IP address.
+func (in *Input) deletesAddress(at record.Address) bool {
+	r := in.recordAt(at)
+	return r != nil && in.schemaOf(r.Type).Address != "" && !state.Keeps(r.DeletionPolicy)
+}
+
+// recordAt returns a record of this stack or another, or nil.
+func (in *Input) recordAt(at record.Address) *record.Record {
+	for r := range in.State.All {
+		if r.Address() == at {
+			return r
+		}
+	}
+	return nil
+}
+
+// raiseDoubts marks the removals that an entry under moved: should have kept, or that going back would take from another stack.
+func (in *Input) raiseDoubts(own ends) {
+	for _, doubt := range in.Moves.Doubts {
+		for _, it := range own.among(in.address(doubt.ID)) {
+			it.MayHaveMoved = it.Removal
+			if doubt.Blocks {
+				it.Block(verdict.ClaimedTwice, doubt.Why)
+			} else {
+				it.Also(doubt.Why)
+			}
+		}
+	}
+	if !in.IsEarlierSource {
+		return
+	}
+	for _, it := range own {
+		if !it.Removal {
+			continue
+		}
+		arrivals := in.State.Generation(it.Ref()).Arrivals()
+		if i := slices.IndexFunc(arrivals, func(d record.Departure) bool { return d.From.Stack != in.Stack.Name }); i >= 0 {
+			it.MayHaveMoved = true
+			it.Also(words.CameFromStack.With(arrivals[i].From))
+			if it.Action == action.Retain && !it.LeavesData && in.holdsAppData(it.Type) {
+				leaveData(it, words.LeftUnused.With(in.schemaOf(it.Type).Data))
+			}
+		}
+	}
+}
+
+// recallDoubts marks the deletes that an earlier run has withheld. That run may have created the new resource, so nothing looks moved now.
+func (in *Input) recallDoubts(own ends) {
+	for id, run := range in.Withheld {
+		it := own[in.address(id)]
+		if it != nil && it.Removal && it.Action == action.Delete && !isGone(it) && !it.InDoubt() {
+			it.MayHaveMoved = true
+			it.Also(words.WithheldEarlier.With(run))
+		}
+	}
+}
+
+// hintAtMoves names the flag for a rename with an edit that nothing else points to. It does so only where data is at stake.
+func (in *Input) hintAtMoves(items []plan.Item, own ends) {
+	unexplained := func(it *plan.Item) bool { return len(it.LooksMoved) == 0 }
+	added := map[string][]string{} // by type
+	for i := range items {
+		it := &items[i]
+		isNew := it.Action == action.Create && it.Status == "" && !in.Moves.HasTrialOrphan(in.address(it.ID))
+		if isNew && unexplained(it) {
+			added[it.Type] = append(added[it.Type], it.ID)
+		}
+	}
+	var hinted []*plan.Item
+	for i := range items {
+		it := &items[i]
+		ids := added[it.Type]
+		waitsForImport := it.Action == action.Blocked && in.State.InCloudFormation() // A trial blocks the removal, but allows the rename.
+		leaves := it.Removal && (it.CanRun() || waitsForImport) && !in.inTemplate(it.ID)
+		if !leaves || len(ids) != 1 || !unexplained(it) {
+			continue
+		}
+		schema := in.schemaOf(it.Type)
+		if !move.KeepsItsObject(schema) { // Moving a function's version would keep its new code from being published.
+			continue
+		}
+		dataStays := (it.Action == action.Retain || waitsForImport) && schema.DataBearing
+		if dataStays || slices.Contains(it.Needs, plan.GrantDataLoss) {
+			it.Also(words.MoveIfRenamed.With(ids[0], MoveFlag(in.Moves, record.Move{From: in.address(it.ID), To: in.address(ids[0])})))
+			hinted = append(hinted, it)
+			in.awaitDecision(own, it, in.address(ids[0]))
+		}
+	}
+	for _, same := range lists.GroupBy(hinted, func(it *plan.Item) string { return it.Type }) {
+		it := same[0]
+		if id := added[it.Type][0]; len(same) == 1 && in.couldBecome(it, in.Items[id]) {
+			it.MayBecome = id
+		}
+	}
+}
+
+// awaitDecision holds back the new resources for which the plan names a move of data, until that is given or turned down. Once one
+// of them exists, no plan could name the move again, and the only command left would give the data up (S74).
+func (in *Input) awaitDecision(own ends, old *plan.Item, targets ...record.Address) {
+	if !in.isWorthWaitingFor(in.address(old.ID)) {
+		return
+	}
+	switch {
+	case old.Action != action.Retain: // Its delete is a loss already.
+	case old.LeavesData:
+		needLossInsteadOfYes(old)
+	default:
+		in.holdRetained(old)
+	}
+	waitFor(old, lists.Filter(own.among(targets...), func(it *plan.Item) bool { return it.Action == action.Create }))
+}
+
+// isWorthWaitingFor reports whether a resource has an app's data. Log groups and the like only serve others, and a rollback cannot be
+// told what has moved.
+func (in *Input) isWorthWaitingFor(at record.Address) bool {
+	r := in.recordAt(at)
+	onlyServes := slices.ContainsFunc(in.Moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Auxiliary })
+	return r != nil && in.holdsAppData(r.Type) && !onlyServes && !in.IsRollback
+}
+
+// couldBecome reports whether an update would turn a removed object with an app's data into a new resource.
+func (in *Input) couldBecome(removal, create *plan.Item) bool {
+	r := in.State.Generation(removal.Ref())
+	schema := in.schemaOf(removal.Type)
+	if r == nil || !move.HoldsAppData(schema) {
+		return false
+	}
+	was := schema.CreateOnly(r.Params)
+	wanted := schema.CreateOnly(create.Desired)
+	if hasGeneratedName := create.Name != ""; hasGeneratedName {
+		delete(was, schema.Name.Param)
+		delete(wanted, schema.Name.Param)
+	}
+	return value.Equal(value.OfMap(was), value.OfMap(wanted))
+}
+
+// blockMovedAway blocks the create of a resource that has gone to another stack, as the template of an old checkout would ask for.
+func (in *Input) blockMovedAway(items []plan.Item) {
+	for i := range items {
+		it := &items[i]
+		// An earlier deploy's template means that very object, so there --move none does not make it another one.
+		isAnother := in.NothingMoved && (!in.IsEarlierSource || !in.holdsAppData(it.Type))
+		isNew := !it.Removal && in.State.Peek(it.ID) == nil
+		if !isNew || isAnother || len(it.LooksMoved) > 0 {
+			continue
+		}
+		fate := in.History.Fate(it.ID, it.Type)
+		hasMoved := fate.Kind == state.Moved || fate.Kind == state.HandedOver
+		if !hasMoved || fate.Record.Stack == in.Stack {
+			continue
+		}
+		back := record.Move{From: fate.Record.Address(), To: in.address(it.ID)}
+		it.Name = ""
+		it.Key = fate.Record.Key
+		it.Physical = fate.Record.Physical
+		if fate.Kind == state.HandedOver {
+			it.Physical = in.schemaOf(it.Type).Physical(it.Key)
+			it.Block(verdict.ClaimedTwice, words.LeaveMovedAway.With(back.From, fate.Run, back.From.Stack))
+			if !in.IsEarlierSource {
+				it.Also(words.LeaveIfAnother.With())
+			}
+			continue
+		}
+		if in.IsEarlierSource {
+			it.Block(verdict.ClaimedTwice, words.BackMovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
+			continue
+		}
+		it.Block(verdict.ClaimedTwice, words.MovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
+	}
+}

@@ -1,0 +1,155 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// A PlanSet is the plans of an app's stacks, in the order of their runs. It has at least one.
+type PlanSet struct {
+	App         string // what people call it; "" for a template that is no part of an app
+	Plans       plan.Bundle
+	OnlyOutputs map[string]bool // by path: no resource changes, but an output does
+	Deferred    []string        // stacks that can be planned only once the others are deployed
+	Failed      []string        // stacks that could not be planned
+	Errors      []string        // why each of those could not
+	Dropped     []words.Message // see prepare.PlanSet
+	Refused     bool            // no stack would start, as when an importer cannot follow
+	Refusals    []string        // the reasons for that, apart from Errors, and from blocked resources, which have rows
+	Followers   []string        // stacks without all of whose changes none would start
+
+	changes map[string]*prepare.Change // by path; nil if only the plans are known
+}
+
+// PlanSetOf describes a rollout with the given parts of its plans.
+func PlanSetOf(r *prepare.PlanSet, shown plan.Bundle) PlanSet {
+	d := PlanSet{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
+	d.Dropped = r.Dropped
+	d.changes = map[string]*prepare.Change{}
+	for _, step := range r.Steps {
+		switch {
+		case step.Deferred:
+			d.Deferred = append(d.Deferred, step.Path)
+		case step.Change == nil:
+			d.Failed = append(d.Failed, step.Path)
+			d.Errors = append(d.Errors, words.Join(": ", step.Path, fmt.Sprint(step.Err)))
+			d.Refused = true
+		default:
+			d.changes[step.Path] = step.Change
+			d.addChange(step.Path, step.Change)
+			d.addRefusal(r.RenameRefusal(step.Change))
+		}
+	}
+	return d
+}
+
+// PlanSetOfChange describes one stack's change with the given part of its plan.
+func PlanSetOfChange(c *prepare.Change, shown *plan.Plan) PlanSet {
+	d := Alone(shown)
+	d.OnlyOutputs = map[string]bool{}
+	d.addChange(shown.Stack.Name, c)
+	return d
+}
+
+// addChange takes what a change knows beyond its plan.
+func (r *PlanSet) addChange(path string, c *prepare.Change) {
+	if c.OnlyOutputs {
+		r.OnlyOutputs[path] = true
+	}
+	r.addRefusal(c.Refusal())
+}
+
+func (r *PlanSet) addRefusal(refusal error) {
+	if refusal != nil {
+		r.Refused = true
+		r.Refusals = append(r.Refusals, refusal.Error())
+	}
+}
+
+// Alone is the rollout of one plan.
+func Alone(p *plan.Plan) PlanSet {
+	return PlanSet{Plans: plan.Bundle{{Path: p.Stack.Name, Plan: p}}}
+}
+
+// CountStacks says how many stacks it has, with a plan or without.
+func (r PlanSet) CountStacks() string {
+	return words.Count(len(r.Plans)+len(r.Deferred)+len(r.Failed), "stack")
+}
+
+// NewOutputs returns the outputs of a stack that may get another value.
+func (r *Review) NewOutputs(s *Stack) []plan.Output {
+	if !s.Changes {
+		return nil
+	}
+	if c := r.changes[s.Path]; c != nil {
+		return c.NewOutputs(s.Plan.Outputs)
+	}
+	return s.Plan.Outputs
+}
+
+// WouldHoldUp reports whether later stacks would wait if only some of a stack's changes were approved.
+func (r *Review) WouldHoldUp(s *Stack, approved plan.Selection) bool {
+	change := cmp.Or(r.changes[s.Path], &prepare.Change{Plan: s.Plan})
+	return change.WouldHoldUp(s.Plan, approved)
+}
+
+// Parameters has one line for each stack that changes and has some.
+func (r *Review) Parameters() (lines []string) {
+	for _, s := range r.Stacks {
+		text := parameters(s.Plan)
+		switch {
+		case text == "":
+		case !r.Several():
+			lines = append(lines, text)
+		case s.Changes:
+			lines = append(lines, s.Path+": "+text)
+		}
+	}
+	return lines
+}
+
+var parameterOrigins = []struct {
+	origin plan.Origin
+	words  string
+}{
+	{plan.FromCommandLine, "given"},
+	{plan.FromEnvironment, "from the environment"},
+	{plan.FromProject, "from reclaim.yaml"},
+	{plan.FromSAMConfig, "from samconfig.toml"},
+	{plan.FromCDKApp, "from the CDK app"},
+	{plan.FromLastDeploy, "as last deployed"},
+	{plan.FromDefault, "default"},
+}
+
+// maxDefaults is how many parameters with their default values are named.
+const maxDefaults = 5
+
+// parameters names a plan's parameters and where each value came from: "Stage=prod (given); Size=1 (default)".
+func parameters(p *plan.Plan) string {
+	var groups []string
+	for _, o := range parameterOrigins {
+		var assignments []string
+		for _, name := range p.Template.Parameters.Keys() {
+			if p.Template.Origins[name] == o.origin {
+				assignments = append(assignments, plan.Assignments(p.Template.Parameters, []string{name}))
+			}
+		}
+		if o.origin == plan.FromLastDeploy && slices.ContainsFunc(p.Notes, words.ParametersImported.IsSentence) {
+			o.words = "from CloudFormation"
+		}
+		shown := len(assignments)
+		if o.origin == plan.FromDefault {
+			shown = maxDefaults
+		}
+		if len(assignments) > 0 {
+			groups = append(groups, words.Some(assignments, shown)+" ("+o.words+")")
+		}
+	}
+	return strings.Join(groups, "; ")
+}
