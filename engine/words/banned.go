@@ -8,9 +8,9 @@ import (
 // The patterns are compiled on first use, so that no command pays for them.
 var (
 	banned = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`(?i)\b(holds?|held|holders?|nonces?|intents?|attempts?|(un)?settle[ds]?|verdicts?|unproven|ambiguous|` +
-			`presumed|tombstones?|struck|foreign|abandon(s|ed)?|adopt(s|ed|ing|ion)?|look(s|ed|ing)?|window|desired|observed|noop|` +
-			`generations?|epochs?|seq|anew|ours|what nobody|\d+ differ|row \d+[a-z])\b`)
+		return regexp.MustCompile(`(?i)\b(nonces?|intents?|(un)?settle[ds]?|verdicts?|unproven|presumed|struck|` +
+			`foreign|abandon(s|ed)?|adopt(s|ed|ing|ion)?|desired|observed|noop|epochs?|seq|anew|ours|what nobody|` +
+			`\d+ differ|row \d+[a-z])\b`)
 	})
 	typedNames = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`--[a-z][a-z-]*|reclaim:[a-z]+|=[a-z-]+`)

@@ -15,7 +15,7 @@ import (
 
 func TestBannedFindsWordsButNotNames(t *testing.T) {
 	for text, want := range map[string]int{
-		"Held by e-1; look again (row 5w)":                          3,
+		"Adopted by e-1; the verdict is open (row 5w)":              3,
 		"--take-hold e-1 --decide A=abandon reclaim:nonce":          0,
 		"yours: a threshold of 2 hours, a lookup, 2 different ones": 0,
 	} {
@@ -29,7 +29,7 @@ func TestBannedFindsWordsButNotNames(t *testing.T) {
 var notForUsers = []string{"testdata", "bench", "crash", "explore", "providertest", "storetest", "awssim"}
 
 // codeValues are in stores and JSON, so they cannot change. Screens translate them.
-var codeValues = []string{"hold lost", "stale holder", "not ours any more"}
+var codeValues = []string{"not ours any more"}
 
 func TestNoTextInTheSourceHasABannedWord(t *testing.T) {
 	files, checked := token.NewFileSet(), 0
