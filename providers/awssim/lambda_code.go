@@ -98,5 +98,5 @@ func (f *Function) showCode() map[string]any {
 	if f.SourceKey != "" {
 		out["SourceKMSKeyArn"] = f.SourceKey
 	}
-	return out
+	return withNulls(out, "ImageUri", "Location", "ResolvedImageUri", "SourceKMSKeyArn")
 }

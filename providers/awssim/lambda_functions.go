@@ -290,7 +290,7 @@ func (s *Server) getFunction(c *call, fn *Function) (any, *failure) {
 	if fn.Reserved != nil {
 		out["Concurrency"] = map[string]any{"ReservedConcurrentExecutions": *fn.Reserved}
 	}
-	return out, nil
+	return withNulls(out, "Concurrency", "Tags", "TagsError"), nil
 }
 
 func (s *Server) getFunctionConfiguration(c *call, fn *Function) (any, *failure) {

@@ -74,7 +74,7 @@ func showRuntimeManagement(fn *Function) map[string]any {
 	if fn.RuntimeARN != "" {
 		out["RuntimeVersionArn"] = fn.RuntimeARN
 	}
-	return out
+	return withNulls(out, "RuntimeVersionArn")
 }
 
 // noArchive refuses a setting that a function with an image cannot have.
@@ -124,11 +124,10 @@ func (s *Server) getSigning(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	out := map[string]any{"FunctionName": fn.Name}
-	if fn.SigningARN != "" {
-		out["CodeSigningConfigArn"] = fn.SigningARN
+	if fn.SigningARN == "" { // The API model calls both members required, but Lambda returns null for both.
+		return map[string]any{"FunctionName": nil, "CodeSigningConfigArn": nil}, nil
 	}
-	return out, nil
+	return map[string]any{"FunctionName": fn.Name, "CodeSigningConfigArn": fn.SigningARN}, nil
 }
 
 func (s *Server) putSigning(c *call) (any, *failure) {

@@ -73,7 +73,19 @@ func (f *Function) show(now time.Time) map[string]any {
 		out["Layers"] = layers
 	}
 	f.showExtras(out)
-	return out
+	return withNulls(out, "DeadLetterConfig", "DurableConfig", "Environment", "FileSystemConfigs", "Handler",
+		"ImageConfigResponse", "KMSKeyArn", "LastUpdateStatus", "LastUpdateStatusReason", "LastUpdateStatusReasonCode",
+		"Layers", "Runtime", "StateReason", "StateReasonCode", "TenancyConfig", "VpcConfig")
+}
+
+// withNulls sets each missing member to null, as Lambda does in its responses.
+func withNulls(response map[string]any, members ...string) map[string]any {
+	for _, name := range members {
+		if _, isSet := response[name]; !isSet {
+			response[name] = nil
+		}
+	}
+	return response
 }
 
 func (f *Function) showExtras(out map[string]any) {

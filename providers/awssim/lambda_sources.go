@@ -55,7 +55,8 @@ func (s *Server) showMapping(c *call, r *Resource, doing string) map[string]any 
 	case r.Model["Enabled"] == false:
 		out["State"] = "Disabled"
 	}
-	return out
+	return withNulls(out, "BisectBatchOnFunctionError", "DestinationConfig", "FilterCriteria", "KMSKeyArn", "MetricsConfig",
+		"ParallelizationFactor", "Queues", "ScalingConfig", "SourceAccessConfigurations", "StartingPosition", "Topics")
 }
 
 func (s *Server) mapping(c *call) (*Resource, *failure) {

@@ -27,6 +27,7 @@ type Op struct {
 	Members func(value.Map) value.Map
 	Request func(*api.Request)
 	// In is the member of the response that holds the object, Items the one that holds a list. A response without it is invalid.
+	// A list that is null is empty, because some services return null for every unset member.
 	In, Items string
 	// Pick takes the object out of a response; nil means that it is not on this page.
 	Pick func(answer, address value.Map) value.Map
@@ -34,7 +35,8 @@ type Op struct {
 	Token, Next string
 	// None are error codes that mean "there is none": an empty response to a read, success for a removal.
 	None []string
-	// Needs is the dotted path of a member without which a read's response is invalid.
+	// Needs is the dotted path of a member without which a read's response is invalid. Name only a member that has a value
+	// in every state of the object. That the API model calls a member required does not show this.
 	Needs string
 	// Check finds failures inside a successful response.
 	Check func(sent, answer value.Map, reply session.Reply) error
@@ -154,6 +156,9 @@ func (t *Type) pages(ctx context.Context, op Op, in value.Map, visit func(value.
 		answer, reply, err := t.call(ctx, op, in, false)
 		if err != nil {
 			return "", err
+		}
+		if op.Items != "" && answer[op.Items].Kind() == value.Null {
+			answer = answer.With(op.Items, value.ListOf())
 		}
 		if needed := cmp.Or(op.In, op.Items); needed != "" && !wire.Set(answer[needed]) {
 			return "", session.Invalid(op.Name, "the response has no "+needed)

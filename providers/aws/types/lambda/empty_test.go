@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/types/lambda"
+	"reclaim/providers/aws/wire"
 	"reclaim/providers/providertest"
 )
 
@@ -186,5 +187,32 @@ func TestWhatIsEmptyIsAbsent(t *testing.T) {
 		if d := cmp.Diff(want, plain(more)); d != "" {
 			t.Errorf("%s (-want +got):\n%s", why, d)
 		}
+	}
+}
+
+// Lambda returns null for each unset member, including members that its API model calls required.
+func TestNullMeansThatNothingIsSet(t *testing.T) {
+	functions := saying(t, lambda.FunctionType, map[string]string{
+		"orders": `{"Configuration":{` + arn + `,"Environment":null,"Layers":null,"VpcConfig":null,"KMSKeyArn":null},` +
+			`"Concurrency":null,"Tags":null,"TagsError":null}`,
+		"code-signing-config":       `{"CodeSigningConfigArn":null,"FunctionName":null}`,
+		"recursion-config":          `{"RecursiveLoop":"Terminate"}`,
+		"runtime-management-config": `{"UpdateRuntimeOn":"Auto","RuntimeVersionArn":null}`,
+		"tags":                      `{"Tags":null}`,
+		"functions":                 `{"Functions":null,"NextMarker":null}`,
+	})
+	o, err := functions.Read(t.Context(), orders)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"CodeSigningConfigArn", "Environment", "KMSKeyArn", "Layers", "Tags", "VpcConfig"} {
+		gap, isUnread := o.Gaps[value.Path(name)]
+		if isUnread || !wire.Empty(o.Params[name]) {
+			t.Errorf("%s is %v, with the gap %v; want it read and empty", name, o.Params[name], gap)
+		}
+	}
+	found, err := functions.(resource.Finder).Find(t.Context(), resource.Query{Nonce: "n1"})
+	if err != nil || len(found) > 0 {
+		t.Errorf("find: %v, %v; want no function", found, err)
 	}
 }

@@ -28,7 +28,8 @@ var parts = []native.Part{
 		If:     isArchive,
 	},
 	{
-		Op:     native.Op{Name: "GetFunctionCodeSigningConfig", Method: http.MethodGet, Path: signing, Needs: "FunctionName"},
+		// For a function without code signing, every member of the response is null.
+		Op:     native.Op{Name: "GetFunctionCodeSigningConfig", Method: http.MethodGet, Path: signing},
 		Params: []string{"CodeSigningConfigArn"},
 		If:     isArchive,
 	},
