@@ -27,6 +27,21 @@ func good(s string) widget.Span   { return widget.T(theme.Good, s) }
 func info(s string) widget.Span   { return widget.T(theme.Info, s) }
 func key(s string) widget.Span    { return widget.T(theme.Key, s) }
 
+// changeRole returns the colour of a change by its sign: green for a create, yellow for an update and red for a delete.
+// A replacement is red if its risk is, and yellow otherwise. Other signs have no colour.
+func changeRole(sign string, risk theme.Role) theme.Role {
+	isReplacement := sign == "+-" || sign == "-+"
+	switch {
+	case sign == "+":
+		return theme.Created
+	case sign == "-", isReplacement && risk == theme.Bad:
+		return theme.Deleted
+	case sign == "~", isReplacement:
+		return theme.Updated
+	}
+	return theme.Plain
+}
+
 func paragraphs(s string) (out widget.Text) {
 	out.Say(theme.Plain, s)
 	return out
@@ -148,7 +163,7 @@ func group(role theme.Role, title string, n int, hint string, rows []widget.Row)
 
 // entry adds a line to the list of a question.
 func entry(to *widget.Text, role theme.Role, sign, name, what string) {
-	to.Pair(widget.T(role, fmt.Sprintf(" %-2s %s", sign, name)), 20, widget.T(role, what))
+	to.Pair(widget.T(cmp.Or(changeRole(sign, role), role), fmt.Sprintf(" %-2s %s", sign, name)), 20, widget.T(role, what))
 }
 
 // listedEntry is one line of a list of resources in a question or a detail.
@@ -179,11 +194,12 @@ func entryColumns(entries []listedEntry) (place, name int) {
 func alignedText(entries []listedEntry, place, name int) (out widget.Text) {
 	for _, e := range entries {
 		head := fmt.Sprintf(" %-2s %-*s%s", e.sign, place, e.place, e.name)
+		role := cmp.Or(changeRole(e.sign, e.role), e.role)
 		if widget.Width(e.name) > name {
-			out.Say(e.role, head)
+			out.Say(role, head)
 			head = ""
 		}
-		out.Pair(widget.T(e.role, head), 4+place+name+2, widget.T(e.role, e.what))
+		out.Pair(widget.T(role, head), 4+place+name+2, widget.T(e.role, e.what))
 	}
 	return out
 }

@@ -22,6 +22,7 @@ func (u *user) picture(name string, moreSizes ...[2]int) *user {
 	for _, size := range append(moreSizes, [2]int{120, 40}, [2]int{80, 24}) {
 		u.golden(fmt.Sprintf("testdata/screens/%s-%dx%d.txt", name, size[0], size[1]), u.steady(u.size(size[0], size[1]).screen()))
 	}
+	u.saveInColour(name)
 	block := regexp.MustCompile("(?s)(<!-- screen: " + name + " -->\n```text\n).*?```\n")
 	for _, file := range testtool.Pages(u, root) {
 		page, err := os.ReadFile(filepath.Join(root, file))
@@ -35,6 +36,18 @@ func (u *user) picture(name string, moreSizes ...[2]int) *user {
 		}
 	}
 	return u.fitsEverySize()
+}
+
+// saveInColour writes the screen with its colours into the folder that RECLAIM_SCREENS names, if any. cat shows such a file.
+func (u *user) saveInColour(name string) {
+	folder := os.Getenv("RECLAIM_SCREENS")
+	if folder == "" {
+		return
+	}
+	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 50}} {
+		file := filepath.Join(folder, fmt.Sprintf("%s-%dx%d.ansi", name, size[0], size[1]))
+		u.must(os.WriteFile(file, []byte(u.size(size[0], size[1]).m.View().Content+"\n"), 0o600))
+	}
 }
 
 func (u *user) fitsEverySize() *user {

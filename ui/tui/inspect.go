@@ -112,15 +112,6 @@ func (s *inspectScreen) arrange() {
 func (s *inspectScreen) pointRow(p describe.Point, role theme.Role, urgent bool) widget.Row {
 	row := widget.Row{Key: p.Key, Role: role, Mark: p.Sign, Name: p.Name, Type: p.Noun, Text: p.Text, Urgent: urgent, Data: p,
 		Values: func() string { return p.Physical + "\n" + strings.Join(p.Sentences, "\n") }}
-	if p.Name == "" { // a sentence needs no columns
-		row.Draw = func(_ int, selected bool) widget.Line {
-			cursor := " "
-			if selected {
-				cursor = ">"
-			}
-			return line(widget.T(role, cursor+p.Sign+" "), plain(p.Text))
-		}
-	}
 	return row
 }
 

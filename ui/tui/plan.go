@@ -193,8 +193,6 @@ func (s *planScreen) title() string {
 		return describe.NothingToChange
 	case size.Resources == 0:
 		return "Nothing to change: " + words.Count(size.Unchanged, "resource")
-	case size.Edits > 0 && s.canvas.Width >= widget.TwoPanes && s.canvas.Width < widget.ThreePanes: // The ticks need the room.
-		return "Plan: " + words.Count(size.Edits, "edit")
 	case first.plan.Verb == plan.VerbDeploy:
 		return "Plan: " + size.String()
 	default:

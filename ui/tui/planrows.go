@@ -187,6 +187,7 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 	}
 	row := widget.Row{Key: e.Key, Role: roleOf(e.Class), Mark: "    " + data.sign(), Place: s.whole.Where(e), Name: e.Name,
 		Text: e.SaysWithNoun(), Wraps: e.Class == describe.LosesData || e.Class == describe.OpensAccess, Data: data}
+	row.Change = changeRole(e.Sign, row.Role)
 	speaksForItself := e.Class == describe.Ordinary || e.Class == describe.Deletes || e.Class == describe.Unchanged
 	if !speaksForItself {
 		row.Lead = e.Class.Title()
@@ -223,13 +224,7 @@ func (s *planScreen) restRows() []widget.Row {
 	if text == "" {
 		return nil
 	}
-	draw := func(width int, selected bool) widget.Line {
-		if selected {
-			return line(widget.Cell(theme.Selected, ">    =  "+text, width))
-		}
-		return line(dim("     =  " + text))
-	}
-	return []widget.Row{{Key: "rest", Data: &restRow{}, Draw: draw}}
+	return []widget.Row{{Key: "rest", Role: theme.Dim, Mark: "    =", Text: text, Data: &restRow{}}}
 }
 
 func (s *planScreen) quietNotes() []describe.Note {

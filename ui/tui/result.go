@@ -96,7 +96,8 @@ func (e *editResult) word() string {
 func (s *series) resultRows() []widget.Row {
 	return lists.Map(s.results, func(e *editResult) widget.Row {
 		role := stageRoles[e.stage]
-		return widget.Row{Key: e.Key, Role: role, Mark: e.stage.Mark() + " " + (e.Sign + " ")[:2], Place: s.review.Where(e.Entry), Name: e.Label,
+		return widget.Row{Key: e.Key, Role: role, Change: outcomeRole(e.Sign, e.stage),
+			Mark: e.stage.Mark() + " " + (e.Sign + " ")[:2], Place: s.review.Where(e.Entry), Name: e.Label,
 			Text: e.SaysWithNoun(), Aside: widget.Aside{Role: cmp.Or(role, theme.Dim), Full: e.word(), Short: e.word()},
 			Urgent: e.stage < describe.StageRunning, Data: e}
 	})

@@ -18,6 +18,11 @@ var stageRoles = map[describe.Stage]theme.Role{
 	describe.StageLeftOut: theme.Dim, describe.StageUnchanged: theme.Dim,
 }
 
+// outcomeRole is the colour of a change in a run. A change that went wrong or was left out has the colour of that outcome instead.
+func outcomeRole(sign string, stage describe.Stage) theme.Role {
+	return cmp.Or(stageRoles[stage], changeRole(sign, theme.Plain))
+}
+
 const unfoldHint = "x shows them"
 
 // foldedTasks is the data of a row that stands for several tasks.
@@ -91,7 +96,7 @@ func (r *runScreen) timelineRows(timeline []describe.TimelineRow) []widget.Row {
 		if entry.Task == nil || entry.Task != r.story.Cause { // that stands on top in full
 			layout.text = max(layout.text, len(row.Text))
 		}
-		row.Draw = func(width int, selected bool) widget.Line { return layout.draw(&row, entry, width, selected) }
+		row.Draw = func(width int) widget.Line { return layout.draw(&row, entry, width) }
 		rows = append(rows, row)
 	}
 	return rows
@@ -126,7 +131,9 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 		mark = "?"
 		row.Text = "sent, no answer yet"
 	}
-	row.Mark = fmt.Sprintf("%s %-2s", mark, cmp.Or(asked.sign, r.story.Sign(t)))
+	sign := cmp.Or(asked.sign, r.story.Sign(t))
+	row.Mark = fmt.Sprintf("%s %-2s", mark, sign)
+	row.Change = outcomeRole(sign, entry.Stage)
 	return row
 }
 
@@ -140,7 +147,7 @@ func (l *timelineLayout) columns(width int) describe.Columns {
 	return describe.TimelineColumns(width-2, l.name, l.text)
 }
 
-func (l *timelineLayout) ruler(width int, _ bool) widget.Line {
+func (l *timelineLayout) ruler(width int) widget.Line {
 	c := l.columns(width)
 	var legend string
 	if l.story.Path() != "" && c.Bar > 0 {
@@ -149,21 +156,17 @@ func (l *timelineLayout) ruler(width int, _ bool) widget.Line {
 	return line(widget.Cell(theme.Dim, legend, 1+c.BeforeBar()), dim(l.story.Ruler(c.Bar)))
 }
 
-// draw leaves the bar out of the selection, which would invert it.
-func (l *timelineLayout) draw(row *widget.Row, entry *describe.TimelineRow, width int, selected bool) widget.Line {
+func (l *timelineLayout) draw(row *widget.Row, entry *describe.TimelineRow, width int) widget.Line {
 	c := l.columns(width)
 	text := row.Role
 	if entry.Task == nil {
 		text = theme.Dim
 	}
-	out := line(widget.T(row.Role, " "+row.Mark+" "), widget.Cell(theme.Plain, widget.CutPath(row.Name, c.Name), c.Name+2),
-		widget.Cell(text, row.Text, c.Text), plain(" "))
-	if selected {
-		out = line(widget.T(theme.Selected, ">"+out.String()[1:]))
-	}
+	out := line(plain(" ")).With(row.MarkSpans()...)
+	out = out.With(plain(" "), widget.Cell(row.Change, widget.CutPath(row.Name, c.Name), c.Name+2), widget.Cell(text, row.Text, c.Text))
 	bar := cmp.Or(row.Role, theme.Dim)
 	if row.Role == theme.Plain && (entry.OnPath || entry.Stage == describe.StageRunning) {
 		bar = theme.Info
 	}
-	return out.With(plain(" "), widget.T(bar, l.story.Bar(entry, c.Bar)), dim(fmt.Sprintf("%*s", describe.DurationWidth, entry.Took())))
+	return out.With(plain("  "), widget.T(bar, l.story.Bar(entry, c.Bar)), dim(fmt.Sprintf("%*s", describe.DurationWidth, entry.Took())))
 }

@@ -170,6 +170,7 @@ func (s *sheet) row(same []*topic) widget.Row {
 	switch {
 	case t.chosen != nil:
 		row.Role = sectionRole(t.chosen.section)
+		row.Change = changeRole(t.chosen.sign, row.Role)
 		row.Note = t.chosen.Row
 		row.Mark = "."
 		if t.decided() {

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/charmbracelet/x/vt"
+
+	"reclaim/ui/tui/widget"
 )
 
 // The size of one character in a picture.
@@ -62,7 +64,7 @@ func drawCells(frame string, columns, rows int) string {
 					fmt.Fprintf(&rules, "M%.2f %d%s", left+float64(i)*cellWidth, top, strokes[r])
 				}
 			}
-			if strings.Trim(text, " ─│┬") != "" {
+			if strings.Trim(text, " ─│┬"+widget.BarEnd) != "" {
 				fmt.Fprintf(&out, `<text x="%.1f" y="%d" textLength="%.1f" xml:space="preserve"%s>%s</text>`+"\n",
 					left, top+14, width, attributes, html.EscapeString(text))
 			}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/tui/widget"
 )
 
 // user sits in front of the UI.
@@ -175,7 +176,7 @@ func (u *user) size(width, height int) *user {
 func (u *user) screen() string {
 	u.Helper()
 	text := strings.Join(lists.Map(strings.Split(ansi.Strip(u.m.View().Content), "\n"),
-		func(l string) string { return strings.TrimRight(l, " ") }), "\n")
+		func(l string) string { return strings.TrimRight(strings.ReplaceAll(l, widget.BarEnd, " "), " ") }), "\n")
 	if found := words.Banned(text); len(found) > 0 {
 		u.Errorf("banned words %q in\n%s", found, text)
 	}

@@ -29,7 +29,10 @@ const (
 	Good          // done, yours, added
 	Info          // runs now
 	Key           // a key in a hint
-	Selected      // the row under the cursor; one style for all its parts keeps their contrast
+	Selected      // the cursor of a text field, and plain text on the selection bar
+	Created       // a resource that is created
+	Updated       // a resource that is updated
+	Deleted       // a resource that is deleted
 	roles
 )
 
@@ -61,19 +64,19 @@ var palettes = map[string]palette{
 		"text": {}, "dim": {"#949ba6", "248", "7"}, "rule": {"#8a93a0", "246", "7"},
 		"bad": {"#ff7a6e", "210", "9"}, "warn": {"#eab54a", "215", "11"}, "good": {"#6fd08c", "114", "10"},
 		"change": {"#e6cc66", "185", "11"}, "info": {"#74b9ff", "117", "14"},
-		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#1c324d", "24", "4"},
+		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#1c324d", "237", "4"},
 	},
 	Light: {
 		"dim": {"#5f6672", "241"}, "rule": {"#636c76", "241"},
 		"bad": {"#b3261e", "124", "1"}, "warn": {"#8a5a00", "94", "5"}, "good": {"#1b7a3d", "22", "4"},
 		"change": {"#6f5600", "58", "5"}, "info": {"#0b5cad", "25", "4"},
-		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#0b5cad", "25", "4"},
+		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#12335c", "17", "4"},
 	},
 	Auto: {
 		"dim": {"#757575", "243"}, "rule": {"#757575", "243"},
 		"bad": {"#e0322d", "131"}, "warn": {"#b45f06", "163"}, "good": {"#28862e", "29"},
 		"change": {"#8b7200", "98"}, "info": {"#1077cb", "63"},
-		selectedText: {"#ffffff", "231"}, selectedBack: {"#0a58a6", "25"},
+		selectedText: {"#ffffff", "231"}, selectedBack: {"#1c324d", "237"},
 	},
 	None: {},
 }
@@ -83,6 +86,7 @@ type Theme struct {
 	palette palette
 	styles  *[roles]lipgloss.Style
 	codes   *[roles]codes
+	onBar   *[roles]codes
 }
 
 // codes switch a style on and off. A frame has hundreds of spans, and asking lipgloss for each would take half of its time.
@@ -135,7 +139,7 @@ func (p palette) at(depth int) Theme {
 	if !lacks(selectedBack) {
 		selected = fg(selectedText).Background(lipgloss.Color(p[selectedBack][depth])).Bold(true)
 	}
-	t := Theme{palette: p, codes: new([roles]codes), styles: &[roles]lipgloss.Style{
+	t := Theme{palette: p, codes: new([roles]codes), onBar: new([roles]codes), styles: &[roles]lipgloss.Style{
 		Plain:    fg("text"),
 		Dim:      fg("dim"),
 		Strong:   fg("text").Bold(true),
@@ -147,21 +151,59 @@ func (p palette) at(depth int) Theme {
 		Info:     fg("info"),
 		Key:      fg("info").Bold(true).Underline(lacks("info")),
 		Selected: selected,
+		Created:  fg("good"),
+		Updated:  fg("change"),
+		Deleted:  fg("bad"),
 	}}
 	for role, style := range t.styles {
-		on, off, _ := strings.Cut(style.Render("x"), "x")
-		t.codes[role] = codes{on, off}
+		t.codes[role] = codesOf(style)
+		onBar := selected
+		if colour := p.readableOnBar(barColours[Role(role)], depth); colour != "" {
+			onBar = selected.Foreground(lipgloss.Color(colour))
+		}
+		t.onBar[role] = codesOf(onBar)
 	}
 	return t
+}
+
+func codesOf(style lipgloss.Style) codes {
+	on, off, _ := strings.Cut(style.Render("x"), "x")
+	return codes{on, off}
+}
+
+// barColours has the palette's key for each role that keeps its colour on the selection bar.
+var barColours = map[Role]string{
+	Bad: "bad", Warn: "warn", Change: "change", Good: "good", Info: "info", Created: "good", Updated: "change", Deleted: "bad",
+}
+
+// readableOnBar returns the colour of a key that has enough contrast on the selection bar, or "" if there is none.
+// A light theme has a dark bar, for example, so its selected row takes the colours of the dark theme.
+func (p palette) readableOnBar(key string, depth int) string {
+	bar := p[selectedBack][depth]
+	if bar == "" {
+		return ""
+	}
+	for _, source := range []palette{p, palettes[Dark], palettes[Light]} {
+		colour := source[key][depth]
+		if colour != "" && contrast(lipgloss.Color(colour), lipgloss.Color(bar)) >= leastContrast {
+			return colour
+		}
+	}
+	return ""
 }
 
 // Of returns the style of a role.
 func (t Theme) Of(r Role) lipgloss.Style { return t.styles[r] }
 
 // Style returns one line of text in the style of a role.
-func (t Theme) Style(r Role, text string) string {
+func (t Theme) Style(r Role, text string) string { return t.codes[r].around(text) }
+
+// OnBar is Style for text on the selection bar.
+func (t Theme) OnBar(r Role, text string) string { return t.onBar[r].around(text) }
+
+func (c codes) around(text string) string {
 	if text == "" {
 		return ""
 	}
-	return t.codes[r].on + text + t.codes[r].off
+	return c.on + text + c.off
 }

@@ -173,3 +173,22 @@ func TestBadThemeFileNamesTheLine(t *testing.T) {
 		}
 	}
 }
+
+func TestChangesKeepDistinctColoursOnTheSelectionBar(t *testing.T) {
+	for _, name := range []string{Auto, Dark, Light} {
+		for _, depth := range []int{depthAll, depth256} {
+			th := palettes[name].at(depth)
+			styles := map[string]bool{}
+			for _, r := range []Role{Plain, Created, Updated, Deleted} {
+				styles[th.OnBar(r, "x")] = true
+			}
+			if len(styles) != 4 {
+				t.Errorf("%s at depth %d: want four styles, got %v", name, depth, styles)
+			}
+		}
+	}
+	none := palettes[None].at(depthAll)
+	if got, want := none.OnBar(Deleted, "x"), none.Style(Selected, "x"); got != want {
+		t.Errorf("without colours: %q, want %q", got, want)
+	}
+}

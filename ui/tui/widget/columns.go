@@ -11,28 +11,50 @@ import (
 const (
 	columnGap    = 2
 	levelIndent  = 2
-	readableText = 40 // names and then types give way to this much text
-	shortText    = 20 // or to this much, where a note follows it
-	shortName    = 20 // a name gives way no further
-	usefulText   = 64 // more text is not worth a shorter aside
-	notedText    = 32 // of a text that has a note after it
-	typesFrom    = 64 // a narrower list has no column of types
+	readableText = 40  // names and then types shrink to leave this much text
+	shortText    = 20  // or this much, where a note follows the text
+	shortName    = 20  // a name shrinks no further
+	usefulText   = 64  // more text is not worth a shorter aside
+	notedText    = 32  // of a text that has a note after it
+	typesFrom    = 64  // a narrower list that lacks room has no column of types
+	measuredText = 300 // no list is wider, so the rest of a text is not measured
 )
 
-// columns has a width for each column: that of its widest cell, or after share what it gets.
+// columns has a width for each column: that of its widest cell or, after share, the width that it gets.
 type columns struct {
 	mark, place, name, kind, text, note, fold int
+
+	tail     int // the widest text together with its aside and its fold sign
+	sentence int // the widest text of a row that spans the columns
 }
 
-func (c *columns) include(r *Row) {
+// include widens the columns for a row. lead is the width of what is put before its text.
+func (c *columns) include(r *Row, lead int) {
 	c.mark = max(c.mark, quickWidth(r.Mark))
+	text := lead + quickWidth(r.Text[:min(len(r.Text), measuredText)])
+	if r.isSentence() {
+		c.sentence = max(c.sentence, text)
+		return
+	}
+	fold := 0
+	if r.Within > 0 {
+		fold = 2 + len(strconv.Itoa(r.Within))
+	}
 	c.place = max(c.place, quickWidth(r.Place))
 	c.name = max(c.name, levelIndent*r.Depth+quickWidth(r.Name))
 	c.kind = max(c.kind, quickWidth(r.Type))
-	c.text = max(c.text, len(r.Text)) // Bytes are near enough, since nothing is aligned after it.
+	c.text = max(c.text, text)
 	c.note = max(c.note, quickWidth(r.Note))
-	if r.Within > 0 {
-		c.fold = max(c.fold, 2+len(strconv.Itoa(r.Within)))
+	c.fold = max(c.fold, fold)
+	c.tail = max(c.tail, text+padded(quickWidth(r.Aside.Short))+padded(fold))
+}
+
+// join returns columns that are wide enough for the rows of both.
+func (c columns) join(o columns) columns {
+	return columns{
+		mark: max(c.mark, o.mark), place: max(c.place, o.place), name: max(c.name, o.name), kind: max(c.kind, o.kind),
+		text: max(c.text, o.text), note: max(c.note, o.note), fold: max(c.fold, o.fold),
+		tail: max(c.tail, o.tail), sentence: max(c.sentence, o.sentence),
 	}
 }
 
@@ -51,8 +73,27 @@ func (c columns) beforeText() int {
 	return 2 + c.mark + padded(c.place) + c.name + columnGap + padded(c.kind)
 }
 
+// width is the width of a list in which no column is cut, with its right margin.
+func (c columns) width() int { return c.beforeText() + c.tail + padded(c.note) + 1 }
+
+// widthWithSentences is width for a list that also has room for the rows that span the columns.
+func (c columns) widthWithSentences() int { return max(c.width(), 2+c.mark+c.sentence+1) }
+
 // share divides a line among the columns. All rows get the same, so that the columns line up whatever the longest name.
 func (c columns) share(width int) columns {
+	c.name = max(c.name, 1)
+	if c.width() <= width {
+		return c
+	}
+	shared := c.shrink(width)
+	spare := func() int { return max(width-shared.width(), 0) }
+	shared.name = min(shared.name+spare(), c.name)
+	shared.place = min(shared.place+spare(), c.place)
+	return shared
+}
+
+// shrink narrows the columns before the text until a readable part of the text fits.
+func (c columns) shrink(width int) columns {
 	longestName := width * 2 / 5
 	if c.mark == 0 { // a list of plain names
 		longestName = width * 3 / 5
@@ -65,7 +106,7 @@ func (c columns) share(width int) columns {
 	}
 	needed := min(c.text, readableText)
 	if c.note > 0 {
-		needed = min(c.text, notedText) + c.note + 1
+		needed = min(c.text, notedText) + padded(c.note)
 	}
 	lacking := func() int { return needed - (width - 1 - c.beforeText() - padded(c.fold)) }
 	shortest := min(shortName, width/3)
@@ -82,33 +123,49 @@ func (c columns) share(width int) columns {
 	return c
 }
 
-// draw lays out a row that is no heading. fold is its sign if it contains others.
-func (c columns) draw(r *Row, fold string, width int) Text {
-	out := L(T(r.Role, " "+r.Mark+spaces(c.mark-Width(r.Mark)+1)))
-	if c.place > 0 {
-		out = out.With(Cell(theme.Dim, CutPath(r.Place, c.place), c.place+columnGap))
-	}
-	indent := min(levelIndent*r.Depth, c.name-1)
-	out = out.With(Cell(theme.Plain, spaces(indent)+CutPath(r.Name, c.name-indent), c.name+columnGap))
-	if c.kind > 0 {
-		out = out.With(Cell(theme.Dim, Cut(r.Type, c.kind), c.kind+columnGap))
-	}
-	room := width - 1 - out.Width()
+// draw lays out a row that is no heading, on at most height lines. fold is its sign if it contains other rows.
+func (c columns) draw(r *Row, fold string, width, height int) Text {
+	head := c.head(r)
+	room := width - 1 - head.Width()
 	if r.Note != "" {
 		note := min(c.note, room/2)
-		return Text{out.With(Cell(r.Role, r.Text, min(room-note-1, notedText)), T(theme.Plain, " "+Cut(r.Note, note)))}
+		text := min(room-note-columnGap, c.text)
+		return Text{head.With(Cell(r.Role, r.Text, text), T(theme.Plain, spaces(columnGap)+Cut(r.Note, note)))}
 	}
-	first, rest := beside(r, fold, room)
-	lines := Text{out.With(first.Spans...)}
-	if rest != "" {
-		hang := max(min(out.Width(), width-1-readableText), min(c.mark+2, width))
-		lines = append(lines, L(T(theme.Plain, spaces(hang)), T(r.Role, Cut(rest, width-1-hang))))
+	first, rest := beside(r, fold, room, height > 1)
+	lines := Text{head.With(first.Spans...)}
+	hang := head.Width()
+	if room < shortText { // The text's own column is too narrow to read.
+		hang = min(c.mark+2, width)
+	}
+	for rest != "" {
+		var part string
+		part, rest = breakAt(rest, width-1-hang, len(lines)+1 < height)
+		lines = append(lines, L(T(theme.Plain, spaces(hang)), T(r.Role, part)))
 	}
 	return lines
 }
 
-// beside lays out a row's text, with its aside and the sign of its fold at the right edge. rest is for a second line.
-func beside(r *Row, fold string, room int) (line Line, rest string) {
+// head lays out the columns before a row's text.
+func (c columns) head(r *Row) Line {
+	out := L(T(r.Role, " ")).With(r.MarkSpans()...)
+	out = out.With(T(theme.Plain, spaces(c.mark-Width(r.Mark)+1)))
+	if r.isSentence() {
+		return out
+	}
+	if c.place > 0 {
+		out = out.With(Cell(theme.Dim, CutPath(r.Place, c.place), c.place+columnGap))
+	}
+	indent := min(levelIndent*r.Depth, c.name-1)
+	out = out.With(Cell(r.Change, spaces(indent)+CutPath(r.Name, c.name-indent), c.name+columnGap))
+	if c.kind > 0 {
+		out = out.With(Cell(theme.Dim, Cut(r.Type, c.kind), c.kind+columnGap))
+	}
+	return out
+}
+
+// beside lays out a row's text, with its aside and the sign of its fold at the right edge. rest is for further lines.
+func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest string) {
 	left := func(aside string) int { return room - padded(Width(aside)) - padded(Width(fold)) }
 	aside := r.Aside.Full
 	cutAnyway := left(r.Aside.Short) < Width(r.Text) && left(aside) >= usefulText
@@ -116,7 +173,7 @@ func beside(r *Row, fold string, room int) (line Line, rest string) {
 		aside = r.Aside.Short
 	}
 	width := left(aside)
-	first, rest := breakAt(r.Text, width, r.Wraps)
+	first, rest := breakAt(r.Text, width, mayBreak)
 	line = L(T(r.Role, first))
 	if aside+fold != "" {
 		line = L(Cell(r.Role, first, width))

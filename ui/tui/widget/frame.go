@@ -16,11 +16,11 @@ const (
 	minWidth        = 40
 	minHeight       = 12
 	detailHeight    = 18  // from which a narrow screen has a detail below its list
-	TwoPanes        = 100 // the width from which the detail stands beside the list
+	TwoPanes        = 100 // the width from which the detail may stand beside the list
 	ThreePanes      = 160 // the width from which there is room for Frame.Side
 	longestLine     = 76
 	longestWideLine = 110 // of a diff, and of a detail below the list, where lines are scarce
-	widestDiffList  = 90  // of a list beside a diff
+	titleMargins    = 7   // the dashes and spaces around a title and its notes
 	linesAboveList  = 2
 )
 
@@ -34,7 +34,7 @@ type Frame struct {
 	List   *List
 	Detail Detail
 	Side   func() Detail // a third pane on wide screens; may be nil
-	// Diff says that the detail is what the reader has come for, so the list gets at most half the room.
+	// Diff says that the detail is what the reader has come for, so a list above it leaves it more lines.
 	Diff bool
 	// Wide says that the rows use any width. Only the widest terminals have the detail beside them.
 	Wide   bool
@@ -106,74 +106,11 @@ func (c Canvas) body(f Frame, height int) string {
 	case c.Short():
 		return c.list(f, c.Width, height)
 	}
-	left, panes := c.panes(f)
-	if len(panes) == 0 {
-		return c.stacked(f, height)
-	}
-	body := c.list(f, left, height)
-	used := left
-	for i, d := range panes {
-		width := (c.Width - left + i) / len(panes)
-		body = c.sideBySide(body, used, c.detail(f, d, width-1, height), height)
-		used += width
-	}
-	return body
-}
-
-// sideBySide puts a divider and a pane to the right of a block. lipgloss would measure each line of both twice, in a third of a frame's time.
-func (c Canvas) sideBySide(block string, width int, pane string, height int) string {
-	border := lipgloss.NormalBorder()
-	dividers := slices.Repeat([]string{c.Theme.Style(theme.Rule, border.Left)}, height)
-	dividers[0] = c.Theme.Style(theme.Rule, border.MiddleTop)
-	lines := linesOf(block, height)
-	for i, right := range linesOf(pane, height) {
-		lines[i] += spaces(width-lipgloss.Width(lines[i])) + dividers[i] + right
-	}
-	return strings.Join(lines, "\n")
-}
-
-// panes returns the width of the list, and the details beside it. There are none if the detail stands below.
-func (c Canvas) panes(f Frame) (list int, panes []Detail) {
-	if c.Width < TwoPanes {
-		return c.Width, nil
-	}
-	if f.Wide && (c.Width >= ThreePanes || c.Height >= detailHeight) {
-		return c.besideWide(f)
-	}
-	if f.Diff {
-		return min(c.Width/2, widestDiffList), []Detail{f.Detail}
-	}
-	if c.Width >= ThreePanes && f.Side != nil {
-		return max(c.Width*39/100, 69), []Detail{f.Detail, f.Side()}
-	}
-	return min(c.Width*23/40, 110), []Detail{f.Detail}
-}
-
-// besideWide is panes for a list that is Wide. What would be a third pane goes below the detail's facts.
-func (c Canvas) besideWide(f Frame) (list int, panes []Detail) {
-	if c.Width < ThreePanes {
-		return c.Width, nil
-	}
-	if f.Side != nil {
-		side := f.Side()
-		f.Detail.Facts.Section(strings.ToUpper(side.Title), side.Facts)
-	}
-	return c.Width * 2 / 3, []Detail{f.Detail}
-}
-
-// stacked draws the detail below the list.
-func (c Canvas) stacked(f Frame, height int) string {
-	share := height * 3 / 5
-	if f.Diff {
-		share = height / 2
-	}
-	most := min(share, height-2-f.Detail.needs(c.lineWidth(f, c.Width)))
-	rows := min(max(f.List.lines(c.Width, most), 1), max(most, 3)) + 1
-	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f, f.Detail, c.Width, height-rows)
+	return c.listAndDetail(f, height)
 }
 
 func (c Canvas) list(f Frame, width, height int) string {
-	rows, position := f.List.view(width, height-1, c.Width >= TwoPanes)
+	rows, position := f.List.view(width, height-1, c.airy())
 	if f.List.filter != "" {
 		f.Title = "Filter: " + f.List.filter
 	}
@@ -212,16 +149,16 @@ func (c Canvas) titleOfPart(f Frame, width int, position string) string {
 	if position == "" {
 		return c.title(f.Title, width, f.Count)
 	}
-	if Width(f.Title+f.Count+", "+position)+7 <= width {
+	if Width(f.Title+f.Count+", "+position)+titleMargins <= width {
 		return c.title(f.Title, width, f.Count, position)
 	}
-	return c.title(Cut(f.Title, width-7-Width(position)), width, position)
+	return c.title(Cut(f.Title, width-titleMargins-Width(position)), width, position)
 }
 
 // title draws a rule with a title, and as many notes as fit.
 func (c Canvas) title(title string, width int, notes ...string) string {
 	notes = slices.DeleteFunc(notes, func(s string) bool { return s == "" })
-	for len(notes) > 0 && Width(title+strings.Join(notes, ", "))+7 > width {
+	for len(notes) > 0 && Width(title+strings.Join(notes, ", "))+titleMargins > width {
 		notes = notes[:len(notes)-1]
 	}
 	return c.rule(L(T(theme.Strong, title)), strings.Join(notes, ", "), width)
@@ -260,4 +197,4 @@ func Bar(done, total, width int) Span {
 
 // ASCII replaces the signs of a drawn frame, cell for cell, for terminals that lack them.
 var ASCII = strings.NewReplacer("─", "-", "│", "|", "┬", "+", "✓", "v", "→", ">", "←", "<", "…", "~", "‹", "<", "›", ">",
-	"«", "[", "»", "]", "█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`", "≠", "~")
+	"«", "[", "»", "]", "█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`", "≠", "~", BarEnd, " ")

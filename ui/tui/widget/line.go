@@ -25,6 +25,8 @@ type Line struct {
 	Spans []Span
 	Hang  int  // indent of the lines that wrapping adds
 	Stop  bool // a pager jumps here on tab
+
+	selected bool // it is drawn on the selection bar
 }
 
 // Text is consecutive lines.
@@ -60,13 +62,25 @@ func (l Line) With(spans ...Span) Line {
 	return l
 }
 
-// Render returns terminal output of at most width cells.
+// BarEnd is the last cell of the selection bar, a no-break space. Trailing spaces would be sent as "erase to the end of the
+// line", which not every terminal fills with the bar's colour.
+const BarEnd = "\u00a0"
+
+// Render returns terminal output of at most width cells. A selected line takes all of them.
 func (l Line) Render(t *theme.Theme, width int) string {
+	style := t.Style
+	if l.selected {
+		style = t.OnBar
+		width--
+	}
 	var b strings.Builder
 	for _, s := range l.Spans {
 		text := Cut(s.Text, width)
 		width -= Width(text)
-		b.WriteString(t.Style(s.Role, text))
+		b.WriteString(style(s.Role, text))
+	}
+	if l.selected {
+		b.WriteString(style(theme.Plain, spaces(width)+BarEnd))
 	}
 	return b.String()
 }

@@ -28,6 +28,9 @@ type List struct {
 	full     int     // the lines that the visible rows may take, with their headings
 	bare     bool    // the headings are hidden
 
+	topColumns        columns // of the visible rows that no fold contains
+	widest, widestTop int     // see neededWidths
+
 	width, height int
 	pushedDown    int   // lines of a banner above it
 	drawn         []int // for each line in view, its index into visible, or noRow
@@ -183,13 +186,14 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 	l.height = height
 	l.scroll()
 	end := min(l.top+height, len(l.visible))
-	spare := height - len(l.visible)
-	airy = airy && l.lines(width, height)+len(l.headings) <= height
-	shared := l.columns.share(width)
+	fit := l.fit(width, height)
+	airy = airy && l.gaps() <= fit.spare
 	l.drawn = l.drawn[:0]
 	for at := l.top; at < end; at++ {
-		lines := l.draw(at, shared, width, spare > 0)
-		spare -= len(lines) - 1
+		lines := l.draw(at, fit.columns, width, 1+fit.extra[at])
+		if at == l.at && !l.isHeading(at) {
+			putCursorOn(lines)
+		}
 		drawn := at
 		if l.isHeading(at) {
 			drawn = noRow
@@ -244,19 +248,6 @@ func (l *List) position(end int) string {
 	return strings.Join(parts, " ")
 }
 
-// lines is the height of the list. No row takes a second line once the rows alone fill the room.
-func (l *List) lines(width, room int) int {
-	if len(l.visible) >= room {
-		return len(l.visible)
-	}
-	shared := l.columns.share(width)
-	n := 0
-	for at := range l.visible {
-		n += len(l.draw(at, shared, width, true))
-	}
-	return n
-}
-
 // scroll brings the cursor into view, with the row above it.
 func (l *List) scroll() {
 	l.top = max(min(l.top, l.at-1, len(l.visible)-l.height), l.at-l.height+1, 0)
@@ -266,28 +257,33 @@ func (l *List) scroll() {
 	}
 }
 
-// draw lays out one row. roomy says that there is a line to spare.
-func (l *List) draw(at int, shared columns, width int, roomy bool) Text {
+// draw lays out one row on at most height lines.
+func (l *List) draw(at int, shared columns, width, height int) Text {
 	i := l.visible[at]
 	switch r := &l.rows[i]; {
 	case r.Draw != nil:
-		return Text{r.Draw(width, at == l.at)}
+		return Text{r.Draw(width)}
 	case r.isHeading():
 		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}
 	}
 	row := *l.fresh(i)
-	row.Wraps = row.Wraps && roomy
-	if l.bare && row.Lead != "" {
-		row.Text = row.Lead + ": " + row.Text
+	row.Text = l.lead(&row) + row.Text
+	return shared.draw(&row, l.foldSign(i), width, height)
+}
+
+// lead returns what a row's text begins with while the headings are hidden, or "".
+func (l *List) lead(r *Row) string {
+	if !l.bare || r.Lead == "" {
+		return ""
 	}
-	lines := shared.draw(&row, l.foldSign(i), width)
-	if at != l.at {
-		return lines
+	return r.Lead + ": "
+}
+
+// putCursorOn moves the lines of a row onto the selection bar, and writes the cursor into the margin of the first line.
+func putCursorOn(lines Text) {
+	for i := range lines {
+		lines[i].selected = true
 	}
-	cursor := ">"
-	for n, line := range lines {
-		lines[n] = L(Cell(theme.Selected, cursor+line.String()[1:], width))
-		cursor = " "
-	}
-	return lines
+	margin := &lines[0].Spans[0]
+	margin.Text = ">" + strings.TrimPrefix(margin.Text, " ")
 }

@@ -1,6 +1,7 @@
 package widget
 
 import (
+	"cmp"
 	"strings"
 
 	"reclaim/ui/tui/theme"
@@ -8,19 +9,20 @@ import (
 
 // Row is one line of a list: a heading, or something that the cursor can stand on.
 type Row struct {
-	Key        string // identifies the thing across refreshes; "" for a heading
-	Role       theme.Role
+	Key        string     // identifies the thing across refreshes; "" for a heading
+	Role       theme.Role // of the mark and the text
+	Change     theme.Role // of the name, and of the sign that ends the mark: the colour of a create, an update or a delete
 	Mark       string
 	Place      string // in a column before the name, such as the stack
-	Name, Type string
+	Name, Type string // without a name, the text spans the columns
 	Text       string
 	Lead       string // begins the text while the list has no room for its headings
-	Wraps      bool   // the text may take a second line, as far as all rows still fit
+	Wraps      bool   // the text gets spare lines before the texts of other rows do
 	Note       string // in a column after the text: a heading's hint, or a row's answer
 	Aside      Aside  // at the right edge
 
-	// Draw draws the whole line, in place of the columns. It may be nil.
-	Draw func(width int, selected bool) Line
+	// Draw draws the whole line, instead of the columns. The line must begin with a space, for the cursor. Draw may be nil.
+	Draw func(width int) Line
 
 	// Depth makes a tree of the rows. A row is a fold if the next one is deeper.
 	Depth int
@@ -44,6 +46,14 @@ type Aside struct {
 func Heading(r theme.Role, title, hint string) Row { return Row{Role: r, Name: title, Note: hint} }
 
 func (r *Row) isHeading() bool { return r.Key == "" }
+
+func (r *Row) isSentence() bool { return r.Name == "" }
+
+// MarkSpans returns the mark, with its last word in the colour of the row's change.
+func (r *Row) MarkSpans() []Span {
+	sign := strings.LastIndex(strings.TrimRight(r.Mark, " "), " ") + 1
+	return []Span{T(r.Role, r.Mark[:sign]), T(cmp.Or(r.Change, r.Role), r.Mark[sign:])}
+}
 
 // Matches reports whether the row contains every word of query.
 func (r *Row) Matches(query string) bool {

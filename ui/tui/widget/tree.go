@@ -34,7 +34,8 @@ func (l *List) layOut() {
 	l.drawn = nil
 	l.headings = l.headings[:0]
 	l.folds = 0
-	l.columns = columns{}
+	l.topColumns = columns{}
+	var nested columns
 	l.full = 0
 	for i := 0; i < len(l.rows); i++ {
 		l.full++
@@ -46,7 +47,11 @@ func (l *List) layOut() {
 			l.headings = append(l.headings, len(l.visible)-1)
 			continue
 		}
-		l.columns.include(l.fresh(i))
+		measured := &l.topColumns
+		if l.rows[i].Depth > 0 {
+			measured = &nested
+		}
+		measured.include(l.fresh(i), len(l.lead(&l.rows[i])))
 		if l.rows[i].Wraps {
 			l.full++
 		}
@@ -58,6 +63,7 @@ func (l *List) layOut() {
 			i = l.lastWithin(i)
 		}
 	}
+	l.columns = l.topColumns.join(nested)
 }
 
 // HasFolds reports whether any row contains others.

@@ -1,0 +1,72 @@
+package widget
+
+const (
+	tallestRow  = 3  // the most lines that a row takes
+	wrappedText = 28 // the narrowest column in which a wrapped text is easier to read than a shortened name
+)
+
+// A fit says how the visible rows of a list use its width and its height.
+type fit struct {
+	columns columns
+	extra   map[int]int // the further lines of a row, by its index into visible
+	spare   int         // lines that no row needs; negative if the list scrolls
+	cutText bool        // some text lacks a line
+}
+
+// fit keeps all names whole if the texts can wrap instead. Otherwise names and texts share the width.
+func (l *List) fit(width, room int) fit {
+	shared := l.columns.share(width)
+	textRoom := width - 1 - l.columns.beforeText() - padded(l.columns.fold)
+	if shared != l.columns && l.columns.note == 0 && textRoom >= wrappedText {
+		if whole := l.wrap(l.columns, width, room); !whole.cutText {
+			return whole
+		}
+	}
+	return l.wrap(shared, width, room)
+}
+
+// wrap hands the spare lines to the rows whose text is too long, first to those that are marked Wraps.
+func (l *List) wrap(c columns, width, room int) fit {
+	f := fit{columns: c, spare: room - len(l.visible)}
+	if f.spare <= 0 {
+		f.cutText = true
+		return f
+	}
+	needs := make([]int, len(l.visible))
+	lacking := 0
+	for at := range l.visible {
+		needs[at] = len(l.draw(at, c, width, tallestRow+1))
+		lacking += needs[at] - 1
+	}
+	f.extra = map[int]int{}
+	for _, wraps := range []bool{true, false} {
+		for line := 2; line <= tallestRow; line++ {
+			for at, i := range l.visible {
+				if f.spare > 0 && l.rows[i].Wraps == wraps && needs[at] >= line {
+					f.extra[at]++
+					f.spare--
+					lacking--
+				}
+			}
+		}
+	}
+	f.cutText = lacking > 0
+	return f
+}
+
+// gaps counts the headings that have rows above them.
+func (l *List) gaps() int {
+	if len(l.headings) > 0 && l.headings[0] == 0 {
+		return len(l.headings) - 1
+	}
+	return len(l.headings)
+}
+
+// lines is the height of the list. It exceeds room only if the rows do so with one line each.
+func (l *List) lines(width, room int, airy bool) int {
+	spare := l.fit(width, room).spare
+	if airy && l.gaps() <= spare {
+		spare -= l.gaps()
+	}
+	return room - spare
+}

@@ -1,0 +1,98 @@
+package widget
+
+import (
+	"slices"
+	"strings"
+
+	"charm.land/lipgloss/v2"
+
+	"reclaim/ui/tui/theme"
+)
+
+// Sizes by which a list and its detail share the screen.
+const (
+	narrowestPane = 48  // of a detail beside a list, with the divider
+	wideList      = 120 // a list that has this many columns wraps its rows instead of pushing the detail below it
+	asideRoom     = 8   // for an aside that appears after the list was measured, such as "waits"
+	usefulDetail  = 12  // lines that a long list leaves to the detail below it
+)
+
+// listAndDetail draws the detail beside the list if the list's rows fit there, and below the list otherwise.
+func (c Canvas) listAndDetail(f Frame, height int) string {
+	left := c.listWidth(f)
+	var third []Detail
+	if f.Side != nil && c.Width >= ThreePanes {
+		side := f.Side()
+		if !f.Wide && c.Width-left >= 2*narrowestPane {
+			third = []Detail{side}
+		} else {
+			f.Detail.Facts.Section(strings.ToUpper(side.Title), side.Facts)
+		}
+	}
+	if left == c.Width {
+		return c.stacked(f, height)
+	}
+	panes := append([]Detail{f.Detail}, third...)
+	body := c.list(f, left, height)
+	used := left
+	for i, d := range panes {
+		width := (c.Width - left + i) / len(panes)
+		body = c.sideBySide(body, used, c.detail(f, d, width-1, height), height)
+		used += width
+	}
+	return body
+}
+
+// listWidth sizes the list by its content. It returns the terminal's width if the detail belongs below the list.
+func (c Canvas) listWidth(f Frame) int {
+	mayStack := c.Height >= detailHeight
+	switch {
+	case c.Width < TwoPanes:
+		return c.Width
+	case f.Wide && c.Width >= ThreePanes:
+		return c.Width * 2 / 3
+	case f.Wide && mayStack:
+		return c.Width
+	}
+	topRows, all := f.List.neededWidths(Width(f.Title+f.Count) + titleMargins)
+	most := c.Width - max(narrowestPane, c.Width/3)
+	if mayStack && most < min(topRows, wideList) {
+		return c.Width
+	}
+	return min(max(all+asideRoom, c.Width*2/5), most)
+}
+
+// neededWidths returns the width that the rows outside folds need, and the width that all visible rows and the title need.
+// Neither ever shrinks, so that the panes do not jump back and forth while the user filters, ticks or folds.
+func (l *List) neededWidths(title int) (topRows, all int) {
+	l.widestTop = max(l.widestTop, l.topColumns.width())
+	l.widest = max(l.widest, l.columns.widthWithSentences(), title-asideRoom)
+	return l.widestTop, l.widest
+}
+
+// sideBySide puts a divider and a pane to the right of a block. lipgloss would measure each line of both twice, in a third of a frame's time.
+func (c Canvas) sideBySide(block string, width int, pane string, height int) string {
+	border := lipgloss.NormalBorder()
+	dividers := slices.Repeat([]string{c.Theme.Style(theme.Rule, border.Left)}, height)
+	dividers[0] = c.Theme.Style(theme.Rule, border.MiddleTop)
+	lines := linesOf(block, height)
+	for i, right := range linesOf(pane, height) {
+		lines[i] += spaces(width-lipgloss.Width(lines[i])) + dividers[i] + right
+	}
+	return strings.Join(lines, "\n")
+}
+
+// stacked draws the detail below the list.
+func (c Canvas) stacked(f Frame, height int) string {
+	share := height * 3 / 5
+	if f.Diff {
+		share = height / 2
+	}
+	share = max(share, height-usefulDetail)
+	most := min(share, height-2-f.Detail.needs(c.lineWidth(f, c.Width)))
+	rows := min(max(f.List.lines(c.Width, most, c.airy()), 1), max(most, 3)) + 1
+	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f, f.Detail, c.Width, height-rows)
+}
+
+// airy reports whether lists have an empty line above each heading, if their height allows it.
+func (c Canvas) airy() bool { return c.Width >= TwoPanes }
