@@ -36,6 +36,7 @@
 //   - A function is Pending for 2 s, an update takes 1 s, and a new role 5 s. Archives are only hashed, and Invoke returns null.
 //     In a used account, an event source is refused for 5 s after the role got a policy.
 //     A function outlives its role. Runtimes are those of 2026. Versions and aliases come only from Cloud Control.
+//   - A version of a function or state machine, and a deployment of a REST API, freeze what they copy. See [State.ServedBy].
 //   - EventBridge checks patterns, schedules and roles.
 //   - A table's changes take 3 to 6 s, where AWS may take hours. Items have no conditions, filters, queries or batches.
 //   - A deleted topic's subscriptions stay readable for a minute. A new topic of that name does not get them.

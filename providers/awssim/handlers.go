@@ -32,8 +32,14 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).setAttachmentType}
 	case "AWS::ElasticLoadBalancingV2::Listener", "AWS::ElasticLoadBalancingV2::ListenerRule":
 		return typeHandler{write: (*Server).refuseTwoDestinations}
-	case "AWS::StepFunctions::StateMachine":
+	case machineType:
 		return typeHandler{write: (*Server).assembleDefinition}
+	case machineVersionType:
+		return typeHandler{write: (*Server).refuseUnchangedMachine, made: (*Server).freezeMachine}
+	case machineAliasType:
+		return typeHandler{write: (*Server).routeMachineAlias}
+	case restDeploymentType:
+		return typeHandler{made: (*Server).freezeAPI}
 	case dbInstanceType, dbClusterType:
 		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}
 	case secretType:
@@ -43,7 +49,7 @@ func handlerOf(typeName string) typeHandler {
 	case aliasType:
 		return typeHandler{write: (*Server).refuseConcurrencyWithWeights}
 	case versionType:
-		return typeHandler{write: (*Server).refuseUnchangedFunction, made: (*Server).freezeCode, keep: (*Server).refuseVersionInUse}
+		return typeHandler{write: (*Server).refuseUnchangedFunction, made: (*Server).freezeFunction, keep: (*Server).refuseVersionInUse}
 	case "AWS::Lambda::Url":
 		return typeHandler{write: (*Server).setURLTarget}
 	case globalTableType:

@@ -42,13 +42,16 @@ func (s *Server) refuseUnchangedFunction(c *call, model map[string]any) *failure
 	return nil
 }
 
-// freezeCode gives a new version the code that its function has now. No later update of the function changes it.
-// A read shows its hash, as in the recordings of github.com/go-to-k/cdk-real-drift.
-func (s *Server) freezeCode(c *call, version *Resource) {
+// freezeFunction gives a new version the code and configuration that its function has now. Later updates of the function do not
+// change the version. A read shows only the code's hash, as in the recordings of github.com/go-to-k/cdk-real-drift.
+func (s *Server) freezeFunction(c *call, version *Resource) {
 	name, _ := splitFunction(version.ID)
-	if fn := s.findFunction(c.account, c.region, name); fn != nil {
-		version.Model["CodeSha256"] = fn.CodeSha256
+	fn := s.findFunction(c.account, c.region, name)
+	if fn == nil {
+		return
 	}
+	version.Model["CodeSha256"] = fn.CodeSha256
+	version.Frozen = properties{"codeSha256": fn.CodeSha256, "configuration": clone[any](fn.FunctionConfig)}
 }
 
 func (s *Server) refuseVersionInUse(c *call, version *Resource) *failure {

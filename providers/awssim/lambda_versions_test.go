@@ -34,6 +34,7 @@ func TestAVersionNeedsAChangeAndOutlastsItsAliases(t *testing.T) {
 
 	alias := k.made(aliasType, `{"FunctionName":"shop","Name":"live","FunctionVersion":"1",
 		"RoutingConfig":{"AdditionalVersionWeights":[{"FunctionVersion":"2","FunctionWeight":0.1}]}}`)
+	k.want("the configuration that the alias serves", k.serves(alias, "configuration/timeout"), "3")
 	k.want("the alias's own", k.deleteCode(versionType, first), "InvalidRequest")
 	k.want("one with a weight", k.deleteCode(versionType, second), "InvalidRequest")
 	k.setCode(aliasType, alias, `{"FunctionVersion":"2","RoutingConfig":null}`)

@@ -20,6 +20,9 @@ type Resource struct {
 	Parts   properties `json:"parts,omitempty"` // service state that is no property
 	GoneAt  time.Time  `json:"goneAt,omitzero"` // from then on it is deleted; kept as long as its name stays taken
 
+	// Frozen is what a version or a REST API's deployment copied from other objects when it was created. No read shows it.
+	Frozen properties `json:"frozen,omitempty"`
+
 	ReplicatedTill time.Time `json:"replicatedTill,omitzero"` // of a function's version that has run at the edge
 
 	Fleet   *Fleet   `json:"fleet,omitempty"`   // of an Auto Scaling group
