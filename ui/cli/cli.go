@@ -88,7 +88,7 @@ func (a *App) newSession() *session {
 	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), notes: &noteWriter{stderr: a.Stderr}}
 	s.interrupt = &interrupts{stderr: s.notes}
 	s.app = app.New(&workspace.Workspace{Env: a.Env, Options: workspace.Options{ReadOnly: true}, Notify: s.notify,
-		Tracer: trace.New(a.Build.Version)})
+		WatchApp: s.watchApp, Tracer: trace.New(a.Build.Version)})
 	return s
 }
 

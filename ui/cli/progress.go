@@ -12,13 +12,18 @@ import (
 	"reclaim/ui/text"
 )
 
-// noteWriter writes to stderr, and during a run through its progress, which would otherwise draw over the text.
+// noteWriter writes to stderr, through the progress of a CDK app or of a run if there is one. The progress would
+// otherwise draw over the text.
 type noteWriter struct {
 	stderr io.Writer
+	app    atomic.Pointer[text.AppProgress]
 	live   atomic.Pointer[text.Live]
 }
 
 func (n *noteWriter) Write(p []byte) (int, error) {
+	if app := n.app.Load(); app != nil {
+		return app.Write(p)
+	}
 	if live := n.live.Load(); live != nil {
 		return live.Write(p)
 	}

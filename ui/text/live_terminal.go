@@ -33,9 +33,9 @@ func (l *Live) redraw() {
 		lines = l.progressLines(only.story())
 	}
 	for i, line := range lines {
-		lines[i] = ansi.Truncate(clean.Clean(line), l.page.width()-3, "…") // a line that wraps, also by an echoed ^C, would not be erased
+		lines[i] = ansi.Truncate(clean.Clean(line), l.page.redrawnWidth(), "…")
 	}
-	io.WriteString(l.w, l.eraser()+strings.Join(lines, "\n"))
+	io.WriteString(l.w, eraser(l.drawn)+strings.Join(lines, "\n"))
 	l.drawn = len(lines)
 }
 
@@ -100,18 +100,21 @@ func (l *Live) progressLines(story *describe.Story) []string {
 // erase takes the progress off the terminal, until the next redraw.
 func (l *Live) erase() {
 	if l.drawn > 0 {
-		io.WriteString(l.w, l.eraser())
+		io.WriteString(l.w, eraser(l.drawn))
 		l.drawn = 0
 	}
 }
 
-// eraser returns the escape sequences that take the progress off the terminal.
-func (l *Live) eraser() string {
-	switch l.drawn {
+// redrawnWidth is the width of a line that will be erased. A line that wraps, also by an echoed ^C, would stay.
+func (pg Page) redrawnWidth() int { return pg.width() - 3 }
+
+// eraser returns the escape sequences that take some lines of progress off the terminal.
+func eraser(drawn int) string {
+	switch drawn {
 	case 0:
 		return ""
 	case 1:
 		return "\r" + ansi.EraseScreenBelow
 	}
-	return "\r" + ansi.CursorUp(l.drawn-1) + ansi.EraseScreenBelow
+	return "\r" + ansi.CursorUp(drawn-1) + ansi.EraseScreenBelow
 }

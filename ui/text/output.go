@@ -1,13 +1,16 @@
 package text
 
 import (
+	"slices"
 	"strings"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
 
 // WhyNotKnown says why an output has no value to show; "" when it has one.
@@ -29,13 +32,18 @@ func (pg Page) Outputs(e *record.Execution) string {
 	if len(e.Outputs) == 0 {
 		w.para(0, plain, "No outputs.")
 	}
-	for _, o := range e.Outputs {
+	outputs := e.Outputs
+	if pg.Brief {
+		own, generated := describe.SplitOutputs(outputs)
+		outputs = slices.Concat(own, generated)
+	}
+	for _, o := range outputs {
 		why := WhyNotKnown(o.Value)
 		shown := w.value(o.Value)
 		if why != "" {
 			shown = "(not shown)"
 		}
-		w.facts(2, 26).add(o.Name, shown)
+		w.output(o.Name, shown)
 		w.facts(4, 24).toned(faint, "why", why)
 		w.para(28, faint, o.Description)
 	}
@@ -47,14 +55,30 @@ func (w *page) outputs(outputs []plan.Output) {
 		w.section(plain, "outputs")
 	}
 	for _, o := range outputs {
-		w.facts(2, 26).add(o.Name, w.value(o.Value))
+		w.output(o.Name, w.value(o.Value))
 	}
+}
+
+// outputColumn is the width of the column of output names.
+const outputColumn = 26
+
+// output writes one output. On a terminal, a value that does not fit beside its name gets the next line, so that the
+// terminal does not break a URL.
+func (w *page) output(name, shown string) {
+	const indent = 2
+	if w.Brief && indent+len(fit(name, outputColumn))+ansi.StringWidth(shown) > w.width() {
+		w.para(indent, plain, name)
+		w.para(2*indent, plain, shown)
+		return
+	}
+	w.facts(indent, outputColumn).add(name, shown)
 }
 
 // withoutCDKExports drops the outputs that the CDK makes for references between stacks. Nobody has written those.
 func (pg Page) withoutCDKExports(outputs []plan.Output) []plan.Output {
-	return lists.Filter(outputs, func(o plan.Output) bool {
-		isReference := strings.HasPrefix(o.Name, "ExportsOutput") || strings.HasPrefix(o.Name, "PublishOutput")
-		return pg.All || !isReference
-	})
+	if pg.All {
+		return outputs
+	}
+	own, _ := describe.SplitOutputs(outputs)
+	return own
 }

@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -202,18 +201,6 @@ func alignedText(entries []listedEntry, place, name int) (out widget.Text) {
 		out.Pair(widget.T(role, head), 4+place+name+2, widget.T(e.role, e.what))
 	}
 	return out
-}
-
-func outputText(outputs []record.Output) widget.Text {
-	var out widget.Text
-	for _, c := range outputClips(outputs) {
-		out.Fact(c.name, c.text)
-	}
-	return out
-}
-
-func outputClips(outputs []record.Output) []clip {
-	return lists.Map(outputs, func(o record.Output) clip { return clip{o.Name, describe.Value(o.Value)} })
 }
 
 // titled adds a counted heading and its lines, unless the count is zero.

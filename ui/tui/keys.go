@@ -52,7 +52,8 @@ func (m *model) activeKeys() widget.Keys {
 	if m.canvas.Short() && v.pager == nil { // the detail, with the choices, is not in view
 		short = widget.Keys{{Names: "z", Word: "detail", Help: "the detail alone", Do: v.zoom}}
 	}
-	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), readKeys(v), m.placeKeys(s), m.wayKeys(), m.processKeys())
+	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), readKeys(v), m.appOutputKeys(),
+		m.placeKeys(s), m.wayKeys(), m.processKeys())
 }
 
 // moveKeys leave to a text field the keys that type or edit.

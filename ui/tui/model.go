@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"charm.land/bubbles/v2/spinner"
@@ -38,6 +39,8 @@ type model struct {
 	home     *stacksScreen
 	runs     []*runScreen // started here and still going, visible or not
 	pending  []tea.Cmd    // what the current update has started
+
+	appOutput atomic.Pointer[appOutput] // of the latest run of a CDK app; nil until one has started
 
 	working sync.WaitGroup // the goroutines of runs
 	saved   chan struct{}  // closed once the latest ticks are saved
@@ -165,6 +168,7 @@ func (m *model) compose() widget.Frame {
 	f.Pager = v.pager
 	f.Keys = m.activeKeys()
 	m.addStatus(&f, v)
+	m.addAppProgress(&f, v)
 	m.addMessage(&f, v)
 	return f
 }
@@ -196,7 +200,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 		urgent(warn("The team store cannot be reached. This is as of " + m.clock(c.AsOf) + ": " + c.Problem))
 	}
 	if v.err != nil && len(v.list.Rows()) == 0 {
-		f.Detail = errorDetail(v.err)
+		f.Detail = m.errorDetail(v.err)
 	} else if v.err != nil { // what was known stays on the screen
 		problem, more, _ := strings.Cut(v.err.Error(), "\n")
 		if more != "" {
@@ -212,13 +216,14 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 	}
 }
 
-func errorDetail(err error) widget.Detail {
+func (m *model) errorDetail(err error) widget.Detail {
 	d := widget.Detail{Title: "Error"}
 	d.Lead.Say(theme.Bad, err.Error())
 	if missing, ok := errors.AsType[prepare.ParameterError](err); ok {
 		d.Facts.Fact(missing.Name, missing.Choices())
 		offer(&d.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
 	}
+	m.addAppFailure(&d)
 	offer(&d.Choices, "r", "retry", plain("nothing was changed"))
 	return d
 }

@@ -57,12 +57,14 @@ func (m *model) openPage(content func(*page) widget.Detail) *page {
 	return p
 }
 
-// zoom shows a screen's detail alone.
+// zoom shows a screen's banner and detail without its list.
 func (m *model) zoom() {
 	m.openPage(func(p *page) widget.Detail {
-		d := p.below.frame().Detail
+		below := p.below.frame()
+		d := below.Detail
+		d.Lead = slices.Concat(below.Banner.Lead, d.Lead) // The banner may have been cut too.
 		if err := p.below.base().err; err != nil {
-			d = errorDetail(err)
+			d = m.errorDetail(err)
 		}
 		if m.canvas.Short() { // the choices must not be a page away
 			d.Facts, d.Choices = d.Choices, d.Facts

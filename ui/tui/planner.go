@@ -4,14 +4,12 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
-	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -131,9 +129,6 @@ func (s *planScreen) recoverFirst(id record.StackID) {
 // show puts new plans on the screen. A stack that was planned before keeps the ticks that still hold.
 func (s *planScreen) show(plans reviewed) {
 	s.uncover()
-	if isAboutSynthesis := strings.HasPrefix(s.notice, capital(words.AppRunning.With("").String())); isAboutSynthesis {
-		s.notice = ""
-	}
 	old := s.stacks
 	r := plans.planSet
 	s.planSet = r

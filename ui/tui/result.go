@@ -107,16 +107,24 @@ func (r *runScreen) resultFrame() widget.Frame {
 	s := r.series
 	f := widget.Frame{Title: "Result", Count: s.review.CountStacks(), Detail: r.resultDetail(), Diff: true, Status: dim("took " + s.took())}
 	f.Place = place(s.review.App, s.ending(r), r.scope())
-	f.Banner.Title = "Cause"
+	f.Banner = outputsBanner(s.outputs())
+	if causes := s.causes(); len(causes) > 0 {
+		f.Banner = widget.Detail{Title: "Cause", Lead: causes}
+	}
+	return f
+}
+
+// causes says why each of the failed runs has failed.
+func (s *series) causes() (out widget.Text) {
 	for _, run := range lists.Filter(s.runs, (*seriesRun).failed) {
 		switch cause := run.story.Cause; {
 		case cause != nil:
-			f.Banner.Lead.Say(stageRoles[run.story.StageOf(cause)], plan.Qualified(run.path(), describe.Failure(cause)))
+			out.Say(stageRoles[run.story.StageOf(cause)], plan.Qualified(run.path(), describe.Failure(cause)))
 		case run.failure != nil:
-			f.Banner.Lead.Say(theme.Bad, run.path()+": "+run.failure.Error())
+			out.Say(theme.Bad, run.path()+": "+run.failure.Error())
 		}
 	}
-	return f
+	return out
 }
 
 func (s *series) ending(shown *runScreen) widget.Span {
@@ -164,8 +172,8 @@ func (r *runScreen) resultDetail() (d widget.Detail) {
 			d.Facts.Fact("warning", words.Join(": ", run.path(), run.timeline.Label(w.ID), w.Text))
 		}
 	}
-	for _, run := range s.runs {
-		d.Facts.Section("OUTPUTS OF "+run.path(), outputText(run.outputs()))
+	if len(s.causes()) > 0 { // They have taken the banner.
+		d.Facts.Section("OUTPUTS", outputText(s.outputs()))
 	}
 	_, d.Choices = r.nextSteps()
 	return d

@@ -311,7 +311,11 @@ func (r *runScreen) copies() []clip {
 	if cause := r.story.Cause; cause != nil {
 		clips = append(clips, clip{"error", cause.Label() + ": " + cause.Reason})
 	}
-	return slices.Concat(clips, outputClips(run.outputs()),
+	outputs := run.outputs()
+	if r.series.hasResult() {
+		outputs = r.series.outputs()
+	}
+	return slices.Concat(clips, outputClips(outputs),
 		[]clip{{"ID", t.Physical}, {"logical ID", t.ID}, {"reason", t.Reason}, {"run", run.outcome.Execution}},
 		lists.Map(r.outcome.Next, func(command string) clip { return clip{"next", command} }))
 }

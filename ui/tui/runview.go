@@ -98,6 +98,9 @@ func (r *runScreen) frame() widget.Frame {
 	}
 	if !r.live {
 		f.Status.Text = "took " + f.Status.Text
+		if len(f.Banner.Lead) == 0 {
+			f.Banner = outputsBanner(r.outputs())
+		}
 		f.Place = place(r.name(), r.ending(), r.scope())
 		return f
 	}
@@ -241,7 +244,7 @@ func (r *runScreen) taskDetail(t *runevents.Task, whole bool) widget.Detail {
 
 // changedText has the old and new values of what a task has changed.
 func (r *runScreen) changedText(t *runevents.Task) widget.Text {
-	return lists.Map(describe.Lines(r.story.Changed(t), false), diffLine)
+	return lists.Map(r.story.Diff(t), diffLine)
 }
 
 func (r *runScreen) logText(log []event.Envelope, names, requestIDs bool) (out widget.Text) {
@@ -306,7 +309,6 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		d.Lead.Say(theme.Plain, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+".")
 	}
 	d.Facts.Fact("saved in", r.outcome.Emergency)
-	d.Facts.Section("OUTPUTS (y copies)", outputText(r.outputs()))
 	d.Facts.Section("", r.foldedText())
 	if t != nil {
 		d.Facts.Section("", r.changedText(t))

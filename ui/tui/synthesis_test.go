@@ -5,8 +5,18 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
+
+// slowWatcher keeps an app running, because an app has not ended until its output is read.
+type slowWatcher struct{ workspace.AppWatcher }
+
+func (w slowWatcher) Printed(line string) {
+	w.AppWatcher.Printed(line)
+	time.Sleep(10 * time.Second)
+}
 
 func TestTheScreenShowsTheAppAndTheReadingBehindIt(t *testing.T) {
 	inWorld(t, func(w *world) {
@@ -21,14 +31,12 @@ func TestTheScreenShowsTheAppAndTheReadingBehindIt(t *testing.T) {
 		time.Sleep(time.Hour)
 
 		u := w.open(".")
-		u.m.app.Notify = func(line string) {
-			if line == "busy" { // The app has not ended until its output is read.
-				time.Sleep(10 * time.Second)
-			}
+		u.m.app.WatchApp = func(announcement words.Message) workspace.AppWatcher {
+			return slowWatcher{u.m.watchApp(announcement)}
 		}
 		w.slow(time.Minute, "DescribeLogGroups")
 		u.send(keyPress("r"))
-		u.wait(5 * time.Second).sees("running the app, and reading AWS: 2 of 3")
-		u.settle().seesNo("running the app")
+		u.wait(5 * time.Second).sees("running the app, and reading AWS: 2 of 3", "app: busy")
+		u.settle().seesNo("running the app", "busy")
 	})
 }

@@ -70,12 +70,16 @@ func Run(ctx context.Context, a *app.App, o Options) error {
 		options = append(options, tea.WithColorProfile(colorprofile.ASCII))
 	}
 	p := tea.NewProgram(m, options...)
+	shell := a.Notify
 	passNotesOn := showNotes(a, func(note string) { go p.Send(step(func() { m.tell(capital(note)) })) })
 	defer passNotesOn()
 	stopWatching := context.AfterFunc(ctx, func() { p.Send(step(m.leave)) })
 	defer stopWatching()
 	_, err = p.Run()
 	m.finish()
+	if lines := m.appOutput.Load().failureLines(); len(lines) > 0 && shell != nil {
+		shell(strings.Join(lines, "\n")) // The user needs the app's error while fixing it.
+	}
 	if err != nil {
 		return fmt.Errorf("run the terminal UI: %w", err)
 	}
@@ -139,6 +143,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		exec:      tea.ExecProcess,
 		saved:     make(chan struct{}),
 	}
+	a.WatchApp = m.watchApp
 	close(m.saved) // no ticks wait to be saved
 	if o.Inspect != nil {
 		m.startInspecting(*o.Inspect)

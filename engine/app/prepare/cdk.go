@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -79,6 +78,9 @@ func (sl *Selector) IsDroppedFrom(ctx context.Context, all *assembly.Assembly, i
 
 // Synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
 func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
+	if use.synthesized != nil {
+		return use.synthesized, nil
+	}
 	if !assembly.IsApp(dir) {
 		return sl.readAssembly(ctx, fileutil.Absolute(dir), in, use)
 	}
@@ -89,9 +91,7 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 	if err := cmp.Or(err, sl.readsApp(dir, settings, in.Parameters)); err != nil {
 		return nil, err
 	}
-	output := &noteWriter{selector: sl}
-	defer fmt.Fprintln(output) // ends an unfinished line
-	cdk := assembly.App{Dir: fileutil.Absolute(dir), Settings: settings, Context: in.Context, Profile: sl.Profile, Output: output}
+	cdk := assembly.App{Dir: fileutil.Absolute(dir), Settings: settings, Context: in.Context, Profile: sl.Profile}
 	if use.Offline {
 		cdk.Region = sl.offlineRegion(ctx, settings)
 		return sl.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
@@ -126,23 +126,6 @@ func (sl *Selector) readAssembly(ctx context.Context, dir string, in command.Inp
 		return nil, err
 	}
 	return all, nil
-}
-
-// noteWriter passes on what a CDK app prints, line by line.
-type noteWriter struct {
-	selector *Selector
-	rest     string
-}
-
-func (w *noteWriter) Write(b []byte) (int, error) {
-	lines := strings.Split(w.rest+string(b), "\n")
-	for _, line := range lines[:len(lines)-1] {
-		if strings.TrimSpace(line) != "" {
-			w.selector.PassOn(line)
-		}
-	}
-	w.rest = lines[len(lines)-1]
-	return len(b), nil
 }
 
 // resolveCDK points t at one stack of a CDK app, if the request means one.
@@ -196,8 +179,23 @@ func (t *Target) appRef(g *template.Graph) *plan.AppRef {
 		Context: stackinfo.PrintableContext(all.Context, g.Conceals), Tags: t.appTags}
 }
 
+// reusableAssembly returns the assembly from which some changes were planned, if the next plans can do without
+// running the app. They can if they only add an answer of the user, such as a move, and no template was overwritten
+// since. Otherwise reusableAssembly returns nil.
+func (pl *Planner) reusableAssembly(answer command.Once, changes ...*Change) *assembly.Assembly {
+	isRefresh := len(answer.Moves) == 0 && len(answer.TakeOver) == 0
+	isOutdated := func(c *Change) bool {
+		ranHere := c.Target != nil && c.Target.CDK != nil && c.Target.CDK.Assembly.AppDir != ""
+		return !ranHere || pl.stackInfo.CheckTemplateUnchanged(c.Plan) != nil
+	}
+	if isRefresh || len(changes) == 0 || slices.ContainsFunc(changes, isOutdated) {
+		return nil
+	}
+	return changes[0].Target.CDK.Assembly
+}
+
 // rerunApp runs the app that wrote a change's template again, if there is one, and points t at its new output.
-func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, early *earlyReading) error {
+func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, use Use) error {
 	ref := stackinfo.AppOf(c.Plan)
 	if ref == nil || !assembly.IsApp(ref.Dir) {
 		return nil
@@ -206,7 +204,7 @@ func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, early *ea
 	if c.Target != nil && c.Target.CDK.Assembly.AppDir != "" { // it has the secrets
 		in.Context = c.Target.CDK.Assembly.Context
 	}
-	all, err := pl.selector.Synthesize(ctx, fileutil.Relative(ref.Dir), in, Use{early: early, only: c.Plan.Stack})
+	all, err := pl.selector.Synthesize(ctx, fileutil.Relative(ref.Dir), in, use)
 	if err != nil {
 		return err
 	}

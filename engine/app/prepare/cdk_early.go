@@ -50,21 +50,20 @@ func (e *earlyReading) take(stack string) *planner.EarlyReads {
 // runApp synthesizes an app, and reads meanwhile. The reading ends with the app, so a wrong guess delays nothing, and no call outlives it.
 func (sl *Selector) runApp(ctx context.Context, dir string, cdk *assembly.App, caller resource.Scope, e *earlyReading) (*assembly.Assembly, error) {
 	file := filepath.Join(dir, "cdk.json")
+	announcement := words.AppRunning.With(file)
 	if e == nil {
-		sl.Tell(words.AppRunning.With(file))
-		return cdk.Synthesize(ctx)
+		return sl.synthesizeWatched(ctx, cdk, announcement)
 	}
 	stacks := e.choose(sl.lastStacksOf(ctx, cdk, caller))
-	if len(stacks) == 0 {
-		sl.Tell(words.AppRunning.With(file))
-	} else {
-		sl.Tell(words.AppRunningAndReading.With(file, workspace.ShortList(lists.Map(stacks, func(s deployedStack) string { return s.path }))))
+	if len(stacks) > 0 {
+		paths := lists.Map(stacks, func(s deployedStack) string { return s.path })
+		announcement = words.AppRunningAndReading.With(file, workspace.ShortList(paths))
 		defer schedule.Describe(ctx, words.AppAndReading.With().String())()
 	}
 	readCtx, stop := context.WithCancel(ctx)
 	var reading sync.WaitGroup
 	reading.Go(func() { sl.readEarly(readCtx, stacks, e) })
-	all, err := cdk.Synthesize(ctx)
+	all, err := sl.synthesizeWatched(ctx, cdk, announcement)
 	stop()
 	reading.Wait()
 	if err != nil {

@@ -287,7 +287,7 @@ func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Onc
 	}
 	t, err := pl.targetOfPlan(ctx, p, set)
 	if err == nil {
-		err = pl.rerunApp(ctx, t, c, early)
+		err = pl.rerunApp(ctx, t, c, Use{early: early, only: p.Stack, synthesized: pl.reusableAssembly(more, c)})
 	}
 	if err != nil {
 		return nil, err

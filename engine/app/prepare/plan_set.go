@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -78,20 +79,27 @@ func (pl *Planner) PlanOfFound(path, stack string) command.Invocation {
 
 // Open is Select and Plan for a UI, which shows the plans before anything runs. With --stack, the arguments mean only that stack.
 func (pl *Planner) Open(ctx context.Context, inv command.Invocation) (*PlanSet, error) {
-	s, err := pl.selector.Select(ctx, inv, Use{OneTemplate: inv.Stack != ""})
+	return pl.open(ctx, inv, nil)
+}
+
+// open is Open with the assembly of a CDK app that has already run, or with nil.
+func (pl *Planner) open(ctx context.Context, inv command.Invocation, synthesized *assembly.Assembly) (*PlanSet, error) {
+	s, err := pl.selector.Select(ctx, inv, Use{OneTemplate: inv.Stack != "", synthesized: synthesized})
 	if err != nil {
 		return nil, err
 	}
 	return pl.Plan(ctx, s)
 }
 
-// Replan makes the plans of a rollout again, with more take-overs and moves. It runs their CDK app again.
+// Replan makes the plans of a rollout again, with more take-overs and moves. Without any, it is a refresh,
+// which also runs their CDK app again.
 func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*PlanSet, error) {
 	inv := r.Selection.Asked
 	if r.Selection.OfApp {
 		inv.TakeOver = slices.Concat(inv.TakeOver, more.TakeOver)
 		inv.Moves = slices.Concat(inv.Moves, more.Moves)
-		return pl.Open(ctx, inv)
+		changes := lists.Map(r.Planned(), func(s *Step) *Change { return s.Change })
+		return pl.open(ctx, inv, pl.reusableAssembly(more, changes...))
 	}
 	c, err := pl.replan(ctx, r.Steps[0].Change, more)
 	if err != nil {

@@ -34,6 +34,8 @@ type Use struct {
 
 	early *earlyReading  // takes what is read while a CDK app runs; may be nil
 	only  record.StackID // the stack of an earlier plan, if the app runs for that
+
+	synthesized *assembly.Assembly // the output of an earlier run of the app, to use instead of running it; may be nil
 }
 
 // A Selection is the stacks that an invocation names, each after those that it is known to need.

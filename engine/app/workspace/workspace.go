@@ -22,6 +22,8 @@ type Workspace struct {
 	Options
 	// Notify receives warnings and remarks for the user, from any goroutine but one at a time. It may be nil.
 	Notify func(message string)
+	// WatchApp returns the watcher for one run of a CDK app. The function may be nil, or return nil; see StartApp.
+	WatchApp func(announcement words.Message) AppWatcher
 	// Tracer is the one that the requests' contexts carry. It may be nil.
 	Tracer *trace.Tracer
 

@@ -286,3 +286,11 @@ func (s *Story) Changed(t *runevents.Task) []Change {
 	}
 	return e.changes
 }
+
+// Diff is the diff of Changed for a screen; see Entry.Diff.
+func (s *Story) Diff(t *runevents.Task) []Line {
+	if len(s.Changed(t)) == 0 {
+		return nil
+	}
+	return s.entry(t).Diff()
+}

@@ -1,0 +1,41 @@
+package prepare
+
+import (
+	"context"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/words"
+)
+
+// synthesizeWatched runs a CDK app, and passes what the app prints on to the user interface.
+func (sl *Selector) synthesizeWatched(ctx context.Context, cdk *assembly.App, announcement words.Message) (*assembly.Assembly, error) {
+	output := &lineWriter{watcher: sl.StartApp(announcement)}
+	cdk.Output = output
+	all, err := cdk.Synthesize(ctx)
+	output.pass(output.unfinished)
+	output.watcher.Ended(err)
+	return all, err
+}
+
+// lineWriter splits the output of a CDK app into lines for a watcher.
+type lineWriter struct {
+	watcher    workspace.AppWatcher
+	unfinished string // the text after the last newline
+}
+
+func (w *lineWriter) Write(b []byte) (int, error) {
+	lines := strings.Split(w.unfinished+string(b), "\n")
+	for _, line := range lines[:len(lines)-1] {
+		w.pass(line)
+	}
+	w.unfinished = lines[len(lines)-1]
+	return len(b), nil
+}
+
+func (w *lineWriter) pass(line string) {
+	if strings.TrimSpace(line) != "" {
+		w.watcher.Printed(line)
+	}
+}

@@ -1,0 +1,29 @@
+package workspace
+
+import "reclaim/engine/words"
+
+// An AppWatcher shows one run of a CDK app to the user.
+type AppWatcher interface {
+	// Printed receives each line that the app writes to stdout or stderr, except for blank lines.
+	Printed(line string)
+	// Ended is called once, after the last line. err is nil if the app succeeded.
+	Ended(err error)
+}
+
+// StartApp announces that a CDK app starts, and returns the watcher for its output. Unless the user interface has
+// a watcher of its own, the announcement and every line become notes, so that a log keeps all of them.
+func (ws *Workspace) StartApp(announcement words.Message) AppWatcher {
+	if ws.WatchApp != nil {
+		if watcher := ws.WatchApp(announcement); watcher != nil {
+			return watcher
+		}
+	}
+	ws.Tell(announcement)
+	return appNotes{ws}
+}
+
+// appNotes is the AppWatcher that turns each line into a note.
+type appNotes struct{ ws *Workspace }
+
+func (n appNotes) Printed(line string) { n.ws.PassOn(line) }
+func (appNotes) Ended(error)           {}

@@ -1,0 +1,20 @@
+package describe
+
+import (
+	"strings"
+
+	"reclaim/engine/model/record"
+)
+
+// SplitOutputs separates the outputs that the user wrote from those that the CDK generates for references between
+// stacks. Both lists keep their order.
+func SplitOutputs(outputs []record.Output) (own, generated []record.Output) {
+	for _, o := range outputs {
+		if strings.HasPrefix(o.Name, "ExportsOutput") || strings.HasPrefix(o.Name, "PublishOutput") {
+			generated = append(generated, o)
+		} else {
+			own = append(own, o)
+		}
+	}
+	return own, generated
+}

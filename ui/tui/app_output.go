@@ -1,0 +1,131 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
+)
+
+// appOutput collects what one run of a CDK app prints. The app writes it in the background, and each frame reads it.
+type appOutput struct {
+	announcement words.Message
+	started      time.Time
+
+	mu    sync.Mutex
+	state appState
+}
+
+type appState struct {
+	lines   []string // only ever appended to, so a copy of the slice stays valid
+	running bool
+	failed  bool
+}
+
+// watchApp starts collecting the output of a CDK app, instead of the output of its previous run.
+func (m *model) watchApp(announcement words.Message) workspace.AppWatcher {
+	output := &appOutput{announcement: announcement, started: m.now(), state: appState{running: true}}
+	m.appOutput.Store(output)
+	return output
+}
+
+func (o *appOutput) Printed(line string) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.state.lines = append(o.state.lines, describe.AppLine(line))
+}
+
+func (o *appOutput) Ended(err error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.state.running = false
+	o.state.failed = err != nil && !errors.Is(err, context.Canceled)
+}
+
+// read returns the state of this moment. o is nil if no app has run.
+func (o *appOutput) read() appState {
+	if o == nil {
+		return appState{}
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.state
+}
+
+// addAppProgress shows a running app on the screen that waits for it. The latest lines fill a screen that has no rows
+// yet. A screen with rows keeps them, and shows only the last line.
+func (m *model) addAppProgress(f *widget.Frame, v *view) {
+	output := m.appOutput.Load()
+	app := output.read()
+	if !app.running || v.busy == "" {
+		return
+	}
+	title := words.Join("  ", describe.Stopwatch(m.now().Sub(output.started)), capital(output.announcement.String()))
+	switch {
+	case len(v.list.Rows()) == 0:
+		f.Detail = widget.Detail{Title: title, Lead: m.lastLines(app.lines, frameLines)}
+	case len(app.lines) > 0:
+		f.Message = line(dim(widget.Cut("app: "+strings.TrimSpace(app.lines[len(app.lines)-1]), m.canvas.Width/2)))
+	default:
+		f.Message = line(dim(title))
+	}
+}
+
+const (
+	frameLines = 6  // the lines of a screen that its detail cannot use
+	errorLines = 13 // those, and the lines of an error with its choices
+)
+
+// lastLines returns as many of the last lines as fit on the screen beside some other lines.
+func (m *model) lastLines(lines []string, others int) widget.Text {
+	room := max(m.canvas.Height-others, 1)
+	last := paragraphs(strings.Join(lines[max(len(lines)-room, 0):], "\n")).Wrap(m.canvas.Width - 2)
+	return last[max(len(last)-room, 0):]
+}
+
+// addAppFailure adds the end of a failed app's output to the detail of its error. It leaves out the stack frames of
+// libraries, which would push the app's own message off the screen.
+func (m *model) addAppFailure(d *widget.Detail) {
+	lines := m.appOutput.Load().failureLines()
+	if len(lines) == 0 {
+		return
+	}
+	d.Facts = m.lastLines(slices.DeleteFunc(slices.Clone(lines), isLibraryFrame), errorLines)
+	offer(&d.Choices, "b", "build output", plain("shows all that the app printed"))
+}
+
+func isLibraryFrame(line string) bool {
+	isFrame := strings.HasPrefix(strings.TrimSpace(line), "at ")
+	return isFrame && (strings.Contains(line, "node_modules") || strings.Contains(line, "node:internal"))
+}
+
+// appOutputKeys has the key that shows all that the app printed, if it printed anything.
+func (m *model) appOutputKeys() widget.Keys {
+	app := m.appOutput.Load().read()
+	if len(app.lines) == 0 {
+		return nil
+	}
+	open := func() {
+		m.openPage(func(*page) widget.Detail {
+			lines := m.appOutput.Load().read().lines
+			return widget.Detail{Title: "Output of the CDK app", Lead: paragraphs(strings.Join(lines, "\n"))}
+		}).live = true
+	}
+	key := widget.Key{Names: "b", Word: "build output", Help: "output of the CDK app", Do: open}
+	return widget.Keys{key.InFooterIf(app.running || app.failed)}
+}
+
+// failureLines returns the output of the app if its last run has failed.
+func (o *appOutput) failureLines() []string {
+	if app := o.read(); app.failed {
+		return app.lines
+	}
+	return nil
+}
