@@ -17,7 +17,7 @@ func TestNewCodeOfACDKAppNamesItsFilesIfTheOldFolderIsStillThere(t *testing.T) {
 		old, err := filepath.Glob(filepath.Join(root, "testdata/library/out/first/asset.71967241*"))
 		w.must(err)
 		w.release(library.NewCode)
-		w.openLibrary().sees("new code (71967241 → 7cf42641)")
+		w.openLibrary().sees("new code").seesNo("71967241", "7cf42641")
 		kept := filepath.Join(library.Assembly, filepath.Base(old[0]))
 		w.must(os.CopyFS(kept, os.DirFS(old[0])))
 		w.write(filepath.Join(kept, "gone.js"), "hunter2")
@@ -46,8 +46,14 @@ func TestNewCodeOfATemplateNamesItsFilesAndCommitsUnlessSomeAreNotCommitted(t *t
 		w.write("src/vat.py")
 		w.commit("Add VAT")
 		w.open("shop.yaml").sees("code: + vat.py", "Add VAT").seesNo("Take payments")
+		w.must(os.WriteFile(".gitignore", []byte(".env\n"), 0o600))
+		for _, unknownToGit := range []string{"src/scratch.py", "src/.env"} {
+			w.write(unknownToGit)
+			w.open("shop.yaml").sees("new code").seesNo("vat.py")
+			w.must(os.Remove(unknownToGit))
+		}
 		w.write("src/pay.py", "edited")
-		w.open("shop.yaml").sees("new code (").seesNo("vat.py", "Add VAT")
+		w.open("shop.yaml").sees("new code").seesNo("vat.py", "Add VAT")
 	})
 }
 

@@ -36,7 +36,7 @@ func TestTheScreenShowsTheAppAndTheReadingBehindIt(t *testing.T) {
 		}
 		w.slow(time.Minute, "DescribeLogGroups")
 		u.send(keyPress("r"))
-		u.wait(5 * time.Second).sees("running the app, and reading AWS: 2 of 3", "app: busy")
+		u.wait(5*time.Second).sees("running the app, and reading AWS: 2 of 3", "app: busy")
 		u.settle().seesNo("running the app", "busy")
 	})
 }

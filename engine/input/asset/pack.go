@@ -24,6 +24,17 @@ func SumOf(source string) (Sum, error) {
 	return read(source, true, func(entry) (io.Writer, error) { return io.Discard, nil })
 }
 
+// Files returns the names of the files that go into the archive of a folder of local code.
+func Files(folder string) (names []string, _ error) {
+	entries, err := list(folder)
+	for _, e := range entries {
+		if !isOwnOutput(e.path) {
+			names = append(names, e.name)
+		}
+	}
+	return names, err
+}
+
 // read copies each file of a source to the writer that next gives for it. Local code goes without Reclaim's own output.
 func read(source string, local bool, next func(entry) (io.Writer, error)) (Sum, error) {
 	entries, err := list(source)

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -67,14 +68,19 @@ func CommitsSince(ctx context.Context, template, earlier string) []string {
 	return strings.Split(log, "\n")
 }
 
-// FilesSince lists the files of a folder that differ from an earlier commit. It is nil if git cannot tell.
+// FilesSince lists the files of a folder that differ from an earlier commit. It is nil if git cannot tell,
+// which includes a folder that ships files that git does not track: those may have changed too.
 func FilesSince(ctx context.Context, folder, earlier string) (changes []asset.FileChange) {
 	if !isCommitID(earlier) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
 	defer cancel()
-	out, err := gitIn(ctx, folder)("diff", "--name-status", "--no-renames", "--relative", "-z", earlier, "HEAD", "--", ".")
+	git := gitIn(ctx, folder)
+	if !shipsOnlyTrackedFiles(git, folder) {
+		return nil
+	}
+	out, err := git("diff", "--name-status", "--no-renames", "--relative", "-z", earlier, "HEAD", "--", ".")
 	if err != nil {
 		return nil
 	}
@@ -84,6 +90,25 @@ func FilesSince(ctx context.Context, folder, earlier string) (changes []asset.Fi
 	}
 	return changes
 }
+
+// shipsOnlyTrackedFiles reports whether git has the content of every file that goes into a folder's archive. Git lacks
+// the content of untracked and ignored files, of submodules, and of whatever a symbolic link points to.
+func shipsOnlyTrackedFiles(git func(args ...string) (string, error), folder string) bool {
+	staged, gitErr := git("ls-files", "--stage", "-z")
+	shipped, listErr := asset.Files(folder)
+	if gitErr != nil || listErr != nil {
+		return false
+	}
+	tracked := map[string]bool{}
+	for line := range strings.SplitSeq(staged, "\x00") { // MODE OBJECT STAGE<tab>NAME
+		details, name, _ := strings.Cut(line, "\t")
+		tracked[name] = strings.HasPrefix(details, regularFileMode)
+	}
+	return !slices.ContainsFunc(shipped, func(name string) bool { return !tracked[name] })
+}
+
+// regularFileMode starts git's modes 100644 and 100755.
+const regularFileMode = "100"
 
 // isCommitID keeps what a store has from being taken for an option of git.
 func isCommitID(text string) bool { return text != "" && strings.Trim(text, "0123456789abcdef") == "" }

@@ -1,9 +1,9 @@
 package describe
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -24,9 +24,8 @@ const (
 
 // codeNews is what is known of a function's new archive.
 type codeNews struct {
-	oldKey, newKey string
-	files          []asset.FileChange
-	history        prepare.CodeHistory
+	files   []asset.FileChange
+	history prepare.CodeHistory
 }
 
 // NameCode lets the rows of new code say which files or commits it has. That depends on the machine, so a log and a pull request go
@@ -45,10 +44,10 @@ func (r *Review) NameCode(ctx context.Context, a *app.App) {
 				histories[e.Stack] = a.Planner.CodeHistory(ctx, change)
 			}
 			news := &codeNews{history: histories[e.Stack]}
-			news.oldKey, news.newKey = e.changes[i].archiveKeys()
-			pair := [2]string{news.oldKey, news.newKey}
+			oldKey, newKey := e.changes[i].archiveKeys()
+			pair := [2]string{oldKey, newKey}
 			if _, known := compared[pair]; !known && len(compared) < mostCompared {
-				compared[pair] = news.history.Files(ctx, news.oldKey, news.newKey)
+				compared[pair] = news.history.Files(ctx, oldKey, newKey)
 			}
 			news.files = compared[pair]
 			e.setCode(&e.changes[i], news, row)
@@ -91,11 +90,7 @@ func (n *codeNews) row() string {
 	case n.history.Since != "":
 		return "new code, since " + shortHash(n.history.Since)
 	}
-	return "new code (" + n.hashes() + ")"
-}
-
-func (n *codeNews) hashes() string {
-	return shortHash(path.Base(n.oldKey)) + arrow.Text + shortHash(path.Base(n.newKey))
+	return "new code"
 }
 
 func shortHash(text string) string { return text[:min(len(text), shortHashWidth)] }
@@ -121,15 +116,16 @@ func (n *codeNews) fileList(most int) string {
 	return words.Join(", ", words.Some(own, most), dependencies)
 }
 
-// Diff is Lines for the changes of an entry's first resource, in the words of NameCode and NameObjects.
+// Diff is Lines for the changes of an entry's first resource, in the words of NameCode and NameObjects. It leaves out
+// the S3 keys of new code, which are hashes.
 func (e *Entry) Diff() []Line {
 	first := e.Resources()[0]
 	changes := Changes(first.Item())
-	n := first.code
-	if n == nil {
+	if !slices.ContainsFunc(changes, Change.isNewArchive) {
 		return e.Stack.objects.inLines(Lines(changes, false))
 	}
-	says := n.hashes()
+	n := cmp.Or(first.code, &codeNews{})
+	says := "a new archive"
 	if len(n.files) > 0 {
 		says = n.fileList(filesInDiff)
 	}
