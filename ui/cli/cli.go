@@ -114,7 +114,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 		s.cmd = cmd
 		// Parsing may have stopped before --json. Words that a shell is completing are not flags.
 		s.json = (s.json || slices.Contains(s.typed, "--json")) && cmd.Name() != cobra.ShellCompRequestCmd
-		s.rep.text = arrangeFlags(cmd, help.String(), cmp.Or(s.Terminal.Width, 80))
+		s.rep.text = helpText(cmd, s.typed, help.String(), cmp.Or(s.Terminal.Width, 80))
 		if s.rep.text != "" {
 			s.rep.result = s.rep.text
 		}
