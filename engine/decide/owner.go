@@ -49,6 +49,7 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 		}
 		it.Block(verdict.Foreign, taken.With(it.Physical), s.owner(obs))
 		if s.TaggedByAStore(obs.Owner) && s.shared.atStart.Empty() {
+			it.Also(words.StoreMoveAdvised.With())
 			it.Also(words.RebuildAdvised.With())
 		}
 		s.recogniseRetained(it, obs)
@@ -146,7 +147,10 @@ func (s *Subject) whyStranger(obs *resource.Observation) words.Message {
 	hasOurNonce := nonce != "" && obs.Owner[resource.TagNonce] == nonce
 	proven := known || hasOurNonce
 	store := obs.Owner[resource.TagStore]
-	inherited := proven && slices.Contains(s.stores, store) // An ancestor store's tags count only together with a proof (S4).
+	// An ancestor store may still be in use, so its tags need a proof. An imported object has no nonce to offer, but an object
+	// that the ancestor has created in its place would have one (S4).
+	stillImported := nonce == "" && obs.Owner[resource.TagNonce] == ""
+	inherited := s.taggedByAncestor(obs) && (proven || stillImported)
 	//seed:other-store
 	if store != "" && store != s.storeID() && !inherited {
 		return words.Retagged.With(store)
@@ -159,6 +163,17 @@ func (s *Subject) whyStranger(obs *resource.Observation) words.Message {
 		return words.TagGone.With()
 	}
 	return words.Message{}
+}
+
+// taggedByAncestor reports whether an object's tags name a store from which this one was moved, copied or rebuilt.
+func (s *Subject) taggedByAncestor(obs *resource.Observation) bool {
+	return slices.Contains(s.stores[1:], obs.Owner[resource.TagStore])
+}
+
+// mayBeInherited reports whether an object that isStranger rejects could still be the recorded one. It has an ancestor's tags,
+// and no unique ID shows that the recorded object is gone.
+func (s *Subject) mayBeInherited(r *record.Record, obs *resource.Observation) bool {
+	return s.taggedByAncestor(obs) && !r.Identity.Differs(obs.Identity)
 }
 
 // CloudFormationByTags returns the ID of the stack whose tag a recorded object has in place of ours, or "". That tag outlasts its stack,

@@ -41,6 +41,7 @@ func (s *Subject) checkParents(ctx context.Context) {
 			s.parentErr = l.Err
 		case l.Obs != nil && !(elsewhere && s.mayBeOurParent(r, l.Obs)):
 			s.lostParents = append(s.lostParents, s.Label(r))
+			s.parentMayBeOurs = s.parentMayBeOurs || s.mayBeInherited(r, l.Obs)
 		}
 	}
 }
@@ -102,11 +103,13 @@ func (s *Subject) spareStrangersChild(it *plan.Item) {
 	switch lost := words.ParentLost.With(strings.Join(s.lostParents, ", ")); {
 	case s.parentErr != nil:
 		it.Block(verdict.OfError(s.parentErr), words.ParentUnread.With(s.parentErr))
+	case s.parentMayBeOurs: // The parent keeps its record, so the child does too.
+		it.Block(verdict.Foreign, lost, words.ToDropRecord.With(s.ForgetCommand()))
 	case deletes && s.recordedSchema().CountMembers(s.Record.Key) <= len(s.lostParents):
 		// None of its parents is ours any more, so only the record goes.
 		it.Calls = nil
 		it.Reason = ""
-		it.Act(action.Delete, plan.GrantChange, lost, words.LeftAlone.With())
+		s.leaveInPlace(it, lost)
 	case deletes:
 		it.Block(verdict.Foreign, lost, words.RemoveFromOthers.With(), words.ToDropRecord.With(s.ForgetCommand()))
 	default:

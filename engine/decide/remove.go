@@ -33,7 +33,7 @@ func (s *Subject) decideRemoval(it *plan.Item) {
 // remove deletes or retains the record's object, according to policy.
 //
 // The action Delete does not always delete an object. With GrantChange and no calls it only drops the record, as when the object is gone
-// already or a stranger's has taken its place. A call to delete an object always needs GrantDelete.
+// already, even if another object has taken its place. A call to delete an object always needs GrantDelete.
 func (s *Subject) remove(it *plan.Item, policy string) {
 	if s.IsCustom() {
 		s.removeCustom(it, policy)
@@ -66,7 +66,7 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	case obs == nil:
 		it.Act(action.Delete, plan.GrantChange, words.GoneAlready.With())
 	case s.isStranger(obs):
-		it.Act(action.Delete, plan.GrantChange, s.whyStranger(obs), words.LeftAlone.With())
+		s.removeStranger(it, obs)
 	//seed:nothing-recorded
 	case s.unidentifiable(obs):
 		it.Block(verdict.Foreign, words.NothingToTellBy.With())
@@ -75,6 +75,27 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	default:
 		s.planDelete(it, obs)
 	}
+}
+
+// removeStranger handles a record whose key now leads to an object that is not known to be ours. That object is never deleted.
+// The item is a Delete only if a different unique ID proves that the recorded object is gone (S20).
+func (s *Subject) removeStranger(it *plan.Item, obs *resource.Observation) {
+	switch {
+	case s.Record.Identity.Differs(obs.Identity):
+		it.Act(action.Delete, plan.GrantChange, s.whyStranger(obs), words.LeftAlone.With())
+	case s.mayBeInherited(s.Record, obs):
+		takeOverFlag := plan.ApprovalLine(plan.GrantAdopt, s.ID, it.Physical)
+		it.Block(verdict.Foreign, words.AncestorUnproven.With(obs.Owner[resource.TagStore], takeOverFlag),
+			words.ToDropRecord.With(s.ForgetCommand()))
+	default:
+		s.leaveInPlace(it, s.whyStranger(obs))
+	}
+}
+
+// leaveInPlace drops the record of an object that is no longer ours. The action is Retain, so that nothing reports a delete.
+func (s *Subject) leaveInPlace(it *plan.Item, why words.Message) {
+	s.NoLongerOurs = true
+	it.Act(action.Retain, plan.GrantChange, why, words.LeftAlone.With())
 }
 
 // waitToDelete plans another read of an object that is too new to show, or to show its tags. The run deletes it if it then does (S12).

@@ -36,6 +36,9 @@ type Subject struct {
 
 	Observed
 
+	// NoLongerOurs is set by Decide if it retains the object because the object has another owner, and not because of a policy.
+	NoLongerOurs bool
+
 	shared     *Shared
 	stores     []string      // our store ID, then its ancestors (S4)
 	flags      command.Flags // added to commands in messages
@@ -84,17 +87,18 @@ type Observed struct {
 	Gone          *record.Record // its object is gone, and another has its name or tags
 	Elsewhere     *record.Record // its local file is in another checkout
 
-	next         Look               // the read at the template's key, if the record has another key (S5)
-	claimant     *record.Record     // live record of another resource that has the object
-	oldProvider  resource.Provider  // of the record's type, if the template has changed the type
-	keptChildren []string           // children that should stay but would be deleted with the record's object
-	earlier      *earlier           // a replaced version that can take the object's place
-	retained     *retained          // what a read has shown of the earlier deploy's object, if that has only a note
-	remake       bool               // the object is half made, and the user approved making it again
-	lostParents  []string           // IDs of parents that are no longer ours
-	managed      []resource.Managed // paths that something else moves
-	parentErr    error              // why a parent could not be read
-	sideEffects  sideEffects
+	next            Look               // the read at the template's key, if the record has another key (S5)
+	claimant        *record.Record     // live record of another resource that has the object
+	oldProvider     resource.Provider  // of the record's type, if the template has changed the type
+	keptChildren    []string           // children that should stay but would be deleted with the record's object
+	earlier         *earlier           // a replaced version that can take the object's place
+	retained        *retained          // what a read has shown of the earlier deploy's object, if that has only a note
+	remake          bool               // the object is half made, and the user approved making it again
+	lostParents     []string           // IDs of parents that are no longer ours
+	managed         []resource.Managed // paths that something else moves
+	parentMayBeOurs bool               // one of lostParents has an ancestor store's tags; see mayBeInherited
+	parentErr       error              // why a parent could not be read
+	sideEffects     sideEffects
 }
 
 // Policies are a resource's DeletionPolicy and UpdateReplacePolicy.

@@ -133,6 +133,9 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs}
 	if t.provider.Schema().HasTags() {
 		mark.Own = t.tags("")
+		if obs.Owner[resource.TagNonce] != "" { // A copy of this store would take the old nonce for a recreated object (S4).
+			mark.Disown = []string{resource.TagNonce}
+		}
 	}
 	calls, err := t.provider.Sync(mark)
 	if err != nil {

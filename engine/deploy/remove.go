@@ -16,6 +16,9 @@ import (
 	"reclaim/engine/words"
 )
 
+// whyNoLongerOurs is the stored reason of a tombstone whose object has another owner.
+const whyNoLongerOurs = "not ours any more"
+
 // delete removes a record and, where it still has one, its object.
 func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	rec := s.Record
@@ -32,7 +35,7 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		return t.dropRecord(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
 	}
 	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {
-		return t.dropRecord(ctx, rec, t.tombstone(rec, "not ours any more", it.Detail), it.Detail, event.Done, with...)
+		return t.dropRecord(ctx, rec, t.tombstone(rec, whyNoLongerOurs, it.Detail), it.Detail, event.Done, with...)
 	}
 	if len(it.Calls) == 0 {
 		if end := t.awaitRelease(ctx, rec); end.ended() {
@@ -105,6 +108,9 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	note := t.stayingTombstone(s, record.WhyRetained, it.Detail)
+	if s.NoLongerOurs {
+		note = t.tombstone(s.Record, whyNoLongerOurs, it.Detail)
+	}
 	if t.atStart.CloudFormationHas(s.Record) {
 		note = t.noteAfterTrial(ctx, s.Record)
 		t.untagAfterTrial(ctx, s.Record)

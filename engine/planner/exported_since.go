@@ -29,7 +29,8 @@ func lossOf(it *plan.Item, s *decide.Subject) loss {
 		return loss{}
 	}
 	deletes := it.MayUse(plan.GrantDelete) || it.Action == action.Replace || it.MayBeReplaced()
-	if !deletes && it.Action != action.Delete {
+	dropsRecord := it.Action == action.Delete || s.NoLongerOurs
+	if !deletes && !dropsRecord {
 		return loss{}
 	}
 	return loss{id: it.ID, deletes: deletes, taggedBy: s.CloudFormationByTags(s.Look.Obs), untagged: s.LacksAdoptionTags(s.Look.Obs)}

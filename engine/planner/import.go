@@ -51,7 +51,15 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 	if err != nil {
 		return err
 	}
-	im.Records, err = (&importer{Import: im, env: env, stack: stack, known: plan.NewKnown(), handedOver: notes}).records(ctx)
+	finder := &importer{Import: im, env: env, stack: stack, known: plan.NewKnown(), handedOver: notes}
+	err = env.Store.Read(ctx, func(v record.View) error {
+		finder.ancestors = v.Ancestors()
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	im.Records, err = finder.records(ctx)
 	if err != nil {
 		return err
 	}

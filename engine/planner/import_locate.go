@@ -143,12 +143,13 @@ func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *res
 	by, err := record.ClaimantIn(ctx, im.env.Store, rec.Claim)
 	tagged := obs.Owner[resource.TagCloudFormation]
 	store := obs.Owner[resource.TagStore]
+	inherited := by != nil && slices.Contains(im.ancestors, store) // The store was moved during the trial.
 	switch {
 	case by != nil && by.Stack != rec.Stack:
 		return words.ImportOwned.With(rec.ID, rec.Physical, by.Stack).AsRefusal()
 	case tagged != "" && tagged != stack.ID:
 		return words.ImportOwned.With(rec.ID, rec.Physical, tagged).AsRefusal()
-	case store != "" && store != im.env.Store.ID():
+	case store != "" && store != im.env.Store.ID() && !inherited:
 		rebuild := im.env.Flags.Line("state", "rebuild", "FILE", "--stack", im.stack.Name)
 		return words.ImportOtherStore.With(rec.ID, rec.Physical, store, rebuild, endTrialCommand(im.env.Flags, im.stack, nil)).AsRefusal()
 	}

@@ -25,6 +25,7 @@ type importer struct {
 	stack record.StackID
 	known *plan.Known
 
+	ancestors  []string           // the stores from which this one was moved or copied
 	handedOver []record.Tombstone // see handoverNotes
 }
 

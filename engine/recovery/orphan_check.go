@@ -225,7 +225,9 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 	if marked {
 		return true
 	}
-	isImportedHere := r.Nonce == "" && c.Owner[resource.TagStore] == e.StoreID
+	store := c.Owner[resource.TagStore]
+	inherited := n == "" && slices.Contains(e.Ancestors, store) // An object that an ancestor has recreated has a nonce (S4).
+	isImportedHere := r.Nonce == "" && (store == e.StoreID || inherited)
 	tagsFit := !e.Schema.Taggable() || isImportedHere
 	if !tagsFit || len(r.Params) == 0 || !c.Key.Equal(r.Key) {
 		return false

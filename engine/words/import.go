@@ -41,8 +41,8 @@ var (
 		"Only for a second copy, add --ignore-cloudformation. To take the stack over, begin with: %2")
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has deployed %1 already. That needs access to cloudformation:DescribeStacks")
-	ImportOtherStore = define("import.other-store", "%1 (%2) already belongs to store %3. Name that store with --store. "+
-		"If it is lost, rebuild the records from the deployed template with %4, end the trial with %5, and import again")
+	ImportOtherStore = define("import.other-store", "%1 (%2) already belongs to store %3. Name that store with --store, "+
+		"or move its stacks into this store with reclaim store move. If it is lost, rebuild the records from the deployed template with %4, end the trial with %5, and import again")
 	LeftUnchecked = define("import.left-unchecked", "%1 was left to CloudFormation, which cannot be asked whether it still has the stack: %2. "+
 		"Try again with access to cloudformation:DescribeStacks. If that stack is gone, or you want a second copy, add --ignore-cloudformation")
 	ImportSavedAside        = define("import.saved-aside", "%1 is not the template that CloudFormation has now, so that is saved in the folder %2")

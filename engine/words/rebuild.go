@@ -5,7 +5,7 @@ var (
 	RebuildRecorded = define("rebuild.recorded",
 		"this store already has records of %1. To add what it lacks, deploy with the --take-over flags that plan prints. "+
 			"To rebuild it in a new store, name a folder with --store")
-	RebuildAdvised = define("rebuild.advised", "If it is lost, run state rebuild.")
+	RebuildAdvised = define("rebuild.advised", "If that store is lost, run state rebuild.")
 	RebuildUnread  = define("rebuild.unread", "could not search for %1, so nothing was rebuilt: %2")
 	RebuildSeveral = define("rebuild.several",
 		"several objects have the tags of %1: %2. Choose a store with --from ID, or remove the reclaim:* tags from those you do not want")

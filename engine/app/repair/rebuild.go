@@ -74,11 +74,6 @@ func (rp *Repair) PrepareRebuild(ctx context.Context, m *prepare.Member, from st
 			takeOver[u.ID] = u.Physical
 		}
 	}
-	for _, r := range survey.Records {
-		if r.Identity.IsZero() && r.Nonce == "" { // the lost store's tags alone prove nothing (S4)
-			takeOver[r.ID] = r.Physical
-		}
-	}
 	return &Rebuilding{survey, []string{rp.Command(rp.selector.InvocationOfTarget(t, w, takeOver).As(command.Plan))}}, nil
 }
 

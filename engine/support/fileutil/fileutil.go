@@ -1,10 +1,12 @@
-// Package fileutil writes private files safely, and works out paths.
+// Package fileutil writes private files safely, limits the size of input files, and works out paths.
 package fileutil
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -39,6 +41,33 @@ func Create(path string, b []byte) error {
 func writeAndClose(f *os.File, b []byte) error {
 	_, err := f.Write(b)
 	return errors.Join(err, f.Sync(), f.Close())
+}
+
+// ReadAtMost reads a file, unless it is larger than limit, which is a whole number of MiB. A regular file that is too large is
+// refused without reading it.
+func ReadAtMost(path string, limit int64) ([]byte, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	info, err := f.Stat()
+	if err != nil {
+		return nil, err
+	}
+	tooLarge := fmt.Errorf("%s is larger than the limit of %d MiB. Check that it is the right file", path, limit>>20)
+	if info.Size() > limit {
+		return nil, tooLarge
+	}
+	content := bytes.NewBuffer(make([]byte, 0, info.Size()+bytes.MinRead))
+	size, err := content.ReadFrom(io.LimitReader(f, limit+1)) // A pipe does not report its size.
+	if err != nil {
+		return nil, err
+	}
+	if size > limit {
+		return nil, tooLarge
+	}
+	return content.Bytes(), nil
 }
 
 // Stem is a file's name without its folder and extension.
