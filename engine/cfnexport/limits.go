@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -60,7 +61,8 @@ func (r *Route) checkSizes() {
 		Parameters, Outputs map[string]json.RawMessage
 		Mappings            map[string]map[string]json.RawMessage
 	}
-	_ = json.Unmarshal(r.portable.JSON, &sections) // Only a transform gives a section another shape, and that is an obstacle itself.
+	// Only a transform gives a section another shape, and that is an obstacle itself. The other sections are still decoded.
+	optional.Step(json.Unmarshal(r.portable.JSON, &sections))
 	r.limit(len(r.portable.Tags), maxTags, "tags on a stack")
 	r.limit(len(sections.Description), maxDescription, "bytes in the Description")
 	r.limit(len(sections.Parameters), maxEntries, "parameters")

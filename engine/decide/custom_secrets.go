@@ -98,7 +98,10 @@ func (s *Secrets) Save(ctx context.Context, r *record.Record) error {
 
 func (s *Secrets) cipher() (cipher.AEAD, error) {
 	// The key is a keyed hash too. No value hashes to it, so no record can reveal it.
-	key, _ := hex.DecodeString(s.sealer.Sum([]byte("\x00custom resource secrets")))
+	key, err := hex.DecodeString(s.sealer.Sum([]byte("\x00custom resource secrets")))
+	if err != nil {
+		return nil, fmt.Errorf("derive the key for secrets: %w", err)
+	}
 	block, err := aes.NewCipher(key)
 	if err != nil {
 		return nil, errors.New("the store has no key")

@@ -78,7 +78,10 @@ func (s *Subject) returnsToList(member value.Map) bool {
 		return RecordedFact(sh.env.Cloud, sh.records.Peek(id), attribute)
 	}
 	return slices.ContainsFunc(owners, func(r record.Record) bool {
-		params, _ := sh.graph.Resource(r.ID).Resolve(recorded) // That resource's own item reports an error.
+		params, err := sh.graph.Resource(r.ID).Resolve(recorded)
+		if err != nil { // That resource cannot be deployed, so its list takes nothing back.
+			return false
+		}
 		return s.listHas(params, schema, member)
 	})
 }

@@ -152,7 +152,10 @@ func (s *Subject) declares(id string, host *resource.Host) bool {
 		return false
 	}
 	nothingKnown := func(string, string) (value.Value, bool) { return value.Value{}, false }
-	params, _ := s.shared.graph.Resource(id).Resolve(nothingKnown) // That resource's own item reports an error.
+	params, err := s.shared.graph.Resource(id).Resolve(nothingKnown)
+	if err != nil { // That resource cannot be deployed, so it sets nothing.
+		return false
+	}
 	return hasItems(params[host.Unless])
 }
 

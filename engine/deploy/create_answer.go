@@ -249,7 +249,7 @@ func (t *task) onAccepted(ctx context.Context, rec *record.Record) func(string) 
 	return func(name string) {
 		//seed:request-name
 		rec.Intent.Last().Request = name
-		_ = t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), "request "+name) // A failure halts the run.
+		t.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), "request "+name)
 		t.askPerson(rec)
 	}
 }

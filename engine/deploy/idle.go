@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -43,8 +44,9 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	if needed, err := needsRelabel(v, cloud, p); needed || err != nil {
 		return true, err
 	}
-	if wantsDropped(v, p) || hasNewSource(v, p) {
-		return true, nil
+	runs, err := v.Executions(p.Stack)
+	if err != nil || wantsDropped(v, p) || hasNewSource(runs, p) {
+		return true, err
 	}
 	return p.OutputsDiffer(v)
 }
@@ -64,15 +66,18 @@ func HasUnstoredTemplate(v record.View, p *plan.Plan, g *template.Graph, sealer 
 	if last < 0 {
 		return len(p.Items) > 0, nil
 	}
-	packed, _ := v.Source(p.Stack, runs[last].Basis.Source) // One that is damaged is as good as none.
-	stored, _ := template.Unpack(packed, sealer)
-	return stored == nil || !stored.EqualFunc(g.Source(sealer), cfn.SameTemplate), nil
+	packed, err := v.Source(p.Stack, runs[last].Basis.Source)
+	if err != nil { // A damaged source must be stored again.
+		return true, record.SkipDamaged(err)
+	}
+	stored, err := template.Unpack(packed, sealer)
+	isUnusable := err != nil || stored == nil
+	return isUnusable || !stored.EqualFunc(g.Source(sealer), cfn.SameTemplate), nil
 }
 
 // hasNewSource reports whether the template has moved since the last deploy. Unless that is stored now, a later edit would look like
 // the template of a stranger. A stack whose source was never recorded can wait for its next change.
-func hasNewSource(v record.View, p *plan.Plan) bool {
-	runs, _ := v.Executions(p.Stack) // the plan has read them
+func hasNewSource(runs []record.Execution, p *plan.Plan) bool {
 	last := record.LastWithParameters(runs)
 	known := last != nil && last.Basis.Repository.Path != "" && p.Basis.Repository.Path != ""
 	if !known {
@@ -85,7 +90,7 @@ func hasNewSource(v record.View, p *plan.Plan) bool {
 
 // wantsDropped reports whether a plan has a resource that the last deploy left as an orphan.
 func wantsDropped(v record.View, p *plan.Plan) bool {
-	deployed, _ := plan.LastDeployed(v, p.Stack) // an unreadable plan makes no orphan
+	deployed := optional.Value(plan.LastDeployed(v, p.Stack)) // an unreadable plan makes no orphan
 	if deployed == nil {
 		return false
 	}

@@ -86,8 +86,28 @@ func (j *journal) drop(ctx context.Context, r *record.Record, tomb *record.Tombs
 	return j.commit(ctx, append(with, change{rec: r, step: record.StepDropped(r.ID), why: why, drop: true, tomb: tomb})...)
 }
 
-// commit writes all changes in one transaction. On success the records carry their new revisions.
+// putOrHalt is put for a caller that cannot return an error. A failure halts the run, which then reports it.
+func (j *journal) putOrHalt(ctx context.Context, r *record.Record, step, why string) {
+	j.commitOrHalt(ctx, change{rec: r, step: step, why: why})
+}
+
+// commitOrHalt is commit for a caller that cannot return an error. A failure halts the run, which then reports it.
+func (j *journal) commitOrHalt(ctx context.Context, changes ...change) {
+	if err := j.write(ctx, changes); err != nil {
+		j.halt.onWrite(err)
+	}
+}
+
+// commit writes all changes in one transaction. On success the records carry their new revisions. A failure halts the run.
 func (j *journal) commit(ctx context.Context, changes ...change) error {
+	if err := j.write(ctx, changes); err != nil {
+		j.halt.onWrite(err)
+		return fmt.Errorf("write %s: %w", changes[0].step, err)
+	}
+	return nil
+}
+
+func (j *journal) write(ctx context.Context, changes []change) error {
 	written := lists.Map(changes, func(c change) *record.Record { return c.rec.Clone() })
 	err := j.st.Write(ctx, j.fence, func(tx record.Tx) error {
 		for i, c := range changes {
@@ -120,8 +140,7 @@ func (j *journal) commit(ctx context.Context, changes ...change) error {
 		return nil
 	})
 	if err != nil {
-		j.halt.onWrite(err)
-		return fmt.Errorf("write %s: %w", changes[0].step, err)
+		return err
 	}
 	j.wrote.Store(true)
 	for i, c := range changes {

@@ -180,8 +180,8 @@ func (x *exporter) execute(ctx context.Context, stage *cfnexport.Stage, set cfn.
 
 // causeOf says why a stack's last operation has failed.
 func (x *exporter) causeOf(ctx context.Context, s *cfn.Stack) string {
-	events, _, _ := x.service.Events(ctx, s.ID, "") // The stack's own reason will do without them.
-	if e, found := inspect.FirstFailure(events); found {
+	events, _, err := x.service.Events(ctx, s.ID, "")
+	if e, found := inspect.FirstFailure(events); found && err == nil { // Otherwise the stack's own reason will do.
 		return x.names.Of(e.LogicalID) + ": " + words.Join(" ", e.Reason, e.HookError)
 	}
 	return cmp.Or(s.Reason, words.LeaveNoCause.With().String())

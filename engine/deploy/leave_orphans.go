@@ -125,7 +125,10 @@ func (x *exporter) keyOfListed(like *record.Record, physical string) resource.Ke
 	if !supported {
 		return nil
 	}
-	key, _ := p.Schema().ParsePhysical(physical, "")
+	key, err := p.Schema().ParsePhysical(physical, "")
+	if err != nil {
+		return nil
+	}
 	return key
 }
 

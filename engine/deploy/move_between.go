@@ -282,7 +282,10 @@ func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []re
 		}
 		all, err := v.Stacks()
 		for _, stack := range all {
-			other, locked, _ := v.Lock(stack) // An unreadable lock is for its own stack to report.
+			other, locked, err := v.Lock(stack)
+			if err := record.SkipDamaged(err); err != nil { // A damaged lock blocks only its own stack.
+				return err
+			}
 			ofSameMove := locked && other.Verb == record.VerbMove && other.Owner == lock.Taken.Owner
 			if ofSameMove && !slices.Contains(partners, stack) {
 				partners = append(partners, stack)

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -39,8 +40,7 @@ func (d *deployment) outputs() []plan.Output {
 
 // unresolvedOutputs gives no facts, so each output waits for all its sources, which names them.
 func unresolvedOutputs(g *template.Graph) []template.ResolvedOutput {
-	unresolved, _ := g.ResolveOutputs(nil) // Resolving them with facts reports any error.
-	return unresolved
+	return optional.Value(g.ResolveOutputs(nil))
 }
 
 // noteOutputSources keeps for the run's summary which resources each output is made of.
@@ -112,7 +112,7 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 			d.known.Forget(it.ID)
 		}
 	}
-	resolved, _ := d.req.Graph.ResolveOutputs(d.known.Attribute) // The run has already warned of an error.
+	resolved := optional.Value(d.req.Graph.ResolveOutputs(d.known.Attribute)) // The run has already warned of an error.
 	return plan.AppendOutputs(nil, resolved, d.env.Sealer)
 }
 

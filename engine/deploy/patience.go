@@ -191,8 +191,10 @@ func (d *deployment) awaitVisible(ctx context.Context) {
 	if remaining := until.Sub(d.now()); remaining > 0 && d.halt.draining() == "" {
 		d.out.emit(event.Warning{Text: words.AwaitsVisible.With(words.Span(remaining)).String()})
 	}
-	for d.now().Before(until) && d.halt.draining() == "" && ctx.Err() == nil {
-		_ = d.env.Clock.Sleep(ctx, min(firstPause, until.Sub(d.now()))) // in steps, so that Ctrl-C ends it
+	for d.now().Before(until) && d.halt.draining() == "" {
+		if d.env.Clock.Sleep(ctx, min(firstPause, until.Sub(d.now()))) != nil { // in steps, so that Ctrl-C ends it
+			break
+		}
 	}
 	d.atStart.Unconfirmed = now.Unconfirmed
 }

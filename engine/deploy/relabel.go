@@ -36,7 +36,7 @@ func (d *deployment) relabel(ctx context.Context) {
 		changes = append(changes, change{rec: r, step: record.StepPersist(r.ID), why: news.With().String()})
 	}
 	if len(changes) > 0 && d.halt.stopped() == nil {
-		_ = d.journal.commit(ctx, changes...) // A failure halts the run, which reports it.
+		d.journal.commitOrHalt(ctx, changes...)
 	}
 }
 

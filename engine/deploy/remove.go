@@ -136,7 +136,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	d := s.DeleteOf(obs, t.consented())
 	d.Left = func(note string) {
 		t.leftBehind = append(t.leftBehind, note)
-		_ = t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), note) // A failure halts the run.
+		t.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), note)
 	}
 	if end := t.guardData(s); end.ended() {
 		return nil, end

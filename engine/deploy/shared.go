@@ -210,6 +210,6 @@ func (d *deployment) leaveToHeirs(ctx context.Context) {
 			continue
 		}
 		rec.Pending = nil
-		_ = d.journal.put(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunInSync.With().String()) // A failure halts the run.
+		d.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunInSync.With().String())
 	}
 }

@@ -93,7 +93,14 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 	u.written = decide.ClassifyChanges(it.Fields).Write
 	u.resolved = s.Desired
 	u.work = s.Work(obs, it.Fields)
-	if len(u.written) > 0 || t.repeatsSecret(s, u) {
+	needsSecrets := len(u.written) > 0
+	if !needsSecrets {
+		needsSecrets, err = t.repeatsSecret(s, u)
+		if err != nil {
+			return u, err
+		}
+	}
+	if needsSecrets {
 		u.resolved, err = t.withSecrets(ctx, s.Desired)
 		if err != nil {
 			return u, err
@@ -120,12 +127,12 @@ func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Ca
 
 // repeatsSecret reports whether a call carries a reference to a secret although no param is edited. Cloud Control needs the write-only
 // values again even to change our tags, and would take the reference for the secret.
-func (t *task) repeatsSecret(s *decide.Subject, u preparedUpdate) bool {
+func (t *task) repeatsSecret(s *decide.Subject, u preparedUpdate) (bool, error) {
 	if !value.OfMap(s.Desired).HasReference() {
-		return false
+		return false, nil
 	}
-	calls, _, _ := t.callsOf(s, u) // An error comes again when the calls are built for good.
-	return slices.ContainsFunc(resource.ParamsOf(calls), func(param string) bool { return s.Desired[param].HasReference() })
+	calls, _, err := t.callsOf(s, u)
+	return slices.ContainsFunc(resource.ParamsOf(calls), func(param string) bool { return s.Desired[param].HasReference() }), err
 }
 
 // finishUpdate waits until the object is ready, and records what was deployed and what the service shows of it.

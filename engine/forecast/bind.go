@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -128,7 +129,7 @@ func (s *Stack) ask(ctx context.Context, questions []resource.Lookup) map[resour
 	kinds := lists.GroupBy(questions, func(q resource.Lookup) resource.LookupKind { return q.Kind })
 	answers := make([]map[resource.Lookup]resource.Answer, len(kinds))
 	schedule.Each(ctx, len(kinds), len(kinds), func(i int) {
-		answers[i], _ = cloud.Answer(ctx, kinds[i]) // The forecast names the lookups that are still open.
+		answers[i] = optional.Value(cloud.Answer(ctx, kinds[i])) // The forecast names the lookups that are still open.
 	})
 	for _, ofKind := range answers {
 		maps.Copy(found, ofKind)

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // mask is what CloudFormation shows in place of a NoEcho value.
@@ -63,7 +64,7 @@ func (s *stack) bind(env Env, scope resource.Scope, answers map[resource.Lookup]
 	g, problems := t.Bind(in)
 	if problems != nil {
 		in.Lenient = true
-		g, _ = t.Bind(in) // The problems are among those of the first try.
+		g = optional.Value(t.Bind(in)) // The problems are among those of the first try.
 	}
 	return g, problems
 }
@@ -107,7 +108,7 @@ func (s *stack) answerLookups(ctx context.Context, env Env, scope resource.Scope
 	if err != nil {
 		return
 	}
-	if graph, _ := s.bind(env, scope, answers); graph != nil {
+	if graph := optional.Value(s.bind(env, scope, answers)); graph != nil {
 		s.graph = graph
 	}
 }
@@ -134,8 +135,11 @@ func eventParams(env Env, typ, properties string) value.Map {
 		return nil
 	}
 	params := parsed.Fields()
-	source, _ := json.Marshal(map[string]any{"Resources": map[string]any{"R": map[string]any{"Type": typ, "Properties": json.RawMessage(properties)}}})
-	if t, _ := template.Parse(remoteFolder+"event", source); t != nil {
+	source, err := json.Marshal(map[string]any{"Resources": map[string]any{"R": map[string]any{"Type": typ, "Properties": json.RawMessage(properties)}}})
+	if err != nil {
+		return nil
+	}
+	if t := optional.Value(template.Parse(remoteFolder+"event", source)); t != nil {
 		if g, err := t.Bind(template.Binding{Schemas: env.Schemas}); err == nil && g.Resource("R") != nil {
 			params = g.Resource("R").Sketch(func(string, string) (value.Value, bool) { return value.Value{}, false })
 		}

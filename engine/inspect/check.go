@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/invariant"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -92,8 +93,7 @@ func (in *Inspection) checkStacks(ctx context.Context) (resources []Resource, ca
 func NewSealer() value.Sealer {
 	key := make([]byte, 32)
 	rand.Read(key)
-	sealer, _ := value.NewSealer(key) // It refuses only a shorter key.
-	return sealer
+	return invariant.Must(value.NewSealer(key)) // It refuses only a shorter key.
 }
 
 // olderEvents limits how far a check goes back before the last operation. Pages come one by one, and an old stack has hundreds.

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -55,7 +56,7 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 	if !allRead {
 		refuse(words.InspectImportUnsure)
 	}
-	if t, _ := template.Parse(remoteFolder, in.top().Template); t != nil {
+	if t := optional.Value(template.Parse(remoteFolder, in.top().Template)); t != nil {
 		for _, p := range t.Parameters() {
 			if p.NoEcho {
 				o.Needs = append(o.Needs, remark(words.ImportNoEcho, p.Name, p.Name))

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -146,7 +147,7 @@ func (in *Inspection) movedOn(ctx context.Context) *cfn.Stack {
 	if newest := top.events.last(ofStack); newest.Status == "" || newest.Status == top.Status {
 		return nil
 	}
-	now, _ := in.env.Stacks.Find(ctx, top.ID) // if this fails, what was read stands
+	now := optional.Value(in.env.Stacks.Find(ctx, top.ID)) // if this fails, what was read stands
 	if now == nil || now.Status == top.Status {
 		return nil
 	}

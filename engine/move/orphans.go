@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // A retained object has no record, so it cannot move. A new resource may still stand for it, and must not start empty unnoticed (S74).
@@ -24,7 +25,7 @@ func MatchOrphans(ctx context.Context, env Env, r Request, stacks []Stack, retai
 	c := newChooser(revived, r)
 	for place, p := range r.Pairs {
 		if p.Standing {
-			_ = c.add(p, place) // Choose has reported what is wrong with an entry.
+			optional.Step(c.add(p, place)) // An entry that fits no orphan matches none.
 		}
 	}
 	found := map[string]OrphanMatch{}

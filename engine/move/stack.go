@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 )
 
 // Stack is a template with what the store has of its stack.
@@ -40,8 +41,7 @@ func (s Stack) losesResource() bool {
 
 // outputs returns the template's outputs. Each waits for all the resources that it is made of, which names them.
 func (s *Stack) outputs() []template.ResolvedOutput {
-	outputs, _ := s.Graph.ResolveOutputs(plan.NewKnown().Attribute) // its own plan reports an error
-	return outputs
+	return optional.Value(s.Graph.ResolveOutputs(plan.NewKnown().Attribute))
 }
 
 // importsFrom returns the outputs of another stack that the template reads. Those that it has read before do not count.

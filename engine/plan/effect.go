@@ -76,7 +76,10 @@ func childrenLost(inside words.Message) int {
 	if len(inside.Args) < 2 {
 		return 0
 	}
-	n, _ := strconv.Atoi(inside.Args[1]) // What is no number shows no child.
+	n, err := strconv.Atoi(inside.Args[1])
+	if err != nil { // What is no number shows no child.
+		return 0
+	}
 	return n
 }
 

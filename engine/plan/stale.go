@@ -100,9 +100,9 @@ func movedFields(planned *Item, now []diff.Field) []string {
 
 // sameJSON compares values as they are stored, because Absent comes back from a plan's file as Null.
 func sameJSON(a, b value.Value) bool {
-	x, _ := json.Marshal(a)
-	y, _ := json.Marshal(b)
-	return bytes.Equal(x, y)
+	x, errA := json.Marshal(a)
+	y, errB := json.Marshal(b)
+	return errA == nil && errB == nil && bytes.Equal(x, y)
 }
 
 // maxMoved is how much of one value a message quotes, in bytes.

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
 )
 
@@ -112,9 +113,9 @@ func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, p
 	// Each attribute is resolved to its own name between two marks. An output that is exactly that has the attribute's deployed value.
 	// An error does not matter here: without outputs, the user is asked for the attributes.
 	const mark = "\x00"
-	outputs, _ := im.Graph.ResolveOutputs(func(id, attr string) (value.Value, bool) {
+	outputs := optional.Value(im.Graph.ResolveOutputs(func(id, attr string) (value.Value, bool) {
 		return value.Of(mark + attr + mark), id == rec.ID && attr != ""
-	})
+	}))
 	for _, o := range outputs {
 		attr := strings.Trim(o.Value.Reveal(), mark)
 		if text := im.Stacks[0].Outputs[o.Name]; o.Value.Reveal() == mark+attr+mark && !strings.Contains(attr, mark) && !isMasked(text) {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -25,7 +26,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		ofTrial = leftByTrial(runs)
 		mayLosePolicies := !m.stack.Scope.IsLocal() // No local type has any, and unpacking a large source is slow.
 		if mayLosePolicies && last != nil && last.Basis.Source != "" {
-			source, _ = v.Source(m.stack, last.Basis.Source) // Only a note depends on it, so a damaged one must stop no plan.
+			source = optional.Value(v.Source(m.stack, last.Basis.Source)) // Only a note depends on it, so a damaged one must stop no plan.
 		}
 		if err == nil && len(p.Template.Parameters) > 0 {
 			previous, err = plan.LastParameters(v, m.stack)

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -228,7 +229,7 @@ func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subje
 func (m *maker) plannedEarlier(ctx context.Context, id string, match func(*plan.Plan, *plan.Item) bool) (found bool) {
 	m.fail(m.env.Store.Read(ctx, func(v record.View) error {
 		for _, run := range m.back.Undone {
-			p, _ := plan.Load(v, run.Plan) // A plan that is pruned or unreadable explains nothing.
+			p := optional.Value(plan.Load(v, run.Plan)) // A plan that is pruned or unreadable explains nothing.
 			if p == nil {
 				continue
 			}

@@ -248,7 +248,7 @@ func referenced(g *template.Graph) map[string]bool {
 			ids[id] = true
 		}
 	}
-	_, _ = g.ResolveOutputs(func(id, _ string) (value.Value, bool) { // An error is reported by assemble.
+	g.VisitOutputSources(func(id, _ string) (value.Value, bool) {
 		ids[id] = true
 		return value.Value{}, false
 	})

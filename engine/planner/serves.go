@@ -59,7 +59,7 @@ func newPurposes(g *template.Graph) *purposes {
 	for id, of := range holders {
 		p.beneficiaries[id] = append(p.beneficiaries[id], of...)
 	}
-	_, _ = g.ResolveOutputs(func(id, _ string) (value.Value, bool) { // An error is reported by assemble.
+	g.VisitOutputSources(func(id, _ string) (value.Value, bool) {
 		p.found[id] = "" // Others may use what an output names.
 		return value.Value{}, false
 	})

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -184,7 +185,8 @@ func isRecreated(p *plan.Plan, planned value.Value) bool {
 func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.Record) bool {
 	readUses := sync.OnceValues(func() (state.Uses, error) { return state.ReadUses(ctx, m.env.Store, m.stack) })
 	return func(user record.StackID, r *record.Record) bool {
-		uses, _ := readUses() // without them, the delete stays blocked
+		uses, err := readUses()
+		m.fail(record.SkipDamaged(err)) // If an entry is damaged, the delete stays blocked.
 		isUser := slices.ContainsFunc(uses, func(u state.Use) bool { return u.By == user && u.Names(r) })
 		return isUser && slices.Contains(m.opts.Others, user.Name)
 	}
@@ -274,7 +276,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 func (m *maker) importsFrom(ctx context.Context, exporter record.StackID) bool {
 	reached := []record.StackID{exporter}
 	for i := 0; i < len(reached); i++ {
-		uses, _ := state.ReadUses(ctx, m.env.Store, reached[i]) // it only chooses the words of a refusal
+		uses := optional.Value(state.ReadUses(ctx, m.env.Store, reached[i])) // it only chooses the words of a refusal
 		for _, u := range uses {
 			if !u.IsWeak() && !slices.Contains(reached, u.By) {
 				reached = append(reached, u.By)

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/invariant"
 )
 
 // facts hashes existence, identity, ownership and the compared fields. A decision is void once this hash changes,
@@ -36,7 +37,7 @@ func (q *inquiry) facts() string {
 	for _, o := range q.found {
 		all.Objects = append(all.Objects, o.facts())
 	}
-	text, _ := json.Marshal(all)
+	text := invariant.Must(json.Marshal(all))
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:])
 }
@@ -62,7 +63,7 @@ func (o *object) facts() objectFacts {
 	}
 	for _, d := range o.fields {
 		if d.By == diff.ByConfig {
-			seen, _ := json.Marshal(d.Observed)
+			seen := invariant.Must(json.Marshal(d.Observed))
 			f.Fields[d.Path] = string(d.Verdict) + " " + string(seen)
 		}
 	}

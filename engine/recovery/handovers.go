@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // Handovers are the notes of the objects that stacks have left to CloudFormation.
@@ -13,14 +14,14 @@ type Handovers []record.Tombstone
 
 // ReadHandovers passes over what cannot be read.
 func ReadHandovers(v record.View) (all Handovers) {
-	ids, _ := v.Stacks()
+	ids := optional.Value(v.Stacks())
 	for _, id := range ids {
-		runs, _ := v.Executions(id)
+		runs := optional.Value(v.Executions(id))
 		wasInCloudFormation := slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Verb == record.VerbExport || e.BeginsTrial() })
 		if !wasInCloudFormation {
 			continue
 		}
-		notes, _ := v.Tombstones(id)
+		notes := optional.Value(v.Tombstones(id))
 		all = append(all, lists.Filter(notes, func(t record.Tombstone) bool { return t.Why == record.WhyHandedOver })...)
 	}
 	return all

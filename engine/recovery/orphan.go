@@ -155,8 +155,9 @@ func TakenOver(v record.View, lookup func(typ string) (*resource.Schema, bool)) 
 		if !known {
 			return false
 		}
-		claimant, claimed, _ := v.Claimant(schema.Claim(t.Stack.Scope, t.Key)) // With an unreadable claim, the note stays listed.
-		return (claimed && TakenOverBy(t, &claimant)) || handovers().ExporterOf(t, t.Key) != ""
+		claimant, claimed, err := v.Claimant(schema.Claim(t.Stack.Scope, t.Key))
+		hasNewOwner := err == nil && claimed && TakenOverBy(t, &claimant) // With an unreadable claim, the note stays listed.
+		return hasNewOwner || handovers().ExporterOf(t, t.Key) != ""
 	}
 }
 
@@ -278,8 +279,11 @@ func UnconfirmedDeletes(v record.View, stack record.StackID, lookup func(typ str
 	notes, err := v.Tombstones(stack)
 	for _, note := range notes {
 		if schema, known := lookup(note.Type); known && note.Unconfirmed() {
-			// An unreadable claim is ignored here, because "state check" reports it.
-			if _, taken, _ := v.Claimant(schema.Claim(stack.Scope, note.Key)); !taken {
+			_, taken, err := v.Claimant(schema.Claim(stack.Scope, note.Key))
+			if err := record.SkipDamaged(err); err != nil { // With a damaged claim, the delete stays listed.
+				return nil, err
+			}
+			if !taken {
 				out = append(out, OrphanOf(&note))
 			}
 		}

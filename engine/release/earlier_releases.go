@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 )
 
 // Versions up to 9a74cc00 stored the request of a run, but not its record.Release. These guesses serve those runs alone.
@@ -18,7 +19,7 @@ func wereOfOneProcess(x, y *record.Execution) bool {
 
 // isSincePlanOf tells such a release from the earlier ones of its screen. It is false if the store no longer has the run's plan.
 func isSincePlanOf(v record.View, run, other *record.Execution) bool {
-	p, _ := plan.Load(v, run.Plan)
+	p := optional.Value(plan.Load(v, run.Plan))
 	return p != nil && !other.Began.Before(p.MadeAt)
 }
 

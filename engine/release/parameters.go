@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // WithNewerParameters gives the stacks that were deployed since a stopped run the values of those deploys, so that a hotfix stays.
@@ -22,7 +23,7 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 		if !isMember {
 			continue
 		}
-		runs, _ := v.Executions(stack)
+		runs := optional.Value(v.Executions(stack))
 		last := record.LastDeploy(runs)
 		if last != nil && last.Of != "" { // A rollback brings no values of its own.
 			last = OriginOf(last, runs)
@@ -40,12 +41,12 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 
 // GivenAtDeploy returns the values of --parameters with which a stack was last deployed. Going back takes those of its target.
 func GivenAtDeploy(v record.View, stack record.StackID) []string {
-	runs, _ := v.Executions(stack)
+	runs := optional.Value(v.Executions(stack))
 	last := record.LastWithParameters(runs)
 	if last == nil {
 		return nil
 	}
-	p, _ := plan.Load(v, OriginOf(last, runs).Plan) // the store keeps only the newest plans
+	p := optional.Value(plan.Load(v, OriginOf(last, runs).Plan)) // the store keeps only the newest plans
 	if p == nil {
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // What is left of a failed release once one of its stacks has rolled back.
@@ -48,7 +49,7 @@ func StillStanding(v record.View, rollback *plan.Plan) (standing []record.Execut
 	}
 	hasFailed := false
 	for _, name := range undone[0].Basis.AppStacks {
-		runs, _ := v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope})
+		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}))
 		released := lists.Filter(runs, isUndone)
 		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
 		runs = withoutRolledBack(runs)
@@ -80,7 +81,7 @@ func (t tries) have(v record.View, e record.Execution) bool {
 
 // undoneBy returns the deploys of an app that a rollback undoes, with their earlier tries.
 func undoneBy(v record.View, rollback *plan.Plan) tries {
-	own, _ := v.Executions(rollback.Stack)
+	own := optional.Value(v.Executions(rollback.Stack))
 	undone := lists.Filter(own, func(e record.Execution) bool { return IsOfSeveral(&e) && IsUndoneBy(rollback, e) })
 	if len(undone) == 0 {
 		return nil
@@ -99,11 +100,11 @@ func IsUndoneBy(rollback *plan.Plan, run record.Execution) bool {
 // lastRollbacksInApp returns the plans of the rollbacks that are the last runs of their stacks, in the app of a deploy.
 func lastRollbacksInApp(v record.View, deployed *record.Execution) (rollbacks []*plan.Plan) {
 	for _, name := range deployed.Basis.AppStacks {
-		runs, _ := v.Executions(record.StackID{Name: name, Scope: deployed.Stack.Scope})
+		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: deployed.Stack.Scope}))
 		if len(runs) == 0 || runs[len(runs)-1].Of == "" {
 			continue
 		}
-		if p, _ := plan.Load(v, runs[len(runs)-1].Plan); p != nil { // the store keeps only the newest plans
+		if p := optional.Value(plan.Load(v, runs[len(runs)-1].Plan)); p != nil { // the store keeps only the newest plans
 			rollbacks = append(rollbacks, p)
 		}
 	}
@@ -122,7 +123,7 @@ func withoutRolledBack(runs []record.Execution) []record.Execution {
 // isAllCreatedBy reports whether a run has created all that its stack has, so that its rollback leaves nothing half. A resource that
 // was moved in or taken over would stay, and may need the others.
 func isAllCreatedBy(v record.View, run *record.Execution) bool {
-	records, _, _ := v.Records(run.Stack)
+	records := optional.Value(record.UsableRecords(v, run.Stack))
 	cameOtherwise := func(r record.Record) bool { return r.CreatedBy != run.ID || r.Origin == record.ByAdopt }
 	return len(records) > 0 && !slices.ContainsFunc(records, cameOtherwise)
 }

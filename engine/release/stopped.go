@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/optional"
 )
 
 // The request of a deploy that has stopped, as a status repeats it.
@@ -26,21 +27,24 @@ func lastAsked(v record.View, runs []record.Execution) *record.Execution {
 
 // CompletesEarlierDeploy reports whether a deploy without changes follows one that has stopped or was of a part. It must be recorded
 // then, or a status would repeat the old request for good, and a later rollback would go back past this release.
-func CompletesEarlierDeploy(v record.View, p *plan.Plan) bool {
+func CompletesEarlierDeploy(v record.View, p *plan.Plan) (bool, error) {
 	if !p.IsComplete() {
-		return false
+		return false, nil
 	}
-	runs, _ := v.Executions(p.Stack)
+	runs, err := v.Executions(p.Stack)
+	if err != nil {
+		return false, err
+	}
 	last := lastAsked(v, runs)
 	if !IsOfDeploy(last) {
-		return false
+		return false, nil
 	}
 	getsNoFurther := last.Complete() && !p.Unchanged() // The same clean-up is left.
-	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0)
+	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0), nil
 }
 
 func hasOutdatedImport(v record.View, stack record.StackID) bool {
-	uses, _ := state.UsesBy(v, stack)
+	uses := optional.Value(state.UsesBy(v, stack))
 	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
 }
 
@@ -55,9 +59,9 @@ func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, 
 	if isStoppedDeploy(own) {
 		newest = own
 	}
-	uses, _ := state.UsesBy(v, stack)
+	uses := optional.Value(state.UsesBy(v, stack))
 	for _, name := range appStacks {
-		theirs, _ := v.Executions(record.StackID{Name: name, Scope: stack.Scope})
+		theirs := optional.Value(v.Executions(record.StackID{Name: name, Scope: stack.Scope}))
 		last := lastAsked(v, theirs)
 		if last == nil || last.Of != "" || !IsOfSeveral(last) {
 			continue

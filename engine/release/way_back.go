@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // MayRollBack is false if the rollback of one of a stack's runs would run, and leave out what has moved to another stack since.
@@ -23,12 +24,12 @@ func hasGivenAway(v record.View, stack record.StackID, runs []string) bool {
 	wasGiven := func(r record.Record) bool {
 		return slices.ContainsFunc(r.MovedFrom, isByRuns) && !slices.Contains(runs, r.CreatedBy)
 	}
-	stacks, _ := v.Stacks()
+	stacks := optional.Value(v.Stacks())
 	for _, other := range stacks {
 		if other.Scope != stack.Scope || other == stack {
 			continue
 		}
-		records, _, _ := v.Records(other)
+		records := optional.Value(record.UsableRecords(v, other))
 		if slices.ContainsFunc(records, wasGiven) {
 			return true
 		}
@@ -38,9 +39,9 @@ func hasGivenAway(v record.View, stack record.StackID, runs []string) bool {
 
 // IsBehindARollback reports whether a stack imports a value that its exporter has not got back by rolling back.
 func IsBehindARollback(v record.View, importer record.StackID) bool {
-	uses, _ := state.UsesBy(v, importer)
+	uses := optional.Value(state.UsesBy(v, importer))
 	return slices.ContainsFunc(uses, func(u state.Use) bool {
-		runs, _ := v.Executions(u.Of)
+		runs := optional.Value(v.Executions(u.Of))
 		_, isExported := u.In(record.LastOutputs(runs))
 		return u.IsOutdatedImportFrom(u.Of) && isExported && runs[len(runs)-1].Of != ""
 	})

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 )
 
 // Journal derives events from the journal of the run that has a lock.
@@ -19,7 +20,7 @@ func Journal(st record.Store, lock record.Lock) Source {
 	var locked bool
 	read := func(v record.View) error {
 		if len(j.events) == 0 {
-			p, _ := plan.Load(v, lock.Plan) // without one, each resource shows up with its first step
+			p := optional.Value(plan.Load(v, lock.Plan)) // without one, each resource shows up with its first step
 			j.begin(p, nil)
 		}
 		steps, stepErr := v.Steps(lock.Stack, next, 0)
@@ -68,7 +69,7 @@ func Retell(v record.View, run record.Execution, p *plan.Plan, steps []record.St
 
 // itemsOfSteps stands in for a plan. It knows only the resources that the run has written to.
 func itemsOfSteps(v record.View, run record.Execution, steps []record.Step) (items []event.Item) {
-	records, _, _ := v.Records(run.Stack) // they only add names and types
+	records := optional.Value(record.UsableRecords(v, run.Stack)) // they only add names and types
 	table := record.Names(records)
 	types := map[string]string{}
 	for i := range records {

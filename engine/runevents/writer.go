@@ -41,7 +41,7 @@ func (s *Writer) Emit(e event.Envelope) {
 	_, first := e.Event.(event.Began)
 	_, last := e.Event.(event.Ended)
 	if pause || first || last {
-		_ = s.write() // Close reports the first error
+		s.write()
 	}
 }
 
@@ -52,13 +52,13 @@ func (s *Writer) due() {
 	more := s.waiting
 	s.mu.Unlock()
 	if more {
-		_ = s.write() // Close reports the first error
+		s.write()
 		time.AfterFunc(flushEvery, s.due)
 	}
 }
 
-// write flushes the buffer and returns the first write error.
-func (s *Writer) write() error {
+// write flushes the buffer. It keeps the first error for Close.
+func (s *Writer) write() {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	s.mu.Lock()
@@ -66,7 +66,7 @@ func (s *Writer) write() error {
 	s.next = make([]event.Envelope, 0, len(next)) // The next batch is likely as large.
 	s.mu.Unlock()
 	if s.err != nil || len(next) == 0 {
-		return s.err
+		return
 	}
 	s.lines = s.lines[:0]
 	for _, e := range next {
@@ -80,11 +80,15 @@ func (s *Writer) write() error {
 	if _, err := s.w.Write(s.lines); err != nil && s.err == nil {
 		s.err = fmt.Errorf("write events: %w", err)
 	}
-	return s.err
 }
 
 // Close flushes and returns the first write error. It leaves the writer open.
-func (s *Writer) Close() error { return s.write() }
+func (s *Writer) Close() error {
+	s.write()
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	return s.err
+}
 
 // Tee gives each event to every sink that is not nil, in order.
 func Tee(sinks ...event.Sink) event.Sink {

@@ -83,20 +83,23 @@ func (h *History) read(v record.View) error {
 	}
 	for _, fates := range h.traces {
 		for _, fate := range fates {
-			if fate.Kind == Retained {
-				h.readRuns(v, fate.Note.Stack)
+			if fate.Kind != Retained {
+				continue
+			}
+			if err := h.readRuns(v, fate.Note.Stack); err != nil {
+				return err
 			}
 		}
 	}
-	h.readHandovers(v, notes)
-	return nil
+	return h.readHandovers(v, notes)
 }
 
 // readRuns reads a stack's runs once. Without them its notes still hold, so a damaged stack does not stop the plans of others.
-func (h *History) readRuns(v record.View, stack record.StackID) {
+func (h *History) readRuns(v record.View, stack record.StackID) (err error) {
 	if _, isRead := h.runs[stack]; !isRead {
-		h.runs[stack], _ = v.Executions(stack)
+		h.runs[stack], err = v.Executions(stack)
 	}
+	return record.SkipDamaged(err)
 }
 
 // KeptByTrial reports whether an object was retained by the end of a trial, in whichever stack had it by then.
@@ -105,13 +108,15 @@ func (h *History) KeptByTrial(f Fate) bool {
 }
 
 // readHandovers takes in the notes of what was left to CloudFormation. Those are never dropped, so later runs say whether they hold.
-func (h *History) readHandovers(v record.View, notes []record.Tombstone) {
+func (h *History) readHandovers(v record.View, notes []record.Tombstone) error {
 	for i := range notes {
 		note := &notes[i]
 		if note.Why != record.WhyHandedOver {
 			continue
 		}
-		h.readRuns(v, note.Stack)
+		if err := h.readRuns(v, note.Stack); err != nil {
+			return err
+		}
 		var isBack, isRedeployed bool
 		for _, run := range h.runs[note.Stack] {
 			if run.Began.After(note.At) {
@@ -127,6 +132,7 @@ func (h *History) readHandovers(v record.View, notes []record.Tombstone) {
 			h.trace(Fate{Kind: HandedOver, Record: last}, note.CreatedBy, note.MovedFrom, nil)
 		}
 	}
+	return nil
 }
 
 // LeftByTrials returns the notes of the objects that may still have what an ended trial has deployed, in all stacks of the scope.

@@ -53,16 +53,19 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 		s.Lock = &lock
 	}
 	s.openImports, err = openImports(v, id, records)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := v.Executions(id)
+	if err := record.SkipDamaged(err); err != nil { // A damaged run must not keep the stack from being repaired.
+		return nil, err
+	}
 	if s.InCloudFormation() {
-		s.TrialRebuilt = record.TrialRebuilt(v, id)
+		s.TrialRebuilt = record.TrialRebuilt(runs)
 		s.TrialImporters = record.TrialImporters(v, id)
 		s.TrialObstacles = TrialObstacles(v, id)
 		s.LettingGo = record.LettingGo(v, id)
 	}
-	if err != nil {
-		return nil, err
-	}
-	runs, _ := v.Executions(id) // A damaged run must not keep the stack from being repaired, and a plan reports it.
 	custody := record.CustodyOf(runs)
 	s.Leaving = custody.Export()
 	s.HandedOver = custody.Holder == record.HandedOver

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -19,7 +20,7 @@ func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messa
 		}
 	}
 	for _, id := range lists.Unique(ending) {
-		uses, _ := UsesOf(v, id)
+		uses := optional.Value(UsesOf(v, id))
 		exports := map[string][]string{} // by importer
 		for _, u := range uses {
 			endsWithTrial := u.Of == id && u.Standing != Ended && !u.IsWeak() && !u.OutlastsTrial

@@ -80,8 +80,9 @@ func nextStep(path string) (name string, own bool, rest string) {
 		keyed = true
 	}
 	if quoted, err := strconv.QuotedPrefix(inside); err == nil && quoted[0] == '"' {
-		name, _ = strconv.Unquote(quoted)
-		return name, true, strings.TrimPrefix(inside[len(quoted):], "]")
+		if name, err := strconv.Unquote(quoted); err == nil {
+			return name, true, strings.TrimPrefix(inside[len(quoted):], "]")
+		}
 	}
 	name, rest, _ = strings.Cut(inside, "]")
 	if _, err := strconv.Atoi(name); err == nil && !keyed {

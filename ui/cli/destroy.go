@@ -36,7 +36,11 @@ its last plan found that another store deployed it, the exit code is 4.` + appHe
 
 func (s *session) destroy(ctx context.Context) error {
 	namesThrowaway := s.opt.Throwaway != "" && len(s.args) == 0
-	if !namesThrowaway && !s.app.Selector.DestroysApp(ctx, s.invocation(command.Destroy)) {
+	namesApp, err := s.app.Selector.DestroysApp(ctx, s.invocation(command.Destroy))
+	if err != nil {
+		return err
+	}
+	if !namesThrowaway && !namesApp {
 		if err := s.checkArgs(s.cmd); err != nil {
 			return err
 		}

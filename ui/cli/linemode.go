@@ -94,6 +94,7 @@ func (s *session) runMenu(ctx context.Context, keys string, m menu) error {
 		if err != nil || run == nil {
 			return err
 		}
+		s.app.ReloadProject()
 		err = run(ctx)
 		if errors.Is(err, errQuit) || ctx.Err() != nil {
 			return err

@@ -106,6 +106,7 @@ func (s *session) watch(ctx context.Context) error {
 
 // deploySources is one deploy.
 func (s *session) deploySources(ctx context.Context) error {
+	s.app.ReloadProject()
 	err := s.change(ctx, command.Watch)
 	if err != nil || s.watching.refusal != nil {
 		return err

@@ -103,6 +103,7 @@ func background[T any](v *view, work func(context.Context) (T, error), then func
 
 // load is background work with a spinner. The screen shows its error.
 func load[T any](v *view, doing string, work func(context.Context) (T, error), then func(T)) {
+	v.app.ReloadProject()
 	progress := new(schedule.Progress)
 	v.busy = doing
 	v.progress = progress

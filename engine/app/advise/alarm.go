@@ -13,13 +13,14 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // OnEarlyAlarm continues after alarms have stopped a deploy before its first write. A new plan would lead to the same stop.
 func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *Attempt) (advice command.Suggestions) {
 	c := at.Change
-	runs, _ := a.Runs(ctx, c.Plan.Stack) // The other way on does without them.
+	runs := optional.Value(a.Runs(ctx, c.Plan.Stack)) // The other way on does without them.
 	if suspect := record.Unwatched(runs); suspect != nil {
 		advice = a.onOwnRollback(ctx, c, stackinfo.Undoing(suspect.ID))
 	}

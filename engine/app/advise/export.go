@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -21,14 +22,14 @@ func (a *Adviser) DeployAlone(ctx context.Context, id record.StackID) command.Su
 // WarnIfExporting corrects the advice of an inspection, which knows only CloudFormation. For example, to create a failed stack again
 // would double the resources of an export.
 func (a *Adviser) WarnIfExporting(ctx context.Context, name string) {
-	for _, id := range a.StacksNamed(ctx, name) {
+	for _, id := range optional.Value(a.StacksNamed(ctx, name)) {
 		a.TellOfExport(ctx, id, a.Tell)
 	}
 }
 
 // TellOfExport says if a stack's export is unfinished.
 func (a *Adviser) TellOfExport(ctx context.Context, id record.StackID, say func(words.Message)) {
-	runs, _ := a.Runs(ctx, id) // An inspection and a review need no store.
+	runs := optional.Value(a.Runs(ctx, id)) // An inspection and a review need no store.
 	if record.CustodyOf(runs).Holder == record.Leaving {
 		say(words.LeaveInspected.With(id, a.Line("status", a.ShortName(ctx, id))))
 	}

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -237,7 +238,7 @@ func (a *Adviser) unlockCommands(ctx context.Context, p prospect) (lines command
 		if !part.Locked { // A read after the plan was saved would copy the whole store again.
 			continue
 		}
-		lock, _ := a.Lock(ctx, part.Stack) // the next command reports an unreadable one
+		lock := optional.Value(a.Lock(ctx, part.Stack))
 		// Our own runs of other stacks will have ended by then.
 		if lock != nil && lock.Owner != a.Owner() {
 			lines = append(lines, a.AfterLock(ctx, lock))
@@ -282,7 +283,7 @@ func (a *Adviser) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	if p.CountBlocked() == 0 {
 		return false
 	}
-	whole, _ := a.planner.MustRunWhole(inv.Run, p) // the command itself reports a broken reclaim.yaml
+	whole := optional.Value(a.planner.MustRunWhole(inv.Run, p))
 	goesBack := p.Verb == plan.VerbRollback || inv.AsOf != ""
 	mayStall := goesBack || p.Any((*plan.Item).Forbidden)
 	return whole || (mayStall && AllWaitsForBlocked(p))
@@ -340,7 +341,7 @@ func (a *Adviser) addTakingBack(ctx context.Context, advice *command.Suggestions
 			break
 		}
 		taken = append(taken, more...)
-		_ = p.planAgain(ctx) // it keeps the old plans after an error
+		optional.Step(p.planAgain(ctx)) // After an error, p keeps its old plans.
 	}
 	if len(taken) == 0 {
 		return

@@ -11,15 +11,16 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // addRestOfRelease leads on from the rollback of a failed release, which takes only importers along. It names one stack that still has
 // the release, since that one's rollback names the next. The last one says which stacks cannot follow, or the app would seem to be back.
 func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change) {
-	standing, _ := workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
+	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
 		return release.StillStanding(v, c.Plan), nil
-	})
+	}))
 	var stuck []string
 	for _, run := range standing {
 		if c.PlanSet.Undoes(run) {
@@ -52,10 +53,10 @@ func isAllBack(r *prepare.PlanSet, finished []*Attempt) bool {
 // addImportersOfRenewed leads on if going back has given an export a third value, as it does for a table's stream. A rollback returns
 // an importer to the value that it had, and only a deploy asks again.
 func (a *Adviser) addImportersOfRenewed(ctx context.Context, advice *command.Suggestions, c *prepare.Change) {
-	lines, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (lines command.Suggestions, _ error) { // the rollback counts even if this read fails
+	lines := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (lines command.Suggestions, _ error) { // the rollback counts even if this read fails
 		importers, err := planner.ImportersBehind(v, c.Plan.Stack)
 		for _, importer := range append(importers, c.Plan.Stack) {
-			runs, _ := v.Executions(importer) // likewise
+			runs := optional.Value(v.Executions(importer))
 			last := record.CompleteBefore(runs, len(runs))
 			if last >= 0 && !c.RunsWith(importer) && release.IsBehindARollback(v, importer) {
 				planning := command.Words("plan", "--as-of", release.OriginOf(&runs[last], runs).ID)
@@ -63,6 +64,6 @@ func (a *Adviser) addImportersOfRenewed(ctx context.Context, advice *command.Sug
 			}
 		}
 		return lines, err
-	})
+	}))
 	advice.Add(lines...)
 }

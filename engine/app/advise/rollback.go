@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -71,7 +72,7 @@ func (a *Adviser) followedExporter(ctx context.Context, c *prepare.Change) (expo
 	}
 	importer := c.Plan.Stack
 	for _, s := range slices.Backward(c.PlanSet.Planned()) {
-		isBehind, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (bool, error) { // the importer's own rollback serves if the store cannot tell
+		isBehind := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (bool, error) { // the importer's own rollback serves if the store cannot tell
 			behind, err := planner.ImportersBehind(v, s.PlannedStack())
 			if slices.Contains(behind, importer) || exporter == nil || err != nil {
 				return slices.Contains(behind, importer), err
@@ -79,7 +80,7 @@ func (a *Adviser) followedExporter(ctx context.Context, c *prepare.Change) (expo
 			// The stack that passes the value on may have followed in an earlier try.
 			run, err := planner.UnfinishedRelease(v, s.PlannedStack(), c.Plan.Stack)
 			return run != "", err
-		})
+		}))
 		hasFollowed := func(i planner.Impact) bool { return i.By == importer && i.NeedsFollower() }
 		if isBehind || slices.ContainsFunc(s.Change.Impacts, hasFollowed) {
 			exporter = s
@@ -95,9 +96,9 @@ func (a *Adviser) runThatTakesAlong(ctx context.Context, exporter *prepare.Step,
 	if exporter == nil {
 		return ""
 	}
-	run, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (string, error) { // the importer's own rollback serves if the store cannot tell
+	run := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (string, error) { // the importer's own rollback serves if the store cannot tell
 		return planner.UnfinishedRelease(v, exporter.PlannedStack(), importer.Part.Stack)
-	})
+	}))
 	if !a.planner.GoesBackWhole(ctx, run, importer.Change.PlanSet.Planned()) {
 		return ""
 	}
@@ -107,12 +108,12 @@ func (a *Adviser) runThatTakesAlong(ctx context.Context, exporter *prepare.Step,
 // addRollbackAfterReaders leads on from a rollback that is left with an object whose value other stacks have read as an output.
 // It takes only importers along, so those stacks need rollbacks of their own.
 func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.Suggestions, rollback command.Invocation, p *plan.Plan) {
-	uses, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+	uses := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) {
 		return state.UsesOf(v, p.Stack)
-	})
+	}))
 	var readers []string
 	for _, u := range lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Ended }) {
-		runs, _ := a.Runs(ctx, u.By) // likewise
+		runs := optional.Value(a.Runs(ctx, u.By))
 		readers = append(readers, planner.RunThatBeganToUse(runs, u.Lookup))
 	}
 	before := len(*advice)

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -21,7 +22,7 @@ func (a *Adviser) addFinishingTrials(ctx context.Context, advice *command.Sugges
 		if !part.Any(isBlockedByTrial) || slices.Contains(finished, part.Stack) {
 			continue
 		}
-		if !a.stackInfo.HalfImported(ctx, part.Stack) { // The plan was saved, and the import has been finished since.
+		if !optional.Value(a.stackInfo.HalfImported(ctx, part.Stack)) { // The plan was saved, and the import has been finished since.
 			advice.Add(p.inv.As(command.Plan).Suggest())
 			return
 		}
@@ -53,7 +54,7 @@ func (a *Adviser) addEndingTrials(ctx context.Context, advice *command.Suggestio
 	}
 	var onTrial []record.StackID
 	for _, part := range lists.Filter(p.plans(), (*plan.Plan).DestroysStack) {
-		if a.stackInfo.HalfImported(ctx, part.Stack) {
+		if optional.Value(a.stackInfo.HalfImported(ctx, part.Stack)) {
 			onTrial = append(onTrial, part.Stack)
 		}
 	}
@@ -78,7 +79,7 @@ func (a *Adviser) OfferEndOfTrial(ctx context.Context, advice *command.Suggestio
 // WithTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.
 func (a *Adviser) WithTrialImporters(ctx context.Context, ids ...record.StackID) []record.StackID {
 	return lists.Postorder(ids, func(id record.StackID) []record.StackID {
-		return lists.Map(a.stackInfo.TrialImporters(ctx, id), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
+		return lists.Map(optional.Value(a.stackInfo.TrialImporters(ctx, id)), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })
 	})
 }
 

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -108,9 +109,9 @@ func (a *Adviser) addStacksBehind(ctx context.Context, advice *command.Suggestio
 
 // addDestroyAfterUsers plans the first stack that still has an old value, by its last deploy, since a destroy has no templates.
 func (a *Adviser) addDestroyAfterUsers(ctx context.Context, advice *command.Suggestions, destroy command.Invocation, stack record.StackID) {
-	uses, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+	uses := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) {
 		return state.UsesOf(v, stack)
-	})
+	}))
 	isBehind := func(u state.Use) bool { return u.MovedOut || u.IsOutdatedImportFrom(stack) }
 	for _, u := range lists.Filter(uses, isBehind) {
 		status, err := a.stackInfo.Status(ctx, u.By)
@@ -126,9 +127,9 @@ func (a *Adviser) planWithStacksBehind(ctx context.Context, inv command.Invocati
 	if inv.Verb != command.Deploy || inv.AsOf != "" || inv.Stack != "" {
 		return nil
 	}
-	uses, _ := workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) { // the next command reports an unreadable store
+	uses := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) {
 		return state.UsesOf(v, c.Plan.Stack)
-	})
+	}))
 	var behind []string
 	for _, u := range uses {
 		isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(u) != nil
@@ -150,7 +151,7 @@ func (a *Adviser) planWithStacksBehind(ctx context.Context, inv command.Invocati
 // planAlso returns the commands that plan more stacks than a change's invocation does, and give them nothing that was meant for the
 // others. It drops --only, since those stacks move on only with a whole deploy.
 func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepare.Change, stacks []string) command.Suggestions {
-	file, _ := a.Project() // the plan has read it
+	file := optional.Value(a.Project())
 	_, chosen, isCDK := file.FindCDK(inv.Targets)
 	namesAll := isCDK && len(chosen) == 0
 	listed := file.Several(inv.Targets)
@@ -176,7 +177,7 @@ func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepa
 
 // givenAgain repeats the --parameters of a stack that keeps none by itself, because reclaim.yaml lists some for it.
 func (a *Adviser) givenAgain(ctx context.Context, stack record.StackID) []string {
-	given, _ := workspace.Read(ctx, a.Workspace, func(v record.View) ([]string, error) { return release.GivenAtDeploy(v, stack), nil }) // the plan reports an unreadable store
+	given := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]string, error) { return release.GivenAtDeploy(v, stack), nil }))
 	return lists.Map(given, func(value string) string { return plan.Qualified(stack.Name, value) })
 }
 
@@ -208,7 +209,7 @@ func (a *Adviser) pathInApp(c *prepare.Change, stack string) string {
 		}
 		return ""
 	}
-	file, _ := a.Project() // the plan has read it
+	file := optional.Value(a.Project())
 	if own, inApp := prepare.StackOfApp(c.Target, file); inApp && own.IsListed(stack) {
 		return stack
 	}

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -173,7 +174,7 @@ func newestOnTrial(runs []record.Execution) string {
 
 // secretsOfExport names the parameters that a stack's export must be given, as STACK:NAME. That stack's own review reports any error.
 func (ho *Handover) secretsOfExport(ctx context.Context, id record.StackID) []string {
-	runs, _ := ho.Runs(ctx, id)
+	runs := optional.Value(ho.Runs(ctx, id))
 	last := record.CompleteBefore(runs, len(runs))
 	w, err := ho.Connect(ctx, id)
 	if err != nil || last < 0 {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -60,7 +61,7 @@ func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
 // notePendingMoves names the entries under moved: that would take a resource out of the stack, or into it. From the edited templates,
 // CloudFormation would remove that resource, or create an empty one.
 func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
-	request, _ := v.planner.MoveRequest(nil) // The next plan reports an entry that cannot be parsed.
+	request := optional.Value(v.planner.MoveRequest(nil))
 	if len(request.Pairs) == 0 {
 		return nil
 	}
@@ -88,12 +89,12 @@ func isCalled(v record.View, id record.StackID, name string) bool {
 	if name == id.Name {
 		return true
 	}
-	runs, _ := v.Executions(id) // "state check" reports what cannot be read.
+	runs := optional.Value(v.Executions(id))
 	last := record.LastWholeDeploy(runs)
 	if last == nil {
 		return false
 	}
-	p, _ := plan.Load(v, last.Plan)
+	p := optional.Value(plan.Load(v, last.Plan))
 	return p != nil && p.Template.App != nil && p.Template.App.Stack == name
 }
 
@@ -102,7 +103,7 @@ func isPendingIn(v record.View, stack record.StackID, entry move.Pair) bool {
 	if entry.Old.Stack != "" && !isCalled(v, stack, entry.Old.Stack) {
 		return false
 	}
-	records, _, _ := v.Records(stack) // "state check" reports what cannot be read.
+	records := optional.Value(record.UsableRecords(v, stack))
 	if entry.Old.Resource == "*" {
 		return len(records) > 0
 	}

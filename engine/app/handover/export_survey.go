@@ -248,7 +248,11 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	if run := v.halfRolledBack(ctx); run != "" && !p.Unchanged() { // A deploy like the last would bring that release back.
+	run, err := v.halfRolledBack(ctx)
+	if err != nil {
+		return err
+	}
+	if run != "" && !p.Unchanged() { // A deploy like the last would bring that release back.
 		v.Block("", words.LeaveHalfBack.With(run, v.Line("status", v.ShortName(ctx, w.ID))))
 		return nil
 	}
@@ -278,12 +282,12 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 }
 
 // halfRolledBack returns the run whose rollback is unfinished, or "".
-func (v *exportSurvey) halfRolledBack(ctx context.Context) string {
-	status, _ := v.stackInfo.Status(ctx, v.opened.ID) // The plan has read the store.
-	if status.Unfinished == nil {
-		return ""
+func (v *exportSurvey) halfRolledBack(ctx context.Context) (string, error) {
+	status, err := v.stackInfo.Status(ctx, v.opened.ID)
+	if err != nil || status.Unfinished == nil {
+		return "", err
 	}
-	return status.Unfinished.Of
+	return status.Unfinished.Of, nil
 }
 
 // lateReadPause is the time between two plans while a read shows what a recent write has replaced.

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -36,7 +37,10 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 		if err != nil {
 			return err
 		}
-		lock, _ := v.Lock(ctx, id) // That stack's own review reports an error.
+		lock, err := v.Lock(ctx, id)
+		if err != nil {
+			return err
+		}
 		switch goesFirst := slices.Contains(earlier, id); {
 		case goesFirst && lock != nil:
 			staying = append(staying, id)
@@ -87,7 +91,7 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 		}
 		id := producerOf(used, v.opened.ID)
 		obstacle := words.LeaveImportGone.With(used.Lookup)
-		if v.stackInfo.HalfImported(ctx, id) {
+		if optional.Value(v.stackInfo.HalfImported(ctx, id)) {
 			obstacle = words.LeaveTrialValue.With(used.Lookup, id.Name, v.stackInfo.FinishImportCommand(ctx, id))
 		}
 		v.Block("", obstacle)

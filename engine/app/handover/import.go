@@ -81,7 +81,9 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 	if !project.ValidStackName(name) {
 		return words.BadCloudFormationName.With(strconv.Quote(name))
 	}
-	ho.routeAsOnTrial(ctx, name)
+	if err := ho.routeAsOnTrial(ctx, name); err != nil {
+		return err
+	}
 	w, err := ho.OpenNamed(ctx, name, im.member.Region(), ho.Types.AnyCloudType())
 	if err != nil {
 		return err
@@ -107,8 +109,8 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 	if recorded { // The stack may be changing, or gone.
 		im.stacks, err = cfn.ReadRemaining(ctx, im.service, typed)
 		if err == nil && len(im.stacks) == 0 {
-			im.Gone = ho.stackInfo.HalfImported(ctx, im.Stack)
-			im.Finished = !im.Gone
+			im.Gone, err = ho.stackInfo.HalfImported(ctx, im.Stack)
+			im.Finished = err == nil && !im.Gone
 		}
 		return err
 	}
@@ -118,16 +120,23 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 }
 
 // routeAsOnTrial lets a stack's name alone lead where the profile of its app has led the import that is to be finished.
-func (ho *Handover) routeAsOnTrial(ctx context.Context, name string) {
-	ids := ho.StacksNamed(ctx, name)
-	if len(ids) != 1 || ho.Profile != "" || !ho.stackInfo.HalfImported(ctx, ids[0]) {
-		return
+func (ho *Handover) routeAsOnTrial(ctx context.Context, name string) error {
+	ids, err := ho.StacksNamed(ctx, name)
+	if err != nil || len(ids) != 1 || ho.Profile != "" {
+		return err
 	}
-	listed, _ := ho.Listed(name) // Opening the stack reports its problems.
-	profile := ho.ProfileOfRecorded(ctx, ids[0], listed)
+	if onTrial, err := ho.stackInfo.HalfImported(ctx, ids[0]); !onTrial || err != nil {
+		return err
+	}
+	listed, err := ho.Listed(name)
+	if err != nil {
+		return err
+	}
+	profile, err := ho.ProfileOfRecorded(ctx, ids[0], listed)
 	if profile != "" && !ho.HasRoute(name) {
 		ho.SetRoute(name, workspace.RouteChoice{Route: workspace.Route{Profile: profile, Region: ids[0].Scope.Region}})
 	}
+	return err
 }
 
 // alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.

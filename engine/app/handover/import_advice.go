@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -23,7 +24,7 @@ func (ho *Handover) AdviseOnImport(ctx context.Context, set *ImportSet, results 
 	r := set.request
 	isRecorded := func(im *Import) bool { return im.survey == nil || results[im] != nil }
 	allRecorded := len(lists.Filter(set.Stacks, isRecorded)) == len(set.Stacks)
-	onTrial := lists.Filter(set.Stacks, func(im *Import) bool { return ho.stackInfo.HalfImported(ctx, im.Stack) })
+	onTrial := lists.Filter(set.Stacks, func(im *Import) bool { return optional.Value(ho.stackInfo.HalfImported(ctx, im.Stack)) })
 	switch {
 	case len(set.readable()) < len(set.Stacks):
 		ho.addAllowingDrift(&advice, set)
@@ -136,7 +137,7 @@ func (im *Import) unprotectingLoses() string {
 }
 
 func (ho *Handover) unprotectCommand(im *Import) string {
-	listed, _ := ho.Listed(im.Stack.Name) // Opening the stack has read the file.
+	listed := im.opened.Project.Entry(im.Stack.Name)
 	profile := cmp.Or(ho.Profile, listed.Profile, ho.RouteOf(im.Stack.Name, listed).Profile)
 	return command.Shell(slices.Concat([]string{"aws", "cloudformation", "update-termination-protection",
 		"--no-enable-termination-protection", "--stack-name", im.Stack.Name, "--region", im.Stack.Scope.Region},
@@ -170,7 +171,7 @@ func (ho *Handover) plansAfterImport(ctx context.Context, set *ImportSet) (lines
 		return command.Suggestions{ho.planOfImportedApp(ctx, set)}
 	}
 	for _, im := range set.Stacks {
-		status, _ := ho.stackInfo.Status(ctx, im.Stack) // The import counts even if this read fails.
+		status := optional.Value(ho.stackInfo.Status(ctx, im.Stack)) // The import counts even if this read fails.
 		planning := cmp.Or(status.PresentPlan, status.Replan)
 		if planning == nil {
 			continue
@@ -202,6 +203,6 @@ func (ho *Handover) planOfImportedApp(ctx context.Context, set *ImportSet) comma
 
 // secretsOfImport has a placeholder for each parameter of which the import, or a deploy on trial, has stored only a hash.
 func (ho *Handover) secretsOfImport(ctx context.Context, im *Import) []string {
-	runs, _ := ho.Runs(ctx, im.Stack) // The import counts even if this read fails.
+	runs := optional.Value(ho.Runs(ctx, im.Stack)) // The import counts even if this read fails.
 	return ho.stackInfo.SecretsToGive(runs)
 }

@@ -24,7 +24,10 @@ func (ho *Handover) carryGuards(ctx context.Context, im *Import) error {
 	stacks := im.stacks
 	im.Guards = underPresentIDs(cfn.Guards(stacks), recorded.Records)
 	im.opened.Guards = record.GivenGuards{Guards: im.Guards}
-	runs, _ := ho.Runs(ctx, im.Stack) // alreadyImported has read them
+	runs, err := ho.Runs(ctx, im.Stack)
+	if err != nil {
+		return err
+	}
 	stored := record.StoredGuards(runs)
 	onlyLastStepIsLeft := im.survey == nil // It cannot begin until the protection is off.
 	im.LosesProtection = onlyLastStepIsLeft && stacks[0].Protected && !slices.Contains(stored, record.Protection)

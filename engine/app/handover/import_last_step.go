@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -48,29 +49,38 @@ func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Impor
 	if err := set.checkExports(ctx, im); err != nil {
 		return err
 	}
-	ho.checkReaders(ctx, set, im)
-	return nil
+	return ho.checkReaders(ctx, set, im)
 }
 
 // checkReaders strands a stack whose outputs are read by one that stays on trial. The update that sets Retain there would fail without them.
-func (ho *Handover) checkReaders(ctx context.Context, set *ImportSet, im *Import) {
-	for _, name := range ho.stackInfo.TrialImporters(ctx, im.Stack) {
+func (ho *Handover) checkReaders(ctx context.Context, set *ImportSet, im *Import) error {
+	importers, err := ho.stackInfo.TrialImporters(ctx, im.Stack)
+	if err != nil {
+		return err
+	}
+	for _, name := range importers {
 		reader := record.StackID{Name: name, Scope: im.Stack.Scope}
+		answers, err := ho.answersInCloudFormation(ctx, reader)
+		if err != nil {
+			return err
+		}
 		goesFirst := slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other.Stack == reader })
-		if !goesFirst && readsOutputOf(ho.answersInCloudFormation(ctx, reader), reader, im.Stack) {
+		if !goesFirst && readsOutputOf(answers, reader, im.Stack) {
 			im.strand(words.ImportOutputRead.With(name))
-			im.importers = lists.Unique(slices.Concat(im.importers, ho.stackInfo.TrialImporters(ctx, reader), []string{name}))
+			indirect := optional.Value(ho.stackInfo.TrialImporters(ctx, reader)) // They are only named in the advice.
+			im.importers = lists.Unique(slices.Concat(im.importers, indirect, []string{name}))
 		}
 	}
+	return nil
 }
 
 // answersInCloudFormation returns what the imported template of a stack on trial looks up.
-func (ho *Handover) answersInCloudFormation(ctx context.Context, id record.StackID) []resource.Answered {
-	runs, _ := ho.Runs(ctx, id) // The import reports an unreadable store.
+func (ho *Handover) answersInCloudFormation(ctx context.Context, id record.StackID) ([]resource.Answered, error) {
+	runs, err := ho.Runs(ctx, id)
 	if run := record.CustodyOf(runs).Trial(); run != nil {
-		return run.Basis.Answers
+		return run.Basis.Answers, err
 	}
-	return nil
+	return nil, err
 }
 
 // readsOutputOf reports whether a reader's answers have a Fn::GetStackOutput of a stack. CloudFormation does not list such readers.

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -55,7 +56,7 @@ func lastIDIn(stack string, note *record.Tombstone) string {
 
 // leftByTrial returns a stack's trial orphans for its forecast.
 func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []forecast.Leftover) {
-	orphans, _ := ho.trialOrphans(ctx, id) // A review needs no store.
+	orphans := optional.Value(ho.trialOrphans(ctx, id)) // A review needs no store.
 	for _, o := range orphans {
 		if schema, known := ho.Types.Lookup(o.Type); known {
 			left = append(left, forecast.Leftover{ID: o.ID, Type: o.Type, Physical: schema.Physical(o.Tombstone.Key)})
@@ -66,7 +67,7 @@ func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []
 
 // noteOrphansBeside adds a note to an import's plan for each resource that is another object than a trial's orphan with its ID.
 func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) {
-	orphans, _ := ho.trialOrphans(ctx, p.Stack) // A dry run needs no store.
+	orphans := optional.Value(ho.trialOrphans(ctx, p.Stack)) // A dry run needs no store.
 	for _, o := range orphans {
 		schema, known := ho.Types.Lookup(o.Type)
 		isAnother := func(it *plan.Item) bool {
@@ -81,11 +82,11 @@ func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) {
 
 // noteTrialUpdates tells a forecast what ended trials have deployed. No read would show that of a function's code.
 func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
-	runs, _ := ho.Runs(ctx, p.Stack) // A review needs no store.
+	runs := optional.Value(ho.Runs(ctx, p.Stack)) // A review needs no store.
 	if record.CustodyOf(runs).Holder != record.TrialEnded {
 		return
 	}
-	notes, _ := workspace.Read(ctx, ho.Workspace, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) })
+	notes := optional.Value(workspace.Read(ctx, ho.Workspace, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) }))
 	var updated, renamed []string
 	for _, note := range notes {
 		id := (&record.Record{ID: note.ID, MovedFrom: note.MovedFrom}).IDAtImport()

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -50,14 +51,14 @@ func hasPassedCheck(runs []record.Execution, stacks []*cfn.Stack) bool {
 
 // warnOfQuestionMarks repeats the first review's warning, since the last step may delete other stacks before it is blocked.
 func (ho *Handover) warnOfQuestionMarks(ctx context.Context, set *ImportSet, im *Import) {
-	runs, _ := ho.Runs(ctx, im.Stack) // alreadyImported has read them
+	runs := optional.Value(ho.Runs(ctx, im.Stack))
 	_, open := splitDoubts(runs, im.stacks)
 	if len(open) == 0 || hasPassedCheck(runs, im.stacks) {
 		return
 	}
 	files := lists.Filter(im.savedFiles(set.request.Folder), hasQuestionMark)
 	if len(files) == 0 { // as in a colleague's clone
-		files, _ = ho.saveTemplates(set, im) // A real ? needs no file, so a read-only folder must not stop the import.
+		files = optional.Value(ho.saveTemplates(set, im)) // A real ? needs no file, so a read-only folder must not stop the import.
 	}
 	ho.Tell(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(workspace.ShortList(files), "the saved template")))
 }
@@ -76,6 +77,6 @@ func (ho *Handover) warnOfMangledLogic(im *Import, refusal error) {
 }
 
 func hasQuestionMark(file string) bool {
-	text, _ := os.ReadFile(file) // Nobody can correct an unreadable one.
+	text := optional.Value(os.ReadFile(file)) // Nobody can correct an unreadable one.
 	return bytes.ContainsRune(text, '?')
 }

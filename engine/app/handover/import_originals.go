@@ -10,13 +10,14 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // originalsOf returns the templates that may have the characters which GetTemplate loses: the user's own, the saved
 // files, which the user may have corrected, and then the stored ones. A wrong one changes no resource, since the last step checks its
 // change set (S50).
 func (ho *Handover) originalsOf(ctx context.Context, im *Import, out string) (templates [][]byte) {
-	listed, _ := ho.Listed(im.Stack.Name) // Opening the stack has read the file.
+	listed := im.opened.Project.Entry(im.Stack.Name)
 	files := []string{listed.Template}
 	if s := im.member.Request.CDK; s != nil {
 		files = []string{s.Template}
@@ -32,7 +33,7 @@ func (ho *Handover) originalsOf(ctx context.Context, im *Import, out string) (te
 
 // importedTemplates returns those that the last import has stored. Releases may have edited every file since.
 func (ho *Handover) importedTemplates(ctx context.Context, im *Import) (templates [][]byte) {
-	runs, _ := ho.Runs(ctx, im.Stack) // The import reports an unreadable store.
+	runs := optional.Value(ho.Runs(ctx, im.Stack))
 	imports := lists.Where(runs, (*record.Execution).BeginsTrial)
 	if len(imports) == 0 {
 		return nil

@@ -15,7 +15,11 @@ func (ho *Handover) checkPipelineOfImport(ctx context.Context, set *ImportSet, i
 	}
 	s := ho.stackOfNearbyApp(ctx, im)
 	if s == nil {
-		s = ho.planner.StackOfKnownAssembly(ctx, im.Stack)
+		var err error
+		s, err = ho.planner.StackOfKnownAssembly(ctx, im.Stack)
+		if err != nil {
+			return err
+		}
 	}
 	if s == nil || s.Pipeline() == nil {
 		return nil

@@ -113,7 +113,7 @@ func (results ImportResults) add(im *Import, r runner.Result, err error) bool {
 func (ho *Handover) linkToOwnTemplate(ctx context.Context, im *Import) {
 	p := im.survey.Plan
 	saved := p.Template.Path
-	listed, _ := ho.Listed(im.Stack.Name) // Opening the stack has read the file.
+	listed := im.opened.Project.Entry(im.Stack.Name)
 	if listed.Template != "" && im.member.Request.CDK == nil {
 		p.Template.Path = listed.Template
 	} else if s := ho.stackOfNearbyApp(ctx, im); s != nil {

@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -211,16 +212,19 @@ func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) e
 	for _, im := range set.Stacks {
 		var saved *template.Template
 		if len(im.Files) > 0 {
-			saved, _ = template.ParseFile(fileutil.Absolute(im.Files[0])) // Binding it reports its problems.
+			saved = optional.Value(template.ParseFile(fileutil.Absolute(im.Files[0])))
 		}
 		im.member.Template = func() *template.Template { return saved }
 		unsaved[im.member] = saved == nil
 	}
 	// A stack that is recorded already takes any parameter, so that the same command works again.
 	ignores := func(m *prepare.Member, _ string) bool { return unsaved[m] }
+	var storeErr error
 	hasCustom := func(m *prepare.Member, v string) bool {
 		id, _, _ := strings.Cut(v, ".")
-		return ho.selector.HasResource(ctx, m, id)
+		has, err := ho.selector.HasResource(ctx, m, id)
+		storeErr = cmp.Or(storeErr, err)
+		return has
 	}
 	flags := set.request.ImportFlags
 	isStack := func(v string) bool {
@@ -240,7 +244,7 @@ func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) e
 	if len(set.readable()) < len(set.Stacks) { // A value may be meant for a stack that has its own error to report.
 		return nil
 	}
-	return cmp.Or(parameterErr, attributeErr, driftErr, unguardedErr)
+	return cmp.Or(storeErr, parameterErr, attributeErr, driftErr, unguardedErr)
 }
 
 // reviewImport looks at the last step even if the first is refused, so that one review names all that is in the way.
@@ -260,7 +264,11 @@ func (ho *Handover) reviewImport(ctx context.Context, set *ImportSet, im *Import
 	if surveyErr != nil {
 		ho.warnOfMangledLogic(im, surveyErr)
 	}
-	im.answers = ho.answersInCloudFormation(ctx, im.Stack)
+	var err error
+	im.answers, err = ho.answersInCloudFormation(ctx, im.Stack)
+	if err != nil {
+		return cmp.Or(surveyErr, err)
+	}
 	if im.Plan != nil {
 		im.answers = im.Plan.Basis.Answers
 	}

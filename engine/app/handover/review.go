@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -110,7 +111,7 @@ func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare
 	}
 	step.Path = cmp.Or(step.Path, step.stack.Name())
 	step.stack.LeftByTrial = ho.leftByTrial(ctx, record.StackID{Name: step.stack.Name(), Scope: step.stack.Scope()})
-	if !step.stack.Exists() && r.ChangeSet == "" && len(ho.StacksNamed(ctx, t.Name)) > 0 {
+	if !step.stack.Exists() && r.ChangeSet == "" && len(optional.Value(ho.StacksNamed(ctx, t.Name))) > 0 {
 		return words.ReviewOwnStack.With(t.Name, ho.planInsteadOfReview(ctx, r, step))
 	}
 	return cmp.Or(listed.CheckScope(step.stack.Scope()), m.CheckScope(step.stack.Scope()))
@@ -139,7 +140,7 @@ func (ho *Handover) throughLookupRole(ctx context.Context, cloud workspace.Cloud
 // planInsteadOfReview plans a stack of an app alone, since CloudFormation may have the others.
 func (ho *Handover) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *ReviewStep) string {
 	if s := step.target.CDK; s != nil {
-		file, _ := ho.Project() // The review has read the file.
+		file := optional.Value(ho.Project())
 		dir, _, _ := file.FindCDK(r.Targets)
 		alone := command.Invocation{Inputs: command.Inputs{Parameters: step.target.GivenParameterArgs(), Tags: step.target.TagArgs}}
 		isParameter := func(text string) bool {
@@ -149,7 +150,7 @@ func (ho *Handover) planInsteadOfReview(ctx context.Context, r ReviewRequest, st
 		stackinfo.NameStackOfApp(&alone, &ref, dir)
 		return ho.Command(alone.As(command.Plan))
 	}
-	listed, _ := ho.Listed(step.target.Name)
+	listed := optional.Value(ho.Listed(step.target.Name))
 	status, err := ho.stackInfo.Status(ctx, record.StackID{Name: step.target.Name, Scope: step.stack.Scope()})
 	if listed.Template != "" && err == nil && status.Replan != nil {
 		return ho.Command(*cmp.Or(status.PresentPlan, status.Replan))

@@ -3,19 +3,15 @@ package prepare
 import (
 	"slices"
 
-	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 )
 
 // checkListedPatterns refuses the patterns of reclaim.yaml that a deploy of the stack would refuse.
-func (sl *Selector) checkListedPatterns(stack string) error {
-	file, err := sl.Project()
-	if err != nil {
-		return err
-	}
-	problems := slices.Concat(sl.Types.AllowProblems(file.Allowed(stack)), sl.Types.PatternProblems(file.Entry(stack).Never, plan.GrantDelete))
-	if len(problems) > 0 {
+func (sl *Selector) checkListedPatterns(t *Target) error {
+	allowProblems := sl.Types.AllowProblems(t.project.Allowed(t.Name))
+	guardProblems := sl.Types.PatternProblems(t.project.Entry(t.Name).Never, plan.GrantDelete)
+	if problems := slices.Concat(allowProblems, guardProblems); len(problems) > 0 {
 		return problems
 	}
 	return nil
@@ -29,9 +25,9 @@ func (pl *Planner) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	case p.Verb == plan.VerbRollback || len(p.Removes) > 0:
 		return false, nil
 	}
-	wd, err := pl.Getwd()
-	if err != nil {
+	file, err := pl.Project()
+	if err != nil && file.MayBeAllOrNothing() {
 		return false, err
 	}
-	return project.FindAllOrNothing(wd)
+	return file.AllOrNothing, nil
 }

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -33,11 +34,11 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if t.Template == nil {
 		return err
 	}
-	file, err := sl.Project()
+	t.project, err = sl.Project()
 	if err != nil {
 		return err
 	}
-	t.listedTags = file.Tags(t.Name)
+	t.listedTags = t.project.Tags(t.Name)
 	t.listSAMParameters()
 	variables, err := t.Params.Merge(t.Template.Parameters(), sl.Getenv)
 	if len(variables) > 0 {
@@ -60,9 +61,9 @@ func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *te
 	if err == nil {
 		sl.checkMovedTargets(t)
 		sl.warnOfStrayGuardsOffline(ctx, t)
-		sl.warnOfIdleTypes(t.Name, g)
+		sl.warnOfIdleTypes(t, g)
 		sl.warnOfUnusedGuards(t)
-		err = sl.checkListedPatterns(t.Name)
+		err = sl.checkListedPatterns(t)
 	}
 	problems, _ := errors.AsType[template.Problems](err)
 	for _, typ := range sl.Types.Outdated(err) {
@@ -90,11 +91,14 @@ func (sl *Selector) OpenTemplate(ctx context.Context, t *Target) (w *workspace.S
 	defer ahead.Wait()
 	ahead.Go(func() { // no migration, because the template may still turn out to be invalid
 		if st, err := sl.StoreWith(workspace.StoreOptions{AsItIs: true}); err == nil {
-			_ = st.ReadAhead(ctx, t.Name) // errors come up again on first use
+			optional.Step(st.ReadAhead(ctx, t.Name))
 		}
 	})
 	if err := sl.LoadTemplate(t); err != nil {
 		return nil, err
+	}
+	if t.storeErr != nil {
+		return nil, t.storeErr
 	}
 	if err := sl.RouteTarget(ctx, t); err != nil {
 		return nil, err
@@ -143,9 +147,17 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 		return nil, err
 	}
 	// Only AWS can tell which stack of this name is meant, so the parameters of any of them will do for now.
-	for _, id := range sl.StacksNamed(ctx, t.Name) {
+	namesakes, storeErr := sl.StacksNamed(ctx, t.Name)
+	if storeErr != nil {
+		return nil, storeErr
+	}
+	for _, id := range namesakes {
 		candidate := *t
-		if _, lastErr := sl.KeepParameters(ctx, id, &candidate); lastErr != nil || len(candidate.Params.Kept) == 0 {
+		_, storeErr := sl.KeepParameters(ctx, id, &candidate)
+		if record.SkipDamaged(storeErr) != nil {
+			return nil, storeErr
+		}
+		if storeErr != nil || len(candidate.Params.Kept) == 0 {
 			continue
 		}
 		_, err = bind(&candidate)
@@ -201,19 +213,23 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 	if t.recorded.Name != "" && t.recorded != w.ID { // a stack's name alone must not create a second one elsewhere
 		return workspace.WrongScope(t.recorded, w.ID.Scope)
 	}
-	if err := sl.checkCDKStack(ctx, w, t); err != nil {
+	var err error
+	t.runs, err = sl.Runs(ctx, w.ID)
+	if err != nil {
 		return err
 	}
-	sl.warnOfNamesake(ctx, w.ID)
+	if err := t.checkCDKStack(w.ID); err != nil {
+		return err
+	}
+	if len(t.runs) == 0 {
+		sl.warnOfNamesake(ctx, w.ID)
+	}
 	sl.warnOfSameFile(ctx, w.ID, t)
 	last, err := sl.KeepParameters(ctx, w.ID, t)
 	if err := cmp.Or(err, t.Params.CheckSecrets(t.Template.Parameters(), last, w.Sealer)); err != nil {
 		return err
 	}
-	keepsTags, err := sl.keepTags(ctx, w.ID, t)
-	if err != nil {
-		return err
-	}
+	keepsTags := t.keepTags()
 	boundToScope := w.Graph != nil && w.Graph.Scope == w.ID.Scope
 	keepsValues := keepsTags || len(t.Params.Kept) > 0
 	if boundToScope && !keepsValues && len(w.Graph.Lookups) == 0 {
@@ -251,11 +267,11 @@ func (sl *Selector) fetchSchemas(ctx context.Context, t *Target, types []string)
 	}
 	ctx, cancel := context.WithTimeout(ctx, workspace.SchemaTimeout)
 	defer cancel()
+	var cloud workspace.Cloud
 	listed, err := sl.Listed(t.Name)
-	if err != nil {
-		return false // locate reports it
+	if err == nil {
+		cloud, err = sl.OpenCloudOf(ctx, t.Name, listed, t.region, types)
 	}
-	cloud, err := sl.OpenCloudOf(ctx, t.Name, listed, t.region, types)
 	for i := 0; err == nil && i < len(types); i++ {
 		var learned bool
 		learned, err = cloud.Learn(ctx, types[i])

@@ -42,7 +42,7 @@ func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) f
 	t.Expansions = e.Results
 	e.Frozen = t.Basis != nil // a saved plan keeps the results that were reviewed
 	e.Consent = func(macros string) error {
-		file, err := sl.Project()
+		file, err := sl.Project() // The user may have consented since the stack was opened.
 		if err != nil || sl.Asked.Transform || file.Transform {
 			return err
 		}
@@ -64,6 +64,8 @@ func TransformQuestion(err error) (question string, ok bool) {
 
 // AllowTransform saves the user's consent in reclaim.yaml.
 func (sl *Selector) AllowTransform() error {
+	sl.ReloadProject() // The file may have been edited while the question was shown.
+	defer sl.ReloadProject()
 	file, err := sl.Project()
 	if err != nil || file.Transform {
 		return err

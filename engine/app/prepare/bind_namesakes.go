@@ -10,17 +10,17 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.
 func (sl *Selector) warnOfNamesake(ctx context.Context, stack record.StackID) {
-	for _, id := range sl.StacksNamed(ctx, stack.Name) {
+	for _, id := range optional.Value(sl.StacksNamed(ctx, stack.Name)) {
 		if id == stack {
 			continue
 		}
-		history, _ := sl.stackInfo.History(ctx, stack) // the plan reports an unreadable store
-		if state, _ := sl.Records(ctx, id); len(history.Runs) == 0 && len(state.Records)+len(state.Unreadable) > 0 {
+		if state := optional.Value(sl.Records(ctx, id)); len(state.Records)+len(state.Unreadable) > 0 {
 			sl.Tell(words.NewNamesake.With(stack, id, howToReach(id.Scope, stack.Scope)))
 			return
 		}
@@ -43,21 +43,21 @@ func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t 
 	if !t.namedByFile {
 		return
 	}
-	file, _ := sl.Project() // ResolveTarget has reported its problems
+	file := t.project
 	names := lists.Filter(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.File) })
-	ids, _ := sl.StackIDs(ctx) // the plan reports an unreadable store
+	ids := optional.Value(sl.StackIDs(ctx))
 	for _, id := range ids {
 		if id.Name == stack.Name || id.Scope != stack.Scope || slices.Contains(names, id.Name) {
 			continue
 		}
-		if last, _ := sl.LastDeploy(ctx, id); last.Template == fileutil.Absolute(t.File) {
+		if last := optional.Value(sl.LastDeploy(ctx, id)); last.Template == fileutil.Absolute(t.File) {
 			names = append(names, id.Name)
 		}
 	}
 	if len(names) == 0 {
 		return
 	}
-	if state, _ := sl.Records(ctx, stack); len(state.Records) == 0 {
+	if state := optional.Value(sl.Records(ctx, stack)); len(state.Records) == 0 {
 		sl.Tell(words.NewOfSameFile.With(stack.Name, workspace.ShortList(names)))
 	}
 }

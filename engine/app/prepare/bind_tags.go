@@ -1,7 +1,6 @@
 package prepare
 
 import (
-	"context"
 	"maps"
 	"slices"
 
@@ -44,22 +43,21 @@ func (t *Target) ownTags() map[string]string {
 }
 
 // keepTags gives a target the last deploy's own tags unless it has new ones, and reports whether there were any.
-func (sl *Selector) keepTags(ctx context.Context, id record.StackID, t *Target) (bool, error) {
+func (t *Target) keepTags() bool {
 	if t.ownTags() != nil {
-		return false, nil
+		return false
 	}
 	if t.Basis != nil {
 		t.KeptTags = t.Basis.Tags
-		return len(t.KeptTags) > 0, nil
+		return len(t.KeptTags) > 0
 	}
-	runs, err := sl.Runs(ctx, id)
-	if last := record.LastWithParameters(runs); last != nil {
+	if last := record.LastWithParameters(t.runs); last != nil {
 		t.KeptTags = last.Basis.Tags
-		if release.OriginOf(last, runs).Verb == record.VerbImport {
+		if release.OriginOf(last, t.runs).Verb == record.VerbImport {
 			t.KeptTags = t.withoutGivenTags(t.KeptTags)
 		}
 	}
-	return len(t.KeptTags) > 0, err
+	return len(t.KeptTags) > 0
 }
 
 // withoutGivenTags drops the keys that the target's app or reclaim.yaml gives. CloudFormation's stack mostly had them from there,

@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -54,7 +55,7 @@ func (sl *Selector) cdkStacks(ctx context.Context, dir string, patterns []string
 
 // removedStacks names the stacks that were deployed from an assembly and have left it.
 func (sl *Selector) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Message) {
-	ids, _ := sl.StackIDs(ctx) // the plan reports an unreadable store
+	ids := optional.Value(sl.StackIDs(ctx))
 	for _, id := range ids {
 		if sl.IsDroppedFrom(ctx, all, id) {
 			notes = append(notes, words.StackRemoved.With(id.Name, sl.Line("destroy", sl.ShortName(ctx, id))))
@@ -68,12 +69,14 @@ func (sl *Selector) IsDroppedFrom(ctx context.Context, all *assembly.Assembly, i
 	if all.Has(id.Name) {
 		return false
 	}
-	if last, _ := sl.LastDeploy(ctx, id); last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
+	last := optional.Value(sl.LastDeploy(ctx, id))
+	if last.Basis.CDK.Stack == "" || assembly.Root(last.Template) != all.Dir {
 		return false
 	}
-	needed, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) { return stackinfo.StillNeeded(ctx, v, id, all), nil })
-	state, _ := sl.Records(ctx, id)
-	return len(state.Records) > 0 && !needed
+	return optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) {
+		records, err := record.UsableRecords(v, id)
+		return len(records) > 0 && !stackinfo.StillNeeded(ctx, v, id, all), err
+	}))
 }
 
 // Synthesize runs the CDK app in a folder, or reads the folder as a finished assembly.
@@ -96,7 +99,7 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 		cdk.Region = sl.offlineRegion(ctx, settings)
 		return sl.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
 	}
-	routes, err := sl.newCrossroads(settings, use.only)
+	routes, err := sl.newCrossroads(settings, use)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +123,7 @@ func (sl *Selector) readAssembly(ctx context.Context, dir string, in command.Inp
 	}
 	settings, err := sl.SettingsOf(dir)
 	if err == nil && settings != nil {
-		err = sl.routeAssembly(ctx, settings, all, use.only)
+		err = sl.routeAssembly(ctx, settings, all, use)
 	}
 	if err != nil {
 		return nil, err
@@ -222,8 +225,8 @@ func (sl *Selector) blameUndeployed(ctx context.Context, t *Target, err error) e
 			continue
 		}
 		undeployed := lists.Filter(t.CDK.Needs, func(s *assembly.Stack) bool {
-			return !slices.ContainsFunc(sl.StacksNamed(ctx, s.Name), func(id record.StackID) bool {
-				last, _ := sl.LastDeploy(ctx, id) // the plan reports an unreadable store
+			return !slices.ContainsFunc(optional.Value(sl.StacksNamed(ctx, s.Name)), func(id record.StackID) bool {
+				last := optional.Value(sl.LastDeploy(ctx, id))
 				return last.ID != ""
 			})
 		})
@@ -240,18 +243,18 @@ func (sl *Selector) blameUndeployed(ctx context.Context, t *Target, err error) e
 }
 
 // checkCDKStack refuses the wrong account, and a template file that another run of the app has given to another stack.
-func (sl *Selector) checkCDKStack(ctx context.Context, w *workspace.Stack, t *Target) error {
-	if w.ID.Scope.IsLocal() {
+func (t *Target) checkCDKStack(id record.StackID) error {
+	if id.Scope.IsLocal() {
 		return nil
 	}
-	last, err := sl.LastDeploy(ctx, w.ID)
+	last := t.lastDeploy()
 	if was := last.Basis.CDK.Stack; was != "" && last.Template == fileutil.Absolute(t.File) && was != t.CDKBasis().Stack {
 		return words.AssemblyMoved.With(t.File, was)
 	}
-	if err != nil || t.CDK == nil {
-		return err
+	if t.CDK == nil {
+		return nil
 	}
-	return t.CDK.CheckScope(w.ID.Scope)
+	return t.CDK.CheckScope(id.Scope)
 }
 
 func (t *Target) cdkAnnotations() []words.Message {
@@ -269,14 +272,6 @@ func (t *Target) CDKBasis() record.CDK {
 	return record.CDK{Stack: t.CDK.Name, Rerun: t.CDK.Assembly.Repeatable()}
 }
 
-// appStacks returns record.Basis.AppStacks.
-func (t *Target) appStacks() []string {
-	if t.CDK == nil {
-		return nil
-	}
-	return lists.Map(t.CDK.Assembly.Stacks, func(s *assembly.Stack) string { return s.Name })
-}
-
 // hasBootstrapAssets goes by the names that cdk bootstrap gives its bucket and repository: cdk-QUALIFIER-….
 func (t *Target) hasBootstrapAssets() bool {
 	return t.CDK != nil && slices.ContainsFunc(t.CDK.Assets, func(a asset.Asset) bool { return strings.HasPrefix(a.Store, "cdk-") })
@@ -284,11 +279,8 @@ func (t *Target) hasBootstrapAssets() bool {
 
 // warnOfCleanUp warns of cdk gc until a stack has been deployed with assets. That command takes an asset for unused if no template
 // of a CloudFormation stack names it: https://docs.aws.amazon.com/cdk/v2/guide/ref-cli-cmd-gc.html
-func (sl *Selector) warnOfCleanUp(ctx context.Context, id record.StackID, planned record.CDK) words.Messages {
-	if !planned.HasAssets {
-		return nil
-	}
-	if last, _ := sl.LastDeploy(ctx, id); last.Basis.CDK.HasAssets { // the plan reports an unreadable store
+func (t *Target) warnOfCleanUp() words.Messages {
+	if !t.hasBootstrapAssets() || t.lastDeploy().Basis.CDK.HasAssets {
 		return nil
 	}
 	return words.Messages{words.AssetsCollectable.With()}

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -84,7 +85,7 @@ func (sl *Selector) readEarly(ctx context.Context, stacks []deployedStack, e *ea
 		connecting.Go(func() {
 			w, err := sl.Connect(ctx, s.id)
 			if err == nil {
-				prepared[i], _ = planner.PrepareEarlyReads(ctx, sl.PlanEnv(w), s.id, known) // nil after an error
+				prepared[i] = optional.Value(planner.PrepareEarlyReads(ctx, sl.PlanEnv(w), s.id, known)) // nil after an error
 			}
 			e.byName.Store(s.id.Name, prepared[i])
 		})
@@ -148,8 +149,8 @@ func (sl *Selector) lastStacksOf(ctx context.Context, cdk *assembly.App, caller 
 // deployedFrom returns the stacks that were last deployed from an app's output and with its context.
 func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found []deployedStack) {
 	given := stackinfo.PrintableContext(cdk.Context, func(string) bool { return false })
-	for _, s := range sl.deployedFromFolder(ctx, cdk.Settings.OutputDir()) {
-		p, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) })
+	for _, s := range optional.Value(sl.deployedFromFolder(ctx, cdk.Settings.OutputDir())) {
+		p := optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) }))
 		if p != nil && p.Template.App != nil && slices.Equal(p.Template.App.Context, given) {
 			s.path = p.Template.App.Stack
 			found = append(found, s)
@@ -160,15 +161,21 @@ func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found 
 
 // deployedFromFolder returns the stacks that were last deployed from an app's output, in any checkout, without their paths.
 // It neither creates a store nor migrates one, because the app may still fail.
-func (sl *Selector) deployedFromFolder(ctx context.Context, outputDir string) (found []deployedStack) {
+func (sl *Selector) deployedFromFolder(ctx context.Context, outputDir string) (found []deployedStack, _ error) {
 	st, err := sl.StoreWith(workspace.StoreOptions{AsItIs: true})
 	if err != nil {
-		return nil
+		return nil, workspace.SkipNoStore(err)
 	}
 	source := sl.SourceOf(ctx, &workspace.Stack{Store: st}, outputDir)
-	ids, _ := sl.StackIDs(ctx)
+	ids, err := sl.StackIDs(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for _, id := range ids {
-		last, _ := sl.LastDeploy(ctx, id)
+		last, err := sl.LastDeploy(ctx, id)
+		if err := record.SkipDamaged(err); err != nil {
+			return nil, err
+		}
 		sameFolder := filepath.ToSlash(assembly.Root(last.Basis.Template)) == source.BesideStore
 		repository := last.Basis.Repository.Name // The projects of a team store can have the same folders.
 		sameProject := repository == "" || len(source.Names) == 0 || slices.Contains(source.Names, repository)
@@ -176,5 +183,5 @@ func (sl *Selector) deployedFromFolder(ctx context.Context, outputDir string) (f
 			found = append(found, deployedStack{id: id, last: last})
 		}
 	}
-	return found
+	return found, nil
 }

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -16,16 +17,12 @@ import (
 
 // checkPipeline refuses to create a stack that a pipeline deploys. It only warns if the stack has records, or if the user wants it all
 // the same. s is nil for a plain template.
-func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, s *assembly.Stack) (warnings words.Messages, err error) {
+func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, runs []record.Execution, s *assembly.Stack) (warnings words.Messages, err error) {
 	isCopy := s != nil && s.Name != id.Name // --stack has given it a name that the pipeline does not use.
 	if s == nil || isCopy || s.Pipeline() == nil {
 		return nil, nil
 	}
 	state, err := pl.Records(ctx, id)
-	if err != nil {
-		return nil, err
-	}
-	runs, err := pl.Runs(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -45,16 +42,20 @@ func DeployedByPipeline(s *assembly.Stack) words.Message {
 }
 
 // StackOfKnownAssembly finds a stack in the assembly that its trial was begun from, or in the cdk.out of the current folder. It may be nil.
-func (pl *Planner) StackOfKnownAssembly(ctx context.Context, id record.StackID) *assembly.Stack {
+func (pl *Planner) StackOfKnownAssembly(ctx context.Context, id record.StackID) (*assembly.Stack, error) {
+	last, err := pl.LastDeploy(ctx, id)
+	if err != nil {
+		return nil, err
+	}
 	dir := fileutil.Absolute(project.CDKOutput)
-	if last, _ := pl.LastDeploy(ctx, id); last.Basis.CDK.Stack != "" { // Opening the stack has read its runs.
+	if last.Basis.CDK.Stack != "" {
 		dir = assembly.Root(last.Template)
 	}
-	all, err := assembly.Read(dir)
-	if err != nil {
-		return nil
+	all := optional.Value(assembly.Read(dir)) // Most folders have no assembly.
+	if all == nil {
+		return nil, nil
 	}
-	return StackIn(all, id)
+	return StackIn(all, id), nil
 }
 
 // StackIn returns the stack of an assembly that has an ID's name, account and region, or nil.

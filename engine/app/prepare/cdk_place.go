@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -44,25 +45,27 @@ type crossroads struct {
 	file     project.File
 	// only is the stack whose plan is made again or deployed. It alone says where the app belongs, unless it is zero.
 	only record.StackID
+	// forecast is set for a review of CloudFormation's stacks, which must work without access to the store.
+	forecast bool
 
 	bySettings, byShell *workspace.Destination // nil until needed
 }
 
 // newCrossroads first refuses the settings that would make cdk connect in another way.
-func (sl *Selector) newCrossroads(s *assembly.Settings, only record.StackID) (*crossroads, error) {
+func (sl *Selector) newCrossroads(s *assembly.Settings, use Use) (*crossroads, error) {
 	file, err := sl.Project()
 	if err != nil {
 		return nil, err
 	}
 	namedByCaller := cmp.Or(sl.Profile, sl.Role, sl.Scope, sl.Getenv("AWS_PROFILE")) != ""
-	accountIsNamed := namedByCaller || !only.IsZero()
+	accountIsNamed := namedByCaller || !use.only.IsZero()
 	for _, entry := range file.AppStacks {
 		accountIsNamed = accountIsNamed || cmp.Or(entry.Profile, entry.Role, entry.Scope()) != ""
 	}
 	if err := s.CheckConnection(sl.Getenv, accountIsNamed); err != nil {
 		return nil, workspace.BlockedBy(err)
 	}
-	return &crossroads{selector: sl, settings: s, file: file, only: only}, nil
+	return &crossroads{selector: sl, settings: s, file: file, only: use.only, forecast: use.Forecast}, nil
 }
 
 // offered is the part of the settings that no flag overrides.
@@ -90,7 +93,7 @@ func (c *crossroads) source() string {
 
 // places returns where the app belongs, by the stacks that were deployed from its folder or have one of the names.
 // --scope narrows those down, and stands for them if it names none.
-func (c *crossroads) places(ctx context.Context, names []string) (known []place) {
+func (c *crossroads) places(ctx context.Context, names []string) (known []place, _ error) {
 	sl := c.selector
 	add := func(stack, scope string) {
 		listed := c.file.Entry(stack)
@@ -105,16 +108,20 @@ func (c *crossroads) places(ctx context.Context, names []string) (known []place)
 	}
 	if !c.only.IsZero() {
 		add(c.only.Name, c.only.Scope.String())
-		return known
+		return known, nil
 	}
-	for _, id := range sl.stacksOfApp(ctx, c.settings.OutputDir(), names) {
+	recorded, err := sl.stacksOfApp(ctx, c.settings.OutputDir(), names)
+	if err != nil && !c.forecast {
+		return nil, err
+	}
+	for _, id := range recorded {
 		add(id.Name, id.Scope.String())
 	}
 	for _, name := range names {
 		add(name, c.file.Entry(name).Scope())
 	}
 	if len(known) > 0 {
-		return known
+		return known, nil
 	}
 	for scope := range strings.SplitSeq(sl.Scope, ",") {
 		add("", scope)
@@ -123,7 +130,7 @@ func (c *crossroads) places(ctx context.Context, names []string) (known []place)
 	for i := range known {
 		known[i].anyAccount = len(names) > 0 && len(lists.Filter(names, ownsAccount)) == len(names)
 	}
-	return known
+	return known, nil
 }
 
 // choose returns the route that leads to the known places. If it is not sure, the regions of the app's stacks must confirm it.
@@ -182,9 +189,13 @@ func (c *crossroads) confirms(d *workspace.Destination, known []place, all *asse
 // Only the assembly has the names of the stacks, so the app runs again if they call for the other route.
 func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination) (*assembly.Assembly, error)) (*assembly.Assembly, error) {
 	var known []place
+	var err error
 	isOffered := c.offered() != workspace.Route{}
 	if isOffered {
-		known = c.places(ctx, lists.SortedKeys(c.file.AppStacks))
+		known, err = c.places(ctx, lists.SortedKeys(c.file.AppStacks))
+		if err != nil {
+			return nil, err
+		}
 	}
 	guess, _ := c.choose(ctx, known)
 	if guess.Err != nil && isOffered && len(known) == 0 { // An imported stack is known only by its name.
@@ -198,7 +209,10 @@ func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination
 		return nil, err
 	}
 	if isOffered {
-		known = c.places(ctx, lists.Map(all.Stacks, func(s *assembly.Stack) string { return s.Name }))
+		known, err = c.places(ctx, lists.Map(all.Stacks, func(s *assembly.Stack) string { return s.Name }))
+		if err != nil {
+			return nil, err
+		}
 	}
 	d, isSure := c.choose(ctx, known)
 	if d.Err != nil {
@@ -237,8 +251,8 @@ func (c *crossroads) failure(d *workspace.Destination) error {
 }
 
 // routeAssembly chooses the route for an assembly that is not made anew. It calls AWS only if the settings offer one.
-func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all *assembly.Assembly, only record.StackID) error {
-	c, err := sl.newCrossroads(s, only)
+func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all *assembly.Assembly, use Use) error {
+	c, err := sl.newCrossroads(s, use)
 	if err != nil || c.offered() == (workspace.Route{}) {
 		return err
 	}
@@ -247,20 +261,30 @@ func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all
 }
 
 // stacksOfApp returns the stacks in this cloud that were deployed from an output folder, or that have one of the names and resources.
-func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []string) []record.StackID {
+func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []string) ([]record.StackID, error) {
 	// An older store is migrated here, since a stack that was overlooked would be created again elsewhere.
-	ids, _ := sl.StackIDs(ctx) // the plan reports an unreadable store
-	found := lists.Filter(ids, func(id record.StackID) bool {
-		if !slices.Contains(names, id.Name) {
-			return false
+	ids, err := sl.StackIDs(ctx)
+	if err != nil {
+		return nil, workspace.SkipNoStore(err)
+	}
+	var found []record.StackID
+	for _, id := range lists.Filter(ids, func(id record.StackID) bool { return slices.Contains(names, id.Name) }) {
+		state, err := sl.Records(ctx, id)
+		if err != nil {
+			return nil, err
 		}
-		state, _ := sl.Records(ctx, id)
-		return len(state.Records) > 0
-	})
-	for _, s := range sl.deployedFromFolder(ctx, outputDir) {
+		if len(state.Records) > 0 {
+			found = append(found, id)
+		}
+	}
+	deployed, err := sl.deployedFromFolder(ctx, outputDir)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range deployed {
 		found = append(found, s.id)
 	}
-	return lists.Filter(found, func(id record.StackID) bool { return !id.Scope.IsLocal() && sl.InThisCloud(id) })
+	return lists.Filter(found, func(id record.StackID) bool { return !id.Scope.IsLocal() && sl.InThisCloud(id) }), nil
 }
 
 // offlineRegion is what an app is told without an account: the region of its settings, unless it is deployed only elsewhere.
@@ -269,7 +293,8 @@ func (sl *Selector) offlineRegion(ctx context.Context, s *assembly.Settings) str
 	if sl.Region != "" || s.Region == "" {
 		return shell
 	}
-	regions := lists.Map(sl.stacksOfApp(ctx, s.OutputDir(), nil), func(id record.StackID) string { return id.Scope.Region })
+	deployed := optional.Value(sl.stacksOfApp(ctx, s.OutputDir(), nil))
+	regions := lists.Map(deployed, func(id record.StackID) string { return id.Scope.Region })
 	if len(regions) > 0 && !slices.Contains(regions, s.Region) {
 		return shell
 	}

@@ -25,7 +25,7 @@ func (sl *Selector) RouteTarget(ctx context.Context, t *Target) error {
 	}
 	hasPlan := !t.plannedFor.IsZero() && t.CDK.Assembly.AppDir == ""
 	if !sl.HasRoute(t.Name) || hasPlan {
-		if err := sl.routeAssembly(ctx, t.CDKSettings, t.CDK.Assembly, t.plannedFor); err != nil {
+		if err := sl.routeAssembly(ctx, t.CDKSettings, t.CDK.Assembly, Use{only: t.plannedFor}); err != nil {
 			return err
 		}
 	}

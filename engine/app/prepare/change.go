@@ -84,7 +84,8 @@ type Change struct {
 	Impacts  []planner.Impact // on other stacks
 	// storedOutputs are those that the stack had when it was planned. They are nil for a saved plan.
 	storedOutputs []record.Output
-	Release       *record.Release // that of its selection
+	runs          []record.Execution // that the stack had when a saved plan was reopened
+	Release       *record.Release    // that of its selection
 
 	// These serve the advice.
 	Asked         command.Invocation // it has no verb if only the plan is known
@@ -109,8 +110,7 @@ type Variation struct {
 // WasDeployed reports whether an earlier command has carried out all of a saved plan, and nothing else has run in its stack since.
 func (c *Change) WasDeployed() bool { return c.wasDeployed }
 
-func (pl *Planner) wasDeployed(ctx context.Context, p *plan.Plan) bool {
-	runs, _ := pl.Runs(ctx, p.Stack) // the run reports an unreadable store
+func wasDeployed(p *plan.Plan, runs []record.Execution) bool {
 	for _, e := range slices.Backward(runs) {
 		if !stackinfo.IsRunOf(&e, p) {
 			return false

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/asset"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/optional"
 )
 
 // A CodeHistory says what is behind the new code of one stack's plan, as far as this machine can tell. It serves only to show the plan,
@@ -25,7 +26,7 @@ type CodeHistory struct {
 // CodeHistory reads the store, and asks git.
 func (pl *Planner) CodeHistory(ctx context.Context, c *Change) CodeHistory {
 	h := CodeHistory{change: c}
-	runs, _ := pl.Runs(ctx, c.Plan.Stack) // A plan file can be read without its store.
+	runs := optional.Value(pl.Runs(ctx, c.Plan.Stack)) // A plan file can be read without its store.
 	last := record.LastWholeDeploy(runs)
 	isFromCheckout := c.Stack != nil && c.Plan.Basis.AsOf == ""
 	commitHasLiveCode := last != nil && !last.Basis.Git.Dirty && isLastToSendCode(last, runs)
@@ -60,7 +61,7 @@ func (h CodeHistory) Files(ctx context.Context, oldKey, newKey string) []asset.F
 	}
 	// The CDK names an asset's folder after its key, and a synthesis leaves those of earlier ones.
 	oldFolder := filepath.Join(filepath.Dir(folder), "asset."+strings.TrimSuffix(path.Base(oldKey), ".zip"))
-	files, _ := asset.Compare(oldFolder, folder) // A fresh checkout lacks the old folder.
+	files := optional.Value(asset.Compare(oldFolder, folder)) // A fresh checkout lacks the old folder.
 	return files
 }
 

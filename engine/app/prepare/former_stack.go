@@ -1,6 +1,7 @@
 package prepare
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -54,29 +55,51 @@ func (c *Change) LikelyRenamings() []Renaming {
 }
 
 // findRenamings returns a stack's former names, apart from those that a pair names.
-func (pl *Planner) findRenamings(ctx context.Context, w *workspace.Stack, t *Target, pairs []move.Pair) (found []Renaming) {
-	file, _ := pl.Project() // the plan reports its problems
-	s, inApp := StackOfApp(t, file)
-	if !inApp {
-		return nil
+func (pl *Planner) findRenamings(ctx context.Context, id record.StackID, t *Target, pairs []move.Pair) ([]Renaming, error) {
+	s, inApp := StackOfApp(t, t.project)
+	if !inApp || record.LastWholeDeploy(t.runs) != nil {
+		return nil, nil
 	}
-	_ = w.Store.Read(ctx, func(v record.View) error { // the plan reports an unreadable store
-		if runs, err := v.Executions(w.ID); record.LastWholeDeploy(runs) != nil || err != nil {
-			return err
-		}
+	return workspace.Read(ctx, pl.Workspace, func(v record.View) (found []Renaming, _ error) {
 		ids, err := v.Stacks()
+		if err != nil {
+			return nil, err
+		}
 		for _, old := range ids {
 			named := slices.ContainsFunc(pairs, func(p move.Pair) bool { return p.Old.Stack == old.Name })
-			if old.Scope == w.ID.Scope && !named && s.Succeeds(ctx, v, old) {
-				deployed, _ := plan.LastParameters(v, old) // the plan shows what changes without them
-				records, _, _ := v.Records(old)            // succeeds has read them
-				found = append(found, Renaming{from: old.Name, to: s.Name, IsUsed: s.Uses(v, old), hasData: pl.hasAppData(records),
-					ids: lists.Map(records, func(r record.Record) string { return r.ID }), Parameters: params.Readable(deployed)})
+			if old.Scope != id.Scope || named {
+				continue
+			}
+			renaming, err := pl.renamingFrom(ctx, v, old, s)
+			if err := record.SkipDamaged(err); err != nil {
+				return nil, err
+			}
+			if renaming != nil {
+				found = append(found, *renaming)
 			}
 		}
-		return err
+		return found, nil
 	})
-	return found
+}
+
+// renamingFrom returns nil unless s seems to be the stack old under a new name. If some of the former stack's entries
+// are damaged, it returns what it has found together with the error.
+func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.StackID, s stackinfo.AppStack) (*Renaming, error) {
+	succeeds, err := s.Succeeds(ctx, v, old)
+	if !succeeds {
+		return nil, err
+	}
+	deployed, parameterErr := plan.LastParameters(v, old)
+	records, recordErr := record.UsableRecords(v, old)
+	isUsed, useErr := s.Uses(v, old)
+	return &Renaming{
+		from:       old.Name,
+		to:         s.Name,
+		IsUsed:     isUsed,
+		hasData:    pl.hasAppData(records),
+		ids:        lists.Map(records, func(r record.Record) string { return r.ID }),
+		Parameters: params.Readable(deployed),
+	}, cmp.Or(parameterErr, recordErr, useErr)
 }
 
 func (pl *Planner) hasAppData(records []record.Record) bool {

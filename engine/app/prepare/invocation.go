@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // This file has the only ways from a target, a change or a rollout to the invocation that asks for it again. None has a secret (S32).
@@ -183,7 +184,7 @@ func (pl *Planner) StoredRequest(c *Change) *command.Invocation {
 
 // withAppFolder returns the targets of an invocation. Those of a CDK app begin with its folder, also where that was not typed.
 func (sl *Selector) withAppFolder(inv command.Invocation) []string {
-	file, _ := sl.Project() // selecting has read it
+	file := optional.Value(sl.Project())
 	dir, stacks, isCDK := file.FindCDK(inv.Targets)
 	namesNoApp := inv.AsOf != "" || (inv.Verb == command.Destroy && inv.Throwaway != "")
 	if !isCDK || namesNoApp {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -14,6 +15,7 @@ import (
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -23,7 +25,7 @@ import (
 // withExporters selects the stacks of a rollout again, with the undeployed ones of their reclaim.yaml that have the values which they
 // lack. It returns nil if there are none. Only a plan can tell that a value is lacking, because CloudFormation may have it.
 func (pl *Planner) withExporters(ctx context.Context, r *PlanSet) (*Selection, error) {
-	file, _ := pl.Project() // the plans have reported its problems
+	file := r.Selection.Project
 	inv := r.Selection.Asked
 	if !namesListedStacks(inv, file) {
 		return nil, nil
@@ -81,12 +83,11 @@ func (pl *Planner) lackingExporters(ctx context.Context, file project.File, s *S
 }
 
 // hintAtLeftExporters replaces the advice to deploy a listed exporter, if that was left to CloudFormation.
-func (pl *Planner) hintAtLeftExporters(ctx context.Context, s *Step) {
+func (pl *Planner) hintAtLeftExporters(ctx context.Context, file project.File, s *Step) {
 	problems, hasProblems := errors.AsType[template.Problems](s.Err)
 	if !hasProblems {
 		return
 	}
-	file, _ := pl.Project() // the plan has reported its problems
 	for _, lack := range pl.lackedOutputs(ctx, file, s) {
 		for i := range problems {
 			if problems[i].Lookup == lack.lookup && record.CustodyOf(lack.runs).IsLeftToCloudFormation() {
@@ -161,7 +162,7 @@ func (sl *Selector) bindLoosely(t *Target, scope resource.Scope) *template.Graph
 }
 
 func lookupsAnsweredBy(stack string, g *template.Graph) (lookups []resource.Lookup) {
-	outputs, _ := g.ResolveOutputs(nil) // that stack's own plan reports its problems
+	outputs := optional.Value(g.ResolveOutputs(nil))
 	for _, o := range outputs {
 		lookups = append(lookups, resource.Lookup{Kind: resource.LookupOutput, Name: stack, Output: o.Name})
 		if o.Export != "" {
@@ -172,24 +173,26 @@ func lookupsAnsweredBy(stack string, g *template.Graph) (lookups []resource.Look
 }
 
 // appStacks returns record.Basis.AppStacks.
-func (sl *Selector) appStacks(t *Target) []string {
-	file, _ := sl.Project() // the plan reports its problems
-	if _, inApp := StackOfApp(t, file); inApp && t.CDK == nil {
-		return file.Names()
+func (t *Target) appStacks() []string {
+	if t.CDK != nil {
+		return lists.Map(t.CDK.Assembly.Stacks, func(s *assembly.Stack) string { return s.Name })
 	}
-	return t.appStacks()
+	if _, inApp := StackOfApp(t, t.project); inApp {
+		return t.project.Names()
+	}
+	return nil
 }
 
 // unlistedStacks names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
 func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []words.Message) {
-	file, _ := pl.Project() // the plans have reported its problems
+	file := r.Selection.Project
 	isPlanned := func(name string) bool {
 		return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.Name == name })
 	}
 	if len(file.Stacks) == 0 || len(lists.Filter(file.Names(), isPlanned)) < len(file.Stacks) {
 		return nil
 	}
-	ids, _ := pl.StackIDs(ctx) // the plans have reported an unreadable store
+	ids := optional.Value(pl.StackIDs(ctx))
 	for _, id := range ids {
 		if pl.selector.IsUnlisted(ctx, id) {
 			notes = append(notes, words.StackRemoved.With(id.Name, pl.Line("destroy", pl.ShortName(ctx, id))))
@@ -200,9 +203,8 @@ func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []word
 
 // IsUnlisted is IsDroppedFrom for a reclaim.yaml.
 func (sl *Selector) IsUnlisted(ctx context.Context, id record.StackID) bool {
-	unlisted, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) { // the plans have reported an unreadable store
+	return optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) {
 		_, isObsolete := sl.stackInfo.HasLeftList(ctx, v, id)
 		return isObsolete, nil
-	})
-	return unlisted
+	}))
 }

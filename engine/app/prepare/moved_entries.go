@@ -14,7 +14,7 @@ const maxEntryNotes = 20
 // because a later release may have dropped the resource.
 func (sl *Selector) checkMovedTargets(own *Target) {
 	sl.movedChecked.Do(func() {
-		file, _ := sl.Project() // resolving the target has reported its problems
+		file := own.project
 		request, err := move.ParseRequest(nil, file.Moved)
 		if err != nil || len(request.Pairs) == 0 {
 			return

@@ -67,7 +67,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	if t.CDK == nil { // The run of a CDK app has warned already.
 		pl.selector.warnOfStrayGuards(ctx, w.ID)
 	}
-	pl.selector.warnOfIdleTypes(w.ID.Name, w.Graph)
+	pl.selector.warnOfIdleTypes(t, w.Graph)
 	pl.selector.warnOfIdleSigning(t, w.Graph)
 	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)
 	if err != nil {
@@ -77,7 +77,10 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	if deploys(r.Invocation) {
-		r.Only = pl.withoutRemoved(ctx, w, r.Only)
+		r.Only, err = pl.withoutRemoved(ctx, w, r.Only)
+		if err != nil {
+			return nil, err
+		}
 	}
 	t.Params.GiveExported(w.Graph.Conceals)
 	c, err := pl.planTemplate(ctx, w, t, r.Moves, planner.Options{
@@ -98,10 +101,18 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 }
 
 // withoutRemoved drops the names of what a stack once had, and neither it nor its template has now.
-func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only []string) []string {
-	return lists.Filter(only, func(name string) bool {
-		return w.Graph.Resource(name) != nil || Knows(plan.TemplateNames(w.Graph), name) || !Knows(pl.stackInfo.RemovedNames(ctx, w.ID), name)
-	})
+func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only []string) ([]string, error) {
+	isUndeclared := func(name string) bool {
+		return w.Graph.Resource(name) == nil && !Knows(plan.TemplateNames(w.Graph), name)
+	}
+	if !slices.ContainsFunc(only, isUndeclared) {
+		return only, nil
+	}
+	removed, err := pl.stackInfo.RemovedNames(ctx, w.ID)
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(only, func(name string) bool { return !isUndeclared(name) || !Knows(removed, name) }), nil
 }
 
 // planTemplate plans a bound template. It completes o with all that the target and the stack know.
@@ -110,7 +121,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	if err != nil {
 		return nil, err
 	}
-	ofPipeline, err := pl.checkPipeline(ctx, w.ID, t.CDK)
+	ofPipeline, err := pl.checkPipeline(ctx, w.ID, t.runs, t.CDK)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +143,10 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Notes = append(o.Notes, unmatched...)
 	pl.selector.addThrowawayOptions(&o, w.ID)
 	if !o.Throwaway {
-		c.Renamings = pl.findRenamings(ctx, w, t, request.Pairs)
+		c.Renamings, err = pl.findRenamings(ctx, w.ID, t, request.Pairs)
+		if err != nil {
+			return nil, err
+		}
 	}
 	renamed := lists.Map(c.Renamings, Renaming.note)
 	o.Notes = append(o.Notes, renamed...)
@@ -147,7 +161,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Template.Expansions = t.Expansions
 	o.CDK = t.CDKBasis()
 	w.Guards = t.CDKGuards()
-	o.AppStacks = pl.selector.appStacks(t)
+	o.AppStacks = t.appStacks()
 	o.Template.App = t.appRef(w.Graph)
 	o.Source = pl.selector.SourceOf(ctx, w, w.Graph.Path)
 	o.Source.Accepted = pl.selector.acceptsSource(w.ID, o.Template.App)
@@ -156,7 +170,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Template.Tags = t.TagArgs
 	o.Tags = t.StoredTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	for _, note := range slices.Concat(t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), pl.selector.warnOfCleanUp(ctx, w.ID, o.CDK)) {
+	for _, note := range slices.Concat(t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCleanUp()) {
 		o.Notes = append(o.Notes, note.String())
 	}
 	pl.addCloudFormationOptions(&o, w)
@@ -216,10 +230,9 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 	if err != nil {
 		return err
 	}
-	runs, err := pl.Runs(ctx, c.Plan.Stack)
-	c.storedOutputs = record.LastOutputs(runs)
-	c.OnlyOutputs = stackinfo.ChangesOnlyOutputs(c.Plan, runs)
-	return err
+	c.storedOutputs = record.LastOutputs(t.runs)
+	c.OnlyOutputs = stackinfo.ChangesOnlyOutputs(c.Plan, t.runs)
+	return nil
 }
 
 // stackAfter returns a change's stack with the imports that some other plans would leave.
@@ -337,6 +350,7 @@ func (t *Target) relist(ref plan.TemplateRef) plan.TemplateRef {
 
 // PlanStack plans a stack with the template and parameters of its last deploy, or of its last plan if it was never deployed.
 func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, error) {
+	pl.ReloadProject()
 	status, err := pl.stackInfo.Status(ctx, id)
 	if err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -41,7 +42,7 @@ func (pl *Planner) KeptAppPlan(ctx context.Context, id string) string {
 	if err != nil || (id != "" && !stackinfo.FingerprintPrefix().MatchString(id)) {
 		return ""
 	}
-	entries, _ := os.ReadDir(folder) // No app may have been planned here.
+	entries := optional.Value(os.ReadDir(folder)) // No app may have been planned here.
 	for _, entry := range entries {
 		file := filepath.Join(folder, entry.Name())
 		text, readErr := os.ReadFile(file)

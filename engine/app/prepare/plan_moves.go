@@ -42,10 +42,10 @@ func (pl *Planner) addMoveOptions(o *planner.Options, w *workspace.Stack, t *Tar
 // have left it.
 func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Target, pairs []move.Pair,
 	q planner.NeighbourQuery) (planner.Neighbours, error) {
-	file, err := pl.Project()
+	file := w.Project
 	stack, inApp := StackOfApp(own, file)
-	if err != nil || !inApp {
-		return planner.Neighbours{}, err
+	if !inApp {
+		return planner.Neighbours{}, nil
 	}
 	n := &neighbourhood{planner: pl, opened: w, expands: q.Expand}
 	if own.CDK != nil {
@@ -53,10 +53,13 @@ func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Targ
 	} else {
 		n.addListed(ctx, file, own.Name)
 	}
+	if n.storeErr != nil {
+		return planner.Neighbours{}, n.storeErr
+	}
 	former := slices.Concat(stack.SourcesOf(pairs), q.Also)
 	slices.Sort(former)
-	n.addFormer(ctx, stack, slices.Compact(former))
-	return n.Neighbours, nil
+	err := n.addFormer(ctx, stack, slices.Compact(former))
+	return n.Neighbours, err
 }
 
 // assemblyTargets returns the stacks of a CDK app, with the parameters of their last deploys.
@@ -81,6 +84,9 @@ type neighbourhood struct {
 	planner *Planner
 	opened  *workspace.Stack
 	expands bool // see planner.NeighbourQuery
+	// storeErr is the first failure of the store, apart from damaged entries. It fails the plan, because a neighbour
+	// that is missing could make a moved resource look like a delete and a create.
+	storeErr error
 }
 
 func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
@@ -93,13 +99,16 @@ func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
 // addFormer adds stacks that have left the app, and so want none of their resources. Only those count that a move names, asked for
 // or made: an app that is run with another context has other stacks too, and those are other environments.
 // A stack of another app is added as one that cannot be read.
-func (n *neighbourhood) addFormer(ctx context.Context, own stackinfo.AppStack, names []string) {
+func (n *neighbourhood) addFormer(ctx context.Context, own stackinfo.AppStack, names []string) error {
 	for _, name := range names {
 		s := move.Stack{ID: record.StackID{Name: name, Scope: n.opened.ID.Scope}, Stage: n.Own.Stage}
 		if own.IsListed(name) {
 			continue
 		}
-		runs, _ := n.planner.Runs(ctx, s.ID) // the plan reports an unreadable store
+		runs, err := n.planner.Runs(ctx, s.ID)
+		if err != nil {
+			return err
+		}
 		if own.HasLeft(ctx, record.LastDeploy(runs)) {
 			s.Left = true
 			s.Graph = &template.Graph{}
@@ -108,6 +117,7 @@ func (n *neighbourhood) addFormer(ctx context.Context, own stackinfo.AppStack, n
 			n.Stacks = append(n.Stacks, s)
 		}
 	}
+	return nil
 }
 
 func (n *neighbourhood) addListed(ctx context.Context, file project.File, own string) {
@@ -142,12 +152,16 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 	if pl.selector.LoadTemplate(t) != nil {
 		return nil
 	}
-	if _, err := pl.selector.KeepParameters(ctx, stack, t); err != nil {
+	var err error
+	t.runs, err = pl.Runs(ctx, stack)
+	if err == nil {
+		_, err = pl.selector.KeepParameters(ctx, stack, t)
+	}
+	if err != nil {
+		n.storeErr = cmp.Or(n.storeErr, record.SkipDamaged(err))
 		return nil
 	}
-	if _, err := pl.selector.keepTags(ctx, stack, t); err != nil {
-		return nil
-	}
+	t.keepTags()
 	in := pl.selector.Binding(t, stack.Scope)
 	in.MayLackParameters = true
 	if n.expands {

@@ -14,6 +14,7 @@ import (
 // PlanRest plans what is left to do for a stack, as its status suggests: an unfinished destroy or rollback, the deploy that
 // has stopped, or else its template.
 func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, error) {
+	pl.ReloadProject()
 	status, err := pl.stackInfo.Status(ctx, id)
 	if err != nil {
 		return nil, err

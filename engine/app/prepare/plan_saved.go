@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -27,7 +28,7 @@ func (pl *Planner) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
 
 // warnIfImportedSince corrects a plan of a trial, whose notes say that a destroy deletes nothing. The plan itself must stay as it was saved.
 func (pl *Planner) warnIfImportedSince(ctx context.Context, p *plan.Plan) {
-	runs, _ := pl.Runs(ctx, p.Stack) // A plan file can be read without its store.
+	runs := optional.Value(pl.Runs(ctx, p.Stack)) // A plan file can be read without its store.
 	if record.ImportedSince(runs, p.MadeAt) {
 		pl.Tell(words.ImportFinishedSincePlan.With(p.Stack.Name))
 	}
@@ -70,7 +71,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 		return nil, err
 	}
 	if p.AsksCloudFormation { // The app may have gained its pipeline since.
-		if _, err := pl.checkPipeline(ctx, w.ID, t.CDK); err != nil {
+		if _, err := pl.checkPipeline(ctx, w.ID, t.runs, t.CDK); err != nil {
 			return nil, err
 		}
 	}
@@ -83,8 +84,8 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 		pl.Tell(fact)
 	}
 	c := &Change{Plan: p, Stack: w, Target: t, params: t.Params.Values, takeOver: takeOver, OnlySaved: t.deploysOnlySaved()}
-	runs, _ := pl.Runs(ctx, p.Stack) // Without them all outputs count as new, and later stacks wait.
-	c.storedOutputs = record.LastOutputs(runs)
+	c.runs = t.runs
+	c.storedOutputs = record.LastOutputs(t.runs)
 	if err == nil {
 		c.Impacts, err = planner.Impacts(ctx, w.Store, p)
 	}
@@ -124,7 +125,7 @@ func (pl *Planner) targetOfPlan(ctx context.Context, p *plan.Plan, inherited val
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
 func (pl *Planner) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace.Stack, t *Target) error {
 	return cmp.Or(pl.checkPlanFits(p, w, t), pl.checkIgnored(p, w), pl.checkDeclared(p), pl.CheckUnlocked(ctx, w.ID),
-		pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(ctx, p), pl.checkPolicyOrder(p, w.Graph))
+		pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(p, t.lastDeploy()), pl.checkPolicyOrder(p, w.Graph))
 }
 
 // checkPlanFits refuses a saved plan unless store, stack, parameters and nested sources are still those that it was made with.
@@ -155,10 +156,9 @@ func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) er
 
 // checkParametersKept refuses a saved plan of a whole stack if a later deploy has set a parameter to another value. The run would store
 // the plan's value, and leave the other one on the resources that the plan found unchanged.
-func (pl *Planner) checkParametersKept(ctx context.Context, p *plan.Plan) error {
-	last, err := pl.LastDeploy(ctx, p.Stack)
-	if err != nil || !last.Began.After(p.MadeAt) || len(p.Selected) > 0 {
-		return err
+func (pl *Planner) checkParametersKept(p *plan.Plan, last *record.Execution) error {
+	if !last.Began.After(p.MadeAt) || len(p.Selected) > 0 {
+		return nil
 	}
 	for _, name := range last.Basis.Parameters.Keys() {
 		planned, isDeclared := p.Template.Parameters[name]

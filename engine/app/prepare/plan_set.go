@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -78,12 +79,14 @@ func (pl *Planner) PlanOfFound(path, stack string) command.Invocation {
 }
 
 // Open is Select and Plan for a UI, which shows the plans before anything runs. With --stack, the arguments mean only that stack.
+// Like the other ways in which a UI plans, it loads reclaim.yaml again.
 func (pl *Planner) Open(ctx context.Context, inv command.Invocation) (*PlanSet, error) {
 	return pl.open(ctx, inv, nil)
 }
 
 // open is Open with the assembly of a CDK app that has already run, or with nil.
 func (pl *Planner) open(ctx context.Context, inv command.Invocation, synthesized *assembly.Assembly) (*PlanSet, error) {
+	pl.ReloadProject()
 	s, err := pl.selector.Select(ctx, inv, Use{OneTemplate: inv.Stack != "", synthesized: synthesized})
 	if err != nil {
 		return nil, err
@@ -101,6 +104,7 @@ func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*
 		changes := lists.Map(r.Planned(), func(s *Step) *Change { return s.Change })
 		return pl.open(ctx, inv, pl.reusableAssembly(more, changes...))
 	}
+	pl.ReloadProject()
 	c, err := pl.replan(ctx, r.Steps[0].Change, more)
 	if err != nil {
 		return nil, err
@@ -258,7 +262,7 @@ func (pl *Planner) reopenAll(ctx context.Context, s *Selection) (*PlanSet, error
 		request.earlier = r.savedBefore(step)
 		step.Change, err = pl.reopen(ctx, step.Saved, request)
 		if err == nil {
-			step.Change.wasDeployed = pl.wasDeployed(ctx, step.Saved)
+			step.Change.wasDeployed = wasDeployed(step.Saved, step.Change.runs)
 		}
 		return err
 	})
@@ -291,7 +295,7 @@ func (pl *Planner) explainStale(ctx context.Context, r *PlanSet, refusal error) 
 		return refusal
 	}
 	for _, s := range r.Steps {
-		runs, _ := pl.Runs(ctx, s.Saved.Stack) // the refusal stands if the store cannot say more
+		runs := optional.Value(pl.Runs(ctx, s.Saved.Stack)) // the refusal stands if the store cannot say more
 		ranIt := func(e record.Execution) bool { return stackinfo.IsRunOf(&e, s.Saved) && !e.Refused }
 		if i := slices.IndexFunc(runs, ranIt); i >= 0 {
 			return workspace.BlockedBy(words.SavedPlanStale.With(words.PlanHasRun.With(runs[i].ID), again))

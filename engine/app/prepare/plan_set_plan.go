@@ -31,7 +31,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	r.Steps = o.done
 	pl.saveAll(ctx, r.Planned())
 	for _, step := range r.Steps {
-		pl.hintAtLeftExporters(ctx, step)
+		pl.hintAtLeftExporters(ctx, s.Project, step)
 	}
 	pl.tieToImporters(ctx, r.Planned())
 	r.adopt()

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -22,7 +23,7 @@ func (sl *Selector) SourceOf(ctx context.Context, w *workspace.Stack, template s
 	if isLocal {
 		top = filepath.Dir(fileutil.Absolute(w.Store.Dir()))
 	}
-	besideStore, _ := filepath.Rel(top, template) // it is empty on another volume
+	besideStore := optional.Value(filepath.Rel(top, template)) // it is empty on another volume
 	source := planner.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
 	source.IsCopyOf = func(run *record.Execution) bool {
 		movedWithStore := isLocal && run.Basis.Template == source.BesideStore

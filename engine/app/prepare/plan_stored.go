@@ -23,6 +23,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -53,7 +54,7 @@ func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, run *reco
 	s := &StoredTarget{Run: run, Target: Target{File: run.Template, Name: w.ID.Name, region: w.ID.Scope.Region}}
 	var packed []byte
 	err := w.Store.Read(ctx, func(v record.View) (err error) {
-		if p, _ := plan.Load(v, run.Plan); p != nil { // without it, the path stays that of the machine that deployed
+		if p := optional.Value(plan.Load(v, run.Plan)); p != nil { // without it, the path stays that of the machine that deployed
 			here := pl.stackInfo.InThisCheckout(p).Template
 			s.File = here.Path
 			s.app = here.App
@@ -102,7 +103,7 @@ func (s *StoredTarget) Withholds(name string) bool { return s.Withheld[name].IsS
 
 // GiveSecrets fills in the withheld parameters whose values are known. Only the value of that time counts, whatever its origin.
 func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secrets) {
-	listed, _ := pl.Listed(s.Name) // opening the stack has read the file
+	listed := w.Project.Entry(s.Name)
 	for _, p := range s.Template.Parameters() {
 		if !s.Withholds(p.Name) {
 			continue
@@ -122,6 +123,11 @@ func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secret
 
 // BindStored gives a stack its graph. basis has the answers to its lookups, so that no latest image or zone moves.
 func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) (err error) {
+	// Unlike a destroy, a deploy of a stored source writes properties, so it needs what reclaim.yaml ignores.
+	s.project, err = pl.Project()
+	if err != nil {
+		return err
+	}
 	in := pl.selector.Binding(&s.Target, w.ID.Scope)
 	in.Source = s.Source
 	in.Withheld = s.Withheld
@@ -195,11 +201,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	pl.GiveSecrets(w, s, Secrets{})
 	maps.Copy(s.Params.Values, given)
 	s.Params.Given = r.Parameters
-	basis, err := pl.basisAsOf(ctx, s.Run)
-	if err == nil {
-		err = pl.BindStored(ctx, w, s, basis)
-	}
-	if err != nil {
+	if err := pl.BindStored(ctx, w, s, s.basisAsOf()); err != nil {
 		return nil, err
 	}
 	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)
@@ -208,12 +210,13 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	}
 	asked := pl.selector.InvocationOfTarget(&s.Target, w, takeOver)
 	asked.AsOf = r.AsOf
-	pl.selector.findOwnEnvs(ctx, &s.Target)
+	if err := pl.selector.findOwnEnvs(ctx, &s.Target); err != nil {
+		return nil, err
+	}
 	if err := pl.selector.checkMayDeployUnsaved(&s.Target, r, asked); err != nil {
 		return nil, err
 	}
-	_, inApp, _ := assembly.Owning(s.File) // A stored source does without its assembly.
-	ofPipeline, err := pl.checkPipeline(ctx, w.ID, inApp)
+	ofPipeline, err := pl.checkPipeline(ctx, w.ID, s.runs, s.stackInAssembly())
 	if err != nil {
 		return nil, err
 	}
@@ -221,7 +224,10 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	o.Notes = append(o.Notes, lists.Map(ofPipeline, words.Message.String)...)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {
-		r.Only = pl.withoutRemoved(ctx, w, r.Only)
+		r.Only, err = pl.withoutRemoved(ctx, w, r.Only)
+		if err != nil {
+			return nil, err
+		}
 	}
 	o.Selected = r.Only
 	o.NoRefresh = pl.Asked.NoRefresh
@@ -259,18 +265,31 @@ func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *
 	if lacking, ok := errors.AsType[NoSourceError](err); ok {
 		err = words.SourceUnusable.With(id, lacking, pl.Line("history", pl.ShortName(ctx, stack)))
 	}
-	return w, s, err
+	if err != nil {
+		return nil, nil, err
+	}
+	s.runs = runs
+	return w, s, nil
+}
+
+// stackInAssembly returns the stack of the CDK assembly that has the target's file now. It returns nil if there is no
+// readable assembly, because a stored source can be deployed without one.
+func (s *StoredTarget) stackInAssembly() *assembly.Stack {
+	_, stack, err := assembly.Owning(s.File)
+	if err != nil {
+		return nil
+	}
+	return stack
 }
 
 // basisAsOf returns a run's basis for a new deploy. What other stacks export is asked again, since their old values may name nothing.
-func (pl *Planner) basisAsOf(ctx context.Context, run *record.Execution) (record.Basis, error) {
-	runs, err := pl.Runs(ctx, run.Stack)
-	basis := run.Basis
-	basis.StackID = cmp.Or(record.StackIDOf(runs), basis.StackID)
+func (s *StoredTarget) basisAsOf() record.Basis {
+	basis := s.Run.Basis
+	basis.StackID = cmp.Or(record.StackIDOf(s.runs), basis.StackID)
 	basis.Answers = slices.DeleteFunc(slices.Clone(basis.Answers), func(a resource.Answered) bool {
 		return a.Kind == resource.LookupExport || a.Kind == resource.LookupOutput
 	})
-	return basis, err
+	return basis
 }
 
 // reopenStored binds a saved plan of a stored source.
@@ -299,8 +318,8 @@ func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*
 		return nil, err
 	}
 	_, err = pl.recheckSaved(ctx, w, p) // the answers are meant to be old
-	pl.selector.findOwnEnvs(ctx, &s.Target)
-	return &Change{Plan: p, Stack: w, params: s.Params.Values, takeOver: takeOver, OnlySaved: s.deploysOnlySaved()}, err
+	err = cmp.Or(err, pl.selector.findOwnEnvs(ctx, &s.Target))
+	return &Change{Plan: p, Stack: w, runs: s.runs, params: s.Params.Values, takeOver: takeOver, OnlySaved: s.deploysOnlySaved()}, err
 }
 
 // replanAsOf makes a deploy of a stored source again.
@@ -329,6 +348,6 @@ func (s *StoredTarget) IsOnDisk() bool {
 
 // IsSAM asks the user's file, since the stored template is expanded.
 func (s *StoredTarget) IsSAM() bool {
-	text, _ := os.ReadFile(s.File) // Without the file, it counts as any other template.
+	text := optional.Value(os.ReadFile(s.File)) // Without the file, it counts as any other template.
 	return bytes.Contains(text, []byte("AWS::Serverless-"))
 }

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -66,7 +67,7 @@ func (pl *Planner) withWayBack(ctx context.Context, stack record.StackID, refusa
 		return refusal
 	}
 	exporter := record.StackID{Name: stale.Import.From, Scope: stack.Scope}
-	runs, _ := pl.Runs(ctx, exporter) // the refusal stands if the store cannot say more
+	runs := optional.Value(pl.Runs(ctx, exporter)) // the refusal stands if the store cannot say more
 	run := planner.RunThatWithdrew(runs, stale.Import)
 	if !pl.GoesBackWhole(ctx, run, nil) {
 		return refusal

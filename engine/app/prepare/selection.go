@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -21,6 +22,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -45,8 +47,9 @@ type Selection struct {
 	OfApp bool
 	File  string // the plan file for several stacks that they come from, or ""
 
-	Asked  command.Invocation
-	Clouds *workspace.SharedClouds
+	Asked   command.Invocation
+	Project project.File // reclaim.yaml, as it was when the stacks were selected
+	Clouds  *workspace.SharedClouds
 	// release is stored with each run. It keeps all stacks when only some are planned again; see PlanSet.adopt.
 	release *record.Release
 }
@@ -97,8 +100,7 @@ type Member struct {
 
 func newMember(path, name, file string, r Request) *Member {
 	return &Member{Path: path, Name: name, Request: r, Template: sync.OnceValue(func() *template.Template {
-		t, _ := template.ParseFile(file) // planning reports its problems
-		return t
+		return optional.Value(template.ParseFile(file))
 	})}
 }
 
@@ -125,16 +127,16 @@ func Paths(members []*Member) []string {
 
 // Select finds the stacks that an invocation names, and runs their CDK app if they have one.
 func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use) (*Selection, error) {
+	file, err := sl.projectFor(inv)
+	if err != nil {
+		return nil, err
+	}
 	if inv.Verb == command.Deploy || inv.Verb == command.Rollback {
-		file, err := sl.Project()
-		if err != nil {
-			return nil, err
-		}
 		inv.UndoUpdates = inv.UndoUpdates || file.UndoUpdates
 	}
 	s := newSelection(inv, sl.Now())
+	s.Project = file
 	ctx = s.Sharing(ctx)
-	var err error
 	switch {
 	case inv.Verb == command.Rollback:
 		err = sl.selectRun(ctx, s)
@@ -151,7 +153,17 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 	return s, nil
 }
 
+// projectFor returns reclaim.yaml. Only a destroy can continue if the file has errors, and only if it names its stack.
+func (sl *Selector) projectFor(inv command.Invocation) (project.File, error) {
+	namesFile := len(inv.Targets) > 0 && filepath.Base(inv.Targets[0]) == project.FileName
+	if inv.Verb == command.Destroy && !namesFile {
+		return sl.ProjectForRemoval()
+	}
+	return sl.Project()
+}
+
 // NamesApp reports whether an invocation means an app rather than one template, without running anything.
+// A reclaim.yaml with errors lists no stacks here. Select returns those errors.
 func (sl *Selector) NamesApp(inv command.Invocation) bool {
 	if bundleOf(inv) != "" {
 		return deploys(inv) // Other commands refuse it as they do any saved plan.
@@ -160,7 +172,7 @@ func (sl *Selector) NamesApp(inv command.Invocation) bool {
 	if namesItsStack || slices.Contains(inv.Targets, "") { // an unset shell variable must not select every stack
 		return false
 	}
-	file, _ := sl.Project() // planning reports its problems
+	file := optional.Value(sl.Project())
 	_, _, cdk := file.FindCDK(stackWords(inv))
 	return cdk || listedIn(file, inv) != nil
 }
@@ -196,7 +208,7 @@ func (sl *Selector) selectApp(ctx context.Context, s *Selection, use Use) (err e
 	inv := s.Asked
 	s.OfApp = true
 	s.File = bundleOf(inv)
-	file, _ := sl.Project() // planning reports its problems
+	file := s.Project
 	switch listed := listedIn(file, inv); {
 	case inv.ConfigEnv != "":
 		err = words.ConfigEnvOfSeveral.With()
@@ -211,7 +223,7 @@ func (sl *Selector) selectApp(ctx context.Context, s *Selection, use Use) (err e
 		err = words.NameAllOrOne.With(project.FileName, workspace.ShortList(listed))
 	default:
 		s.Asked.Targets = lists.Or(inv.Targets, []string{project.FileName})
-		s.Members, err = sl.listedMembers(ctx, file, listed)
+		s.Members, err = sl.listedMembers(ctx, file, listed, use)
 	}
 	if err != nil {
 		return err
@@ -234,7 +246,20 @@ func (sl *Selector) cdkMembers(ctx context.Context, file project.File, inv comma
 }
 
 // listedMembers go by the imports of their last deploys, since reclaim.yaml names no order. Planning finds the new ones.
-func (sl *Selector) listedMembers(ctx context.Context, file project.File, wanted []string) ([]*Member, error) {
+func (sl *Selector) listedMembers(ctx context.Context, file project.File, wanted []string, use Use) ([]*Member, error) {
+	exporters := map[string][]string{}
+	needsStore := !use.Offline && !use.Forecast
+	for _, name := range wanted {
+		listed, isListed := file.Stacks[name]
+		if !isListed {
+			return nil, file.NoSuchStack(name)
+		}
+		var err error
+		exporters[name], err = sl.lastExporters(ctx, listed)
+		if err != nil && needsStore {
+			return nil, err
+		}
+	}
 	var members []*Member
 	seen := map[string]bool{}
 	var add func(name string)
@@ -245,16 +270,13 @@ func (sl *Selector) listedMembers(ctx context.Context, file project.File, wanted
 		seen[name] = true
 		m := newMember(name, name, file.Stacks[name].Template, requestFor("", name))
 		m.Request.inApp = true
-		m.Needs = sl.lastExporters(ctx, file.Stacks[name])
+		m.Needs = exporters[name]
 		for _, exporter := range m.Needs {
 			add(exporter)
 		}
 		members = append(members, m)
 	}
 	for _, name := range wanted {
-		if _, listed := file.Stacks[name]; !listed {
-			return nil, file.NoSuchStack(name)
-		}
 		add(name)
 	}
 	sl.Tell(words.UsingStacks.With(workspace.ShortList(Paths(members)), file.Path))
@@ -262,16 +284,23 @@ func (sl *Selector) listedMembers(ctx context.Context, file project.File, wanted
 }
 
 // lastExporters names the stacks that a listed stack imported from when it was last deployed.
-func (sl *Selector) lastExporters(ctx context.Context, listed project.Stack) (stacks []string) {
-	for _, id := range sl.StacksNamed(ctx, listed.Name) {
-		last, _ := sl.LastDeploy(ctx, id) // the plan reports an unreadable store
+func (sl *Selector) lastExporters(ctx context.Context, listed project.Stack) (stacks []string, _ error) {
+	ids, err := sl.StacksNamed(ctx, listed.Name)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range lists.Filter(ids, func(id record.StackID) bool { return listed.CheckScope(id.Scope) == nil }) {
+		last, err := sl.LastDeploy(ctx, id)
+		if err := record.SkipDamaged(err); err != nil { // The app's other stacks can still be planned.
+			return nil, err
+		}
 		for _, answer := range last.Basis.Answers {
-			if answer.From != "" && listed.CheckScope(id.Scope) == nil {
+			if answer.From != "" {
 				stacks = append(stacks, answer.From)
 			}
 		}
 	}
-	return stacks
+	return stacks, nil
 }
 
 // savedMembers reads the stacks of a plan file that holds several.
@@ -318,19 +347,15 @@ func (sl *Selector) RecordedID(ctx context.Context, m *Member) (id record.StackI
 
 // KeepDeployed drops the members that the store has no deploy of, and gives the others their IDs. It does not call AWS.
 func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
-	if _, err := sl.StackIDs(ctx); err != nil {
+	ids, err := sl.StackIDs(ctx)
+	if err != nil {
 		return err
 	}
 	for _, m := range s.Members {
-		listed, _ := sl.Listed(m.Name) // selecting has read the file
-		fitting := lists.Filter(sl.StacksNamed(ctx, m.Name), func(id record.StackID) bool {
-			last, _ := sl.LastDeploy(ctx, id) // the command reports an unreadable stack
-			return last.ID != "" && m.CheckScope(id.Scope) == nil && listed.CheckScope(id.Scope) == nil
-		})
-		var err error
-		if len(fitting) > 1 {
-			fitting, err = workspace.Read(ctx, sl.Workspace, func(v record.View) ([]record.StackID, error) { return sl.Narrow(v, fitting) })
-		}
+		listed := s.Project.Entry(m.Name)
+		fitting, err := sl.deployedAmong(ctx, lists.Filter(ids, func(id record.StackID) bool {
+			return id.Name == m.Name && m.CheckScope(id.Scope) == nil && listed.CheckScope(id.Scope) == nil
+		}))
 		switch {
 		case err != nil:
 			return err
@@ -346,6 +371,25 @@ func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 	}
 	s.Members = lists.Filter(s.Members, func(m *Member) bool { return !m.ID.IsZero() })
 	return nil
+}
+
+// deployedAmong returns those of some namesakes that have been deployed. If several have, it narrows them down.
+func (sl *Selector) deployedAmong(ctx context.Context, namesakes []record.StackID) ([]record.StackID, error) {
+	return workspace.Read(ctx, sl.Workspace, func(v record.View) (deployed []record.StackID, _ error) {
+		for _, id := range namesakes {
+			runs, err := v.Executions(id)
+			if err != nil {
+				return nil, err
+			}
+			if record.LastDeploy(runs) != nil {
+				deployed = append(deployed, id)
+			}
+		}
+		if len(deployed) > 1 {
+			return sl.Narrow(v, deployed)
+		}
+		return deployed, nil
+	})
 }
 
 // Sharing returns a context in which all that connects to AWS uses the selection's connections.

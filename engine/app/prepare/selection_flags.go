@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -63,9 +64,9 @@ func (sl *Selector) noteFilesPassingOver(m *Member, args []string) {
 	if len(passing) == 0 || m.Saved != nil { // A saved plan has its values already.
 		return
 	}
-	own, _ := params.Parse(m.Request.Parameters) // planning explains a bad value
+	own := optional.Value(params.Parse(m.Request.Parameters)) // planning explains a bad value
 	for _, file := range passing {
-		offered, _ := params.Parse([]string{file}) // likewise
+		offered := optional.Value(params.Parse([]string{file}))
 		missed := lists.Filter(slices.Sorted(maps.Keys(offered)), func(name string) bool {
 			_, isGiven := own[name]
 			return !isGiven && m.Takes(name)
@@ -79,16 +80,22 @@ func (sl *Selector) noteFilesPassingOver(m *Member, args []string) {
 // ByResource sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
 // A pattern goes to all. An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
 func (sl *Selector) ByResource(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
+	var storeErr error
+	checked := func(fits bool, err error) bool {
+		storeErr = cmp.Or(storeErr, err)
+		return fits
+	}
 	has := func(m *Member, v string) bool {
-		return names.IsPattern(command.NameOf(v)) || sl.HasResource(ctx, m, command.NameOf(v))
+		return names.IsPattern(command.NameOf(v)) || checked(sl.HasResource(ctx, m, command.NameOf(v)))
 	}
 	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
-		return slices.ContainsFunc(sl.StacksNamed(ctx, m.Name), func(id record.StackID) bool { return Knows(sl.stackInfo.RemovedNames(ctx, id), command.NameOf(v)) })
+		return checked(sl.hadResource(ctx, m, command.NameOf(v)))
 	}
 	watches := func(m *Member, v string) bool {
-		return flag == plan.GrantUnguarded.Flag() && sl.HasOrHadAlarm(ctx, m.Name, v)
+		return flag == plan.GrantUnguarded.Flag() && checked(sl.HasOrHadAlarm(ctx, m.Name, v))
 	}
-	return s.ByStack(flag, values, false, has, had, watches)
+	shares, err := s.ByStack(flag, values, false, has, had, watches)
+	return shares, cmp.Or(storeErr, err)
 }
 
 // ByStack gives a value to the members that pass the first test which any of them passes. Unless it is shared, that must be one.
@@ -154,22 +161,44 @@ func (m *Member) Takes(arg string) bool {
 }
 
 // HasResource reports whether a logical ID or a name fits the stack's saved plan, or else its template or its records.
-func (sl *Selector) HasResource(ctx context.Context, m *Member, typed string) bool {
+func (sl *Selector) HasResource(ctx context.Context, m *Member, typed string) (bool, error) {
 	if m.Saved != nil {
-		return Knows(m.Saved.Names(), typed)
+		return Knows(m.Saved.Names(), typed), nil
 	}
 	if t := m.Template(); t != nil {
 		if m.names == nil {
 			m.names = sl.templateNames(m)
 		}
 		if t.Line(typed) > 0 || Knows(m.names, typed) {
-			return true
+			return true, nil
 		}
 	}
-	return slices.ContainsFunc(sl.StacksNamed(ctx, m.Name), func(stack record.StackID) bool {
-		state, _ := sl.Records(ctx, stack) // the plan reports an unreadable stack
-		return m.CheckScope(stack.Scope) == nil && Knows(record.Names(state.Records), typed)
+	return sl.anyStackNamed(ctx, m.Name, func(id record.StackID) (bool, error) {
+		state, err := sl.Records(ctx, id)
+		return m.CheckScope(id.Scope) == nil && Knows(record.Names(state.Records), typed), err
 	})
+}
+
+// hadResource reports whether a logical ID or a name fits a resource that an earlier run has removed from the stack.
+func (sl *Selector) hadResource(ctx context.Context, m *Member, typed string) (bool, error) {
+	return sl.anyStackNamed(ctx, m.Name, func(id record.StackID) (bool, error) {
+		removed, err := sl.stackInfo.RemovedNames(ctx, id)
+		return Knows(removed, typed), record.SkipDamaged(err)
+	})
+}
+
+// anyStackNamed reports whether one of the recorded stacks of a name passes a test.
+func (sl *Selector) anyStackNamed(ctx context.Context, name string, test func(record.StackID) (bool, error)) (bool, error) {
+	ids, err := sl.StacksNamed(ctx, name)
+	if err != nil {
+		return false, err
+	}
+	for _, id := range ids {
+		if passes, err := test(id); passes || err != nil {
+			return passes, err
+		}
+	}
+	return false, nil
 }
 
 // Knows reports whether a typed name means a resource, or a construct that has some.

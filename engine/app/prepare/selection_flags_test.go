@@ -31,9 +31,11 @@ func TestHowFlagsAreSharedAmongStacks(t *testing.T) {
 	deletes := func(values ...string) command.Invocation {
 		return command.Invocation{Allow: command.Allow{Deletes: values}}
 	}
+	dir := t.TempDir()
 	ws := &workspace.Workspace{Env: workspace.Env{
-		Getenv: func(string) string { return "" },
-		Getwd:  func() (string, error) { return "", errors.New("no folder, and so no store") },
+		Getenv:   func(string) string { return "" },
+		Getwd:    func() (string, error) { return dir, nil },
+		Discover: func(string) (string, bool) { return "", false },
 	}}
 	for why, c := range map[string]struct {
 		asked   command.Invocation

@@ -118,7 +118,11 @@ func (sl *Selector) selectToDestroy(ctx context.Context, s *Selection) error {
 	if sl.exportsSeveralRecorded(inv) {
 		return sl.selectEachRecorded(ctx, s)
 	}
-	if sl.DestroysApp(ctx, inv) {
+	destroysApp, err := sl.DestroysApp(ctx, inv)
+	if err != nil {
+		return err
+	}
+	if destroysApp {
 		if inv.Throwaway != "" {
 			return words.ThrowawayOfApp.With()
 		}
@@ -159,7 +163,10 @@ func (sl *Selector) selectEachRecorded(ctx context.Context, s *Selection) error 
 		if slices.ContainsFunc(s.Members, func(m *Member) bool { return m.ID == id }) {
 			continue
 		}
-		last, _ := sl.LastDeploy(ctx, id) // the review reports an unreadable store
+		last, err := sl.LastDeploy(ctx, id)
+		if err != nil {
+			return err
+		}
 		m := newMember(id.Name, id.Name, last.Template, Request{})
 		m.ID = id
 		s.Members = append(s.Members, m)
@@ -168,13 +175,15 @@ func (sl *Selector) selectEachRecorded(ctx context.Context, s *Selection) error 
 }
 
 // DestroysApp is NamesApp for a destroy. That takes no app unless it is named, and needs none for a stack of the store.
-func (sl *Selector) DestroysApp(ctx context.Context, inv command.Invocation) bool {
+func (sl *Selector) DestroysApp(ctx context.Context, inv command.Invocation) (bool, error) {
 	if len(inv.Targets) == 0 {
-		return false
+		return false, nil
 	}
-	ids, _ := sl.StackIDs(ctx) // planning reports a missing store
 	name, _, _ := strings.Cut(inv.Targets[0], "@")
-	isRecorded := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name })
-	namesOneStack := len(inv.Targets) == 1 && isRecorded
-	return !namesOneStack && sl.NamesApp(inv)
+	recorded, err := sl.StacksNamed(ctx, name)
+	if err != nil {
+		return false, err
+	}
+	namesOneStack := len(inv.Targets) == 1 && len(recorded) > 0
+	return !namesOneStack && sl.NamesApp(inv), nil
 }

@@ -14,6 +14,8 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/filewatch"
+	"reclaim/engine/support/invariant"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -35,7 +37,7 @@ func (sl *Selector) readsTemplate(t *Target) {
 	if sl.Reading == nil || t.CDK != nil {
 		return
 	}
-	listed, _ := sl.Listed(t.Name) // planning reports its problems
+	listed := optional.Value(sl.Listed(t.Name))
 	_, err := os.Stat(t.File)
 	if err != nil && listed.Template != fileutil.Absolute(t.File) { // a mistyped argument is not worth waiting for
 		return
@@ -76,7 +78,7 @@ func (sl *Selector) readsApp(dir string, settings *assembly.Settings, parameters
 }
 
 func (sl *Selector) readsSettings(parameters []string) {
-	file, _ := sl.Project() // planning reports its problems
+	file := optional.Value(sl.Project())
 	sl.noteReading(file.Path)
 	for _, arg := range parameters {
 		stack, path, isFile := strings.Cut(arg, params.FilePrefix) // in an app, STACK: may come first
@@ -93,8 +95,7 @@ var editorFiles = []string{".*.sw?", "*~", ".#*", "#*#", ".DS_Store"}
 func IsNoSource(path string) bool {
 	name := filepath.Base(path)
 	fits := func(pattern string) bool {
-		matched, _ := filepath.Match(pattern, name) // the patterns are valid
-		return matched
+		return invariant.Must(filepath.Match(pattern, name))
 	}
 	isOutput := name == "cdk.out" || name == "__pycache__"
 	return isOutput || slices.ContainsFunc(editorFiles, fits) || asset.IsNoCode(path)

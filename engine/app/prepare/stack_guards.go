@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/invariant"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -28,15 +29,25 @@ func (t *Target) CDKGuards() (given record.GivenGuards) {
 
 // checkUnprotected refuses to destroy a stack whose termination protection is stored, or stands in reclaim.yaml.
 func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) error {
-	if sl.Asked.IgnoreProtection || sl.stackInfo.HalfImported(ctx, id) { // The end of a trial deletes nothing, and CloudFormation keeps its guards.
+	if sl.Asked.IgnoreProtection {
 		return nil
 	}
 	runs, err := sl.Runs(ctx, id)
-	if err != nil || record.CustodyOf(runs).Holder == record.Leaving { // The plan refuses a stack that is being exported, whatever the flags.
+	if err != nil {
+		return err
+	}
+	switch custody := record.CustodyOf(runs); {
+	case custody.IsOnTrial(): // The end of a trial deletes nothing, and CloudFormation keeps its guards.
+		return nil
+	case custody.Holder == record.Leaving: // The plan refuses a stack that is being exported, whatever the flags.
+		return nil
+	}
+	found, err := sl.Records(ctx, id)
+	if err != nil {
 		return err
 	}
 	given, err := sl.ListedGuards(id)
-	if sl.isEmpty(ctx, id) { // Or a stack that is destroyed already would hold up the rest of its app.
+	if len(found.Records)+len(found.Unreadable) == 0 { // A stack that is destroyed already must not hold up the rest of its app.
 		return err
 	}
 	if record.StoredGuards(runs).Protect() || given.Guards.Protect() {
@@ -51,15 +62,6 @@ func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) err
 		return err
 	}
 	return sl.checkNoGuardUnused(id, last.Template, record.StoredGuards(runs), record.Protection.Key, record.NeverDelete)
-}
-
-// isEmpty is false if the records cannot be read.
-func (sl *Selector) isEmpty(ctx context.Context, id record.StackID) bool {
-	isEmpty, _ := workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) {
-		records, unusable, err := v.Records(id)
-		return len(records)+len(unusable) == 0 && err == nil, nil
-	})
-	return isEmpty
 }
 
 // checkGuardsKnown refuses a saved plan if the store or reclaim.yaml has gained a guard since.
@@ -116,28 +118,29 @@ func SplitAlarms(p *plan.Plan, values []string) (alarms, rest []string) {
 }
 
 // HasOrHadAlarm reports whether a stack has an alarm by reclaim.yaml, or had it in any run. So a command works again once it is lifted.
-func (sl *Selector) HasOrHadAlarm(ctx context.Context, stack, typed string) bool {
-	listed, _ := sl.Listed(stack) // The plan reports a broken file, and an unreadable store.
+func (sl *Selector) HasOrHadAlarm(ctx context.Context, stack, typed string) (bool, error) {
+	listed, err := sl.Listed(stack)
+	if err != nil {
+		return false, err
+	}
 	entries := listed.Guards.Guards.Values(record.GuardAlarms)
-	for _, id := range sl.StacksNamed(ctx, stack) {
-		runs, _ := sl.Runs(ctx, id)
+	isOwnAlarm, err := sl.anyStackNamed(ctx, stack, func(id record.StackID) (bool, error) {
+		runs, runErr := sl.Runs(ctx, id)
 		for i := range runs {
 			entries = append(entries, runs[i].Basis.Guards.Values(record.GuardAlarms)...)
 		}
-		if sl.listsOwnAlarm(ctx, id, entries, typed) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(entries, func(entry string) bool { return meansAlarm(typed, entry) })
+		found, recordErr := sl.Records(ctx, id)
+		return listsOwnAlarm(found.Records, entries, typed), cmp.Or(record.SkipDamaged(runErr), recordErr)
+	})
+	return isOwnAlarm || slices.ContainsFunc(entries, func(entry string) bool { return meansAlarm(typed, entry) }), err
 }
 
 // listsOwnAlarm reports whether one of the entries means the recorded alarm that has a name or an ARN in CloudWatch.
-func (sl *Selector) listsOwnAlarm(ctx context.Context, id record.StackID, entries []string, typed string) bool {
-	found, _ := sl.Records(ctx, id) // The plan reports an unreadable stack.
-	table := record.Names(found.Records)
-	return slices.ContainsFunc(found.Records, func(r record.Record) bool {
+func listsOwnAlarm(records []record.Record, entries []string, typed string) bool {
+	table := record.Names(records)
+	return slices.ContainsFunc(records, func(r record.Record) bool {
 		meansIt := func(entry string) bool { return entry == r.Physical || slices.Contains(table.Lookup(entry), r.ID) }
-		return resource.IsAlarm(r.Type) && isCloudWatchName(typed, r.Physical, id.Scope) && slices.ContainsFunc(entries, meansIt)
+		return resource.IsAlarm(r.Type) && isCloudWatchName(typed, r.Physical, r.Stack.Scope) && slices.ContainsFunc(entries, meansIt)
 	})
 }
 
@@ -158,7 +161,7 @@ func (r *PlanSet) AlarmValues(c *Change, alarms []string) (values []string) {
 // CSVField quotes a value for a flag that takes a list, since an alarm's name may have a comma.
 func CSVField(value string) string {
 	var b strings.Builder
-	_ = csv.NewWriter(&b).WriteAll([][]string{{value}}) // A builder cannot fail.
+	invariant.Check(csv.NewWriter(&b).WriteAll([][]string{{value}}))
 	return strings.TrimSuffix(b.String(), "\n")
 }
 

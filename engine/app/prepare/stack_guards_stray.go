@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -19,12 +20,12 @@ import (
 
 // strayGuards returns the names of such entries that have guards, and fit neither one of the known stacks nor one in the store.
 func (sl *Selector) strayGuards(ctx context.Context, known []string, use Use) []string {
-	file, _ := sl.Project() // the plan reports its problems
+	file := optional.Value(sl.Project())
 	return lists.Filter(lists.SortedKeys(file.AppStacks), func(name string) bool {
 		if len(file.AppStacks[name].Guards.Guards) == 0 || slices.Contains(known, name) {
 			return false
 		}
-		return use.Offline || len(sl.StacksNamed(ctx, name)) == 0
+		return use.Offline || len(optional.Value(sl.StacksNamed(ctx, name))) == 0
 	})
 }
 
@@ -37,7 +38,7 @@ func (sl *Selector) strayGuardsOfApp(ctx context.Context, all *assembly.Assembly
 // warnOfStrayGuards is for a stack that is named without its app. It warns only of the guards that seem to be meant for that stack.
 func (sl *Selector) warnOfStrayGuards(ctx context.Context, id record.StackID) {
 	for _, entry := range sl.strayGuards(ctx, []string{id.Name}, Use{}) {
-		last, _ := sl.LastDeploy(ctx, id) // the plan reports an unreadable store
+		last := optional.Value(sl.LastDeploy(ctx, id))
 		meant := meantStacks(entry, []string{id.Name})
 		if len(meant) > 0 && !slices.Contains(last.Basis.AppStacks, entry) {
 			sl.Tell(whyStray(entry, meant))
@@ -64,8 +65,9 @@ func (sl *Selector) warnOfStrayGuardsOffline(ctx context.Context, t *Target) {
 }
 
 // warnOfIdleTypes warns of the types under never that no resource can have. One that the stack merely lacks today is fine.
-func (sl *Selector) warnOfIdleTypes(stack string, g *template.Graph) {
-	listed, _ := sl.Listed(stack) // Resolving the target has reported the file's problems.
+func (sl *Selector) warnOfIdleTypes(t *Target, g *template.Graph) {
+	stack := t.Name
+	listed := t.project.Entry(stack)
 	for _, guard := range listed.Guards.Guards.Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete) {
 		isTypeGlob := names.IsType(guard.Value) && strings.Contains(guard.Value, "*")
 		switch {

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -18,9 +19,9 @@ func (sl *Selector) unusedEntry(stack, templateFile string) (entry project.Stack
 	if templateFile == "" {
 		return entry, ""
 	}
-	used, _ := sl.Project() // The plan reports its problems.
-	nearest, err := project.Find(filepath.Dir(fileutil.Absolute(templateFile)))
-	if nearest.Path == "" || nearest.Path == used.Path {
+	used := optional.Value(sl.Project()) // A file with errors has no guards, so all those of the other file count.
+	nearest, err := sl.OtherProject(filepath.Dir(fileutil.Absolute(templateFile)), used)
+	if nearest.Path == "" {
 		return entry, ""
 	}
 	path = fileutil.Relative(nearest.Path)

@@ -49,6 +49,12 @@ type Target struct {
 	lastOrigins map[string]plan.Origin // of the parameters that it inherits from that plan
 	Basis       *record.Basis          // set when a saved plan is applied
 
+	project project.File       // reclaim.yaml; set when the template is loaded
+	runs    []record.Execution // of its stack, oldest first; read once, when the stack is opened
+	// storeErr is a failure of the store while the target was resolved. OpenTemplate returns it, because the store can
+	// decide which stack, template and guards are meant. Commands that need no store, such as validate, continue.
+	storeErr error
+
 	parameterFiles []params.File
 	plannedFor     record.StackID // set if it is the target of an earlier plan
 
@@ -76,20 +82,38 @@ func (sl *Selector) ResolveTarget(ctx context.Context, r Request) (*Target, erro
 		return nil, err
 	}
 	namesTemplate := r.Target != "" || len(file.Stacks) > 0
+	var storeErr error
 	if r.ConfigEnv != "" && !namesTemplate {
-		r.Target, err = sl.templateOfConfig(ctx, r)
+		var stacks []stackinfo.Status
+		stacks, storeErr = sl.recordedStacks(ctx)
+		r.Target, err = sl.templateOfConfig(r, stacks)
 	}
 	if err != nil {
 		return nil, err
 	}
 	t, err := sl.findTarget(ctx, r, file)
 	if err == nil {
+		t.noteStoreError(storeErr)
 		err = sl.joinSAMConfig(ctx, t, r, file)
 	}
 	if err == nil {
 		err = t.giveFiles(r.Tags)
 	}
 	return t, err
+}
+
+// recordedStacks returns the status of the stacks in the store, as far as those are undamaged.
+func (sl *Selector) recordedStacks(ctx context.Context) ([]stackinfo.Status, error) {
+	stacks, err := sl.stackInfo.Stacks(ctx)
+	return stacks, record.SkipDamaged(workspace.SkipNoStore(err))
+}
+
+// noteStoreError keeps the first failure for OpenTemplate. err may be nil.
+func (t *Target) noteStoreError(err error) { t.storeErr = cmp.Or(t.storeErr, err) }
+
+// lastDeploy returns the last deploy of an opened target's stack, or an empty run.
+func (t *Target) lastDeploy() *record.Execution {
+	return cmp.Or(record.LastDeploy(t.runs), &record.Execution{})
 }
 
 // findTarget decides whether a request means a template file, a stack in reclaim.yaml or the store, or a stack of a CDK app.

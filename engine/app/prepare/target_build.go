@@ -2,7 +2,6 @@ package prepare
 
 import (
 	"cmp"
-	"context"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,6 +15,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -47,13 +47,12 @@ func builtAlike(only string, stack stackinfo.Status) string {
 
 // keptTemplate returns whichever of a project's two templates an environment's stack was deployed from, or "".
 // name is the value of --stack. If stacks of several accounts fit, the built one goes first, since it loses no dependencies.
-func (sl *Selector) keptTemplate(ctx context.Context, c *samconfig.Config, name string) string {
+func (sl *Selector) keptTemplate(stacks []stackinfo.Status, c *samconfig.Config, name string) string {
 	if c.Template != "" { // The file names one.
 		return ""
 	}
 	dir := filepath.Dir(c.Path)
 	name = cmp.Or(name, c.Stack, fileutil.Stem(samconfig.BuildPath(dir)))
-	stacks, _ := sl.stackInfo.Stacks(ctx) // The plan reports an unreadable store.
 	stacks = lists.Filter(stacks, func(s stackinfo.Status) bool {
 		isInRegion := s.ID.Scope.Region == cmp.Or(sl.Region, c.Region, s.ID.Scope.Region)
 		return s.ID.Name == name && isInRegion && len(s.Counts) > 0
@@ -90,7 +89,7 @@ func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Messages {
 	case file != samconfig.Unbuilt(dir):
 		return nil
 	}
-	if listed, _ := sl.Listed(t.Name); listed.Template != "" { // Opening the stack has read the file.
+	if t.project.Entry(t.Name).Template != "" {
 		return words.Messages{words.BuildNotListed.With(fileutil.Relative(file), fileutil.Relative(built))}
 	}
 	switching := sl.stackInfo.Repeated(command.Plan)
@@ -138,6 +137,6 @@ func editedAfter(source string, then time.Time) (edited string) {
 		}
 		return nil
 	}
-	_ = filepath.WalkDir(source, visit) // visit returns no error.
+	optional.Step(filepath.WalkDir(source, visit))
 	return edited
 }

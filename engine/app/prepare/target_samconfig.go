@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -24,7 +25,7 @@ import (
 )
 
 // templateOfConfig returns the template for a request that has only --config-env, or "" if sam would not find one either.
-func (sl *Selector) templateOfConfig(ctx context.Context, r Request) (string, error) {
+func (sl *Selector) templateOfConfig(r Request, recorded []stackinfo.Status) (string, error) {
 	path := samconfig.In(fileutil.Absolute("."))
 	if path == "" {
 		return "", nil
@@ -34,7 +35,7 @@ func (sl *Selector) templateOfConfig(ctx context.Context, r Request) (string, er
 		return "", err
 	}
 	file := fileutil.Relative(c.DefaultTemplate())
-	if kept := sl.keptTemplate(ctx, c, r.Stack); kept != "" && kept != c.DefaultTemplate() {
+	if kept := sl.keptTemplate(recorded, c, r.Stack); kept != "" && kept != c.DefaultTemplate() {
 		sl.Tell(words.UsingKept.With(fileutil.Relative(kept)))
 		return fileutil.Relative(kept), nil
 	}
@@ -63,15 +64,17 @@ func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, fil
 	case path == "" || t.CDK != nil:
 		return nil
 	case env == "" && (named || listsTemplate):
-		sl.findOwnEnvs(ctx, t)
+		t.noteStoreError(sl.findOwnEnvs(ctx, t))
 		t.notes = append(t.notes, words.ConfigStackNamed.With(fileutil.Relative(path), t.envToSuggest()))
 		return nil
 	}
 	c, err := samconfig.Read(path, cmp.Or(env, samconfig.DefaultEnv))
 	if env == "" {
-		if known := sl.stacksOfTemplate(ctx, t); len(known) > 0 {
+		known, storeErr := sl.stacksOfTemplate(ctx, t)
+		t.noteStoreError(storeErr)
+		if len(known) > 0 {
 			t.stayWith(known, c)
-			sl.findOwnEnvs(ctx, t)
+			t.noteStoreError(sl.findOwnEnvs(ctx, t))
 			names := lists.Map(known, func(s stackinfo.Status) string { return s.ID.Name })
 			t.notes = append(t.notes, words.ConfigStackKnown.With(fileutil.Relative(path), workspace.ShortList(names), t.envToSuggest()))
 			return nil
@@ -122,21 +125,29 @@ func (sl *Selector) givenBySAM(t *Target, listed project.Stack) (given []string)
 }
 
 // findOwnEnvs notes which environments a stack's runs have used, for a target that does not use the file now.
-func (sl *Selector) findOwnEnvs(ctx context.Context, t *Target) {
+func (sl *Selector) findOwnEnvs(ctx context.Context, t *Target) error {
 	if samconfig.Beside(fileutil.Absolute(t.File)) == "" {
-		return
+		return nil
 	}
-	for _, id := range sl.StacksNamed(ctx, t.Name) {
+	ids, err := sl.StacksNamed(ctx, t.Name)
+	if err != nil {
+		return err
+	}
+	for _, id := range ids {
 		if !t.recorded.IsZero() && id != t.recorded {
 			continue
 		}
-		runs, _ := sl.Runs(ctx, id) // the plan reports an unreadable store
+		runs, err := sl.Runs(ctx, id)
+		if err := record.SkipDamaged(err); err != nil { // The stack may be a namesake in another account.
+			return err
+		}
 		for i := range runs {
 			if asked := runs[i].Request; asked != nil && asked.ConfigEnv != "" {
 				t.usedEnvs = append(t.usedEnvs, asked.ConfigEnv)
 			}
 		}
 	}
+	return nil
 }
 
 // unusedConfigs returns the environments of the file beside a target's template.
@@ -222,11 +233,11 @@ func (sl *Selector) checkMayDeployUnsaved(t *Target, r Request, same command.Inv
 }
 
 // stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
-func (sl *Selector) stacksOfTemplate(ctx context.Context, t *Target) []stackinfo.Status {
-	stacks, _ := sl.stackInfo.Stacks(ctx) // the plan reports an unreadable store
+func (sl *Selector) stacksOfTemplate(ctx context.Context, t *Target) ([]stackinfo.Status, error) {
+	stacks, err := sl.recordedStacks(ctx)
 	return lists.Filter(stacks, func(s stackinfo.Status) bool {
 		return len(s.Counts) > 0 && (s.Template == fileutil.Absolute(t.File) || s.ID.Name == t.Name)
-	})
+	}), err
 }
 
 // stayWith is for a samconfig.toml that is not used. If the file once named the template's only stack, t goes on meaning that stack.
@@ -256,8 +267,7 @@ func (sl *Selector) useSAMConfig(t *Target, c *samconfig.Config) {
 // rejoinSAMConfig reads the file that an earlier plan used, which has its secrets and its region. The plan has the rest if the file is gone.
 func (sl *Selector) rejoinSAMConfig(ctx context.Context, t *Target, ref plan.TemplateRef) error {
 	if ref.ConfigEnv == "" {
-		sl.findOwnEnvs(ctx, t)
-		return nil
+		return sl.findOwnEnvs(ctx, t)
 	}
 	path := cmp.Or(samconfig.Beside(t.File), samconfig.In(fileutil.Absolute(".")))
 	if path == "" {

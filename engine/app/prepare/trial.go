@@ -12,8 +12,8 @@ import (
 // stacksOfTrial reads what CloudFormation has of a stack whose trial is to end. It refuses if that stack is gone, as when an import was
 // killed after it had deleted it. Nobody would know the resources afterwards (S50).
 func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn.Stack, error) {
-	if !pl.stackInfo.HalfImported(ctx, id) {
-		return nil, nil
+	if onTrial, err := pl.stackInfo.HalfImported(ctx, id); !onTrial || err != nil {
+		return nil, err
 	}
 	w, err := pl.Connect(ctx, id)
 	if err != nil {

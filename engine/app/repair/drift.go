@@ -20,7 +20,13 @@ import (
 
 // Drift compares a stack's resources with what was last deployed. It also returns the commands to run next.
 func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, next []string, err error) {
-	runs, _ := rp.Runs(ctx, id) // the check reports an unreadable store
+	if _, err := rp.Project(); err != nil { // The check needs to know what reclaim.yaml ignores.
+		return nil, nil, err
+	}
+	runs, err := rp.Runs(ctx, id)
+	if err := record.SkipDamaged(err); err != nil {
+		return nil, nil, err
+	}
 	custody := record.CustodyOf(runs)
 	if custody.IsLeftToCloudFormation() { // A nightly check would stay green, and compare nothing.
 		return nil, nil, words.LeaveNoDrift.With(id, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...))

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -70,7 +71,7 @@ func (rp *Repair) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetti
 		if err := rp.checkMayForget(ctx, found[0], state.Records); err != nil {
 			return nil, err
 		}
-		if !r.Note && rp.stackInfo.HalfImported(ctx, r.Stack) {
+		if !r.Note && optional.Value(rp.stackInfo.HalfImported(ctx, r.Stack)) {
 			rp.Tell(words.TrialForget.With(rp.stackInfo.FinishImportCommand(ctx, r.Stack)))
 		}
 		found[0].Names = table

@@ -53,7 +53,10 @@ func (rp *Repair) checkRepair(ctx context.Context, r *record.Record, all []recor
 	if err != nil {
 		return err
 	}
-	runs, _ := rp.Runs(ctx, r.Stack) // A repair must work in a damaged store too (S18).
+	runs, err := rp.Runs(ctx, r.Stack)
+	if err := record.SkipDamaged(err); err != nil { // A repair must work in a damaged store too (S18).
+		return err
+	}
 	wanted, _ := given.Apply(record.StoredGuards(runs))
 	table := record.Names(all)
 	if guards := wanted.Under(keys...).Fitting(table)(r.ID, r.Type); len(guards) > 0 {

@@ -26,6 +26,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -151,7 +152,7 @@ func (q *OrphanQuery) matches(o *recovery.Orphan, now time.Time) bool {
 
 // namedByDeploy returns the resources that the deployed template wants, or nil if that is not known.
 func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []record.Record) *recovery.Named {
-	deployed, _ := plan.LastDeployed(v, id) // "state check" reports an unreadable plan
+	deployed := optional.Value(plan.LastDeployed(v, id))
 	if deployed == nil {
 		return nil
 	}

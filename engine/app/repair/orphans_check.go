@@ -65,7 +65,13 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
 	}
 	o.Seen = &seen
-	rp.checkTakenByCloudFormation(ctx, w, o)
+	onTrial, err := rp.stackInfo.HalfImported(ctx, o.Stack)
+	if err != nil {
+		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
+	}
+	if !onTrial { // During a trial, both tools have the object.
+		rp.checkTakenByCloudFormation(ctx, w, o)
+	}
 	if seen.Duplicate {
 		o.Physical = seen.Physical // the note may name the one that was deleted
 	}
@@ -79,7 +85,7 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		case stays != nil:
 			o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + stays.String()
 			return nil
-		case mayBeImported && rp.stackInfo.HalfImported(ctx, o.Stack): // it would be refused
+		case mayBeImported && onTrial: // it would be refused
 			return command.Suggestions{stackinfo.Remarked(command.Verbatim(rp.stackInfo.FinishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
 		}
 		return command.Suggestions{deletion}
@@ -89,10 +95,10 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 }
 
 // checkTakenByCloudFormation corrects the check of a note whose object CloudFormation has imported since, which leaves our tags on it.
-// CloudFormation's own tag outlasts its stack, so it counts only while that stack exists. During a trial both tools have the object.
+// CloudFormation's own tag outlasts its stack, so it counts only while that stack exists.
 func (rp *Repair) checkTakenByCloudFormation(ctx context.Context, w *workspace.Stack, o *Orphan) {
 	seen := o.Seen
-	if o.Tombstone == nil || seen.Object == nil || rp.stackInfo.HalfImported(ctx, o.Stack) {
+	if o.Tombstone == nil || seen.Object == nil {
 		return
 	}
 	stack, err := rp.lastOwnerInCloudFormation(ctx, w, o)
@@ -114,18 +120,20 @@ func (rp *Repair) checkTakenByCloudFormation(ctx context.Context, w *workspace.S
 // lastOwnerInCloudFormation names the stack that has or had an orphan's object, or is "". A missing tag proves nothing, because some
 // types never get one.
 func (rp *Repair) lastOwnerInCloudFormation(ctx context.Context, w *workspace.Stack, o *Orphan) (string, error) {
-	if stack := cmp.Or(o.Seen.Object.Owner[resource.TagCloudFormation], rp.exporterOf(ctx, o)); stack != "" {
+	if stack := o.Seen.Object.Owner[resource.TagCloudFormation]; stack != "" {
 		return stack, nil
+	}
+	if stack, err := rp.exporterOf(ctx, o); stack != "" || err != nil {
+		return stack, err
 	}
 	return w.Cloud.OwnerInCloudFormation(ctx, o.Type, o.Seen.Physical)
 }
 
 // exporterOf names the stack that has handed an orphan's object to CloudFormation since, or is "". Not every type gets that one's tags.
-func (rp *Repair) exporterOf(ctx context.Context, o *Orphan) string {
-	stack, _ := workspace.Read(ctx, rp.Workspace, func(v record.View) (string, error) { // the caller's next read reports an unreadable store
+func (rp *Repair) exporterOf(ctx context.Context, o *Orphan) (string, error) {
+	return workspace.Read(ctx, rp.Workspace, func(v record.View) (string, error) {
 		return recovery.ReadHandovers(v).ExporterOf(o.Tombstone, o.Seen.Object.Key), nil
 	})
-	return stack
 }
 
 // neverClears reports a note that no check can ever resolve: that of a custom resource, or of a lost create whose name is unknown.
@@ -210,8 +218,11 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 		if rp.Types.Data(o.Type) != "" {
 			o.Removal.Needs = append(o.Removal.Needs, plan.GrantDataLoss)
 		}
-		if kind, why, _ := rp.whyStays(ctx, &o.Orphan); why != nil { // the delete itself reports an unreadable store
+		switch kind, why, err := rp.whyStays(ctx, &o.Orphan); {
+		case why != nil:
 			o.Removal.Block(kind, why...)
+		case err != nil:
+			o.Removal = &plan.Item{Action: action.Blocked, Detail: err.Error()}
 		}
 	}
 	if len(records) == 0 {

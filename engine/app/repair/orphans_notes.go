@@ -102,10 +102,15 @@ func (rp *Repair) Restore(ctx context.Context, note *recovery.Orphan, to action.
 	if err != nil {
 		return runner.Result{}, err
 	}
-	if to == action.Delete && rp.stackInfo.HalfImported(ctx, note.Stack) { // a note does not say whose its object was
-		return runner.Result{}, workspace.BlockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, rp.stackInfo.FinishImportCommand(ctx, note.Stack)))
-	}
 	if to == action.Delete {
+		onTrial, err := rp.stackInfo.HalfImported(ctx, note.Stack)
+		if err != nil {
+			return runner.Result{}, err
+		}
+		if onTrial { // a note does not say whose its object was
+			finish := rp.stackInfo.FinishImportCommand(ctx, note.Stack)
+			return runner.Result{}, workspace.BlockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, finish))
+		}
 		_, why, err := rp.whyStays(ctx, note)
 		if why != nil {
 			err = workspace.WithExit(deploy.ExitBlocked, why)

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -49,7 +50,11 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, r prepare.Reque
 	}
 
 	u.Types = slices.Concat(u.Types, t.Template.Types(), rp.recordedTypes(ctx, t.Name))
-	u.Alarms = u.Alarms || rp.watchesAlarms(ctx, t.Name)
+	listed, err := rp.Listed(t.Name)
+	if err != nil {
+		return err
+	}
+	u.Alarms = u.Alarms || rp.watchesAlarms(ctx, t.Name, listed.Guards.Guards)
 	u.InAWS = u.InAWS || t.CDK != nil
 	for _, declared := range g.Resources {
 		u.Types = append(u.Types, declared.Type)
@@ -75,14 +80,11 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, r prepare.Reque
 	return nil
 }
 
-// watchesAlarms reports whether a stack has alarms in reclaim.yaml or in the store. Resolving its target has read the file, and
-// recordedTypes reports an unreadable store.
-func (rp *Repair) watchesAlarms(ctx context.Context, name string) bool {
-	listed, _ := rp.Listed(name)
-	guards := listed.Guards.Guards
-	for _, id := range rp.StacksNamed(ctx, name) {
-		runs, _ := rp.Runs(ctx, id)
-		guards = guards.And(record.StoredGuards(runs)...)
+// watchesAlarms reports whether a stack has alarms among its listed guards or in the store. The store is optional,
+// because the policy is often written before the user has access to it.
+func (rp *Repair) watchesAlarms(ctx context.Context, name string, guards record.Guards) bool {
+	for _, id := range optional.Value(rp.StacksNamed(ctx, name)) {
+		guards = guards.And(record.StoredGuards(optional.Value(rp.Runs(ctx, id)))...)
 	}
 	return len(guards.Under(record.GuardAlarms)) > 0
 }

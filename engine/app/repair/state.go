@@ -141,7 +141,7 @@ func (rp *Repair) SaveKey(ctx context.Context, beside string) (string, error) {
 		return "", err
 	}
 	path := beside + keySuffix
-	if there, _ := os.ReadFile(path); bytes.Equal(there, keys) {
+	if existing, err := os.ReadFile(path); err == nil && bytes.Equal(existing, keys) {
 		return path, nil
 	}
 	if err := fileutil.Create(path, keys); err != nil {

@@ -4,6 +4,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // Standing returns what reclaim.yaml approves for a plan, in addition to "yes". That is nothing unless the plan is of a deploy.
@@ -27,6 +28,5 @@ func (rn *Runner) Standing(p *plan.Plan) (plan.Allowance, error) {
 
 // RunsWhole reports whether a plan is all or nothing for this command, in order to show that.
 func (rn *Runner) RunsWhole(p *plan.Plan) bool {
-	whole, _ := rn.planner.MustRunWhole(rn.Asked.Run, p) // Propose reports a broken reclaim.yaml
-	return whole
+	return optional.Value(rn.planner.MustRunWhole(rn.Asked.Run, p))
 }

@@ -46,8 +46,8 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
 				return needed, err
 			}
-			if release.CompletesEarlierDeploy(v, c.Plan) {
-				return true, nil
+			if completes, err := release.CompletesEarlierDeploy(v, c.Plan); completes || err != nil {
+				return true, err
 			}
 			return deploy.HasUnstoredTemplate(v, c.Plan, w.Graph, w.Sealer)
 		})

@@ -16,20 +16,22 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // Pipelines repeat their flags, and a killed command is typed again. So a flag whose work is done, or that has none, is no error.
+// If the store cannot show that the work is done, the flag stays, and is refused like a typo.
 
 // withoutSpentApprovals drops the approvals of what is gone. A typo stays an error, except for a throwaway stack, whose deploy may
 // have ended early. This can only approve less.
 func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) command.Invocation {
 	present := sync.OnceValue(p.Names)
-	removed := sync.OnceValue(func() *names.Table { return rn.stackInfo.RemovedNames(ctx, p.Stack) })
+	removed := sync.OnceValue(func() *names.Table { return optional.Value(rn.stackInfo.RemovedNames(ctx, p.Stack)) })
 	inv.Unguarded = lists.Filter(inv.Unguarded, func(typed string) bool {
 		_, rest := prepare.SplitAlarms(p, []string{typed})
 		isUnknown := len(rest) > 0 && !isPattern(typed) && present().Lookup(typed) == nil
-		return !isUnknown || !rn.selector.HasOrHadAlarm(ctx, p.Stack.Name, typed)
+		return !isUnknown || !optional.Value(rn.selector.HasOrHadAlarm(ctx, p.Stack.Name, typed))
 	})
 	var spent []string
 	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
@@ -60,7 +62,7 @@ func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only 
 		return nil
 	}
 	_, unknown := p.WithDependencies(only)
-	removed := sync.OnceValue(func() *names.Table { return rn.stackInfo.RemovedNames(ctx, p.Stack) })
+	removed := sync.OnceValue(func() *names.Table { return optional.Value(rn.stackInfo.RemovedNames(ctx, p.Stack)) })
 	return lists.Filter(only, func(id string) bool {
 		spent := slices.Contains(unknown, id) && prepare.Knows(removed(), id)
 		if spent {
@@ -76,7 +78,7 @@ func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) map[record.Ref
 	if len(deletes) == 0 || len(p.Moves) > 0 { // Before a move, a record is still under its old ID.
 		return nil
 	}
-	deleted, _ := workspace.Read(ctx, rn.Workspace, func(v record.View) (map[record.Ref]bool, error) { // the run reports an unreadable store
+	return optional.Value(workspace.Read(ctx, rn.Workspace, func(v record.View) (map[record.Ref]bool, error) {
 		gone := map[record.Ref]bool{}
 		for _, it := range deletes {
 			_, found, err := v.Record(p.Stack, it.ID, it.Gen)
@@ -88,8 +90,7 @@ func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) map[record.Ref
 			}
 		}
 		return gone, nil
-	})
-	return deleted
+	}))
 }
 
 // toApprove is the plan without the deletes that have happened. Nobody is asked about those, and that does not approve them.
@@ -107,7 +108,7 @@ var grantEffects = map[plan.Grant]string{
 
 // needless names the approvals that have no effect.
 func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Message) {
-	takeOvers, _ := workspace.Assignments("--take-over", inv.TakeOver) // grantsByName has checked them
+	takeOvers := optional.Value(workspace.Assignments("--take-over", inv.TakeOver))
 	used := usedGrants(p, given)
 	for _, id := range slices.Sorted(maps.Keys(given)) {
 		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -269,7 +270,12 @@ func (rn *Runner) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (*
 	if err := workspace.CheckNoRunMissing(ctx, st, id); err != nil {
 		return nil, err
 	}
-	last, _ := workspace.Read(ctx, rn.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Last(v, id) }) // an unreadable plan goes too
+	last, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (*plan.Plan, error) {
+		return optional.Value(plan.Last(v, id)), nil // A plan that cannot be decoded is removed too.
+	})
+	if err != nil {
+		return nil, err
+	}
 	if err := st.ForgetPlans(ctx, id); err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/state"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // A stack that has left its app may still have what the app needs. It seems renamed if a stack without records has its resources, as
@@ -68,57 +69,73 @@ func (s AppStack) HasLeft(ctx context.Context, last *record.Execution) bool {
 	return found && slices.Contains(checkout.Names, was.Name) && s.isInside(filepath.Join(top, was.Path))
 }
 
-// Succeeds reports whether another stack seems to be this one under its former name. What cannot be read speaks against that.
-func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackID) bool {
+// Succeeds reports whether another stack seems to be this one under its former name.
+func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackID) (bool, error) {
 	if s.IsListed(old.Name) {
-		return false
+		return false, nil
 	}
-	runs, _ := v.Executions(old)
+	runs, err := v.Executions(old)
+	if err != nil {
+		return false, err
+	}
 	last := record.LastDeploy(runs)
-	if !s.HasLeft(ctx, last) || last.Basis.Throwaway {
-		return false
+	if !s.HasLeft(ctx, last) || last.Basis.Throwaway || s.hasOtherContext(v, last) {
+		return false, nil
 	}
-	if s.hasOtherContext(v, last) {
-		return false
-	}
-	own, _, err := v.Records(record.StackID{Name: s.Name, Scope: old.Scope})
+	own, err := record.UsableRecords(v, record.StackID{Name: s.Name, Scope: old.Scope})
 	if err != nil || len(own) > 0 {
-		return false
+		return false, err
 	}
-	records, _, _ := v.Records(old)
-	declared, _ := template.ParseFile(s.File)
+	records, err := record.UsableRecords(v, old)
+	if err != nil {
+		return false, err
+	}
+	declared := optional.Value(template.ParseFile(s.File)) // A template that cannot be parsed cannot be deployed either.
 	isDeclared := func(r *record.Record) bool { return declared != nil && declared.Line(r.ID) > 0 }
+	switch {
+	case lists.Most(records, isDeclared):
+		return true, nil
+	case len(lists.Where(records, isDeclared)) == 0:
+		return false, nil
+	}
 	// The CDK puts the stack's path into a few logical IDs, such as those of a function's permissions.
-	return lists.Most(records, isDeclared) || (len(lists.Where(records, isDeclared)) > 0 && s.Uses(v, old))
+	return s.Uses(v, old)
+}
+
+// mayNeed reports whether this stack may be another stack's successor, or wants one of its resources back.
+// It answers yes if the store cannot tell, so that no destroy is suggested.
+func (s AppStack) mayNeed(ctx context.Context, v record.View, old record.StackID) bool {
+	succeeds, err := s.Succeeds(ctx, v, old)
+	return succeeds || err != nil || s.wantsBack(v, old)
 }
 
 // hasOtherContext reports whether a deploy ran the app with other context values than this one.
 func (s AppStack) hasOtherContext(v record.View, deploy *record.Execution) bool {
-	p, _ := plan.Load(v, deploy.Plan)
+	p := optional.Value(plan.Load(v, deploy.Plan))
 	return p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context)
 }
 
 // isOtherEnvironment reports whether another stack seems to belong to another environment of the app, as production does for a preview.
 // It was then deployed with none of the app's present stacks, and with another context or without being throwaway as they are.
 func (s AppStack) isOtherEnvironment(v record.View, other record.StackID) bool {
-	runs, _ := v.Executions(other)
+	runs := optional.Value(v.Executions(other))
 	theirs := record.LastDeploy(runs)
 	if theirs == nil || slices.ContainsFunc(theirs.Basis.AppStacks, s.IsListed) {
 		return false
 	}
-	runs, _ = v.Executions(record.StackID{Name: s.Name, Scope: other.Scope})
+	runs = optional.Value(v.Executions(record.StackID{Name: s.Name, Scope: other.Scope}))
 	ours := record.LastDeploy(runs)
 	return s.hasOtherContext(v, theirs) || (ours != nil && ours.Basis.Throwaway != theirs.Basis.Throwaway)
 }
 
 // wantsBack reports whether another stack has a resource that moved there from this one, and that this one's template has again.
 func (s AppStack) wantsBack(v record.View, old record.StackID) bool {
-	theirs, _, _ := v.Records(old)
+	theirs := optional.Value(record.UsableRecords(v, old))
 	for i := range theirs {
 		for _, was := range lists.Filter(theirs[i].MovedFrom, func(d record.Departure) bool { return d.From.Stack == s.Name }) {
-			own, _, _ := v.Records(record.StackID{Name: s.Name, Scope: old.Scope})
+			own := optional.Value(record.UsableRecords(v, record.StackID{Name: s.Name, Scope: old.Scope}))
 			recorded := slices.ContainsFunc(own, func(r record.Record) bool { return r.ID == was.From.ID })
-			if declared, _ := template.ParseFile(s.File); !recorded && declared != nil && declared.Line(was.From.ID) > 0 {
+			if declared := optional.Value(template.ParseFile(s.File)); !recorded && declared != nil && declared.Line(was.From.ID) > 0 {
 				return true
 			}
 		}
@@ -130,14 +147,14 @@ func (s AppStack) wantsBack(v record.View, old record.StackID) bool {
 func StillNeeded(ctx context.Context, v record.View, old record.StackID, all *assembly.Assembly) bool {
 	return all != nil && slices.ContainsFunc(all.Stacks, func(s *assembly.Stack) bool {
 		own := StackOfAssembly(s)
-		return own.isOtherEnvironment(v, old) || own.Succeeds(ctx, v, old) || own.wantsBack(v, old)
+		return own.isOtherEnvironment(v, old) || own.mayNeed(ctx, v, old)
 	})
 }
 
 // Uses reports whether a stack that is still in the app has a value of another. That one is then of the same environment.
-func (s AppStack) Uses(v record.View, old record.StackID) bool {
-	uses, _ := state.UsesOf(v, old) // the plan reports an unreadable store
-	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.Of == old && s.IsListed(u.By.Name) })
+func (s AppStack) Uses(v record.View, old record.StackID) (bool, error) {
+	uses, err := state.UsesOf(v, old)
+	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.Of == old && s.IsListed(u.By.Name) }), err
 }
 
 // SourcesOf returns the stacks from which pairs move something into the app. An entry under moved: that leads elsewhere is for

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -43,7 +44,8 @@ func (si *Reader) Follow(ctx context.Context, lock record.Lock, sink event.Sink)
 		return o, err
 	}
 	source := runevents.File(st, lock.Execution)
-	if written, _ := st.ReadSpool(lock.Execution, 0, func([]byte) {}); written == 0 && si.TeamStore() != nil {
+	written := optional.Value(st.ReadSpool(lock.Execution, 0, func([]byte) {})) // The journal can replace the event file.
+	if written == 0 && si.TeamStore() != nil {
 		if si.Offline {
 			return o, words.FollowOffline.With()
 		}

@@ -47,9 +47,9 @@ func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error
 	return j, cmp.Or(stepErr, err)
 }
 
-// removedIDs returns the logical IDs that a stack once had and no longer has. It is empty if the store cannot be read.
-func (si *Reader) removedIDs(ctx context.Context, id record.StackID) map[string]bool {
-	removed, _ := workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]bool, error) {
+// removedIDs returns the logical IDs that a stack once had and no longer has.
+func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string]bool, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]bool, error) {
 		ids := map[string]bool{}
 		rolledBack := map[string]bool{} // an older version of these may stay
 		runs, runErr := v.Executions(id)
@@ -70,7 +70,6 @@ func (si *Reader) removedIDs(ctx context.Context, id record.StackID) map[string]
 		maps.Copy(ids, rolledBack)
 		return ids, nil
 	})
-	return removed
 }
 
 // stepsPerPage bounds the memory that reading a journal takes.

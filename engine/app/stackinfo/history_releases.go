@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
+	"reclaim/engine/support/optional"
 )
 
 // A Release is one command in the history of an app, with what it set out to change.
@@ -48,7 +49,7 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) Rel
 		if i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run.ID }); i >= 0 {
 			r.Lock = locks[i]
 		}
-		p, _ := plan.Load(v, run.Plan) // "state check" reports an unreadable plan
+		p := optional.Value(plan.Load(v, run.Plan))
 		if p != nil && run.Verb == entry.Runs[0].Verb {
 			r.Plans = append(r.Plans, plan.Entry{Path: run.Stack.Name, Plan: p})
 		}

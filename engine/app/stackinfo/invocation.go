@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -80,7 +81,7 @@ func (si *Reader) nameSource(inv *command.Invocation, p *plan.Plan) {
 	}
 	p = si.InThisCheckout(p)
 	inv.Parameters = p.Template.Given
-	listed, _ := si.Listed(p.Stack.Name)
+	listed := optional.Value(si.Listed(p.Stack.Name))
 	switch ref := AppOf(p); {
 	case listed.Template == p.Template.Path:
 		inv.Targets = []string{p.Stack.Name}
@@ -132,7 +133,7 @@ func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.
 		inv.Run = run.Request.Run
 	case len(inv.Targets) == 0:
 	case filepath.Base(inv.Targets[0]) == project.FileName:
-		file, _ := si.Project() // the command reports its problems
+		file := optional.Value(si.Project())
 		inv.Targets = slices.Concat([]string{fileutil.Relative(cmp.Or(file.Path, inv.Targets[0]))}, inv.Targets[1:])
 	case p != nil && AppOf(p) != nil:
 		inv.Targets = slices.Concat([]string{fileutil.Relative(AppOf(si.InThisCheckout(p)).Dir)}, inv.Targets[1:])
@@ -143,10 +144,10 @@ func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.
 // deployPlanOf returns the plan of a run or, if that is no deploy, of its stack's last one. It is nil if the store no longer has it.
 func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 	if run.Verb != command.Deploy {
-		runs, _ := v.Executions(run.Stack) // the caller has read them
+		runs := optional.Value(v.Executions(run.Stack))
 		run = cmp.Or(record.LastDeploy(runs), run)
 	}
-	p, _ := plan.Load(v, run.Plan) // "state check" reports an unreadable one
+	p := optional.Value(plan.Load(v, run.Plan))
 	if p == nil {
 		return nil
 	}
@@ -164,7 +165,7 @@ func TakeOverValues(takeOver map[string]string) (values []string) {
 // preferSAMProject points a plan at the template of the samconfig.toml in this folder, if the stack has only been imported, and that
 // file names it. The import's run cannot name that template, because samconfig.toml is passed over for one that has a stack already.
 func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Execution) {
-	listed, _ := si.Listed(p.Stack.Name) // The plan reports a broken file.
+	listed := optional.Value(si.Listed(p.Stack.Name))
 	path := samconfig.In(fileutil.Absolute("."))
 	hasOwnSource := last.Verb != record.VerbImport || last.Basis.CDK.Stack != "" || listed.Template != ""
 	if hasOwnSource || path == "" {
@@ -182,7 +183,7 @@ func (si *Reader) SecretsToGive(runs []record.Execution) (args []string) {
 	if last == nil {
 		return nil
 	}
-	listed, _ := si.Listed(last.Stack.Name) // The plan reports a broken file.
+	listed := optional.Value(si.Listed(last.Stack.Name))
 	for _, name := range last.Basis.Parameters.Keys() {
 		_, isListed := listed.Parameters[name]
 		isLacking := last.Basis.Parameters[name].HasSensitive() && last.Basis.Encrypted[name] == nil

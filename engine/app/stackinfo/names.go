@@ -11,24 +11,26 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // Names returns the names of a stack's recorded resources. What cannot be read is left out, and so goes by its logical ID.
 func (si *Reader) Names(ctx context.Context, id record.StackID) *names.Table {
-	state, _ := si.State(ctx, id)
+	state := optional.Value(si.State(ctx, id))
 	return state.Names()
 }
 
 // RemovedNames returns the names of what a stack once had and no longer has.
-func (si *Reader) RemovedNames(ctx context.Context, id record.StackID) *names.Table {
+func (si *Reader) RemovedNames(ctx context.Context, id record.StackID) (*names.Table, error) {
+	ids, err := si.removedIDs(ctx, id)
 	return names.New(func(yield func(id, construct string) bool) {
-		for removed, is := range si.removedIDs(ctx, id) {
+		for removed, is := range ids {
 			if is && !yield(removed, "") {
 				return
 			}
 		}
-	})
+	}), err
 }
 
 // NamesWithOrphans returns the names of a stack's records and of the notes among its orphans, or nil if it has no orphans.

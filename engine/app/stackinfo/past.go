@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
+	"reclaim/engine/support/optional"
 )
 
 // Past is all that is known of one run.
@@ -30,7 +31,7 @@ func (si *Reader) Past(ctx context.Context, run record.Execution) (Past, error) 
 		if err != nil {
 			return past, err
 		}
-		past.Plan, _ = plan.Load(v, run.Plan) // "state check" reports an unreadable plan
+		past.Plan = optional.Value(plan.Load(v, run.Plan))
 		past.Events = written
 		past.Retold = !coversRun(written, run)
 		if past.Retold {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // A team store knows a template by its path within the project, because every machine has its own checkout.
@@ -29,7 +30,7 @@ func (si *Reader) InThisCheckout(p *plan.Plan) *plan.Plan {
 
 // templateFits reports whether the file that a plan names is that stack's template, even if it has been edited since.
 func (si *Reader) templateFits(p *plan.Plan) bool {
-	if listed, _ := si.Listed(p.Stack.Name); listed.Template != "" {
+	if listed := optional.Value(si.Listed(p.Stack.Name)); listed.Template != "" {
 		return listed.Template == p.Template.Path
 	}
 	text, err := os.ReadFile(p.Template.Path)

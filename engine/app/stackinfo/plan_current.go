@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 )
 
 // CurrentPlan returns the plan that tells how a stack stands, or nil. That is its last plan, unless this is of a branch or of
@@ -19,8 +20,8 @@ func (si *Reader) CurrentPlan(ctx context.Context, id record.StackID) (*plan.Pla
 
 // CurrentPlanIn is CurrentPlan within a view. It leaves what cannot be read for "state check" to report.
 func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) *plan.Plan {
-	last, _ := plan.Last(v, id)
-	runs, _ := v.Executions(id)
+	last := optional.Value(plan.Last(v, id))
+	runs := optional.Value(v.Executions(id))
 	if last != nil && si.isOfThisCheckout(last, record.LastWithParameters(runs)) {
 		return last
 	}
@@ -28,7 +29,7 @@ func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) *plan.Plan {
 		if run.Refused {
 			continue
 		}
-		if p, _ := plan.Load(v, run.Plan); p != nil {
+		if p := optional.Value(plan.Load(v, run.Plan)); p != nil {
 			return p
 		}
 	}

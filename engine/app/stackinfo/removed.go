@@ -10,12 +10,13 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 )
 
 // HasLeftList reports whether a stack was deployed or planned as one of the reclaim.yaml, and is no longer listed. isObsolete is set if
 // it has resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
 func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool) {
-	file, _ := si.Project() // a plan reports its problems
+	file := optional.Value(si.Project())
 	if len(file.Stacks) == 0 || file.Stacks[id.Name].Name != "" {
 		return false, false
 	}
@@ -30,20 +31,19 @@ func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.Stac
 		// Another reclaim.yaml may lie in a folder below this one, and have no stack in common with it.
 		isSameApp := slices.Contains(last.Basis.AppStacks, s.Name) && s.HasLeft(ctx, last)
 		hasLeft = hasLeft || isSameApp
-		isNeeded = isNeeded || s.Succeeds(ctx, v, id) || s.wantsBack(v, id)
+		isNeeded = isNeeded || s.mayNeed(ctx, v, id)
 	}
-	records, _, _ := v.Records(id)
+	records := optional.Value(record.UsableRecords(v, id))
 	return hasLeft, hasLeft && len(records) > 0 && !isNeeded
 }
 
 // lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack that never ran, its last plan stands in.
-// What cannot be read is left for "state check" to report.
 func lastDeployedOrPlanned(v record.View, id record.StackID) *record.Execution {
-	runs, _ := v.Executions(id)
+	runs := optional.Value(v.Executions(id))
 	if len(runs) > 0 {
 		return record.LastDeploy(runs)
 	}
-	p, _ := plan.Last(v, id)
+	p := optional.Value(plan.Last(v, id))
 	if p == nil {
 		return nil
 	}
@@ -79,9 +79,9 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 // deployedWithout reports whether the newest deploy from the assembly in a folder was of an app that lacked a stack.
 func deployedWithout(v record.View, stack, dir string) bool {
 	newest := &record.Execution{}
-	ids, _ := v.Stacks() // "state check" reports what cannot be read
+	ids := optional.Value(v.Stacks())
 	for _, id := range ids {
-		runs, _ := v.Executions(id)
+		runs := optional.Value(v.Executions(id))
 		last := record.LastWithParameters(runs)
 		if last != nil && assembly.Root(last.Template) == dir && last.Began.After(newest.Began) {
 			newest = last

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 )
 
 // Status is how one stack stands, from the store alone.
@@ -254,7 +255,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	}
 	var onlyPlan *plan.Plan
 	if record.LastDeploy(runs) == nil || s.Template == "" {
-		onlyPlan, _ = plan.Last(v, s.ID) // "state check" reports an unreadable one
+		onlyPlan = optional.Value(plan.Last(v, s.ID))
 	}
 	s.Replan = si.replanning(v, s, onlyPlan)
 	si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan))
@@ -304,7 +305,7 @@ func stoppedImport(runs []record.Execution) *record.Execution {
 // stoppedImportOfImporter is stoppedImport for the stacks on trial that import from one.
 func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution {
 	for _, name := range record.TrialImporters(v, id) {
-		runs, _ := v.Executions(record.StackID{Name: name, Scope: id.Scope}) // Its own status reports an error.
+		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: id.Scope}))
 		if stopped := stoppedImport(runs); stopped != nil {
 			return stopped
 		}
@@ -364,7 +365,7 @@ func stoppedAtMove(v record.View, r *record.Execution) bool {
 	if r.Of == "" || r.Exit != deploy.ExitBlocked {
 		return false
 	}
-	p, _ := plan.Load(v, r.Plan) // the store keeps only the newest plans
+	p := optional.Value(plan.Load(v, r.Plan)) // the store keeps only the newest plans
 	return p != nil && p.Any(IsElsewhere)
 }
 

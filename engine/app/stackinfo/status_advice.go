@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -24,7 +25,7 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	p, err := plan.Load(v, s.Fingerprint)
 	p = AsItRan(p, s.Template)
 	if err != nil || p == nil || p.Template.Path != s.Template { // The store keeps only the newest plans, and none of an import.
-		runs, _ := v.Executions(s.ID) // the caller has read them
+		runs := optional.Value(v.Executions(s.ID))
 		p = &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: s.Template}}
 		if last := record.LastDeploy(runs); last != nil {
 			p.Basis.CDK = last.Basis.CDK
@@ -41,7 +42,7 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	p.NoRefresh = false
 	p.Moves = nil
 	p.NothingElseMoved = false
-	listed, _ := si.Listed(s.ID.Name) // a plan reports a broken reclaim.yaml
+	listed := optional.Value(si.Listed(s.ID.Name))
 	if p.Basis.AsOf != "" && listed.Template != "" {
 		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}
 		s.PresentPlan = new(si.InvocationOfDeploy(present).As(command.Plan))
@@ -142,7 +143,7 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	if run.Request != nil { // It is the destroy of an app.
 		resume = si.invocationOfRun(v, run).Suggest()
 	}
-	if p, _ := plan.Load(v, run.Plan); p != nil { // the store keeps only the newest plans
+	if p := optional.Value(plan.Load(v, run.Plan)); p != nil { // the store keeps only the newest plans
 		resume.Loses = LostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
 	}
 	return &resume

@@ -8,48 +8,47 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
-// HalfImported reports whether CloudFormation has yet to let go of a stack. The caller's own reads report an unreadable store.
-func (si *Reader) HalfImported(ctx context.Context, id record.StackID) bool {
-	runs, _ := si.Runs(ctx, id)
-	return record.CustodyOf(runs).IsOnTrial()
+// HalfImported reports whether CloudFormation has yet to let go of a stack.
+func (si *Reader) HalfImported(ctx context.Context, id record.StackID) (bool, error) {
+	runs, err := si.Runs(ctx, id)
+	return record.CustodyOf(runs).IsOnTrial(), err
 }
 
 // TrialImporters is record.TrialImporters.
-func (si *Reader) TrialImporters(ctx context.Context, id record.StackID) []string {
-	names, _ := workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) { return record.TrialImporters(v, id), nil })
-	return names
+func (si *Reader) TrialImporters(ctx context.Context, id record.StackID) ([]string, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) { return record.TrialImporters(v, id), nil })
 }
 
 // TrialObstacles is state.TrialObstacles.
 func (si *Reader) TrialObstacles(ctx context.Context, ids ...record.StackID) words.Messages {
-	obstacles, _ := workspace.Read(ctx, si.Workspace, func(v record.View) (words.Messages, error) { return state.TrialObstacles(v, ids...), nil })
-	return obstacles
+	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (words.Messages, error) { return state.TrialObstacles(v, ids...), nil }))
 }
 
 // LettingGo is record.LettingGo.
 func (si *Reader) LettingGo(ctx context.Context, id record.StackID) bool {
-	begun, _ := workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) { return record.LettingGo(v, id), nil })
-	return begun
+	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) { return record.LettingGo(v, id), nil }))
 }
 
 // FinishImportCommand ends a stack's trial by finishing its import, together with those of its importers.
 func (si *Reader) FinishImportCommand(ctx context.Context, id record.StackID) string {
-	return decide.ImportCommand(si.Flags(), id, si.TrialImporters(ctx, id)...)
+	return decide.ImportCommand(si.Flags(), id, optional.Value(si.TrialImporters(ctx, id))...)
 }
 
 // WarnIfHalfImported is for the commands whose plan has no note that says so, or that have no plan.
 func (si *Reader) WarnIfHalfImported(ctx context.Context, id record.StackID) {
-	if si.HalfImported(ctx, id) {
-		si.Tell(planner.UnfinishedImport(si.Flags(), id, si.TrialImporters(ctx, id), si.TrialObstacles(ctx, id), si.LettingGo(ctx, id)))
+	if optional.Value(si.HalfImported(ctx, id)) {
+		importers := optional.Value(si.TrialImporters(ctx, id))
+		si.Tell(planner.UnfinishedImport(si.Flags(), id, importers, si.TrialObstacles(ctx, id), si.LettingGo(ctx, id)))
 	}
 }
 
 // WarnBeforeRecovery is WarnIfHalfImported, but names no command that would go another way than the run that has stopped.
 func (si *Reader) WarnBeforeRecovery(ctx context.Context, id record.StackID) {
-	runs, _ := si.Runs(ctx, id) // The recovery reports an unreadable store.
+	runs := optional.Value(si.Runs(ctx, id))
 	stopped := stoppedImport(runs)
 	wasEndingTrial := len(runs) > 0 && runs[len(runs)-1].Verb == record.VerbDestroy
 	wasRecording := stopped != nil && stopped.Verb == record.VerbImport // It may be meant as a trial.

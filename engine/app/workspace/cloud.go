@@ -59,7 +59,8 @@ type Stack struct {
 	ID        record.StackID
 	Graph     *template.Graph // nil without a template
 	Earlier   plan.Earlier
-	Others    []string // the stacks that are rolled back together with it
+	Others    []string     // the stacks that are rolled back together with it
+	Project   project.File // reclaim.yaml, as it was when the stack was opened
 	Ignores   project.Ignores
 	Guards    record.GivenGuards // besides those of reclaim.yaml
 	Publisher asset.Publisher    // nil until first used
@@ -132,30 +133,33 @@ func Verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 }
 
 // OpenOffline opens a recorded stack in its own region. It calls AWS only to learn where the profile of a cdk.json leads.
+// It serves destroys and repairs too, so it tolerates errors in reclaim.yaml as ProjectForRemoval does.
 func (ws *Workspace) OpenOffline(ctx context.Context, id record.StackID) (*Stack, error) {
 	w, err := ws.NewStack(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	w.Ignores, err = ws.ignores(id.Name)
+	w.Project, err = ws.ProjectForRemoval()
 	if err != nil {
 		return nil, err
 	}
+	w.Ignores = w.Project.Ignores(id.Name)
 	if id.Scope.IsLocal() {
 		w.Cloud, err = ws.openCloud(ctx, project.Stack{}, "", nil)
 		return w, err
 	}
-	listed, err := ws.Listed(id.Name)
+	listed := ws.entryOf(w.Project, id.Name)
 	switch {
-	case err != nil:
-		return nil, err
 	case ws.Region != "" && id.Scope.Region != "" && ws.Region != id.Scope.Region:
 		return nil, words.OtherRegion.With(id, id.Scope.Region, ws.Region)
 	case listed.CheckScope(id.Scope) != nil: // it describes another stack of this name
 		listed = project.Stack{}
 	}
 	if ws.Profile+listed.Profile == "" {
-		listed.Profile = ws.ProfileOfRecorded(ctx, id, listed)
+		listed.Profile, err = ws.ProfileOfRecorded(ctx, id, listed)
+		if err != nil {
+			return nil, err
+		}
 	}
 	ws.ShowToTracer(ctx, w)
 	w.Cloud, err = ws.openCloud(ctx, listed, id.Scope.Region, ws.Types.AnyCloudType())
@@ -223,10 +227,11 @@ func (ws *Workspace) OpenNamed(ctx context.Context, name, region string, types [
 	exists := func(local bool) bool {
 		return slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == name && id.Scope.IsLocal() == local })
 	}
-	w.Ignores, err = ws.ignores(name)
+	w.Project, err = ws.Project()
 	if err != nil {
 		return nil, err
 	}
+	w.Ignores = w.Project.Ignores(name)
 	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there.
 	// A template that creates nothing is one for AWS too, unless it empties a local stack.
 	if exists(false) || (len(types) == 0 && !exists(true)) {

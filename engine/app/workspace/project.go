@@ -9,11 +9,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// ListedGuards returns what reclaim.yaml says about a stack's guards.
+// ListedGuards returns what reclaim.yaml says about a stack's guards. See ProjectForRemoval for a file with errors.
 func (ws *Workspace) ListedGuards(id record.StackID) (none record.GivenGuards, _ error) {
-	listed, err := ws.Listed(id.Name)
-	if err != nil || listed.CheckScope(id.Scope) != nil { // Then it describes another stack of this name.
+	file, err := ws.ProjectForRemoval()
+	if err != nil {
 		return none, err
+	}
+	listed := file.Entry(id.Name)
+	if listed.CheckScope(id.Scope) != nil { // The entry describes another stack of this name.
+		return none, nil
 	}
 	problems := ws.Types.PatternProblems(listed.Never, plan.GrantDelete)
 	switch {
@@ -37,30 +41,19 @@ func (ws *Workspace) givenGuards(w *Stack) func(record.StackID) (record.GivenGua
 	}
 }
 
-// Project returns the nearest reclaim.yaml. It reads the file each time, since the user may edit it while a UI is open.
-func (ws *Workspace) Project() (project.File, error) {
-	wd, err := ws.Getwd()
-	if err != nil {
-		return project.File{}, err
-	}
-	return project.Find(wd)
-}
-
 // Listed returns what reclaim.yaml says about a stack, with the profile of its samconfig.toml if it names none.
 func (ws *Workspace) Listed(stack string) (project.Stack, error) {
 	file, err := ws.Project()
+	return ws.entryOf(file, stack), err
+}
+
+func (ws *Workspace) entryOf(file project.File, stack string) project.Stack {
 	entry := file.Entry(stack)
 	if profile, ok := ws.samProfiles.Load(stack); ok && entry.Profile == "" {
 		entry.Profile = profile.(string)
 	}
-	return entry, err
+	return entry
 }
 
 // SetSAMProfile notes the profile in a stack's samconfig.toml.
 func (ws *Workspace) SetSAMProfile(stack, profile string) { ws.samProfiles.Store(stack, profile) }
-
-// ignores returns what reclaim.yaml tells a stack to leave alone.
-func (ws *Workspace) ignores(stack string) (project.Ignores, error) {
-	file, err := ws.Project()
-	return file.Ignores(stack), err
-}

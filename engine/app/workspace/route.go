@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -80,25 +81,28 @@ func (d *Destination) String() string {
 }
 
 // ProfileOfRecorded returns the profile in the settings of a recorded stack's app, if that leads to the stack. Otherwise it is "".
-func (ws *Workspace) ProfileOfRecorded(ctx context.Context, id record.StackID, listed project.Stack) string {
-	runs, _ := ws.Runs(ctx, id) // the command reports an unreadable stack
+func (ws *Workspace) ProfileOfRecorded(ctx context.Context, id record.StackID, listed project.Stack) (string, error) {
+	runs, err := ws.Runs(ctx, id)
+	if err := record.SkipDamaged(err); err != nil { // A stack with a damaged run must still open for its repair.
+		return "", err
+	}
 	for _, run := range slices.Backward(runs) {
 		if run.Basis.CDK.Stack == "" || run.Template == "" {
 			continue
 		}
-		s, _ := ws.SettingsOf(run.Template) // A mistake in cdk.json must not stop a destroy.
-		if s == nil {                       // The stack was deployed from another checkout.
-			s, _ = ws.SettingsOf(fileutil.Absolute("."))
+		s := optional.Value(ws.SettingsOf(run.Template)) // A mistake in cdk.json must not stop a destroy.
+		if s == nil {                                    // The stack was deployed from another checkout.
+			s = optional.Value(ws.SettingsOf(fileutil.Absolute(".")))
 		}
 		if s == nil || s.Profile == "" {
-			return ""
+			return "", nil
 		}
 		if ws.DestinationOf(ctx, Route{s.Profile, id.Scope.Region}, listed.Role).Scope != id.Scope {
-			return ""
+			return "", nil
 		}
-		return s.Profile
+		return s.Profile, nil
 	}
-	return ""
+	return "", nil
 }
 
 // SettingsOf returns those of the CDK app that is in an absolute folder, or above it. It returns nil if there is no such app.

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -21,21 +22,29 @@ func (ws *Workspace) StackIDs(ctx context.Context) ([]record.StackID, error) {
 }
 
 // IsLeftToCloudFormation reports whether the stacks of a name were all exported, or given back after a trial.
+// It only chooses the wording of a message.
 func (ws *Workspace) IsLeftToCloudFormation(ctx context.Context, name string) bool {
-	ids := ws.StacksNamed(ctx, name)
+	ids := optional.Value(ws.StacksNamed(ctx, name))
 	for _, id := range ids {
-		runs, _ := ws.Runs(ctx, id) // This only chooses a sentence.
-		if !record.CustodyOf(runs).IsLeftToCloudFormation() {
+		if !record.CustodyOf(optional.Value(ws.Runs(ctx, id))).IsLeftToCloudFormation() {
 			return false
 		}
 	}
 	return len(ids) > 0
 }
 
-// StacksNamed lists the stacks of one name. It returns nil if the store cannot be read.
-func (ws *Workspace) StacksNamed(ctx context.Context, name string) []record.StackID {
-	ids, _ := ws.StackIDs(ctx)
-	return slices.DeleteFunc(ids, func(id record.StackID) bool { return id.Name != name })
+// StacksNamed lists the stacks of one name. There are none if no store exists yet.
+func (ws *Workspace) StacksNamed(ctx context.Context, name string) ([]record.StackID, error) {
+	ids, err := ws.StackIDs(ctx)
+	return slices.DeleteFunc(ids, func(id record.StackID) bool { return id.Name != name }), SkipNoStore(err)
+}
+
+// SkipNoStore returns nil if err says that no store exists yet. It returns any other error unchanged.
+func SkipNoStore(err error) error {
+	if errors.Is(err, record.ErrNoStore) {
+		return nil
+	}
+	return err
 }
 
 // FindStack resolves NAME or NAME@SCOPE.
@@ -143,11 +152,11 @@ func PlannedByMistake(v record.View, id record.StackID, all []record.StackID) bo
 			return false
 		}
 		unused, err := OnlyPlanned(v, id)
-		if runs, _ := v.Executions(other); !unused || err != nil || len(runs) == 0 {
+		if runs := optional.Value(v.Executions(other)); !unused || err != nil || len(runs) == 0 {
 			return false
 		}
-		mine, _ := plan.Last(v, id) // "state check" reports an unreadable plan
-		theirs, _ := plan.Last(v, other)
+		mine := optional.Value(plan.Last(v, id))
+		theirs := optional.Value(plan.Last(v, other))
 		return mine != nil && theirs != nil && theirs.MadeAt.After(mine.MadeAt)
 	})
 }
@@ -167,7 +176,7 @@ func DeployedBy(p *plan.Plan) string {
 
 // ShortName returns the shortest name that identifies a stack on a command line.
 func (ws *Workspace) ShortName(ctx context.Context, id record.StackID) string {
-	name, _ := Read(ctx, ws, func(v record.View) (string, error) { return ShortName(v, id), nil })
+	name := optional.Value(Read(ctx, ws, func(v record.View) (string, error) { return ShortName(v, id), nil }))
 	return cmp.Or(name, id.String())
 }
 

@@ -23,12 +23,12 @@ func (ws *Workspace) StoreLocation() (location string, found bool, err error) {
 		location, err = filepath.Abs(named)
 		return location, true, err
 	}
-	wd, err := ws.Getwd()
-	if err == nil {
-		location, err = project.FindStore(wd)
+	file, err := ws.Project()
+	if err != nil && file.MayNameStore() {
+		return "", true, err
 	}
-	if location != "" || err != nil {
-		return location, true, err
+	if file.Store != "" {
+		return file.Store, true, nil
 	}
 	return ws.nearestStore()
 }
@@ -50,11 +50,11 @@ func (ws *Workspace) nearestStore() (dir string, found bool, err error) {
 	if dir, ok := ws.Discover(wd); ok {
 		return dir, true, nil
 	}
-	file, _ := project.Find(wd) // whoever needs its content reports a broken one
-	if file.Path != "" {        // A store in a subfolder would not be found from the project's other folders.
-		wd = filepath.Dir(file.Path)
+	projectFile, err := project.Nearest(wd)
+	if projectFile != "" { // A store in a subfolder would not be found from the project's other folders.
+		wd = filepath.Dir(projectFile)
 	}
-	return filepath.Join(wd, storeFolder), false, nil
+	return filepath.Join(wd, storeFolder), false, err
 }
 
 // refuseSecondStore fails if reclaim.yaml hides a local store that is still in use. Its stacks would be created again.

@@ -29,7 +29,11 @@ func (ws *Workspace) ShowToTracer(ctx context.Context, w *Stack) {
 	if w.Graph != nil {
 		all = append(all, w.Graph.Parameters)
 		for _, r := range w.Graph.Resources {
-			params, _ := r.Resolve(nil) // the plan reports an error
+			params, err := r.Resolve(nil)
+			if err != nil {
+				ws.Tracer.AssumeSecrets()
+				return
+			}
 			all = append(all, params)
 		}
 	}

@@ -27,6 +27,8 @@ type Workspace struct {
 	// Tracer is the one that the requests' contexts carry. It may be nil.
 	Tracer *trace.Tracer
 
+	projects projectFiles
+
 	samProfiles sync.Map // stack name → the profile in its samconfig.toml
 	cdkRoutes   sync.Map // stack name → the choice between its cdk.json and the shell
 	said        sync.Map // has the lines of TellOnce

@@ -52,4 +52,5 @@ func (p *pinned) result(printed string, into any) {
 // enter makes a folder of the archive the current one.
 func (p *pinned) enter(folder string) {
 	p.app.Getwd = func() (string, error) { return p.path(folder), nil }
+	p.app.ReloadProject()
 }

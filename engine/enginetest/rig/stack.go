@@ -49,12 +49,14 @@ func PlanRollback(ctx context.Context, a *app.App, run string, undoUpdates bool,
 func Reopen(ctx context.Context, a *app.App, saved *plan.Plan, secrets ...string) (*prepare.Change, error) {
 	inv := command.Invocation{Verb: command.Deploy}
 	inv.Parameters = secrets
+	a.ReloadProject()
 	stacks := prepare.Alone(&prepare.Change{Plan: saved}, inv).Selection
 	stacks.Members[0].Saved = saved
 	return only(a.Planner.Plan(ctx, stacks))
 }
 
 func planOne(ctx context.Context, a *app.App, inv command.Invocation) (*prepare.Change, error) {
+	a.ReloadProject()
 	stacks, err := a.Selector.Select(ctx, inv, prepare.Use{OneTemplate: true})
 	if err != nil {
 		return nil, err

@@ -97,6 +97,7 @@ func (w world) review(inv command.Invocation) []*handover.Export {
 
 func (w world) reviewSelection(inv command.Invocation) (stacks *prepare.Selection, exports []*handover.Export) {
 	w.Helper()
+	w.App.ReloadProject()
 	stacks, err := w.App.Selector.Select(w.Context(), inv, prepare.Use{})
 	w.Must(err)
 	w.Must(w.App.Handover.OrderExports(w.Context(), stacks))

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/support/invariant"
 	"reclaim/engine/words"
 )
 
@@ -140,7 +141,7 @@ const maxVariable = 120 << 10
 // context merges the app's context, weakest source first.
 func (a *App) context(answers map[string]json.RawMessage) ([]byte, error) {
 	var saved map[string]json.RawMessage
-	if err := optional(readJSON(a.path(contextFile), &saved)); err != nil {
+	if err := skipMissing(readJSON(a.path(contextFile), &saved)); err != nil {
 		return nil, err
 	}
 	all := a.Settings.switches()
@@ -152,7 +153,7 @@ func (a *App) context(answers map[string]json.RawMessage) ([]byte, error) {
 		if !ok || key == "" {
 			return nil, errors.New("--context takes KEY=VALUE")
 		}
-		all[key], _ = json.Marshal(text) // a string always encodes
+		all[key] = invariant.Must(json.Marshal(text))
 	}
 	return json.Marshal(all)
 }
@@ -176,8 +177,8 @@ func (a *App) shell(ctx context.Context, command string, env map[string]string) 
 	return ctx.Err()
 }
 
-// optional drops the error of a missing file.
-func optional(err error) error {
+// skipMissing drops the error of a missing file.
+func skipMissing(err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -189,13 +190,13 @@ func optional(err error) error {
 func hideManifest(dir string) (undo func() error, _ error) {
 	file := filepath.Join(dir, manifestName)
 	previous, readErr := os.ReadFile(file)
-	if err := optional(os.Remove(file)); err != nil {
+	if err := skipMissing(os.Remove(file)); err != nil {
 		return nil, err
 	}
 	before, listErr := fileStamps(dir)
 	return func() error {
 		if after, err := fileStamps(dir); cmp.Or(readErr, listErr, err) != nil || !slices.Equal(before, after) {
-			return optional(os.Remove(file))
+			return skipMissing(os.Remove(file))
 		}
 		return os.WriteFile(file, previous, 0o644)
 	}, nil

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -62,7 +63,7 @@ func (a *Assembly) read(dir string) error {
 		return err
 	}
 	major, _, _ := strings.Cut(m.Version, ".")
-	if n, _ := strconv.Atoi(major); n > newestVersion && dir == a.Dir {
+	if n, err := strconv.Atoi(major); err == nil && n > newestVersion && dir == a.Dir {
 		a.Notes = append(a.Notes, words.AssemblyNewer.With(m.Version, newestVersion))
 	}
 	for _, l := range m.Missing {
@@ -171,7 +172,7 @@ func outermost(dir string) string {
 // lists reports whether dir has a manifest with this template or stage. Other tools also write files named manifest.json.
 func lists(dir, name string) bool {
 	var m manifest
-	_ = readJSON(filepath.Join(dir, manifestName), &m)
+	optional.Step(readJSON(filepath.Join(dir, manifestName), &m)) // What could be decoded is enough to tell.
 	for _, art := range m.Artifacts {
 		if art.Properties.TemplateFile == name || art.Properties.DirectoryName == name {
 			return true
@@ -255,8 +256,8 @@ func match(pattern, parts []string) bool {
 	case len(parts) == 0:
 		return false
 	}
-	ok, _ := path.Match(pattern[0], parts[0])
-	return ok && match(pattern[1:], parts[1:])
+	ok, err := path.Match(pattern[0], parts[0])
+	return err == nil && ok && match(pattern[1:], parts[1:])
 }
 
 // Cache has assemblies by their folders. An unreadable one is nil.
@@ -266,7 +267,7 @@ type Cache map[string]*Assembly
 func (c Cache) Removed(template, stack string) bool {
 	dir := Root(template)
 	if _, seen := c[dir]; !seen {
-		c[dir], _ = Read(dir) // a missing or broken assembly proves nothing
+		c[dir] = optional.Value(Read(dir)) // a missing or broken assembly proves nothing
 	}
 	return c[dir] != nil && !c[dir].Has(stack)
 }

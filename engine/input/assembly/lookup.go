@@ -69,7 +69,7 @@ func (a *App) answer(ctx context.Context, missing []Lookup, answers map[string]j
 func (a *App) save(key string, answer json.RawMessage) error {
 	var saved map[string]json.RawMessage
 	file := a.path(contextFile)
-	if err := optional(readJSON(file, &saved)); err != nil {
+	if err := skipMissing(readJSON(file, &saved)); err != nil {
 		return err
 	}
 	if saved == nil {

@@ -65,6 +65,7 @@ func (a *Assembly) deployedByPipelines() map[string]*Stack {
 }
 
 // resourcesBesidePipelines returns the resources of those of a stack's templates that have a pipeline. Nested templates are assets.
+// It skips a template that cannot be read, because no pipeline can be deployed from such a template.
 func (s *Stack) resourcesBesidePipelines() (resources []value.Value) {
 	files := []string{s.Template}
 	for _, a := range s.Assets {
@@ -73,12 +74,14 @@ func (s *Stack) resourcesBesidePipelines() (resources []value.Value) {
 		}
 	}
 	for _, file := range files {
-		text, _ := os.ReadFile(file) // The stack's own plan reports a template that cannot be read.
-		if !bytes.Contains(text, []byte(pipelineType)) {
+		text, err := os.ReadFile(file)
+		if err != nil || !bytes.Contains(text, []byte(pipelineType)) {
 			continue
 		}
 		var template struct{ Resources map[string]any }
-		_ = json.Unmarshal(text, &template) // Likewise.
+		if err := json.Unmarshal(text, &template); err != nil {
+			continue
+		}
 		for _, r := range template.Resources {
 			resources = append(resources, value.Of(r))
 		}

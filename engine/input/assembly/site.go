@@ -28,7 +28,10 @@ func (s *Stack) SiteOf(logicalID string) Site {
 		if _, err := os.Stat(found[1]); err != nil {
 			break
 		}
-		line, _ := strconv.Atoi(found[2]) // It is all digits.
+		line, err := strconv.Atoi(found[2])
+		if err != nil {
+			continue
+		}
 		return Site{File: found[1], Line: line}
 	}
 	return Site{}

@@ -124,7 +124,10 @@ func Hashes(assets []Asset) map[string]string {
 
 // currentHash is "" if the source cannot be read: it may exist only on the machine that deploys.
 func (a Asset) currentHash() string {
-	sum, _ := SumOf(a.Path)
+	sum, err := SumOf(a.Path)
+	if err != nil {
+		return ""
+	}
 	return sum.Hash
 }
 

@@ -60,7 +60,7 @@ func (a Asset) push(ctx context.Context, p Publisher) error {
 	}
 	if err := a.docker(ctx, "", "push", tag); err != nil {
 		// Tags are immutable, so the push also fails if another deploy was faster.
-		if published, _ := p.Published(ctx, a); !published {
+		if published, checkErr := p.Published(ctx, a); checkErr != nil || !published {
 			return err
 		}
 	}

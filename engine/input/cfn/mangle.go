@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // Mangle returns a text as GetTemplate shows it, with ? in place of each character outside ASCII. The CDK's mangleLikeCloudFormation
@@ -46,7 +47,7 @@ func QuestionMarksAt(stacks []*Stack, place string) int {
 
 // questionMarks counts the ? in a part of a resource. keys lead to that part, such as "Properties", "Code".
 func (s *Stack) questionMarks(id string, keys ...string) int {
-	root, _ := parse(s.Template) // Whoever edits the template reports that.
+	root := optional.Value(parse(s.Template))
 	n := child(child(root, "Resources"), id)
 	for _, key := range keys {
 		n = child(n, key)
@@ -103,7 +104,7 @@ func (s *Stack) UnmangleLogic() (err error) {
 	if len(originals) == 0 {
 		return nil
 	}
-	root, _ := parse(s.Template) // Whoever uses the template reports that.
+	root := optional.Value(parse(s.Template))
 	changed := false
 	for _, section := range logicSections {
 		changed = replaceTexts(child(root, section), originals) || changed
@@ -131,7 +132,7 @@ func replaceTexts(n *yaml.Node, originals map[string]string) (changed bool) {
 
 // WithQuestionMarks returns those of some sections of the template that have a ?.
 func (s *Stack) WithQuestionMarks(sections ...string) []string {
-	root, _ := parse(s.Template) // Whoever uses the template reports that.
+	root := optional.Value(parse(s.Template))
 	return lists.Filter(sections, func(section string) bool { return questionMarksBelow(child(root, section)) > 0 })
 }
 
@@ -193,7 +194,7 @@ func (r Remembering) Inspect(ctx context.Context, s *Stack) (err error) {
 	}
 	changed := false
 	for _, text := range r.Originals {
-		sent, _ := parse(text) // A copy that cannot be parsed restores nothing.
+		sent := optional.Value(parse(text)) // A copy that cannot be parsed restores nothing.
 		changed = restore(shown, sent) || changed
 	}
 	if changed {

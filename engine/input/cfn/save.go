@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -54,7 +55,7 @@ func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
 
 // SavedTemplates returns the files in a folder that have the names which SaveTemplates gives to a stack and its nested stacks.
 func SavedTemplates(folder, stack string) (files []string) {
-	entries, _ := os.ReadDir(filepath.Clean(folder)) // The folder need not exist yet.
+	entries := optional.Value(os.ReadDir(filepath.Clean(folder))) // The folder need not exist yet.
 	for _, entry := range entries {
 		name := entry.Name()
 		isTemplate := path.Ext(name) == ".json" || path.Ext(name) == ".yaml"

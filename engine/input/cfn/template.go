@@ -9,6 +9,8 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v3"
+
+	"reclaim/engine/support/invariant"
 )
 
 const (
@@ -99,7 +101,7 @@ func parse(template []byte) (*yaml.Node, error) {
 
 // readJSON reads the next value of a valid document.
 func readJSON(d *json.Decoder) *yaml.Node {
-	token, _ := d.Token()
+	token := invariant.Must(d.Token())
 	switch token := token.(type) {
 	case string:
 		return text(token)
@@ -111,10 +113,10 @@ func readJSON(d *json.Decoder) *yaml.Node {
 		for d.More() {
 			n.Content = append(n.Content, readJSON(d))
 		}
-		_, _ = d.Token()
+		invariant.Must(d.Token()) // the closing bracket
 		return n
 	}
-	literal, _ := json.Marshal(token)
+	literal := invariant.Must(json.Marshal(token))
 	return &yaml.Node{Kind: yaml.ScalarNode, Value: string(literal)}
 }
 
@@ -124,7 +126,7 @@ func appendJSON(b []byte, n *yaml.Node) []byte {
 		out := bytes.NewBuffer(b)
 		e := json.NewEncoder(out)
 		e.SetEscapeHTML(false)
-		_ = e.Encode(n.Value) // a string always encodes
+		invariant.Check(e.Encode(n.Value))
 		return out.Bytes()
 	}
 	if n.Kind == yaml.ScalarNode {

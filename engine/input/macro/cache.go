@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"reclaim/engine/input/template"
+	"reclaim/engine/support/invariant"
+	"reclaim/engine/support/optional"
 )
 
 // cacheLife bounds the cache's size, and how long a fix in SAM itself goes unnoticed.
@@ -27,8 +29,8 @@ type key struct {
 func (e *Expander) keyOf(x template.Expansion) key {
 	request := fmt.Appendf(nil, "%q %q %s", e.Scope, reveal(x.Parameters), x.Body)
 	secret := sum([]byte(e.Sealer.Sum(request)), request)
-	block, _ := aes.NewCipher(sum(secret, []byte("key"))) // neither fails with a key of 32 bytes
-	gcm, _ := cipher.NewGCM(block)
+	block := invariant.Must(aes.NewCipher(sum(secret, []byte("key")))) // neither fails with a key of 32 bytes
+	gcm := invariant.Must(cipher.NewGCM(block))
 	return key{id: hex.EncodeToString(sum(secret, []byte("id"))), secret: secret, cipher: gcm}
 }
 
@@ -58,18 +60,17 @@ func (k key) open(sealed []byte) ([]byte, bool) {
 // cached drops old entries and returns one, or nil. The cache ignores errors: a missing or damaged entry only costs an expansion.
 func (e *Expander) cached(id string) []byte {
 	dir := filepath.Join(e.Dir, "cache")
-	entries, _ := os.ReadDir(dir)
+	entries := optional.Value(os.ReadDir(dir))
 	for _, entry := range entries {
 		if info, err := entry.Info(); err == nil && e.Now().Sub(info.ModTime()) > cacheLife {
 			os.Remove(filepath.Join(dir, entry.Name()))
 		}
 	}
-	sealed, _ := os.ReadFile(filepath.Join(dir, id))
-	return sealed
+	return optional.Value(os.ReadFile(filepath.Join(dir, id)))
 }
 
 func (e *Expander) cache(id string, sealed []byte) {
 	if dir := filepath.Join(e.Dir, "cache"); os.MkdirAll(dir, 0o700) == nil {
-		_ = os.WriteFile(filepath.Join(dir, id), sealed, 0o600)
+		optional.Step(os.WriteFile(filepath.Join(dir, id), sealed, 0o600))
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -65,7 +66,7 @@ func (e *Expander) discard(ctx context.Context, stack string, abandoned bool) (d
 
 // CleanUp deletes the temporary stacks that killed plans left in the scope. It leaves those of running plans alone.
 func (e *Expander) CleanUp(ctx context.Context) {
-	entries, _ := os.ReadDir(e.Dir) // most projects have no such folder
+	entries := optional.Value(os.ReadDir(e.Dir)) // most projects have no such folder
 	for _, entry := range entries {
 		stack := entry.Name()
 		t, ok := e.recall(stack)

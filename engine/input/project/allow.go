@@ -80,13 +80,3 @@ func (r *reader) boolean(n *yaml.Node, where string) bool {
 }
 
 const allOrNothingKey = "all-or-nothing"
-
-// FindAllOrNothing is like Find for File.AllOrNothing. A broken file that cannot have the setting is no error: a typo must not stop a destroy.
-func FindAllOrNothing(dir string) (bool, error) {
-	f, err := Find(dir)
-	readable := f.Path != "" && len(f.source) <= maxBytes
-	if readable && !strings.Contains(string(template.AsUTF8(f.source)), allOrNothingKey) {
-		return false, nil
-	}
-	return f.AllOrNothing, err
-}

@@ -69,7 +69,10 @@ func (f File) Templates(ctx context.Context, dir string, local func(types []stri
 	seen := map[string]bool{}
 	add := func(path, stack string) {
 		if types := resourceTypes(path); len(types) > 0 {
-			rel, _ := filepath.Rel(dir, path) // both are absolute
+			rel, err := filepath.Rel(dir, path)
+			if err != nil { // The template is on another volume.
+				rel = path
+			}
 			found = append(found, Template{rel, stack, len(types), local(types)})
 			seen[path] = true
 		}
@@ -127,7 +130,7 @@ func assemblyStacks(dir, source string) (found []Template) {
 	}
 	for _, s := range all.Stacks {
 		name := s.Name // as the store lists it
-		if namesakes, _ := all.Select([]string{name}); len(namesakes) > 1 {
+		if namesakes, err := all.Select([]string{name}); err == nil && len(namesakes) > 1 {
 			name = s.Path
 		}
 		found = append(found, Template{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})
@@ -188,8 +191,11 @@ func Root(dir string) string {
 			}
 		}
 	}
-	dir, _ = os.Getwd() // "" stands for the same folder
-	return dir
+	wd, err := os.Getwd()
+	if err != nil {
+		return "" // The empty path means the current folder too.
+	}
+	return wd
 }
 
 func isFile(path string) bool {

@@ -56,9 +56,10 @@ func CommitsSince(ctx context.Context, template, earlier string) []string {
 	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
 	defer cancel()
 	git := gitIn(ctx, filepath.Dir(template))
-	shallow, _ := git("rev-parse", "--is-shallow-repository") // An error leaves it empty.
-	_, unrelated := git("merge-base", "--is-ancestor", earlier, head)
-	if shallow != "false" || unrelated != nil {
+	if shallow, err := git("rev-parse", "--is-shallow-repository"); err != nil || shallow != "false" {
+		return nil
+	}
+	if _, err := git("merge-base", "--is-ancestor", earlier, head); err != nil {
 		return nil
 	}
 	log, err := git("log", "--no-show-signature", "--abbrev=8", "--format=%h %s", earlier+".."+head)

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/invariant"
 	"reclaim/engine/support/lists"
 )
 
@@ -91,7 +92,7 @@ func GuardLines(stack string, guards record.Guards) []string {
 // scalar quotes a text as far as a list in brackets needs it.
 func scalar(text string) string {
 	list := yaml.Node{Kind: yaml.SequenceNode, Style: yaml.FlowStyle, Content: []*yaml.Node{{Kind: yaml.ScalarNode, Tag: "!!str", Value: text}}}
-	written, _ := yaml.Marshal(&list) // A list of one text cannot fail.
+	written := invariant.Must(yaml.Marshal(&list)) // A list of one text cannot fail.
 	return strings.TrimSuffix(strings.TrimPrefix(string(written), "["), "]\n")
 }
 

@@ -1,7 +1,7 @@
 // Package project reads the folder that a user works in: its reclaim.yaml, and the templates and CDK app in it.
 //
 // It needs neither a store nor AWS. Problems of reclaim.yaml are a template.Problems, each with its line and column.
-// Start at [Find] and at read.go. The only write is [File.AllowTransform], which appends one line.
+// Start at [Load] and at read.go. The only write is [File.AllowTransform], which appends one line.
 package project
 
 import (
@@ -16,7 +16,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -64,51 +63,42 @@ type Stack struct {
 	ignores Ignores
 }
 
-// Find reads the nearest reclaim.yaml in dir or above. Callers share the maps and lists of the result, and must not change them.
+// Find loads the nearest reclaim.yaml in dir or above. It returns the zero File if there is none.
 func Find(dir string) (File, error) {
-	file, err := os.Open(filepath.Join(dir, FileName))
+	path, err := Nearest(dir)
+	if path == "" {
+		return File{}, err
+	}
+	return Load(path)
+}
+
+// Nearest returns the path of the nearest reclaim.yaml in dir or above, or "". It does not open the file.
+func Nearest(dir string) (string, error) {
+	path := filepath.Join(dir, FileName)
+	_, err := os.Stat(path)
 	switch missing := errors.Is(err, fs.ErrNotExist); {
 	case missing && dir == filepath.Dir(dir):
-		return File{}, nil
+		return "", nil
 	case missing:
-		return Find(filepath.Dir(dir))
+		return Nearest(filepath.Dir(dir))
 	case err != nil:
-		return File{}, err
+		return "", err
+	}
+	return path, nil
+}
+
+// Load reads and parses a reclaim.yaml. With an error, it returns a File that has the path and no settings.
+func Load(path string) (File, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return File{Path: path}, err
 	}
 	defer file.Close()
 	src, err := io.ReadAll(io.LimitReader(file, maxBytes+1))
 	if err != nil {
-		return File{}, err
+		return File{Path: path}, err
 	}
-	return parseOnce(file.Name(), src)
-}
-
-// parsed has the last *File of each path. The plan of each stack asks for the file many times, and the file grows with the app.
-var parsed sync.Map
-
-// parseOnce parses a file unless its text is the same as last time.
-func parseOnce(path string, src []byte) (File, error) {
-	found, _ := parsed.Load(path)
-	if last, _ := found.(*File); last != nil && bytes.Equal(last.source, src) {
-		return *last, nil
-	}
-	f, err := parse(path, src)
-	if err == nil {
-		parsed.Store(path, &f)
-	}
-	return f, err
-}
-
-var storeLine = lazy.Regexp(`(?i)\bstore["']?\s*:|(s3|file)://`)
-
-// FindStore is like Find for File.Store. A broken file that cannot name a store is no error: a typo must not stop status.
-func FindStore(dir string) (string, error) {
-	f, err := Find(dir)
-	readWithoutStore := f.Store == "" && f.Path != "" && len(f.source) <= maxBytes
-	if readWithoutStore && !storeLine().Match(template.AsUTF8(f.source)) {
-		return "", nil
-	}
-	return f.Store, err
+	return parse(path, src)
 }
 
 // IsURL reports whether a store's location is a team store's URL rather than a folder.
@@ -218,7 +208,7 @@ func (f File) AllowTransform() error {
 	if len(f.source) > 0 && !bytes.HasSuffix(f.source, []byte("\n")) {
 		line = slices.Insert(line, 0, '\n')
 	}
-	if extended, _ := parse(path, slices.Concat(f.source, line)); !extended.Transform {
+	if extended, err := parse(path, slices.Concat(f.source, line)); err != nil || !extended.Transform {
 		return fmt.Errorf("cannot extend %s. Add this yourself: %s", path, transformLine)
 	}
 	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)

@@ -114,9 +114,9 @@ func TestTheScopeOfReclaimYAMLIsChecked(t *testing.T) {
 // S57
 func TestABrokenFileHidesNoStore(t *testing.T) {
 	for text, refused := range map[string]bool{"stacks: [": false, "": false, "store: x\nstacks: [": true, "stor: s3://b/p": true} {
-		f, _ := configuredStacks(t, text)
-		if store, err := FindStore(filepath.Dir(f.Path)); store != "" || (err != nil) != refused {
-			t.Errorf("%q: got %q, %v", text, store, err)
+		f, err := configuredStacks(t, text)
+		if err == nil || f.Store != "" || f.MayNameStore() != refused {
+			t.Errorf("%q: got %q, %v, may name a store: %t", text, f.Store, err, f.MayNameStore())
 		}
 	}
 }
@@ -142,7 +142,7 @@ func TestAFileInUTF16IsReadAndHidesNoStore(t *testing.T) {
 		t.Error("a line of UTF-8 was added")
 	}
 	broken, _ := configuredStacks(t, inUTF16("store: [\r\n"))
-	if _, err := FindStore(filepath.Dir(broken.Path)); err == nil {
+	if !broken.MayNameStore() {
 		t.Error("a broken file that names a store was passed over")
 	}
 }

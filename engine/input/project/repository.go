@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"reclaim/engine/support/optional"
 )
 
 // A Checkout is the copy of a project that a template is in.
@@ -30,7 +32,7 @@ func CheckoutOf(ctx context.Context, template string) Checkout {
 	} else {
 		c.Names = repositoryNames(ctx, c.top, maxLocalClones)
 	}
-	path, _ := filepath.Rel(from, filepath.Join(dir, filepath.Base(template))) // it is empty on another volume
+	path := optional.Value(filepath.Rel(from, filepath.Join(dir, filepath.Base(template)))) // it is empty on another volume
 	c.Path = filepath.ToSlash(path)
 	return c
 }
@@ -84,7 +86,7 @@ func remotes(ctx context.Context, dir string) (addresses []string) {
 	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "git", "--git-dir", gitDir, "config", "--local", "--null", "--get-regexp", `^remote\..*\.url$`)
-	out, _ := cmd.Output() // without git or without a remote, the name is not known
+	out := optional.Value(cmd.Output()) // without git or without a remote, the name is not known
 	for entry := range strings.SplitSeq(string(out), "\x00") {
 		switch key, address, found := strings.Cut(entry, "\n"); {
 		case key == "remote.origin.url":

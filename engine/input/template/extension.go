@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/invariant"
 )
 
 // The functions of AWS::LanguageExtensions.
@@ -88,8 +89,10 @@ func (r result) writeJSON(b *bytes.Buffer) {
 	if kind != value.List && kind != value.Object {
 		enc := json.NewEncoder(b)
 		enc.SetEscapeHTML(false)
-		_ = enc.Encode(r.v.Plain()) // encoding plain data into memory cannot fail
-		b.Truncate(b.Len() - 1)     // the newline
+		if err := enc.Encode(r.v.Plain()); err != nil { // It is a number that JSON cannot spell, such as 007.
+			invariant.Check(enc.Encode(r.v.Reveal()))
+		}
+		b.Truncate(b.Len() - 1) // the newline
 		return
 	}
 	ends := "[]"

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -13,7 +14,7 @@ func (g *Graph) LostPolicies(earlier *Source) (lost []words.Message) {
 	templates := map[string]*Template{}
 	for prefix, f := range earlier.Templates {
 		if strings.Contains(f.Text, "UpdatePolicy") || strings.Contains(f.Text, "CreationPolicy") { // Most plans can spare the parse.
-			templates[prefix], _ = parseText(f.Path, []byte(f.Text), true) // It was deployed, and a note is all that depends on it.
+			templates[prefix] = optional.Value(parseText(f.Path, []byte(f.Text), true)) // It was deployed, and a note is all that depends on it.
 		}
 	}
 	for _, r := range g.Resources {

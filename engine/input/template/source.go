@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/invariant"
 	"reclaim/engine/words"
 )
 
@@ -130,12 +131,12 @@ var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
 // Pack compresses and encrypts the source. Equal sources get equal digests. The sealer must have a key.
 func (s *Source) Pack(sealer value.Sealer) (digest string, packed []byte) {
-	text, _ := json.Marshal(s) // it has only texts
+	text := invariant.Must(json.Marshal(s))
 	var compressed bytes.Buffer
 	w := compressors.Get().(*gzip.Writer)
 	defer compressors.Put(w)
 	w.Reset(&compressed)
-	_, _ = w.Write(text) // memory cannot fail
+	invariant.Must(w.Write(text))
 	w.Close()
 	return sealer.Sum(text)[:digestLength], sealer.Encrypt(compressed.String())
 }

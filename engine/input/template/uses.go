@@ -52,7 +52,7 @@ func (g *Graph) UsedAttributes(id string) []string {
 			r.Sketch(note)
 		}
 	}
-	_, _ = g.ResolveOutputs(note) // Bind has reported the problems that need no facts
+	g.VisitOutputSources(note)
 	return attrs
 }
 
@@ -125,4 +125,15 @@ func (n *node) step(s value.Step) *node {
 		return nil
 	}
 	return n.items[i]
+}
+
+// VisitOutputSources evaluates the outputs only to call f for each resource and attribute that they use.
+func (g *Graph) VisitOutputSources(f AttributeFunc) {
+	for _, o := range g.Outputs {
+		e := &evaluation{bound: o.bound, attributes: f, problems: new(Problems)}
+		e.output(o.value)
+		if o.export != nil {
+			e.exportName(o.export)
+		}
+	}
 }

@@ -61,7 +61,10 @@ func yamlErrorOf(err error) yamlError {
 	if m == nil {
 		return yamlError{text: err.Error()}
 	}
-	line, _ := strconv.Atoi(m[1])
+	line, numberErr := strconv.Atoi(m[1])
+	if numberErr != nil {
+		return yamlError{text: err.Error()}
+	}
 	return yamlError{line, err.Error()[len(m[0]):]}
 }
 

@@ -6,6 +6,8 @@ package access
 import (
 	"encoding/json"
 	"slices"
+
+	"reclaim/engine/support/invariant"
 )
 
 // Usage is what some stacks use of an account.
@@ -67,8 +69,7 @@ const MaxSize = 6144
 
 // Size counts characters as IAM does, which is without white space.
 func (p Policy) Size() int {
-	text, _ := json.Marshal(p) // it has only texts
-	return len(text)
+	return len(invariant.Must(json.Marshal(p)))
 }
 
 // Split returns policies of at most MaxSize that together allow the same.

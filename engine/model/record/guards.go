@@ -75,8 +75,9 @@ func (g Guards) Protect() bool { return slices.Contains(g, Protection) }
 // AlarmTime is how long the alarms are watched after the last change. Of several times the longest counts.
 func (g Guards) AlarmTime() (longest time.Duration) {
 	for _, text := range g.Values(GuardAlarmTime) {
-		d, _ := time.ParseDuration(text) // It was checked before it was stored.
-		longest = max(longest, d)
+		if d, err := time.ParseDuration(text); err == nil { // Only valid times are stored.
+			longest = max(longest, d)
+		}
 	}
 	return longest
 }

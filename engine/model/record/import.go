@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // ImportedStack is a CloudFormation stack whose resources an import records.
@@ -70,7 +71,7 @@ func LettingGo(v View, id StackID) bool {
 }
 
 func stackMayBeGone(v View, id StackID) bool {
-	runs, _ := v.Executions(id)
+	runs := optional.Value(v.Executions(id))
 	var attempts []string
 	for _, e := range runs {
 		switch {
@@ -83,7 +84,7 @@ func stackMayBeGone(v View, id StackID) bool {
 	if len(attempts) == 0 {
 		return false
 	}
-	steps, _ := v.Steps(id, 0, 0)
+	steps := optional.Value(v.Steps(id, 0, 0))
 	signs := []string{StepCall(id.Name, CallDeleteStack, "before"), StepStackGone(id.Name)}
 	return slices.ContainsFunc(steps, func(s Step) bool { return slices.Contains(signs, s.Name) && slices.Contains(attempts, s.Execution) })
 }
@@ -145,9 +146,7 @@ func (e *Execution) BeginsTrial() bool {
 }
 
 // TrialRebuilt reports whether a stack is on trial with records from a rebuild. Those lack what tags cannot find, so the trial can only end.
-// The caller has read the runs before, so an error is passed over.
-func TrialRebuilt(v View, id StackID) bool {
-	runs, _ := v.Executions(id)
+func TrialRebuilt(runs []Execution) bool {
 	for _, e := range slices.Backward(runs) {
 		if e.BeginsTrial() || e.EndsImport() {
 			return e.Verb == VerbRebuild
@@ -164,9 +163,9 @@ func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.compl
 // No resource is lost if one is missing, so it passes over what cannot be read.
 func TrialImporters(v View, id StackID) (names []string) {
 	importers := map[string][]string{} // by exporter
-	ids, _ := v.Stacks()
+	ids := optional.Value(v.Stacks())
 	for _, other := range ids {
-		runs, _ := v.Executions(other)
+		runs := optional.Value(v.Executions(other))
 		if other.Scope != id.Scope || !CustodyOf(runs).IsOnTrial() {
 			continue
 		}

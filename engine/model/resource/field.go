@@ -148,7 +148,10 @@ func (p pattern) compile() *regexp.Regexp {
 	if !p.loose {
 		return regexp.MustCompile("^(?:" + p.text + ")$")
 	}
-	re, _ := regexp.Compile(ecmaEscape.ReplaceAllString(strings.ReplaceAll(p.text, `\/`, "/"), `\x{$1}`))
+	re, err := regexp.Compile(ecmaEscape.ReplaceAllString(strings.ReplaceAll(p.text, `\/`, "/"), `\x{$1}`))
+	if err != nil { // The registry has patterns that Go cannot compile. Only the service checks those.
+		return nil
+	}
 	return re
 }
 

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/optional"
 )
 
 // Create is one create. Params are resolved: nothing unknown. Tags are the ownership tags to set with it.
@@ -197,7 +198,7 @@ type Expander interface {
 func Normalized(ctx context.Context, cloud Cloud, typ string, params value.Map) value.Map {
 	p, _ := cloud.Provider(typ)
 	if e, ok := p.(Expander); ok {
-		if full, _ := e.Expand(ctx, params); full != nil {
+		if full := optional.Value(e.Expand(ctx, params)); full != nil {
 			return full
 		}
 	}

@@ -31,9 +31,8 @@ func (s Sealer) Decrypt(encrypted []byte) (text string, ok bool) {
 }
 
 func (s Sealer) aead() cipher.AEAD {
-	block, _ := aes.NewCipher(s.derive("key")) // neither fails with a key of 32 bytes
-	aead, _ := cipher.NewGCM(block)
-	return aead
+	block := mustSucceed(aes.NewCipher(s.derive("key"))) // The key has 32 bytes.
+	return mustSucceed(cipher.NewGCM(block))
 }
 
 // derive returns 32 secret bytes for one purpose. No value's canonical form begins with a zero byte, so no stored hash equals them.

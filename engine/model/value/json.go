@@ -100,8 +100,7 @@ func AppendText(b []byte, s string) []byte {
 			b = append(append(b, s[done:i]...), `\u001f`...)
 			done = i + 1
 		default:
-			whole, _ := json.Marshal(s) // a string has no error
-			return append(b[:from], whole...)
+			return append(b[:from], mustSucceed(json.Marshal(s))...)
 		}
 	}
 	return append(append(b, s[done:]...), '"')

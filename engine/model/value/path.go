@@ -37,8 +37,7 @@ func (p Path) Item(field, id string) Path {
 func (p Path) Top() string {
 	if rest, bracketed := strings.CutPrefix(string(p), "["); bracketed {
 		if quoted, err := strconv.QuotedPrefix(rest); err == nil {
-			name, _ := strconv.Unquote(quoted)
-			return name
+			return mustSucceed(strconv.Unquote(quoted))
 		}
 	}
 	if i := strings.IndexFunc(string(p), func(r rune) bool { return r == '.' || r == '[' }); i > 0 {
@@ -72,7 +71,7 @@ func (p Path) Steps() []Step {
 			step.Name = rest[:end]
 			rest = rest[end:]
 		case err == nil && quoted[0] == '"':
-			step.Name, _ = strconv.Unquote(quoted)
+			step.Name = mustSucceed(strconv.Unquote(quoted))
 			rest = strings.TrimPrefix(rest[len(quoted):], "]")
 		default:
 			step.Name, rest, _ = strings.Cut(rest, "]")

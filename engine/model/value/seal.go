@@ -106,7 +106,7 @@ func DigestMap(m Map) [32]byte { return Digest(OfMap(m)) }
 func appendCanonical(b []byte, v Value, reveal bool) []byte {
 	switch {
 	case v.sensitive && !reveal, v.kind == Unknown, v.kind == Hash:
-		mark, _ := json.Marshal(v.WithoutParts())
+		mark := mustSucceed(json.Marshal(v.WithoutParts()))
 		return append(append(b, '$'), mark...)
 	case v.kind == List:
 		b = append(b, '[')

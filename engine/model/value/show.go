@@ -44,14 +44,12 @@ func (v Value) show(b *bytes.Buffer) {
 			if i > 0 {
 				b.WriteByte(',')
 			}
-			j, _ := json.Marshal(k)
-			b.Write(j)
+			b.Write(mustSucceed(json.Marshal(k)))
 			b.WriteByte(':')
 			v.Fields()[k].show(b)
 		}
 		b.WriteByte('}')
 	default:
-		j, _ := marshalPlain(v)
-		b.Write(j)
+		b.Write(mustSucceed(marshalPlain(v)))
 	}
 }

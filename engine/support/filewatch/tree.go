@@ -8,6 +8,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"reclaim/engine/support/optional"
 )
 
 // A tree is a source with its last listing.
@@ -46,7 +48,7 @@ func (w *Watcher) list(t *tree) map[string]*file {
 	w.watchAbove(t)
 	files := map[string]*file{}
 	// What cannot be read is left out: it may just have been deleted, and whoever needs it reports the error.
-	_ = filepath.WalkDir(t.Path, func(path string, entry fs.DirEntry, err error) error {
+	optional.Step(filepath.WalkDir(t.Path, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return nil
 		}
@@ -63,7 +65,7 @@ func (w *Watcher) list(t *tree) map[string]*file {
 			w.listFile(t, path, entry, files)
 		}
 		return nil
-	})
+	}))
 	return files
 }
 

@@ -1,0 +1,91 @@
+package workspace
+
+import (
+	"strings"
+	"sync"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/words"
+)
+
+// projectFiles are the reclaim.yaml files that the current command has loaded. Each is read once, so all parts of a
+// command see the same settings.
+type projectFiles struct {
+	mu     sync.Mutex
+	inUse  *loadedFile            // nil until first used
+	others map[string]*loadedFile // by path; see OtherProject
+}
+
+type loadedFile struct {
+	project.File
+	err error
+}
+
+// Project returns the reclaim.yaml that is nearest to the current folder. It loads the file on first use, and returns
+// the same result until ReloadProject is called. Callers share the result's maps and lists, and must not change them.
+//
+// Code that has a Stack or a selection uses the Project field of that value instead.
+func (ws *Workspace) Project() (project.File, error) {
+	files := &ws.projects
+	files.mu.Lock()
+	defer files.mu.Unlock()
+	if files.inUse == nil {
+		file, err := ws.findProject()
+		files.inUse = &loadedFile{file, err}
+	}
+	return files.inUse.File, files.inUse.err
+}
+
+func (ws *Workspace) findProject() (project.File, error) {
+	wd, err := ws.Getwd()
+	if err != nil {
+		return project.File{}, err
+	}
+	return project.Find(wd)
+}
+
+// ProjectForRemoval is Project for a destroy or a repair, which work from the store and need no template.
+// If the file has errors, it warns and returns an empty file. But it fails if the file may have a guard against the
+// removal, unless the user has passed --ignore-protection.
+func (ws *Workspace) ProjectForRemoval() (project.File, error) {
+	file, err := ws.Project()
+	if err == nil {
+		return file, nil
+	}
+	if file.MayForbidRemoval() && !ws.Asked.IgnoreProtection {
+		return file, err
+	}
+	firstProblem, _, _ := strings.Cut(err.Error(), "\n")
+	ws.TellOnce(words.ProjectSkipped.With(project.FileName, firstProblem))
+	return project.File{}, nil
+}
+
+// OtherProject returns the reclaim.yaml that is nearest to a folder, unless that is the file in use.
+// It returns the zero File if there is no such other file.
+func (ws *Workspace) OtherProject(dir string, inUse project.File) (project.File, error) {
+	path, err := project.Nearest(dir)
+	if path == "" || path == inUse.Path {
+		return project.File{}, err
+	}
+	files := &ws.projects
+	files.mu.Lock()
+	defer files.mu.Unlock()
+	if files.others == nil {
+		files.others = map[string]*loadedFile{}
+	}
+	if files.others[path] == nil {
+		file, err := project.Load(path)
+		files.others[path] = &loadedFile{file, err}
+	}
+	return files.others[path].File, files.others[path].err
+}
+
+// ReloadProject makes the next use of reclaim.yaml read the file again. A process that outlives one command, such as
+// a UI, calls it before each action, because the user may have edited the file.
+func (ws *Workspace) ReloadProject() {
+	files := &ws.projects
+	files.mu.Lock()
+	defer files.mu.Unlock()
+	files.inUse = nil
+	files.others = nil
+}

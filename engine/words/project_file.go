@@ -1,0 +1,7 @@
+package words
+
+// These messages are about loading reclaim.yaml.
+var (
+	ProjectSkipped = define("project.skipped",
+		"Continuing without %1, because the file has errors. The guards in the store still apply. The first error is: %2")
+)
