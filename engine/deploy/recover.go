@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
@@ -61,7 +62,8 @@ type recoveryRun struct {
 func (c *recoveryRun) run(ctx context.Context, records []record.Record) Outcome {
 	defer c.watchDrain(ctx)()
 	slices.SortFunc(records, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.Seq, b.Seq), cmp.Compare(a.ID, b.ID)) })
-	began := event.Began{Stack: c.stack, Verb: record.VerbRecover, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(records)}
+	awaited := lists.Filter(records, func(rec record.Record) bool { return !c.isPostponed(&rec) })
+	began := event.Began{Stack: c.stack, Verb: record.VerbRecover, Owner: c.lock.Owner, Epoch: c.lock.Epoch, Waits: c.earlierCallsEnd(awaited)}
 	var nodes []schedule.Node
 	byName := map[string]*record.Record{}
 	for i := range records {
@@ -132,7 +134,8 @@ func (c *recoveryRun) inDoubt() []record.Record {
 func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResult {
 	item := &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Action: action.Reclaim, Physical: rec.Physical}
 	t := &task{activeRun: c.activeRun, mode: recovering, planned: item}
-	t.auto = c.req.Auto
+	t.postponed = c.isPostponed(rec)
+	t.auto = c.req.Auto && !t.postponed
 	t.decision = c.decision(rec)
 	t.dataLoss = slices.Contains(c.req.AllowDataLoss, rec.ID)
 	afterRollback := rec.RolledBack || (c.lock.Taken != nil && c.lock.Taken.Of != "")
@@ -162,6 +165,13 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 		return t.end(end)
 	}
 	return t.reconcile(ctx)
+}
+
+// isPostponed reports whether the user has left a record for later, either by saying so or by answering only for other records.
+// The run only reads such a record. It therefore need not wait for an earlier run's call; the next run that changes it does (S33).
+func (c *recoveryRun) isPostponed(rec *record.Record) bool {
+	answersOthers := !c.req.Auto && len(c.req.Decide) > 0
+	return c.decision(rec) == nil && (answersOthers || slices.Contains(c.req.Later, rec.ID))
 }
 
 // decision returns the user's decision about a record, or nil.

@@ -129,6 +129,7 @@ type RecoverRequest struct {
 	TakeLock string            // run whose lock to take, or ""
 	Auto     bool              // recover automatically where that is safe (S19)
 	Decide   []record.Decision // bound to revision and facts
+	Later    []string          // the IDs that the user has postponed; Auto does not apply to them
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).
 	AllowDataLoss []string
 	Parallel      int

@@ -68,6 +68,8 @@ type judging struct {
 	decision *record.Decision // the user's decision; it is used once
 	dataLoss bool             // a decision to delete may destroy data
 	choice   action.Kind      // the latest choice, for the result
+
+	postponed bool // the user has left it for later, so the task only reads
 }
 
 // making is what a task remembers of its creates, updates and replacement.
@@ -231,7 +233,7 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 	if why := t.halt.draining(); why != "" && round == 0 && t.deletedGen == 0 {
 		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
-	if round == 0 {
+	if round == 0 && !t.postponed {
 		if end := t.awaitEarlierCall(ctx); end.ended() {
 			return end
 		}

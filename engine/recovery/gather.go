@@ -136,7 +136,7 @@ func (g *Gatherer) gather(ctx context.Context, e Evidence, readCloud bool, enter
 	e.Repeatable = same && !g.Removes && !e.CapturesOther
 	s := searcher{Reader: resource.Reader{Cloud: g.Cloud, Provider: p, Scope: r.Stack.Scope}, e: &e}
 	if entered != "" {
-		key, err := e.Schema.ParsePhysical(entered, g.Cloud.Machine())
+		key, err := s.typedKey(ctx, entered)
 		if err != nil {
 			return Evidence{}, err
 		}

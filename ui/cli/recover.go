@@ -162,6 +162,7 @@ func (s *session) decideAndRecover(ctx context.Context, e *evidence) (err error)
 	}
 	r := deploy.RecoverRequest{Stack: e.stack, TakeLock: s.opt.takeLock, Auto: s.opt.Yes, AllowDataLoss: s.opt.Losses}
 	if s.opt.Yes || len(s.opt.Decide) > 0 {
+		r.Later = postponedByFlags(s.opt.Decide)
 		r.Decide, err = s.decisionsFromFlags(ctx, s.opt.Decide, e)
 	} else {
 		err = s.askRecovery(ctx, e, &r)

@@ -54,6 +54,7 @@ func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evi
 				return nil, err
 			}
 			choice = choiceAfterIdentify(&f)
+			physical = f.Entered // The flag may have spelled the ID as the aws CLI does.
 		}
 		option, err := findOption(&f, choice, physical)
 		if err != nil {
@@ -65,6 +66,17 @@ func (s *session) decisionsFromFlags(ctx context.Context, flags []string, e *evi
 		decisions = append(decisions, s.app.Repair.Decision(&f, option))
 	}
 	return decisions, nil
+}
+
+// postponedByFlags returns the logical IDs that --decide answers with "later".
+func postponedByFlags(flags []string) (ids []string) {
+	for _, flag := range flags {
+		id, choice, _, err := runner.ParseDecision(flag)
+		if err == nil && choice == action.Later { // decisionsFromFlags reports a malformed flag.
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // refuseDataLoss reports the decisions that would destroy data without consent (S25), and whether there are any.

@@ -308,6 +308,9 @@ func (s *recoveryScreen) request(id record.StackID) deploy.RecoverRequest {
 			r.AllowDataLoss = append(r.AllowDataLoss, t.id)
 		}
 	}
+	for _, t := range lists.Filter(s.undecided(), isOfStack(id)) {
+		r.Later = append(r.Later, t.id)
+	}
 	return r
 }
 

@@ -130,3 +130,23 @@ func TestARecoveryCanGoOnToThePlanOfTheRest(t *testing.T) {
 		w.open("").press("enter D").sees("then plan the rest").press("P").finish().sees("Plan", "function").sent()
 	})
 }
+
+func TestLaterDoesNotWaitForThePostponedResource(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("orders.yaml", table("Orders", "id"))
+		w.kill("orders.yaml", "CreateTable")
+		w.open("").press("enter 0 D Y").wait(2 * time.Second).sees("1 left for later").seesNo("waiting").sent()
+		w.open("").press("enter 1 D Y").sees("waiting").finish().sees("recovered: 1 of 1")
+	})
+}
+
+func TestATypedIDMayBeAnARN(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
+		w.deploy("shop.yaml", api("Api", origin))
+		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
+		id := w.cloud.State().Apis[0].ID
+		u := w.open("").press("enter 1").enters(`"arn:aws:apigateway:eu-west-1::/apis/` + id + `",`)
+		u.sees("found "+id, words.TakesOverAs.With().Row())
+	})
+}
