@@ -135,10 +135,9 @@ func (s *planScreen) staleCount() (n int) {
 
 // emptiesStack reports a destroy, or a deploy that amounts to one. Its question asks for the stack's name.
 func (r *review) emptiesStack() bool {
-	destroys := r.plan.Verb == plan.VerbDestroy && len(r.plan.Removes) == 0
 	removed := lists.Filter(r.selection.Ready, func(it *plan.Item) bool { return it.Action == action.Delete || it.Action == action.Retain })
 	removesAll := len(removed) == len(r.plan.Items) && r.plan.Verb != plan.VerbRollback
-	return destroys || removesAll
+	return r.destroysStack() || removesAll
 }
 
 // harmless reports whether what would be sent deletes and replaces nothing.

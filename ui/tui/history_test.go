@@ -17,7 +17,7 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 		w.open("").press("h down Z space D Y").finish()
 		w.fault(awssim.Denied, "DeleteRole", 1)
 		for range 2 {
-			w.open("").press("X space D Y").enters("shop").finish()
+			w.open("").press("X D Y").enters("shop").finish()
 		}
 		w.open("").press("h").sees("destroyed: 1 done", "destroy failed: PayRole", "rolled back: 1 done", "rollback failed: CartRole",
 			"deployed: 1 done")

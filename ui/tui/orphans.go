@@ -47,16 +47,17 @@ var orphanHeadings = []widget.Row{
 	gone:       {Name: "NOTHING THERE"},
 }
 
-// orphanAnswers keep their numbers from row to row: 1 changes nothing in AWS, 2 reclaims, 3 deletes. The first allowed one gets a number.
+// orphanAnswers have the numbers that a recovery gives them for a resource that is yours: 1 reclaims, 2 leaves it in AWS, 3 deletes.
+// Dropping a tombstone also has number 1, because it is never offered together with reclaiming.
 var orphanAnswers = []struct {
 	number               int
 	to                   action.Kind
 	alias, sign, section string
 }{
+	{1, action.Reclaim, "K", "~", changesOwner},
 	{1, action.Forget, "F", ".", dropsNotes},
-	{1, action.Abandon, "", ".", changesOwner},
-	{1, action.Noop, "", "", ""},
-	{2, action.Reclaim, "K", "~", changesOwner},
+	{2, action.Abandon, "", ".", changesOwner},
+	{2, action.Noop, "", "", ""},
 	{3, action.Delete, "X", "-", deletes},
 	{0, action.Later, "", "", ""},
 }
@@ -167,13 +168,13 @@ func copied(o *plan.CheckedOrphan) bool {
 }
 
 func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
+	hasNothingToLeave := o.Kind == recovery.OrphanUnfinished || slices.Contains(o.Allowed, action.Forget)
 	for _, row := range orphanAnswers {
-		numberTaken := row.number == 1 && len(out) > 0
-		if !slices.Contains(o.Allowed, row.to) || numberTaken {
+		if !slices.Contains(o.Allowed, row.to) || (row.to == action.Noop && hasNothingToLeave) {
 			continue
 		}
 		a := &answer{alias: row.alias, sign: row.sign, section: row.section}
-		a.Key = row.number
+		a.Key = numberAsInRecovery(o.Seen.Finding, row.to, row.number)
 		a.Text = s.effect(o, row.to)
 		a.Option = recovery.Option{Choice: row.to, Physical: o.Name()}
 		// Another copy of the store may manage what is known only by a note.
@@ -183,6 +184,22 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		out = append(out, a)
 	}
 	return out
+}
+
+// numberAsInRecovery returns the number that an answer has in the recovery of an unfinished create. An answer that the recovery
+// lacks gets a number that the recovery does not use. Other orphans have no finding, and their answers get the usual number.
+func numberAsInRecovery(f *recovery.Finding, to action.Kind, usual int) int {
+	if f == nil {
+		return usual
+	}
+	unused := usual
+	for _, a := range describe.Answers(f) {
+		if a.Option.Choice == to {
+			return a.Key
+		}
+		unused = max(unused, a.Key+1)
+	}
+	return unused
 }
 
 func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.Text {

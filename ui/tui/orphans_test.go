@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/model/action"
 	"reclaim/providers/awssim"
 )
 
@@ -50,7 +51,7 @@ func TestUnfinishedCreatesAreReclaimedTogether(t *testing.T) {
 		w.fault(awssim.ExecutedUnanswered, "CreateApi", 2)
 		w.deploy("one.yaml", api("Api", origin))
 		w.deploy("two.yaml", api("Api", origin))
-		w.open("").press("o 2 B D Y").sent().sees("cleaned up: 2 of 2").press("o").sees("No orphans")
+		w.open("").press("o 1 B D Y").sent().sees("cleaned up: 2 of 2").press("o").sees("No orphans")
 	})
 }
 
@@ -83,7 +84,7 @@ func TestEveryNoteOfOneResourceCanBeAnswered(t *testing.T) {
 		w.crash()
 		w.copyAPI("OrdersApi")
 		time.Sleep(time.Hour)
-		w.open("").press("enter 1 tab 1 D Y").finish().press("o 1 tab 1 tab 1").sees("3 of 3 answered")
+		w.open("").press("enter 1 tab 1 D Y").finish().press("o 2 tab 2 tab 1").sees("3 of 3 answered")
 	})
 }
 
@@ -104,5 +105,34 @@ func TestACleanUpNeedsAnAnswerAndCanBeStopped(t *testing.T) {
 		}
 		w.slow(20*time.Second, "DeleteApi")
 		w.open("").press("o").refused("D").press("3 B").sees("2 of 2 answered").press("D Y S Y").sent("DeleteApi")
+	})
+}
+
+func TestAnAnswerHasTheSameNumberInRecoveryAndInOrphans(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		time.Sleep(time.Hour)
+		u := w.open("").press("enter")
+		numbers := map[string]map[int]action.Kind{}
+		for _, asked := range u.m.top().(*recoveryScreen).topics {
+			asked.chosen = nil
+			numbers[asked.id] = map[int]action.Kind{}
+			for _, a := range asked.answers {
+				numbers[asked.id][a.Key] = a.Option.Choice
+			}
+		}
+		u.press("D Y").finish().press("esc o").sees("0 of 4 answered")
+		for _, asked := range u.m.top().(*orphansScreen).topics {
+			for _, a := range asked.answers {
+				want, isUsed := numbers[asked.id][a.Key]
+				if (isUsed || a.Option.Choice != action.Delete) && want != a.Option.Choice {
+					w.Errorf("%s: %d is %s, but %q in the recovery", asked.id, a.Key, a.Option.Choice, want)
+				}
+			}
+		}
+	})
+	inWorld(t, func(w *world) {
+		w.orphans()
+		w.open("").press("o").on("Sessions").sees("1 reclaim it", "2 leave it", "3 delete it", "0 later")
 	})
 }

@@ -93,7 +93,7 @@ func (s *planScreen) tick() {
 }
 
 func (s *stackPlan) hasTicksByHand() bool {
-	return s.plan.Any(func(it *plan.Item) bool { return (s.ticked[it] && !it.Routine()) || s.mayReplace[it] })
+	return s.plan.Any(func(it *plan.Item) bool { return (s.ticked[it] && !s.startsTicked(it)) || s.mayReplace[it] })
 }
 
 // pollSince keeps the review up to date with what others deploy.
@@ -270,7 +270,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	if wait := s.selection.Waits[it]; wait.For != "" {
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(dim(s.whyWaits(it, wait)))})
 	}
-	if it.Routine() && !s.ticked[it] {
+	if s.startsTicked(it) && !s.ticked[it] {
 		why := "you left it out, or it changed after you ticked it"
 		if s.was[it] != "" {
 			why = "this is not the change that you ticked"
@@ -362,7 +362,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},
 		widget.Key{Names: "B", Word: "tick deletes", Help: "tick all of its kind", Effect: widget.Chooses, Off: wait, Do: s.tickAll}.
-			InFooterIf(!s.plan.HasTemplate()),
+			InFooterIf(!s.plan.HasTemplate() && !s.destroysStack()),
 		{Names: "U", Help: "untick all", Effect: widget.Chooses, Off: wait, Do: s.untickAll},
 		s.foldKey(""),
 		s.switchKey("T", "", "tree or list", &s.listing.flat),

@@ -31,7 +31,7 @@ func (s *planScreen) askAbout(sending []*stackPlan) *question {
 			toType = append(toType, st.stack.Name)
 		}
 	}
-	q.typed = strings.Join(toType, " ")
+	q.typed = s.nameToConfirmStacks(toType)
 	s.listSent(q, sending)
 	if s.ofApp() {
 		s.confirm(q)
@@ -67,8 +67,12 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 // listSent fills a question with what would be sent, the dangers apart from the rest.
 func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 	var byClass [describe.Unchanged]sentPart
+	add := s.addSent
+	if s.isDestroy() {
+		add = s.addDestroyed
+	}
 	for _, e := range s.whole.Edits() {
-		s.addSent(&byClass, e)
+		add(&byClass, e)
 	}
 	var all []listedEntry
 	for _, part := range byClass {
@@ -77,15 +81,18 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 	place, name := entryColumns(all)
 	for c := range describe.Unchanged {
 		part := byClass[c]
-		to := &q.rest
-		if c < describe.UndoesDrift {
-			to = &q.dangers
+		lines := alignedText(part.lines, place, name)
+		isExpected := c == describe.Deletes && s.isDestroy() // Listing these first would push the losses of data out of view.
+		if c < describe.UndoesDrift && !isExpected {
+			titled(&q.dangers, roleOf(c), c.Title(), part.count, lines)
+			continue
 		}
-		if brief := append(byType(part.items), line(dim("    x lists them"))); c == describe.Ordinary && len(brief) < len(part.lines) {
-			q.brief = slices.Clone(q.rest)
-			titled(&q.brief, roleOf(c), c.Title(), part.count, brief)
+		titled(&q.rest, roleOf(c), c.Title(), part.count, lines)
+		summary := append(byType(part.items), line(dim("    x lists them")))
+		if (c == describe.Ordinary || isExpected) && len(summary) < len(part.lines) {
+			lines = summary
 		}
-		titled(to, roleOf(c), c.Title(), part.count, alignedText(part.lines, place, name))
+		titled(&q.brief, roleOf(c), c.Title(), part.count, lines)
 	}
 	for _, row := range s.whole.Guards() {
 		if slices.Contains(sending, s.stackOf[row.Stack]) {

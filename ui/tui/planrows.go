@@ -150,6 +150,8 @@ func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []w
 	switch {
 	case s.whole.IsForecast(): // The hints are about ticks.
 		hint = ""
+	case c == describe.LosesData && s.isDestroy():
+		hint = "you confirm all at once"
 	case c == describe.Blocked && s.whole.Size.Runnable() == 0:
 		hint = "nothing can be deployed yet"
 	}

@@ -33,6 +33,8 @@ func needsName(it *plan.Item) bool {
 	return !needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantReclaim)
 }
 
+func (r *review) needsOwnTick(it *plan.Item) bool { return !r.startsTicked(it) }
+
 func (s *stackPlan) whyNoTick(it *plan.Item) string {
 	switch {
 	case s.stale[it.ID] != nil:
@@ -64,6 +66,8 @@ func (s *stackPlan) toggle() {
 		s.list.MoveOn()
 	}
 	switch {
+	case !slices.ContainsFunc(row.Items, s.needsOwnTick):
+		flip()
 	case on && needsName(it):
 		s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), flip)
 	case on && len(row.Items) > 1 && plainDelete(it):
@@ -129,9 +133,9 @@ func (s *stackPlan) tickAll() {
 		return items
 	}
 	deletes := inView(plainDelete)
-	harmless := inView((*plan.Item).Routine)
+	harmless := inView(s.startsTicked)
 	switch {
-	case len(deletes) > 0 && (plainDelete(s.item()) || !s.plan.HasTemplate()):
+	case len(deletes) > 0 && !s.destroysStack() && (plainDelete(s.item()) || !s.plan.HasTemplate()):
 		s.askDeletes(deletes, func() { s.setTicks(deletes, true) })
 	case len(harmless) == 0:
 		s.tell("All ordinary rows are ticked. space ticks the others, one by one.")
@@ -150,7 +154,7 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 	for _, it := range items {
 		s.ticked[it] = on
 		delete(s.declined, it)
-		if !on && it.Routine() {
+		if !on && s.startsTicked(it) {
 			s.declined[it] = true
 		}
 		s.mayReplace[it] = on && s.mayReplace[it]
@@ -200,7 +204,7 @@ func (s *stackPlan) carryTicks(old *review, moved bool) {
 			if before.CanRun() {
 				s.was[it] = old.outline.Entry(before).Change
 			}
-		case old.ticked[before] && !it.Routine():
+		case old.ticked[before] && !s.startsTicked(it):
 			lost = append(lost, it)
 		default:
 			s.ticked[it] = old.ticked[before]

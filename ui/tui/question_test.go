@@ -18,10 +18,10 @@ func TestOnlyACapitalYThatWasNotTypedAheadSends(t *testing.T) {
 	})
 }
 
-func TestEveryDeleteMustHaveBeenOnTheScreen(t *testing.T) {
+func TestEveryLossOfADestroyMustHaveBeenOnTheScreen(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.deploy("site.yaml", many(20, func(n string) string { return file("F"+n, n) })...)
-		u := w.open("").press("X B").enters("20").size(60, 12).press("D").refused("Y").press("G").refused("Y").sees("Read all")
+		w.deploy("site.yaml", many(20, func(n string) string { return logs("Job"+n, 7) })...)
+		u := w.open("").press("X").size(60, 12).press("D").refused("Y").press("G").refused("Y").sees("Read all")
 		for u.press("g"); !u.m.top().base().pager.Shown(21); {
 			u.press("pgdown")
 		}

@@ -134,11 +134,11 @@ func (s *series) ending(shown *runScreen) widget.Span {
 	case s.complete() && shown.leavesRelease():
 		return warn(describe.RolledBackInPart + ": " + s.size)
 	case s.complete():
-		return good(describe.Success(shown.verb, s.tasks()) + ": " + s.size)
+		return good(describe.Success(shown.verb, s.tasks()) + ": " + cmp.Or(s.destroyed, s.size))
 	case slices.ContainsFunc(s.runs, hasFailed):
-		return bad("failed: " + done + " done")
+		return bad("failed; completed " + done)
 	}
-	return warn("not finished: " + done + " done")
+	return warn("not finished; completed " + done)
 }
 
 // took is the time from the start of the first run to the end of the last.

@@ -30,7 +30,7 @@ type review struct {
 	outside int                       // settings made by others
 
 	ticked     map[*plan.Item]bool
-	declined   map[*plan.Item]bool   // ordinary, and unticked by the user; only these are saved
+	declined   map[*plan.Item]bool   // ticked at first, and unticked by the user; only these are saved
 	chosen     map[*plan.Item]bool   // ticked by hand while it was held back, which splits it from the rest of its change
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
 	was        map[*plan.Item]string // what a row said before r changed it
@@ -94,8 +94,8 @@ func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, re
 	for i := range p.Items {
 		it := &p.Items[i]
 		_, leftOut := slices.BinarySearch(unticked, it.ID)
-		r.ticked[it] = it.Routine() && !leftOut
-		if it.Routine() && leftOut {
+		r.ticked[it] = r.startsTicked(it) && !leftOut
+		if r.startsTicked(it) && leftOut {
 			r.declined[it] = true
 		}
 		for _, id := range it.DependsOn {

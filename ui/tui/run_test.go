@@ -29,7 +29,9 @@ func TestARunGoesOnWhenItsScreenIsLeft(t *testing.T) {
 
 func TestStoppingFinishesWhatIsUnderWay(t *testing.T) {
 	for _, keys := range []string{"S Y", "ctrl+c"} {
-		inWorld(t, func(w *world) { w.deploying().press(keys).sees("stopping").sent("CreateRole").sees("stopped: 1 of 2") })
+		inWorld(t, func(w *world) {
+			w.deploying().press(keys).sees("stopping").sent("CreateRole").sees("stopped; completed 1 of 2")
+		})
 	}
 }
 
@@ -78,7 +80,7 @@ func TestASlowReadOpensNoScreenOverAnother(t *testing.T) {
 func TestADestroyedStackHasNoOutputs(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
-		w.open("").sees("Payer").press("X space D Y").enters("shop").finish().press("esc").sees("EMPTY").seesNo("Payer")
+		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("EMPTY").seesNo("Payer")
 	})
 }
 
@@ -100,7 +102,7 @@ func TestTheEndOfATrialIsNotCalledADestruction(t *testing.T) {
 func TestAPartialDestroyNeedsTheStacksName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", ""), logs("PayLogs", 7))
-		u := w.open("").press("X").on("PayRole").press("space D Y").refused("enter").sent()
+		u := w.open("").press("X").on("PayLogs").press("space D Y").refused("enter").sent()
 		u.enters("shop").finish().sent("DeleteRole").press("esc").sees("destroy left 1 resource")
 	})
 }

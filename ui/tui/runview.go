@@ -156,9 +156,10 @@ func (r *runScreen) activity() widget.Span {
 
 // ending says in the first line how a run has ended.
 func (r *runScreen) ending() widget.Span {
-	var soFar string
+	var total, soFar string
 	if r.story.UpTo(describe.StageDone) > 0 {
-		soFar = ": " + r.count() + " done"
+		total = ": " + r.count() + " done"
+		soFar = "; completed " + r.count() // After "failed:", the number would read as the number of failures.
 	}
 	switch {
 	case r.died():
@@ -171,9 +172,11 @@ func (r *runScreen) ending() widget.Span {
 		return good(fmt.Sprintf("%s: %d done, %d left for later",
 			describe.Success(r.verb, r.timeline.Tasks), r.in(describe.StageDone), len(r.leftForLater())))
 	case r.succeeded() && r.leavesRelease():
-		return warn(describe.RolledBackInPart + soFar)
+		return warn(describe.RolledBackInPart + total)
+	case r.succeeded() && r.series.retainsInOneStack():
+		return good(describe.Success(r.verb, r.timeline.Tasks) + ": " + r.series.destroyed)
 	case r.succeeded():
-		return good(describe.Success(r.verb, r.timeline.Tasks) + soFar)
+		return good(describe.Success(r.verb, r.timeline.Tasks) + total)
 	case len(r.outcome.LeftToDelete) > 0:
 		return warn(fmt.Sprintf("live, %d left to delete", len(r.outcome.LeftToDelete)))
 	case r.in(describe.StageFailed) > 0:
@@ -297,7 +300,7 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		d.Title = "Result"
 		lead := "All done."
 		if r.series != nil && r.series.complete() && r.plan.Plan.HasChanges() {
-			lead = "Done: " + r.series.size + "."
+			lead = "Done: " + cmp.Or(r.series.destroyed, r.series.size) + "."
 		}
 		if len(r.leftOut) > 0 && !r.leavesRelease() {
 			lead += " The next plan lists what you left out."

@@ -19,14 +19,15 @@ import (
 // A series is the runs of the stacks that were approved together. Independent ones are under way together. While they are, the screen shows one, with a line for each above it.
 // Its methods take nil for a run that has no plan, or is not ours.
 type series struct {
-	runs     []*seriesRun // in the order of the rollout
-	review   *describe.Review
-	size     string // of all that was approved, as the question has said it
-	overlaps bool
-	live     bool      // a run is under way, or may yet start
-	again    func()    // plans the app again
-	wayBack  wayBack   // of a rollback: the other stacks of its release
-	remnants []remnant // of a rollback: what it leaves in its own stacks
+	runs      []*seriesRun // in the order of the rollout
+	review    *describe.Review
+	size      string // of all that was approved, as the question has said it
+	destroyed string // replaces size in the result of a destroy that retains some resources; see describe.Destroyed
+	overlaps  bool
+	live      bool      // a run is under way, or may yet start
+	again     func()    // plans the app again
+	wayBack   wayBack   // of a rollback: the other stacks of its release
+	remnants  []remnant // of a rollback: what it leaves in its own stacks
 
 	// See sumUp.
 	results []*editResult
@@ -54,6 +55,7 @@ func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	stack := s.subject()
 	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Part(s.isSent), overlaps: s.app.Planner.Overlap(stepsOf(sending)), live: true}
 	all.remnants = s.remnants()
+	all.destroyed = s.destroyedCount()
 	all.again = func() { s.openPlan(stack, again).wayBack = all.wayBack }
 	ctx, shared := s.newControl()
 	for _, st := range sending {
@@ -180,6 +182,9 @@ func (s *series) left() []string {
 	}
 	return slices.Concat(s.paths(func(r *seriesRun) bool { return !r.started }), s.review.Deferred)
 }
+
+// retainsInOneStack reports whether the series is the destroy of a single stack, and retains some resources.
+func (s *series) retainsInOneStack() bool { return s != nil && len(s.runs) == 1 && s.destroyed != "" }
 
 // complete reports whether every stack has succeeded.
 func (s *series) complete() bool {

@@ -165,7 +165,7 @@ func (s *sheet) row(same []*topic) widget.Row {
 		Values: func() string { return strings.Join([]string{t.id, t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") },
 	}
 	if s.mixed {
-		row.Text = s.home.lookup(t.orphan.Stack).word + ": " + row.Text
+		row.Place = s.home.lookup(t.orphan.Stack).word
 	}
 	switch {
 	case t.chosen != nil:

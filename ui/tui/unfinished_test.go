@@ -17,7 +17,7 @@ func TestAFailedDestroyNeedsYouAlthoughARowWasLeftOut(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin), logs("PayLogs", 7))
 		w.fault(awssim.NotExecutedUnanswered, "DeleteApi", -1)
-		u := w.open("").press("X").on("Api").press("space D Y").enters("shop").finish().seesNo("deploy")
+		u := w.open("").press("X").on("PayLogs").press("space D Y").enters("shop").finish().seesNo("deploy")
 		u.press("esc").sees("NEEDS YOU", "destroy failed").seesNo("blocked").press("enter D").sees("Destroy: 2")
 	})
 }
@@ -61,7 +61,7 @@ func TestOrphansNameTheirStackAndACommandThatNeedsNoTerminal(t *testing.T) {
 			w.deploy(file, api("Api", origin))
 			w.deployCreates(file, logs(file[:3], 7))
 		}
-		w.open("").size(200, 50).press("o").sees("one: ", "two: ").press("3 D").sees("--yes", "--scope", "--allow-delete Api")
+		w.open("").size(200, 50).press("o").sees("? one Api", "? two Api").press("3 D").sees("--yes", "--scope", "--allow-delete Api")
 	})
 }
 
@@ -70,7 +70,7 @@ func TestTheNoteOfADeletedResourceSaysSo(t *testing.T) {
 		w.write("shop.yaml", api("Api", origin))
 		w.kill("shop.yaml", "CreateApi")
 		w.open("").press("enter D Y").finish()
-		w.open("").press("X space D Y").enters("shop").sent("DeleteApi")
+		w.open("").press("X D Y").enters("shop").sent("DeleteApi")
 		a := w.as("dev")
 		a.VisibilityDelay = time.Hour
 		notes, err := a.Repair.AllOrphans(w.Context(), true)

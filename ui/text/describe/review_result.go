@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 
 	"reclaim/engine/deploy"
@@ -41,5 +42,10 @@ func (t Tally) Result(done func(StackItem) bool, leavesUpdates bool) string {
 	if leavesUpdates {
 		ending = "creates undone, but the updates are still live"
 	}
-	return words.Join(" ", t.app, ending) + ": " + partOf(t.size, t.edits, done)
+	count := partOf(t.size, t.edits, done)
+	if t.verb == plan.VerbDestroy {
+		items := lists.Map(lists.Filter(slices.Concat(t.edits...), done), func(s StackItem) *plan.Item { return s.Item })
+		count = cmp.Or(Destroyed(items, t.size.Resources), count)
+	}
+	return words.Join(" ", t.app, ending) + ": " + count
 }

@@ -21,16 +21,14 @@ var phases = map[string]Text{
 	"settle":  {"AWS prepares it", "AWS has accepted it and is preparing it."},
 	"follow":  {"rolling out", "AWS is bringing the change out:"},
 	"delete":  {"deleting", "Deleting it."},
-	"confirm": {"AWS deletes it", "Waiting until it is gone."},
+	"confirm": {"waiting for AWS", ""}, // after an update or a delete; the detail says which
 	"wait":    {"waiting", "Waiting."},
 }
 
 // Phase says what a run is doing with a resource.
 func Phase(p event.Phase, now time.Time) Text {
 	t := cmp.Or(phases[p.Phase], Text{Row: p.Phase})
-	if p.Phase != "confirm" { // its detail says the same
-		t.Full = words.Join(" ", t.Full, p.Detail)
-	}
+	t.Full = words.Join(" ", t.Full, p.Detail)
 	if left := p.Until.Sub(now); p.Phase == "wait" && left > 0 {
 		t.Row = "waits " + Countdown(left)
 	}

@@ -62,7 +62,7 @@ const selectedText, selectedBack = "selected-text", "selected-background"
 var palettes = map[string]palette{
 	Dark: {
 		"text": {}, "dim": {"#949ba6", "248", "7"}, "rule": {"#8a93a0", "246", "7"},
-		"bad": {"#ff7a6e", "210", "9"}, "warn": {"#eab54a", "215", "11"}, "good": {"#6fd08c", "114", "10"},
+		"bad": {"#ff7a6e", "210", "9"}, "warn": {"#f7a24f", "215", "11"}, "good": {"#6fd08c", "114", "10"},
 		"change": {"#e6cc66", "185", "11"}, "info": {"#74b9ff", "117", "14"},
 		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#1c324d", "237", "4"},
 	},

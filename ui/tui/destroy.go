@@ -1,0 +1,62 @@
+package tui
+
+import (
+	"strings"
+
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+)
+
+// A destroy is confirmed once. Its deletes start ticked, its question lists every resource that loses data, and the user then
+// types the name of the stack or the app. That name approves all the listed losses (S25).
+
+// destroysStack reports whether the plan destroys a whole stack, as opposed to removing some orphans.
+func (r *review) destroysStack() bool {
+	return r.plan.Verb == plan.VerbDestroy && len(r.plan.Removes) == 0
+}
+
+// confirmedWithDestroy reports whether the destroy's one confirmation approves an item. A resource that needs more, such as one
+// that is only probably the stack's, still asks for its own name.
+func (r *review) confirmedWithDestroy(it *plan.Item) bool {
+	return r.destroysStack() && needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss)
+}
+
+// startsTicked reports whether an item is sent unless the user unticks it.
+func (r *review) startsTicked(it *plan.Item) bool { return it.Routine() || r.confirmedWithDestroy(it) }
+
+// isDestroy reports whether the screen's plans destroy their stacks.
+func (s *planScreen) isDestroy() bool { return s.stacks[0].destroysStack() }
+
+// addDestroyed adds each resource of a row that a destroy would send, so that no fold hides a loss of data.
+func (s *planScreen) addDestroyed(byClass *[describe.Unchanged]sentPart, e *describe.Entry) {
+	for _, resource := range lists.Filter(e.All(), s.isSent) {
+		listed := s.sentLine(resource, resource.Class)
+		listed.name = resource.Name
+		part := &byClass[resource.Class]
+		part.count++
+		part.items = append(part.items, resource.Item())
+		part.lines = append(part.lines, listed)
+	}
+}
+
+// nameToConfirmStacks is what the user types to empty some stacks: the app's name in a destroy of several, and otherwise their names.
+func (s *planScreen) nameToConfirmStacks(stacks []string) string {
+	all := strings.Join(stacks, " ")
+	if s.isDestroy() && len(stacks) > 1 {
+		return nameToType(s.whole.App, all)
+	}
+	return all
+}
+
+// destroyedCount is the count for the result of a destroy that has sent all that is ticked. It is "" unless some resources are retained.
+func (s *planScreen) destroyedCount() string {
+	if !s.isDestroy() {
+		return ""
+	}
+	var sent []*plan.Item
+	for _, st := range s.stacks {
+		sent = append(sent, st.selection.Ready...)
+	}
+	return describe.Destroyed(sent, s.whole.Size.Resources)
+}
