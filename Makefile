@@ -118,7 +118,8 @@ facts:
 	@test -n '$(FOLDER)' || { echo 'usage: make facts FOLDER=schemas'; exit 1; }
 	$(GO) run ./providers/aws/registry/pack providers/aws/registry/facts.zip '$(FOLDER)'
 
-# Adds the properties and attributes that are newer than those schemas, from the folder cfnlint/data/schemas of the package cfn-lint.
+# Adds the properties, attributes and permissions that are newer than those schemas, from the folder cfnlint/data/schemas of the package
+# cfn-lint. Run `make actions` afterwards.
 newer-facts:
 	@test -n '$(FOLDER)' || { echo 'usage: make newer-facts FOLDER=cfnlint/data/schemas'; exit 1; }
 	python3 providers/aws/registry/add_newer.py providers/aws/registry/facts.zip '$(FOLDER)' > newer.jsonl

@@ -1,10 +1,12 @@
-"""Prints the schemas of FACTS.zip, one a line, with the properties and attributes that cfn-lint has and they lack. It contacts nothing.
+"""Prints the schemas of FACTS.zip, one a line, with the properties, attributes and permissions that cfn-lint has and they lack.
+It contacts nothing.
 
   add_newer.py FACTS.zip FOLDER
 
 FOLDER is cfnlint/data/schemas of the package cfn-lint (MIT No Attribution), which follows the registry closely. It adds checks of its own
 to each schema, and those would refuse what AWS takes. So only the shape of a new member is taken from it, and further values of an enum.
-Identifiers and handlers stay as they are, because stored records depend on them.
+Each handler gains the permissions that it needs now, since a new property often needs a new call. Identifiers and the set of handlers stay
+as they are, because stored records depend on them.
 """
 import json
 import pathlib
@@ -85,7 +87,14 @@ class Update:
                 return False
         return True
 
+    def add_permissions(self):
+        for name, handler in self.old.get("handlers", {}).items():
+            for action in self.new.get("handlers", {}).get(name, {}).get("permissions", []):
+                if action.lower() not in map(str.lower, handler.setdefault("permissions", [])):
+                    handler["permissions"].append(action)
+
     def run(self):
+        self.add_permissions()
         lacked = {mode: [pointer for pointer in self.new.get(mode, []) if not self.has(pointer)] for mode in MODES}
         self.merge(self.old, self.new)
         for mode, pointers in lacked.items():
