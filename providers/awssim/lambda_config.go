@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"reclaim/providers/aws/registry"
 )
 
 // Shapes and defaults of Lambda's model.
@@ -22,10 +24,6 @@ var (
 	variableName   = pattern(`^[a-zA-Z][a-zA-Z0-9_]+$`)
 	imageReference = pattern(`^\d{12}\.dkr\.ecr\.[a-z0-9-]+\.amazonaws\.com/[a-z0-9._/-]+(:[\w.-]+|@sha256:[0-9a-f]{64})$`)
 )
-
-// lambdaRuntimes are those that functions can be created with or moved to; older ones are refused.
-var lambdaRuntimes = []string{"nodejs20.x", "nodejs22.x", "nodejs24.x", "python3.10", "python3.11", "python3.12", "python3.13", "python3.14",
-	"java8.al2", "java11", "java17", "java21", "java25", "dotnet8", "dotnet10", "ruby3.2", "ruby3.3", "ruby3.4", "provided.al2", "provided.al2023"}
 
 // snapStarts are the prefixes of runtimes that support SnapStart.
 var snapStarts = []string{"java1", "java2", "python3.12", "python3.13", "python3.14", "dotnet"}
@@ -207,9 +205,11 @@ func (f *Function) checkPackage() *failure {
 	switch {
 	case f.Handler == "" || f.Runtime == "":
 		return badFunction("Runtime and Handler are mandatory parameters for functions created with deployment packages.")
-	case !slices.Contains(lambdaRuntimes, f.Runtime):
+	case registry.IsRetiredRuntime(f.Runtime):
+		return badFunction("The runtime parameter of %s is no longer supported for creating or updating AWS Lambda functions.", f.Runtime)
+	case !slices.Contains(registry.Runtimes(), f.Runtime):
 		return badFunction("Value %s at 'runtime' failed to satisfy constraint: Member must satisfy enum value set: %v or be a valid ARN",
-			f.Runtime, lambdaRuntimes)
+			f.Runtime, registry.Runtimes())
 	case f.ImageConfig != nil:
 		return badFunction("Please don't provide ImageConfig when the intended function PackageType is Zip.")
 	case f.SnapStart.ApplyOn != "None" && !takesSnapStart:

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/wire"
 )
 
@@ -132,12 +133,8 @@ func seconds(v value.Value, otherwise int64) (n int64, known bool) {
 	return n, known && !v.Sensitive()
 }
 
-// retiredRuntimes have taken no new function since 2024 or earlier. AWS keeps putting that day off for newer ones, so those are left out.
-var retiredRuntimes = strings.Fields(`nodejs nodejs4.3 nodejs4.3-edge nodejs6.10 nodejs8.10 nodejs10.x nodejs12.x nodejs14.x
-	python2.7 python3.6 python3.7 java8 go1.x provided ruby2.5 ruby2.7 dotnetcore1.0 dotnetcore2.0 dotnetcore2.1 dotnetcore3.1`)
-
 func retiredRuntime(s cfn.Sent) words.Message {
-	if runtime := s.After["Runtime"]; s.Sets("Runtime") && slices.Contains(retiredRuntimes, runtime.Reveal()) {
+	if runtime := s.After["Runtime"]; s.Sets("Runtime") && registry.IsRetiredRuntime(runtime.Reveal()) {
 		return words.FailsRuntime.With(wire.Shown(runtime))
 	}
 	return words.Message{}

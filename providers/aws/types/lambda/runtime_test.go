@@ -14,7 +14,7 @@ func TestRuntimes(t *testing.T) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
-	for _, name := range []string{"python3.19", "nodejs30.x", "java21.al2023", "provided.al2027", "rust1.x"} {
+	for _, name := range []string{"python3.19", "nodejs30.x", "java21.al2023", "provided.al2027", "rust1.x", "python3.7"} {
 		if got := checkRuntime(value.Map{"Runtime": value.Of(name)}); len(got) != 1 || !got[0].Warning {
 			t.Errorf("%s must stay deployable: %v", name, got)
 		}
