@@ -12,6 +12,15 @@ var (
 	// finalText matches the same under a general code, and a request that breaks the API's model or the type's schema.
 	finalText = lazy.Regexp(`(?i)\bquota\b|limit ?exceeded|maximum number of|already exists|` +
 		`validation errors? detected|model validation failed`)
+	// invalidContent matches a mistake inside a document, an expression or an archive. A policy that names a new principal is
+	// refused with the same codes, but as "Invalid principal", which no pattern here may match.
+	invalidContent = lazy.Regexp(`(?i)syntax errors? in policy|policy failed legacy parsing|invalid json|must be valid json|` +
+		`missing required field|has prohibited field|policy has (an )?invalid (action|resource|condition)|` +
+		`action does not apply to any resource|must be in ARN format|must be prefaced by a vendor|statement IDs \(SID\)|` +
+		`policy statement must contain|policy document (must be version|should not specify)|may only specify STS|` +
+		`runtime parameter of \S+ is (no longer|not) supported|failed to satisfy constraint|` +
+		`unzipped size must be smaller|could not unzip uploaded file|contains reserved keys|` +
+		`invalid state machine definition|(event pattern|ScheduleExpression) is not valid|XML you provided was not well-formed`)
 	deniedAction = lazy.Regexp(`not authorized to perform: [\w-]+:(\w+)`)
 	// byResource matches a denial that a setting of the resource has caused, which may just have changed.
 	byResource = lazy.Regexp(`resource-based policy|public access`)
@@ -20,7 +29,8 @@ var (
 // Final reports whether a service's refusal of an operation cannot be due to a dependency that is too new (S14).
 // A wrong "no" only delays the failure, so each pattern must be sure.
 func Final(operation, code, message string) bool {
-	return finalCode().MatchString(code) || finalText().MatchString(message) || deniesCaller(operation, message)
+	isFinalText := finalText().MatchString(message) || invalidContent().MatchString(message)
+	return finalCode().MatchString(code) || isFinalText || deniesCaller(operation, message)
 }
 
 // deniesCaller reports whether IAM refuses the very call that was sent. The caller's rights are no dependency of a resource.
