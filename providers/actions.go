@@ -28,6 +28,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::DocDB::DBCluster":              {"create": {"rds:ModifyDBCluster", "rds:RestoreDBClusterFromSnapshot", "rds:RestoreDBClusterToPointInTime"}},
 	"AWS::EC2::SecurityGroup":            {"read": {"ec2:DescribeSecurityGroupRules"}},
 	"AWS::EC2::SecurityGroupEgress":      {"read": {"ec2:DescribeSecurityGroups"}},
+	"AWS::ECR::Repository":               {"read": {"ecr:ListImages"}},
 	"AWS::IAM::UserToGroupAddition":      members("iam:AddUserToGroup", "iam:RemoveUserFromGroup", "iam:GetGroup"),
 	"AWS::Events::Rule":                  {"list": {"events:ListEventBuses"}, "update": {"events:DisableRule", "events:EnableRule"}},
 	"AWS::IAM::Role":                     {"read": {"iam:ListInstanceProfilesForRole"}},

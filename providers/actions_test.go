@@ -77,6 +77,8 @@ func TestActionsGoBeyondTheMainOperation(t *testing.T) {
 		{"AWS::ElasticLoadBalancingV2::LoadBalancer", "create", "ec2:DescribeInternetGateways"},
 		{"AWS::Lambda::Function", "update", "ecr:BatchGetImage"},
 		{"AWS::AppSync::GraphQLSchema", "update", "s3:GetObject"},
+		{"AWS::ApplicationAutoScaling::ScalableTarget", "read", "application-autoscaling:ListTagsForResource"}, // for a newer property
+		{"AWS::ECR::Repository", "read", "ecr:ListImages"},
 	} {
 		if got := providers.Actions(c.typ)[c.call]; !slices.Contains(got, c.action) {
 			t.Errorf("%s of %s needs %q, without %s", c.call, c.typ, got, c.action)
@@ -111,5 +113,11 @@ func TestNoTypeNeedsAnActionThatIAMDoesNotKnow(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestAPlannerMayAssumeNoRole(t *testing.T) {
+	if got := providers.Actions("AWS::EC2::VPCPeeringConnection")["read"]; len(got) == 0 || slices.Contains(got, "sts:AssumeRole") {
+		t.Errorf("a read needs %q", got)
 	}
 }

@@ -64,7 +64,8 @@ func (s *Subject) callsBeforeDelete(d resource.Delete, obs *resource.Observation
 	}
 	if obs != nil {
 		for _, o := range obs.Obstacles {
-			goesWithIt := d.Throwaway && o.Type == "" // It is content, and no other object.
+			isContent := o.Type == ""
+			goesWithIt := (d.Throwaway && isContent) || (o.RemovedBy != nil && o.RemovedBy(d))
 			if !goesWithIt && !s.goesFirst(others, func(by record.Record) bool { return s.clears(&by, o) }) {
 				return nil, o.Err
 			}

@@ -60,6 +60,7 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 	default:
 		it.Explain(s.whyNotInPlace(cause))
 	}
+	s.heedConflict(it)
 	s.planOldFate(it, contested)
 	it.Retained = s.fittingPredecessor()
 }

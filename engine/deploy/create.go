@@ -182,7 +182,10 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 			t.attempts--
 			t.renewIntent(rec, s.Desired)
 		}
-		if !retry || !retries.pause(ctx, err) {
+		if !retry {
+			return t.settleConflict(ctx, s, rec, err, end)
+		}
+		if !retries.pause(ctx, err) {
 			return end
 		}
 	}

@@ -36,6 +36,9 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 	if !rec.MadeNothing() {
 		return proceed
 	}
+	if old := t.conflictingOld(rec, refusal); old != nil && (existing == nil || existing.Key.Equal(old.Key)) {
+		return t.recordConflict(ctx, s, rec, old, refusal)
+	}
 	// Without the record, the next plan reads as before a first create, and offers what it finds for a take-over (S5).
 	if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
 		return end
@@ -61,8 +64,7 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 // lists some, and none that is new. searchLeftover cannot tell that, since a recovery's search passes over what was there before.
 func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *record.Record) (newest string, met bool) {
 	schema := t.provider.Schema()
-	hasOpenTry := slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
-	if !schema.OnePerEdit || hasOpenTry {
+	if !schema.OnePerEdit || hasOpenAttempt(rec) {
 		return "", false
 	}
 	until := t.now().Add(crash.Scale(schema.Window))
@@ -78,6 +80,11 @@ func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *r
 	isNew := func(id string) bool { return !slices.Contains(rec.Intent.Preflight.Existing, id) }
 	hasOnlyEarlier := len(now.Existing) > 0 && !slices.ContainsFunc(now.Existing, isNew)
 	return now.NewestRevision(), isWhole && hasOnlyEarlier
+}
+
+// hasOpenAttempt reports whether any attempt of the record's creates may have made an object.
+func hasOpenAttempt(rec *record.Record) bool {
+	return slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
 }
 
 // explainSameRevision suggests a move only if the stack has the newest revision, since any other has older content.

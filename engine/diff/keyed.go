@@ -80,7 +80,7 @@ func (w *walker) extra(list, p place) {
 		w.notSet(p)
 	case p.echoed && p.then.IsSet(): // the service added it to what we sent
 		w.emitCloud(p, filledIn.reason(), true)
-	case !p.echoed && isFilledItem(list.f, list.want.Items(), p.read):
+	case !p.echoed && IsFilledItem(list.f, list.want.Items(), p.read):
 		w.emitCloud(p, filledIn.reason(), true)
 	default:
 		w.emit(p, Differs, plain(words.FieldExtra.With()))

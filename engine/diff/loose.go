@@ -76,7 +76,7 @@ func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, 
 func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, Caveat) {
 	eq := func(x, y value.Value) (answer, Caveat) { return c.same(elem(f), x, y) }
 	if c.ignoreExtra && len(f.Fills) > 0 {
-		b = slices.DeleteFunc(slices.Clone(b), func(read value.Value) bool { return isFilledItem(f, a, read) })
+		b = slices.DeleteFunc(slices.Clone(b), func(read value.Value) bool { return IsFilledItem(f, a, read) })
 	}
 	anyOrder := f.Set || c.allowRespelling
 	if all, why := sameInOrder(a, b, eq); all != no || !anyOrder {
@@ -87,8 +87,8 @@ func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, 
 	return c.sameSet(a, b, eq)
 }
 
-// isFilledItem reports whether an item of a read is one that the service adds to a list, and that the wanted items lack.
-func isFilledItem(list *resource.Field, wanted []value.Value, read value.Value) bool {
+// IsFilledItem reports whether an item of a read is one that the service adds to a list, and that the wanted items lack.
+func IsFilledItem(list *resource.Field, wanted []value.Value, read value.Value) bool {
 	for member, name := range read.Fields() {
 		if slices.Contains(list.Fills, name.Reveal()) {
 			return !slices.ContainsFunc(wanted, func(item value.Value) bool { return item.Get(member).Reveal() == name.Reveal() })

@@ -217,6 +217,9 @@ func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Message {
 			return words.FailsNameInUse.With(r.uniqueName(), id)
 		}
 	}
+	if param := r.keyParam(); param != "" {
+		return words.FailsKeyTaken.With(r.uniqueName(), param)
+	}
 	if r.Action == action.Replace { // An import adds a resource to the stack, and this logical ID has its object already.
 		return words.FailsNewNameTaken.With(r.uniqueName())
 	}

@@ -124,6 +124,16 @@ func (r *row) uniqueName() string {
 			return r.foreseen.Text(param)
 		}
 	}
+	return r.foreseen.Text(r.keyParam())
+}
+
+// keyParam returns the param that serves as the name of a resource which has a key instead, such as a route's RouteKey, or "".
+func (r *row) keyParam() string {
+	for _, param := range r.schema.Natural {
+		if noun, isKey := strings.CutSuffix(param, "Key"); isKey && strings.HasSuffix(r.Type, noun) {
+			return param
+		}
+	}
 	return ""
 }
 

@@ -36,6 +36,7 @@ func (f *forecaster) checkRefusals(r *row) {
 		sent.Before = f.paramsBefore(r)
 		sent.Edited = r.knownEdits()
 		f.askSchema(r, sent.Edited)
+		f.checkManaged(r)
 	}
 	if refuses := f.env.Stacks.Sending(r.Type).Refuses; refuses != nil {
 		r.Outlook.Fails = append(r.Outlook.Fails, refuses(sent)...)

@@ -57,7 +57,8 @@ func (c sides) additions(obs *resource.Observation) []diff.Field {
 		isSomebodys := isExtraItem(f) || f.Member == diff.OfShared || (f.Outside && (f.Member == diff.OfOwn || f.Added != nil))
 		wasTried := c.tried != nil && !value.Equal(AsTexts(c.tried[f.Path.Top()]), AsTexts(c.before[f.Path.Top()]))
 		mayBeOurs := f.Member != diff.OfOwn && c.before[f.Path.Top()].HasUnknown() // An unknown item may be this one, but a map's keys are known.
-		return isSomebodys && !wasTried && !mayBeOurs
+		isTheServices := diff.IsFilledItem(c.schema.Param(f.Path.Top()), nil, f.Observed)
+		return isSomebodys && !isTheServices && !wasTried && !mayBeOurs
 	})
 }
 

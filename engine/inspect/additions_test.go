@@ -3,6 +3,7 @@ package inspect_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/inspect"
 	"reclaim/providers/awssim"
@@ -56,5 +57,23 @@ func TestWhatReclaimRefusesCostsOnlyItsResource(t *testing.T) {
 		w.do("PutRetentionPolicy", "logGroupName", "/Logs", "retentionInDays", 30)
 		_, found := w.inspect()
 		w.states(found, "Logs differs", "Odd as-before")
+	})
+}
+
+func TestAPoolsStandardAttributesAreNoDriftButAnAddedAttributeIs(t *testing.T) {
+	const declared = `{"Name": "email", "AttributeDataType": "String"}, {"Name": "tenant", "AttributeDataType": "String"}`
+	inWorld(t, func(w *world) {
+		w.build(resources(`"Pool": {"Type": "AWS::Cognito::UserPool", "Properties": {"Schema": [` + declared + `]}}`))
+		_, found := w.inspect()
+		add := func(name string) {
+			w.do("UpdateResource", "TypeName", "AWS::Cognito::UserPool", "Identifier", w.resource(found, "Pool").Physical,
+				"PatchDocument", `[{"op": "add", "path": "/Schema/-", "value": {"Name": "`+name+`", "AttributeDataType": "String"}}]`)
+			time.Sleep(time.Minute)
+			_, found = w.inspect()
+		}
+		add("identities") // Cognito adds it when a pool gets an identity provider.
+		w.states(found, "Pool as-before")
+		add("plan")
+		w.states(found, "Pool differs")
 	})
 }

@@ -210,6 +210,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.attributeEdited(m.comparisonsOf(items))
 	// These order or block items. Each sees the blocks of those before it.
 	m.blockNamedElsewhere(items)
+	m.blockNamedEarlier(items)
 	m.makeWay(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err

@@ -151,6 +151,9 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 	for _, name := range state.NamesOf(holder) {
 		neighbours = append(neighbours, s.ByText[strings.ToLower(name)]...)
 	}
+	if ids := s.configurers(neighbours, holder, f, param); ids != nil {
+		return ids
+	}
 	adders := func(members ...value.Value) (ids []string) {
 		for _, member := range members {
 			i := slices.IndexFunc(neighbours, func(by *record.Record) bool {

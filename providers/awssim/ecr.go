@@ -2,7 +2,6 @@ package awssim
 
 import (
 	"encoding/base64"
-	"slices"
 	"strings"
 
 	"reclaim/providers/awssim/models"
@@ -17,6 +16,7 @@ func imageOperations() []operation {
 		{"DeleteRepository", name, on((*Server).repository, (*Server).deleteRepository)},
 		{"GetAuthorizationToken", nil, (*Server).getAuthorizationToken},
 		{"PutImage", name, on((*Server).repository, (*Server).putImage)},
+		{"ListImages", name, on((*Server).repository, (*Server).listImages)},
 		{"DescribeImages", name, on((*Server).repository, (*Server).describeImages)},
 	}
 }
@@ -40,7 +40,7 @@ func (s *Server) deleteRepository(c *call, r *Resource) (any, *failure) {
 
 // refuseWithImages does not look at EmptyOnDelete, because a delete handler gets only the identifier from Cloud Control.
 func (s *Server) refuseWithImages(_ *call, r *Resource) *failure {
-	if !slices.ContainsFunc(sortedKeys(r.Parts), func(part string) bool { return strings.HasPrefix(part, "image ") }) {
+	if len(imageIDs(r)) == 0 {
 		return nil
 	}
 	return fail("GeneralServiceException", 0,
@@ -67,6 +67,21 @@ func (s *Server) repository(c *call) (*Resource, *failure) {
 func (s *Server) putImage(c *call, r *Resource) (any, *failure) {
 	r.Parts = merged(r.Parts, map[string]any{"image " + c.str("imageTag"): true})
 	return map[string]any{}, nil
+}
+
+// listImages returns all images in one page.
+func (s *Server) listImages(_ *call, r *Resource) (any, *failure) {
+	return map[string]any{"imageIds": imageIDs(r)}, nil
+}
+
+func imageIDs(repository *Resource) []any {
+	ids := []any{}
+	for _, part := range sortedKeys(repository.Parts) {
+		if tag, isImage := strings.CutPrefix(part, "image "); isImage {
+			ids = append(ids, map[string]any{"imageTag": tag})
+		}
+	}
+	return ids
 }
 
 func (s *Server) describeImages(c *call, r *Resource) (any, *failure) {

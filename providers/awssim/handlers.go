@@ -64,6 +64,8 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).nameDatabase}
 	case distributionType:
 		return typeHandler{write: (*Server).noteEdgeUse, deleted: (*Server).endEdgeUse}
+	case "AWS::Cognito::UserPoolDomain":
+		return typeHandler{write: (*Server).refuseSecondDomain}
 	case repositoryType:
 		return typeHandler{keep: (*Server).refuseWithImages}
 	}

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -86,10 +87,16 @@ func (s *Step) dependsOnAny(steps []*Step) bool {
 func (o *ordering) place(wave []*Step) {
 	first := len(o.done)
 	for _, s := range wave {
-		if !s.leavesToAny(o.done[first:]) && !o.makesWay(s, wave) {
+		unseen := o.done[first:] // These were planned at the same time, so the step's plan does not account for them.
+		if !s.leavesToAny(unseen) && !s.takesNameOfAny(unseen) && !o.makesWay(s, wave) {
 			o.accept(s)
 		}
 	}
+}
+
+// takesNameOfAny reports whether the step's plan would create a resource under a name that one of the other steps takes too.
+func (s *Step) takesNameOfAny(steps []*Step) bool {
+	return s.Change != nil && planner.TakesNameOf(s.Change.Stack.Cloud, s.Change.Plan, plansOf(steps))
 }
 
 // leavesToAny reports whether the step's plan counts on one of the stacks to keep a shared object, which that may give up too (S81).

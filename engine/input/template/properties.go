@@ -50,6 +50,9 @@ func (e *evaluation) properties(r *Resource) value.Map {
 // checkTogether runs the type's check of how its properties combine.
 func (e *evaluation) checkTogether(r *Resource, params value.Map) {
 	for _, p := range r.Schema.Check(params) {
+		if p.IfOwnStack.IsSet() && !slices.ContainsFunc(p.IfOwnStack.AsList(), r.isOwnStack) {
+			continue
+		}
 		at := r.declared.props.get(p.Param)
 		about := params[p.Param]
 		if at == nil {
@@ -70,6 +73,11 @@ func (e *evaluation) checkTogether(r *Resource, params value.Map) {
 			e.badOfKind(InvalidValue, at, cmp.Or(forgottenSub(at), p.Hint), words.PropertiesDisagree.With(p.Text))
 		}
 	}
+}
+
+// isOwnStack reports whether a value is the name or the ID of the stack that declares r.
+func (r *Resource) isOwnStack(v value.Value) bool {
+	return !v.HasUnknown() && (v.Equal(r.bound.pseudo["AWS::StackName"]) || v.Equal(r.bound.pseudo["AWS::StackId"]))
 }
 
 // at is where a missing property is reported.

@@ -139,7 +139,7 @@ func (s *scanner) record(r *Record) {
 	}
 	s.strings(member{"deletionPolicy", &r.DeletionPolicy}, member{"updateReplacePolicy", &r.UpdateReplacePolicy}, member{"createdBy", &r.CreatedBy})
 	s.times(moment{"ackedAt", &r.AckedAt}, moment{"touchedAt", &r.TouchedAt}, moment{"updatedAt", &r.UpdatedAt})
-	s.strings(member{"incomplete", &r.Incomplete})
+	s.strings(member{"incomplete", &r.Incomplete}, member{"conflictsWith", &r.ConflictsWith})
 	r.RolledBack = s.has("rolledBack") && s.boolean()
 	r.ToDelete = s.has("toDelete") && s.boolean()
 	r.DeleteRefused = s.has("deleteRefused") && s.boolean()

@@ -69,6 +69,7 @@ func (p *printer) record(r *Record) {
 	p.optionalTime("touchedAt", r.TouchedAt)
 	p.time("updatedAt", r.UpdatedAt)
 	p.optional("incomplete", r.Incomplete)
+	p.optional("conflictsWith", r.ConflictsWith)
 	p.flag("rolledBack", r.RolledBack)
 	p.flag("toDelete", r.ToDelete)
 	p.flag("deleteRefused", r.DeleteRefused)

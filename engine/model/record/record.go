@@ -138,6 +138,8 @@ type Record struct {
 	UpdatedAt time.Time `json:"updatedAt"`
 	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string `json:"incomplete,omitempty"`
+	// ConflictsWith is a digest of the params of a replacement that the service refused to create beside this object (S22).
+	ConflictsWith string `json:"conflictsWith,omitempty"`
 	// RolledBack is set once the previous generation is current again and this one awaits deletion (S23).
 	RolledBack bool `json:"rolledBack,omitempty"`
 	// ToDelete is set if the record was made from a tombstone in order to delete its object.

@@ -82,6 +82,13 @@ type Foreseer interface {
 	LostByDelete(properties value.Map, staying func(property string) value.Map) string
 }
 
+// Configurer is a Handler that knows which params the template's own handler sets on its Target.
+type Configurer interface {
+	Handler
+	// TargetParams returns those params as a template would declare them on the target itself, or nil.
+	TargetParams(properties value.Map) value.Map
+}
+
 // Handler is the ability of a custom type's provider. Nothing can read a custom resource, so the engine uses these calls instead of
 // Provider's (S47).
 type Handler interface {

@@ -43,9 +43,32 @@ type Error struct {
 	Executed  Tri       // was the request carried out
 	Blockers  []string  // for InUse: what is in the way
 	Final     bool      // of a refusal or denial: no new dependency can be the cause, as with a quota (S14)
+	Conflict  Conflict  // of a refused create: how the service says that another object is in the way
 	ServedAt  time.Time // the service's Date of the answer, where there was one
 	Refusal   Refusal   // of a request that was accepted and then failed
 	Err       error     // the cause; never match on its text
+}
+
+// Conflict is the way in which an existing object keeps a new one from being created. It is "" for any other error.
+type Conflict string
+
+const (
+	// Duplicate means that an object with the same name or properties exists.
+	Duplicate Conflict = "duplicate"
+	// OnlyOne means that the parent or the account allows one such object, and has one.
+	OnlyOne Conflict = "only one"
+)
+
+// ConflictOf returns the Conflict of err, or "".
+func ConflictOf(err error) Conflict {
+	e, ok := errors.AsType[*Error](err)
+	switch {
+	case !ok:
+		return ""
+	case e.Conflict == "" && e.Kind == AlreadyExists:
+		return Duplicate
+	}
+	return e.Conflict
 }
 
 // Refusal says that the service turned down a create that it had accepted. One create can be several steps, and an earlier one may have

@@ -256,6 +256,17 @@ func (s *Schema) identifies(f *Field) bool {
 	return f.Mode == Immutable && (f.Name == "Name" || f.Name == noun+"Name")
 }
 
+// SameName reports whether two sets of params agree in every param that names an object.
+func (s *Schema) SameName(a, b value.Map) bool {
+	for i := range s.Params {
+		f := &s.Params[i]
+		if s.identifies(f) && !value.Equal(a[f.Name], b[f.Name]) {
+			return false
+		}
+	}
+	return true
+}
+
 // Exposes reports whether the object's identifier would show a secret in a param's value (S32).
 func (s *Schema) Exposes(f *Field, v value.Value) bool {
 	return !f.Sensitive && v.HasSecret() && s.identifies(f) // a Sensitive param is marked whatever the template gives

@@ -26,4 +26,6 @@ type ManagedProperties struct {
 	// Paths returns the params that are handed over, if any. own has the object's params and outputs, and through the params of
 	// one resource of type Through, which may be about another object. Both may have unknown values.
 	Paths func(own, through value.Map) []value.Path
+	// RejectsEdits says whether the service rejects an update of these params. It is "" if the service accepts one.
+	RejectsEdits Tri
 }

@@ -17,6 +17,8 @@ type Obstacle struct {
 	Type string // the resource type that manages it; "" for the object's contents
 	Name string // its physical ID
 	Err  error  // what to tell the user
+	// RemovedBy reports whether a delete removes the obstacle itself, as EmptyOnDelete removes images. It may be nil.
+	RemovedBy func(Delete) bool
 }
 
 type needKey struct{}

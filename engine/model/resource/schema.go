@@ -226,6 +226,8 @@ type Problem struct {
 	// Warning is set if the service accepts it, so that the deploy can go on.
 	Warning bool
 	Unsure  bool // of a warning: the service may refuse it, but only the service knows
+	// IfOwnStack limits the problem to the case that this value, or an item of it, is the name or ID of the resource's stack.
+	IfOwnStack value.Value
 	// IsOwnRule is set if only Reclaim is known to refuse it, so that a deploy of CloudFormation's may get through.
 	IsOwnRule bool
 }

@@ -80,6 +80,10 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 	case strings.Contains(e.Err.Error(), "is a replicated function"):
 		e.Kind = resource.Replicated
 		e.Executed = resource.No
+	case strings.Contains(e.Err.Error(), "still contains images"):
+		e.Kind = resource.Rejected
+		e.Executed = resource.No
+		e.Err = words.RepositoryHasImages.With()
 	case inUse().MatchString(e.Err.Error()):
 		e.Kind = resource.Busy
 		e.Executed = resource.No

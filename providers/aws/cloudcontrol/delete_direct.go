@@ -42,23 +42,11 @@ var (
 )
 
 var directDeletes = map[string]directDelete{
-	"AWS::ECR::Repository": {ecr, "DeleteRepository", "repositoryName", withImages},
+	repositoryType:         {ecr, "DeleteRepository", "repositoryName", withImages},
 	"AWS::KMS::Key":        {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::KMS::ReplicaKey": {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::RDS::DBCluster":  {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},
 	"AWS::RDS::DBInstance": {snapshot.RDS, "DeleteDBInstance", "DBInstanceIdentifier", databaseOptions},
-}
-
-// autoDeleteImages is the CDK's older form of EmptyOnDelete. As in the CDK's handler, removing the tag protects the images.
-const autoDeleteImages = "aws-cdk:auto-delete-images"
-
-// withImages forces the delete of a repository whose template allows deleting its images.
-func withImages(d resource.Delete, observed value.Map) value.Map {
-	tagged := func(params value.Map) bool { return wire.Tags(params["Tags"])[autoDeleteImages] == "true" }
-	if d.Recorded["EmptyOnDelete"].IsTrue() || (tagged(d.Recorded) && tagged(observed)) {
-		return value.Map{"force": value.Of(true)}
-	}
-	return nil
 }
 
 // waitingDays passes on how long KMS keeps a deleted key.

@@ -96,6 +96,7 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 		ServedAt:  s.reply.ServedAt,
 		Executed:  f.done,
 		Final:     stoppedByHook || session.Final(operation, event.Text("ErrorCode"), event.Text("StatusMessage")),
+		Conflict:  session.ConflictIn(event.Text("ErrorCode"), event.Text("StatusMessage")),
 		Err:       why,
 	}
 }

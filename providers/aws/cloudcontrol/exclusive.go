@@ -74,6 +74,14 @@ var pathVariable = resource.Exclusive{
 	},
 }
 
+// domainOfPool excludes a second domain of the same kind, because a user pool has at most one prefix domain and one custom domain.
+// The source is Cognito's error "User pool already has a domain configured" (aws/aws-cdk#10062).
+var domainOfPool = resource.Exclusive{
+	Param:  "UserPoolId",
+	Within: []string{"UserPoolId"},
+	Clash:  func(a, b value.Map) bool { return a["CustomDomainConfig"].IsNil() == b["CustomDomainConfig"].IsNil() },
+}
+
 // exclusives lists what a service gives to only one object at a time, although the object's identifier is something else.
 // The source is each create operation in the service's API reference: the text of the parameter, or the error for a duplicate.
 var exclusives = map[string][]resource.Exclusive{
@@ -94,6 +102,7 @@ var exclusives = map[string][]resource.Exclusive{
 	"AWS::CloudFront::OriginRequestPolicy":     {uniqueNameIn("OriginRequestPolicyConfig")},
 	"AWS::CloudFront::ResponseHeadersPolicy":   {uniqueNameIn("ResponseHeadersPolicyConfig")},
 	"AWS::Cognito::IdentityPoolRoleAttachment": {unique("IdentityPoolId")},
+	"AWS::Cognito::UserPoolDomain":             {domainOfPool, unique("Domain")},
 	"AWS::EC2::NetworkInterfaceAttachment":     {unique("NetworkInterfaceId"), unique("DeviceIndex", "InstanceId")},
 	"AWS::EC2::VPCDHCPOptionsAssociation":      {unique("VpcId")},
 	"AWS::EC2::VPCGatewayAttachment": {

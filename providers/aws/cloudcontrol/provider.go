@@ -64,7 +64,11 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 	if err != nil {
 		return nil, &resource.Error{Kind: resource.Rejected, Op: "GetResource", Executed: resource.No, Err: err}
 	}
-	return p.get(ctx, identifier)
+	o, err := p.get(ctx, identifier)
+	if err == nil && p.schema.Type == repositoryType && resource.NeedOf(ctx).Obstacles {
+		o.Obstacles = p.imagesInTheWay(ctx, o)
+	}
+	return o, err
 }
 
 func (p *provider) get(ctx context.Context, identifier string) (*resource.Observation, error) {

@@ -31,6 +31,8 @@ type quirk struct {
 	fields     map[string]field // by path, without "*"
 	anywhere   map[string]field // by name, for a property that the type has in many places
 
+	// check is resource.Schema.Check.
+	check func(params value.Map) []resource.Problem
 	// stages splits a change that the handler takes only in steps. It returns nil if one patch will do.
 	stages func(resource.Change) []stage
 	// refuses says why the service cannot make a change, or returns nil.
@@ -69,6 +71,10 @@ var shared = field{shared: true}
 
 // processorParameters are those of a Firehose processor. A Lambda processor gets defaults for the ones that it lacks.
 var processorParameters = field{fills: []string{"BufferIntervalInSeconds", "BufferSizeInMBs", "NumberOfRetries", "RoleArn"}}
+
+// standardAttributes are those that Cognito adds to the Schema of every user pool. It adds identities for federated sign-in.
+var standardAttributes = strings.Fields(`address birthdate email email_verified family_name gender given_name identities locale
+	middle_name name nickname phone_number phone_number_verified picture preferred_username profile sub updated_at website zoneinfo`)
 
 // memberOf has the types whose objects another type can list too.
 var memberOf = map[string]*resource.Member{
@@ -155,7 +161,7 @@ var quirks = map[string]quirk{
 	"AWS::Cognito::UserPool": {fields: map[string]field{
 		"DeletionProtection": {empty: "INACTIVE"},
 		"MfaConfiguration":   {empty: "OFF"},
-		"Schema":             shared,
+		"Schema":             {shared: true, fills: standardAttributes},
 		"Schema/Name":        {equal: resource.Qualified},
 	}},
 	"AWS::Cognito::UserPoolClient":           {ref: "ClientId"},
@@ -274,6 +280,7 @@ var quirks = map[string]quirk{
 	"AWS::Redshift::Cluster":                     {fold: true, nameKey: "ClusterIdentifier"},
 	"AWS::Redshift::ClusterParameterGroup":       {fold: true},
 	"AWS::Redshift::ClusterSubnetGroup":          {fold: true},
+	"AWS::ResourceGroups::Group":                 {check: checkGroupQuery},
 	"AWS::Route53::HostedZone":                   {fields: map[string]field{"VPCs": shared}},
 	"AWS::Route53RecoveryReadiness::ResourceSet": {under: true},
 	"AWS::S3::Bucket":                            {space: resource.Global, lower: true},

@@ -110,6 +110,8 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.AwaitsPerson = awaitsPerson[t.Name]
 	s.RefOf = q.refOf
 	s.Undeletable = q.undeletable
+	s.Obstacles = t.Name == repositoryType
+	s.Check = q.check
 	s.FreedLate = slices.Contains(freedLate, t.Name)
 	revision.Describe(s)
 	auxiliary.Describe(s)

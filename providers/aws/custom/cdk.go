@@ -188,7 +188,7 @@ func (p *provider) MayDeleteContent(properties value.Map) bool {
 		return false
 	}
 	switch p.schema.Type {
-	case "Custom::S3BucketNotifications":
+	case notificationsType:
 		return !properties["NotificationConfiguration"].IsSet()
 	case "Custom::CDKBucketDeployment":
 		return properties["RetainOnDelete"].IsSet() && !properties["RetainOnDelete"].IsTrue()

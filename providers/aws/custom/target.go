@@ -11,9 +11,9 @@ import (
 
 // bucketProperty names, for the CDK's types that work on a bucket, the property with its name.
 var bucketProperty = map[string]string{
-	autoDeleteType:                  "BucketName",
-	"Custom::CDKBucketDeployment":   "DestinationBucketName",
-	"Custom::S3BucketNotifications": "BucketName",
+	autoDeleteType:                "BucketName",
+	"Custom::CDKBucketDeployment": "DestinationBucketName",
+	notificationsType:             "BucketName",
 }
 
 // Target implements resource.Handler.

@@ -88,6 +88,8 @@ var storageGrowth = resource.ManagedProperties{
 func clusterMember(inherited ...value.Path) resource.ManagedProperties {
 	return resource.ManagedProperties{
 		To: "its cluster",
+		// RDS rejects these members for an instance in a cluster (aws/aws-cdk#22180), but the handler leaves some of them out.
+		RejectsEdits: resource.Perhaps,
 		Paths: func(own, _ value.Map) []value.Path {
 			return pathsIf(own["DBClusterIdentifier"].IsSet(), inherited...)
 		},
@@ -102,7 +104,8 @@ var rdsClusterMember = clusterMember("AllocatedStorage", "BackupRetentionPeriod"
 
 // serviceController hands over what UpdateService refuses to change under a controller other than ECS's own.
 var serviceController = resource.ManagedProperties{
-	To: "its deployment controller",
+	To:           "its deployment controller",
+	RejectsEdits: resource.Yes,
 	Paths: func(own, _ value.Map) []value.Path {
 		controller := own["DeploymentController"].Fields().Text("Type")
 		foreign := controller == "CODE_DEPLOY" || controller == "EXTERNAL"

@@ -105,6 +105,7 @@ func (s *Service) classify(operation string, err error, w *watch) error {
 		if !noCode[api.ErrorCode()] {
 			e.Code = api.ErrorCode()
 			e.Final = Final(operation, e.Code, api.ErrorMessage())
+			e.Conflict = ConflictIn(e.Code, api.ErrorMessage())
 			e.Err = &serviceError{e.Err, api.ErrorMessage(), w.last.RequestID}
 		}
 	default:
@@ -173,6 +174,7 @@ func (s *Service) Entry(operation, code string, r Reply, done resource.Tri, caus
 		ServedAt:  r.ServedAt,
 		Executed:  executed,
 		Final:     Final(operation, code, cause.Error()),
+		Conflict:  ConflictIn(code, cause.Error()),
 		Err:       cause,
 	}
 }

@@ -1,0 +1,98 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Neither a read nor the store shows that two stacks want the same name while neither has created its object. So each plan of an app
+// is compared with the plans before it (S3).
+
+// TakesNameOf reports whether a plan would create an object under a name that one of the other plans takes too.
+func TakesNameOf(cloud resource.Cloud, p *plan.Plan, others plan.Earlier) bool {
+	return len(findNameClashes(cloud, p.Stack.Scope, p.Items, others)) > 0
+}
+
+// blockNamedEarlier blocks each item that would take a name which an earlier stack of the same deploy takes.
+func (m *maker) blockNamedEarlier(items []plan.Item) {
+	for _, c := range findNameClashes(m.env.Cloud, m.stack.Scope, items, m.env.Earlier) {
+		c.item.Block(verdict.ClaimedTwice, words.SameNameInStack.With(c.other.Names().Typed(c.otherID), c.other.Stack.Name))
+	}
+}
+
+// A nameClash is an item whose name is taken by the resource otherID of another plan.
+type nameClash struct {
+	item    *plan.Item
+	other   *plan.Plan
+	otherID string
+}
+
+func findNameClashes(cloud resource.Cloud, scope resource.Scope, items []plan.Item, others plan.Earlier) (clashes []nameClash) {
+	if len(others) == 0 {
+		return nil
+	}
+	unclashed := map[string][]newName{} // by space
+	for _, own := range newNames(cloud, scope, items) {
+		unclashed[own.space] = append(unclashed[own.space], own)
+	}
+	if len(unclashed) == 0 {
+		return nil
+	}
+	for _, other := range others {
+		for _, theirs := range newNames(cloud, other.Stack.Scope, other.Items) {
+			for _, own := range lists.Filter(unclashed[theirs.space], theirs.clashesWith) {
+				clashes = append(clashes, nameClash{item: own.item, other: other, otherID: theirs.item.ID})
+			}
+			unclashed[theirs.space] = slices.DeleteFunc(unclashed[theirs.space], theirs.clashesWith)
+		}
+	}
+	return clashes
+}
+
+// A newName is the name that an item is about to take.
+type newName struct {
+	item   *plan.Item
+	schema *resource.Schema
+	space  string // equal for two objects whose names can collide: those of roles do so across Regions, for example
+	claim  string // of the key; "" if the service assigns the key
+	unique string // see resource.Schema.UniqueName
+}
+
+// newNames returns the names that the template chooses for new objects. Generated names are random, and cannot collide.
+func newNames(cloud resource.Cloud, scope resource.Scope, items []plan.Item) (names []newName) {
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.TakesKey() && it.Name == "" }) {
+		p, known := cloud.Provider(it.Type)
+		if !known || p.Schema().Sharing != nil { // Several resources may declare a shared object (S81).
+			continue
+		}
+		schema := p.Schema()
+		names = append(names, newName{
+			item:   it,
+			schema: schema,
+			space:  schema.Claim(scope, nil),
+			claim:  claimOf(schema, scope, it.Key, it.Desired),
+			unique: schema.UniqueName(it.Desired),
+		})
+	}
+	return names
+}
+
+// clashesWith reports whether two names of one space are the same.
+func (a newName) clashesWith(b newName) bool {
+	sameKey := a.claim != "" && a.claim == b.claim
+	sameUniqueName := a.unique != "" && a.unique == b.unique
+	return sameKey || sameUniqueName || contestsWholeSpace(a.schema, a.item.Desired, b.item.Desired)
+}
+
+// contestsWholeSpace reports whether two objects exclude each other by a rule that no parent limits, as CloudFront's cache policies
+// do by the name inside their configuration.
+func contestsWholeSpace(schema *resource.Schema, a, b value.Map) bool {
+	hasParent := slices.ContainsFunc(schema.Exclusive, func(e resource.Exclusive) bool { return len(e.Within) > 0 })
+	return len(schema.Exclusive) > 0 && !hasParent && schema.Contested(a, b) != ""
+}
