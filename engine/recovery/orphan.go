@@ -44,6 +44,8 @@ type Orphan struct {
 
 	// StackLeft says of a tombstone that its stack was left to CloudFormation, so there is none for its object to join.
 	StackLeft bool `json:"-"`
+	// Superseded says that the stack has another resource under this logical ID, so the orphan cannot be reclaimed.
+	Superseded bool `json:"-"`
 	// AddedInTrial says of a tombstone that the end of a trial has kept its object, whatever its policy.
 	AddedInTrial bool `json:"-"`
 

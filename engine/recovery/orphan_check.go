@@ -30,6 +30,8 @@ type OrphanCheck struct {
 
 	// Object is the one that was found; nil otherwise.
 	Object *resource.Candidate `json:"-"`
+	// NotEmpty says why AWS would refuse to delete a tombstone's object, such as a bucket with objects. The caller fills it in.
+	NotEmpty words.Messages `json:"-"`
 	// Finding is set for an unfinished create, so that a decision can bind to it (S17).
 	Finding *Finding `json:"-"`
 

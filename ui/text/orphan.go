@@ -53,7 +53,11 @@ func (pg Page) ClearedNotes(notes []repair.Orphan, alone bool) string {
 		w.para(0, good, "Nothing is left over, and there is nothing to do.")
 	}
 	for _, o := range notes {
-		w.para(0, plain, fmt.Sprintf("%s of %s is deleted. A note only watches in case a request to create it runs late.", o.Label(), o.Stack.Name))
+		name := o.Label()
+		if o.Superseded {
+			name = "An earlier " + name
+		}
+		w.para(0, plain, fmt.Sprintf("%s of %s is deleted. Its tombstone remains in case a request to create it runs late.", name, o.Stack.Name))
 		w.facts(2, 19).commands("to stop watching:", o.Next...)
 	}
 	return w.String()

@@ -21,29 +21,45 @@ type choice struct {
 // hasKey reports whether one digit chooses it. The others are reached through the palette.
 func (c choice) hasKey() bool { return c.number <= 9 }
 
+// The column in which the effect of a key begins, unless the names of some choices need a wider one.
+const usualEffectColumn, widestEffectColumn = 18, 24
+
 // offer adds a key, what it is called and what it does.
 func offer(to *widget.Text, name, word string, effect widget.Span) {
-	const column = 18
+	*to = append(*to, offerLine(name, word, effect, usualEffectColumn))
+}
+
+func offerLine(name, word string, effect widget.Span, column int) widget.Line {
 	gap := strings.Repeat(" ", max(column-widget.Width(name+word)-1, 2))
-	*to = append(*to, widget.Line{Spans: []widget.Span{key(name), strong(" " + word + gap), effect}, Hang: column})
+	return widget.Line{Spans: []widget.Span{key(name), strong(" " + word + gap), effect}, Hang: column}
+}
+
+// label returns the keys that choose it, and its name with a mark if it is chosen.
+func (c choice) label() (press, name string) {
+	press = strconv.Itoa(c.number)
+	if !c.hasKey() {
+		press = ":" + press
+	}
+	if c.chosen {
+		return press, c.name + " ✓"
+	}
+	return press, c.name
 }
 
 func choiceText(choices []choice) widget.Text {
+	column := usualEffectColumn
+	for _, c := range choices {
+		press, name := c.label()
+		column = max(column, min(widget.Width(press+" "+name)+2, widestEffectColumn))
+	}
 	var out widget.Text
 	for _, c := range choices {
-		press := strconv.Itoa(c.number)
-		if !c.hasKey() {
-			press = ":" + press
-		}
-		name := c.name
-		if c.chosen {
-			name += " ✓"
-		}
+		press, name := c.label()
 		effect := plain(c.effect)
 		if c.risky {
 			effect = warn(c.effect)
 		}
-		offer(&out, press, name, effect)
+		out = append(out, offerLine(press, name, effect, column))
 	}
 	return out
 }

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 
 	"reclaim/engine/plan"
@@ -59,4 +60,20 @@ func (s *planScreen) destroyedCount() string {
 		sent = append(sent, st.selection.Ready...)
 	}
 	return describe.Destroyed(sent, s.whole.Size.Resources)
+}
+
+// headingOf is the heading of a class of changes. A destroy replaces nothing, and what is ordinary there stays in AWS or is gone already.
+func (s *planScreen) headingOf(c describe.Class) string {
+	switch {
+	case c == describe.Deletes && s.isDestroy():
+		return "DELETES"
+	case c == describe.Ordinary && s.isDestroy() && !slices.ContainsFunc(s.stacks, (*stackPlan).deletesRoutinely):
+		return "DELETES NOTHING"
+	}
+	return c.Title()
+}
+
+// deletesRoutinely reports whether the plan has a real delete that needs no approval of its own, as that of a superseded revision.
+func (s *stackPlan) deletesRoutinely() bool {
+	return s.plan.Any(func(it *plan.Item) bool { return it.Routine() && slices.Contains(it.Needs, plan.GrantDelete) })
 }

@@ -34,7 +34,7 @@ type orphansScreen struct {
 const (
 	leftOver = iota
 	unfinished
-	strangers
+	notOwned
 	unclear
 	gone
 )
@@ -42,7 +42,7 @@ const (
 var orphanHeadings = []widget.Row{
 	leftOver:   {Name: "YOURS, LEFT OVER"},
 	unfinished: {Name: "UNCERTAIN"},
-	strangers:  {Name: "PROBABLY NOT YOURS"},
+	notOwned:   {Name: "PROBABLY NOT YOURS"},
 	unclear:    {Name: "CANNOT TELL YET"},
 	gone:       {Name: "NOTHING THERE"},
 }
@@ -130,7 +130,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		terms:    fmt.Sprintf("stack:%s status:%s seen:%s", o.Stack, o.Status, state),
 	}
 	if state == verdict.OrphanAbsent && slices.Contains(o.Allowed, action.Forget) {
-		t.fold = fmt.Sprint(o.Stack, o.Type)
+		t.fold = fmt.Sprint(o.Stack, o.Type, o.Superseded)
 	}
 	if len(o.Users) > 0 {
 		users := some(o.Names.OfEach(o.Users))
@@ -143,18 +143,17 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	case o.Kind == recovery.OrphanUnfinished:
 		t.group = unfinished
 	case copied(o):
-		t.group = strangers
+		t.group = notOwned
 		t.Row = "probably a copy"
 		t.Full = "Probably somebody's copy: " + note.Who + " chose another one as " + o.Label() + "."
 	case note.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
 		t.group = gone
-		t.Row = "deleted"
-		t.Full = note.Who + " deleted it. Nothing to do: this note only watches for a late create."
+		t.Full += " There is nothing to do."
 		t.chosen = t.answerTo(action.Later, "")
 	case state == verdict.OrphanFound:
 		t.group = leftOver
 	case state == verdict.OrphanAnother && !o.Seen.Unproven:
-		t.group = strangers
+		t.group = notOwned
 	case state == verdict.OrphanAbsent || state == verdict.OrphanClaimed:
 		t.group = gone
 	}
@@ -252,10 +251,18 @@ func (s *orphansScreen) frame() widget.Frame {
 		f.Detail.Facts.Fact("stack", o.Stack.Name+", "+where(o.Stack))
 	}
 	f.Detail.Facts.Fact("since", s.clock(o.Since))
-	if o.Removal != nil && !o.Removal.CanRun() && o.Kind != recovery.OrphanUnfinished {
-		f.Detail.Facts.Fact("no delete", o.Removal.Detail)
+	if _, t := s.selected(); !strings.Contains(t.Full, whyNoDelete(o)) {
+		f.Detail.Facts.Fact("no delete", whyNoDelete(o))
 	}
 	return f
+}
+
+// whyNoDelete says what blocks the delete of an orphan, or is "". An unfinished create is explained by its finding instead.
+func whyNoDelete(o *plan.CheckedOrphan) string {
+	if o.Removal == nil || o.Removal.CanRun() || o.Kind == recovery.OrphanUnfinished {
+		return ""
+	}
+	return o.Removal.Detail
 }
 
 func (s *orphansScreen) keys() widget.Keys {
@@ -267,10 +274,14 @@ func (s *orphansScreen) keys() widget.Keys {
 		enter.Do = func() { s.openRecovery(t.orphan.Stack, t.id) }
 	}
 	cleanUp := widget.Key{Names: "D s", Word: "clean up…", Help: "clean up as answered", Effect: widget.Acts, Off: s.waiting(), Do: s.askCleanUp}
-	return s.keysAround(
+	keys := s.keysAround(
 		cleanUp.InFooterIf(len(s.topics) > 0),
 		widget.Key{Names: "a o", Off: s.waiting(), Do: s.refresh},
 		enter, s.refreshKey(s.refresh), s.foldKey(""))
+	if why := whyNoDelete(s.orphan()); why != "" {
+		keys = slices.Insert(keys, 0, widget.Key{Names: "3 X", Effect: widget.Chooses, Off: why})
+	}
+	return keys
 }
 
 func (s *orphansScreen) commandLine() string {

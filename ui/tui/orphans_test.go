@@ -6,8 +6,12 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"reclaim/engine/app/repair"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/providers/awssim"
+	"reclaim/ui/text/describe"
 )
 
 // S25: a resource that has only a note is deleted by its typed name, and never in bulk.
@@ -134,5 +138,35 @@ func TestAnAnswerHasTheSameNumberInRecoveryAndInOrphans(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
 		w.open("").press("o").on("Sessions").sees("1 reclaim it", "2 leave it", "3 delete it", "0 later")
+	})
+}
+
+func TestAnOrphansRowDoesNotSayThatItsLiveSuccessorIsDeleted(t *testing.T) {
+	for operation, resource := range map[string]string{"CreateApi": api("Orders", origin), "CreateTable": table("Orders", "id")} {
+		inWorld(t, func(w *world) {
+			w.write("orders.yaml", resource)
+			w.kill("orders.yaml", operation)
+			u := w.open("").press("enter")
+			_, asked := u.m.top().(*recoveryScreen).selected()
+			u.press("4").enters(asked.answerTo(action.Replace, "").typed).press("D Y").finish().press("o")
+			u.sees("earlier "+describe.Noun(asked.typ)+": deleted", "not the current Orders")
+		})
+	}
+}
+
+func TestARetainedBucketWithObjectsIsRefusedBeforeItsNameIsAskedFor(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", with(retain, "Files: {Type: AWS::S3::Bucket, Properties: {BucketName: shop-files}}"))
+		w.deploy("shop.yaml", role("Pay", ""))
+		object := map[string]any{"Bucket": "shop-files", "Key": "a"}
+		w.byHand("PutObject", object, nil)
+		u := w.open("").press("o").seesNo("3 delete it").refused("3").sees("has objects")
+		notes, err := u.m.app.Repair.Orphans(w.Context(), repair.OrphanQuery{})
+		w.must(err)
+		if _, err := u.m.app.Repair.CheckNotes(w.Context(), notes.Orphans, action.Delete); workspace.ExitCode(err) != deploy.ExitBlocked {
+			w.Errorf("the command is not refused: %v", err)
+		}
+		w.byHand("DeleteObject", object, nil)
+		u.press("r 3").enters("shop-files").press("D Y").finish().sees("cleaned up: 1 of 1")
 	})
 }

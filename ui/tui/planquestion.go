@@ -84,15 +84,15 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 		lines := alignedText(part.lines, place, name)
 		isExpected := c == describe.Deletes && s.isDestroy() // Listing these first would push the losses of data out of view.
 		if c < describe.UndoesDrift && !isExpected {
-			titled(&q.dangers, roleOf(c), c.Title(), part.count, lines)
+			titled(&q.dangers, roleOf(c), s.headingOf(c), part.count, lines)
 			continue
 		}
-		titled(&q.rest, roleOf(c), c.Title(), part.count, lines)
+		titled(&q.rest, roleOf(c), s.headingOf(c), part.count, lines)
 		summary := append(byType(part.items), line(dim("    x lists them")))
 		if (c == describe.Ordinary || isExpected) && len(summary) < len(part.lines) {
 			lines = summary
 		}
-		titled(&q.brief, roleOf(c), c.Title(), part.count, lines)
+		titled(&q.brief, roleOf(c), s.headingOf(c), part.count, lines)
 	}
 	for _, row := range s.whole.Guards() {
 		if slices.Contains(sending, s.stackOf[row.Stack]) {

@@ -155,7 +155,7 @@ func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []w
 	case c == describe.Blocked && s.whole.Size.Runnable() == 0:
 		hint = "nothing can be deployed yet"
 	}
-	return group(roleOf(c), c.Title(), count, hint, rows)
+	return group(roleOf(c), s.headingOf(c), count, hint, rows)
 }
 
 // appendTree appends an entry's row, closed, with the rows within it and those that follow from it.

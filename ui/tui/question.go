@@ -117,7 +117,7 @@ func (q *question) answer(do func()) {
 		do()
 	}
 	if q.typed != "" && q.whyNot() == "" {
-		q.askTyped("type "+q.typed+": ", q.verb, q.typed, accept)
+		q.askTyped("To "+q.verb+", type "+q.typed+": ", q.verb, q.typed, accept)
 		return
 	}
 	accept()

@@ -117,6 +117,7 @@ func TestABlockedRollbackSaysWhatStaysAndHowToGoOn(t *testing.T) {
 		u.sees("api rolled back in part", "Not rolled back: apiTwo.", "The release is still in data.", "next: reclaim deploy --as-of")
 		u.seesNo("you left out").press("Z").sees("stack 2 of 2", "dataRole").press("D Y").finish()
 		u.sees("data rolled back in part", "Not rolled back in api: apiTwo.", "next: reclaim deploy --as-of").seesNo("still in")
+		w.open("").sees("rollback partly blocked").seesNo("not all changes were made")
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -192,6 +193,8 @@ func (m *model) pendingWork(s *stack) string {
 		return words.Count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
 	case s.Last == nil:
 		return "not deployed yet"
+	case s.Last.Verb == string(plan.VerbRollback) && s.Last.HasStoppedShort(): // The stack may well be complete.
+		return "rollback " + describe.Ended(s.Last) + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
 	}
 	return "not all changes were made, " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
 }

@@ -36,7 +36,7 @@ func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(comman
 	for _, to := range o.Resolutions(o.Seen) {
 		resolving := command.Words(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...)
 		switch {
-		case to == action.Abandon, to == action.Reclaim && o.superseded:
+		case to == action.Abandon, to == action.Reclaim && o.Superseded:
 		case to == action.Delete:
 			next.Add(deleting(resolving)...)
 		default:

@@ -29,7 +29,7 @@ func TestOnlyAnOrphanThatIsProvenYoursIsOfferedForDeletion(t *testing.T) {
 	retained := &record.Tombstone{Why: record.WhyRetained}
 	note := Orphan{Orphan: recovery.Orphan{Kind: recovery.OrphanTombstone, Tombstone: retained}}
 	superseded := note
-	superseded.superseded = true
+	superseded.Superseded = true
 	custom := note
 	custom.Type = "Custom::Seed"
 	ofTrial := note

@@ -35,8 +35,6 @@ type Orphan struct {
 	recovery.Orphan
 	Seen *recovery.OrphanCheck // nil: the cloud was not asked
 	Next []string              // commands
-
-	superseded bool // the stack has a record of this note's ID, so the note cannot be reclaimed
 }
 
 // Cleared reports whether a check found nothing where a resource was deleted. Its note only watches for a late create.
@@ -125,9 +123,9 @@ func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...
 			if err := cmp.Or(err, noteErr, lateErr, recordErr); err != nil {
 				return nil, err
 			}
-			recorded := map[string]bool{}
+			generations := map[string][]*record.Record{}
 			for i := range records {
-				recorded[records[i].ID] = true
+				generations[records[i].ID] = append(generations[records[i].ID], &records[i])
 			}
 			found = slices.Concat(found, deleted, late)
 			table := stackinfo.NamesWithOrphans(records, found)
@@ -136,11 +134,21 @@ func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...
 				if schema, ok := rp.Types.Lookup(o.Type); ok && o.Tombstone != nil {
 					o.Physical = nameInNote(schema, o.Tombstone)
 				}
-				all = append(all, Orphan{Orphan: o, superseded: o.Tombstone != nil && recorded[o.ID]})
+				o.Superseded = isSuperseded(&o, generations[o.ID])
+				all = append(all, Orphan{Orphan: o})
 			}
 		}
 		return all, nil
 	})
+}
+
+// isSuperseded reports whether another resource has taken an orphan's place. generations are the records of its logical ID.
+func isSuperseded(o *recovery.Orphan, generations []*record.Record) bool {
+	if o.Tombstone != nil {
+		return len(generations) > 0
+	}
+	isSuccessor := func(r *record.Record) bool { return r.Gen != o.Gen && r.Current() && !r.Uncertain() }
+	return !o.Record.Uncertain() && slices.ContainsFunc(generations, isSuccessor)
 }
 
 func (q *OrphanQuery) matches(o *recovery.Orphan, now time.Time) bool {

@@ -79,6 +79,10 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 	if err != nil {
 		return fmt.Errorf("read what keeps %s of %s: %w", o.ID, o.Stack, err)
 	}
+	o.Seen.NotEmpty = whyNotEmpty(ctx, w, o)
+	if stays == nil {
+		stays = o.Seen.NotEmpty
+	}
 	deleting := func(deletion command.Suggestion) command.Suggestions {
 		mayBeImported := o.Record == nil || o.Record.Origin == record.ByAdopt
 		switch {
@@ -223,6 +227,8 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 			o.Removal.Block(kind, why...)
 		case err != nil:
 			o.Removal = &plan.Item{Action: action.Blocked, Detail: err.Error()}
+		case o.Seen.NotEmpty != nil:
+			o.Removal.Block(verdict.Unsupported, o.Seen.NotEmpty...)
 		}
 	}
 	if len(records) == 0 {

@@ -40,6 +40,7 @@ func (rp *Repair) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind
 		return c, err
 	}
 	var gone []record.Tombstone
+	var notEmpty words.Messages
 	why := words.NoteCheckedGone
 	for i := range notes {
 		note := &notes[i]
@@ -48,6 +49,7 @@ func (rp *Repair) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind
 		}
 		if offered := note.Resolutions(note.Seen); slices.Contains(offered, action.Delete) {
 			c.Found = &note.Orphan
+			notEmpty = note.Seen.NotEmpty
 		} else if slices.Contains(offered, action.Forget) {
 			gone = append(gone, *note.Tombstone)
 		}
@@ -64,9 +66,11 @@ func (rp *Repair) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind
 		c.Drop.request.Why = why.With().String()
 	case c.Found == nil || to == action.Forget:
 		err = refuseAnswer(&notes[0], to)
+	case to == action.Delete && notEmpty != nil:
+		err = workspace.WithExit(deploy.ExitBlocked, notEmpty)
 	case to == action.Reclaim && c.Found.StackLeft:
 		err = workspace.BlockedBy(words.NoteStackLeft.With(c.Found.ID, rp.stackInfo.FinishImportCommand(ctx, w.ID)))
-	case to == action.Reclaim && notes[0].superseded:
+	case to == action.Reclaim && notes[0].Superseded:
 		err = workspace.BlockedBy(words.NoteSuperseded.With(c.Found.ID, nextOf(rp.wayBackTo(&notes[0]))))
 	}
 	return c, err

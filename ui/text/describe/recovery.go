@@ -128,7 +128,20 @@ var sightRows = map[verdict.Kind]string{
 }
 
 // Orphan says why something is an orphan, and what a check found. seen is nil before the check.
+// The row of a superseded orphan has the same name as the live resource, so any word about a delete says which one it means.
 func Orphan(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
+	t := orphanText(o, seen)
+	wasDeleted := o.Tombstone != nil && o.Tombstone.Deleted()
+	isGone := seen != nil && seen.State == verdict.OrphanAbsent
+	speaksOfDelete := wasDeleted || isGone || o.Kind == recovery.OrphanDeleting
+	if o.Superseded && speaksOfDelete {
+		t.Row = "earlier " + Noun(o.Type) + ": " + t.Row
+		t.Full = fmt.Sprintf("This is an earlier %s, not the current %s. %s", Noun(o.Type), o.Label(), t.Full)
+	}
+	return t
+}
+
+func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	t := Text{cmp.Or(orphanRows[o.Kind], string(o.Kind)), o.Why}
 	if o.Refused() {
 		t.Row = "create refused"
@@ -156,6 +169,7 @@ func Orphan(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	case deleted && seen.State == verdict.OrphanFound:
 		t.Row = "there after its delete"
 	case deleted && seen.State == verdict.NotVisible: // "deleted" still holds
+	case deleted && seen.State == verdict.OrphanClaimed && o.Superseded: // Its successor has the same name.
 	case o.Kind == recovery.OrphanDeleting && seen.State == verdict.NotVisible:
 		t.Row = "being deleted"
 	case !seen.Unproven:

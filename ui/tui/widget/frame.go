@@ -93,7 +93,7 @@ func (c Canvas) header(f Frame) string {
 
 func (c Canvas) body(f Frame, height int) string {
 	if f.List != nil {
-		f.List.dropHeadings(f.Diff && c.Width < TwoPanes, height/2)
+		f.List.dropHeadings(f.Diff && c.Width < TwoPanes, c.Width, height/2)
 	}
 	switch {
 	case f.Asking && (f.Pager != nil || c.Short()):

@@ -25,7 +25,7 @@ type List struct {
 	headings []int // indexes into visible
 	folds    int
 	columns  columns // of the visible rows
-	full     int     // the lines that the visible rows may take, with their headings
+	full     int     // the number of visible rows, with their headings
 	bare     bool    // the headings are hidden
 
 	topColumns        columns // of the visible rows that no fold contains
@@ -209,8 +209,8 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 }
 
 // dropHeadings hides the headings if that is allowed and the list would not fit into room lines with them.
-func (l *List) dropHeadings(allowed bool, room int) {
-	bare := allowed && l.full > room
+func (l *List) dropHeadings(allowed bool, width, room int) {
+	bare := allowed && (l.full > room || l.full+l.wrappingRows(width) > room)
 	if bare == l.bare || len(l.visible) == 0 {
 		return
 	}
@@ -219,6 +219,17 @@ func (l *List) dropHeadings(allowed bool, room int) {
 	l.layOut()
 	l.at, _ = slices.BinarySearch(l.visible, at)
 	l.place(l.at, 1)
+}
+
+// wrappingRows counts the visible rows that are marked Wraps and need a second line even without their lead.
+func (l *List) wrappingRows(width int) (n int) {
+	room := width - 1 - l.columns.beforeText() - padded(l.columns.fold)
+	for _, i := range l.visible {
+		if r := &l.rows[i]; r.Wraps && Width(r.Text) > room {
+			n++
+		}
+	}
+	return n
 }
 
 // placeHeading keeps a heading from standing alone at the lower edge, where it would seem to belong to the rows above.

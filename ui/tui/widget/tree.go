@@ -52,9 +52,6 @@ func (l *List) layOut() {
 			measured = &nested
 		}
 		measured.include(l.fresh(i), len(l.lead(&l.rows[i])))
-		if l.rows[i].Wraps {
-			l.full++
-		}
 		if !isFold(l.rows, i) {
 			continue
 		}

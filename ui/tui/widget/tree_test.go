@@ -124,7 +124,7 @@ func TestHeadingsThatDoNotFitBeginTheTextsOfTheirRows(t *testing.T) {
 	l.Set([]Row{{Name: "RISKY"}, {Key: "a", Name: "a", Lead: "RISKY", Text: "goes"}, {Name: "PLAIN"}, {Key: "b", Name: "b"}})
 	l.Move(1)
 	for room, want := range map[int]int{3: 2, 4: 4} {
-		l.dropHeadings(true, room)
+		l.dropHeadings(true, 40, room)
 		text, _ := l.view(40, room, false)
 		if len(text) != want || strings.Contains(text[0].String(), "RISKY: goes") != (want == 2) || l.Current().Key != "b" {
 			t.Errorf("in %d lines, on %s: %v", room, l.Current().Key, text)

@@ -1,0 +1,29 @@
+package repair
+
+import (
+	"context"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// whyNotEmpty reports the contents that would make AWS refuse to delete a tombstone's resource, such as the objects in a bucket.
+// A tombstone has no plan that would find them, so the user would otherwise confirm a delete that cannot succeed.
+// It returns nil if the read fails, because the delete checks again and reports that error.
+func whyNotEmpty(ctx context.Context, w *workspace.Stack, o *Orphan) words.Messages {
+	provider, isSupported := w.Cloud.Provider(o.Type)
+	if o.Tombstone == nil || o.Seen.Object == nil || !isSupported || !provider.Schema().Obstacles {
+		return nil
+	}
+	ctx = resource.Needing(ctx, resource.Need{Obstacles: true, Param: func(string) bool { return false }})
+	reader := resource.Reader{Cloud: w.Cloud, Provider: provider, Scope: o.Stack.Scope}
+	for _, found := range reader.Read(ctx, o.Seen.Object.Key).Found {
+		for _, obstacle := range found.Obstacles {
+			if obstacle.Type == "" { // Any other obstacle is a resource, which the same clean-up may delete first.
+				return words.Messages{words.CannotDo.With(obstacle.Err)}
+			}
+		}
+	}
+	return nil
+}
