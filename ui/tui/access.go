@@ -72,7 +72,7 @@ func (s *accessScreen) frame() widget.Frame {
 	d := &f.Detail
 	l := current[*describe.AccessLine](&s.view)
 	if l == nil {
-		d.Lead.Say(theme.Plain, "No rule has found a change of access. That does not prove that nothing gets wider.")
+		d.Lead.Say(theme.Plain, "Reclaim found no change of access. Its checks do not cover every way to open access.")
 		return f
 	}
 	d.Title = l.Subject

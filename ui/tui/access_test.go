@@ -20,6 +20,6 @@ func TestTheSheetOfAccessLeadsToEachResource(t *testing.T) {
 func TestAnEmptySheetClaimsNothing(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 14))
-		w.open("shop.yaml").press("a").sees("does not prove that nothing gets wider").refused("enter")
+		w.open("shop.yaml").press("a").sees("do not cover every way").refused("enter")
 	})
 }

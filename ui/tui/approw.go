@@ -50,7 +50,7 @@ func (s *stacksScreen) deathDetail(a *appRow) widget.Detail {
 	d := widget.Detail{Title: a.Path}
 	d.Lead.Say(theme.Plain, capital(s.newsOf(a))+".")
 	for _, st := range lists.Filter(a.in(uncertain), func(st *stack) bool { return len(st.Uncertain) > 0 }) {
-		d.Lead.Say(theme.Plain, "In "+st.ID.Name+", these may exist or not: "+some(st.Names.OfEach(st.Uncertain))+".")
+		d.Lead.Say(theme.Plain, "In "+st.ID.Name+", these resources may or may not exist: "+some(st.Names.OfEach(st.Uncertain))+".")
 	}
 	d.Lead.Say(theme.Plain, stateStyles[uncertain].enter)
 	return d
@@ -91,7 +91,7 @@ func (a *appRow) subject() record.StackID {
 func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 	var undeployed string
 	if len(a.stacks) == 0 {
-		undeployed = "The store has none of its stacks yet. enter plans them."
+		undeployed = "No stack of this app has been planned yet. Press enter to plan them."
 	}
 	destroy := s.app.Planner.PlanOfFound(a.Path, "").As(command.Destroy)
 	if a.Path != project.FileName { // A destroy of a CDK app wants its stacks named.
@@ -99,7 +99,7 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 	}
 	var ofOneStack string
 	if len(a.stacks) != 1 {
-		ofOneStack = "Choose one of its stacks first."
+		ofOneStack = "Select one of the app's stacks first."
 	}
 	return widget.Keys{
 		{Names: "P p", Help: "plan all its stacks", Do: func() { s.planApp(a) }},

@@ -229,7 +229,7 @@ func (s *deployedScreen) keys() widget.Keys {
 		enter.Help = "open or close this construct"
 		enter.Do = s.list.Toggle
 	case r == nil:
-		enter.Off = "No resource is chosen."
+		enter.Off = "No resource is selected."
 	}
 	turn := func(by int) func() { return func() { s.tab = (s.tab + by + len(deployedTabs)) % len(deployedTabs) } }
 	return slices.Concat(widget.Keys{

@@ -33,7 +33,7 @@ func (s *deployedScreen) detail() (d widget.Detail) {
 	}
 	switch r := ownResource(node); {
 	case len(s.deployed.Resources) == 0:
-		d.Lead.Say(theme.Plain, "Nothing is recorded for this stack. P plans it.")
+		d.Lead.Say(theme.Plain, "This stack has no resources yet. Press P to plan it.")
 	case r != nil:
 		d.Title = r.Name + "   " + s.tabBar()
 		d.Lead = append(d.Lead, s.finding(r)...)
@@ -56,7 +56,7 @@ func (s *deployedScreen) finding(r *stackinfo.Resource) (out widget.Text) {
 	standing := describe.StandingOf(r)
 	switch {
 	case standing == describe.NotFinished:
-		out.Say(theme.Warn, "Its record says: "+describe.RecordStatus(r.Record)+". P plans what is left.")
+		out.Say(theme.Warn, "Recorded status: "+describe.RecordStatus(r.Record)+". Press P to plan the remaining changes.")
 	case standing != describe.AsDeployed && len(describe.DriftChanges(r.Drift.Fields)) == 0:
 		out.Say(standingRoles[standing], s.deployed.Names.In(r.Drift.Detail))
 	}

@@ -47,7 +47,9 @@ func (m *model) edit(prepare func() (args []string, temporary string, err error)
 			if err == nil {
 				return nil
 			}
-			return step(func() { m.tell(fmt.Sprintf("Cannot edit with %s: %v. EDITOR names your editor.", m.editor(), err)) })
+			return step(func() {
+				m.tell(fmt.Sprintf("Cannot edit with %s: %v. Set EDITOR to choose another editor.", m.editor(), err))
+			})
 		}
 		if err != nil {
 			return done(err)

@@ -113,7 +113,7 @@ func comparison(f *recovery.Finding, width int, all bool) widget.Text {
 		out = append(out, tableRow(cells[path], width)...)
 	}
 	if len(shown) < len(paths) {
-		out.Say(theme.Dim, "… "+words.Count(len(paths)-len(shown), "equal setting")+": x shows them")
+		out.Say(theme.Dim, "… "+words.Count(len(paths)-len(shown), "matching value")+": x shows them")
 	}
 	return out
 }

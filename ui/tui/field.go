@@ -76,7 +76,7 @@ func (v *view) askFilter() {
 func (v *view) askTyped(prompt, word, name string, then func()) *field {
 	f := v.ask(prompt, word, func(text string) bool {
 		if text != clean.Clean(name) {
-			v.tell("Not the same yet. Type " + name + ", or esc.")
+			v.tell("That does not match. Type " + name + ", or press esc to cancel.")
 			return false
 		}
 		then()
@@ -91,7 +91,7 @@ func (m *model) askName(title, cost, name string, then func()) {
 	f := m.top().base().askTyped("To confirm, type "+name, "confirm", name, then)
 	f.about = &widget.Detail{Title: title}
 	f.about.Lead.Say(theme.Bad, cost)
-	f.about.Facts.Say(theme.Dim, "Nothing is sent now. D lists everything once more, and asks.")
+	f.about.Facts.Say(theme.Dim, "Nothing changes yet. D shows a summary and asks you to confirm.")
 }
 
 // nameToType is the name in AWS, or the one in the template where that is a long path, URL or ARN, or hard to type.

@@ -137,7 +137,7 @@ func (s *historyScreen) keys() widget.Keys {
 	e := current[*record.Execution](&s.view)
 	off := s.waiting()
 	if off == "" && e == nil {
-		off = "No run is chosen."
+		off = "No run is selected."
 	}
 	back := "roll back…"
 	if e != nil && e.Of != "" { // it is a rollback itself
@@ -147,7 +147,7 @@ func (s *historyScreen) keys() widget.Keys {
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(e) }},
 		{Names: "v", Word: "steps", Help: "every step of its journal", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, true) }},
-		{Names: "Z B", Word: back, Help: "plan the way back", Effect: widget.Acts,
+		{Names: "Z B", Word: back, Help: "plan a rollback", Effect: widget.Acts,
 			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, cmp.Or(e.Of, e.ID)) }},
 		{Names: "r l h", Help: "refresh", Do: s.tick},
 	}

@@ -214,7 +214,7 @@ func (s *inspectScreen) keys() widget.Keys {
 		widget.Key{Names: "c", Word: "copy command", Help: "copy this row's command", Do: func() { s.copyText(p.Command) }}.
 			OffIf(p.Command == "", "This row has no command."),
 		s.refreshKey(s.refresh),
-		widget.Key{Names: "o", Word: "orphans", Help: "what the region's stacks forgot", Do: openOrphans}.
+		widget.Key{Names: "o", Word: "orphans", Help: "resources that stacks left behind", Do: openOrphans}.
 			OffIf(s.target.Orphans, "These are the orphans."),
 		s.foldKey(""),
 	}

@@ -144,7 +144,7 @@ func (m *model) placeKeys(s screen) widget.Keys {
 // whyNoStack is the refusal for keys that act on a stack, while the cursor is on none.
 func whyNoStack(id record.StackID) string {
 	if id.IsZero() {
-		return "Choose a stack first."
+		return "Select a stack first."
 	}
 	return ""
 }
@@ -171,7 +171,7 @@ func (m *model) processKeys() widget.Keys {
 // whyNoPause refuses to give the terminal away during a run, whose calls could time out meanwhile.
 func (m *model) whyNoPause() string {
 	if len(m.runs) > 0 {
-		return "Not while your deploy is running. S stops it."
+		return "Not while your deploy is running. Press S to stop it."
 	}
 	return ""
 }

@@ -114,7 +114,7 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.press(msg)
 	case tea.PasteMsg:
 		if f := m.top().base().field; f != nil && f.mustType {
-			m.tell("Type it: pasting does not count here.")
+			m.tell("Pasting is disabled here. Type the name.")
 		} else if f != nil {
 			f.edit(msg)
 		}
@@ -253,7 +253,7 @@ func (m *model) quit() {
 	case len(m.screens) > 1:
 		m.back()
 	case len(m.runs) > 0:
-		m.tell("Your " + m.runs[0].verb + " of " + m.runs[0].name() + " is running. S stops it.")
+		m.tell("Your " + m.runs[0].verb + " of " + m.runs[0].name() + " is running. Press S to stop it.")
 	default:
 		m.do(tea.Quit)
 	}
@@ -266,7 +266,7 @@ func (m *model) interrupt() {
 		m.do(tea.Quit)
 	case slices.ContainsFunc(m.runs, func(r *runScreen) bool { return !r.stopAsked }):
 		m.stopRuns()
-		m.tell("Stopping: what is under way finishes. ctrl+c again stops now.")
+		m.tell("Stopping after the changes in progress. Press ctrl+c again to stop now.")
 	default:
 		stopped := &StoppedError{}
 		for _, r := range m.runs {

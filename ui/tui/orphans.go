@@ -145,7 +145,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	case copied(o):
 		t.group = notOwned
 		t.Row = "probably a copy"
-		t.Full = "Probably somebody's copy: " + note.Who + " chose another one as " + o.Label() + "."
+		t.Full = "This is probably somebody's copy, because " + note.Who + " chose another resource as " + o.Label() + "."
 	case note.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
 		t.group = gone
 		t.Full += " There is nothing to do."
@@ -216,10 +216,10 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 		}
 		t.Full += ". This cannot be undone."
 		if copied(o) {
-			t.Full = "It may be somebody else's. " + t.Full
+			t.Full = "This resource may belong to somebody else. " + t.Full
 		}
 	case to == action.Noop && o.Kind == recovery.OrphanUnnamed:
-		t.Full += " To use it again, put it back into the template."
+		t.Full += " To use it again, add it to the template."
 	case offered:
 		t.Full = option.Follows
 	}
@@ -303,7 +303,7 @@ func (s *orphansScreen) commandLine() string {
 func (s *orphansScreen) askCleanUp() {
 	decided := s.decided()
 	if len(decided) == 0 {
-		s.tell("No answer changes anything yet. Choose with a number.")
+		s.tell("No answer changes anything yet. Press the number of an answer.")
 		return
 	}
 	answers := lists.Map(decided, func(t *topic) repair.Answer {
@@ -314,6 +314,6 @@ func (s *orphansScreen) askCleanUp() {
 			return s.app.Repair.CleanUp(ctx, answers, ctl)
 		})
 	q.refusal = func() string { return cmp.Or(lists.Map(decided, s.whyLocked)...) }
-	q.facts.Fact("first", "checks each one again; what has changed by then is left alone")
+	q.facts.Fact("first", "checks each resource again, and skips any that has changed")
 	s.confirm(q)
 }

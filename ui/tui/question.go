@@ -96,9 +96,9 @@ func (q *question) whyNot() string {
 	case why != "":
 		return why
 	case q.shown.IsZero() || q.now().Sub(q.shown) < readingTime:
-		return "Too quick to count. Read it, then press the key again."
+		return "That key came too soon, and was ignored. Read the screen, then press it again."
 	case !q.pager.Shown(len(q.dangers)):
-		return "Read all of the warnings first, from the top: g, then ↓ or pgdn."
+		return "Read all warnings first. Press g for the top, then scroll with ↓ or pgdn."
 	}
 	return ""
 }

@@ -77,7 +77,7 @@ func TestARefusedKeySaysWhy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
 		u := w.open("shop.yaml").press("U").refused("D").sees("Nothing is ticked")
-		u.on("MailLogs").press("space").refused("enter").sees("Not the same")
+		u.on("MailLogs").press("space").refused("enter").sees("does not match")
 		u.press("esc").on("PayLogs").press("space D Y").finish().press("esc p").refused("D").sees("has run already")
 	})
 }

@@ -219,7 +219,7 @@ func (s *recoveryScreen) identify(ctx context.Context, before *recovery.Finding,
 		return slices.Contains([]action.Kind{action.Reclaim, action.Adopt, action.Continue, action.Delete, action.Replace}, o.Choice)
 	}
 	if !slices.ContainsFunc(f.Offered, usesObject) {
-		return identified{finding: *before, refusal: id + " will not do. " + describe.Finding(&f).Full}, nil
+		return identified{finding: *before, refusal: id + " cannot be used. " + describe.Finding(&f).Full}, nil
 	}
 	asksForID := func(o recovery.Option) bool { return o.Choice == action.EnterID }
 	if !slices.ContainsFunc(f.Offered, asksForID) {
@@ -235,18 +235,18 @@ func (s *recoveryScreen) frame() widget.Frame {
 	d := &f.Detail
 	switch _, t := s.selected(); {
 	case s.checkedAt.IsZero():
-		d.Lead.Say(theme.Plain, "Checking what became of each request. This only reads.")
+		d.Lead.Say(theme.Plain, "Checking the result of each request in AWS. This changes nothing.")
 	case len(s.topics) == 0:
 		openDeletes := lists.Map(s.stacks, func(id record.StackID) string { return s.home.lookup(id).openDeletes() })
 		lead := cmp.Or(words.Join(" ", openDeletes...), "No resource is uncertain.")
 		if len(s.locks()) > 0 {
-			lead += " D releases the lock, and asks first."
+			lead += " Press D to release the lock."
 		}
 		d.Lead.Say(theme.Plain, lead)
 	case t.finding != nil:
 		left := t.finding.Until.Sub(s.now())
 		if left > 0 {
-			d.Lead.Say(theme.Info, "Checks again by itself in "+describe.Countdown(left)+".")
+			d.Lead.Say(theme.Info, "Reclaim checks again automatically in "+describe.Countdown(left)+".")
 		}
 		if len(t.finding.Candidates) == 1 {
 			d.Choices.Say(theme.Dim, t.finding.NoReplace)
@@ -270,7 +270,7 @@ func (s *recoveryScreen) keys() widget.Keys {
 	row, _ := s.selected()
 	return s.keysAround(
 		widget.Key{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts, Off: s.whyNotNow(), Do: s.askRecover},
-		widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence}.OffIf(row == nil, "No row is chosen."),
+		widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence}.OffIf(row == nil, "No row is selected."),
 		widget.Key{Names: "p", Do: func() { s.list.Move(-1) }},
 		s.refreshKey(s.refresh))
 }
@@ -281,7 +281,7 @@ func (s *recoveryScreen) whyNotNow() string {
 	case s.waiting() != "":
 		return s.waiting()
 	case s.checkedAt.IsZero():
-		return "AWS was not checked. r retries."
+		return "AWS was not checked. Press r to retry."
 	}
 	for _, st := range s.locks() {
 		if st.lockedBy(resource.Yes) {

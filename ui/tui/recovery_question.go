@@ -25,7 +25,7 @@ func (s *recoveryScreen) askRecover() {
 		if len(s.topics) == 0 {
 			s.tell("Nothing to recover in " + s.name() + ".")
 		} else {
-			s.tell("Nothing is answered. Choose with a number.")
+			s.tell("No row is answered yet. Press the number of an answer.")
 		}
 		return
 	}
@@ -44,14 +44,14 @@ func (s *recoveryScreen) askRecover() {
 		why := s.whyNotNow()
 		hasOtherLock := func(r deploy.RecoverRequest) bool { return s.lockedRun(r.Stack) != r.TakeLock }
 		if why == "" && slices.ContainsFunc(requests, hasOtherLock) {
-			return "The lock changed meanwhile. Go back and press r."
+			return "The lock has changed. Go back and press r to check again."
 		}
 		return why
 	}
 	var lockWarning widget.Text
 	if unproven := lists.Filter(s.locks(), func(st *stack) bool { return !st.lockedBy(resource.No) }); len(unproven) > 0 {
 		st := unproven[0] // One process has them all.
-		lockWarning = widget.Text{line(bad(st.lock().Full + " If it still runs, two runs change one stack."))}
+		lockWarning = widget.Text{line(bad(st.lock().Full + " If that run is still alive, two runs will change the stack at once."))}
 		q.typed = cmp.Or(st.Lock.Owner.Host, st.Lock.Execution)
 	}
 	fullDangers := q.dangers
@@ -111,9 +111,9 @@ func (s *recoveryScreen) answerLines() (dangers, rest widget.Text) {
 			rest = append(rest, line(plain(startOf(text, room))))
 		}
 	}
-	last := "x says in full what happens."
+	last := "Press x for details."
 	if len(s.locks()) > 0 {
-		last = "First takes the lock. " + last
+		last = "Reclaim takes the lock first. " + last
 	}
 	return dangers, append(rest, line(dim(last)))
 }
@@ -156,6 +156,6 @@ func (s *recoveryScreen) stepsText() widget.Text {
 	if locks := s.locks(); len(locks) > 0 {
 		out.Fact("first", "takes the lock from "+describe.Who(locks[0].Lock.Owner)+", and waits until no request of that run can still arrive")
 	}
-	out.Fact("then", "checks each one again; what has changed by then is left alone")
+	out.Fact("then", "checks each resource again, and skips any that has changed")
 	return out
 }

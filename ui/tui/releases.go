@@ -89,12 +89,12 @@ func (s *releasesScreen) keys() widget.Keys {
 	off := s.waiting()
 	var undoable []record.Execution
 	if r == nil {
-		off = cmp.Or(off, "No release is chosen.")
+		off = cmp.Or(off, "No release is selected.")
 	} else {
 		undoable = r.Undoable()
 	}
 	locked := cmp.Or(lists.Map(undoable, func(e record.Execution) string { return s.home.lookup(e.Stack).whyLocked() })...)
-	back := widget.Key{Names: "Z B", Word: "roll back…", Help: "plan the way back, stack by stack", Effect: widget.Acts,
+	back := widget.Key{Names: "Z B", Word: "roll back…", Help: "plan the rollback of each stack", Effect: widget.Acts,
 		Off: cmp.Or(off, locked), Do: func() { s.rollBackInTurn(wayBack{left: undoable}) }}
 	return widget.Keys{
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(r.Worst) }},

@@ -241,7 +241,7 @@ func (r *runScreen) askStop() {
 		if r.anyLive() {
 			return ""
 		}
-		return "It has ended. enter goes back."
+		return "The run has ended. Press enter to go back."
 	}
 	q.update = func() {
 		var running, queued int
@@ -249,10 +249,10 @@ func (r *runScreen) askStop() {
 			running += run.in(describe.StageRunning)
 			queued += run.in(describe.StageQueued)
 		}
-		q.rest = paragraphs(fmt.Sprintf("%d under way, %d not started. It keeps running while you read this.", running, queued))
+		q.rest = paragraphs(fmt.Sprintf("%d in progress, %d not started. The run continues while you read this.", running, queued))
 	}
-	offer(&q.facts, "Y", "finish, stop", plain("what is under way ends normally. Nothing new is started."))
-	offer(&q.facts, "X", "stop now", warn("what is under way may stay uncertain until you recover it."))
+	offer(&q.facts, "Y", "finish, stop", plain("the changes in progress finish, and no others start."))
+	offer(&q.facts, "X", "stop now", warn("the resources in progress may stay uncertain until you recover the stack."))
 	r.confirm(q)
 	q.command = ""
 }
@@ -269,7 +269,7 @@ func (r *runScreen) keys() widget.Keys {
 	return slices.Concat(r.filmKeys(), next, r.failureKeys(), r.series.keys(r), widget.Keys{
 		{Names: "enter", Word: "open", Help: "changes and calls of the row", Do: r.enter},
 		widget.Key{Names: "S", Word: "stop…", Help: "stop this run", Effect: widget.Acts, Do: r.askStop}.
-			OffIf(!r.anyLive(), "It has ended.").
+			OffIf(!r.anyLive(), "The run has ended.").
 			OffIf(r.control == nil, "You are only watching."),
 		r.foldKey("show all").InFooterIf(r.live),
 	})

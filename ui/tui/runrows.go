@@ -129,7 +129,7 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 	}
 	if entry.Stage == describe.StageRunning && r.silent() {
 		mark = "?"
-		row.Text = "sent, no answer yet"
+		row.Text = "sent, no response yet"
 	}
 	sign := cmp.Or(asked.sign, r.story.Sign(t))
 	row.Mark = fmt.Sprintf("%s %-2s", mark, sign)

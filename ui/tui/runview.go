@@ -125,9 +125,9 @@ func (r *runScreen) frame() widget.Frame {
 	case r.timeline.Stopping != nil:
 		f.Message = line(warn(describe.Stopping(*r.timeline.Stopping).Full))
 	case r.control == nil:
-		f.Message = line(dim("you are watching " + describe.Who(r.timeline.Began.Owner) + ": no key here changes anything"))
+		f.Message = line(dim("watching " + describe.Who(r.timeline.Began.Owner) + "; this screen is read-only"))
 	default:
-		f.Message = line(dim("you can leave with esc: it keeps running"))
+		f.Message = line(dim("press esc to leave this screen; the run continues"))
 	}
 	return f
 }
@@ -147,7 +147,7 @@ func (r *runScreen) activity() widget.Span {
 	case r.waits() > 0:
 		return plain("waiting " + describe.Countdown(r.waits()))
 	case r.silent():
-		return warn("AWS does not answer, " + describe.Stopwatch(r.story.Now.Sub(r.silence)))
+		return warn("AWS is not responding, " + describe.Stopwatch(r.story.Now.Sub(r.silence)))
 	case r.control == nil:
 		return plain(r.timeline.Began.Owner.User + " is " + verb)
 	}
@@ -197,14 +197,14 @@ func (r *runScreen) detail() (d widget.Detail) {
 		return r.taskDetail(t, false)
 	case r.waits() > 0:
 		d.Title = "Why it waits"
-		d.Lead.Say(theme.Plain, "A last request of the dead deploy could still reach AWS. In "+describe.Countdown(r.waits())+" that is over.\n"+
-			"Then it checks each resource again, and goes on by itself.")
+		d.Lead.Say(theme.Plain, "A request from the killed deploy can still reach AWS for "+describe.Countdown(r.waits())+".\n"+
+			"After that, Reclaim checks each resource again and continues automatically.")
 	case r.silent():
-		d.Title = "AWS does not answer"
-		d.Lead.Say(theme.Plain, "No answer since "+r.clock(r.silence)+". Nothing is lost: every request is written down.")
-		outlook := "It goes on by itself when AWS answers."
+		d.Title = "AWS is not responding"
+		d.Lead.Say(theme.Plain, "No response since "+r.clock(r.silence)+". Nothing is lost, because every request is recorded.")
+		outlook := "The run continues automatically when AWS responds."
 		if r.control != nil {
-			outlook += " Or S stops it, and R finds out later what happened."
+			outlook += " You can also press S to stop it, and recover the stack later with R."
 		}
 		d.Facts.Say(theme.Plain, outlook)
 		d.Facts.Fact("last error", cmp.Or(t, &runevents.Task{}).Lost)
@@ -275,11 +275,11 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 	nothing := len(r.timeline.Tasks) == 0
 	switch {
 	case r.died():
-		d.Lead.Say(theme.Warn, "The process died. What was under way may have happened or not.")
+		d.Lead.Say(theme.Warn, "The process died. The changes that were in progress may or may not have been applied.")
 	case r.failure != nil:
 		d.Lead.Say(theme.Bad, capital(r.failure.Error()))
 	case r.keptForOthers():
-		d.Lead.Say(theme.Plain, "Its changes are done. Kept until the other stacks have moved on: "+some(r.outcome.LeftToDelete)+".")
+		d.Lead.Say(theme.Plain, "This stack's changes are done. Kept until the other stacks stop using them: "+some(r.outcome.LeftToDelete)+".")
 	case len(r.outcome.LeftToDelete) > 0:
 		d.Lead.Say(theme.Plain, "The release is live. Left to clean up: "+some(r.outcome.LeftToDelete)+".")
 	case t != nil && t == r.story.Cause: // it stands on top
@@ -287,11 +287,11 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 			d.Facts.Say(theme.Dim, t.Reason)
 		}
 	case r.succeeded() && len(r.leftForLater()) > 0:
-		d.Lead.Say(theme.Plain, "Your answers are carried out. Still uncertain: "+some(lists.Map(r.leftForLater(), (*runevents.Task).Label))+".")
+		d.Lead.Say(theme.Plain, "Your answers were applied. Still uncertain: "+some(lists.Map(r.leftForLater(), (*runevents.Task).Label))+".")
 	case t != nil && r.story.StageOf(t) <= describe.StageQueued:
 		d.Lead.Say(stageRoles[r.story.StageOf(t)], t.Label()+": "+cmp.Or(r.story.Reason(t), describe.Result(event.Skipped).Full))
 	case r.succeeded() && r.verb == verbRecover && nothing:
-		d.Lead.Say(theme.Plain, "The lock is released. The run that had it did not finish.")
+		d.Lead.Say(theme.Plain, "The lock is released. The run that held it did not finish.")
 	case !r.succeeded() || nothing:
 		d.Lead.Say(theme.Plain, capital(r.outcome.Summary))
 	case r.verb == verbRecover:
@@ -325,7 +325,7 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 	}
 	_, d.Choices = r.nextSteps()
 	if len(d.Choices) > 0 {
-		offer(&d.Choices, "esc", "go back", plain("what is done stays done"))
+		offer(&d.Choices, "esc", "go back", plain("completed changes stay in place"))
 	}
 	return d
 }
@@ -354,7 +354,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	}
 	if finished {
 		if w := r.wayAhead(); len(w.left) > 0 {
-			add("Z", "roll back", "plans the way back of "+w.left[0].Stack.Name, func() { r.rollBackInTurn(w) })
+			add("Z", "roll back", "plans the rollback of "+w.left[0].Stack.Name, func() { r.rollBackInTurn(w) })
 		}
 		return keys, offers
 	}
@@ -363,7 +363,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 		if open := r.story.In(describe.StageUncertain); len(open) > 0 {
 			stack = cmp.Or(open[0].Stack, stack)
 		}
-		add("R", "recover", "finds out what became of the uncertain ones", func() { r.openRecovery(stack, "") })
+		add("R", "recover", "checks the uncertain resources in AWS", func() { r.openRecovery(stack, "") })
 	}
 	if r.died() {
 		return keys, offers
@@ -372,11 +372,11 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	if r.verb == verbRecover {
 		again = "plan the rest"
 	}
-	add("D", again, "shows what is left, and asks before it sends anything", r.planAgain)
+	add("D", again, "plans the remaining changes, and asks before applying them", r.planAgain)
 	if run := r.runToRollBack(); run != "" {
-		effect := "plans the way back to the last complete deploy"
+		effect := "plans a rollback to the last complete deploy"
 		if r.series.hasResult() {
-			effect = "plans the release's way back, and asks for each stack"
+			effect = "plans the release's rollback, and asks for each stack"
 		}
 		add("Z", "roll back", effect, func() { r.openRollback(r.stack, run) })
 	}

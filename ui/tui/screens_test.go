@@ -104,7 +104,7 @@ func TestScreensOfSilence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", logs("Reports", 7), api("Api", origin), table("Stock", "id"), role("Pay", ""), function("Pay", 128, "pass"))
 		w.slow(20*time.Second, "CreateApi", "CreateTable", "CreateRole")
-		w.open("shop.yaml").press("D Y").seesNo("does not answer").wait(18 * time.Second).picture("run-silent").finish().sees("5 of 5 done")
+		w.open("shop.yaml").press("D Y").seesNo("not responding").wait(18 * time.Second).picture("run-silent").finish().sees("5 of 5 done")
 	})
 }
 

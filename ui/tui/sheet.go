@@ -62,10 +62,10 @@ type answer struct {
 // Sections of a sheet's question.
 const (
 	deletes      = "DELETES"
-	sendsCalls   = "SENDS SOMETHING TO AWS"
+	sendsCalls   = "SENDS REQUESTS TO AWS"
 	sendsNothing = "CHANGES NOTHING IN AWS"
 	changesOwner = "RECLAIMS OR LETS GO"
-	dropsNotes   = "DROPS NOTES"
+	dropsNotes   = "DROPS TOMBSTONES"
 )
 
 // decided reports whether D would do something about it.
@@ -129,7 +129,7 @@ func (s *sheet) take(topics []*topic) {
 	s.checkedAt = s.now()
 	s.arrange()
 	if len(void) > 0 {
-		s.tell("Changed since you answered, so answer again: " + some(void) + ".")
+		s.tell("These resources changed after you answered, so answer again: " + some(void) + ".")
 	}
 }
 
@@ -243,7 +243,7 @@ func (s *sheet) choices() []choice {
 		choose := func() { s.choose(row, a) }
 		switch {
 		case a.typed != "":
-			c.effect += " Asks for its name."
+			c.effect += " You must type its name."
 			c.do = func() { s.askName(title(t.name, t.typ, a.Option.Physical), a.Full, a.typed, choose) }
 		case a.instead != nil:
 			c.do = a.instead
@@ -267,9 +267,9 @@ func (s *sheet) choose(row []*topic, a *answer) {
 		}
 	}
 	s.arrange()
-	notice := "Nothing is sent yet. tab goes to the next open one."
+	notice := "Nothing has changed yet. Press tab for the next unanswered row."
 	if s.answered == len(s.topics) {
-		notice = "All answered. D lists the answers, and asks."
+		notice = "All rows are answered. Press D to review and apply the answers."
 	}
 	if changed {
 		notice = "You changed your answer for " + first.name + ". " + notice
@@ -292,15 +292,15 @@ func (s *sheet) chooseAlike() {
 		}
 	}
 	s.arrange()
-	s.tell(fmt.Sprint(s.answered-before, " more answered. What asks for its name is answered one by one."))
+	s.tell(fmt.Sprint(s.answered-before, " more answered. Answer rows that need a typed name one at a time."))
 }
 
 // keysAround adds the keys of all sheets to a screen's own.
 func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 	row, t := s.selected()
 	const unanswered = "This row has no answer yet."
-	next := widget.Key{Names: "tab n", Word: "next", Help: "next open one", Do: s.next}
-	alike := widget.Key{Names: "B", Word: "all like it", Help: "same for all like it", Effect: widget.Chooses, Off: s.waiting(), Do: s.chooseAlike}
+	next := widget.Key{Names: "tab n", Word: "next", Help: "next unanswered row", Do: s.next}
+	alike := widget.Key{Names: "B", Word: "all like it", Help: "same answer for similar rows", Effect: widget.Chooses, Off: s.waiting(), Do: s.chooseAlike}
 	undo := widget.Key{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: s.waiting(), Do: func() { s.choose(row, nil) }}
 	more := s.answered < len(s.topics)
 	return slices.Concat(choiceKeys(s.choices(), s.waiting()), widget.Keys{next.InFooterIf(more)}, own, widget.Keys{

@@ -117,11 +117,11 @@ func (s *stack) whyLocked() string {
 	case s.Lock == nil:
 		return ""
 	case s.lockedBy(resource.Yes):
-		return "Not now: " + s.lock().Row + " this stack. w watches."
+		return "Not now: " + s.lock().Row + " this stack. Press w to watch."
 	case s.lockedBy(resource.No):
-		return "Not now: a " + s.Lock.Verb + " died here. R recovers it."
+		return "Not now: a " + s.Lock.Verb + " of this stack died. Press R to recover."
 	}
-	return "Not now: " + describe.Who(s.Lock.Owner) + " has the lock. If that run is dead, R takes it."
+	return "Not now: " + describe.Who(s.Lock.Owner) + " has the lock. If its process is gone, press R to take the lock."
 }
 
 func (s *stack) whyNoRecovery() string {
@@ -162,7 +162,7 @@ func (m *model) summary(s *stack) string {
 	case cutShort, partlyDeleted:
 		return describe.Unfinished(s.Unfinished) + ", " + m.ago(cmp.Or(s.Unfinished.Ended, s.Unfinished.Began))
 	case elsewhere:
-		return "locked by " + describe.Who(s.Lock.Owner) + ", last heard of " + m.lastSign(s)
+		return "locked by " + describe.Who(s.Lock.Owner) + ", last active " + m.lastSign(s)
 	case running:
 		return s.lock().Row + s.howFar() + ", " + describe.Stopwatch(m.now().Sub(s.Lock.Since))
 	case planned:

@@ -202,7 +202,7 @@ func (s *stacksScreen) keys() widget.Keys {
 	return slices.Concat(widget.Keys{{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter}}, own, widget.Keys{
 		s.switchKey("v", "", "sort by name or age", &s.byAge),
 		{Names: "r l", Help: "refresh", Do: s.refresh},
-		{Names: "D", Off: "enter opens the plan first."},
+		{Names: "D", Off: "Press enter to open the plan first."},
 	})
 }
 

@@ -21,22 +21,22 @@ import (
 // manyStacks is the number from which quiet stacks form one group, so that each is always in the same place.
 const manyStacks = 30
 
-const resumeHint = "enter shows what is left to delete. P plans a deploy instead. Both only read."
+const resumeHint = "Press enter to see what is left to delete, or P to plan a deploy instead. Neither changes anything."
 
 var stateStyles = [...]struct {
 	group, sign, enter string
 	role               theme.Role
 }{
 	damaged:       {"NEEDS YOU", "!", "", theme.Bad},
-	uncertain:     {"NEEDS YOU", "?", "enter checks AWS and shows what to do. It only reads.", theme.Warn},
-	failed:        {"NEEDS YOU", "x", "enter shows what failed, and how to go on.", theme.Bad},
+	uncertain:     {"NEEDS YOU", "?", "Press enter to check AWS and see your options. This changes nothing.", theme.Warn},
+	failed:        {"NEEDS YOU", "x", "Press enter to see what failed, and how to continue.", theme.Bad},
 	cutShort:      {"NEEDS YOU", "!", resumeHint, theme.Warn},
-	elsewhere:     {"LOCKED FROM ANOTHER MACHINE", "*", "enter watches it. If it is dead, R takes its lock.", theme.Warn},
-	running:       {"DEPLOYING NOW", "*", "enter watches it.", theme.Plain},
-	planned:       {"CHANGES PENDING", "~", "enter shows the plan. It only reads.", theme.Plain},
+	elsewhere:     {"LOCKED FROM ANOTHER MACHINE", "*", "Press enter to watch the run. If its process is gone, press R to take the lock.", theme.Warn},
+	running:       {"DEPLOYING NOW", "*", "Press enter to watch the run.", theme.Plain},
+	planned:       {"CHANGES PENDING", "~", "Press enter to see the plan. This changes nothing.", theme.Plain},
 	partlyDeleted: {"PARTLY DELETED", "-", resumeHint, theme.Plain},
-	deployed:      {"DEPLOYED", "=", "enter shows its resources. P compares it with its template.", theme.Plain},
-	empty:         {"EMPTY", ".", "enter plans it again. It only reads.", theme.Dim},
+	deployed:      {"DEPLOYED", "=", "Press enter to see the stack's resources, or P to compare the stack with its template.", theme.Plain},
+	empty:         {"EMPTY", ".", "Press enter to plan the stack again. This changes nothing.", theme.Dim},
 }
 
 func (s *stacksScreen) arrange() {
@@ -148,7 +148,7 @@ func (s *stacksScreen) frame() widget.Frame {
 	if n := states[damaged] + states[uncertain] + states[failed] + states[cutShort]; n > 0 {
 		needy = words.Plural(n, "needs you", "need you")
 	}
-	f := widget.Frame{Title: "Stacks", Status: dim("updates by itself")}
+	f := widget.Frame{Title: "Stacks", Status: dim("updates automatically")}
 	f.Place = place("reclaim", plain(words.Count(len(s.stacks), "stack")), warn(needy), plain(counted("%d deploying", states[running])))
 	switch {
 	case s.byID == nil:
@@ -168,7 +168,7 @@ func (s *stacksScreen) frame() widget.Frame {
 func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 	d.Title = s.list.Current().Name
 	if len(s.stacks) == 0 {
-		d.Lead.Say(theme.Plain, "A stack is what one template has deployed. You have none yet.")
+		d.Lead.Say(theme.Plain, "A stack is the set of resources that one template deploys. You have no stacks yet.")
 	}
 	if len(s.stacks)+len(s.templates) == 0 {
 		d.Lead.Say(theme.Plain, "This folder has no template. To plan one, run: "+s.app.Line("FILE"))
@@ -181,22 +181,22 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 		if row.Local {
 			target = "this machine"
 		}
-		d.Facts.Say(theme.Plain, "enter compares "+row.Path+" with "+target+" and shows what a deploy would do. It only reads.")
+		d.Facts.Say(theme.Plain, "Press enter to compare "+row.Path+" with "+target+" and see what a deploy would do.")
 		if !row.Local {
 			d.Facts.Fact("profile", cmp.Or(s.app.Profile, s.app.Getenv("AWS_PROFILE")))
 		}
-		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
+		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you have seen the list of changes and pressed Y.")
 		return d, s.app.Line(append([]string{"plan", row.Path}, command.Optional("--stack", row.Stack)...)...)
 	case *appRow:
 		if len(row.in(uncertain)) > 0 {
 			return s.deathDetail(row), s.app.Line("status")
 		}
-		d.Facts.Say(theme.Plain, "enter compares all stacks of "+row.Path+" with AWS and shows one list. It changes no resource.")
-		d.Choices.Say(theme.Plain, "Nothing is ever changed before you have seen a list of it and pressed Y.")
+		d.Facts.Say(theme.Plain, "Press enter to compare all stacks of "+row.Path+" with AWS and see their changes in one list.")
+		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you have seen the list of changes and pressed Y.")
 		return d, s.app.Line("plan", row.Path)
 	case func() *exec.Cmd:
-		d.Facts.Say(theme.Plain, "enter kills a real deploy half way, and lets you recover it. "+
-			"It needs no AWS account, and creates the folder reclaim-demo.")
+		d.Facts.Say(theme.Plain, "Press enter to start a demo, which kills a deploy halfway and lets you recover it. "+
+			"The demo needs no AWS account, and creates the folder reclaim-demo.")
 		return d, s.app.Line("demo")
 	}
 	return d, ""
@@ -218,7 +218,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 		d.Lead.Say(theme.Plain, capital(s.summary(st))+".")
 	}
 	if len(st.Uncertain) > 0 {
-		d.Lead.Say(theme.Plain, "These may exist or not: "+some(st.Names.OfEach(st.Uncertain))+".")
+		d.Lead.Say(theme.Plain, "These resources may or may not exist: "+some(st.Names.OfEach(st.Uncertain))+".")
 	}
 	if st.state() < elsewhere {
 		d.Lead.Say(theme.Plain, st.openDeletes())
@@ -226,7 +226,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	d.Lead.Say(theme.Plain, stateStyles[st.state()].enter)
 	d.Facts.Fact("template", s.shortPath(st.Template))
 	d.Facts.Fact("where", whereExactly(st.ID))
-	d.Facts.Fact("orphans", counted("%d: o lists them", st.planned.Orphans))
+	d.Facts.Fact("orphans", counted("%d; press o to list them", st.planned.Orphans))
 	d.Facts.Section("LAST RUNS", s.recentRuns(history))
 	d.Facts.Section(outputsTitle(history.Runs), outputText(s.outputs(st.ID)))
 	return d

@@ -47,7 +47,7 @@ func (s *typesScreen) frame() widget.Frame {
 	s.command = s.app.Line("types", schema.Type)
 	d.Title = schema.Type
 	d.Lead.Say(theme.Plain, schema.Doc)
-	d.Facts.Fact("no answer?", "Reclaim checks what exists first; "+describe.SecondCreate(schema.Identity))
+	d.Facts.Fact("if killed", "Reclaim checks what exists first; "+describe.SecondCreate(schema.Identity))
 	if len(fixed) > 0 {
 		d.Facts.Fact("replaced", "when you change "+some(fixed))
 	}
@@ -68,7 +68,7 @@ func (s *typesScreen) keys() widget.Keys {
 		s.openPrinted(schema.Type, func(p text.Page) string { return p.Type(schema) + p.Actions(s.app.Types.Actions(schema.Type)) })
 	}
 	return widget.Keys{
-		widget.Key{Names: "enter", Word: "settings", Help: "settings and permissions", Do: open}.OffIf(!ok, "No type is chosen."),
+		widget.Key{Names: "enter", Word: "properties", Help: "properties and permissions", Do: open}.OffIf(!ok, "No type is selected."),
 		{Names: "t", Off: "These are the types."},
 	}
 }

@@ -99,9 +99,9 @@ func retryNote(o recovery.Option) string {
 	case o.Effect.Has(words.NeedsSecrets):
 		return "needs the template"
 	case o.Loss != recovery.NoLoss:
-		return "there may be two"
+		return "may create a duplicate"
 	}
-	return "cannot be doubled"
+	return "cannot be duplicated"
 }
 
 func keepNote(o recovery.Option) string {

@@ -99,9 +99,9 @@ func Option(f *recovery.Finding, o recovery.Option) Text {
 	if i := slices.IndexFunc(f.Candidates, func(c recovery.Candidate) bool { return c.Physical == o.Physical }); i >= 0 {
 		t.Row = fmt.Sprintf("%s no. %d", Choice(o.Choice), f.Candidates[i].N)
 		if len(f.Candidates) == 2 {
-			t.Full += fmt.Sprintf(" Number %d is left alone.", f.Candidates[1-i].N)
+			t.Full += fmt.Sprintf(" Number %d is not changed.", f.Candidates[1-i].N)
 		} else {
-			t.Full += " The others are left alone."
+			t.Full += " The other candidates are not changed."
 		}
 	} else if o.Choice == action.Abandon {
 		t.Row = "let all go"
@@ -182,11 +182,11 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 // Resolution says what an answer does to an orphan.
 func Resolution(r action.Kind) Text {
 	return map[action.Kind]Text{
-		action.Reclaim: {"reclaim it", "Keeps it, and its stack manages it again."},
+		action.Reclaim: {"reclaim it", "The resource becomes a part of its stack again."},
 		action.Abandon: {words.LetsGo.With().Row(), words.LetsGo.With().String()},
-		action.Delete:  {"delete it", "Deletes it. This cannot be undone."},
-		action.Noop:    {"leave it", "Nothing happens to it."},
-		action.Later:   {"later", "Stays on this list."},
-		action.Forget:  {"drop the note", "Deletes nothing. If a late request still creates it, Reclaim no longer searches for it."},
+		action.Delete:  {"delete it", "Deletes the resource. This cannot be undone."},
+		action.Noop:    {"leave it", "The resource stays in AWS, unchanged."},
+		action.Later:   {"later", "The resource stays on this list."},
+		action.Forget:  {"forget it", "Drops the tombstone and deletes nothing. Reclaim stops searching for this resource."},
 	}[r]
 }

@@ -14,13 +14,13 @@ import (
 )
 
 var phases = map[string]Text{
-	"look":    {"checking", "Checking it. This only reads."},
-	"judge":   {"checking", "Checking what became of its create."},
-	"create":  {"creating", "Creating it."},
-	"sync":    {"changing", "Changing its settings."},
-	"settle":  {"AWS prepares it", "AWS has accepted it and is preparing it."},
-	"follow":  {"rolling out", "AWS is bringing the change out:"},
-	"delete":  {"deleting", "Deleting it."},
+	"look":    {"checking", "Reading the resource from AWS."},
+	"judge":   {"checking", "Checking the result of the create request."},
+	"create":  {"creating", "Creating the resource."},
+	"sync":    {"updating", "Updating the resource's properties."},
+	"settle":  {"stabilizing", "AWS has accepted the request, and the resource is not ready yet."},
+	"follow":  {"rolling out", "AWS is rolling out the change:"},
+	"delete":  {"deleting", "Deleting the resource."},
 	"confirm": {"waiting for AWS", ""}, // after an update or a delete; the detail says which
 	"wait":    {"waiting", "Waiting."},
 }
@@ -48,13 +48,13 @@ func Countdown(left time.Duration) string {
 
 var results = map[event.Result]Text{
 	event.Done:      {"done", "Done."},
-	event.Unchanged: {"unchanged", "It is as the template says."},
+	event.Unchanged: {"unchanged", "The resource matches the template."},
 	event.Failed:    {"failed", "It failed."},
-	event.Uncertain: {"uncertain", "No answer was recorded, so it may exist or not."},
+	event.Uncertain: {"uncertain", "No response was recorded, so the resource may or may not exist."},
 	event.Blocked:   {"blocked", "It is blocked."},
-	event.Stale:     {"stale", "It changed after you planned. Plan again."},
-	event.Skipped:   {"skipped", "The run did not get to it."},
-	event.Kept:      {"kept", "It stays, and Reclaim no longer manages it."},
+	event.Stale:     {"stale", "The resource changed after you planned. Plan again."},
+	event.Skipped:   {"skipped", "The run ended before it reached this resource."},
+	event.Kept:      {"kept", "The resource stays in AWS, and Reclaim no longer manages it."},
 }
 
 // Result says how a run ended for one resource.
