@@ -67,7 +67,8 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 		}
 	}
 	//seed:reverse-moves
-	c.addBack(r.Back)
+	c.addUnlessTaken(r.Back)
+	c.addUnlessTaken(r.Implied)
 	after := c.stacksAfterMoves()
 	var matches []Match
 	if slices.ContainsFunc(after, Stack.losesResource) {
@@ -81,6 +82,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}
 	c.noteUnapplied(&choice)
 	c.noteTentative(&choice)
+	c.noteImplied(&choice)
 	if !r.None {
 		choice.Matches = matches
 	}
@@ -113,7 +115,7 @@ type chooser struct {
 
 func newChooser(stacks []Stack, r Request) *chooser {
 	c := &chooser{records: index{}, pairs: r.Pairs, confirmed: r.Confirmed, entriesFrom: map[Name][]int{}, declared: map[Name]bool{}}
-	mayMove := len(r.Pairs)+len(r.Back) > 0
+	mayMove := len(r.Pairs)+len(r.Back)+len(r.Implied) > 0
 	for _, s := range stacks {
 		c.stacks = append(c.stacks, &namedStack{Stack: s})
 		mayMove = mayMove || s.Graph == nil || s.losesResource()
@@ -206,10 +208,10 @@ func (c *chooser) pairUp(olds, news []record.Address) (inside, between []record.
 	return inside, between
 }
 
-// addBack adds the moves back that no pair has replaced.
-func (c *chooser) addBack(back []record.Move) {
+// addUnlessTaken adds those moves whose addresses no chosen move has.
+func (c *chooser) addUnlessTaken(moves []record.Move) {
 	asked := slices.Clone(c.moves)
-	for _, m := range back {
+	for _, m := range moves {
 		if !slices.ContainsFunc(asked, func(other record.Move) bool { return other.From == m.From || other.To == m.To }) {
 			c.moves = append(c.moves, m)
 		}

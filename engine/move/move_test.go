@@ -30,8 +30,15 @@ func TestDetectionFollowsDependenciesAndPassesOverRevisions(t *testing.T) {
 		w.wantSuggested(w.plan("api"), "Handler=Main", "Name=Address", "Role=Worker")
 
 		p := w.plan("api", "detected").Plan
+		if values := p.MoveValues(); len(values) != 3 || p.Item("V1", 0) != nil {
+			w.Errorf("the version of the unchanged function is not kept by an implied move: %v", p.Moves)
+		}
+
+		edited := strings.Replace(function("Main", "Worker"), "pass", "return", 1)
+		w.write("api", role("Worker"), edited, parameter("Address", "!Ref Main"), version("V2", "Main"))
+		p = w.plan("api", "Handler=Main", "detected").Plan
 		if p.Item("V1", 0).Action != action.Delete || p.Item("V2", 0).Action != action.Create {
-			w.Errorf("the version was moved: %v", p.Moves)
+			w.Errorf("the version of the edited function was moved: %v", p.Moves)
 		}
 	})
 }

@@ -20,6 +20,8 @@ type Request struct {
 	Back []record.Move
 	// Confirmed are those of Choice.Tentative whose new revision the service would refuse.
 	Confirmed []record.Move
+	// Implied keep the revisions of unchanged resources. As with Back, a pair that names one of the same addresses takes precedence.
+	Implied []record.Move
 }
 
 // Pair is one OLD=NEW.

@@ -44,3 +44,12 @@ func (c *chooser) noteTentative(choice *Choice) {
 		choice.Notes = append(choice.Notes, words.PublishedInstead.With(c.typed(m).To.ID))
 	}
 }
+
+// noteImplied explains the moves that nobody has asked for.
+func (c *chooser) noteImplied(choice *Choice) {
+	for _, m := range c.moves {
+		if m.Implied {
+			choice.Notes = append(choice.Notes, words.VersionKept.With(m.To.ID))
+		}
+	}
+}

@@ -89,6 +89,10 @@ func Fingerprint(p *Plan) (string, error) {
 	c.AsksCloudFormation = false
 	c.Basis.AppStacks = nil
 	c.Basis.Repository = record.Repository{}
+	c.Moves = slices.Clone(p.Moves)
+	for i := range c.Moves {
+		c.Moves[i].Implied = false
+	}
 	text, err := json.Marshal(c)
 	if err != nil {
 		return "", fmt.Errorf("fingerprint plan: %w", err)

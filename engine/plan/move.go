@@ -32,7 +32,7 @@ func (p *Plan) Suggestions() []Suggestion {
 func (p *Plan) MoveValues() []string {
 	var values []string
 	for _, m := range p.Moves {
-		if !m.Back { // The plan finds those again by itself.
+		if !m.Back && !m.Implied { // The plan finds those again by itself.
 			values = append(values, m.String())
 		}
 	}

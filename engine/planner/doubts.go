@@ -26,6 +26,7 @@ func (m *maker) questionMoves(ctx context.Context, items []plan.Item) error {
 		}
 	}
 	m.confirmed = in.ConfirmTentative(items)
+	m.implied = lists.Filter(in.ImpliedMoves(items), func(mv record.Move) bool { return !slices.Contains(m.opts.Move.Implied, mv) })
 	in.Question(items)
 	return nil
 }

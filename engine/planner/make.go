@@ -92,6 +92,7 @@ type maker struct {
 
 	moves      move.Choice
 	confirmed  []record.Move               // those of moves.Tentative with which the plan is made again
+	implied    []record.Move               // likewise; see movecheck.Input.ImpliedMoves
 	orphans    map[string]move.OrphanMatch // by logical ID
 	departures []plan.Item                 // of the resources that go to other stacks
 	unmoved    record.Store                // env.Store shows the moves as done
@@ -147,10 +148,11 @@ func makeReading(ctx context.Context, env decide.Env, g *template.Graph, stack r
 		return m.planFirstDeploy(ctx)
 	}
 	p, err := m.planDeploy(ctx)
-	if err != nil || len(m.confirmed) == 0 {
+	if err != nil || len(m.confirmed)+len(m.implied) == 0 {
 		return p, err
 	}
 	o.Move.Confirmed = slices.Concat(o.Move.Confirmed, m.confirmed)
+	o.Move.Implied = slices.Concat(o.Move.Implied, m.implied)
 	return makeReading(ctx, env, g, stack, o, r)
 }
 
@@ -247,7 +249,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	env := m.env
 	g := m.graph
 	o := m.opts
-	outputs, err := g.ResolveOutputs(m.attributesFor(nil))
+	outputs, err := m.resolveOutputs()
 	if err != nil {
 		return nil, err
 	}
@@ -296,6 +298,16 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		return nil, err
 	}
 	return finish(p)
+}
+
+// resolveOutputs returns the outputs that the plan leads to. An output that fails refuses the plan, unless the template is that of an
+// earlier deploy: nobody can correct a stored template, and a rollback must still be able to return to it.
+func (m *maker) resolveOutputs() ([]template.ResolvedOutput, error) {
+	if m.opts.Stored == nil {
+		return m.graph.ResolveOutputs(m.attributesFor(nil))
+	}
+	outputs, _ := m.graph.ResolveEachOutput(m.attributesFor(nil)) // The run reports each failure.
+	return outputs, nil
 }
 
 // templateRef says which template and inputs the plan is made from.

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -101,7 +102,7 @@ func (pl *Planner) nameSavedStacks(r *PlanSet) command.Invocation {
 	}
 	for _, s := range r.Steps {
 		inv.Targets = append(inv.Targets, s.Path)
-		for _, m := range s.Saved.Moves {
+		for _, m := range lists.Filter(s.Saved.Moves, func(m record.Move) bool { return !m.Implied }) {
 			inv.Moves = append(inv.Moves, plan.Qualified(m.From.Stack, m.From.ID)+"="+plan.Qualified(m.To.Stack, m.To.ID))
 		}
 		if s.Saved.NothingElseMoved {

@@ -171,15 +171,35 @@ func (g *Graph) ResolveOutputs(f AttributeFunc) ([]ResolvedOutput, error) {
 	var ps Problems
 	out := make([]ResolvedOutput, 0, len(g.Outputs))
 	for _, o := range g.Outputs {
-		e := &evaluation{bound: o.bound, attributes: f, problems: &ps}
-		r := ResolvedOutput{Name: o.Name, Description: o.Description, Value: e.output(o.value)}
-		if o.export != nil {
-			r.Export = e.exportName(o.export)
-		}
-		out = append(out, r)
+		out = append(out, o.resolve(f, &ps))
 	}
 	if err := ps.sorted(); err != nil {
 		return nil, err
 	}
 	return out, nil
+}
+
+// ResolveEachOutput is like ResolveOutputs, but resolves each output separately. An output that fails gets an unknown value, as if
+// its resources did not exist yet, and its error is returned under its name.
+func (g *Graph) ResolveEachOutput(f AttributeFunc) (out []ResolvedOutput, failed map[string]error) {
+	failed = map[string]error{}
+	for _, o := range g.Outputs {
+		var ps Problems
+		resolved := o.resolve(f, &ps)
+		if err := ps.sorted(); err != nil {
+			failed[o.Name] = err
+			resolved = o.resolve(nil, new(Problems)) // Bind has reported the problems that need no attributes.
+		}
+		out = append(out, resolved)
+	}
+	return out, failed
+}
+
+func (o *OutputDef) resolve(f AttributeFunc, ps *Problems) ResolvedOutput {
+	e := &evaluation{bound: o.bound, attributes: f, problems: ps}
+	r := ResolvedOutput{Name: o.Name, Description: o.Description, Value: e.output(o.value)}
+	if o.export != nil {
+		r.Export = e.exportName(o.export)
+	}
+	return r
 }

@@ -31,6 +31,8 @@ type Move struct {
 	Physical string `json:"physical,omitempty"`
 	// Back is set if a rollback or --as-of makes the move, in order to reverse earlier ones.
 	Back bool `json:"back,omitempty"`
+	// Implied is set if nobody has asked for the move. The plan makes it because the service would refuse to create a new revision.
+	Implied bool `json:"implied,omitempty"`
 }
 
 // String is OLD=NEW, as --move takes it.

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -24,21 +24,71 @@ func (in *Input) matchesOfRevisions(items []plan.Item, own ends) (matches []move
 	if in.NothingMoved || in.IsRollback {
 		return nil
 	}
-	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Create && it.Status == "" }) {
+	for _, it := range in.newRevisions(items) {
 		at := in.address(it.ID)
 		isSuggested := func(match move.Match) bool { return slices.Contains(match.New, at) }
-		if !in.schemaOf(it.Type).OnePerEdit || slices.ContainsFunc(in.Moves.Matches, isSuggested) {
+		if slices.ContainsFunc(in.Moves.Matches, isSuggested) {
 			continue
 		}
-		olds := lists.Where(in.State.Records(), func(r *record.Record) bool {
-			leaves := r.Type == it.Type && r.Status == record.Created && !in.inTemplate(r.ID)
-			return leaves && !isGone(own[r.Address()]) && in.isSameRevision(own, r, it)
-		})
-		if len(olds) > 0 {
+		if olds := in.equalRevisions(own, it); len(olds) > 0 {
 			matches = append(matches, move.Match{Old: lists.Map(olds, (*record.Record).Address), New: []record.Address{at}, Evidence: move.SameUsers})
 		}
 	}
 	return matches
+}
+
+// newRevisions returns the first creates of the revisions that the service publishes only once for each edit.
+func (in *Input) newRevisions(items []plan.Item) []*plan.Item {
+	return lists.Where(items, func(it *plan.Item) bool {
+		return it.Action == action.Create && it.Status == "" && in.schemaOf(it.Type).OnePerEdit
+	})
+}
+
+// equalRevisions returns the revisions that leave the template, and that have the content which a create would publish.
+func (in *Input) equalRevisions(own ends, create *plan.Item) []*record.Record {
+	return lists.Where(in.State.Records(), func(r *record.Record) bool {
+		leaves := r.Type == create.Type && r.Status == record.Created && !in.inTemplate(r.ID)
+		return leaves && !isGone(own[r.Address()]) && in.isSameRevision(own, r, create)
+	})
+}
+
+// ImpliedMoves returns the moves of revisions that need no question, because the service would certainly refuse the new revision.
+// The old and the new revision match only each other and have equal properties, and a read shows their resource as it was deployed.
+// For example, renaming a table changes the logical ID of a CDK function's version, but not the function.
+func (in *Input) ImpliedMoves(items []plan.Item) (moves []record.Move) {
+	creates := in.newRevisions(items)
+	if len(creates) == 0 || in.IsRollback || in.IsImport {
+		return nil
+	}
+	own := in.endsOf(items)
+	rivals := map[string]int{} // by the ID of an old revision: how many creates match it
+	for _, create := range creates {
+		olds := in.equalRevisions(own, create)
+		for _, old := range olds {
+			rivals[old.ID]++
+		}
+		if len(olds) == 1 && in.isOnlyRenamed(own, olds[0], create) {
+			old := olds[0]
+			moves = append(moves, record.Move{From: old.Address(), To: in.address(create.ID), Gen: old.Gen, Physical: old.Physical, Implied: true})
+		}
+	}
+	return lists.Filter(moves, func(m record.Move) bool { return rivals[m.From.ID] == 1 })
+}
+
+// isOnlyRenamed reports whether a create differs from an equal revision in nothing but its logical ID.
+func (in *Input) isOnlyRenamed(own ends, old *record.Record, create *plan.Item) bool {
+	hasSameProperties := value.Equal(value.OfMap(old.Params), value.OfMap(create.Desired))
+	subject := in.unchangedSubject(own, old, create)
+	return hasSameProperties && in.isAsDeployed(subject, own[subject.Address()])
+}
+
+// isAsDeployed reports whether the plan has read a resource and found no ignored, accepted or drifted value, tags aside.
+// Such a value may have changed since the last revision, in which case the service would publish a new one.
+func (in *Input) isAsDeployed(r *record.Record, it *plan.Item) bool {
+	tags := in.schemaOf(it.Type).TagParam
+	isIgnored := func(m resource.Managed) bool { return m.Path.Top() != tags }
+	mayDiffer := func(f diff.Field) bool { return f.Path.Top() != tags && (f.Outside || f.Verdict == diff.Blocked) }
+	return !it.Unread && len(r.Accepted) == 0 && !slices.ContainsFunc(it.Managed, isIgnored) && !slices.ContainsFunc(it.Fields, mayDiffer)
 }
 
 // ConfirmTentative returns the tentative moves whose new revision the service would refuse, so that they keep nothing from being published.
@@ -56,19 +106,27 @@ func (in *Input) ConfirmTentative(items []plan.Item) []record.Move {
 
 // isSameRevision reports whether a record and a create are revisions of one resource, which has not changed between the two.
 func (in *Input) isSameRevision(own ends, old *record.Record, create *plan.Item) bool {
+	return in.unchangedSubject(own, old, create) != nil
+}
+
+// unchangedSubject returns the resource of which a record and a create are revisions, or nil if it has changed between the two.
+func (in *Input) unchangedSubject(own ends, old *record.Record, create *plan.Item) *record.Record {
 	// The records do not show a revision that a person or an ended trial has published since.
 	isSuperseded := create.NewestRevision != "" && create.NewestRevision != old.Physical
 	if isSuperseded {
-		return false
+		return nil
 	}
 	of := old.Params.Text(in.schemaOf(old.Type).RevisionOf)
-	return slices.ContainsFunc(in.Graph.Resource(create.ID).Uses(), func(use template.Use) bool {
+	for _, use := range in.Graph.Resource(create.ID).Uses() {
 		subject := in.State.Peek(use.ID)
 		if subject == nil || !state.Mentions(of, subject) || !in.changesOnlyTags(own[subject.Address()]) {
-			return false
+			continue
 		}
-		return subject.TouchedAt.Before(in.currentAt(old)) || in.wasRefusedAsSame(create.ID)
-	})
+		if subject.TouchedAt.Before(in.currentAt(old)) || in.wasRefusedAsSame(create.ID) {
+			return subject
+		}
+	}
+	return nil
 }
 
 // currentAt returns a time at which a revision had all edits of its resource. The CDK publishes one for each edit, so there that also
