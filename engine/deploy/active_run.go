@@ -48,6 +48,7 @@ type activeRun struct {
 	// For the run's summary; see record.Execution.
 	outputSources map[string][]record.Ref
 	staleOutputs  []string
+	failedOutputs []string     // of a live release; see Outcome.FailedOutputs
 	awaitImport   []record.Ref // see removalsAwaitingImport
 	watchPassed   bool
 

@@ -90,11 +90,26 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 		}
 		o.Summary = sentence.With(o.Summary, words.Some(left, 5)).String()
 	}
+	if len(s.failedOutputs) > 0 {
+		o.failOutputs(s.failedOutputs)
+	}
 	if ids := s.unfinishedDeletes(); s.lock.Verb == record.VerbRecover && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
 		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()
 	}
 	return s.conclude(ctx, o, counts)
 }
+
+// failOutputs records that some outputs of a live release could not be resolved.
+func (o *Outcome) failOutputs(names []string) {
+	o.FailedOutputs = names
+	o.Summary = words.RunOutputsUnresolved.With(o.Summary, words.Some(names, 5)).String()
+	if !slices.Contains(o.Exits, ExitError) {
+		o.Exits = append(o.Exits, ExitError)
+	}
+}
+
+// HasLooseEnds reports whether a release is live, but has left something to delete or an output unresolved.
+func (o *Outcome) HasLooseEnds() bool { return len(o.LeftToDelete)+len(o.FailedOutputs) > 0 }
 
 func (s *activeRun) unfinishedDeletes() (ids []string) {
 	for _, r := range s.records.Find(func(r *record.Record) bool { return r.Status == record.Deleting }) {
@@ -173,8 +188,10 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.Ended = s.now().UTC()
 	e.Result = o.Summary
 	e.Exit = o.Exit
-	onlyReplicasLeft := s.live && o.Exit == ExitDone && leftToReplicas(o.Items) > 0
+	outputsFailed := len(o.FailedOutputs) > 0 && o.Exit == ExitError
+	onlyReplicasLeft := s.live && (o.Exit == ExitDone || outputsFailed) && leftToReplicas(o.Items) > 0
 	e.CleanUpLeft = len(o.LeftToDelete) > 0 || onlyReplicasLeft
+	e.OutputsFailed = outputsFailed
 	e.Outputs = s.keptOutputs(o.Outputs)
 	if e.Outputs == nil {
 		e.StaleOutputs = s.staleOutputs

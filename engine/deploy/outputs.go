@@ -10,23 +10,21 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // outputs returns the stack's outputs after the run, and notes their sources for the run's summary.
-// It returns nil without a template, or on an error.
+// It returns nil without a template. An output that cannot be resolved is stored as unknown, so that no importer takes its old value.
 func (d *deployment) outputs() []plan.Output {
 	d.staleOutputs = d.endedOutputs()
 	if d.req.Graph == nil {
 		return nil
 	}
 	d.publishRecorded()
-	resolved, err := d.req.Graph.ResolveOutputs(d.known.Attribute)
-	if err != nil {
-		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
-		return nil
-	}
+	resolved, failed := d.req.Graph.ResolveEachOutput(d.known.Attribute)
+	d.reportFailedOutputs(failed)
 	outputs := plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
 	unresolved := unresolvedOutputs(d.req.Graph)
 	if len(outputs)+len(d.stored.list) > 0 {
@@ -37,6 +35,24 @@ func (d *deployment) outputs() []plan.Output {
 	}
 	return outputs
 }
+
+// reportFailedOutputs warns of each output that cannot be resolved. If the release is live, those outputs also fail the run.
+// Like a failed clean-up, that causes no rollback, because the resources are as the template says.
+func (d *deployment) reportFailedOutputs(failed map[string]error) {
+	failsRun := d.live && d.halt.draining() == ""
+	for _, name := range lists.SortedKeys(failed) {
+		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(failed[name]).String()})
+		if !failsRun {
+			continue
+		}
+		d.failedOutputs = append(d.failedOutputs, name)
+		d.problems.add(record.Problem{ID: outputPrefix + name, Result: string(event.Failed),
+			Reason: bounded(failed[name].Error()), At: d.now().UTC()})
+	}
+}
+
+// outputPrefix starts the ID of a problem with an output. No logical ID has a dot.
+const outputPrefix = "Outputs."
 
 // unresolvedOutputs gives no facts, so each output waits for all its sources, which names them.
 func unresolvedOutputs(g *template.Graph) []template.ResolvedOutput {
@@ -112,7 +128,7 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 			d.known.Forget(it.ID)
 		}
 	}
-	resolved := optional.Value(d.req.Graph.ResolveOutputs(d.known.Attribute)) // The run has already warned of an error.
+	resolved, _ := d.req.Graph.ResolveEachOutput(d.known.Attribute) // The run has already warned of each error.
 	return plan.AppendOutputs(nil, resolved, d.env.Sealer)
 }
 

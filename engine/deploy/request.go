@@ -165,6 +165,8 @@ type Outcome struct {
 	Cause     *record.Problem `json:"cause,omitempty"` // the first failure
 	// LeftToDelete is set if the release is live, and names what its clean-up could not remove.
 	LeftToDelete []string `json:"leftToDelete,omitempty"`
+	// FailedOutputs is set if the release is live, and names the outputs that could not be resolved.
+	FailedOutputs []string `json:"failedOutputs,omitempty"`
 	command.Advice
 	Emergency string   `json:"emergency,omitempty"` // file of S36
 	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure

@@ -14,29 +14,32 @@ import (
 // Earlier are plans of other stacks that will be deployed first. A plan that relies on them is refused as long as the store disagrees.
 type Earlier []*Plan
 
-// Answer returns the export or output that one of the plans will leave.
+// Answer returns the export, output or SSM parameter that one of the plans will leave.
 // If its value is not known yet, the answer's Version is the fingerprint of that plan.
 func (e Earlier) Answer(sc resource.Scope, q resource.Lookup) (resource.Answer, bool) {
 	sc.Region = cmp.Or(q.Region, sc.Region)
+	if q.Kind == resource.LookupParameter {
+		return e.parameter(sc, q.Name)
+	}
 	for _, p := range e {
 		for _, o := range p.Outputs {
 			export := q.Kind == resource.LookupExport && o.Export == q.Name
 			output := q.Kind == resource.LookupOutput && p.Stack.Name == q.Name && o.Name == q.Output
 			wanted := (export || output) && p.Stack.Scope == sc
 			if wanted && !o.Value.HasHash() {
-				return p.answer(o), true
+				return p.answer(o.Value), true
 			}
 		}
 	}
 	return resource.Answer{}, false
 }
 
-func (p *Plan) answer(o Output) resource.Answer {
-	if !o.Value.HasUnknown() {
-		return resource.Answer{Value: o.Value, From: p.Stack.Name}
+func (p *Plan) answer(v value.Value) resource.Answer {
+	if !v.HasUnknown() {
+		return resource.Answer{Value: v, From: p.Stack.Name}
 	}
 	// The importer may have a resource of the same logical ID, which the value does not wait for.
-	waits := allQualified(p.Stack.Name, o.Value.Waits())
+	waits := allQualified(p.Stack.Name, v.Waits())
 	return resource.Answer{Value: value.Wait(waits...), From: p.Stack.Name, Version: p.Fingerprint}
 }
 

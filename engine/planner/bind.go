@@ -134,7 +134,7 @@ func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, 
 
 // Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports, imports or creates
 // no longer fit.
-func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Message, error) {
+func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.Answered, error) {
 	if err := CheckMadeSinceHandover(ctx, env, p); err != nil {
 		return nil, err
 	}
@@ -145,30 +145,6 @@ func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Messa
 		return nil, err
 	}
 	return MovedAnswers(ctx, env, p)
-}
-
-// MovedAnswers lists the parameters and objects that a plan has read, and that have changed since.
-func MovedAnswers(ctx context.Context, env decide.Env, p *plan.Plan) ([]words.Message, error) {
-	var questions []resource.Lookup
-	planned := map[resource.Lookup]resource.Answer{}
-	for _, a := range p.Basis.Answers {
-		if (a.Kind == resource.LookupParameter || a.Kind == resource.LookupObject) && a.Name != resource.SecretName {
-			questions = append(questions, a.Lookup)
-			planned[a.Lookup] = a.Answer
-		}
-	}
-	cloud, ok := env.Cloud.(resource.Answerer)
-	if !ok || len(questions) == 0 {
-		return nil, nil
-	}
-	now, err := cloud.Answer(ctx, questions)
-	var out []words.Message
-	for _, q := range questions {
-		if a := now[q]; err == nil && (a.Version != planned[q].Version || a.Found() != planned[q].Found()) {
-			out = append(out, words.AnswerMoved.With(q))
-		}
-	}
-	return out, err
 }
 
 // basisOf returns the stack ID and the answers that a run must reuse.

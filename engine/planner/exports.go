@@ -97,7 +97,7 @@ func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
 }
 
-// RecheckImports refuses a plan if an export that it imports has changed or ended since.
+// RecheckImports refuses a plan if an export that it imports has changed or ended since, or if a predicted SSM value is wrong.
 func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	if err := checkAwaited(ctx, env, p); err != nil {
 		return err
@@ -116,11 +116,14 @@ func (e StaleImportError) Unwrap() error { return e.Message }
 
 // CheckImportedValues is the part of RecheckImports that concerns the values which the plan knew. It refuses with a StaleImportError.
 func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	if err := checkPredictedParameters(ctx, env, p); err != nil {
+		return err
+	}
 	imports := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && !a.Value.HasUnknown() })
 	if len(imports) == 0 {
 		return nil
 	}
-	now, err := answer(ctx, env, p.Stack, lists.Map(imports, func(a resource.Answered) resource.Lookup { return a.Lookup }))
+	now, err := answer(ctx, env, p.Stack, lookupsOf(imports))
 	if err != nil {
 		return err
 	}

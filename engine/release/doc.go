@@ -4,5 +4,6 @@
 // It knows no cloud and no flags. Where an answer only serves advice, it passes over what cannot be read; "state check" reports that.
 //
 // Start with together.go, which says which runs belong together. stopped.go finds the request to repeat, and standing.go what is left of
-// a failed release. tries.go and withheld.go say what a job that runs again must remember.
+// a failed release. pending.go finds the stacks that a release never reached.
+// tries.go and withheld.go say what a job that runs again must remember.
 package release

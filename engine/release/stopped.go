@@ -25,22 +25,28 @@ func lastAsked(v record.View, runs []record.Execution) *record.Execution {
 	return nil
 }
 
-// CompletesEarlierDeploy reports whether a deploy without changes follows one that has stopped or was of a part. It must be recorded
-// then, or a status would repeat the old request for good, and a later rollback would go back past this release.
-func CompletesEarlierDeploy(v record.View, p *plan.Plan) (bool, error) {
-	if !p.IsComplete() {
-		return false, nil
-	}
+// CompletesEarlierRequest reports whether a plan without changes finishes a deploy or destroy that was left unfinished. The plan must
+// then be stored as an empty run. Otherwise status would repeat the old request forever, and a later rollback would go back past
+// this release.
+func CompletesEarlierRequest(v record.View, p *plan.Plan) (bool, error) {
 	runs, err := v.Executions(p.Stack)
 	if err != nil {
 		return false, err
 	}
 	last := lastAsked(v, runs)
+	if p.DestroysStack() && p.Unchanged() {
+		return last != nil && last.Verb == record.VerbDestroy && last.HasStoppedShort(), nil
+	}
+	return p.IsComplete() && (completesDeploy(p, last) || endsPending(v, p, runs)), nil
+}
+
+// completesDeploy reports whether a complete plan follows a deploy that has stopped, or was limited to some resources. last may be nil.
+func completesDeploy(p *plan.Plan, last *record.Execution) bool {
 	if !IsOfDeploy(last) {
-		return false, nil
+		return false
 	}
 	getsNoFurther := last.Complete() && !p.Unchanged() // The same clean-up is left.
-	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0), nil
+	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0)
 }
 
 func hasOutdatedImport(v record.View, stack record.StackID) bool {
@@ -56,7 +62,7 @@ func isStoppedDeploy(run *record.Execution) bool {
 // or destroy of the app that has stopped in another stack since.
 func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution) {
 	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
-	if isStoppedDeploy(own) {
+	if IsOfDeploy(own) && isUnfinished(v, own) {
 		newest = own
 	}
 	uses := optional.Value(state.UsesBy(v, stack))
@@ -72,10 +78,10 @@ func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, 
 		}
 		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && areTogether(last, own)
 		wasLeftBehind := last.Began.After(own.Began) && selects(last, stack)
-		if last.HasStoppedShort() && (isTogether || wasLeftBehind) {
+		if (isTogether || wasLeftBehind) && isUnfinished(v, last) {
 			newest = last
 		}
-		// A kill between two stacks leaves no run unfinished, but it does leave an importer on an old value.
+		// The runs of earlier versions mark no stack as pending. There, an importer on an old value shows a stop between two stacks.
 		isOutdated := func(u state.Use) bool { return u.IsOutdatedImportFrom(last.Stack) }
 		if wasLeftBehind && IsOfDeploy(last) && slices.ContainsFunc(uses, isOutdated) {
 			newest = last

@@ -149,7 +149,7 @@ var (
 	RunUnknownApproval = define("run.unknown-approval", "%1 is approved, but it is not in the plan")
 	RunOtherTemplate   = define("run.other-template", "plan %1 includes %2, which the template does not have. Plan again")
 	RunUnknownOnly     = define("run.unknown-only", "--only %1: the plan has no such resource")
-	RunOutputsFailed   = define("run.outputs-failed", "The outputs cannot be resolved: %1")
+	RunOutputsFailed   = define("run.outputs-failed", "An output cannot be resolved: %1")
 	RunOutputsTooLarge = define("run.outputs-too-large", "The outputs take %1 bytes and are not kept; the limit is %2.")
 	RunDeletesLeft     = define("run.deletes-left", "nothing is uncertain, but the delete of %1 is not finished")
 	RunNothingToDo     = define("run.nothing-to-do", "nothing to do")

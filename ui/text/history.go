@@ -47,7 +47,7 @@ func (pg Page) Releases(releases []stackinfo.Release) string {
 		head := words.Join("  ", words.Stamp(first.Began), first.Owner.User, describe.Commit(first).Row, r.Ending)
 		w.line(t, head, "  "+w.spoken(r.What()))
 		w.para(4, faint, r.RunIDs())
-		w.para(4, bad, describe.Cause(event.Cause(r.Worst.Problems)))
+		w.para(4, bad, r.Cause())
 	})
 	return w.String()
 }

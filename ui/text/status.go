@@ -70,6 +70,9 @@ func (pg Page) stack(s stackinfo.Status) string {
 	if s.Last != nil {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
 	}
+	if len(s.Pending) > 0 {
+		f.toned(warn, "release", "unfinished: "+describe.NeverStarted(s.Pending))
+	}
 	count := func(status record.Status) string {
 		word := describe.Status(status)
 		if status == record.Updating && s.Uncompared == s.Counts[status] { // none of them is being written

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -45,6 +44,10 @@ func (s *releasesScreen) refresh() {
 
 func (s *releasesScreen) row(r *describe.Release) widget.Row {
 	row := s.runRow(r.Worst, r.Lock)
+	if !r.Succeeded() && !row.Urgent { // Its runs have succeeded, but a stack never started.
+		row.Mark = "!"
+		row.Urgent = true
+	}
 	row.Key = r.Runs[0].ID
 	row.Type = r.Runs[0].Owner.User
 	row.Text = words.Join(": ", r.Ending, r.What())
@@ -72,7 +75,7 @@ func (s *releasesScreen) frame() widget.Frame {
 	}
 	first := &r.Runs[0]
 	d.Title = capital(describe.Verb(first)) + " by " + describe.Who(first.Owner)
-	d.Lead.Say(theme.Bad, describe.Cause(event.Cause(r.Worst.Problems)))
+	d.Lead.Say(theme.Bad, r.Cause())
 	d.Facts.Fact("began", s.clock(first.Began))
 	d.Facts.Fact("commit", describe.Commit(first).Full)
 	d.Facts.Fact("runs", r.RunIDs())

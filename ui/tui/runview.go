@@ -177,6 +177,8 @@ func (r *runScreen) ending() widget.Span {
 		return good(describe.Success(r.verb, r.timeline.Tasks) + ": " + r.series.destroyed)
 	case r.succeeded():
 		return good(describe.Success(r.verb, r.timeline.Tasks) + total)
+	case len(r.outcome.FailedOutputs) > 0:
+		return warn(describe.OutputFailed)
 	case len(r.outcome.LeftToDelete) > 0:
 		return warn(fmt.Sprintf("live, %d left to delete", len(r.outcome.LeftToDelete)))
 	case r.in(describe.StageFailed) > 0:
@@ -278,6 +280,8 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		d.Lead.Say(theme.Warn, "The process died. The changes that were in progress may or may not have been applied.")
 	case r.failure != nil:
 		d.Lead.Say(theme.Bad, capital(r.failure.Error()))
+	case len(r.outcome.FailedOutputs) > 0:
+		d.Lead.Say(theme.Plain, capital(r.outcome.Summary))
 	case r.keptForOthers():
 		d.Lead.Say(theme.Plain, "This stack's changes are done. Kept until the other stacks stop using them: "+some(r.outcome.LeftToDelete)+".")
 	case len(r.outcome.LeftToDelete) > 0:
@@ -387,7 +391,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 func (r *runScreen) runToRollBack() string {
 	created := func(t *runevents.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
 	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
-	isLive := len(r.outcome.LeftToDelete) > 0 && !r.keptForOthers()        // What it has replaced is being deleted.
+	isLive := r.outcome.HasLooseEnds() && !r.keptForOthers()               // What it has replaced is being deleted.
 	hasAdvice := len(r.outcome.Next) > 0 && r.in(describe.StageFailed) > 0 // That has a rollback unless none would get through.
 	if isLive || hasAdvice || !slices.ContainsFunc(tried, created) {
 		return r.outcome.RunToRollBack

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
@@ -86,6 +87,8 @@ type Change struct {
 	storedOutputs []record.Output
 	runs          []record.Execution // that the stack had when a saved plan was reopened
 	Release       *record.Release    // that of its selection
+	// movedAtStart are the answers of a saved plan that had already changed when the command began. The deploy uses the saved values.
+	movedAtStart []resource.Answered
 
 	// These serve the advice.
 	Asked         command.Invocation // it has no verb if only the plan is known
@@ -115,7 +118,7 @@ func wasDeployed(p *plan.Plan, runs []record.Execution) bool {
 		if !stackinfo.IsRunOf(&e, p) {
 			return false
 		}
-		if e.Complete() && !e.CleanUpLeft {
+		if e.Complete() && !e.CleanUpLeft && !e.OutputsFailed {
 			return true
 		}
 	}

@@ -237,7 +237,8 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 
 // stackAfter returns a change's stack with the imports that some other plans would leave.
 func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earlier) (_ *workspace.Stack, err error) {
-	if len(earlier) == 0 || !slices.ContainsFunc(c.Plan.Basis.Answers, resource.Answered.IsFromStack) {
+	isFromOtherStack := func(a resource.Answered) bool { return a.IsFromStack() || a.IsPredicted() }
+	if len(earlier) == 0 || !slices.ContainsFunc(c.Plan.Basis.Answers, isFromOtherStack) {
 		return c.Stack, nil
 	}
 	w := *c.Stack

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -80,10 +81,11 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 		return nil, err
 	}
 	changed, err := pl.recheckSaved(ctx, w, p)
-	for _, fact := range changed {
-		pl.Tell(fact)
+	for _, a := range changed {
+		pl.Tell(words.AnswerMoved.With(a.Lookup))
 	}
 	c := &Change{Plan: p, Stack: w, Target: t, params: t.Params.Values, takeOver: takeOver, OnlySaved: t.deploysOnlySaved()}
+	c.movedAtStart = changed
 	c.runs = t.runs
 	c.storedOutputs = record.LastOutputs(t.runs)
 	if err == nil {
@@ -199,7 +201,7 @@ func (pl *Planner) checkDeclared(p *plan.Plan) error {
 }
 
 // recheckSaved refuses a plan that no longer fits the store or CloudFormation. It lists the lookups whose answers have changed.
-func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]words.Message, error) {
+func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]resource.Answered, error) {
 	changed, err := planner.Overtaken(ctx, pl.PlanEnv(w), p)
 	if err != nil {
 		return changed, err

@@ -142,20 +142,40 @@ func (r *PlanSet) adopt() {
 	r.joinRelease()
 }
 
-// joinRelease makes the steps members of the selection's release. Only a plan tells the account and region of a stack, so one that
-// has none yet gets those of the first that has.
+// joinRelease makes the steps members of the selection's release.
 func (r *PlanSet) joinRelease() {
 	planned := r.Planned()
 	if len(planned) == 0 {
 		return
 	}
+	for _, s := range planned {
+		s.Change.Release = r.Selection.release
+	}
 	for _, s := range r.Steps {
-		stack := record.StackID{Name: s.Name, Scope: planned[0].PlannedStack().Scope}
-		if s.Change != nil {
-			stack = s.PlannedStack()
-			s.Change.Release = r.Selection.release
-		}
-		r.Selection.release.Put(record.Member{Path: s.Path, Stack: stack})
+		r.Selection.release.Put(record.Member{Path: s.Path, Stack: s.stackBeside(planned[0])})
+	}
+}
+
+// stackBeside returns the step's stack. A step without a plan is in the account and region that its app names, or else in those of
+// a planned step.
+func (s *Step) stackBeside(planned *Step) record.StackID {
+	if s.Change != nil {
+		return s.PlannedStack()
+	}
+	scope := planned.PlannedStack().Scope
+	if declared := s.Request.CDK; declared != nil {
+		scope.Account = cmp.Or(declared.Account, scope.Account)
+		scope.Region = cmp.Or(declared.Region, scope.Region)
+	}
+	return record.StackID{Name: s.Name, Scope: scope}
+}
+
+// MarkPending notes in the release that the command means to run a step. Call it before any stack starts.
+func (r *PlanSet) MarkPending(s *Step) {
+	whole := r.Selection.release
+	stack, isMember := whole.At(s.Path)
+	if isMember && len(whole.Stacks) > 1 {
+		whole.Put(record.Member{Path: s.Path, Stack: stack, Pending: true})
 	}
 }
 
@@ -180,7 +200,8 @@ type Step struct {
 	Err    error
 	// After are the steps whose runs must have ended first. Steps without such a tie are independent.
 	After []*Step
-	// Deferred says that Err may pass once the steps in After are deployed, as when one of them writes an SSM parameter that it reads.
+	// Deferred says that Err may pass once the steps in After are deployed, as when a custom resource in one of them writes
+	// an SSM parameter that the step reads.
 	Deferred bool
 	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty, and its run only removes its plans.
 	OnlyPlanned bool
@@ -238,7 +259,7 @@ func membersOf(steps []*Step) []*Member {
 }
 
 func (s *Selection) planSet() *PlanSet {
-	r := &PlanSet{Selection: s, Steps: lists.Map(s.Members, func(m *Member) *Step { return &Step{Member: m, postponedAt: -1} })}
+	r := &PlanSet{Selection: s, Steps: lists.Map(s.Members, func(m *Member) *Step { return &Step{Member: m} })}
 	for i, step := range r.Steps {
 		step.After = lists.Filter(r.Steps[:i], func(earlier *Step) bool { return slices.Contains(step.Needs, earlier.Path) })
 	}
@@ -271,6 +292,7 @@ func (pl *Planner) reopenAll(ctx context.Context, s *Selection) (*PlanSet, error
 	}
 	r.adopt()
 	r.checkImporters()
+	pl.warnOfLateWriters(r.Steps)
 	return r, nil
 }
 
@@ -329,7 +351,7 @@ func (pl *Planner) CheckAssets(ctx context.Context, steps []*Step) error {
 }
 
 // NeedsNewPlan reports whether a step that is next to run should be planned again first: it is deferred, or the steps before it have
-// changed an outside value that it read. A saved plan keeps the values that were reviewed, so a changed import refuses it.
+// changed an outside value that it read. A saved plan keeps the values that were reviewed, so such a change refuses it.
 func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	if s.Change == nil {
 		return true, nil
@@ -343,11 +365,14 @@ func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	if _, changed := errors.AsType[planner.StaleImportError](err); changed && s.Saved == nil {
 		return true, nil
 	}
-	if err != nil || s.Saved != nil {
+	if err != nil {
 		return false, err
 	}
 	moved, err := planner.MovedAnswers(ctx, env, s.Change.Plan)
-	return len(moved) > 0, err
+	if err != nil || s.Saved == nil {
+		return len(moved) > 0, err
+	}
+	return false, s.checkNoneMovedByDeploy(moved)
 }
 
 // FollowsChanges reports whether a step that it depends on, however indirectly, changes something.

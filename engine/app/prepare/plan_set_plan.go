@@ -14,10 +14,33 @@ import (
 	"reclaim/engine/words"
 )
 
-// planDeploys plans every selected stack, each with the exports that the plans before it will leave. An error of one stack does not
-// keep the others from being planned: see PlanSet.Err. The order changes where the plans show that another stack must go first.
+// planDeploys plans every selected stack, each with the exports and SSM values that the plans before it will leave.
+// An error of one stack does not keep the others from being planned: see PlanSet.Err.
+// The order changes where the plans show that another stack must go first.
 func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	r := s.planSet()
+	pl.planInWaves(ctx, r)
+	if tieToWriters(r.Steps) {
+		r.Steps = lists.Postorder(r.Steps, func(step *Step) []*Step { return step.After })
+		pl.planInWaves(ctx, r)
+	}
+	pl.warnOfLateWriters(r.Steps)
+	pl.saveAll(ctx, r.Planned())
+	for _, step := range r.Steps {
+		pl.hintAtLeftExporters(ctx, s.Project, step)
+	}
+	pl.tieToImporters(ctx, r.Planned())
+	r.adopt()
+	r.checkImporters()
+	return r
+}
+
+// planInWaves plans all steps afresh, and puts them into the order that their plans need.
+func (pl *Planner) planInWaves(ctx context.Context, r *PlanSet) {
+	for _, step := range r.Steps {
+		step.Change = nil
+		step.postponedAt = -1
+	}
 	o := &ordering{todo: r.Steps}
 	for len(o.todo) > 0 {
 		wave := o.nextWave(pl.StacksAtOnce())
@@ -30,14 +53,6 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 		o.place(wave)
 	}
 	r.Steps = o.done
-	pl.saveAll(ctx, r.Planned())
-	for _, step := range r.Steps {
-		pl.hintAtLeftExporters(ctx, s.Project, step)
-	}
-	pl.tieToImporters(ctx, r.Planned())
-	r.adopt()
-	r.checkImporters()
-	return r
 }
 
 // saveAll saves the plans once all are made. A write in between would cost the next plan a new copy of the store, while

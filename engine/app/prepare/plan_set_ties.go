@@ -12,7 +12,7 @@ import (
 // Steps without a tie run together, so each reason for an order must be a tie. A step comes after an earlier one if
 //
 //   - its app says so, or for a destroy says the opposite;
-//   - its plan imports from that stack;
+//   - its plan imports from that stack, or reads an SSM parameter which that stack changes;
 //   - that stack has imported from it so far, and may be about to let go of an export that it ends;
 //   - their moves concern the same stack, because a move locks both of its stacks.
 

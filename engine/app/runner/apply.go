@@ -46,12 +46,14 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
 				return needed, err
 			}
-			if completes, err := release.CompletesEarlierDeploy(v, c.Plan); completes || err != nil {
+			if completes, err := release.CompletesEarlierRequest(v, c.Plan); completes || err != nil {
 				return true, err
 			}
 			return deploy.HasUnstoredTemplate(v, c.Plan, w.Graph, w.Sealer)
 		})
-		needed = needed || (awaitsImports && part.IsLive()) // an output may have one of them
+		// An output may contain an awaited import. And a pending stack without a run would make its release look unfinished.
+		isExpected := awaitsImports || approved.Change.Release.IsPending(c.Plan.Stack)
+		needed = needed || (isExpected && part.IsLive())
 		if !needed || err != nil {
 			o := deploy.NoChanges(part)
 			o.Advice = rn.Advice(rn.adviser.OnIdle(ctx, c, part)...)

@@ -42,7 +42,7 @@ func (rn *Runner) writeOutputs(ctx context.Context, runs []*StackRun) {
 			continue
 		}
 		outputs := record.LastOutputs(all)
-		isLive := r.Result != nil && (r.Result.Exit == deploy.ExitDone || len(r.Result.LeftToDelete) > 0)
+		isLive := r.Result != nil && (r.Result.Exit == deploy.ExitDone || r.Result.HasLooseEnds())
 		if len(outputs) == 0 && !isLive {
 			continue
 		}

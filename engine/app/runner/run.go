@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -74,6 +75,11 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		part.leftOut = needsApproval && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
 		runs[part.Step].Part = part
 	}
+	for step, run := range runs {
+		if run.isPending() {
+			p.PlanSet.MarkPending(step)
+		}
+	}
 	control := prepare.Control{Stop: h.Stop}
 	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {
 		if held := rn.heldByAlarm(ctx, p, part, control); held != nil {
@@ -128,6 +134,24 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	return ran, nil
 }
 
+// isPending reports whether the release is unfinished until the stack has had a run. A stack does not count if a person has chosen
+// to leave it out, or if only its clean-up lacks an approval.
+func (r *StackRun) isPending() bool {
+	switch {
+	case r.Part == nil:
+		return true
+	case r.LeftOut():
+		return r.isUnattended() && !r.Step.Change.MayBePassed(r.Part.Plan)
+	}
+	changesOutputs := r.Step.Change.OnlyOutputs && len(r.Part.only) == 0
+	return r.Part.Plan.HasChanges() || changesOutputs
+}
+
+// isUnattended reports whether nobody was asked about the stack. For watch, --yes only answers the first question.
+func (r *StackRun) isUnattended() bool {
+	return r.Step.Request.Yes && r.Step.Request.Verb != command.Watch
+}
+
 func (p *Proposal) restAfter(stacks *prepare.Dispatcher, runs map[*prepare.Step]*StackRun) *prepare.Selection {
 	left := stacks.StepsIn(prepare.StepWaits, prepare.StepPutBack)
 	if len(left) == 0 {
@@ -169,13 +193,15 @@ func (rn *Runner) recordHoldUps(ctx context.Context, runs []*StackRun) {
 
 func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
 
-// holdUp says why a stack has stopped a deploy or destroy, if all its changes are blocked or not approved. Otherwise it is nil.
+// holdUp says why a stack has stopped a deploy or destroy, if all its changes are blocked or not approved, or if its saved plan
+// has an outdated value from another stack. Otherwise it is nil.
 func (r *StackRun) holdUp() error {
 	hasRequest := r.Part != nil && r.Part.Plan.Verb != plan.VerbRollback && !r.Step.OnlyPlanned
+	_, isStale := errors.AsType[planner.StaleImportError](r.Err)
 	switch {
 	case !hasRequest, r.hasRun(), r.state() != prepare.StepFailed:
 		return nil
-	case r.LeftOut():
+	case r.LeftOut(), isStale:
 		return r.Err
 	case r.Result != nil:
 		return errors.New(r.Result.Summary)
@@ -203,14 +229,13 @@ func aftermathOf(ended []*StackRun, wasInterrupted bool) advise.Aftermath {
 // runStack fills in how a stack's run has ended. If a person's answers leave nothing of it, the others go on without it.
 func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control) {
 	r.Outdated, r.Err = rn.planner.NeedsNewPlan(ctx, r.Step)
-	isUnattended := r.Step.Request.Yes && r.Step.Request.Verb != command.Watch // For watch, --yes only answers the first question.
 	switch {
 	case r.Outdated || r.Err != nil:
 	case r.Step.OnlyPlanned:
 		r.Result, r.Err = rn.removeIfOnlyPlanned(ctx, r.Part.Plan.Stack)
 	case r.Part.Spent:
 		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
-	case r.LeftOut() && isUnattended:
+	case r.LeftOut() && r.isUnattended():
 		r.Err = workspace.BlockedBy(words.StackNotApproved.With(r.Step.Path))
 		r.mayBePassed = r.Step.Change.MayBePassed(r.Part.Plan)
 	case !r.LeftOut():
@@ -225,14 +250,15 @@ func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control
 // LeftOut reports whether the stack has changes, and nothing that is worth a run is approved.
 func (r *StackRun) LeftOut() bool { return r.Part.leftOut }
 
-// Succeeded reports whether the stacks after it may go on. Neither a failed clean-up holds them up, nor what a person has not ticked.
+// Succeeded reports whether the stacks after it may go on. They do not wait for a failed clean-up, a failed output, or what a
+// person has not ticked.
 func (r *StackRun) Succeeded() bool {
 	switch {
 	case r.Err != nil:
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
 		return true
-	case r.Result.Exit == deploy.ExitError && len(r.Result.LeftToDelete) > 0, r.leavesOnlyWhatMayStay():
+	case r.Result.Exit == deploy.ExitError && r.Result.HasLooseEnds(), r.leavesOnlyWhatMayStay():
 		return true
 	}
 	ticked := plan.GrantsOf(r.Part.approvals)

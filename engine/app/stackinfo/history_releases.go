@@ -16,6 +16,8 @@ type Release struct {
 	*release.Entry
 	Plans plan.Bundle     // as far as the store still keeps them; without those of automatic rollbacks
 	Lock  *workspace.Lock // that one of its runs still has, or nil
+	// Missing are the stacks that the command meant to run, and never started.
+	Missing []record.StackID
 }
 
 // Releases lists the commands that have run in some stacks, the newest first. It reads only the store.
@@ -44,7 +46,7 @@ func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Rele
 }
 
 func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) Release {
-	r := Release{Entry: entry}
+	r := Release{Entry: entry, Missing: entry.NeverStarted(v)}
 	for _, run := range entry.Runs {
 		if i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run.ID }); i >= 0 {
 			r.Lock = locks[i]

@@ -32,6 +32,8 @@ type Status struct {
 	StoppedShort bool
 	// Unfinished is the destroy or rollback that still has resources to delete, or nil.
 	Unfinished *record.Execution
+	// Pending are the stacks that an unfinished release of its app never started. It may be one of them.
+	Pending []record.StackID
 
 	Counts      map[record.Status]int
 	Uncertain   []string     // logical IDs
@@ -331,6 +333,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	case stopped == nil:
 	case release.IsOfDeploy(stopped):
 		s.Retry = si.retryOf(v, stopped)
+		s.Pending = release.StillPending(v, stopped)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}

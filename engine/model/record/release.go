@@ -17,11 +17,30 @@ type Release struct {
 type Member struct {
 	Path  string  `json:"path"` // as flags name it
 	Stack StackID `json:"stack"`
+	// Pending is set if the command meant to run this stack, because the stack had changes or no plan yet. Unchanged stacks get no run,
+	// so only this flag tells them from a stack that the command never reached. It is not set in a release of one stack.
+	Pending bool `json:"pending,omitempty"`
 }
 
 // Has reports whether the command selected a stack.
 func (r *Release) Has(stack StackID) bool {
 	return slices.ContainsFunc(r.Stacks, func(m Member) bool { return m.Stack == stack })
+}
+
+// IsPending reports whether the command meant to run a stack. The release may be nil.
+func (r *Release) IsPending(stack StackID) bool { return slices.Contains(r.Pending(), stack) }
+
+// Pending returns the stacks that the command meant to run. The release may be nil.
+func (r *Release) Pending() (stacks []StackID) {
+	if r == nil {
+		return nil
+	}
+	for _, m := range r.Stacks {
+		if m.Pending {
+			stacks = append(stacks, m.Stack)
+		}
+	}
+	return stacks
 }
 
 // At returns the stack that has a path.
@@ -33,12 +52,13 @@ func (r *Release) At(path string) (stack StackID, found bool) {
 	return r.Stacks[i].Stack, true
 }
 
-// Put adds a member, or replaces the one that has its path.
+// Put adds a member, or replaces the one that has its path. A pending member stays pending, since earlier runs have stored that.
 func (r *Release) Put(member Member) {
 	i := slices.IndexFunc(r.Stacks, func(m Member) bool { return m.Path == member.Path })
 	if i < 0 {
 		r.Stacks = append(r.Stacks, member)
 		return
 	}
+	member.Pending = member.Pending || r.Stacks[i].Pending
 	r.Stacks[i] = member
 }

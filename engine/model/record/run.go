@@ -82,6 +82,8 @@ type Execution struct {
 	Refused bool `json:"refused,omitempty"`
 	// CleanUpLeft is set if a deploy has made all its creates and updates, and could not delete all that is obsolete. It counts as complete.
 	CleanUpLeft bool `json:"cleanUpLeft,omitempty"`
+	// OutputsFailed is set if a deploy has made all its creates and updates, and could not resolve an output. It counts as complete.
+	OutputsFailed bool `json:"outputsFailed,omitempty"`
 	// WatchPassed is set if the stack's alarms have stayed quiet for as long as the deploy had to watch them.
 	WatchPassed bool `json:"watchPassed,omitempty"`
 	// Counts says how many items had each result, by the result's word.
@@ -133,7 +135,7 @@ func (e *Execution) HasStoppedShort() bool { return e.Ended.IsZero() || e.Exit !
 
 // completed reports whether a run succeeded and covered the whole stack.
 func (e *Execution) completed(verb string) bool {
-	succeeded := (e.Exit == 0 || e.CleanUpLeft) && !e.Ended.IsZero()
+	succeeded := (e.Exit == 0 || e.CleanUpLeft || e.OutputsFailed) && !e.Ended.IsZero()
 	return e.Verb == verb && succeeded && len(e.Only) == 0
 }
 

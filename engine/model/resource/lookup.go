@@ -70,7 +70,7 @@ func (l Lookup) Compare(o Lookup) int {
 type Answer struct {
 	Value   value.Value `json:"value"`
 	Version string      `json:"version,omitempty"` // as the service counts it
-	From    string      `json:"from,omitempty"`    // who exports it
+	From    string      `json:"from,omitempty"`    // the stack that exports it, or whose plan writes it
 }
 
 // Found reports whether there is such a thing. A saved plan gives Absent back as Null.
@@ -84,6 +84,15 @@ type Answered struct {
 
 // IsFromStack reports whether the answer is another stack's export or output.
 func (a Answered) IsFromStack() bool { return a.Kind == LookupExport || a.Kind == LookupOutput }
+
+// IsPredicted reports whether the answer is an SSM parameter's value that comes from another stack's plan, and not from SSM.
+func (a Answered) IsPredicted() bool { return a.Kind == LookupParameter && a.From != "" }
+
+// The type whose objects a LookupParameter reads, and the property that it reads. The physical ID of such an object is its name.
+const (
+	ParameterType  = "AWS::SSM::Parameter"
+	ParameterValue = "Value"
+)
 
 // Answerer is a Cloud that can answer lookups. A missing value is Absent; an error means that a service could not be asked.
 type Answerer interface {

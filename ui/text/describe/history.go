@@ -49,11 +49,16 @@ func Success(verb string, tasks []*runevents.Task) string {
 	return Ending(verb, deploy.ExitDone)
 }
 
+// OutputFailed is the ending of a deploy that is live, but could not resolve an output.
+const OutputFailed = "live, output failed"
+
 // Ended is Ending for a stored run.
 func Ended(e *record.Execution) string {
 	switch {
 	case e.Ended.IsZero():
 		return "did not finish"
+	case e.OutputsFailed:
+		return OutputFailed
 	case e.CleanUpLeft && e.Exit == deploy.ExitError:
 		return "live, clean-up failed"
 	case e.CleanUpLeft && e.Exit == deploy.ExitBlocked:

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -14,6 +15,9 @@ import (
 
 // editsNamed is how many edits a line of the history has.
 const editsNamed = 3
+
+// stacksNamed is how many of the stacks that never started are listed.
+const stacksNamed = 5
 
 // Release is one command of the history, in words.
 type Release struct {
@@ -39,6 +43,8 @@ func TellRelease(of stackinfo.Release) *Release {
 	switch {
 	case of.Lock != nil:
 		r.Ending = Lock(&of.Lock.Lock, of.Lock.Alive).Row
+	case r.lacksOnlyStacks():
+		r.Ending = Verb(r.Worst) + " unfinished"
 	case !r.Succeeded():
 		r.Ending = Verb(r.Worst) + " " + r.Ending
 	}
@@ -59,8 +65,25 @@ func TellRelease(of stackinfo.Release) *Release {
 	return r
 }
 
-// Succeeded reports whether all its runs have ended well.
-func (r *Release) Succeeded() bool { return !r.Worst.Ended.IsZero() && r.Worst.Exit == deploy.ExitDone }
+// Succeeded reports whether all its runs have ended well, and no stack is missing.
+func (r *Release) Succeeded() bool { return !r.Worst.HasStoppedShort() && len(r.Missing) == 0 }
+
+// lacksOnlyStacks reports whether all its runs have ended well, but a stack never started.
+func (r *Release) lacksOnlyStacks() bool { return !r.Worst.HasStoppedShort() && len(r.Missing) > 0 }
+
+// Cause says why the release has not succeeded: its first failure, or else the stacks that never started. It may be "".
+func (r *Release) Cause() string {
+	if r.Lock == nil && r.lacksOnlyStacks() {
+		return NeverStarted(r.Missing)
+	}
+	return Cause(event.Cause(r.Worst.Problems))
+}
+
+// NeverStarted names the stacks that a release never started.
+func NeverStarted(stacks []record.StackID) string {
+	listed := lists.Map(stacks, func(stack record.StackID) string { return stack.Name })
+	return words.NeverStarted.With(words.Some(listed, stacksNamed)).String()
+}
 
 // What names the first edits, or else counts the results: "Handler: memory 128 → 512", "+ Partner, - Hourly and 8 more".
 func (r *Release) What() string {

@@ -1,0 +1,72 @@
+package prepare
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Stacks pass values through SSM as well as through exports. A stack that is planned after the writer of a parameter gets the new
+// value from plan.Earlier. This file handles the readers that did not.
+
+// An outdatedRead is an SSM parameter that one step has read from SSM, although another step of the same deploy changes it.
+type outdatedRead struct {
+	reader, writer *Step
+	lookup         resource.Lookup
+}
+
+func outdatedReads(steps []*Step) (reads []outdatedRead) {
+	planned := lists.Filter(steps, func(s *Step) bool { return s.Change != nil })
+	for _, reader := range planned {
+		for _, read := range reader.Change.Plan.Basis.Answers {
+			if read.Kind != resource.LookupParameter || read.IsPredicted() {
+				continue
+			}
+			for _, writer := range planned {
+				written := writer.Change.Plan.WrittenParameter(reader.PlannedStack().Scope, read.Name)
+				if writer != reader && written.IsSet() && !value.Equal(written, read.Value) {
+					reads = append(reads, outdatedRead{reader: reader, writer: writer, lookup: read.Lookup})
+				}
+			}
+		}
+	}
+	return reads
+}
+
+// tieToWriters makes each reader of a changing SSM parameter wait for its writer, unless one already waits for the other.
+// It reports whether it has added a tie. A reclaim.yaml cannot declare such a dependency, and a CDK app does not infer it.
+func tieToWriters(steps []*Step) (tied bool) {
+	for _, read := range outdatedReads(steps) {
+		isOrdered := slices.Contains(read.reader.predecessors(), read.writer) || slices.Contains(read.writer.predecessors(), read.reader)
+		if !isOrdered {
+			read.reader.tie(read.writer)
+			tied = true
+		}
+	}
+	return tied
+}
+
+// warnOfLateWriters warns of each stack that gets the old value of an SSM parameter, because the writer is deployed after it.
+func (pl *Planner) warnOfLateWriters(steps []*Step) {
+	for _, read := range outdatedReads(steps) {
+		if !slices.Contains(read.reader.predecessors(), read.writer) {
+			pl.Tell(words.ParameterWrittenLater.With(read.lookup, read.reader.Path, read.writer.Path))
+		}
+	}
+}
+
+// checkNoneMovedByDeploy refuses a saved plan if one of the moved answers has changed since the command began. An earlier stack has
+// then written a value that no plan could predict, for example through a custom resource.
+func (s *Step) checkNoneMovedByDeploy(moved []resource.Answered) error {
+	for _, a := range moved {
+		isSame := func(other resource.Answered) bool { return other.Lookup == a.Lookup }
+		if !slices.ContainsFunc(s.Change.movedAtStart, isSame) {
+			return planner.StaleImportError{Message: words.ParameterChangedByDeploy.With(a.Lookup, s.Path).AsRefusal(), Import: a}
+		}
+	}
+	return nil
+}
