@@ -11,6 +11,9 @@
 // and the export of that store. The folder lost-code of 9a74cc00 has functions whose records name code that never arrived. They are the
 // one case in which an upgrade plans a change. The script pin makes these too.
 //
+// Its folder failed-release has a release that published a function's version and then failed at the alias. Its folder moved has a
+// stack that was imported from CloudFormation before its store was moved.
+//
 // testdata/networks has networks that releases made through Cloud Control, whose types are native now. Its script pin makes them.
 //
 // Package store has a store and a plan of the first release, which had no team stores and no Cloud Control.
