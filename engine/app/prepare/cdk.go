@@ -254,7 +254,7 @@ func (t *Target) checkCDKStack(id record.StackID) error {
 	if t.CDK == nil {
 		return nil
 	}
-	return t.CDK.CheckScope(id.Scope)
+	return cmp.Or(t.CDK.CheckScope(id.Scope), t.CDK.CheckLookups(id.Scope.Account))
 }
 
 func (t *Target) cdkAnnotations() []words.Message {

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/invariant"
 	"reclaim/engine/words"
 )
@@ -189,7 +190,7 @@ func skipMissing(err error) error {
 // It restores the manifest if the app changed no file. Otherwise it leaves none, since old and new files are mixed (S52).
 func hideManifest(dir string) (undo func() error, _ error) {
 	file := filepath.Join(dir, manifestName)
-	previous, readErr := os.ReadFile(file)
+	previous, readErr := fileutil.ReadAtMost(file, maxFileSize)
 	if err := skipMissing(os.Remove(file)); err != nil {
 		return nil, err
 	}

@@ -181,12 +181,9 @@ func lists(dir, name string) bool {
 	return false
 }
 
-// Check returns every reason why these stacks must not be deployed. A dummy value can reach any stack, so a missing lookup refuses all.
+// Check returns every reason why these stacks must not be deployed.
 func (a *Assembly) Check(stacks ...*Stack) error {
-	var errs []error
-	for _, l := range a.Missing {
-		errs = append(errs, words.AssemblyMissing.With(l.Key))
-	}
+	errs := a.missingFor(stacks)
 	for _, s := range stacks {
 		errs = append(errs, s.errors...)
 	}

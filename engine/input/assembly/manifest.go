@@ -5,12 +5,17 @@ import (
 	"os"
 
 	"reclaim/engine/input/asset"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
 // These are the parts of the CDK's file formats that Reclaim reads. Unknown fields are ignored.
 
 const manifestName = "manifest.json"
+
+// maxFileSize limits the JSON files of an app and its assembly. It is generous because a manifest may have a stack trace for
+// every construct.
+const maxFileSize = 256 << 20
 
 const (
 	stackArtifact    = "aws:cloudformation:stack"
@@ -71,7 +76,7 @@ type validationReport struct {
 }
 
 func readJSON(path string, into any) error {
-	text, err := os.ReadFile(path)
+	text, err := fileutil.ReadAtMost(path, maxFileSize)
 	if err != nil {
 		return err
 	}

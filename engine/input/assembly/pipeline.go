@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lazy"
 )
 
@@ -64,17 +64,11 @@ func (a *Assembly) deployedByPipelines() map[string]*Stack {
 	return found
 }
 
-// resourcesBesidePipelines returns the resources of those of a stack's templates that have a pipeline. Nested templates are assets.
+// resourcesBesidePipelines returns the resources of those of a stack's templates that have a pipeline.
 // It skips a template that cannot be read, because no pipeline can be deployed from such a template.
 func (s *Stack) resourcesBesidePipelines() (resources []value.Value) {
-	files := []string{s.Template}
-	for _, a := range s.Assets {
-		if strings.HasSuffix(a.Path, ".nested.template.json") {
-			files = append(files, a.Path)
-		}
-	}
-	for _, file := range files {
-		text, err := os.ReadFile(file)
+	for _, file := range s.templateFiles() {
+		text, err := fileutil.ReadAtMost(file, maxFileSize)
 		if err != nil || !bytes.Contains(text, []byte(pipelineType)) {
 			continue
 		}

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"reclaim/engine/input/settings"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -89,7 +89,7 @@ func ReadSettings(dir, home string) (*Settings, error) {
 
 // read takes the keys of one file. It returns the context as it is written, since an app may depend on the order of its members.
 func (s *Settings) read(path, name string) (map[string]json.RawMessage, error) {
-	text, err := os.ReadFile(path)
+	text, err := fileutil.ReadAtMost(path, maxFileSize)
 	text = template.AsUTF8(text)
 	if err != nil || len(bytes.TrimSpace(text)) == 0 {
 		return nil, err

@@ -130,6 +130,17 @@ func (s *Stack) addAsset(dir, id string, e assetEntry) {
 	}
 }
 
+// templateFiles returns the stack's template and those of its nested stacks, which are assets.
+func (s *Stack) templateFiles() []string {
+	files := []string{s.Template}
+	for _, a := range s.Assets {
+		if strings.HasSuffix(a.Path, ".nested.template.json") {
+			files = append(files, a.Path)
+		}
+	}
+	return files
+}
+
 // CheckScope refuses an account or region other than the one that the app names.
 func (s *Stack) CheckScope(sc resource.Scope) error {
 	want := cmp.Or(s.Account, sc.Account) + "/" + cmp.Or(s.Region, sc.Region)

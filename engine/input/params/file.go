@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -22,6 +23,9 @@ type File struct {
 	Tags     []string // as values of --tags
 	template string   // the one that it is for, or ""
 }
+
+// MaxFileSize limits a file with parameters. CloudFormation allows 200 values of 4 KiB each.
+const MaxFileSize = 16 << 20
 
 const templateKey = "template-file-path"
 
@@ -59,7 +63,7 @@ func (s parsed) addFile(path string) (File, error) {
 
 // readFile reads JSON or YAML. Broken JSON is reported as such, although YAML would accept some of it.
 func readFile(path string) (value.Value, error) {
-	b, err := os.ReadFile(path)
+	b, err := fileutil.ReadAtMost(path, MaxFileSize)
 	if err != nil {
 		return value.Value{}, err
 	}

@@ -1,0 +1,75 @@
+package assembly
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"reclaim/engine/words"
+)
+
+func TestAMissingLookupRefusesOnlyTheStacksThatItMayAffect(t *testing.T) { // S52
+	const zonesOfProd = `'account': 'prod', 'dummyValue': ['dummy1a', 'dummy1b']`
+	for name, c := range map[string]struct {
+		props, template, nested, tags string
+		refused                       bool
+	}{
+		"another account":            {props: zonesOfProd},
+		"an empty string is no sign": {props: `'account': 'prod', 'dummyValue': {'id': 'DUMMY', 'name': ''}`},
+		"its own account":            {props: `'account': 'dev', 'dummyValue': 'dummy'`, refused: true},
+		"a dummy in the template":    {props: zonesOfProd, template: `'A': 'zone dummy1b'`, refused: true},
+		"a dummy in a key":           {props: zonesOfProd, template: `'Subnetdummy1b': {}`, refused: true},
+		"a dummy in a nested stack":  {props: zonesOfProd, nested: `'A': 'dummy1a'`, refused: true},
+		"a dummy in a stack tag":     {props: zonesOfProd, tags: `'zone': 'dummy1a'`, refused: true},
+		"an escaped dummy":           {props: `'account': 'prod', 'dummyValue': {'a': ['x\\y']}`, template: `'A': 'x\\y'`, refused: true},
+		"an unreadable template":     {props: zonesOfProd, template: `,`, refused: true},
+		"no account":                 {props: `'dummyValue': 'dummy'`, refused: true},
+		"no dummy value":             {props: `'account': 'prod'`, refused: true},
+		"a dummy without strings":    {props: `'account': 'prod', 'dummyValue': 3`, refused: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a, err := Read(folder(t, map[string]string{
+				manifestName: `{'missing': [{'key': 'k', 'props': {` + c.props + `}}], 'artifacts': {
+					'a': {'type': 'cdk:asset-manifest', 'properties': {'file': 'a.json'}},
+					'Dev': {STACK, 'environment': 'aws://dev/r', 'dependencies': ['a'],
+						'properties': {'templateFile': 'dev.json', 'tags': {` + c.tags + `}}}}}`,
+				"a.json":                 `{'files': {'n': {'source': {'path': 'n.nested.template.json'}, 'destinations': {'d': {}}}}}`,
+				"dev.json":               `{` + c.template + `}`,
+				"n.nested.template.json": `{` + c.nested + `}`,
+			}))
+			if err != nil {
+				t.Fatal(err)
+			}
+			err = a.Check(a.Stacks...)
+			if c.refused {
+				wantCode(t, err, words.AssemblyMissing)
+			} else if err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}
+
+func TestAStackWithoutAnAccountIsCheckedWhereItIsDeployed(t *testing.T) {
+	a, err := Read(folder(t, map[string]string{"t.json": `{}`, manifestName: `{
+		'missing': [{'key': 'k', 'props': {'account': 'prod', 'dummyValue': 'dummy'}}],
+		'artifacts': {'Any': {STACK, 'environment': 'aws://unknown-account/r', 'properties': {'templateFile': 't.json'}}}}`}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if early, late := a.Check(a.Stacks...), a.Stacks[0].CheckLookups("dev"); early != nil || late != nil {
+		t.Errorf("refused for another account: %v, %v", early, late)
+	}
+	wantCode(t, a.Stacks[0].CheckLookups("prod"), words.AssemblyMissing)
+}
+
+func TestAHugeManifestIsRefused(t *testing.T) {
+	dir := folder(t, map[string]string{manifestName: `{}`})
+	if err := os.Truncate(filepath.Join(dir, manifestName), maxFileSize+1); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Read(dir); err == nil || !strings.Contains(err.Error(), "256 MiB") {
+		t.Errorf("got %v", err)
+	}
+}
