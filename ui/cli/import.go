@@ -30,7 +30,8 @@ to finish, or end the trial with "reclaim destroy", which then deletes nothing.
 
 Name stacks in any order, or an app: the folder of a CDK app, such as . or
 ./infra, or reclaim.yaml. With several stacks, write STACK:ID in flags where an
-ID or a parameter is in more than one.
+ID or a parameter is in more than one. CloudFormation's stacks are deleted only
+if the app passes the checks of "reclaim validate".
 
 No resource is deleted. If an import is cut off, run it again.`,
 	example: `  reclaim import --from-cloudformation shop --dry-run
@@ -163,8 +164,12 @@ func (s *session) replyWithImport(im *handover.Import, r *runner.Result, needsHe
 	if r != nil {
 		s.reportResult(s.page(), r)
 	}
-	if !s.opt.dryRun && !s.opt.keepStack {
-		for _, why := range im.Stranded {
+	failures := im.Stranded
+	if s.opt.dryRun {
+		failures = im.InvalidSources
+	}
+	if !s.opt.keepStack {
+		for _, why := range failures {
 			s.fail(why)
 		}
 	}

@@ -45,6 +45,8 @@ type Import struct {
 	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. Stays is the same for JSON.
 	Stranded words.Messages   `json:"-"`
 	Stays    []inspect.Remark `json:"stays,omitempty"`
+	// InvalidSources are those reasons in Stranded that come from validating the app. They also make a dry run fail.
+	InvalidSources words.Messages `json:"-"`
 	// WayBack has what would keep the stack from being exported later. Only a dry run with a Plan sets it, and then it is not nil.
 	WayBack []cfnexport.Obstacle `json:"wayBack,omitzero"`
 	// Guards are those of CloudFormation's stack. GuardLines has them for reclaim.yaml, and GuardNotes says how they differ there.

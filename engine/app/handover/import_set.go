@@ -72,6 +72,7 @@ func (ho *Handover) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet
 	if err != nil {
 		return nil, err
 	}
+	selected := set.Selection.Members // Ordering the set drops the stacks that CloudFormation does not have.
 	if err := ho.openImports(set.Selection.Sharing(ctx), set); err != nil {
 		return nil, err
 	}
@@ -90,6 +91,7 @@ func (ho *Handover) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet
 	for _, im := range set.readable() {
 		im.Err = ho.reviewImport(ctx, set, im)
 	}
+	ho.checkSources(set.Selection.Sharing(ctx), set, selected)
 	set.order() // Only the reviews know who reads whose outputs.
 	for _, im := range set.Stacks {
 		if im.Err != nil && len(set.Stacks) > 1 {
@@ -302,12 +304,13 @@ func (set *ImportSet) StaysOnTrial() bool {
 }
 
 // IsRefused reports whether nothing may be recorded. An import that is to go all the way does not begin while a stack outside it
-// imports an export. The other reasons to stay let it record first, since that stores the guards which the user is about to lift.
+// imports an export, or while the app is invalid. The other reasons to stay let it record first, since that stores the guards which
+// the user is about to lift.
 func (set *ImportSet) IsRefused() bool {
 	goesAllTheWay := !set.request.KeepStack && !set.request.DryRun
 	return slices.ContainsFunc(set.Stacks, func(im *Import) bool {
-		isHeldByImporter := goesAllTheWay && len(im.importers) > 0
-		return im.Err != nil || isHeldByImporter
+		cannotFinish := len(im.importers) > 0 || len(im.InvalidSources) > 0
+		return im.Err != nil || (goesAllTheWay && cannotFinish)
 	})
 }
 
