@@ -13,7 +13,7 @@
 //	store.wait   an empty file that waiting processes lock
 //	events/      one NDJSON file per run, for watchers; not synced; at most 50 files and 64 MiB
 //	emergency-*  evidence that could not be stored (S36)
-//	.gitignore   keeps all of these out of git
+//	.gitignore   keeps these files, and those that package app adds, out of git
 //
 // # Names
 //
