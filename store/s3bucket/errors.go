@@ -31,7 +31,7 @@ func (b *Bucket) classify(err error, permission, key string) error {
 	case "NoSuchBucket":
 		return errNoBucket
 	case "ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId", "SignatureDoesNotMatch", "InvalidTokenId":
-		return badCredentials(api.ErrorCode())
+		return b.badCredentials(api.ErrorCode())
 	case "RequestTimeTooSkewed": // the SDK now knows the server's time
 		return api
 	case "ConditionalRequestConflict", "OperationAborted", "RequestTimeout", "IncompleteBody", "BadDigest": // a conflict names no winner yet
@@ -50,7 +50,10 @@ func (b *Bucket) classify(err error, permission, key string) error {
 	return fmt.Errorf("%w: %w", bucket.ErrRejected, api)
 }
 
-func badCredentials(why string) error {
+func (b *Bucket) badCredentials(why string) error {
+	if b.signInCommand != "" {
+		return fmt.Errorf("%w (%s). To sign in again, run: %s", bucket.ErrCredentials, why, b.signInCommand)
+	}
 	return fmt.Errorf("%w (%s). Sign in to AWS and try again", bucket.ErrCredentials, why)
 }
 

@@ -40,18 +40,21 @@ type Bucket struct {
 	owner    *string
 	client   atomic.Pointer[s3.Client] // replaced when S3 names the bucket's region
 	signedIn atomic.Bool
+
+	signInCommand string // renews the profile's credentials; may be empty
 }
 
 // Open reads the AWS configuration. It sends no request.
 func Open(ctx context.Context, at Location) (*Bucket, error) {
 	transport := awshttp.NewBuildableClient().WithTransportOptions(func(t *http.Transport) { t.MaxIdleConnsPerHost = t.MaxIdleConns })
-	cfg, err := session.Load(ctx, session.Config{Region: at.Region, Profile: at.Profile},
+	chosen := session.Config{Region: at.Region, Profile: at.Profile}
+	cfg, err := session.Load(ctx, chosen,
 		config.WithDefaultRegion(defaultRegion), config.WithHTTPClient(transport),
 		config.WithCredentialsCacheOptions(func(o *aws.CredentialsCacheOptions) { o.ExpiryWindow = time.Minute }))
 	if err != nil {
 		return nil, err
 	}
-	b := &Bucket{at: at, owner: optional(at.Owner)}
+	b := &Bucket{at: at, owner: optional(at.Owner), signInCommand: session.SignInCommand(chosen, cfg)}
 	b.client.Store(s3.NewFromConfig(cfg, func(o *s3.Options) {
 		o.BaseEndpoint = cmp.Or(optional(at.Endpoint), o.BaseEndpoint)
 		o.UsePathStyle = o.BaseEndpoint != nil
@@ -185,7 +188,7 @@ func (b *Bucket) signIn(ctx context.Context) error {
 		return fmt.Errorf("renew credentials: %w", network.Err)
 	}
 	if ctx.Err() != nil {
-		return badCredentials("the sign-in did not finish in time")
+		return b.badCredentials("the sign-in did not finish in time")
 	}
-	return badCredentials(err.Error())
+	return b.badCredentials(err.Error())
 }

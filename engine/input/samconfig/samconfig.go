@@ -6,7 +6,6 @@ package samconfig
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -14,8 +13,10 @@ import (
 
 	"github.com/pelletier/go-toml/v2"
 
+	"reclaim/engine/input/params"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -116,7 +117,7 @@ func isTable(v value.Value) bool { return v.IsNil() || v.Kind() == value.Object 
 
 // decode reads TOML or YAML, by the file's name.
 func decode(path string) (value.Value, error) {
-	text, err := os.ReadFile(path)
+	text, err := fileutil.ReadAtMost(path, params.MaxFileSize)
 	if err != nil {
 		return value.Value{}, err
 	}
@@ -133,15 +134,6 @@ func decode(path string) (value.Value, error) {
 		return file, fmt.Errorf("%s: %w", path, err)
 	}
 	return file, nil
-}
-
-// syntaxError gives only the place, since the library's message may quote a part of a value.
-func syntaxError(path string, err error) error {
-	problem := template.Problem{File: path, Line: 1, Col: 1, Text: "this is not valid TOML, or it defines a key twice"}
-	if decode, ok := errors.AsType[*toml.DecodeError](err); ok {
-		problem.Line, problem.Col = decode.Position()
-	}
-	return template.Problems{problem}
 }
 
 func environments(file value.Value) []string {

@@ -72,3 +72,25 @@ func TestThePackageTableGuardsCodeAndChoosesNoTarget(t *testing.T) {
 		t.Error(d)
 	}
 }
+
+func TestATOMLErrorNamesItsCauseAndNoValue(t *testing.T) { // S32
+	for text, want := range map[string]string{
+		`a = "§`:             "unterminated",
+		`a = §`:              "must be quoted",
+		`a = fish`:           "must be quoted",
+		`a = "b" §`:          "expected newline",
+		`a = "\§"`:           "invalid escape character",
+		`a = 7777e7777`:      "invalid number",
+		"[default\na = 1":    "to close table name",
+		"same = 1\nsame = 2": "same is already defined",
+	} {
+		_, err := readFolder(t, map[string]string{"samconfig.toml": text})
+		if err == nil {
+			t.Fatalf("%q is accepted", text)
+		}
+		_, message, _ := strings.Cut(err.Error(), "samconfig.toml")
+		if !strings.Contains(message, want) || strings.ContainsAny(message, "§Â+") || strings.Contains(message, "7777") {
+			t.Errorf("%q: got %v, want %q", text, err, want)
+		}
+	}
+}

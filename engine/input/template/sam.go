@@ -27,6 +27,7 @@ func (p *parser) prepareSAM(root *node) {
 		if typ == nil {
 			return
 		}
+		p.checkSAMSpelling(typ)
 		if typ.text == samPrefix+"HttpApi" {
 			p.inlineDefinition(props.get("DefinitionUri"))
 		}
@@ -46,6 +47,18 @@ func (p *parser) prepareSAM(root *node) {
 			p.checkBuilt(n)
 		}
 	})
+}
+
+// checkSAMSpelling reports a near miss of one of SAM's types. Any other unknown type is left to the transform, which may be newer.
+func (p *parser) checkSAMSpelling(typ *node) {
+	kind, isSAM := strings.CutPrefix(typ.text, samPrefix)
+	if !isSAM {
+		return
+	}
+	near := Nearest(kind, append(keys(samBaseTypes), "Application", "Connector"))
+	if near != "" && near != kind {
+		p.fail(typ, words.HintDidYouMean.With(samPrefix+near).String(), words.UnknownType.With(quote(typ.text)))
+	}
 }
 
 // takesWholeFolder reports whether a resource is a function that names no code. The SAM CLI gives it the template's folder.

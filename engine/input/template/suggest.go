@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -47,6 +48,47 @@ func DidYouMean(typed string, known []string) string {
 
 // NearestType returns the known type closest to an unknown name, or "". It prefers types of the same service.
 func NearestType(typed string, known []string) string {
+	return cmp.Or(nearestTypeByParts(typed, known), repunctuatedType(typed, known))
+}
+
+// repunctuatedType returns the known type that differs from a name only in case, in punctuation or by a missing "AWS::", or "".
+func repunctuatedType(typed string, known []string) string {
+	bare := strings.NewReplacer(":", "", ";", "", ".", "", " ", "", "-", "", "_", "").Replace
+	wanted := bare(typed)
+	for _, k := range known {
+		if strings.EqualFold(bare(k), wanted) || strings.EqualFold(bare(k), "AWS"+wanted) {
+			return k
+		}
+	}
+	return ""
+}
+
+// relatedType returns a known type that a name may stand for although it is no near miss, or "". That is the shortest type of the
+// same service that the name abbreviates or extends, or else the only type that has this resource name in any service.
+func relatedType(typed string, known []string) string {
+	product, resource := cutType(strings.ToLower(typed))
+	var sameService, sameName []string
+	for _, k := range known {
+		p, r := cutType(strings.ToLower(k))
+		sharesStart := strings.HasPrefix(r, resource) || strings.HasPrefix(resource, r)
+		if p == product && sharesStart {
+			sameService = append(sameService, k)
+		}
+		if r == resource {
+			sameName = append(sameName, k)
+		}
+	}
+	switch {
+	case len(sameService) > 0:
+		return slices.MinFunc(sameService, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
+	case len(sameName) == 1:
+		return sameName[0]
+	}
+	return ""
+}
+
+// nearestTypeByParts corrects the service and the resource name separately.
+func nearestTypeByParts(typed string, known []string) string {
 	product, resource := cutType(typed)
 	products := map[string][]string{} // the names of their resources
 	var names []string
@@ -105,5 +147,9 @@ func (b *binder) typeProblem(typ string) (kind ProblemKind, hint string, f words
 	if product, _ := cutType(typ); product != "" && slices.ContainsFunc(known, func(k string) bool { return strings.HasPrefix(k, product+"::") }) {
 		args = append(args, product)
 	}
-	return UnsupportedType, "See: " + command.Flags(nil).Line(args...), f
+	hint = "See: " + command.Flags(nil).Line(args...)
+	if related := relatedType(typ, known); related != "" { // AWS may still have the type, so this is not reported as a mistake.
+		hint = words.HintDidYouMean.With(related).String() + " " + hint
+	}
+	return UnsupportedType, hint, f
 }

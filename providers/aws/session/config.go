@@ -1,15 +1,18 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/smithy-go/logging"
 	"github.com/aws/smithy-go/middleware"
 
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/trace"
 )
 
@@ -28,8 +31,10 @@ func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error
 		return cfg, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile", missing)
 	}
 	if errors.Is(err, config.AssumeRoleTokenProviderNotSetError{}) {
-		return cfg, errors.New("the profile has mfa_serial, and Reclaim cannot ask for the code. " +
-			"Use the credentials that this prints instead: aws configure export-credentials --format env --profile NAME")
+		profile := cmp.Or(c.Profile, os.Getenv("AWS_PROFILE"), os.Getenv("AWS_DEFAULT_PROFILE"), "default")
+		return cfg, fmt.Errorf("the profile %s has mfa_serial, and Reclaim cannot prompt for an MFA code. Add a second profile "+
+			"with this line to your AWS config file, and use that profile instead: "+
+			"credential_process = aws configure export-credentials --profile %s", profile, command.Quote(profile))
 	}
 	if err != nil {
 		return cfg, fmt.Errorf("read AWS configuration: %w", err)

@@ -61,6 +61,16 @@ func newCredentials(c Config, cfg aws.Config) *credentials {
 	return out
 }
 
+// SignInCommand returns the command that renews a configuration's credentials, such as "aws sso login --profile dev".
+// It returns "" if the profile does not use a sign-in.
+func SignInCommand(c Config, cfg aws.Config) string {
+	creds := newCredentials(c, cfg)
+	if creds.signIn == "" {
+		return ""
+	}
+	return creds.renew()
+}
+
 // credentialsError is a failure to get credentials: nothing was sent.
 type credentialsError struct{ err error }
 

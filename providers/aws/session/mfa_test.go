@@ -22,7 +22,8 @@ mfa_serial = arn:aws:iam::123456789012:mfa/ops
 	}
 	t.Setenv("AWS_CONFIG_FILE", file)
 	t.Setenv("AWS_SHARED_CREDENTIALS_FILE", os.DevNull)
-	if _, err := Load(t.Context(), Config{Profile: "admin"}); err == nil || !strings.Contains(err.Error(), "export-credentials") {
+	const advice = "credential_process = aws configure export-credentials --profile admin"
+	if _, err := Load(t.Context(), Config{Profile: "admin"}); err == nil || !strings.Contains(err.Error(), advice) {
 		t.Errorf("got %v", err)
 	}
 }
