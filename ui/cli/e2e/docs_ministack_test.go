@@ -4,7 +4,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/enginetest/testtool"
 )
@@ -32,7 +35,8 @@ func TestThePipelinesSetUpDeploysOnMinistack(t *testing.T) {
 	after := []docStep{
 		prints(policiesOf("reclaim-plan"), "2"),
 		prints(policiesOf("reclaim-deploy"), "2"),
-		prints(`aws iam get-role --role-name reclaim-deploy | grep -c environment:production`, "1"),
+		prints(`aws iam get-role --role-name reclaim-deploy | grep -o 'repo:[^"]*'`,
+			"repo:acme/shop:environment:production", "repo:acme@1234567/shop@7654321:environment:production"),
 		prints("aws s3api get-bucket-versioning --bucket acme-reclaim --query Status", `"Enabled"`),
 		prints("export RECLAIM_STORE=s3://acme-reclaim/prod"),
 		prints("reclaim store init --yes", "Created the team store …", "…"),
@@ -40,4 +44,28 @@ func TestThePipelinesSetUpDeploysOnMinistack(t *testing.T) {
 	}
 	page.steps = slices.Concat(before, page.steps[:deploy+1], after)
 	page.run(t)
+}
+
+// The migration guide repeats the recipe so that it can be followed alone. The test above covers both pages while they agree.
+func TestTheMigrationGuideHasTheSameSetUp(t *testing.T) {
+	recipeOf := func(name string) (recipe []string) {
+		text, err := os.ReadFile(filepath.Join(checkout, "docs/how-to", name))
+		must(t, err)
+		page, err := parsePage(string(text))
+		must(t, err)
+		first := slices.IndexFunc(page.steps, func(s docStep) bool { return s.file == "setup.jq" })
+		last := slices.IndexFunc(page.steps, docStep.needsMinistack)
+		if first < 0 || last < first {
+			t.Fatalf("%s does not have the recipe", name)
+		}
+		for _, s := range page.steps[first : last+1] {
+			if !strings.Contains(s.command, "$SETUP") {
+				recipe = append(recipe, s.text+s.command)
+			}
+		}
+		return recipe
+	}
+	if d := cmp.Diff(recipeOf("permissions.md"), recipeOf("migrate.md")); d != "" {
+		t.Errorf("-permissions.md +migrate.md:\n%s", d)
+	}
 }

@@ -55,6 +55,14 @@ func TestThePipelinesOfTheManual(t *testing.T) {
 			p.ci = open(p)
 			p.reviewAndDeploy()
 		})
+		t.Run(name+" deploys selected stacks to two regions, and rolls a failure back", func(t *testing.T) {
+			t.Parallel()
+			p := newCDKProject(t)
+			p.edits = strings.NewReplacer("STACKS: '**'", "STACKS: Da* Edge",
+				"SCOPE: 123456789012/eu-west-1", "SCOPE: 123456789012/eu-west-1,123456789012/us-east-1")
+			p.ci = open(p)
+			p.selectAndFail()
+		})
 		t.Run(name+" has a way out", func(t *testing.T) {
 			t.Parallel()
 			p := newCDKProject(t)
@@ -95,6 +103,41 @@ func (p *cdkProject) reviewAndDeploy() {
 	p.job(1, "plan", trigger{request: "7"})
 	if comment := p.ci.comments(); !strings.Contains(comment, "There is no plan") {
 		p.t.Errorf("the comment does not say that the plan failed:\n%s", comment)
+	}
+}
+
+// stagedApp has the stack Data, a stack in us-east-1, and a stack in an account that the pipeline cannot reach.
+const stagedApp = `cp data.json edge.json "$CDK_OUTDIR"
+cat >"$CDK_OUTDIR/manifest.json" <<END
+{"artifacts": {
+  "Data": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "data.json"}},
+  "Edge": {"type": "aws:cloudformation:stack", "environment": "aws://123456789012/us-east-1", "properties": {"templateFile": "edge.json"}},
+  "Other": {"type": "aws:cloudformation:stack", "environment": "aws://333333333333/eu-west-1", "properties": {"templateFile": "edge.json"}}
+}}
+END
+`
+
+func (p *cdkProject) selectAndFail() {
+	const logs = `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup", "Properties": {"RetentionInDays": 7}}`
+	write(p.t, p.repository, "app.sh", stagedApp)
+	write(p.t, p.repository, "edge.json", logs+"}}")
+	write(p.t, p.repository, "Database.md", "The shell would expand the pattern Da* to this file.")
+	p.commit(logs + "}}")
+	p.job(0, "maintain", trigger{action: "create-store"})
+	p.job(0, "plan", trigger{})
+	p.job(0, "deploy", trigger{})
+	if groups := len(p.State().LogGroups); groups != 2 {
+		p.t.Fatalf("the account has %d log groups, want one in each region", groups)
+	}
+
+	p.commit(strings.Replace(logs, "7}", `7, "Tags": [{"Key": "release", "Value": "bad"}]}`, 1) +
+		`, "Bad": {"Type": "AWS::Logs::LogGroup", "DependsOn": "Logs", "Properties": {"KmsKeyId": "nonsense"}}}}`)
+	p.job(0, "plan", trigger{})
+	p.job(1, "deploy", trigger{})
+	for _, group := range p.State().LogGroups {
+		if group.Tags["release"] != "" {
+			p.t.Errorf("the failed release's update was not rolled back: %v", group.Tags)
+		}
 	}
 }
 
@@ -180,6 +223,7 @@ END
 type cdkProject struct {
 	*world
 	ci                  ciSystem
+	edits               *strings.Replacer // changes the pipeline as a user would; may be nil
 	repository          string
 	standIns            string // a folder of programs
 	endpoint            string // the cloud, with a sign-in by OIDC
@@ -268,6 +312,9 @@ func (p *cdkProject) readPipeline(page, file string, into any) {
 	}
 	block, _, _ = strings.Cut(block, "```")
 	block = strings.ReplaceAll(block, "210987654321", "123456789012") // the simulated cloud has one account
+	if p.edits != nil {
+		block = p.edits.Replace(block)
+	}
 	must(p.t, yaml.Unmarshal([]byte(block), into))
 }
 
