@@ -185,14 +185,14 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 		if !row.Local {
 			d.Facts.Fact("profile", cmp.Or(s.app.Profile, s.app.Getenv("AWS_PROFILE")))
 		}
-		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you have seen the list of changes and pressed Y.")
+		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you review the changes and press Y.")
 		return d, s.app.Line(append([]string{"plan", row.Path}, command.Optional("--stack", row.Stack)...)...)
 	case *appRow:
 		if len(row.in(uncertain)) > 0 {
 			return s.deathDetail(row), s.app.Line("status")
 		}
 		d.Facts.Say(theme.Plain, "Press enter to compare all stacks of "+row.Path+" with AWS and see their changes in one list.")
-		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you have seen the list of changes and pressed Y.")
+		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you review the changes and press Y.")
 		return d, s.app.Line("plan", row.Path)
 	case func() *exec.Cmd:
 		d.Facts.Say(theme.Plain, "Press enter to start a demo, which kills a deploy halfway and lets you recover it. "+

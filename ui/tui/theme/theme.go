@@ -1,7 +1,7 @@
 // Package theme gives each role of text its style.
 //
 // A colour never says anything alone, so the theme without colours loses nothing. Text keeps WCAG AA contrast (4.5 to 1)
-// in true colour, with 256 colours and with 16. Start at [Load]; file.go reads a user's own theme.
+// on a known background, in true colour, with 256 colours and with 16. Start at [Load]; file.go reads a user's own theme.
 package theme
 
 import (
@@ -58,7 +58,8 @@ type palette map[string][depths]string
 const selectedText, selectedBack = "selected-text", "selected-background"
 
 // Terminals vary the 16 colours. Only bright ones and light grey are safe on dark, and red, magenta and blue on light.
-// On an unknown background none of them is.
+// On an unknown background none of them is. Of the 256 colours, no yellow reaches 4.5 to 1 on both black and white, so at that
+// depth Auto settles for 3 to 1 on white.
 var palettes = map[string]palette{
 	Dark: {
 		"text": {}, "dim": {"#949ba6", "248", "7"}, "rule": {"#8a93a0", "246", "7"},
@@ -74,8 +75,8 @@ var palettes = map[string]palette{
 	},
 	Auto: {
 		"dim": {"#757575", "243"}, "rule": {"#757575", "243"},
-		"bad": {"#e0322d", "131"}, "warn": {"#b45f06", "163"}, "good": {"#28862e", "29"},
-		"change": {"#8b7200", "98"}, "info": {"#1077cb", "63"},
+		"bad": {"#e0322d", "167"}, "warn": {"#b45f06", "166"}, "good": {"#28862e", "29"},
+		"change": {"#8b7200", "136"}, "info": {"#1077cb", "32"},
 		selectedText: {"#ffffff", "231"}, selectedBack: {"#1c324d", "237"},
 	},
 	None: {},

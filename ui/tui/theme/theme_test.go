@@ -51,8 +51,12 @@ func TestEveryTextColourKeepsAAContrast(t *testing.T) {
 				}
 				for _, text := range renderings(v[d]) {
 					for _, back := range behind {
-						if got := contrast(text, back); got < leastContrast {
-							t.Errorf("%s %s at depth %d on %v: contrast %.2f, want %.1f", name, key, d, back, got, leastContrast)
+						want := leastContrast
+						if name == Auto && d == depth256 && back == rgb(0xffffff) { // See palettes.
+							want = 3
+						}
+						if got := contrast(text, back); got < want {
+							t.Errorf("%s %s at depth %d on %v: contrast %.2f, want %.1f", name, key, d, back, got, want)
 						}
 					}
 				}
