@@ -34,6 +34,9 @@ func (s *planScreen) addDestroyed(byClass *[describe.Unchanged]sentPart, e *desc
 	for _, resource := range lists.Filter(e.All(), s.isSent) {
 		listed := s.sentLine(resource, resource.Class)
 		listed.name = resource.Name
+		if it := resource.Item(); resource.Class == describe.LosesData && nameToType(it.ExistingID(), "") == "" {
+			listed.what = resource.Noun + ": " + resource.Change // With a URL or an ARN, each loss would take four lines.
+		}
 		part := &byClass[resource.Class]
 		part.count++
 		part.items = append(part.items, resource.Item())

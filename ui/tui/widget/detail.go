@@ -26,6 +26,12 @@ func (d Detail) needs(width int) int {
 	return len(d.Lead.Wrap(width)) + len(d.Choices.Wrap(width)) + min(len(d.Facts), 3)
 }
 
+// height is the number of lines that the whole detail takes, up to most.
+func (d Detail) height(width, most int) int {
+	d.Facts = d.Facts[:min(len(d.Facts), most)]
+	return min(len(d.All().Wrap(width)), most)
+}
+
 // fit wraps the detail and shortens it to height lines.
 func (d Detail) fit(width, height int) Text {
 	d.Lead = d.Lead.Wrap(width)

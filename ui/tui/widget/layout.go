@@ -14,7 +14,9 @@ const (
 	narrowestPane = 48  // of a detail beside a list, with the divider
 	wideList      = 120 // a list that has this many columns wraps its rows instead of pushing the detail below it
 	asideRoom     = 8   // for an aside that appears after the list was measured, such as "waits"
-	usefulDetail  = 12  // lines that a long list leaves to the detail below it
+	leastDetail   = 4   // lines that a long list leaves to a short detail below it
+	usefulDetail  = 10  // and to a long one
+	titleLines    = 2   // of a list and the detail below it
 )
 
 // listAndDetail draws the detail beside the list if the list's rows fit there, and below the list otherwise.
@@ -88,10 +90,24 @@ func (c Canvas) stacked(f Frame, height int) string {
 	if f.Diff {
 		share = height / 2
 	}
-	share = max(share, height-usefulDetail)
-	most := min(share, height-2-f.Detail.needs(c.lineWidth(f, c.Width)))
+	width := c.lineWidth(f, c.Width)
+	share = max(share, height-titleLines-f.List.roomForDetail(f.Detail, width))
+	most := min(share, height-titleLines-f.Detail.needs(width))
 	rows := min(max(f.List.lines(c.Width, most, c.airy()), 1), max(most, 3)) + 1
 	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f, f.Detail, c.Width, height-rows)
+}
+
+// roomForDetail returns the lines that a long list leaves to the detail below it: those of the tallest detail that has been shown
+// at this width. The list thus uses the lines that short details leave empty, but does not change its height with every row.
+func (l *List) roomForDetail(d Detail, width int) int {
+	if width != l.detailWidth {
+		l.detailWidth = width
+		l.tallestDetail = leastDetail
+	}
+	if l.tallestDetail < usefulDetail {
+		l.tallestDetail = max(l.tallestDetail, d.height(width, usefulDetail))
+	}
+	return l.tallestDetail
 }
 
 // airy reports whether lists have an empty line above each heading, if their height allows it.

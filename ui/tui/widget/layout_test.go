@@ -1,6 +1,7 @@
 package widget
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -83,5 +84,22 @@ func TestRiskyRowsGetSpareLinesFirst(t *testing.T) {
 	lines, _ := listOf(Row{Key: "a", Name: "a", Text: text}, Row{Key: "b", Name: "b", Text: text, Wraps: true}).view(40, 3, false)
 	if len(lines) != 3 || !strings.Contains(lines[0].String(), "…") || !strings.Contains(lines[2].String(), "end") {
 		t.Errorf("got %v", lines)
+	}
+}
+
+func TestALongListUsesTheLinesThatItsDetailLeavesEmpty(t *testing.T) {
+	var rows []Row
+	for i := range 30 {
+		rows = append(rows, Row{Key: strconv.Itoa(i), Name: "row"})
+	}
+	l := listOf(rows...)
+	rowsShown := func(detailLines int) int {
+		f := Frame{List: l, Diff: true}
+		f.Detail.Facts.Say(theme.Plain, strings.Repeat("fact\n", detailLines))
+		return strings.Count(Canvas{Theme: &dark, Width: 80, Height: 24}.Draw(f), "row")
+	}
+	short, long, shortAgain := rowsShown(1), rowsShown(20), rowsShown(1)
+	if short != 15 || long != 10 || shortAgain != long {
+		t.Errorf("rows above a short, a long and again a short detail: %d, %d, %d", short, long, shortAgain)
 	}
 }

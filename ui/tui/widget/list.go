@@ -28,8 +28,9 @@ type List struct {
 	full     int     // the number of visible rows, with their headings
 	bare     bool    // the headings are hidden
 
-	topColumns        columns // of the visible rows that no fold contains
-	widest, widestTop int     // see neededWidths
+	topColumns                 columns // of the visible rows that no fold contains
+	widest, widestTop          int     // see neededWidths
+	tallestDetail, detailWidth int     // see roomForDetail
 
 	width, height int
 	pushedDown    int   // lines of a banner above it
