@@ -16,6 +16,7 @@ func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)
 	s.noteTakeBack(&it)
+	s.foreseeNewSnapshot(&it)
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.
 	s.blockEmptyStandIn(&it)

@@ -160,7 +160,7 @@ func (s *Subject) noteRetainedUser(it *plan.Item) {
 func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent || s.Superseded(),
-		Snapshot: s.takesSnapshot(), Spare: s.Spares(resource.WithDelete), Throwaway: s.Disposable()}
+		Snapshot: s.takesSnapshot(), Spare: s.Spares(resource.WithDelete), Throwaway: s.Disposable(), Successor: s.successor()}
 	// If the record has no identity, the delete expects the one that was just read. If the read has none, it expects none: earlier
 	// releases recorded IDs that are only made of a name, and no read would match those now.
 	//seed:delete-identity

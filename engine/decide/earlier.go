@@ -63,7 +63,7 @@ func (s *Subject) dropsItsName() bool {
 	return s.Generated && made != nil && made.Name == ""
 }
 
-// mayReturnTo reports whether a replaced version is surely ours, whole, and not being deleted.
+// mayReturnTo reports whether a replaced version is surely ours, whole, not being deleted, and not a stale snapshot.
 // A run returns only where its plan has shown that.
 func (s *Subject) mayReturnTo(old *record.Record) bool {
 	if s.run != nil && s.run.ReturnsTo != old.Gen {
@@ -71,7 +71,9 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	}
 	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
-	return old.Type == s.Provider.Schema().Type && stays && !doubtful
+	//seed:stale-snapshot
+	isStale := s.isStaleSnapshot(old)
+	return old.Type == s.Provider.Schema().Type && stays && !doubtful && !isStale
 }
 
 // withCurrent returns the subject as it would be if a replaced version were current again.

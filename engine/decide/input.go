@@ -54,7 +54,9 @@ type Shared struct {
 	target      string             // see GoBack
 	withOthers  bool               // see GoBack
 	undone      []string
-	history     *state.History // see UseHistory
+	recreates   bool                       // see RecreateRevisions
+	published   map[string]resource.Copies // see RecreateRevisions
+	history     *state.History             // see UseHistory
 
 	awaits func(user record.StackID, r *record.Record) bool // see AwaitUsers; may be nil
 }
@@ -104,6 +106,7 @@ type RunState struct {
 	Execution      string
 	RefusedInPlace []value.Path       // fields that the service refused to change in place during this run
 	Creates        bool               // the plan has shown a new object for the resource
+	Publishes      bool               // the plan has shown that the resource may get a new revision
 	MayRemake      bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed  bool               // the plan showed this very object as failed, and the run has not changed it since
 	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource

@@ -24,7 +24,8 @@ func (s *Subject) findManaged() []resource.Managed {
 	managed := slices.Concat(s.handedOver(), s.ignored())
 	witness := s.Provider.Schema().Witness
 	managed = witness.Spread(managed)
-	return witness.Spread(append(managed, s.otherDrift(managed)...))
+	s.leftDrift = s.otherDrift(managed)
+	return witness.Spread(append(managed, s.leftDrift...))
 }
 
 func (s *Subject) ignored() []resource.Managed {

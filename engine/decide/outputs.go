@@ -21,7 +21,7 @@ func PlannedOutput(it *plan.Item, s *Subject) value.Map {
 		return s.customOutput()
 	case it.Action == action.Create || it.Action == action.Replace:
 		return nil
-	case AwaitsImmutable(it):
+	case AwaitsImmutable(it), it.Action == action.Reclaim && it.MayCreate():
 		return nil
 	case len(s.Look.Ours) == 1 && (it.Action == action.Adopt || s.OwnTags(s.Look.Ours[0].Owner)):
 		out = s.Look.Ours[0].Output // With these, this plan can search for its children.

@@ -57,6 +57,8 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 		it.Explain(words.HalfMade.With(r.Incomplete))
 	case len(s.runState().RefusedInPlace) > 0:
 		it.Explain(words.NeedsReplacement.With(plan.JoinPaths(cause)))
+	case len(cause) == 0 && s.outdatedBy() != "":
+		s.explainNewSnapshot(it, s.outdatedBy())
 	default:
 		it.Explain(s.whyNotInPlace(cause))
 	}
@@ -190,7 +192,7 @@ func (s *Subject) blockIfRetyped(it *plan.Item, sameClaim bool) bool {
 // mustReplace reports whether the object that was read cannot be updated in place.
 func (s *Subject) mustReplace() bool {
 	obs := s.Look.Obs
-	return s.oldProvider != nil || s.remake || len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
+	return s.oldProvider != nil || s.remake || s.outdatedBy() != "" || len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
 }
 
 // maybeReplacing lists the changed fields for which only the service knows whether they need a replacement.

@@ -282,6 +282,9 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	if s.retained == nil || s.retained.obstacle.IsZero() {
 		return
 	}
+	if s.retained.reason == verdict.Foreign && s.mayRecreate() { // A new revision serves as well as one that cannot be taken back.
+		return
+	}
 	// These were the new object's, which is not created now.
 	it.Name = ""
 	it.Key = nil

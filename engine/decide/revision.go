@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 )
 
 // Superseded reports whether the record's object is a revision, and the template has one of the same thing in its place.
@@ -34,15 +35,26 @@ func (s *Subject) SupersededBy() string {
 	return ""
 }
 
-// givesWayTo reports whether the record's object and r are revisions of the same thing, and r is the newer one or the one that a rollback
-// returns to.
+// successor returns the existing revision that takes the place of the record's object, or nil.
+func (s *Subject) successor() *resource.Successor {
+	next := s.shared.records.Peek(s.SupersededBy())
+	if next == nil || len(next.Key) == 0 || next.Key.Equal(s.Record.Key) {
+		return nil
+	}
+	return &resource.Successor{Key: next.Key, Params: next.Params}
+}
+
+// givesWayTo reports whether the record's object and r are revisions of the same thing, and r may take the object's place.
+// A newer revision always may. An older one may if a rollback returns to it, or if the object's release was never finished.
 func (s *Subject) givesWayTo(r *template.Resource, schema *resource.Schema) bool {
 	other := s.shared.atStart.Current(r.ID)
 	isNewest := other != nil && !other.AckedAt.IsZero() && other.AckedAt.Before(s.Record.AckedAt)
-	if isNewest && !s.shared.MadeByUndone(s.Record) {
+	//seed:revert
+	isDiscarded := s.shared.atStart.IsProvisional(s.Record) || s.shared.MadeByUndone(s.Record)
+	if isNewest && !isDiscarded {
 		return false
 	}
-	of := s.Record.Params[schema.RevisionOf]
+	of := state.SentParams(s.Record)[schema.RevisionOf]
 	return of.IsSet() && value.Equal(of, s.Sealer.Seal(r.Sketch(s.shared.deployedAttribute)[schema.RevisionOf]))
 }
 

@@ -48,7 +48,8 @@ func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
 	return u
 }
 
-// otherDrift returns the paths that have drifted although the undone runs did not edit them. A rollback leaves those alone.
+// otherDrift returns the paths that have drifted although the undone runs did not edit them. A rollback leaves those alone,
+// unless it creates a snapshot that would copy them.
 func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
 	wasRead := s.Record != nil && s.Look.Obs != nil
 	if !s.shared.goesBack() || !wasRead {
@@ -67,7 +68,7 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 		// Leaving a stranger's version of a launch template alone would hand it to every group that follows the latest one.
 		spreads := schema.Witness.Covers(f.Path) && schema.HasOutput(schema.Witness.Name)
 		isUnedited := !f.Edited && value.Equal(f.Desired, f.Recorded)
-		if f.Verdict == diff.Differs && isUnedited && !spreads {
+		if f.Verdict == diff.Differs && isUnedited && !spreads && !s.isPublished(f.Path) {
 			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String()})
 		}
 	}
@@ -84,7 +85,7 @@ func (s *Subject) mayBeStrippedByUs() bool {
 	return s.Record.DeleteBegun() || dropsAll
 }
 
-// blockCreatesInRollback blocks what a rollback never does: it creates nothing, and takes nothing over.
+// blockCreatesInRollback blocks what a rollback never does: it creates nothing but revisions, and takes nothing over.
 func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	if !s.shared.goesBack() || !s.Wanted {
 		return
@@ -94,11 +95,13 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 		instead = words.BackDeployApp.With()
 	}
 	switch {
+	case s.recreatesRevision(it):
+		it.Explain(words.BackRecreates.With())
 	case it.Action == action.Replace && it.ReturnsTo == 0:
 		it.Lose()
 		it.OldFate = ""
 		why := words.BackWouldReplace.With(words.Settings(it.Cause))
-		if s.replacesTarget() {
+		if s.replacesTarget() || len(it.Cause) == 0 {
 			why = s.whereIsOldOne(words.BackOldOneGone.With())
 		}
 		it.Block(verdict.NotRolledBack, why, instead)

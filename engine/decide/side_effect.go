@@ -35,6 +35,7 @@ func (s *Subject) findSideEffects(ctx context.Context) error {
 	work := resource.Work{Desired: s.Desired, Observed: s.Look.Object()}
 	if s.Record != nil {
 		work.Recorded = s.Record.Params
+		work.Successor = s.successor()
 	}
 	if f := s.Finding; f != nil && f.Target() != nil {
 		work.Observed = f.Target().Observation

@@ -96,6 +96,7 @@ type Observed struct {
 	remake          bool               // the object is half made, and the user approved making it again
 	lostParents     []string           // IDs of parents that are no longer ours
 	managed         []resource.Managed // paths that something else moves
+	leftDrift       []resource.Managed // those of them that have drifted, and that a rollback leaves alone
 	parentMayBeOurs bool               // one of lostParents has an ancestor store's tags; see mayBeInherited
 	parentErr       error              // why a parent could not be read
 	sideEffects     sideEffects

@@ -37,7 +37,8 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	if it.Action == "" { // An object that is only being reclaimed or taken over is not replaced in this run.
 		cause = append(cause, s.foreseenCauses(res.Fields)...)
 	}
-	if len(cause) > 0 || s.remake || s.earlier != nil {
+	isOutdated := it.Action == "" && s.outdatedBy() != ""
+	if len(cause) > 0 || s.remake || s.earlier != nil || isOutdated {
 		s.planReplace(it, cause)
 		return
 	}

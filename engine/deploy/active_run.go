@@ -31,6 +31,7 @@ type activeRun struct {
 	plan          *plan.Plan          // nil if the run has none
 	canGoBack     bool                // an earlier deploy has a source that a rollback of this run could return to
 	earlier       release.EarlierWork // of the tries before a deploy
+	changesLeft   bool                // see record.Execution
 	live          bool                // during the clean-up: all changes of a deploy have succeeded
 	awaitedOthers bool                // the other stacks of the deploy have had their turn
 	lock          record.Lock

@@ -168,7 +168,7 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 			t.attempts++
 		}
 		if outcomeOf(err) == verdict.Exists && len(created.Key) == 0 {
-			if end := t.settleExists(ctx, s, rec, err); end.ended() {
+			if end := t.settleExists(ctx, s, rec, err); end != proceed {
 				return end
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/crash"
@@ -22,6 +23,9 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 	if met {
 		if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
 			return end
+		}
+		if t.keepSnapshot(rec, newest) {
+			return replan
 		}
 		t.sameRevision = true
 		return failed(t.explainSameRevision(rec, newest))
@@ -85,6 +89,21 @@ func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *r
 // hasOpenAttempt reports whether any attempt of the record's creates may have made an object.
 func hasOpenAttempt(rec *record.Record) bool {
 	return slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
+}
+
+// keepSnapshot gives up the replacement of a provisional snapshot, and reports whether it did. It does so if that snapshot is the newest
+// revision and has the refused create's params, because "exists" then proves that the snapshot is up to date.
+func (t *task) keepSnapshot(refused *record.Record, newest string) bool {
+	old := t.records.Peek(refused.ID)
+	if old == nil || old.Gen != refused.Intent.Replaces || old.Physical != newest {
+		return false
+	}
+	if value.DigestMap(old.Params) != value.DigestMap(refused.Intent.Params) {
+		return false
+	}
+	t.keptSnapshot = true
+	t.leftBehind = append(t.leftBehind, words.RunSnapshotKept.With(old.Physical).String())
+	return true
 }
 
 // explainSameRevision suggests a move only if the stack has the newest revision, since any other has older content.

@@ -37,7 +37,11 @@ func (j *journal) retiredHere(id string) *record.Record {
 	j.mu.Lock()
 	gen := j.retired[id]
 	j.mu.Unlock()
-	return j.records.Generation(record.Ref{ID: id, Gen: gen})
+	old := j.records.Generation(record.Ref{ID: id, Gen: gen})
+	if old == nil || old.Status == record.Created { // The run has given up the replacement, and uses this generation again.
+		return nil
+	}
+	return old
 }
 
 // change is one record of a transaction: written, or dropped with or without a tombstone.

@@ -57,3 +57,8 @@ func (t *task) leaveRevision() ending {
 func leftToReplicas(items []ItemResult) int {
 	return len(lists.Filter(items, func(it ItemResult) bool { return it.Replicated }))
 }
+
+// servedRoute returns the plan's warning that a stage keeps serving the route which an item deletes, or "". The result repeats it.
+func servedRoute(it *plan.Item) string {
+	return words.Messages(lists.Filter(it.Why, func(m words.Message) bool { return m.Code == words.RouteStaysServed })).String()
+}

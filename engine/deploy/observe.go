@@ -49,6 +49,7 @@ func (t *task) runState() *decide.RunState {
 		RefusedInPlace: t.refusedInPlace,
 		Managed:        t.planned.Managed,
 		Creates:        t.planned.Action == action.Create || t.planned.Action == action.Replace,
+		Publishes:      t.planned.MayCreate() && t.planned.Action != action.Wait && !t.keptSnapshot,
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
 		DeletesFirst:   t.inTheWay,

@@ -192,6 +192,7 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	onlyReplicasLeft := s.live && (o.Exit == ExitDone || outputsFailed) && leftToReplicas(o.Items) > 0
 	e.CleanUpLeft = len(o.LeftToDelete) > 0 || onlyReplicasLeft
 	e.OutputsFailed = outputsFailed
+	e.ChangesLeft = s.changesLeft
 	e.Outputs = s.keptOutputs(o.Outputs)
 	if e.Outputs == nil {
 		e.StaleOutputs = s.staleOutputs

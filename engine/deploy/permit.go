@@ -183,7 +183,8 @@ func (t *task) permitFields(it *plan.Item) ending {
 		return t.permitAfterWait(it)
 	}
 	unforeseeable := t.follows || len(t.refusedInPlace) > 0
-	if it.Action == action.Replace && !t.planned.MayBeReplaced() && !unforeseeable {
+	wasForeseen := t.planned.MayBeReplaced() || t.planned.MayCreate()
+	if it.Action == action.Replace && !wasForeseen && !unforeseeable {
 		return ends(event.Blocked, words.RunUnplannedReplace.With(it.Detail))
 	}
 	if t.replaced {

@@ -57,7 +57,7 @@ func retire(s *decide.Subject, it *plan.Item) change {
 	old := s.Record
 	old.Status = record.Retired
 	if !state.Keeps(old.UpdateReplacePolicy) { // Either policy can keep the old one.
-		old.UpdateReplacePolicy = s.Policies.UpdateReplace
+		old.UpdateReplacePolicy = it.PolicyReplace
 	}
 	return change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: words.RunReplaced.With(it.Gen, it.Cause).String()}
 }

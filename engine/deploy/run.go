@@ -199,6 +199,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.live = d.isLive()
 	d.awaitImport = d.removalsAwaitingImport()
 	d.awaitUsers(ctx)
+	d.changesLeft = d.req.Plan.Verb == plan.VerbDeploy && (!d.live || d.others.behind != "")
 	d.runNodes(ctx, d.cleanupNodes())
 	at := map[string]int{}
 	for i := range d.req.Plan.Items {

@@ -79,6 +79,7 @@ type making struct {
 	beforeUpdate   *record.Record // what to go back to if no call of the update is executed
 	refusedInPlace []value.Path   // fields that the service refused to change in place
 	replaced       bool           // this run has begun to replace the resource
+	keptSnapshot   bool           // the service has refused that replacement as needless; see keepSnapshot
 	inTheWay       []record.Ref   // what is still to be deleted before the task's first change
 	deletedGen     int            // the version that this run has deleted ahead of its replacement, or 0
 	lostStarts     int            // starts of work after a write that got no answer
@@ -286,6 +287,9 @@ func (t *task) end(e ending) ItemResult {
 		e = failed(words.RunCutShort.With(e.why))
 	}
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
+	if e.result == event.Done {
+		reason = words.Join("; ", reason, servedRoute(t.planned))
+	}
 	if t.wasDenied(e) {
 		reason = words.Join("; ", reason, words.SeePolicy.With().String())
 	}

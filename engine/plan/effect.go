@@ -108,7 +108,7 @@ func (i *Item) MayCreate() bool {
 	switch {
 	case i.Removal || i.ReturnsTo > 0 || i.TakesBack:
 		return false
-	case i.Action == action.Create || i.Action == action.Wait:
+	case i.Action == action.Create || i.Action == action.Replace || i.Action == action.Wait:
 		return true
 	}
 	return slices.Contains(i.Needs, GrantReplace)

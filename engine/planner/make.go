@@ -289,6 +289,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	m.search.addNotes(p)
 	m.noteLost(p)
 	m.noteRevisionsBehind(p)
+	m.noteServedRoutes(p)
 	noteGroups(p)
 	noteInit(p, g)
 	for _, n := range g.Notices {
@@ -342,6 +343,9 @@ func (m *maker) use(records *state.Stack) {
 	m.decisions = decide.NewShared(m.env, records, records, m.graph)
 	if m.back != nil {
 		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
+	}
+	if m.back != nil && m.back.Requested {
+		m.decisions.RecreateRevisions(m.back.published)
 	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.importAliases = sync.OnceValue(m.replacedImports)

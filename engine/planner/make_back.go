@@ -26,8 +26,11 @@ type WayBack struct {
 	Run    string
 	Target *record.Execution  // the last complete deploy before it; nil if there is none
 	Undone []record.Execution // all runs after Target
-	run    *record.Execution  // of Run
-	since  []string           // Run, and the runs after it
+	// Requested is set if a person or a script asks for the rollback. Only then does it recreate revisions (S24).
+	Requested bool
+
+	run   *record.Execution // of Run
+	since []string          // Run, and the runs after it
 }
 
 // FindWayBack refuses a run that cannot be rolled back.
@@ -85,11 +88,20 @@ type back struct {
 	WayBack
 	touched  map[string]bool // the IDs in the journal of the undone runs
 	restores map[string]int  // by ID: the replaced version that becomes current again
+
+	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
+	published map[string]resource.Copies // by ID; see driftToOverwrite
 }
 
 // MakeBack plans a rollback to way.Target, whose stored source g is. It is a deploy of that source which changes only what the undone
-// runs touched, creates nothing, and removes only what they created (S23, S24).
+// runs touched, creates nothing but revisions, and removes only what they created (S23, S24).
 func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, way WayBack, o Options) (*plan.Plan, error) {
+	return makeBack(ctx, env, g, stack, &back{WayBack: way}, o)
+}
+
+// makeBack plans a second time if the first plan would publish drift, since only a snapshot's item tells that it is recreated.
+func makeBack(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, b *back, o Options) (*plan.Plan, error) {
+	way := b.WayBack
 	m, err := newTemplateMaker(ctx, env, g, stack, o)
 	if err != nil {
 		return nil, err
@@ -99,7 +111,10 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	if err != nil {
 		return nil, err
 	}
-	m.back = &back{WayBack: way, touched: map[string]bool{}, restores: map[string]int{}}
+	b.touched = map[string]bool{}
+	b.restores = map[string]int{}
+	b.leftDrift = map[string][]value.Path{}
+	m.back = b
 	for _, s := range steps {
 		m.back.touched[s.ID] = true
 	}
@@ -113,6 +128,9 @@ func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	p, err := m.planDeploy(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if drifted := m.driftToOverwrite(); len(drifted) > 0 && b.published == nil {
+		return makeBack(ctx, env, g, stack, &back{WayBack: way, published: drifted}, o)
 	}
 	if err := RecheckImports(ctx, env, p); err != nil {
 		return nil, err
@@ -165,8 +183,12 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 		return
 	}
 	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
-	untouched := !m.back.touched[it.ID] && !follows && !renumbersOnly(it, s)
+	_, isPublished := m.back.published[it.ID]
+	untouched := !m.back.touched[it.ID] && !follows && !renumbersOnly(it, s) && !isPublished
+	m.noteLeftDrift(it.ID, s.LeftDrift())
 	if r := s.Record; r != nil && untouched && it.Action != action.Noop {
+		changed := lists.Filter(it.Fields, diff.Field.Changes)
+		m.noteLeftDrift(it.ID, lists.Map(changed, func(f diff.Field) value.Path { return f.Path }))
 		*it = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,
 			Construct: it.Construct, DependsOn: it.DependsOn, Action: action.Noop}
 		it.Explain(words.BackUntouched.With())
@@ -175,6 +197,10 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 	if it.Action == action.Update {
 		m.guardRepairs(ctx, it, s)
 	}
+	if isPublished && slices.Contains(it.Needs, plan.GrantOverwrite) {
+		it.Also(words.BackOverwritesToPublish.With())
+	}
+	m.guardLastingDrift(it, s.Provider.Schema())
 	if gen := m.back.restores[it.ID]; gen > 0 && it.Action != action.Blocked {
 		it.Restores = gen
 		why := it.Why

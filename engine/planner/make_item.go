@@ -134,7 +134,8 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 		s.CheckUnreadDependencies(ctx, &it)
 	}
 	m.foreseeReplacement(&it, s)
-	it.Superseded = (it.Action == action.Replace || it.MayBeReplaced()) && s.Superseded()
+	mayReplace := it.Action == action.Replace || it.MayBeReplaced() || slices.Contains(it.Needs, plan.GrantReplace)
+	it.Superseded = mayReplace && s.Superseded()
 	noteNotKept(&it, s.Provider.Schema())
 	m.noteUndoneCode(&it, s)
 	m.hideSecrets(it.Fields)

@@ -160,7 +160,8 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	if successor := s.SupersededBy(); successor != "" && it.MayUse(plan.GrantDelete) {
 		it.Superseded = true
 		// Until its successor exists, this is the last revision, which counts as data (S25).
-		if m.undo == nil && !slices.Contains(it.DependsOn, successor) {
+		mayBeMissing := m.undo == nil || createsObject(m.items[successor])
+		if mayBeMissing && !slices.Contains(it.DependsOn, successor) {
 			it.DependsOn = append(it.DependsOn, successor)
 		}
 	}

@@ -110,7 +110,7 @@ func (m *maker) isAboutToBePublished(r *template.Resource) bool {
 			return false
 		}
 		recorded := m.state.Peek(version.ID)
-		return recorded == nil || recorded.Uncertain()
+		return recorded == nil || recorded.Uncertain() || m.state.IsProvisional(recorded)
 	})
 }
 

@@ -66,6 +66,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 		s.TrialObstacles = TrialObstacles(v, id)
 		s.LettingGo = record.LettingGo(v, id)
 	}
+	s.unreleased = record.UnreleasedRuns(runs)
 	custody := record.CustodyOf(runs)
 	s.Leaving = custody.Export()
 	s.HandedOver = custody.Holder == record.HandedOver

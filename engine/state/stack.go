@@ -48,6 +48,7 @@ type Stack struct {
 	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
 	LettingGo bool
 
+	unreleased   []string                           // see record.UnreleasedRuns
 	templateDirs map[string]string                  // by execution
 	openImports  map[string][]record.ImportedObject // by execution
 
@@ -89,7 +90,8 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
-		TrialObstacles: s.TrialObstacles, Disowned: s.Disowned, templateDirs: s.templateDirs, openImports: s.openImports}
+		TrialObstacles: s.TrialObstacles, Disowned: s.Disowned, templateDirs: s.templateDirs, openImports: s.openImports,
+		unreleased: s.unreleased}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }
@@ -293,6 +295,12 @@ func (s *Stack) NamesReplaced(id string, version record.Ref) bool {
 	}
 	hasDependency := s.dependents[version.ID][user.Ref()]
 	return !hasDependency && usesObject(user, old)
+}
+
+// IsProvisional reports whether a record's object was created by a release that has not been finished since.
+func (s *Stack) IsProvisional(r *record.Record) bool {
+	sent := r.FirstSend()
+	return sent != nil && slices.Contains(s.unreleased, sent.Execution)
 }
 
 // OverridesPolicy reports whether r is deleted although its policy retains it. That is so if the user has asked to delete a retained

@@ -11,8 +11,9 @@ var rollbackCommand = spec{
 	short: "Return to the last good deploy before a run",
 	long: `Returns the stack to the last complete deploy before RUN, as a plan that you
 review: old values go back, replaced resources become current again, and what
-was created since is deleted. It creates nothing. For a resource that is gone,
-use "deploy --as-of RUN".
+was created since is deleted. Deleted revisions, such as a function's
+version, are created again. For any other resource that is gone, use
+"deploy --as-of RUN".
 
 With --yes, or without a terminal, it only deletes what RUN created, unless you
 add --undo-updates or write "undo-updates: true" in reclaim.yaml.

@@ -223,7 +223,7 @@ func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggest
 	inv.UndoUpdates = true
 	c, part := p.changes[0], p.parts[0].Plan
 	if c.Stack != nil && len(inv.Only) == 0 {
-		further, _, err := a.planner.RollbackAfter(c, true)(ctx, part.RolledBackRun)
+		further, err := a.planner.PreviewRollback(ctx, c, part.RolledBackRun, true)
 		if err == nil && !further.LeavesUpdates { // After an error, the command itself says what it lacks, such as a secret.
 			advice.Add(a.onProspect(ctx, prospectOf(inv, &prepare.Change{}, further), inv)...)
 			return
@@ -389,14 +389,9 @@ func (a *Adviser) newWay(inv command.Invocation, p *plan.Plan) command.Suggestio
 	return a.allowing(inv, p)
 }
 
-// onRecreating is empty unless a rollback is blocked because it creates nothing. Only a deploy of its target gets further then,
-// unless a resource has gone to another stack, which blocks that deploy too.
+// onRecreating suggests a deploy of a rollback's target. It is empty unless only such a deploy gets further than the rollback.
 func (a *Adviser) onRecreating(ctx context.Context, p *plan.Plan) command.Suggestions {
-	needsNewOne := func(it *plan.Item) bool {
-		return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
-	}
-	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
-	if !hasTarget || !p.Any(needsNewOne) || p.Any(stackinfo.IsElsewhere) {
+	if !stackinfo.NeedsDeployAsOf(p) {
 		return nil
 	}
 	var r prepare.Request

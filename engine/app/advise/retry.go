@@ -108,7 +108,7 @@ func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggest
 	inv.Only = stillNamed(e.Run.Only, left)
 	wasBlocked := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Result == event.Blocked })
 	if wasBlocked && len(inv.Only) == 0 { // The run may have met what its plan could not know, and the same command would stop there again.
-		again, _, err := a.planner.RollbackAfter(c, inv.UndoUpdates)(ctx, left.RolledBackRun)
+		again, err := a.planner.PreviewRollback(ctx, c, left.RolledBackRun, inv.UndoUpdates)
 		if err == nil {
 			left = again
 		}

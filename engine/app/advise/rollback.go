@@ -50,7 +50,7 @@ func mayHaveUpdated(it deploy.ItemResult) bool {
 
 // onOwnRollback offers no rollback that would be refused or empty, or could never finish. A deploy of its target may get there.
 func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back command.Invocation) command.Suggestions {
-	p, _, err := a.planner.RollbackAfter(c, back.UndoUpdates)(ctx, back.Targets[0])
+	p, err := a.planner.PreviewRollback(ctx, c, back.Targets[0], back.UndoUpdates)
 	switch {
 	case words.IsRefusal(err):
 		return nil
@@ -123,7 +123,7 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 			advice.Add(a.allowing(stackinfo.Undoing(run), r.Selected().Merged()))
 		}
 	}
-	canFinish := !p.Any(stackinfo.IsElsewhere)
+	canFinish := !p.Any(stackinfo.IsBlockedForGood)
 	if len(*advice) > before && canFinish {
 		advice.Add(rollback.Suggest())
 	}

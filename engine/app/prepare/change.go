@@ -80,6 +80,7 @@ type Change struct {
 
 	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
 	Target   *Target           // nil without a template
+	stored   *StoredTarget     // set instead of Target if the plan is of a stored source
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string
 	Impacts  []planner.Impact // on other stacks

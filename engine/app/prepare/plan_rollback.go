@@ -72,7 +72,7 @@ func (pl *Planner) planRollbackOf(ctx context.Context, stack record.StackID, r R
 		return nil, err
 	}
 	pl.selector.CleanUpMacros(ctx, w)
-	c, err := pl.planRollback(ctx, w, r.Targets[0], r.UndoUpdates, Secrets{Typed: given})
+	c, err := pl.planRollback(ctx, w, rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoUpdates, known: Secrets{Typed: given}})
 	if err == nil && !c.Plan.HasTemplate() {
 		pl.stackInfo.WarnIfHalfImported(ctx, stack)
 	}
@@ -92,22 +92,31 @@ func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID,
 	return w, nil
 }
 
+// A rollbackRequest says which rollback of one stack to plan.
+type rollbackRequest struct {
+	run         string
+	undoUpdates bool
+	automatic   bool // it follows a failed deploy, and nobody reviews its plan
+	known       Secrets
+}
+
 // planRollback binds w to the source that the rollback returns to, if it has one.
 // With undoUpdates that is the last complete deploy before the run. Otherwise the rollback only removes what the run created.
-func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, run string, undoUpdates bool, known Secrets) (*Change, error) {
+func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollbackRequest) (*Change, error) {
 	env := pl.PlanEnv(w)
-	way, err := planner.FindWayBack(ctx, env, w.ID, run)
+	way, err := planner.FindWayBack(ctx, env, w.ID, r.run)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
 	var notes []string
-	if undoUpdates && way.Target != nil {
-		c, err := pl.planBack(ctx, w, way, known)
+	way.Requested = !r.automatic
+	if r.undoUpdates && way.Target != nil {
+		c, err := pl.planBack(ctx, w, way, r.known)
 		lacking, ok := errors.AsType[NoSourceError](err)
 		if !ok {
 			return c, err
 		}
-		notes = []string{words.BackNoSource.With(way.Target.ID, lacking, run).String()}
+		notes = []string{words.BackNoSource.With(way.Target.ID, lacking, r.run).String()}
 		way.Target = nil
 	}
 	p, err := planner.MakeUndoCreates(ctx, env, w.ID, way, notes)
@@ -134,6 +143,9 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	}
 	basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, way.Target.Basis)
 	if err == nil {
+		basis, err = planner.WithRecreatedImports(ctx, pl.PlanEnv(w), w.ID, basis)
+	}
+	if err == nil {
 		err = pl.BindStored(ctx, w, s, basis)
 	}
 	if err != nil {
@@ -145,21 +157,36 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	c := &Change{Plan: p, Stack: w, params: s.Params.Values}
+	c := &Change{Plan: p, Stack: w, stored: s, params: s.Params.Values}
 	c.Impacts, err = planner.Impacts(ctx, w.Store, p)
 	return c, err
 }
 
-// RollbackAfter returns what plans the rollback of a change's run, if that fails. The run's own secrets serve where they are the old ones.
+// RollbackAfter returns what plans the automatic rollback of a change's run, if that fails.
 func (pl *Planner) RollbackAfter(c *Change, undoUpdates bool) func(context.Context, string) (*plan.Plan, *template.Graph, error) {
 	return func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error) {
-		w := *c.Stack
-		w.Graph = nil
-		w.Earlier = nil // Those plans have run, and what they left counts.
-		back, err := pl.planRollback(ctx, &w, run, undoUpdates, Secrets{inMemory: c.params})
+		back, err := pl.planRollbackAfter(ctx, c, rollbackRequest{run: run, undoUpdates: undoUpdates, automatic: true})
 		if err != nil {
 			return nil, nil, err
 		}
-		return back.Plan, w.Graph, nil
+		return back.Plan, back.Stack.Graph, nil
 	}
+}
+
+// PreviewRollback returns the plan that the rollback command would make for a run of a change's stack. It saves nothing.
+func (pl *Planner) PreviewRollback(ctx context.Context, c *Change, run string, undoUpdates bool) (*plan.Plan, error) {
+	back, err := pl.planRollbackAfter(ctx, c, rollbackRequest{run: run, undoUpdates: undoUpdates})
+	if err != nil {
+		return nil, err
+	}
+	return back.Plan, nil
+}
+
+// planRollbackAfter plans a rollback in the stack of a change. The change's own secrets serve where they are the old ones.
+func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackRequest) (*Change, error) {
+	w := *c.Stack
+	w.Graph = nil
+	w.Earlier = nil // Those plans have run, and what they left counts.
+	r.known = Secrets{inMemory: c.params}
+	return pl.planRollback(ctx, &w, r)
 }

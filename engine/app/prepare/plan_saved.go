@@ -100,6 +100,10 @@ func (pl *Planner) WithImportsSettled(ctx context.Context, c *Change) (*Change, 
 	settled := *c
 	settled.Stack = &w
 	var err error
+	if s := c.stored; s != nil {
+		settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), s.Template, pl.storedBinding(&w, s), c.Plan)
+		return &settled, err
+	}
 	settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), c.Target.Template, pl.bindingAgain(ctx, c), c.Plan)
 	return &settled, c.Target.Relabel(err)
 }

@@ -128,9 +128,7 @@ func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *Stored
 	if err != nil {
 		return err
 	}
-	in := pl.selector.Binding(&s.Target, w.ID.Scope)
-	in.Source = s.Source
-	in.Withheld = s.Withheld
+	in := pl.storedBinding(w, s)
 	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, &basis)
 	if pl.selector.fetchSchemas(ctx, &s.Target, pl.Types.Outdated(err)) { // this machine has never seen one of the types
 		w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, &basis)
@@ -146,6 +144,13 @@ func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *Stored
 		}
 	}
 	return err
+}
+
+func (pl *Planner) storedBinding(w *workspace.Stack, s *StoredTarget) template.Binding {
+	in := pl.selector.Binding(&s.Target, w.ID.Scope)
+	in.Source = s.Source
+	in.Withheld = s.Withheld
+	return in
 }
 
 // Options are those of a plan of the stored target.
@@ -319,7 +324,8 @@ func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*
 	}
 	_, err = pl.recheckSaved(ctx, w, p) // the answers are meant to be old
 	err = cmp.Or(err, pl.selector.findOwnEnvs(ctx, &s.Target))
-	return &Change{Plan: p, Stack: w, runs: s.runs, params: s.Params.Values, takeOver: takeOver, OnlySaved: s.deploysOnlySaved()}, err
+	return &Change{Plan: p, Stack: w, stored: s, runs: s.runs, params: s.Params.Values, takeOver: takeOver,
+		OnlySaved: s.deploysOnlySaved()}, err
 }
 
 // replanAsOf makes a deploy of a stored source again.

@@ -50,7 +50,7 @@ func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed [
 		if err != nil {
 			return nil, err
 		}
-		return pl.planRollback(ctx, w, request.Targets[0], true, known[stack])
+		return pl.planRollback(ctx, w, rollbackRequest{run: request.Targets[0], undoUpdates: true, known: known[stack]})
 	})
 	return r, err
 }

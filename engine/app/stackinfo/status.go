@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"reclaim/engine/app/workspace"
-	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
@@ -71,6 +70,7 @@ type Status struct {
 	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
 	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
 	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
+	recreating     *command.Suggestion // deploys the target of a rollback that is blocked because a resource is gone
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
@@ -316,11 +316,11 @@ func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution
 }
 
 // basisAfterRollback returns the run whose request a plan should repeat, or nil. The last of runs is the rollback.
-// One that has stopped at a move never finishes, so its target stands in for it.
+// One that is blocked for good never finishes, so its target stands in for it.
 func basisAfterRollback(v record.View, runs []record.Execution) *record.Execution {
 	rollback := &runs[len(runs)-1]
 	target := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == rollback.Basis.AsOf })
-	if target >= 0 && stoppedAtMove(v, rollback) {
+	if target >= 0 && blockedRollback(v, rollback) != nil {
 		return &runs[target]
 	}
 	return record.LastWithParameters(runs)
@@ -355,21 +355,16 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
 	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
 	leftWork := r.HasStoppedShort() && len(s.Counts) > 0
-	if deletesAll && leftWork && !neverBegan && !stoppedAtMove(v, r) {
+	blocked := blockedRollback(v, r)
+	if deletesAll && leftWork && !neverBegan && blocked == nil {
 		s.Unfinished = r
+	}
+	if blocked != nil && NeedsDeployAsOf(blocked) {
+		s.recreating = new(DeployAsOf(blocked).Suggest())
 	}
 	if r.Ended.IsZero() || s.Unfinished != nil {
 		s.Resume = si.Resumption(v, r, workspace.ShortName(v, s.ID))
 	}
-}
-
-// stoppedAtMove reports whether a run is a rollback that only a move between stacks could finish.
-func stoppedAtMove(v record.View, r *record.Execution) bool {
-	if r.Of == "" || r.Exit != deploy.ExitBlocked {
-		return false
-	}
-	p := optional.Value(plan.Load(v, r.Plan)) // the store keeps only the newest plans
-	return p != nil && p.Any(IsElsewhere)
 }
 
 // Revision changes when a stack gets a new plan, run or lock. It reads no record, so a UI can poll it however large the stacks are.

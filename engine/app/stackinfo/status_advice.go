@@ -4,7 +4,6 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
@@ -91,6 +90,9 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	case s.givenUp && s.mayHaveOrphans:
 		advice.Add(command.Words("orphans", "--stack", name))
 	case s.Replan != nil && !s.Removed && !s.givenUp:
+		if s.recreating != nil {
+			advice.Add(Remarked(*s.recreating, words.BackNeedsDeploy))
+		}
 		planning := s.Replan.Suggest()
 		if s.failedRelease != "" && !s.mayRollBack { // Its last run has succeeded, so nothing else would say so.
 			planning = Remarked(planning, words.ReleaseNeedsTemplates, name)
@@ -147,9 +149,4 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 		resume.Loses = LostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
 	}
 	return &resume
-}
-
-// IsElsewhere reports whether an item of a rollback is blocked because its object has gone to another stack.
-func IsElsewhere(it *plan.Item) bool {
-	return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice
 }

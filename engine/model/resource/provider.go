@@ -95,6 +95,8 @@ type Delete struct {
 	Spare    bool      `json:"-"` // as in Create
 	// Throwaway says that the object began empty in a throwaway stack, so that content which is in the way goes with it. It needs Consent.
 	Throwaway bool
+	// Successor is set if the object is a revision whose place another existing revision takes.
+	Successor *Successor `json:"-"`
 	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
 	Left func(note string) `json:"-"`
 }

@@ -154,6 +154,8 @@ type Schema struct {
 	RevisionOf string `json:",omitempty"`
 	// Captures is set if the create of a revision publishes what its dependencies have at that moment, which its params do not say.
 	Captures bool `json:"-"`
+	// Copies says which of those dependencies such a revision copies.
+	Copies Copies `json:"-"`
 	// OnePerEdit is set if the service answers "exists" to a second revision of something that has not changed.
 	OnePerEdit bool `json:"-"`
 

@@ -19,6 +19,8 @@ type Work struct {
 	Desired  value.Map    // nil if the resource is to be removed; parts may be unknown
 	Recorded value.Map    // nil if nothing is recorded
 	Observed *Observation // nil if there is no object
+	// Successor is as in Delete.
+	Successor *Successor
 }
 
 // Occasion says with which of a resource's changes a side effect comes.

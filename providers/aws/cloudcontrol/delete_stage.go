@@ -23,11 +23,23 @@ func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []re
 		effects = append(effects, resource.SideEffect{With: resource.WithCreate, Routine: true,
 			Does: words.PointsStage.With(name).String(), Stays: words.StageNotPointed.With(name).String()})
 	}
-	if name := w.Recorded["StageName"]; !name.IsNil() {
+	name := w.Recorded["StageName"]
+	switch heir := heirOfStage(w.Recorded, w.Successor); {
+	case heir != "":
+		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true, Does: words.PointsStageBack.With(name, heir).String()})
+	case !name.IsNil():
 		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true,
 			Does: words.DeletesStage.With(name).String(), Removes: []resource.Object{{Type: stageType, Key: stageKey(w.Recorded)}}})
 	}
 	return effects
+}
+
+// heirOfStage returns the ID of the successor of a deployment if both name the same stage, and otherwise "".
+func heirOfStage(deployment value.Map, successor *resource.Successor) string {
+	if successor == nil || deployment.Text("StageName") == "" || !stageKey(deployment).Equal(stageKey(successor.Params)) {
+		return ""
+	}
+	return successor.Key["DeploymentId"]
 }
 
 func stageKey(deployment value.Map) resource.Key {
@@ -36,11 +48,15 @@ func stageKey(deployment value.Map) resource.Key {
 
 // stageCalls deletes the stage that a deployment made through its StageName, as SAM's do. API Gateway refuses to delete a deployment
 // while a stage points to it, and the handler is not told the name.
+//
+// After a revert or a rollback, the successor is an older deployment whose create has pointed the stage to it long ago. The stage is
+// then pointed to that deployment again, since deleting the stage would take the API offline.
 func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 	name := d.Recorded.Text("StageName")
 	if p.schema.Type != deploymentType || name == "" || d.Spare {
 		return nil
 	}
+	heir := heirOfStage(d.Recorded, d.Successor)
 	run := func(ctx context.Context) error {
 		schema, _ := Schema(stageType)
 		stages := Provider(p.session, schema).(*provider)
@@ -53,7 +69,17 @@ func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 		if movedOn || len(stage.Owner) > 0 { // a stage with ownership tags is a resource of its own
 			return nil
 		}
-		return session.SkipGone(stages.deleteByHandler(ctx, key))
+		if heir == "" {
+			return session.SkipGone(stages.deleteByHandler(ctx, key))
+		}
+		identifier, err := identifierOf(schema, key)
+		if err != nil {
+			return err
+		}
+		return stages.update(ctx, identifier, []step{{Op: "add", Path: "/DeploymentId", Value: heir}})
+	}
+	if heir != "" {
+		return []resource.Call{{Name: "UpdateResource", Detail: "stage " + name, Run: run}}
 	}
 	return []resource.Call{{Name: "DeleteResource", Detail: "stage " + name, Run: run}}
 }

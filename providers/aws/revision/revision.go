@@ -20,13 +20,30 @@ var of = map[string]string{
 	"AWS::StepFunctions::StateMachineVersion": "StateMachineArn",
 }
 
-// capturing are the revisions whose content is not among their properties.
-var capturing = []string{
-	"AWS::ApiGateway::Deployment",
-	"AWS::ApiGatewayV2::Deployment",
-	"AWS::Lambda::Version",
-	"AWS::StepFunctions::StateMachineVersion",
+// snapshots are the revisions whose content is not among their properties, each with what it copies.
+var snapshots = map[string]resource.Copies{
+	"AWS::ApiGateway::Deployment": {
+		Types: []string{
+			"AWS::ApiGateway::Authorizer", "AWS::ApiGateway::GatewayResponse", "AWS::ApiGateway::Method", "AWS::ApiGateway::Model",
+			"AWS::ApiGateway::RequestValidator", "AWS::ApiGateway::Resource", "AWS::ApiGateway::RestApi",
+		},
+		Except: []string{"Tags"},
+		Route:  "AWS::ApiGateway::Method",
+	},
+	"AWS::ApiGatewayV2::Deployment": {
+		Types: []string{
+			"AWS::ApiGatewayV2::Api", "AWS::ApiGatewayV2::Authorizer", "AWS::ApiGatewayV2::Integration",
+			"AWS::ApiGatewayV2::IntegrationResponse", "AWS::ApiGatewayV2::Model", "AWS::ApiGatewayV2::Route", "AWS::ApiGatewayV2::RouteResponse",
+		},
+		Except: []string{"Tags"},
+		Route:  "AWS::ApiGatewayV2::Route",
+	},
+	"AWS::Lambda::Version":                    {Types: []string{"AWS::Lambda::Function"}, Except: []string{"ReservedConcurrentExecutions", "Tags"}},
+	"AWS::StepFunctions::StateMachineVersion": {Types: []string{"AWS::StepFunctions::StateMachine"}, Except: []string{"Tags"}},
 }
+
+// onePerEdit are the revisions whose create handler answers "already exists" if nothing has changed since the newest one.
+var onePerEdit = []string{"AWS::Lambda::Version", "AWS::StepFunctions::StateMachineVersion"}
 
 // released has the property by which each type is given the code that it runs.
 var released = map[string]string{
@@ -38,7 +55,7 @@ var released = map[string]string{
 // Describe marks the schema of a revision, or of what runs released code.
 func Describe(s *resource.Schema) {
 	s.RevisionOf, s.Revision = of[s.Type]
-	s.Captures = slices.Contains(capturing, s.Type)
+	s.Copies, s.Captures = snapshots[s.Type]
 	s.Released = released[s.Type]
-	s.OnePerEdit = s.Type == "AWS::Lambda::Version" // Its handler says "A version for this Lambda function exists".
+	s.OnePerEdit = slices.Contains(onePerEdit, s.Type)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strconv"
 	"syscall"
@@ -46,6 +47,24 @@ func strangerActs(ts *testscript.TestScript, _ bool, args []string) {
 	var a awssim.Action
 	ts.Check(json.Unmarshal([]byte(args[0]), &a))
 	ts.Check(cloudOf(ts).Do(a))
+}
+
+// serves NAME REGEXP checks what the alias or REST API stage of that name serves: the JSON of what its snapshot has copied.
+func serves(ts *testscript.TestScript, neg bool, args []string) {
+	state := cloudOf(ts).State()
+	for _, entry := range state.Resources {
+		snapshot := state.ServedBy(entry)
+		if snapshot == nil || (entry.Model["Name"] != args[0] && entry.Model["StageName"] != args[0]) {
+			continue
+		}
+		served, err := json.Marshal(snapshot.Frozen)
+		ts.Check(err)
+		if regexp.MustCompile(args[1]).Match(served) == neg {
+			ts.Fatalf("%s serves %s, which has %s", args[0], snapshot.ID, served)
+		}
+		return
+	}
+	ts.Fatalf("no alias or stage %s serves anything", args[0])
 }
 
 // settled waits until CloudFormation has executed its change sets and deleted its stacks.

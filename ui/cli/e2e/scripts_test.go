@@ -77,6 +77,7 @@ func TestScripts(t *testing.T) {
 			"mode": hasMode, "execution": setExecution, "says": says, "interrupts": interrupts, "loses-store": losesStore,
 			"keyless": makeKeyless, "follows": followsNext, "faultless": dropFaults, "action": strangerActs,
 			"unusable": makeUnusable, "torn": makeTornLock, "capture": capture, "settled": awaitStacks, "until": repeatUntil,
+			"serves": serves,
 		},
 	})
 }

@@ -1,0 +1,46 @@
+package stackinfo
+
+import (
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
+)
+
+// IsElsewhere reports whether an item of a rollback is blocked because its object has gone to another stack.
+func IsElsewhere(it *plan.Item) bool {
+	return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice
+}
+
+// IsBlockedForGood reports whether an item of a rollback is blocked for a reason that neither an approval nor another attempt removes.
+func IsBlockedForGood(it *plan.Item) bool {
+	return IsElsewhere(it) || (it.Action == action.Blocked && it.Reason == verdict.NotRolledBack)
+}
+
+// NeedsDeployAsOf reports whether a rollback is blocked because it would have to create a resource. Only a deploy of the rollback's
+// target gets further then, unless a resource has gone to another stack, which blocks that deploy too.
+func NeedsDeployAsOf(p *plan.Plan) bool {
+	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
+	needsNewOne := func(it *plan.Item) bool { return !it.Removal && IsBlockedForGood(it) }
+	return hasTarget && p.Any(needsNewOne) && !p.Any(IsElsewhere)
+}
+
+// DeployAsOf returns the deploy of a rollback's target.
+func DeployAsOf(rollback *plan.Plan) command.Invocation {
+	return command.Invocation{Verb: command.Deploy, Inputs: command.Inputs{AsOf: rollback.Basis.AsOf}}
+}
+
+// blockedRollback returns the plan of a run if that run is a rollback which can never finish, and otherwise nil.
+func blockedRollback(v record.View, r *record.Execution) *plan.Plan {
+	if r.Of == "" || r.Exit != deploy.ExitBlocked {
+		return nil
+	}
+	p := optional.Value(plan.Load(v, r.Plan)) // the store keeps only the newest plans
+	if p == nil || !p.Any(IsBlockedForGood) {
+		return nil
+	}
+	return p
+}

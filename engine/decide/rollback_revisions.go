@@ -1,0 +1,58 @@
+package decide
+
+import (
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// A requested rollback recreates the revisions that the undone runs deleted. A revision gathers no data, so a new one from the
+// earlier template cannot be mistaken for a resource that has lost its content (S24).
+
+// RecreateRevisions lets the plan of a rollback create revisions. Call it before the first decision.
+// published has, by logical ID, the resources whose drift the rollback overwrites because a new snapshot would copy that drift.
+func (sh *Shared) RecreateRevisions(published map[string]resource.Copies) {
+	sh.recreates = true
+	sh.published = published
+}
+
+// mayRecreate reports whether a rollback may create a revision of the subject's type. A run goes by its plan.
+func (s *Subject) mayRecreate() bool {
+	if !s.shared.goesBack() || !s.Provider.Schema().Revision {
+		return false
+	}
+	if s.run != nil {
+		return s.run.Publishes
+	}
+	//seed:recreate
+	return s.shared.recreates
+}
+
+// recreatesRevision reports whether an item of a rollback may run although it creates an object.
+func (s *Subject) recreatesRevision(it *plan.Item) bool {
+	if !s.mayRecreate() {
+		return false
+	}
+	switch it.Action {
+	case action.Create:
+		fate := s.fate().Kind
+		return fate != state.Moved && fate != state.HandedOver
+	case action.Replace: // The replaced object is deleted, so the undone runs must have created it.
+		return it.ReturnsTo == 0 && s.oldProvider == nil && s.shared.MadeByUndone(s.Record)
+	}
+	return false
+}
+
+// isPublished reports whether a snapshot that the rollback creates will copy the value at a path of the subject.
+func (s *Subject) isPublished(path value.Path) bool {
+	copies, isCopied := s.shared.published[s.ID]
+	return isCopied && copies.Includes(path)
+}
+
+// LeftDrift returns the drifted paths that a rollback leaves as they are.
+func (s *Subject) LeftDrift() []value.Path {
+	return lists.Map(s.leftDrift, func(m resource.Managed) value.Path { return m.Path })
+}

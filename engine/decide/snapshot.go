@@ -1,0 +1,138 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// A snapshot is a revision that copies other resources when it is created, as a version copies its function. Its params do not say what
+// it has copied, so equal params do not make it current.
+//
+// The CDK and SAM assume that a failed deploy is rolled back, which discards its snapshots. Reclaim keeps them, so it replaces the
+// snapshot of an unfinished release once what it copies has changed (S23). The snapshot of a finished release stays, as in CloudFormation.
+
+// CopiedBy returns the logical IDs of the resources that a snapshot of the template copies. Only its dependencies count, however
+// indirect, because nothing else is certain to be deployed before the snapshot is created.
+func (sh *Shared) CopiedBy(id string) (copied []string) {
+	snapshot := sh.graph.Resource(id)
+	schema := snapshot.Schema
+	if !schema.Captures {
+		return nil
+	}
+	of := snapshot.Sketch(sh.deployedAttribute)[schema.RevisionOf]
+	name, _ := of.Str()
+	belongs := func(r *template.Resource) bool {
+		recorded := sh.atStart.Peek(r.ID)
+		return recorded == nil || state.Mentions(name, recorded) || value.Equal(state.SentParams(recorded)[schema.RevisionOf], of)
+	}
+	seen := map[string]bool{}
+	for todo := slices.Clone(snapshot.DependsOn); len(todo) > 0; todo = todo[1:] {
+		r := sh.graph.Resource(todo[0])
+		if seen[r.ID] {
+			continue
+		}
+		seen[r.ID] = true
+		todo = append(todo, r.DependsOn...)
+		if slices.Contains(schema.Copies.Types, r.Type) && belongs(r) {
+			copied = append(copied, r.ID)
+		}
+	}
+	return copied
+}
+
+// changedSource returns a resource that differs, or is going to differ, from what a snapshot has copied of it. It returns "" if none does.
+func (s *Subject) changedSource(snapshot *record.Record) string {
+	taken := snapshot.FirstSend()
+	for _, id := range s.shared.CopiedBy(s.ID) {
+		willChange := s.planned != nil && changesCopy(s.planned(id), s.Provider.Schema().Copies)
+		if willChange || s.wasWrittenSince(id, taken) {
+			return id
+		}
+	}
+	return ""
+}
+
+// changesCopy reports whether an item may change anything that a snapshot would copy of its resource.
+func changesCopy(it *plan.Item, copies resource.Copies) bool {
+	if it.Action != action.Update {
+		return it.Action != action.Noop
+	}
+	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && copies.Includes(f.Path) })
+}
+
+// wasWrittenSince reports whether a changing call was sent to a resource after a snapshot was taken. taken is nil if that time is unknown.
+func (s *Subject) wasWrittenSince(id string, taken *record.Attempt) bool {
+	source := s.shared.records.Peek(id)
+	if source == nil || taken == nil {
+		return true
+	}
+	if s.run != nil && taken.Execution == s.run.Execution {
+		return false
+	}
+	// An earlier run may have had another machine's clock, so a write of this run counts whatever the times say.
+	before := s.shared.atStart.Peek(id)
+	writtenByThisRun := before == nil || !before.TouchedAt.Equal(source.TouchedAt)
+	return writtenByThisRun || source.TouchedAt.After(taken.SentAt)
+}
+
+// outdatedBy returns the resource whose change calls for a new snapshot in place of the subject's, or "".
+// A run creates one only where its plan has shown that.
+func (s *Subject) outdatedBy() string {
+	isSnapshot := s.Provider.Schema().Captures && s.Record != nil && s.oldProvider == nil
+	if !isSnapshot || !s.Wanted || s.shared.graph == nil {
+		return ""
+	}
+	if s.run != nil && !s.run.Publishes {
+		return ""
+	}
+	//seed:provisional
+	if !s.shared.atStart.IsProvisional(s.Record) && !s.shared.MadeByUndone(s.Record) {
+		return ""
+	}
+	return s.changedSource(s.Record)
+}
+
+// explainNewSnapshot explains the replacement of an outdated snapshot. If either policy retains the old snapshot, as in SAM, the
+// replacement deletes nothing and is an ordinary change.
+func (s *Subject) explainNewSnapshot(it *plan.Item, source string) {
+	it.Explain(words.SnapshotOutdated.With(source))
+	policies := []string{s.Policies.Deletion, s.Policies.UpdateReplace, s.Record.DeletionPolicy, s.Record.UpdateReplacePolicy}
+	if slices.ContainsFunc(policies, state.Keeps) {
+		it.PolicyReplace = record.PolicyRetain
+		it.Needs = []plan.Grant{plan.GrantChange}
+	}
+}
+
+// foreseeNewSnapshot asks for the approval of a replacement if an interrupted create has left, or may return, an outdated snapshot.
+// The run first finishes that create and then replaces the snapshot, so that no alias is moved to it.
+func (s *Subject) foreseeNewSnapshot(it *plan.Item) {
+	mayGetOldOne := s.Finding != nil && (it.Action == action.Reclaim || s.Finding.Verdict == verdict.Replayable)
+	if !mayGetOldOne || !it.CanRun() || s.run != nil {
+		return
+	}
+	source := s.outdatedBy()
+	if source == "" {
+		return
+	}
+	it.Need(plan.GrantReplace)
+	if s.Finding.Verdict == verdict.Presumed {
+		it.Need(plan.GrantPresumed)
+	}
+	it.Also(words.SnapshotOutdated.With(source))
+}
+
+// isStaleSnapshot reports whether a replaced generation is a snapshot that may differ from what a new one would copy.
+// A run does not ask again, since it returns only to the generation that its plan has chosen.
+func (s *Subject) isStaleSnapshot(old *record.Record) bool {
+	return s.Provider.Schema().Captures && s.run == nil && s.shared.graph != nil && s.changedSource(old) != ""
+}

@@ -1,0 +1,49 @@
+package record
+
+import "slices"
+
+// UnreleasedRuns returns the IDs of the runs since a stack's last finished release. The revisions that these runs created are
+// provisional: CloudFormation would have discarded them in a rollback. A deploy with --only that made all its changes is left out.
+func UnreleasedRuns(runs []Execution) (ids []string) {
+	for i := range slices.Backward(runs) {
+		e := &runs[i]
+		switch {
+		case e.finishesRelease(), e.endsStack():
+			return ids
+		case !e.madeAllChanges():
+			ids = append(ids, e.ID)
+		}
+	}
+	return ids
+}
+
+// finishesRelease reports whether a run brought every resource of a template to what that template says. Deletes may be left.
+func (e *Execution) finishesRelease() bool {
+	if e.Verb != VerbDeploy {
+		return e.Complete()
+	}
+	return len(e.Only) == 0 && e.madeAllChanges()
+}
+
+// madeAllChanges reports whether a run is a deploy that finished all its creates and updates.
+// The counts decide for a run of an earlier release, which did not store ChangesLeft.
+func (e *Execution) madeAllChanges() bool {
+	if e.Verb != VerbDeploy || e.Ended.IsZero() || e.Refused || e.ChangesLeft {
+		return false
+	}
+	wasOnlyBlocked := e.Counts["blocked"] > 0 && e.Counts["failed"]+e.Counts["uncertain"] == 0
+	return e.Exit == 0 || e.Complete() || e.CleanUpLeft || wasOnlyBlocked
+}
+
+// FirstSend returns the earliest attempt that may have created the record's object. It is nil if Reclaim has sent none.
+// A snapshot may date from that attempt even if a later one was acknowledged, because a repeated token returns the first result.
+func (r *Record) FirstSend() *Attempt {
+	made := r.Made()
+	if made == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(made.Attempts, Attempt.MaybeExecuted); i >= 0 {
+		return &made.Attempts[i]
+	}
+	return nil
+}

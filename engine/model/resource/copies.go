@@ -1,0 +1,26 @@
+package resource
+
+import (
+	"slices"
+
+	"reclaim/engine/model/value"
+)
+
+// Copies says what a snapshot copies when it is created. A snapshot is a revision with Schema.Captures, such as a function's version.
+type Copies struct {
+	// Types are the types of the copied resources.
+	Types []string
+	// Except names the params of those resources that stay outside the snapshot, such as tags.
+	Except []string
+	// Route is the one of Types whose resources are the routes of an API, or "".
+	Route string
+}
+
+// Includes reports whether a snapshot has the value at a path of a resource that it copies.
+func (c Copies) Includes(path value.Path) bool { return !slices.Contains(c.Except, path.Top()) }
+
+// A Successor is the revision that takes the place of one that is deleted.
+type Successor struct {
+	Key    Key
+	Params value.Map
+}

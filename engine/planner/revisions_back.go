@@ -1,0 +1,115 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// A requested rollback recreates the revisions that the undone runs deleted (S24). This file has what follows from that for other
+// resources: for those that a new snapshot copies, and for the stacks that import a new revision.
+
+// createsObject reports whether an item gives its resource a new object, and not an earlier one.
+func createsObject(it *plan.Item) bool {
+	return it.MayCreate() && it.Action != action.Wait
+}
+
+// noteLeftDrift remembers the paths of a resource that have drifted and that the rollback leaves as they are.
+func (m *maker) noteLeftDrift(id string, paths []value.Path) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.back.leftDrift[id] = append(m.back.leftDrift[id], paths...)
+}
+
+// driftToOverwrite returns the resources whose drift a new snapshot would copy, each with what that snapshot copies.
+// A rollback normally leaves drift alone, but publishing it would send traffic to a hotfix that the earlier deploy never had.
+func (m *maker) driftToOverwrite() map[string]resource.Copies {
+	drifted := map[string]resource.Copies{}
+	for _, r := range m.graph.Resources {
+		if !createsObject(m.items[r.ID]) {
+			continue
+		}
+		for _, id := range m.decisions.CopiedBy(r.ID) {
+			if slices.ContainsFunc(m.back.leftDrift[id], r.Schema.Copies.Includes) {
+				drifted[id] = r.Schema.Copies
+			}
+		}
+	}
+	return drifted
+}
+
+// guardLastingDrift asks for an approval by name before a new snapshot copies drift that no update removes, such as a property that
+// the template does not set.
+func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) {
+	if !createsObject(snapshot) {
+		return
+	}
+	for _, id := range m.decisions.CopiedBy(snapshot.ID) {
+		for _, f := range m.items[id].Fields {
+			stays := f.Outside && !f.Changes() && f.ManagedBy == ""
+			if stays && schema.Copies.Includes(f.Path) {
+				snapshot.Need(plan.GrantOverwrite)
+				snapshot.Also(words.BackPublishesDrift.With(id, f.Path))
+			}
+		}
+	}
+}
+
+// WithRecreatedImports returns an earlier deploy's basis with the new value of each import whose revision an exporter recreates in
+// the same rollback. The old value names a deleted revision, such as a layer's version.
+func WithRecreatedImports(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
+	basis.Answers = slices.Clone(basis.Answers)
+	for i := range basis.Answers {
+		imported := &basis.Answers[i]
+		coming, isComing := env.Earlier.Answer(stack.Scope, imported.Lookup)
+		if imported.Kind != resource.LookupExport || !isComing || value.Equal(coming.Value, imported.Value) {
+			continue
+		}
+		isRecreated, err := namesRecreated(ctx, env, record.StackID{Name: coming.From, Scope: stack.Scope}, coming.Value)
+		if err != nil {
+			return basis, err
+		}
+		if isRecreated {
+			imported.Answer = coming
+		}
+	}
+	return basis, nil
+}
+
+// namesRecreated reports whether an exported value names a revision that the exporter's rollback is going to create, or that an
+// earlier attempt of the rollback has created.
+func namesRecreated(ctx context.Context, env decide.Env, exporter record.StackID, exported value.Value) (found bool, _ error) {
+	isRevision := func(typ string) bool {
+		p, known := env.Cloud.Provider(typ)
+		return known && p.Schema().Revision
+	}
+	if awaited := plan.Awaited(exported); len(awaited) > 0 {
+		isNoNewRevision := func(id string) bool {
+			source := env.Earlier.Source(id)
+			return source == nil || !createsObject(source) || !isRevision(source.Type)
+		}
+		return !slices.ContainsFunc(awaited, isNoNewRevision), nil
+	}
+	text, _ := exported.Str()
+	err := env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(exporter)
+		if err != nil {
+			return err
+		}
+		records, _, err := v.Records(exporter)
+		found = slices.ContainsFunc(records, func(r record.Record) bool {
+			isMaker := func(e record.Execution) bool { return e.Verb == record.VerbRollback && e.ID == r.CreatedBy }
+			return isRevision(r.Type) && state.Mentions(text, &r) && slices.ContainsFunc(runs, isMaker)
+		})
+		return err
+	})
+	return found, err
+}
