@@ -356,6 +356,9 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 			open()
 		}})
 	}
+	if inv, isNeeded := r.series.deployAsOf(); isNeeded {
+		add(asOfKey, asOfWord, asOfEffect, func() { r.openNamed(r.stack, inv) })
+	}
 	if finished {
 		if w := r.wayAhead(); len(w.left) > 0 {
 			add("Z", "roll back", "plans the rollback of "+w.left[0].Stack.Name, func() { r.rollBackInTurn(w) })
