@@ -1,6 +1,9 @@
 package edits
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // A kind is a resource type with the values that its properties take in the stories.
 type kind struct {
@@ -12,6 +15,10 @@ type kind struct {
 	retainable bool
 	// notWith is a kind that no story has beside it, since AWS would refuse some of their edits.
 	notWith string
+	// revision marks an immutable version of something, which a rollback may create again.
+	revision bool
+	// copies names the kinds that a snapshot copies when it is created. It is nil for every other kind.
+	copies []string
 }
 
 // A property has its values as YAML. In them, <Role> refers to a resource of that kind, and %n is the resource's own number.
@@ -187,7 +194,7 @@ var catalog = []*kind{
 		has("Name", naming),
 		has("SecretString", required, "password-%n"),
 	}},
-	{name: "Layer", typ: "AWS::Lambda::LayerVersion", properties: []property{
+	{name: "Layer", typ: "AWS::Lambda::LayerVersion", revision: true, properties: []property{
 		has("LayerName", immutable|naming, "fixed-%n-a", "fixed-%n-b"),
 		has("Content", required|immutable|opaque, archives...),
 		has("Description", immutable, "first", "second"),
@@ -232,11 +239,15 @@ var catalog = []*kind{
 		has("FunctionName", naming),
 		has("Role", required, "!GetAtt <Role>.Arn\nRuntime: python3.13\nHandler: index.handler"),
 		has("Code", required|opaque, archives[0], "{S3Bucket: artifacts, S3Key: two.zip}", "./artifacts/one", "{ZipFile: pass}"),
+		has("Environment", optional, "{Variables: {MODE: a}}", "{Variables: {MODE: b}}"),
+		has("Layers", optional, "[!Ref <Layer>]"),
 		concurrency,
+		tags,
 	}},
 	// Its logical ID follows the function's code: see published.
-	{name: "Version", typ: "AWS::Lambda::Version", single: true, properties: []property{
+	{name: "Version", typ: "AWS::Lambda::Version", single: true, revision: true, copies: []string{"Published"}, properties: []property{
 		has("FunctionName", required|immutable, "!Ref <Published>"),
+		releaseLabel,
 	}},
 	{name: "Alias", typ: "AWS::Lambda::Alias", properties: []property{
 		has("FunctionName", required|immutable, "!Ref <Published>"),
@@ -417,7 +428,7 @@ var catalog = []*kind{
 		has("MinSize", required, `"0"`),
 		has("MaxSize", required, `"1"`, "2"),
 	}},
-	{name: "LaunchConfiguration", typ: "AWS::AutoScaling::LaunchConfiguration", properties: []property{
+	{name: "LaunchConfiguration", typ: "AWS::AutoScaling::LaunchConfiguration", revision: true, properties: []property{
 		has("ImageId", required|immutable, "ami-11111111", "ami-22222222"),
 		has("InstanceType", required, "t3.micro"),
 		has("SecurityGroups", immutable, "[!Ref <Group>]"),
@@ -454,7 +465,7 @@ var catalog = []*kind{
 		has("Conditions", required, "[{Field: path-pattern, Values: [/a]}]", "[{Field: path-pattern, Values: [/b]}]"),
 		has("Actions", required, `[{Type: fixed-response, FixedResponseConfig: {StatusCode: "200"}}]`, signIn("swordfish1"), signIn("swordfish2")),
 	}},
-	{name: "Task", typ: "AWS::ECS::TaskDefinition", properties: []property{
+	{name: "Task", typ: "AWS::ECS::TaskDefinition", revision: true, properties: []property{
 		has("Family", immutable|naming, "fixed-%n-a", "fixed-%n-b"),
 		has("ContainerDefinitions", required|immutable, `[{Name: app, Image: "shop:1", Memory: 128}]`, `[{Name: app, Image: "shop:2", Memory: 128}]`,
 			`[{Name: app, Image: "shop:2", Memory: 128, Environment: [{Name: QUEUE, Value: !Ref <Queue>}]}]`),
@@ -528,7 +539,7 @@ var catalog = []*kind{
 }
 
 func kindNamed(name string) *kind {
-	for _, k := range catalog {
+	for _, k := range slices.Concat(catalog, publishingKinds) {
 		if k.name == name {
 			return k
 		}

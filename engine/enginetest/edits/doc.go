@@ -6,6 +6,7 @@
 //	-run Random -mishaps 'killed|lost'             stories with some kinds of mishaps
 //	-run Random -rollbacks 1                       stories in which every step is rolled back
 //	-run Random -releases 1                        only stories of releases
+//	-run Random -publishing 1                      only stories of aliases and stages
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
 //
 // # Stories
@@ -32,6 +33,13 @@
 // change such a value by hand, or rotate a secret, also back. Most deploys meet a mishap that leaves a write applied: a kill, a lost
 // answer, a denial after the code was sent, or a handler that fails after its work. The last deploy meets none.
 //
+// # Stories of aliases and stages
+//
+// A quarter of the stories are about a function or a state machine with a version and an alias, or a REST API with a deployment and a
+// stage. The version or deployment is a snapshot. Each release gives it a new logical ID as in the CDK, does that and retains the old
+// one as in SAM, or replaces it under one ID. Most releases are stopped, and are followed by a fix that changes only configuration,
+// by a revert or by a rollback.
+//
 // # Checks
 //
 //   - The plan is blocked, or deletes first, only if a new object needs a value that an old one has. It replaces only what an edit
@@ -40,14 +48,16 @@
 //     a create that the template has since changed or dropped.
 //   - Then the next plan is empty, there is no drift, and retained objects still exist.
 //   - The cloud and the outputs are those of a fresh deploy of the same template, apart from assigned IDs and generated names.
+//   - Each alias and stage serves what it serves after a fresh deploy, apart from the routes that a result has listed. Only a snapshot
+//     of a finished release may lag behind. Deleting the snapshot of an unfinished release is no data loss.
 //   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.
 //   - While a resource is held back, no other moves away from an object that both were to leave.
 //   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
 //   - A hotfix is drift, and a deploy undoes it. Only one that no read shows may stay, until the template edits that value.
 //   - A resource that a deploy has written has the present value of a rotated secret.
-//   - A rollback creates nothing, and deletes nothing that the earlier deploy had. It is blocked only if an object is gone or in doubt,
-//     or if it would need a secret or a new object. Afterwards the cloud is that of the earlier deploy,
-//     apart from the resources that its plan has named, and those with a hotfix.
+//   - A rollback creates only revisions, and deletes nothing that the earlier deploy had. It is blocked only if another object is gone
+//     or in doubt, or if it would need a secret or another new object. Afterwards the cloud is that of the earlier deploy, apart from
+//     the resources that its plan has named, and those with a hotfix. Each alias and stage serves what it served then.
 //   - The destroy leaves only what is retained.
 //
 // A failure prints the simplest story that fails in the same way, with each plan, changing call and result.

@@ -22,6 +22,7 @@ var (
 	onlyMishaps = flag.String("mishaps", ".", "regular expression of the mishaps in the random stories")
 	rollbacks   = flag.Int("rollbacks", 6, "one in this many steps of the random stories is rolled back")
 	releases    = flag.Int("releases", 2, "one in this many of the random stories is a story of releases; 0 is none")
+	publishing  = flag.Int("publishing", 4, "one in this many of the random stories is about what an alias or stage serves; 0 is none")
 )
 
 func TestMain(m *testing.M) {
@@ -69,11 +70,17 @@ func chosenSubject(t *testing.T) subject {
 
 		releasedKinds:  lists.Filter(lists.Map(releasedKinds, kindNamed), isChosenKind),
 		releaseMishaps: lists.Filter(releaseMishaps, isChosenMishap),
+
+		entryKinds: lists.Filter(lists.Map(entryKinds, kindNamed), isChosenKind),
+	}
+	if len(about.entryKinds) > 0 && len(about.releaseMishaps) > 0 {
+		about.publishingEvery = *publishing
 	}
 	if len(about.releasedKinds) > 0 && len(about.releaseMishaps) > 0 {
 		about.releasesEvery = *releases
 	}
-	if len(about.kinds) == 0 || len(about.mishaps) == 0 {
+	drawsEdits := about.publishingEvery != 1
+	if drawsEdits && (len(about.kinds) == 0 || len(about.mishaps) == 0) {
 		t.Fatal("-kinds or -mishaps matches nothing")
 	}
 	return about

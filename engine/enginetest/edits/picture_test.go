@@ -22,6 +22,9 @@ type object struct {
 	id       string
 	fields   map[string]any
 	assigned map[string]any // what the cloud chose, by name
+
+	frozen map[string]any // what a snapshot has copied; nil for any other object
+	serves string         // of an alias or stage: the ID of its snapshot
 }
 
 // idMembers names the member with an object's ID, for each list of objects in the cloud's state. Some lists are inside an API.
@@ -112,6 +115,8 @@ func newObject(fields map[string]any, idMember string) object {
 		}
 	}
 	move(fields, assignedMembers)
+	o.frozen, _ = cut(fields, "frozen").(map[string]any)
+	cut(fields, "parts/Revision") // A state machine's version has it, and it is random.
 	if model, ok := fields["model"].(map[string]any); ok {
 		if facts, known := registry.Lookup(fields["type"].(string)); known {
 			move(model, innermostFirst(facts.ReadOnly))
@@ -171,21 +176,27 @@ func (o object) name(property string) string {
 
 // A picture has one line for each setting in a cloud, and for each output. Two deploys of one template give the same picture, because
 // it says <Queue1.Arn> in place of an assigned value or a generated name.
-type picture struct{ settings, outputs lines }
+type picture struct {
+	settings, outputs lines
+	served            map[string]lines // by the logical ID of an alias or stage: what its snapshot has copied
+}
 
 // lines are sorted.
 type lines []string
 
 func pictureOf(objects []object, outputs []record.Output, t template) picture {
-	var p picture
+	p := picture{served: map[string]lines{}}
 	for _, o := range objects {
 		p.settings = appendSettings(p.settings, o.owner, o.fields)
+		if snapshot := o.snapshotAmong(objects); snapshot != nil {
+			p.served[o.owner] = appendSettings(nil, "", snapshot.frozen)
+		}
 	}
 	for _, output := range outputs {
 		p.outputs = append(p.outputs, fmt.Sprintf("output %s = %s, exported as %s", output.Name, output.Value.Reveal(), output.Export))
 	}
 	symbols := symbolsOf(objects, t)
-	for _, part := range []lines{p.settings, p.outputs} {
+	for _, part := range append(slices.Collect(maps.Values(p.served)), p.settings, p.outputs) {
 		for i := range part {
 			part[i] = rotatedValue.ReplaceAllString(symbols.Replace(part[i]), "<the rotated secret>")
 		}

@@ -32,6 +32,10 @@ type player struct {
 	rollsBack bool
 	// hotfixed has the objects that may have a hotfix which a deploy has to undo. A rollback may leave it, as it leaves other drift.
 	hotfixed []object
+	// released has the snapshots of the last finished release. They may lag behind what they have copied.
+	released []object
+	// listedRoutes has the routes of which a result has said that a stage keeps serving them.
+	listedRoutes []string
 }
 
 // play returns how a story failed, or nil, and what happened in it.
@@ -144,9 +148,11 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		pl.reviveFunctions()
 	}
 
+	pl.noteListedRoutes(change.Plan, result)
 	if len(result.LeftToDelete) > 0 { // A rollback returns to this deploy, which has left more than its template says.
 		pl.good = nil
 	}
+	pl.followReleases(t, result)
 	switch {
 	case m.kind == ignored && p.struck():
 		pl.good = nil

@@ -1,8 +1,6 @@
 package edits
 
 import (
-	"fmt"
-	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -85,13 +83,3 @@ func (p property) isPlainSetting() bool { return p.varies() && !p.is(opaque|immu
 
 // revert takes the last edit back.
 func (a *author) revert() { a.template = a.earlier[max(0, len(a.earlier)-2)].clone() }
-
-// published names a function's version after its code, as SAM and the CDK do, so that each release publishes one.
-func (t template) published() template {
-	for _, version := range t.ofKind(kindNamed("Version")) {
-		if function := t.find(version.uses(required)[0]); function != nil {
-			t = t.renamed(version.id, fmt.Sprintf("Version%dOf%X", version.number, crc32.ChecksumIEEE([]byte(function.settings["Code"]))))
-		}
-	}
-	return t
-}

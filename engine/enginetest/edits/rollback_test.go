@@ -14,7 +14,9 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -95,6 +97,12 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	p.end()
 	time.Sleep(rest)
 	pl.checkOnlyWentBack(good, before)
+	pl.noteListedRoutes(change.Plan, result)
+	if result.Exit == deploy.ExitDone {
+		pl.released = lists.Filter(good.objects, object.isSnapshot)
+		pl.checkServesAsBefore(good, before)
+		pl.released = pl.snapshots()
+	}
 
 	switch {
 	case m != (mishap{}):
@@ -131,9 +139,12 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 	// A resource that is retained, or that has no object of its own in the cloud, is lost without a trace there.
 	mayBeLost := func(r resource) bool {
 		hasObject := slices.ContainsFunc(good.objects, func(o object) bool { return o.owner == r.id })
-		return r.policies != "" || !hasObject
+		return !r.kind.revision && (r.policies != "" || !hasObject)
 	}
-	retains := p.Any(func(it *plan.Item) bool { return it.Action == action.Retain })
+	isRevision := func(id string) bool { return versions(pl.all, id)[0].kind.revision }
+	keepsUsed := p.Any(func(it *plan.Item) bool { return it.Reason == verdict.StillUsed }) // A retained deployment keeps its methods.
+	retains := p.Any(func(it *plan.Item) bool { return it.Action == action.Retain && (keepsUsed || !isRevision(it.ID)) })
+	lostForGood := slices.ContainsFunc(good.lostAmong(now), func(o object) bool { return !isRevision(o.owner) })
 	inDoubt := slices.ContainsFunc(records, func(r record.Record) bool {
 		unanswered := r.Made() != nil && !r.Made().Confirmed() && r.Nonce == "" // without a tag, only an answer proves a create (S24)
 		return r.DeleteBegun() || r.Origin == record.Presumed || unanswered
@@ -144,9 +155,9 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 		})
 		return dropsImmutable || it.Why.Has(words.SecretNotStored) || it.Why.Has(words.BackIDTaken) || it.Why.Has(words.BackMoveUnfinished)
 	})
-	mayBlock := knownLimit || retains || inDoubt || len(good.lostAmong(now)) > 0 || slices.ContainsFunc(good.template, mayBeLost)
+	mayBlock := knownLimit || retains || inDoubt || lostForGood || slices.ContainsFunc(good.template, mayBeLost)
 	if p.CountBlocked() > 0 && !mayBlock {
-		fail("the rollback is blocked", "all objects of the earlier deploy are still there")
+		fail("the rollback is blocked", "all objects of the earlier deploy are still there, or are revisions")
 	}
 }
 
@@ -156,7 +167,7 @@ func keepsWhatItDidNotCreate(p *plan.Plan) bool {
 	})
 }
 
-// checkOnlyWentBack checks that a rollback has neither made an object, nor deleted one of the good deploy (S24).
+// checkOnlyWentBack checks that a rollback has created nothing but revisions, and has deleted no object of the good deploy (S24).
 func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 	p := pl.start()
 	defer p.end()
@@ -166,7 +177,8 @@ func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 	}
 	for _, o := range after {
 		byHandler := slices.ContainsFunc(pl.handler.objects(), o.isSame) // it may answer an Update with a new object
-		if !slices.ContainsFunc(before, o.isSame) && !byHandler {
+		isRevision := slices.ContainsFunc(good.template, func(r resource) bool { return r.kind.revision && r.kind.typ == o.fields["type"] })
+		if !slices.ContainsFunc(before, o.isSame) && !byHandler && !isRevision {
 			fail("a rollback created something", "%s of %s", o.id, o.owner)
 		}
 	}

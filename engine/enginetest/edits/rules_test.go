@@ -25,6 +25,9 @@ func versions(templates []template, id string) []resource {
 
 // wasLetGo reports whether an object may stay without a record, because its resource was retained.
 func (pl *player) wasLetGo(o object) bool {
+	if o.isSnapshot() && !o.recorded { // A snapshot has no tags that would name its owner.
+		return slices.ContainsFunc(slices.Concat(pl.all...), func(r resource) bool { return r.isSnapshot() && r.policies != "" })
+	}
 	return !o.recorded && slices.ContainsFunc(versions(pl.all, o.owner), func(r resource) bool { return r.policies != "" })
 }
 
@@ -75,9 +78,10 @@ func (pl *player) mayCollide(t template, id string) bool {
 // checkPlan checks that a plan destroys no more than the edit calls for.
 func (pl *player) checkPlan(change *prepare.Change, t template) {
 	for _, item := range change.Plan.Items {
-		if item.Action == action.Replace && !pl.mayNeedNewObject(t, item.ID) {
+		if item.Action == action.Replace && !pl.mayNeedNewObject(t, item.ID) && !pl.isProvisional(&item) {
 			fail("a replacement has no reason", "%s", item.ID)
 		}
+		pl.checkRevertIsRoutine(&item, t)
 	}
 	collides := func(item *plan.Item) bool { return pl.mayCollide(t, item.ID) }
 	if change.Plan.Any(deletesFirst) && !change.Plan.Any(collides) {

@@ -89,12 +89,19 @@ type subject struct {
 	releasesEvery  int
 	releasedKinds  []*kind
 	releaseMishaps []mishapKind
+
+	// publishingEvery is the number of stories for each one about the snapshots of one of entryKinds, or 0 for none.
+	publishingEvery int
+	entryKinds      []*kind
 }
 
 func (about subject) drawStory(t *rapid.T) story {
 	draw := about.drawEdits
 	if about.releasesEvery > 0 && pick(t, upTo(about.releasesEvery)) == 0 {
 		draw = about.drawReleases
+	}
+	if about.publishingEvery > 0 && pick(t, upTo(about.publishingEvery)) == 0 {
+		draw = about.drawPublishing
 	}
 	return draw(t).edited(template.published)
 }

@@ -19,6 +19,10 @@ type resource struct {
 	policies string            // such as "DeletionPolicy: Retain"; they never change
 	exported bool
 	secret   string // the property whose texts come from NoEcho parameters, if any
+
+	// These are for a snapshot; see published.
+	keepsID   bool     // each release replaces it under one logical ID
+	dependsOn []string // the resources that it copies
 }
 
 // Values of resource.policies.
@@ -148,6 +152,9 @@ func (t template) String() string {
 	for _, r := range t {
 		fmt.Fprintf(&resources, "  %s:\n    Type: %s\n", r.id, r.kind.typ)
 		resources.WriteString(indent(r.policies, "    "))
+		if len(r.dependsOn) > 0 {
+			fmt.Fprintf(&resources, "    DependsOn: [%s]\n", strings.Join(r.dependsOn, ", "))
+		}
 		if len(r.settings) > 0 {
 			resources.WriteString("    Properties:\n")
 		}

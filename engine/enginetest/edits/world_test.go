@@ -171,6 +171,7 @@ func (w *world) objects(p *process) []object {
 			u.overlook(o)
 		}
 	}
+	linkSnapshots(objects, state)
 	return append(objects, w.handler.objects()...)
 }
 

@@ -1,0 +1,146 @@
+package edits
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/runner"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// The checks of what aliases and stages serve.
+
+func (o object) isSnapshot() bool { return o.frozen != nil }
+
+// linkSnapshots tells each alias and stage which snapshot it serves.
+func linkSnapshots(objects []object, state awssim.State) {
+	for _, entry := range state.Resources {
+		if snapshot := state.ServedBy(entry); snapshot != nil {
+			objects[slices.IndexFunc(objects, func(o object) bool { return o.id == entry.ID })].serves = snapshot.ID
+		}
+	}
+}
+
+// snapshotAmong returns the snapshot that an alias or stage serves, or nil.
+func (o object) snapshotAmong(objects []object) *object {
+	if i := slices.IndexFunc(objects, func(other object) bool { return other.id == o.serves }); i >= 0 {
+		return &objects[i]
+	}
+	return nil
+}
+
+// snapshots returns the snapshots that the stack has records of.
+func (pl *player) snapshots() []object {
+	if !slices.ContainsFunc(slices.Concat(pl.all...), resource.isSnapshot) {
+		return nil
+	}
+	p := pl.start()
+	defer p.end()
+	return lists.Filter(pl.objects(p), func(o object) bool { return o.isSnapshot() && o.recorded })
+}
+
+// followReleases is called after each deploy, before its checks. A snapshot that was replaced no longer counts as released, so a deploy
+// that returns to it must serve what its template says.
+func (pl *player) followReleases(t template, result runner.Result) {
+	now := pl.snapshots()
+	pl.released = slices.DeleteFunc(pl.released, func(released object) bool {
+		return slices.ContainsFunc(now, func(o object) bool { return o.owner == released.owner && o.madeBy > released.madeBy })
+	})
+	if result.Exit == deploy.ExitDone || len(result.LeftToDelete) > 0 {
+		pl.checkServedBy(t)
+		pl.released = now
+	}
+}
+
+func (pl *player) isReleased(snapshot object) bool {
+	return slices.ContainsFunc(pl.released, snapshot.isSame)
+}
+
+// isProvisional reports whether an item removes or replaces a snapshot that no finished release has.
+func (pl *player) isProvisional(it *plan.Item) bool {
+	isItsObject := func(o object) bool { return o.isAt(it.ExistingID()) }
+	return versions(pl.all, it.ID)[0].isSnapshot() && !slices.ContainsFunc(pl.released, isItsObject)
+}
+
+// checkRevertIsRoutine checks that --allow-revisions covers the delete of a provisional snapshot, if the template has another in its place.
+func (pl *player) checkRevertIsRoutine(it *plan.Item, t template) {
+	deletes := it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantDelete)
+	if !deletes || !pl.isProvisional(it) {
+		return
+	}
+	removed := versions(pl.all, it.ID)[0]
+	successor := t.numbered(removed.number)
+	isSuperseded := successor != nil && !slices.ContainsFunc(successor.uses(immutable), func(id string) bool { return pl.mayNeedNewObject(t, id) })
+	if isSuperseded && (!it.Superseded || slices.Contains(it.Needs, plan.GrantDataLoss)) {
+		fail("the delete of a provisional snapshot is not routine", "%s needs %v", it.ID, it.Needs)
+	}
+}
+
+// noteListedRoutes remembers the routes that a run has warned of. If the run has stopped, its plan's warning counts.
+func (pl *player) noteListedRoutes(p *plan.Plan, result runner.Result) {
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Why.Has(words.RouteStaysServed) }) {
+		repeatsIt := func(r deploy.ItemResult) bool {
+			return r.ID == it.ID && testtool.Says(r.Reason, words.RouteStaysServed.With())
+		}
+		if result.Exit != deploy.ExitDone || slices.ContainsFunc(result.Items, repeatsIt) {
+			pl.listedRoutes = append(pl.listedRoutes, versions(pl.all, it.ID)[0].settings["HttpMethod"])
+		}
+	}
+}
+
+// checkServedBy compares what each alias and stage serves with a fresh deploy of a template. Only a released snapshot may differ.
+func (pl *player) checkServedBy(t template) {
+	if !slices.ContainsFunc(t, resource.isSnapshot) {
+		return
+	}
+	p := pl.start()
+	defer p.end()
+	objects := pl.objects(p)
+	served := pictureOf(objects, nil, t).served
+	for id, want := range freshPicture(t).served {
+		isEntry := func(o object) bool { return o.owner == id && o.serves != "" }
+		entries := lists.Filter(objects, isEntry)
+		if len(entries) == 0 {
+			fail("an alias or stage serves nothing", "%s", id)
+		}
+		if len(entries) > 1 || pl.isReleased(*entries[0].snapshotAmong(objects)) { // The delete of a replaced alias may have failed.
+			continue
+		}
+		extra := slices.DeleteFunc(served[id].minus(want), pl.isOfListedRoute)
+		if missing := want.minus(served[id]); len(extra)+len(missing) > 0 {
+			fail("an alias or stage serves something else than after a fresh deploy", "%s has:\n%sand lacks:\n%s",
+				id, indent(strings.Join(extra, "\n"), "  "), indent(strings.Join(missing, "\n"), "  "))
+		}
+	}
+}
+
+func (pl *player) isOfListedRoute(line string) bool {
+	return slices.ContainsFunc(pl.listedRoutes, func(verb string) bool { return strings.HasPrefix(line, "."+verb+" /") })
+}
+
+// checkServesAsBefore checks the aliases and stages after a rollback. Each must serve the very snapshot that it served after the good
+// deploy. If that is gone, the new one must have what the good deploy's template says. before has the objects from before the rollback.
+func (pl *player) checkServesAsBefore(good *goodDeploy, before []object) {
+	pl.checkServedBy(good.template)
+	p := pl.start()
+	defer p.end()
+	objects := pl.objects(p)
+	for _, was := range good.objects {
+		hasOtherSnapshot := func(o object) bool { return o.id == was.id && o.serves != was.serves }
+		earlier := was.snapshotAmong(before)
+		if earlier == nil {
+			continue
+		}
+		// No read proves that a retained version of a state machine is still the same object, so a rollback does not take it back (S73).
+		isUnproven := !earlier.recorded && earlier.fields["type"] == kindNamed("FlowVersion").typ
+		if !isUnproven && slices.ContainsFunc(objects, hasOtherSnapshot) {
+			fail("a rollback passed over the earlier snapshot", "%s no longer serves %s", was.owner, was.serves)
+		}
+	}
+}
