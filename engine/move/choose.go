@@ -70,10 +70,10 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	c.addUnlessTaken(r.Back)
 	c.addUnlessTaken(r.Implied)
 	after := c.stacksAfterMoves()
-	var matches []Match
-	if slices.ContainsFunc(after, Stack.losesResource) {
-		matches = withRivals(env, after, c.withMissedEntries(ctx, newDetector(env, after)))
-		matches = c.withoutTrialOrphans(matches)
+	matches := c.findMatches(ctx, env, after)
+	for !r.None && c.acceptParts(matches) { // A part's move can show that further parts match.
+		after = c.stacksAfterMoves()
+		matches = c.findMatches(ctx, env, after)
 	}
 	if r.Detected {
 		matches = c.acceptDetected(matches, r.Pairs)
@@ -90,6 +90,14 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	//seed:hold-unchecked-move
 	choice.Doubts = c.doubts()
 	return choice, c.check(choice.Moves)
+}
+
+// findMatches returns what seems moved in some stacks, whose records are those after the chosen moves.
+func (c *chooser) findMatches(ctx context.Context, env Env, stacks []Stack) []Match {
+	if !slices.ContainsFunc(stacks, Stack.losesResource) {
+		return nil
+	}
+	return c.withoutTrialOrphans(withRivals(env, stacks, c.withMissedEntries(ctx, newDetector(env, stacks))))
 }
 
 // Reverse is Choose for a rollback, which makes only the moves back and suggests none.

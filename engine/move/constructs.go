@@ -13,7 +13,7 @@ import (
 func (d *detector) splitByConstruct(matches []Match) (split []Match) {
 	renamed := d.renamedConstructs(matches)
 	for _, m := range matches {
-		if m.Certain() || m.Evidence != SameSettings || d.holdsData(m.Old[0]) {
+		if m.Certain() || !d.isPart(m) {
 			split = append(split, m)
 			continue
 		}

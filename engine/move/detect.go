@@ -33,12 +33,13 @@ const (
 	MissedEntry            // An entry under moved: leads to the new resource, and its source has no record.
 	SameID                 // Another stack has gained the logical ID, and an update would turn the one into the other.
 	OtherTags              // Only the tags differ, which an edit of the stack changes on all resources.
+	SameParts              // The resources differ, but the parts of their constructs are alike.
 	SameType               // Nothing else explains the two. Only MatchOrphans goes by so little.
 )
 
 // Guessed reports whether neither the record nor the settings tie the resources together.
 func (e Evidence) Guessed() bool {
-	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags}, e)
+	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags, SameParts}, e)
 }
 
 // Certain reports whether each of the two resources fits only the other.
@@ -100,7 +101,7 @@ func (d *detector) detect(ctx context.Context) []Match {
 	proven := d.returns()
 	matches := proven
 	for range len(d.removed) + len(proven) {
-		matches = d.splitByConstruct(match(proven, d.removed, d.added(ctx)))
+		matches = d.splitByOwner(d.splitByConstruct(match(proven, d.removed, d.added(ctx))))
 		assumed := map[record.Address]*record.Record{}
 		for _, m := range lists.Filter(matches, Match.Certain) {
 			assumed[m.New[0]] = d.current[m.Old[0]]
@@ -110,7 +111,7 @@ func (d *detector) detect(ctx context.Context) []Match {
 		}
 		d.assumed = assumed
 	}
-	return matches
+	return d.judgeByOwners(matches)
 }
 
 // returns pairs each record that its template has lost with the latest of its former addresses that a template has again.
@@ -177,10 +178,12 @@ type detector struct {
 	removed []side                            // those of them that can be recognized by likeness
 	types   map[string]bool                   // the types of those
 	assumed map[record.Address]*record.Record // the records that the last round paired, by their new address
+	trees   map[string]*constructTree         // by stack; see tree
 }
 
 func newDetector(env Env, stacks []Stack) *detector {
-	d := &detector{env: env, stacks: stacks, current: map[record.Address]*record.Record{}, types: map[string]bool{}}
+	d := &detector{env: env, stacks: stacks, current: map[record.Address]*record.Record{}, types: map[string]bool{},
+		trees: map[string]*constructTree{}}
 	for _, s := range stacks {
 		versions := state.New(s.Records, nil)
 		for i := range s.Records {

@@ -26,7 +26,7 @@ func (c *chooser) hasTrialOrphan(at record.Address) bool {
 // withoutTrialOrphans takes those addresses out of the matches that only go by likeness.
 func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 	for _, m := range matches {
-		if slices.Contains([]Evidence{SameSettings, SameID, OtherTags}, m.Evidence) {
+		if slices.Contains([]Evidence{SameSettings, SameID, OtherTags, SameParts}, m.Evidence) {
 			m.New = slices.DeleteFunc(slices.Clone(m.New), c.hasTrialOrphan)
 		}
 		if len(m.New) > 0 {

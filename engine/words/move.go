@@ -8,6 +8,7 @@ var (
 	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?", "%1 seems to be the same resource. To keep that one, deploy with %2")
 	SeveralFitMove   = defineRow("move.several-fit", "renamed? several fit", "It may be renamed, but several resources fit. To keep one, choose: %1")
 	PlanIfRenamed    = define("move.plan-if-renamed", "%1  # only if that is a rename; it keeps the data")
+	NameThePairs     = define("move.name-the-pairs", "%1  # to keep the data, add --move OLD=NEW for each rename (old: %2; new: %3)")
 	IfNothingMoved   = define("move.if-nothing-moved", "%1  # only if nothing was renamed or moved")
 	WithheldEarlier  = defineRow("move.withheld-earlier", "may have been renamed",
 		"Run %1 found that it may only have been renamed or moved, so no pattern covers its removal.")

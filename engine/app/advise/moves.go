@@ -9,7 +9,9 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -144,6 +146,7 @@ func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestio
 	if p.inv.Verb != command.Deploy || slices.Contains(p.inv.Moves, plan.MoveNone) {
 		return
 	}
+	naming := p.namingPairs()
 	p.inv.Moves = slices.Concat(p.inv.Moves, []string{plan.MoveNone})
 	if err := p.planAgain(ctx); err != nil { // That plan says what it needs.
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.IfNothingMoved))
@@ -151,9 +154,35 @@ func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestio
 	}
 	merged := p.parts.Merged()
 	runsUnattended := merged.HasChanges() && !merged.Any(needsPerson)
-	if runsUnattended && !a.getsNowhere(p.inv, merged) && !p.isStuck() {
-		advice.Add(stackinfo.Remarked(a.newWay(p.inv, merged), words.IfNothingMoved))
+	if !runsUnattended || a.getsNowhere(p.inv, merged) || p.isStuck() {
+		return
 	}
+	way := a.newWay(p.inv, merged)
+	if way.Loses != "" { // People and scripts take the first command.
+		advice.Add(naming...)
+	}
+	advice.Add(stackinfo.Remarked(way, words.IfNothingMoved))
+}
+
+// namingPairs returns the plan to which the user adds the pairs, if several renames match. No command can name those
+// pairs, because a wrong guess would give a resource the data of another.
+func (p prospect) namingPairs() command.Suggestions {
+	var olds, news []string
+	for _, part := range p.plans() {
+		for _, s := range lists.Filter(part.Suggestions(), func(s plan.Suggestion) bool { return !s.Certain }) {
+			from, to := s.Typed.From.ID, s.Typed.To.ID
+			if len(p.parts) > 1 || s.Typed.NamesStacks() {
+				from, to = s.Typed.From.String(), s.Typed.To.String()
+			}
+			olds = append(olds, from)
+			news = append(news, to)
+		}
+	}
+	if len(olds) == 0 {
+		return nil
+	}
+	listed := func(ends []string) string { return workspace.ShortList(lists.Unique(ends)) }
+	return command.Suggestions{stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.NameThePairs, listed(olds), listed(news))}
 }
 
 // hasBlockedFollower reports whether a stack that must run whole has something blocked, so that the deploy would be refused (S62).
@@ -225,9 +254,10 @@ func moveValues(plans ...*plan.Plan) (values []string) {
 	var alike, guessed []record.Move
 	named := map[record.Move]bool{}
 	for _, p := range plans {
+		goesAlong := partsOfRenames(p)
 		for _, s := range p.Suggestions() {
 			switch {
-			case !s.Certain || named[s.Move]:
+			case !s.Certain || named[s.Move] || goesAlong[s.Move]:
 			case s.Guessed:
 				guessed = append(guessed, s.Typed)
 			default:
@@ -248,6 +278,27 @@ func moveValues(plans ...*plan.Plan) (values []string) {
 		values = append(values, value)
 	}
 	return values
+}
+
+// partsOfRenames returns the suggested moves that need no flag, because the move of their construct takes them along.
+func partsOfRenames(p *plan.Plan) map[record.Move]bool {
+	table := p.Names()
+	ofConstructs := lists.Filter(p.Suggestions(), func(s plan.Suggestion) bool {
+		return s.Certain && !s.BetweenStacks() && table.Construct(s.From.ID) != "" && table.Construct(s.To.ID) != ""
+	})
+	parts := map[record.Move]bool{}
+	for _, whole := range ofConstructs {
+		if parts[whole.Move] {
+			continue
+		}
+		rename := names.NewRename(table.Path(whole.From.ID), table.Path(whole.To.ID))
+		for _, s := range ofConstructs {
+			if s.Move != whole.Move && !s.Guessed && rename.Maps(table.Path(s.From.ID), table.Path(s.To.ID)) {
+				parts[s.Move] = true
+			}
+		}
+	}
+	return parts
 }
 
 // WithLastingSuggestions returns a plan without the suggestions that a run with these grants is about to overtake.

@@ -1,0 +1,179 @@
+package move
+
+import (
+	"path"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// The owner of a resource in a CDK app is the resource one level above it: a function owns its ServiceRole. The roles
+// of all functions are alike, so equal settings say little about a role. Its owner says more.
+
+// A constructTree has the removed and the new resources of one stack of a CDK app, by their paths.
+type constructTree struct {
+	graph              *template.Graph
+	recorded, declared *names.Table
+	removed            map[string]*record.Record
+	added              map[string]*template.Resource
+	addedStems         map[string]bool             // see names.Stem
+	dependents         map[string][]*record.Record // of the removed resources at or below a path
+}
+
+// tree returns the constructs of a stack. It builds them on first use.
+func (d *detector) tree(stack string) *constructTree {
+	if t := d.trees[stack]; t != nil {
+		return t
+	}
+	s := d.stacks[slices.IndexFunc(d.stacks, func(s Stack) bool { return s.ID.Name == stack })]
+	t := &constructTree{graph: s.Graph, recorded: record.Names(s.Records), declared: plan.TemplateNames(s.Graph),
+		removed: map[string]*record.Record{}, added: map[string]*template.Resource{}, addedStems: map[string]bool{},
+		dependents: map[string][]*record.Record{}}
+	for _, r := range s.Graph.Resources {
+		if d.current[s.address(r.ID)] == nil && r.Construct() != "" {
+			t.added[t.declared.Path(r.ID)] = r
+			t.addedStems[names.Stem(t.declared.Path(r.ID))] = true
+		}
+	}
+	for i := range s.Records {
+		if r := &s.Records[i]; d.current[r.Address()] == r {
+			t.addRecord(r)
+		}
+	}
+	d.trees[stack] = t
+	return t
+}
+
+func (t *constructTree) addRecord(r *record.Record) {
+	if t.graph.Resource(r.ID) == nil && r.Construct != "" && hasObject(r) {
+		t.removed[t.recorded.Path(r.ID)] = r
+	}
+	for _, used := range r.DependsOn {
+		if t.graph.Resource(used.ID) != nil {
+			continue
+		}
+		for at := t.recorded.Path(used.ID); at != ""; at = names.Parent(at) {
+			t.dependents[at] = append(t.dependents[at], r)
+		}
+	}
+}
+
+// explains reports whether a rename accounts for every dependent of the old construct. Each dependent must either
+// depend on the new construct now, or have a counterpart that the rename gives it. A function that was removed with its
+// route is therefore not taken for a new function that has another route.
+func (t *constructTree) explains(rename names.Rename) bool {
+	isInNew := func(id string) bool { return names.Within(t.declared.Path(id), rename.To) }
+	isUnexplained := func(dependent *record.Record) bool {
+		if stays := t.graph.Resource(dependent.ID); stays != nil {
+			return !slices.ContainsFunc(stays.DependsOn, isInNew)
+		}
+		return !slices.ContainsFunc(rename.Apply(t.recorded.Path(dependent.ID)), func(stem string) bool { return t.addedStems[stem] })
+	}
+	return !slices.ContainsFunc(t.dependents[rename.From], isUnexplained)
+}
+
+// owners are those of a removed resource and of a new resource. The first is removed too, and the second is new.
+type owners struct {
+	tree     *constructTree
+	old      *record.Record
+	new      *template.Resource
+	from, to string // their paths
+}
+
+// ownersOf returns the owners of two resources. ok is false unless both have one, of a type that keeps no data.
+func (d *detector) ownersOf(old, new record.Address) (o owners, ok bool) {
+	if old.Stack != new.Stack || d.current[old].Construct == "" {
+		return o, false
+	}
+	t := d.tree(old.Stack)
+	o = owners{tree: t, from: names.Parent(t.recorded.Path(old.ID)), to: names.Parent(t.declared.Path(new.ID))}
+	o.old = t.removed[o.from]
+	o.new = t.added[o.to]
+	return o, o.old != nil && o.new != nil && KeepsItsObject(o.new.Schema) && !d.holdsData(o.old.Address())
+}
+
+// mayBeOne reports whether the new owner can be the old one under another name.
+func (o owners) mayBeOne() bool {
+	return o.old.Type == o.new.Type && o.tree.explains(names.NewRename(o.from, o.to))
+}
+
+// isPart reports whether a match is of resources that are recognized only by their settings, and that have no data.
+func (d *detector) isPart(m Match) bool { return m.Evidence == SameSettings && !d.holdsData(m.Old[0]) }
+
+// splitByOwner tells look-alikes apart by their owners, as when two functions are renamed in one release.
+func (d *detector) splitByOwner(matches []Match) (split []Match) {
+	for _, m := range matches {
+		if m.Certain() || !d.isPart(m) {
+			split = append(split, m)
+			continue
+		}
+		candidates := map[record.Address][]record.Address{}
+		claims := map[record.Address]int{}
+		for _, old := range m.Old {
+			candidates[old] = d.withLikeOwner(old, m.New)
+			for _, at := range candidates[old] {
+				claims[at]++
+			}
+		}
+		rest := m
+		for _, old := range m.Old {
+			if news := candidates[old]; len(news) == 1 && claims[news[0]] == 1 {
+				split = append(split, Match{Old: []record.Address{old}, New: news, Evidence: m.Evidence})
+				rest.Old = lists.Without(rest.Old, old)
+				rest.New = lists.Without(rest.New, news[0])
+			}
+		}
+		if len(rest.Old) > 0 && len(rest.New) > 0 {
+			split = append(split, rest)
+		}
+	}
+	return split
+}
+
+// withLikeOwner returns the new resources whose owner may be that of a removed resource. An owner that has kept its own
+// name, while a construct above it was renamed, is preferred.
+func (d *detector) withLikeOwner(old record.Address, news []record.Address) []record.Address {
+	namesakes := lists.Filter(news, func(at record.Address) bool {
+		o, ok := d.ownersOf(old, at)
+		return ok && path.Base(o.from) == path.Base(o.to)
+	})
+	return lists.Filter(lists.Or(namesakes, news), func(at record.Address) bool {
+		o, ok := d.ownersOf(old, at)
+		return ok && o.mayBeOne()
+	})
+}
+
+// judgeByOwners looks at each pair of parts whose owners have different settings. If the owners may be one, that owner
+// was renamed and edited, and gets a match too. Otherwise one construct goes and another comes, and the likeness of
+// their parts is no sign of a move. A part with an address, such as an IP address, keeps its match in any case.
+func (d *detector) judgeByOwners(matches []Match) (judged []Match) {
+	matched := endsOf(matches)
+	for _, m := range matches {
+		if !m.Certain() || !d.isPart(m) {
+			judged = append(judged, m)
+			continue
+		}
+		o, ok := d.ownersOf(m.Old[0], m.New[0])
+		if !ok {
+			judged = append(judged, m)
+			continue
+		}
+		from := o.old.Address()
+		to := record.Address{Stack: from.Stack, ID: o.new.ID}
+		switch {
+		case matched[from] || matched[to]:
+			judged = append(judged, m)
+		case o.mayBeOne():
+			judged = append(judged, m, Match{Old: []record.Address{from}, New: []record.Address{to}, Evidence: SameParts})
+			matched[from] = true
+			matched[to] = true
+		case d.declared(m.New[0]).Schema.Address != "":
+			judged = append(judged, m)
+		}
+	}
+	return judged
+}

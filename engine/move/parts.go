@@ -1,0 +1,67 @@
+package move
+
+import (
+	"slices"
+
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// acceptParts adds the moves that belong to a chosen move of a construct, and reports whether there were any.
+//
+// A user who says that the function Report is now Daily has also said that Report/ServiceRole is now Daily/ServiceRole.
+// A part moves along only if its settings match too, so an edited part still gets a question of its own (S67).
+func (c *chooser) acceptParts(matches []Match) (accepted bool) {
+	alike := lists.Filter(matches, func(m Match) bool { return !m.Evidence.Guessed() })
+	if len(alike) == 0 {
+		return false
+	}
+	for _, whole := range slices.Clone(c.moves) {
+		rename, isOfConstruct := c.renameOf(whole)
+		if !isOfConstruct {
+			continue
+		}
+		for _, m := range alike {
+			for _, part := range c.partsOf(rename, c.stack(whole.From.Stack), m) {
+				if c.isFree(part) {
+					c.moves = append(c.moves, part)
+					accepted = true
+				}
+			}
+		}
+	}
+	return accepted
+}
+
+// renameOf returns the rename that a move stands for. ok is false unless the move renames a construct within its stack.
+func (c *chooser) renameOf(m record.Move) (_ names.Rename, ok bool) {
+	if m.Back || m.BetweenStacks() {
+		return names.Rename{}, false
+	}
+	s := c.stack(m.From.Stack)
+	ok = s.recorded().Construct(m.From.ID) != "" && s.declared().Construct(m.To.ID) != ""
+	return names.NewRename(s.recorded().Path(m.From.ID), s.declared().Path(m.To.ID)), ok
+}
+
+// partsOf returns the moves within a match that a rename in a stack explains.
+func (c *chooser) partsOf(rename names.Rename, s *namedStack, m Match) (parts []record.Move) {
+	for _, from := range m.Old {
+		if from.Stack != s.ID.Name || len(rename.Apply(s.recorded().Path(from.ID))) == 0 {
+			continue
+		}
+		for _, to := range m.New {
+			if to.Stack == s.ID.Name && rename.Maps(s.recorded().Path(from.ID), s.declared().Path(to.ID)) {
+				parts = append(parts, c.records.pinned(from, to))
+			}
+		}
+	}
+	return parts
+}
+
+// isFree reports whether a move can be added without a conflict with the records or with a chosen move.
+func (c *chooser) isFree(m record.Move) bool {
+	sharesEnd := func(other record.Move) bool { return other.From == m.From || other.To == m.To }
+	isSettled := !slices.ContainsFunc(c.records[m.From], Unfinished)
+	return isSettled && c.records[m.To] == nil && !slices.ContainsFunc(c.moves, sharesEnd)
+}
