@@ -175,7 +175,7 @@ func (m *markdown) rest(r review) {
 // inDetail returns an entry for each resource that changes, or for several with the same change. An edit comes before its followers.
 func inDetail(r review) (out []*describe.Entry) {
 	for _, e := range r.Edits() {
-		if e.Kind == describe.OneConstruct {
+		if e.HasParts() {
 			out = append(out, e.Resources()...)
 		} else {
 			out = append(out, e)

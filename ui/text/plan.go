@@ -169,7 +169,7 @@ func (r review) fates() string {
 // remark is what stands beside an entry's change.
 func (r review) remark(e *describe.Entry) string {
 	var parts string
-	if e.Kind == describe.OneConstruct {
+	if e.HasParts() {
 		parts = words.Count(len(e.Items), "resource")
 	}
 	waitsFor := func(part *describe.Entry) string { return r.withYes[part.Stack].Waits[part.Item()].LeftOut }
@@ -464,7 +464,7 @@ func (w *page) planSection(r review, s describe.Section) {
 		if i > 0 && detailed && !s.Class.IsIdle() {
 			w.blank()
 		}
-		if e.Kind == describe.OneConstruct {
+		if e.HasParts() {
 			w.construct(r, e)
 		} else {
 			w.entry(r, e, detailed)
@@ -475,11 +475,12 @@ func (w *page) planSection(r review, s describe.Section) {
 	}
 }
 
-// construct writes a construct's row, and then its resources: in a large plan one line for each.
+// construct writes a row that has parts, and then each part. In a large plan, the parts of a construct that comes or
+// goes get only one line each.
 func (w *page) construct(r review, e *describe.Entry) {
 	w.entryLine(r, e, 0)
 	for _, part := range e.Resources() {
-		if r.Size.Resources > detailedRows {
+		if r.Size.Resources > detailedRows && e.Kind == describe.OneConstruct {
 			w.entryLine(r, part, 3)
 		} else {
 			w.blank()

@@ -161,7 +161,9 @@ func (r review) briefDetails(e *describe.Entry) (out []detail) {
 		out = append(out, detail{tone: faint, text: words.Some(members, namesInBrief)})
 	}
 	if !r.onlyRemoves(e) {
-		out = append(out, detail{tone: bad, text: e.Stack.Names.In(describe.Loss(it).Full)})
+		for _, part := range e.Resources() {
+			out = append(out, detail{tone: bad, text: part.Stack.Names.In(describe.Loss(part.Item()).Full)})
+		}
 	}
 	hasDiff := it.Intended() != action.Create && it.Intended() != action.Delete
 	if hasDiff && (e.Class != describe.Ordinary || !e.SaysEveryChange()) {
@@ -172,7 +174,12 @@ func (r review) briefDetails(e *describe.Entry) (out []detail) {
 		out = append(out, detail{tone: warn, text: "! " + words.Some(paths, namesInBrief) + " " + describe.WhyUnread(same[0])})
 	}
 	var reasons []detail
-	for _, part := range e.Resources() {
+	explained := e.Resources()
+	var derived []*describe.Entry
+	if e.Kind == describe.OneEdit { // The reasons of the other parts would repeat those of the first.
+		explained, derived = explained[:1], explained[1:]
+	}
+	for _, part := range explained {
 		reasons = append(reasons, r.reasons(part, words.Retained)...)
 	}
 	for _, same := range lists.GroupBy(reasons, func(d detail) string { return d.text }) {
@@ -181,8 +188,8 @@ func (r review) briefDetails(e *describe.Entry) (out []detail) {
 			out = append(out, same[0])
 		}
 	}
-	if len(e.Followers) > 0 {
-		names := lists.Map(e.Followers, func(f *describe.Entry) string {
+	if following := slices.Concat(derived, e.Followers); len(following) > 0 {
+		names := lists.Map(following, func(f *describe.Entry) string {
 			if f.Stack != e.Stack {
 				return r.Qualified(f.Stack, f.Label)
 			}

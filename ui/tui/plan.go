@@ -249,6 +249,8 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	if r.detail == nil && r.Kind == describe.OneResource {
 		r.detail = new(s.itemDetail(it))
 		r.detail.Facts.Section("", followerText(r.Entry))
+	} else if r.detail == nil && r.Kind == describe.OneEdit {
+		r.detail = new(s.editDetail(r.Entry))
 	} else if r.detail == nil {
 		r.detail = new(s.foldDetail(r.Entry))
 	}
@@ -351,7 +353,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 	if s.list.HasFolds() {
 		foldWord = "fold"
 	}
-	return slices.Concat(choiceKeys(s.waysOut(it), wait), widget.Keys{
+	return slices.Concat(choiceKeys(s.rowChoices(), wait), widget.Keys{
 		{Names: "space", Word: "tick", Help: "tick or untick, and go on", Effect: widget.Chooses, Off: noTick, Do: s.toggle},
 		widget.Key{Names: "A", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.OffIf(s.ticked[it], "It is ticked."),
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
@@ -371,9 +373,14 @@ func (s *stackPlan) rowKeys() widget.Keys {
 	})
 }
 
-// goTo puts the cursor on the row of an item, and opens the folds around it.
+// goTo puts the cursor on the row of an item, and opens the folds around it. A row for one edit stays closed.
 func (s *stackPlan) goTo(it *plan.Item) {
 	entry := s.outline.Entry(it)
+	for _, row := range s.whole.Edits() {
+		if row.Kind == describe.OneEdit && s.rowOf[row] != nil && !s.listing.flat && slices.Contains(row.Items, it) {
+			entry = row
+		}
+	}
 	s.list.Seek(1, func(r *widget.Row) bool { return r.Data == s.rowOf[entry] })
 }
 

@@ -135,12 +135,22 @@ func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.
 	} else {
 		part.count += len(sent)
 	}
-	wholeRow := len(own) == len(e.Items) && (e.Kind == describe.OneResource || e.Item().Routine())
+	var tickedParts []listedEntry // the parts of one edit that needed ticks of their own
+	for _, resource := range own {
+		if e.Kind == describe.OneEdit && !resource.Item().Routine() {
+			tickedParts = append(tickedParts, s.sentLine(resource, class))
+		}
+	}
+	wholeRow := len(own) == len(e.Items) && (e.Kind == describe.OneResource || e.Item().Routine()) && len(e.Renames) == 0
 	switch {
 	case wholeRow:
 		listed := s.sentLine(e, class)
 		listed.what += counted("; %d more change with it", len(sent)-len(own))
 		part.lines = append(part.lines, listed)
+		part.lines = append(part.lines, tickedParts...)
+	case len(tickedParts) > 0:
+		tickedParts[0].what += counted("; %d more change with it", len(sent)-len(tickedParts))
+		part.lines = append(part.lines, tickedParts...)
 	case e.Kind == describe.SameChange && len(own) > 1:
 		listed := s.sentLine(e, class)
 		listed.name = fmt.Sprint(len(own), " of ", e.Name)

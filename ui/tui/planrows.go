@@ -197,7 +197,9 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 	if e.Kind == describe.OneResource {
 		row.Values = data.searchText
 	}
-	if e.Class == describe.LosesData && len(e.Item().LooksMoved) == 1 { // See moveChoices.
+	if e.Kind == describe.OneEdit {
+		row.Wraps = true
+	} else if e.Class == describe.LosesData && len(e.Item().LooksMoved) == 1 { // See moveChoices.
 		row.Text += " (press 1 to keep it)"
 	}
 	return row
@@ -343,12 +345,13 @@ func followerText(e *describe.Entry) (out widget.Text) {
 // resourceText has a line for each of the first resources, in columns.
 func resourceText(own *describe.Stack, resources []*describe.Entry) (out widget.Text) {
 	listed := resources[:min(len(resources), listedInDetail)]
+	isSpread := slices.ContainsFunc(listed, func(e *describe.Entry) bool { return e.Stack != own })
 	out = entryText(lists.Map(listed, func(e *describe.Entry) listedEntry {
-		name := e.Label
-		if e.Stack != own {
-			name = plan.Qualified(e.Stack.Path, name)
+		var place string
+		if isSpread {
+			place = e.Stack.Path
 		}
-		return listedEntry{theme.Plain, e.Sign, "", name, words.Join(", ", e.Noun, e.Says())}
+		return listedEntry{theme.Plain, e.Sign, place, e.Label, words.Join(", ", e.Noun, e.Says())}
 	}))
 	out.Say(theme.Dim, counted("and %d more", len(resources)-listedInDetail))
 	return out

@@ -36,7 +36,7 @@ func (s *planScreen) counted() *tally {
 	s.tally = &tally{all: s.units.count, ticked: s.units.count - len(leftOut)}
 	for e := range leftOut {
 		delete(waiting, e)
-		if !s.stackOf[e.Stack].startsTicked(e.Item()) {
+		if slices.ContainsFunc(e.Items, s.stackOf[e.Stack].needsOwnTick) {
 			s.tally.needYou++
 		}
 	}

@@ -53,13 +53,11 @@ func (s *stackPlan) toggle() {
 	resources := row.Resources()
 	on := row.box != tickedBox
 	if on {
-		resources = lists.Filter(row.All(), func(e *describe.Entry) bool { return e.Item().CanRun() })
+		resources = row.All()
 	}
 	it := row.Item()
 	flip := func() {
-		for _, ofStack := range lists.GroupBy(resources, func(e *describe.Entry) *describe.Stack { return e.Stack }) {
-			s.stackOf[ofStack[0].Stack].setTicks(lists.Map(ofStack, (*describe.Entry).Item), on)
-		}
+		s.tickEntries(resources, on)
 		if row.Kind == describe.OneResource {
 			s.splitIfHeld(it)
 		}
@@ -68,6 +66,8 @@ func (s *stackPlan) toggle() {
 	switch {
 	case !slices.ContainsFunc(row.Items, s.needsOwnTick):
 		flip()
+	case on && row.Kind == describe.OneEdit:
+		s.confirmParts(row.Entry, flip)
 	case on && needsName(it):
 		s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), flip)
 	case on && len(row.Items) > 1 && plainDelete(it):
@@ -196,6 +196,8 @@ func (s *stackPlan) carryTicks(old *review, moved bool) {
 		before := find(it.ID, it.Gen)
 		switch {
 		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited: // it is new to the user, and starts like any row
+		case s.isCoveredByRename(it, before, old):
+			s.ticked[it] = true
 		case moved && !sameChange(before, it): // the user has asked for this other change
 		case !sameChange(before, it):
 			s.ticked[it] = false

@@ -58,7 +58,8 @@ func (r *Review) NameCode(ctx context.Context, a *app.App) {
 // setCode rewords a change of the entry, also in the row that it is a part of.
 func (e *Entry) setCode(c *Change, news *codeNews, row *Entry) {
 	e.code = news
-	if row != e && row.Change == e.Change {
+	isLead := row.Kind == OneEdit && row.Entries[0] == e
+	if row != e && (isLead || row.Change == e.Change) {
 		row.Change = strings.Replace(row.Change, c.Row, news.row(), 1)
 	}
 	e.Change = strings.Replace(e.Change, c.Row, news.row(), 1)

@@ -160,6 +160,7 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 	if row := AccessRow(it, names.Of); row != "" {
 		urgent = append(urgent, row)
 	}
+	editsIndex := slices.ContainsFunc(changes, Change.isIndexEdit)
 	for _, c := range changes {
 		opens := func(a exposure.Change) bool { return a.Opens() && a.Path != "" && c.Field.Path.Overlaps(a.Path) }
 		row := names.In(c.Row)
@@ -171,6 +172,7 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 			following = append(following, row)
 		case slices.ContainsFunc(it.Cause, c.Field.Path.Within):
 			forcing = append(forcing, row)
+		case c.Field.Path.Top() == "AttributeDefinitions" && editsIndex: // The index needs them, and says more.
 		case c.isTagEdit():
 			tagged = append(tagged, row)
 		default:

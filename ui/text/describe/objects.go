@@ -31,7 +31,11 @@ func (r *Review) NameObjects() {
 		}
 	}
 	for _, row := range r.Edits() {
-		for _, e := range append([]*Entry{row}, row.Followers...) {
+		shown := append([]*Entry{row}, row.Followers...)
+		if row.Kind == OneEdit {
+			shown = append(shown, row.Entries...)
+		}
+		for _, e := range shown {
 			if owner, isPolicy := strings.CutSuffix(e.Label, "/ServiceRole/DefaultPolicy"); isPolicy {
 				e.Label = owner + "'s policy"
 			}

@@ -125,6 +125,9 @@ func (r *Review) Where(e *Entry) string {
 	if !r.Several() {
 		return ""
 	}
+	if e.Kind == OneEdit { // The stack of the edit, whichever others change with it.
+		return e.Stack.Path
+	}
 	switch stacks := e.Stacks(); len(stacks) {
 	case 1:
 		return stacks[0].Path

@@ -102,6 +102,17 @@ func TestRiskOrdersTheWholeAppAndOneEditIsOneRow(t *testing.T) {
 	}
 }
 
+func TestARemovedRouteIsNamedByItsMethodAndPath(t *testing.T) {
+	r := appOf([]plan.Item{
+		construct("Http", "ApiGatewayV2::Api", action.Noop),
+		construct("Http/DELETE--orders--{id}", "ApiGatewayV2::Route", action.Delete),
+		construct("Http/DELETE--orders--{id}/Cancel", "ApiGatewayV2::Integration", action.Delete),
+	})
+	if got, want := rowsOf(r), "DELETES OR REPLACES, , DELETE /orders/{id}, deleted, 2"; !slices.Equal(got, []string{want}) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestSeparateEditsKeepTheirOwnRows(t *testing.T) {
 	rest := construct("Rest", "ApiGateway::RestApi", action.Noop)
 	queue := func(path string) plan.Item { return construct(path, "SQS::Queue", action.Create) }

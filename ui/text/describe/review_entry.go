@@ -20,6 +20,7 @@ const (
 	OneResource  EntryKind = iota
 	SameChange             // resources with equal changes, in any stack
 	OneConstruct           // the parts of a construct, which all come or all go
+	OneEdit                // an edited or renamed resource first, and then what the CDK derives from that edit
 )
 
 // Entry is one row of a review: a resource, or a fold of entries.
@@ -43,6 +44,11 @@ type Entry struct {
 
 	Entries   []*Entry // of a fold
 	Followers []*Entry // the resources that change only because of this row; only a row at the top has any
+
+	// Renames are the new names that the row's construct may have got. Only a row that asks about a rename has any.
+	Renames []Rename
+	// Recreated is set on the delete of a part that a rename creates again under another name, such as an inline policy.
+	Recreated bool
 
 	changes []Change
 	code    *codeNews // see NameCode; may be nil
@@ -110,6 +116,9 @@ func (e *Entry) appendResources(out []*Entry) []*Entry {
 	return out
 }
 
+// HasParts reports whether the entry is a fold of different changes, each of which has a diff of its own.
+func (e *Entry) HasParts() bool { return e.Kind == OneConstruct || e.Kind == OneEdit }
+
 // All returns every resource that the row stands for: its own, and then its followers.
 func (e *Entry) All() []*Entry { return append(e.Resources(), e.Followers...) }
 
@@ -136,7 +145,7 @@ const Moves = "move"
 // Says is Change for a list that has no column of actions. It says in words that something comes or goes.
 func (e *Entry) Says() string {
 	switch meant := e.Item().Intended(); {
-	case e.Kind == SameChange:
+	case e.Kind == SameChange, e.Kind == OneEdit:
 		return e.Change
 	case meant == action.Create && e.Change != "new":
 		return words.Join(": ", "new", e.Change)
@@ -154,7 +163,7 @@ func (e *Entry) Says() string {
 func (e *Entry) SaysWithNoun() string {
 	says := e.Says()
 	switch meant := e.Item().Intended(); {
-	case e.Kind == SameChange:
+	case e.Kind == SameChange, e.Kind == OneEdit:
 	case meant == action.Create:
 		return "new " + e.Noun + strings.TrimPrefix(says, "new")
 	case meant == action.Delete:

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -14,8 +15,11 @@ import (
 // foldEdits makes one row of each edit, out of the entries of all resources that change.
 func foldEdits(resources []*Entry) []*Entry {
 	tags := widespreadTags(resources)
+	edits := findDerivations(resources)
+	tops := foldFollowers(resources, tags, edits.parts)
+	tops = replaceByFolds(tops, lists.Map(edits.found, derivation.fold))
 	var rows []*Entry
-	for _, ofStack := range lists.GroupBy(foldFollowers(resources, tags), func(e *Entry) *Stack { return e.Stack }) {
+	for _, ofStack := range lists.GroupBy(tops, func(e *Entry) *Stack { return e.Stack }) {
 		rows = append(rows, ofStack[0].Stack.foldConstructs(ofStack)...)
 	}
 	return foldEqual(rows, tags)
@@ -39,14 +43,16 @@ func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
 // standsAlone reports whether an entry has something to say that a fold's row would hide.
 func (e *Entry) standsAlone() bool {
 	followsOthers := len(e.Causes) > 0
-	if e.Kind != OneResource || followsOthers {
-		return true
-	}
+	return e.Kind != OneResource || followsOthers || e.hasWarning()
+}
+
+// hasWarning reports whether a resource's row warns of more than its action and its loss.
+func (e *Entry) hasWarning() bool {
 	it := e.Item()
 	lacksGuard := len(it.Unguarded) > 0
-	mayExceedEdits := it.MayBeReplaced() || reachesFurther(it)
-	hasWarning := hasForecastNews(it) || makesSecondOne(it)
-	return lacksGuard || mayExceedEdits || hasWarning
+	mayTurnIntoReplacement := it.MayBeReplaced() && it.Action != action.Replace
+	mayExceedEdits := mayTurnIntoReplacement || reachesFurther(it)
+	return lacksGuard || mayExceedEdits || hasForecastNews(it) || makesSecondOne(it)
 }
 
 // replaceByFolds puts each fold in the place of the first of its resources, and drops the others.
@@ -81,7 +87,7 @@ func (s *Stack) foldConstructs(entries []*Entry) []*Entry {
 		harmless := it.Loss == "" && slices.Equal(it.Needs, []plan.Grant{plan.GrantDelete})
 		return e.Class == Deletes && it.Action == action.Delete && harmless && e.successor() == nil
 	}
-	lasting := s.lastingConstructs()
+	lasting := s.constructsWith(lasts)
 	var folds []*Entry
 	var fold func(constructs []Construct[*Entry])
 	fold = func(constructs []Construct[*Entry]) {
@@ -104,19 +110,21 @@ func (s *Stack) foldConstructs(entries []*Entry) []*Entry {
 	return replaceByFolds(entries, folds)
 }
 
-// lastingConstructs returns the paths that have a resource both before and after the plan.
-func (s *Stack) lastingConstructs() map[string]bool {
-	lasting := map[string]bool{}
-	for i := range s.Plan.Items {
-		it := &s.Plan.Items[i]
-		if meant := it.Intended(); meant == action.Create || meant == action.Delete || meant == action.Retain {
-			continue
-		}
-		for path := s.Names.Path(it.ID); path != "" && !lasting[path]; path = path[:max(strings.LastIndex(path, "/"), 0)] {
-			lasting[path] = true
+// lasts reports whether a resource exists both before and after the plan.
+func lasts(it *plan.Item) bool {
+	meant := it.Intended()
+	return meant != action.Create && meant != action.Delete && meant != action.Retain
+}
+
+// constructsWith returns the paths that have a matching resource at or below them.
+func (s *Stack) constructsWith(match func(*plan.Item) bool) map[string]bool {
+	found := map[string]bool{}
+	for _, it := range lists.Where(s.Plan.Items, match) {
+		for path := s.Names.Path(it.ID); path != "" && !found[path]; path = names.Parent(path) {
+			found[path] = true
 		}
 	}
-	return lasting
+	return found
 }
 
 func (s *Stack) constructEntry(c Construct[*Entry]) *Entry {
@@ -128,6 +136,9 @@ func (s *Stack) constructEntry(c Construct[*Entry]) *Entry {
 	e.Label = c.Label
 	return e
 }
+
+// constructNoun is the type of a row whose construct has no resource of its own.
+const constructNoun = "construct"
 
 // describeConstruct names a fold after its route or its own resource, and says what it opens, its main settings, and what else it has.
 func (e *Entry) describeConstruct(path string) {
@@ -146,7 +157,7 @@ func (e *Entry) describeConstruct(path string) {
 		return
 	}
 	e.Name = path
-	e.Noun = "construct"
+	e.Noun = constructNoun
 	lead := ""
 	if parts[0].path() == path {
 		e.Noun = parts[0].Noun

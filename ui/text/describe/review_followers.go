@@ -18,9 +18,13 @@ type following struct {
 	under map[*Entry]*Entry
 }
 
-// foldFollowers puts each harmless consequence under its cause, and returns the other entries.
-func foldFollowers(entries []*Entry, tags map[string]bool) (rest []*Entry) {
+// foldFollowers puts each harmless consequence under its cause, and returns the other entries. The entries in
+// taken belong to another fold, so they stay where they are.
+func foldFollowers(entries []*Entry, tags map[string]bool, taken map[*Entry]bool) (rest []*Entry) {
 	f := following{tags, map[*Entry]*Entry{}}
+	for e := range taken {
+		f.under[e] = e
+	}
 	for _, e := range entries {
 		cause := f.shownUnder(e)
 		if cause == e {

@@ -25,7 +25,14 @@ func (e *Entry) route() string {
 	}
 	switch it.Type {
 	case httpRoute:
-		return it.Desired.Text("RouteKey")
+		if key := it.Desired.Text("RouteKey"); key != "" {
+			return key
+		}
+		// A removed route has only its path, in which the CDK writes GET /orders as GET--orders.
+		method, steps, found := strings.Cut(lastStep(e.path()), "--")
+		if found && method == strings.ToUpper(method) {
+			return method + " /" + strings.ReplaceAll(steps, "--", "/")
+		}
 	case restMethod: // The CDK's path is that of the API, then Default, the steps of the URL, and the method.
 		_, below, found := strings.Cut(e.path(), "/Default/")
 		if found {

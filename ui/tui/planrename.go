@@ -1,0 +1,99 @@
+package tui
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// rowChoices are the numbered answers for the row under the cursor.
+func (s *stackPlan) rowChoices() []choice {
+	if row := current[*planRow](&s.view); row != nil && len(row.Renames) > 0 {
+		return s.renameChoices(row.Entry)
+	}
+	return s.waysOut(s.item())
+}
+
+// renameChoices are the answers for a construct that seems renamed. Each answer is for all of the construct's parts.
+func (s *stackPlan) renameChoices(row *describe.Entry) (choices []choice) {
+	for _, rename := range row.Renames {
+		c := choice{number: len(choices) + 1, name: "it is a rename", do: func() { s.answerRename(row, rename) },
+			effect: "keeps the " + row.Noun + "; a part is replaced only if it must be"}
+		if len(row.Renames) > 1 {
+			c.name = "keep it"
+			c.effect = row.Name + " becomes " + rename.To
+		}
+		choices = append(choices, c)
+	}
+	tickAll := func() { s.tickEntries(row.All(), true) }
+	return append(choices,
+		choice{number: len(choices) + 1, name: "not a rename", risky: true, do: func() { s.confirmParts(row, tickAll) },
+			effect: "removes " + row.Name + ", and creates the new " + row.Noun},
+		choice{number: 0, name: "later", do: func() { s.tickEntries(row.All(), false) },
+			effect: "leaves out all that belongs to this"})
+}
+
+// answerRename plans again with the moves of a rename.
+func (s *stackPlan) answerRename(row *describe.Entry, rename describe.Rename) {
+	s.renamed = row.Items
+	values := lists.Map(rename.Moves, func(m record.Move) string { return m.From.String() + "=" + m.To.String() })
+	s.replanWith(command.Once{Moves: values})
+}
+
+// isCoveredByRename reports whether a delete is ticked because the user has confirmed a rename. That is so for the old
+// copy of a part that the rename creates again, such as an inline policy. before is the same delete in the last plan.
+func (s *stackPlan) isCoveredByRename(it, before *plan.Item, old *review) bool {
+	wasApproved := old.ticked[before] || slices.Contains(old.renamed, before)
+	return wasApproved && s.outline.Entry(it).Recreated && sameChange(before, it)
+}
+
+// tickEntries ticks or unticks resources, in whichever stacks they are.
+func (s *planScreen) tickEntries(entries []*describe.Entry, on bool) {
+	runnable := lists.Filter(entries, func(e *describe.Entry) bool { return e.Item().CanRun() })
+	for _, ofStack := range lists.GroupBy(runnable, func(e *describe.Entry) *describe.Stack { return e.Stack }) {
+		s.stackOf[ofStack[0].Stack].setTicks(lists.Map(ofStack, (*describe.Entry).Item), on)
+	}
+}
+
+// confirmParts asks for the name of each part of a row that needs one, such as a loss of data, and then ticks.
+func (s *planScreen) confirmParts(row *describe.Entry, tick func()) {
+	for _, part := range slices.Backward(row.Resources()) {
+		st, it, next := s.stackOf[part.Stack], part.Item(), tick
+		if needsName(it) {
+			tick = func() { s.askName(st.objectTitle(it), cost(it), nameToConfirm(st.names, it.ID, it.ExistingID()), next) }
+		}
+	}
+	tick()
+}
+
+// editDetail describes the row of one edit together with what the CDK derives from it.
+func (s *stackPlan) editDetail(row *describe.Entry) widget.Detail {
+	lead := row.Entries[0]
+	d := widget.Detail{Title: s.itemTitle(lead.Item())}
+	if row.Name != lead.Name {
+		d.Title = words.Join("   ", row.Name, row.Noun)
+	}
+	for _, part := range row.Entries {
+		d.Lead.Say(theme.Bad, part.Stack.Names.In(describe.Loss(part.Item()).Full))
+	}
+	if len(row.Renames) > 0 {
+		d.Lead = append(widget.Text{line(plain("Unless you confirm a rename, the plan is this (→ lists it):"))}, d.Lead...)
+		d.Facts = byType(lists.Map(row.All(), (*describe.Entry).Item))
+		d.Choices = choiceText(s.renameChoices(row))
+		return d
+	}
+	d.Facts = s.changeText(lead.Item())
+	d.Facts.Section("", s.explanation(lead.Item()))
+	d.Facts.Gap()
+	d.Facts.Say(theme.Dim, "Part of the same edit (→ opens them):")
+	d.Facts = append(d.Facts, resourceText(row.Stack, row.Entries[1:])...)
+	d.Facts.Section("", followerText(row))
+	return d
+}
