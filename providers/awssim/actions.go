@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+
+	"reclaim/providers/awssim/models"
 )
 
 // Action is an operation by a stranger. It shows in the state (MadeBy 0) but not in the log, and may set aws: tags.
@@ -121,4 +123,24 @@ func actionParams(service string, a Action) (map[string]any, error) {
 	}
 	out["Tags"] = tags
 	return out, nil
+}
+
+// SetProperties sets properties of an object, by their paths, as its service or a person in the console would.
+// Unlike an update through Cloud Control, it passes no handler.
+func (s *Server) SetProperties(typeName, id string, values map[string]any) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r := s.resource(&call{account: s.cfg.Account, region: s.cfg.Region, now: s.cfg.Now()}, typeName, id)
+	if r == nil {
+		return fmt.Errorf("the simulated cloud has no %s %s", typeName, id)
+	}
+	decoded, err := models.Decode(string(mustJSON(values)))
+	if err != nil {
+		return err
+	}
+	for path, v := range decoded {
+		models.Put(r.Model, path, v)
+	}
+	s.save()
+	return nil
 }

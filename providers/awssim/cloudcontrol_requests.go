@@ -270,11 +270,14 @@ func (s *Server) runUpdate(c *call, t *registry.Type, r *ResourceRequest) *failu
 		return fail("NotFound", 0, "Resource of type '%s' with identifier '%s' was not found.", r.Type, r.Identifier)
 	}
 	after := models.Copy(r.Model)
-	if path := models.NotUpdatable(t, s.shown(c, t, at), after); path != "" {
-		return fail("NotUpdatable", 0, "Resource handler returned message: %s cannot be updated in place", path)
+	read := s.shown(c, t, at)
+	if f := s.admitUpdate(c, t, read, after); f != nil {
+		return f
 	}
-	if reason := models.RefusedUpdate(t, after); reason != "" {
-		return fail("InvalidRequest", 0, "%s", reason)
+	if len(at.StackTags) > 0 {
+		if f := separateStackTags(t, read, after); f != nil {
+			return f
+		}
 	}
 	models.Keep(t, at.Model, after)
 	for _, other := range s.resources(c, r.Type) {

@@ -210,6 +210,9 @@ func updateImported(object *Resource, declared map[string]any) {
 // markImported tags an imported object as the stack's, if it is of a type that gets those tags from a create too.
 func (r *stackRun) markImported(id string) {
 	made := r.resource(id)
+	if object := r.objectOf(made); object != nil {
+		r.markAsOfStack(object.generic, id)
+	}
 	if _, marked := stackedTypes[models.Text(made, "Type")]; !marked {
 		return
 	}

@@ -69,6 +69,7 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 		return name, asObject(r.fail("%s: %s", id, f.Message))
 	}
 	r.setIdentifier(id, made.ID)
+	r.markAsOfStack(made, id)
 	return refOf(made), merged(made.Model, nil)
 }
 

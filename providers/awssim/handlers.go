@@ -1,14 +1,17 @@
 package awssim
 
 import (
+	"reclaim/providers/aws/registry"
 	"reclaim/providers/awssim/models"
 )
 
 // typeHandler is what a type's handlers do beyond models/habits.txt, because it takes a calculation or other objects. Each part may be nil.
 type typeHandler struct {
-	write   func(s *Server, c *call, model map[string]any) *failure // refuses or rewrites the model of a create or an update
+	write   func(s *Server, c *call, model map[string]any) *failure         // refuses or rewrites the model of a create or an update
+	update  func(s *Server, c *call, read, updated map[string]any) *failure // refuses an update before write sees it
 	made    func(s *Server, c *call, r *Resource)
 	read    func(s *Server, c *call, r *Resource, shown map[string]any)
+	forms   func(r *Resource, shown map[string]any)        // adds the second form of a value to a read, in a used account
 	keep    func(s *Server, c *call, r *Resource) *failure // refuses a delete
 	deleted func(s *Server, c *call, r *Resource)
 }
@@ -30,8 +33,18 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).setRouteDestination, read: (*Server).showRouteTarget}
 	case attachmentType:
 		return typeHandler{write: (*Server).setAttachmentType}
-	case "AWS::ElasticLoadBalancingV2::Listener", "AWS::ElasticLoadBalancingV2::ListenerRule":
+	case "AWS::ElasticLoadBalancingV2::Listener":
 		return typeHandler{write: (*Server).refuseTwoDestinations}
+	case "AWS::ElasticLoadBalancingV2::ListenerRule":
+		return typeHandler{write: (*Server).refuseTwoDestinations, update: (*Server).refuseTwoConditionValues, forms: showConditionValues}
+	case loadBalancerType:
+		return typeHandler{update: (*Server).refuseLongAttributeList, forms: showSubnetMappings}
+	case "AWS::WAFv2::WebACL", "AWS::WAFv2::RuleGroup":
+		return typeHandler{update: (*Server).refuseTwoSearchStrings, forms: showSearchStrings}
+	case "AWS::AppSync::Resolver", "AWS::AppSync::FunctionConfiguration":
+		return typeHandler{write: (*Server).fetchResolverCode}
+	case "AWS::ApiGateway::RestApi":
+		return typeHandler{write: (*Server).takePolicyFromBody}
 	case machineType:
 		return typeHandler{write: (*Server).assembleDefinition}
 	case machineVersionType:
@@ -45,7 +58,7 @@ func handlerOf(typeName string) typeHandler {
 	case secretType:
 		return typeHandler{write: (*Server).keepNewestValue}
 	case scalingGroupType:
-		return typeHandler{write: (*Server).advanceBeforeUpdate}
+		return typeHandler{write: (*Server).advanceBeforeUpdate, update: (*Server).refuseSubnetOutsideZones}
 	case aliasType:
 		return typeHandler{write: (*Server).refuseConcurrencyWithWeights}
 	case versionType:
@@ -55,11 +68,11 @@ func handlerOf(typeName string) typeHandler {
 	case globalTableType:
 		return typeHandler{write: (*Server).admitGlobalTable}
 	case "AWS::Cognito::UserPool":
-		return typeHandler{write: (*Server).refuseRepeatedAttribute, read: (*Server).showAttributeNames}
+		return typeHandler{write: (*Server).refuseRepeatedAttribute, update: (*Server).refuseEditedAttribute, read: (*Server).showAttributeNames}
 	case "AWS::ElastiCache::CacheCluster":
 		return typeHandler{read: (*Server).showMemcachedVersion}
 	case "AWS::KinesisFirehose::DeliveryStream":
-		return typeHandler{read: (*Server).showProcessorRetries}
+		return typeHandler{read: (*Server).showProcessorRetries, forms: showExtendedDestination}
 	case "AWS::Glue::Database":
 		return typeHandler{write: (*Server).nameDatabase}
 	case distributionType:
@@ -76,6 +89,20 @@ func handlerOf(typeName string) typeHandler {
 func (s *Server) admit(c *call, typeName string, model map[string]any) *failure {
 	if write := handlerOf(typeName).write; write != nil {
 		return write(s, c, model)
+	}
+	return nil
+}
+
+// admitUpdate lets a type's handler refuse an update, by the read that the update started from and the patched model.
+func (s *Server) admitUpdate(c *call, t *registry.Type, read, updated map[string]any) *failure {
+	if path := models.NotUpdatable(t, read, updated); path != "" {
+		return fail("NotUpdatable", 0, "Resource handler returned message: %s cannot be updated in place", path)
+	}
+	if reason := models.RefusedUpdate(t, read, updated); reason != "" {
+		return fail("InvalidRequest", 0, "%s", reason)
+	}
+	if refuse := handlerOf(t.Name).update; refuse != nil {
+		return refuse(s, c, read, updated)
 	}
 	return nil
 }

@@ -25,6 +25,8 @@ type Resource struct {
 
 	ReplicatedTill time.Time `json:"replicatedTill,omitzero"` // of a function's version that has run at the edge
 
+	StackTags map[string]string `json:"stackTags,omitempty"` // CloudFormation's aws: tags, which only Cloud Control shows
+
 	Fleet   *Fleet   `json:"fleet,omitempty"`   // of an Auto Scaling group
 	Refusal *failure `json:"refusal,omitempty"` // Cloud Control lists the object, but answers every other call with this
 }

@@ -41,6 +41,19 @@ func (s *Server) refuseRepeatedAttribute(_ *call, model map[string]any) *failure
 	return nil
 }
 
+// refuseEditedAttribute rejects an update that removes an attribute of a user pool, or changes how the read shows one.
+// Source: Cognito's error in amplify-js#6459. That the handler compares with the read is inferred.
+func (s *Server) refuseEditedAttribute(_ *call, read, updated map[string]any) *failure {
+	asText := func(attribute any) string { return string(mustJSON(attribute)) }
+	kept := mapped(several(updated, "Schema"), asText)
+	for _, attribute := range several(read, "Schema") {
+		if !slices.Contains(kept, asText(attribute)) {
+			return fail("InvalidRequest", 0, "Existing schema attributes cannot be modified or deleted.")
+		}
+	}
+	return nil
+}
+
 // showMemcachedVersion leaves out the patch level.
 func (s *Server) showMemcachedVersion(_ *call, _ *Resource, shown map[string]any) {
 	parts := strings.Split(models.Text(shown, "EngineVersion"), ".")

@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"net/http"
+	"slices"
 	"unicode"
 	"unicode/utf8"
 )
@@ -146,12 +147,12 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 				namespace: "http://elasticloadbalancing.amazonaws.com/doc/2015-12-01/",
 				version:   "2015-12-01",
 			},
-			operations: table(listenerOperations()),
+			operations: table(listenerOperations(), attributeOperations()),
 		},
 		"es": {
 			common:     lambdaErrors,
-			wire:       restWire{"es", domainRoutes},
-			operations: table(domainOperations()),
+			wire:       restWire{"es", slices.Concat(domainRoutes, searchDomainRoutes)},
+			operations: table(domainOperations(), searchDomainOperations()),
 		},
 		"events": {
 			common:     eventsErrors,

@@ -18,8 +18,13 @@ func (s *Server) shown(c *call, t *registry.Type, r *Resource) map[string]any {
 			out[g.List] = append(list, member(t, g, sibling))
 		}
 	}
-	if read := handlerOf(t.Name).read; read != nil {
-		read(s, c, r, out)
+	showStackTags(t, r, out)
+	handler := handlerOf(t.Name)
+	if handler.read != nil {
+		handler.read(s, c, r, out)
+	}
+	if s.cfg.used() && handler.forms != nil {
+		handler.forms(r, out)
 	}
 	if s.cfg.used() {
 		models.AsRecorded(t, out, s.place(c))

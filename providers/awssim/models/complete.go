@@ -159,10 +159,10 @@ func (m *maker) inItems(path string) {
 	})
 }
 
-func (m *maker) set(path string, value any) { put(m.model, path, value) }
+func (m *maker) set(path string, value any) { Put(m.model, path, value) }
 
-// put sets a value, and makes the objects above it.
-func put(model map[string]any, path string, value any) {
+// Put sets a value, and makes the objects above it.
+func Put(model map[string]any, path string, value any) {
 	parts := strings.Split(path, "/")
 	for _, key := range parts[:len(parts)-1] {
 		next, ok := model[key].(map[string]any)

@@ -16,22 +16,25 @@ var habitsText string
 
 // Habits are what a service does with the objects of one type.
 type Habits struct {
-	Made    []Pair     // read-only property → its form, in the order in which they are created
-	Renewed []string   // those of Made that each update makes anew
-	Filled  []Pair     // property → the value that it gets when none is given
-	Kept    []Pair     // property → the form in which the service keeps it
-	Dropped []Pair     // property → a value that the service does not keep
-	Blanks  []Pair     // property → an empty value that reads add, and updates refuse
-	Rivals  [][]string // sets of properties of which an update may have only one
-	HeldBy  []Link     // an object that such a property names cannot be deleted
-	Owns    []Link     // an object that names this one is deleted with it
-	Gather  []Sibling  // lists that show the objects of another type
-	Unique  [][]string // sets of properties that no two objects have in common
-	Fixed   []Fixed    // the changes of conditionally create-only properties that the handler refuses
-	Lower   []string   // kept in lower case
-	Roles   []string   // roles that the service must be able to assume
-	Sticky  []string   // removing it is answered with success, and changes nothing
-	Slow    int        // how many times as long as usual it takes
+	Made    []Pair      // read-only property → its form, in the order in which they are created
+	Renewed []string    // those of Made that each update makes anew
+	Filled  []Pair      // property → the value that it gets when none is given
+	Kept    []Pair      // property → the form in which the service keeps it
+	Dropped []Pair      // property → a value that the service does not keep
+	Blanks  []Pair      // property → an empty value that reads add, and updates refuse
+	Rivals  [][]string  // sets of properties of which an update may have only one
+	Rejects []Rejection // properties that an update must not contain under some conditions
+	HeldBy  []Link      // an object that such a property names cannot be deleted
+	Owns    []Link      // an object that names this one is deleted with it
+	Gather  []Sibling   // lists that show the objects of another type
+	Unique  [][]string  // sets of properties that no two objects have in common
+	Fixed   []Fixed     // the changes of conditionally create-only properties that the handler refuses
+	Lower   []string    // kept in lower case
+	Roles   []string    // roles that the service must be able to assume
+	Sticky  []string    // removing it is answered with success, and changes nothing
+	Slow    int         // how many times as long as usual it takes
+
+	ShowsStackTags bool // reads have the aws: tags of the CloudFormation stack that made the object
 }
 
 // Sibling is a type whose objects also appear in a list of this type.
@@ -92,6 +95,12 @@ func (h *Habits) add(line string) (err error) {
 		h.Blanks = append(h.Blanks, Pair{second, value})
 	case first == "rivals":
 		h.Rivals = append(h.Rivals, strings.Fields(rest))
+	case first == "rejects":
+		var rejection Rejection
+		rejection, err = parseRejection(second, strings.Fields(value))
+		h.Rejects = append(h.Rejects, rejection)
+	case first == "stack-tags":
+		h.ShowsStackTags = true
 	case first == "gathers":
 		typeName, key, _ := strings.Cut(value, " ")
 		h.Gather = append(h.Gather, Sibling{second, typeName, key})

@@ -86,7 +86,7 @@ func Clash(t *registry.Type, a, b map[string]any) bool {
 
 // RefusedUpdate says why a handler refuses a patched model that the schema allows, or "" if it takes it.
 // The cause is usually a value that came from its own read.
-func RefusedUpdate(t *registry.Type, model map[string]any) string {
+func RefusedUpdate(t *registry.Type, read, model map[string]any) string {
 	h := Of(t.Name)
 	for _, blank := range h.Blanks {
 		if v := model[blank.Name]; v != nil && encode(v) == encode(literal(nil, blank.Value)) {
@@ -100,6 +100,11 @@ func RefusedUpdate(t *registry.Type, model map[string]any) string {
 		})
 		if len(given) > 1 {
 			return strings.Join(given, " and ") + " cannot be given together"
+		}
+	}
+	for _, rejection := range h.Rejects {
+		if rejection.applies(read, model) {
+			return rejection.Path + " is not valid with the other values of this update"
 		}
 	}
 	return ""
@@ -131,7 +136,7 @@ func Keep(t *registry.Type, before, after map[string]any) {
 	})
 	for _, path := range slices.Concat(Of(t.Name).Sticky, unsent) {
 		if v := Get(before, path); v != nil && Get(after, path) == nil {
-			put(after, path, v)
+			Put(after, path, v)
 		}
 	}
 }
