@@ -37,6 +37,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::Lambda::Alias":                 {"update": shiftActions},
 	"AWS::Lambda::Function":              {"delete": {"ec2:DescribeNetworkInterfaces", "lambda:ListFunctions"}},
 	"AWS::Logs::LogGroup":                {"read": {"logs:ListTagsLogGroup"}, "update": {"logs:TagLogGroup", "logs:UntagLogGroup"}},
+	"AWS::OpenSearchService::Domain":     {"update": {"es:UpdateDomainConfig"}},
 	"AWS::SNS::Subscription":             {"read": {"sns:ListSubscriptionsByTopic", "sns:ListSubscriptions"}},
 	"AWS::Route53::RecordSet":            recordActions,
 	"AWS::Route53::RecordSetGroup":       recordActions,

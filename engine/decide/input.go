@@ -35,6 +35,7 @@ type Env struct {
 	Flags   command.Flags
 	Earlier plan.Earlier
 	Ignored Ignored // may be nil
+	Omitted Omitted // may be nil
 	// Guards returns what the user's files say about a stack's guards. It may be nil.
 	Guards func(record.StackID) (record.GivenGuards, error)
 	// IgnoreProtection lets a destroy go past never.delete.

@@ -22,7 +22,7 @@ func (s *Subject) findManaged() []resource.Managed {
 		return s.run.Managed
 	}
 	managed := slices.Concat(s.handedOver(), s.ignored())
-	witness := s.Provider.Schema().Witness
+	witness := s.Provider.Schema().Witness.For(s.Desired)
 	managed = witness.Spread(managed)
 	s.leftDrift = s.otherDrift(managed)
 	return witness.Spread(append(managed, s.leftDrift...))

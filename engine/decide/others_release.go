@@ -1,7 +1,6 @@
 package decide
 
 import (
-	"cmp"
 	"slices"
 
 	"reclaim/engine/diff"
@@ -26,6 +25,6 @@ func (s *Subject) noteOthersRelease(it *plan.Item) {
 	case slices.ContainsFunc(released, isEdit):
 		it.Also(words.OverwritesRelease.With())
 	case len(released) > 0:
-		it.Also(words.UndoesRelease.With(cmp.Or(s.construct, s.ID), schema.Released))
+		it.Also(words.UndoesRelease.With(s.NameInSettings(), schema.Released))
 	}
 }

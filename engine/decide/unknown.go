@@ -109,8 +109,10 @@ func (s *Subject) foreseenCauses(fields []diff.Field) []value.Path {
 // preview is what a plan can tell of an update's calls.
 type preview struct {
 	names    []string
-	params   []string // those that the calls write, now or once their values are known
-	withheld []string // see SyncCalls
+	params   []string     // those that the calls write, now or once their values are known
+	withheld []string     // see SyncCalls
+	omitted  []value.Path // the paths under omit: that the calls leave out, or may
+	excluded []value.Path // see resource.Call.Excluded
 }
 
 // previewCalls names the calls of an update. No request is built from an unknown value: in place of its calls, such a param is named
@@ -131,7 +133,10 @@ func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (preview,
 	if err != nil { // The edits may make sense only together with the unknown values, so the run judges them.
 		known.Write = nil
 	}
-	p := preview{names: callNames(calls), params: resource.ParamsOf(calls), withheld: withheld}
+	p := preview{names: callNames(calls), params: resource.ParamsOf(calls), withheld: withheld, omitted: resource.OmittedBy(calls)}
+	for _, call := range calls {
+		p.excluded = append(p.excluded, call.Excluded...)
+	}
 	for _, param := range c.Write {
 		if !slices.Contains(known.Write, param) {
 			p.names = append(p.names, callLater(param))
@@ -139,6 +144,7 @@ func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (preview,
 	}
 	if waits { // Only the run can tell which edits get a call.
 		p.params = c.Write
+		p.omitted = c.Omit
 	}
 	return p, nil
 }

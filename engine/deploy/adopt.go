@@ -27,7 +27,7 @@ func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) en
 		return ends(event.Uncertain, s.Finding.Why)
 	}
 	if s.Finding.Verdict == verdict.Adopting {
-		return t.adoptObject(ctx, s.Record, c.Observation)
+		return t.adoptObject(ctx, s, s.Record, c.Observation)
 	}
 	rec := s.Record
 	createdInThisRun := t.acted
@@ -73,13 +73,13 @@ func (t *task) takeOver(ctx context.Context, s *decide.Subject, it *plan.Item) e
 		if c == nil {
 			return ends(event.Uncertain, s.Finding.Why)
 		}
-		return t.adoptObject(ctx, s.Record, c.Observation)
+		return t.adoptObject(ctx, s, s.Record, c.Observation)
 	}
 	if s.Record == nil {
 		obs := s.Look.Object()
-		return t.adoptObject(ctx, t.recordFor(s, it, obs), obs, t.dropGone(s)...)
+		return t.adoptObject(ctx, s, t.recordFor(s, it, obs), obs, t.dropGone(s)...)
 	}
-	return t.adoptObject(ctx, s.Record, s.Look.Obs)
+	return t.adoptObject(ctx, s, s.Record, s.Look.Obs)
 }
 
 // recordFor returns a new record for an existing object.
@@ -120,7 +120,7 @@ func sentParams(rec *record.Record) value.Map {
 }
 
 // adoptObject writes the adopting record, then the tags, then hands over to the ordinary diff.
-func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resource.Observation, with ...change) ending {
+func (t *task) adoptObject(ctx context.Context, s *decide.Subject, rec *record.Record, obs *resource.Observation, with ...change) ending {
 	t.attach(rec, obs)
 	rec.Status = record.Adopting
 	rec.Origin = record.ByAdopt
@@ -130,7 +130,7 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 	if end := t.save(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
 		return end
 	}
-	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs}
+	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs, Omit: s.OmittedPaths(obs)}
 	if t.provider.Schema().HasTags() {
 		mark.Own = t.tags("")
 		if obs.Owner[resource.TagNonce] != "" { // A copy of this store would take the old nonce for a recreated object (S4).
@@ -142,7 +142,7 @@ func (t *task) adoptObject(ctx context.Context, rec *record.Record, obs *resourc
 		return failed(words.RunNotTagged.With(err))
 	}
 	if end := t.runCalls(ctx, rec, calls); end.ended() {
-		return end
+		return suggestOmit(s, end)
 	}
 	rec.Status = record.Updating
 	rec.Pending = nil

@@ -114,11 +114,13 @@ func (t *task) tagImported(ctx context.Context) ending {
 	}
 	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: l.Obs.Params, Observed: l.Obs, Own: t.tags("")})
 	if err != nil {
+		t.warn(words.ImportNotTagged.With(err))
 		return ends(event.Done, words.ImportNotTagged.With(err))
 	}
 	var note words.Message
 	if end := t.runCalls(ctx, rec, calls); end != proceed {
 		note = words.ImportNotTagged.With(end.why)
+		t.warn(note)
 	}
 	rec.Status = record.Created
 	if end := t.save(uncancelled(ctx, rec.ID), rec, note.String()); end.ended() {

@@ -46,10 +46,12 @@ type Env struct {
 	Advise func(context.Context, Ending) command.Advice
 	// Ignored serves the runs that have no plan, and may be nil.
 	Ignored decide.Ignored
+	// Omitted may be nil.
+	Omitted decide.Omitted
 }
 
 func (e Env) forPlan() decide.Env {
-	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags, Ignored: e.Ignored}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags, Ignored: e.Ignored, Omitted: e.Omitted}
 }
 
 // newLock returns the lock that a new run asks for.

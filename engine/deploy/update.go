@@ -53,7 +53,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	t.owe(s, u.work)
 	if end := t.runCalls(ctx, rec, u.calls); end != proceed {
-		return end
+		return suggestOmit(s, end)
 	}
 	u.Promised = promisedBy(u.calls)
 	if len(u.calls) > 0 {
@@ -143,7 +143,10 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if end.ended() {
 		return end
 	}
-	note := t.warnOfUnmoved(u.Write)
+	note := t.warnOfOmitted(u)
+	if unmoved := t.warnOfUnmoved(u.Write); !unmoved.IsZero() {
+		note = unmoved
+	}
 	if u.After == nil && impatient(ctx, obs) {
 		note = words.NotAwaited.With()
 	}

@@ -121,6 +121,19 @@ func (f Field) Replaces() bool {
 	return f.Edited || (f.Verdict == Differs && f.Observed.IsSet())
 }
 
+// ObservedAt returns what the fields of a comparison show of the read at a path. Unlike the read itself, the result has no secrets.
+func ObservedAt(fields []Field, path value.Path) (observed value.Value) {
+	for _, f := range fields {
+		switch {
+		case path.Within(f.Path):
+			return f.Observed.At(path[len(f.Path):])
+		case f.Path.Within(path):
+			observed = observed.WithAt(f.Path[len(path):], f.Observed)
+		}
+	}
+	return observed
+}
+
 // Input of a comparison. Params are top-level maps in template form.
 type Input struct {
 	Schema   *resource.Schema

@@ -16,7 +16,7 @@ func (w *walker) leaveIfManaged(p place) bool {
 	if i < 0 || !w.in.Deployed || w.edited(p) {
 		return false
 	}
-	if w.in.Schema.Witness.Covers(p.path) && w.anyOfWitness(w.edited) { // A kept definition would hide an edit of its substitutions.
+	if w.in.witness().Covers(p.path) && w.anyOfWitness(w.edited) { // A kept definition would hide an edit of its substitutions.
 		return false
 	}
 	why := plain(words.FieldManaged.With(w.in.Managed[i].By))

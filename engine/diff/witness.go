@@ -12,9 +12,12 @@ import (
 
 // No read returns a function's code, but each returns its hash. This file judges such a param by its resource.Witness (S84).
 
+// witness returns the type's witness, as far as it applies to the template.
+func (in *Input) witness() resource.Witness { return in.Schema.Witness.For(in.Desired) }
+
 // mainSource returns the first source of the witness that the template sets, or "".
 func (w *walker) mainSource() string {
-	for _, name := range w.in.Schema.Witness.Sources {
+	for _, name := range w.in.witness().Sources {
 		if !w.in.Desired[name].IsNil() {
 			return name
 		}
@@ -24,7 +27,7 @@ func (w *walker) mainSource() string {
 
 // anyOfWitness reports whether the witness or one of its sources fits.
 func (w *walker) anyOfWitness(fits func(place) bool) bool {
-	return slices.ContainsFunc(w.in.Schema.Witness.Names(), func(name string) bool {
+	return slices.ContainsFunc(w.in.witness().Names(), func(name string) bool {
 		f := w.in.Schema.Param(name)
 		return f != nil && fits(w.top(f))
 	})
@@ -32,7 +35,7 @@ func (w *walker) anyOfWitness(fits func(place) bool) bool {
 
 // isOnlyWitness reports whether a param is a witness that the template does not set itself.
 func (w *walker) isOnlyWitness(p place) bool {
-	return p.f.Name == w.in.Schema.Witness.Name && p.want.IsNil() && w.mainSource() != ""
+	return p.f.Name == w.in.witness().Name && p.want.IsNil() && w.mainSource() != ""
 }
 
 // visitWitness lists a witness among the values that the service fills in. It is nobody's setting, so no write repeats it.
@@ -49,7 +52,7 @@ func (w *walker) visitWitness(p place) {
 
 // witnessMoved reports whether the witness is not what our last finished write has left.
 func (w *walker) witnessMoved() bool {
-	witness := w.in.Schema.Witness
+	witness := w.in.witness()
 	if !w.in.Deployed || w.in.Own == OwnsAll || slices.Contains(w.late, witness.Name) {
 		return false
 	}
@@ -67,7 +70,7 @@ func (w *walker) witnessMoved() bool {
 
 // judgeByWitness lets the sources of a witness that has moved differ, so that the next deploy writes them again.
 func (w *walker) judgeByWitness() {
-	witness := w.in.Schema.Witness
+	witness := w.in.witness()
 	main := w.mainSource()
 	if main == "" {
 		return
@@ -99,7 +102,7 @@ func (w *walker) judgeByWitness() {
 // allowSameResult is for a template that sets the witness itself, beside a source that is filled into it. An edit may give the same
 // text as before, as when a literal becomes a placeholder, so an unchanged read does not prove that the write was lost.
 func (w *walker) allowSameResult(declared []*Field) {
-	name := w.in.Schema.Witness.Name
+	name := w.in.witness().Name
 	if w.in.Schema.Derived[name] != nil {
 		return
 	}
@@ -136,7 +139,7 @@ func (w *walker) noteOverwritten(declared []*Field) {
 // disprove marks the main source as differing, unless a comparison of its own has found the change, or could have.
 // A hash that we compute could have. A definition that equals the template's text cannot, since it lacks the substitutions.
 func (w *walker) disprove(declared []*Field, main string) {
-	name := w.in.Schema.Witness.Name
+	name := w.in.witness().Name
 	isComputed := w.in.Schema.Derived[name] != nil && w.in.Desired[name].IsSet()
 	if isComputed || slices.ContainsFunc(declared, (*Field).Changes) {
 		return
@@ -155,7 +158,7 @@ func (w *walker) disprove(declared []*Field, main string) {
 // unarrived returns the written sources, if the read after the write shows their witness as before, and not as the calls have promised.
 // The same code under a new key is no such case, because its promise is the hash that the function had.
 func (w Write) unarrived() (paths []value.Path) {
-	witness := w.Schema.Witness
+	witness := w.witness()
 	after := witness.In(w.After)
 	if w.Promised.IsNil() || after.IsNil() || !value.Equal(witness.In(w.Observed), after) {
 		return nil
@@ -174,7 +177,7 @@ func (w Write) unarrived() (paths []value.Path) {
 
 // renewsWitness reports whether the write has made the witness ours again, whoever had moved it before.
 func (r renewal) renewsWitness() bool {
-	witness := r.Schema.Witness
+	witness := r.witness()
 	isDeployed := func(f Field) bool { return witness.HasSource(f.Path) && (f.Changes() || f.Edited) }
 	wasSent := r.Promised.IsSet() || slices.ContainsFunc(r.Fields, isDeployed)
 	return wasSent && !slices.ContainsFunc(r.lost, witness.Covers)
@@ -183,7 +186,7 @@ func (r renewal) renewsWitness() bool {
 // witnessAfter returns the witness that the write has left, or Absent if that is unknown. If the run has not waited for a read, the
 // promise stands in, but only where our own schema says that the service does not respell it.
 func (r renewal) witnessAfter() value.Value {
-	witness := r.Schema.Witness
+	witness := r.witness()
 	f := r.Schema.Param(witness.Name)
 	switch {
 	case r.After != nil && f != nil:
@@ -198,7 +201,7 @@ func (r renewal) witnessAfter() value.Value {
 
 // addRenewedWitness puts the witness that our write has left into the new echo. An output needs no value there, since the record has it.
 func (r renewal) addRenewedWitness(echo *record.Echo) {
-	witness := r.Schema.Witness
+	witness := r.witness()
 	after := r.witnessAfter()
 	if after.IsNil() {
 		echo.Lacks = append(echo.Lacks, value.Path(witness.Name))

@@ -95,7 +95,7 @@ func (w Write) UnmovedOutputs() (paths []value.Path) {
 			unread := param != nil && param.WriteOnly
 			return unread && f.Changes() && slices.ContainsFunc(o.Follows, f.Path.Overlaps)
 		}
-		isPromised := o.Name == w.Schema.Witness.Name && w.Promised.IsSet() // A write of other params has repeated its source.
+		isPromised := o.Name == w.witness().Name && w.Promised.IsSet() // A write of other params has repeated its source.
 		isToMove := isPromised || slices.ContainsFunc(w.Fields, movesIt)
 		if isToMove && value.Equal(w.Observed.Output[o.Name], w.After.Output[o.Name]) {
 			paths = append(paths, value.Path(o.Name))
@@ -121,7 +121,7 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	}
 	for i := range w.Schema.Params {
 		f := param(w.Schema, i)
-		if f.Name != w.Schema.Witness.Name || !renewsWitness {
+		if f.Name != w.witness().Name || !renewsWitness {
 			r.addParam(echo, f)
 		}
 	}

@@ -140,7 +140,11 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	if err != nil {
 		return nil, err
 	}
-	o.Notes = append(o.Notes, unmatched...)
+	unmatchedOmits, err := w.Omits().Check(w.Graph)
+	if err != nil {
+		return nil, err
+	}
+	o.Notes = slices.Concat(o.Notes, unmatched, unmatchedOmits)
 	pl.selector.addThrowawayOptions(&o, w.ID)
 	if !o.Throwaway {
 		c.Renamings, err = pl.findRenamings(ctx, w.ID, t, request.Pairs)

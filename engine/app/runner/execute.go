@@ -28,7 +28,8 @@ func Execute[R any](ctx context.Context, rn *Runner, w *workspace.Stack, ctl pre
 	events := &runevents.Recorder{Files: w.Store, Failed: func(err error) { rn.Tell(words.RunUnwatchable.With(err)) }}
 	defer events.Close()
 	env := deploy.Env{Store: w.Store, Cloud: w.Cloud, Clock: rn.Clock, Sealer: w.Sealer, Owner: rn.Owner(), Alive: rn.IsAlive, Git: gitOf,
-		Flags: rn.Flags(), Ignored: w.Ignores.For, Drain: ctl.Stop, Turns: &rn.turns, Sink: runevents.Tee(ctl.Sink, events)}
+		Flags: rn.Flags(), Ignored: w.Ignores.For, Omitted: w.Omits().For,
+		Drain: ctl.Stop, Turns: &rn.turns, Sink: runevents.Tee(ctl.Sink, events)}
 	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
 		return rn.Advice(rn.adviser.OnRun(ctx, e)...)
 	}

@@ -86,7 +86,7 @@ func (ws *Workspace) NewStack(ctx context.Context, id record.StackID) (*Stack, e
 // PlanEnv is what the planner needs for a stack.
 func (ws *Workspace) PlanEnv(w *Stack) decide.Env {
 	return decide.Env{Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now, Parallel: ws.Parallel, Flags: ws.Flags(),
-		Earlier: w.Earlier, Ignored: w.Ignores.For, Guards: ws.givenGuards(w)}
+		Earlier: w.Earlier, Ignored: w.Ignores.For, Omitted: w.Omits().For, Guards: ws.givenGuards(w)}
 }
 
 // Gatherer collects the evidence on a stack's unfinished creates.
@@ -272,3 +272,6 @@ func (ws *Workspace) Identity(ctx context.Context, id record.StackID) string {
 	}
 	return w.Cloud.Caller()
 }
+
+// Omits returns the paths that reclaim.yaml leaves out of the stack's updates.
+func (w *Stack) Omits() project.Omits { return w.Project.Omits(w.ID.Name) }

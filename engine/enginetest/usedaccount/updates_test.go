@@ -9,6 +9,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/app"
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/model/event"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/models"
 )
@@ -149,7 +154,7 @@ var updates = map[string]update{
 			map[string]any{"Key": "idle_timeout.timeout_seconds", "Value": "60"},
 			map[string]any{"Key": "routing.http2.enabled", "Value": "false"},
 		}},
-		want: map[string]string{"LoadBalancerAttributes": `seconds","Value":"120"},{"Key":"routing.http2.enabled","Value":"false"}`},
+		want: map[string]string{"LoadBalancerAttributes": `"routing.http2.enabled","Value":"false"`},
 	},
 	"a load balancer's removed attribute gets its default": {
 		typ: "ElasticLoadBalancingV2::LoadBalancer", others: threeSubnets, properties: `Subnets: [!Ref A, !Ref B], %s`,
@@ -270,6 +275,42 @@ func TestUpdatesArriveDespiteTheValuesThatReadsAdd(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { u.check(newAccount(t, 1), true) })
 		})
 	}
+}
+
+func TestAFailedChangeOfASearchDomainIsNotDeployed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newAccount(t, 1)
+		u := updates["a search domain grows"]
+		a.deploy(oneResource, u.template(u.before))
+		a.cloud.AddFault(awssim.Fault{Operation: "UpdateDomainConfig", Kind: awssim.NeverReady})
+		a.run(func(program *app.App) {
+			change := a.plan(program, oneResource, u.template(u.after))
+			if calls := change.Plan.Items[0].Calls; !slices.Equal(calls, []string{"UpdateDomainConfig (EBSOptions)"}) {
+				t.Errorf("the plan lists %q", calls)
+			}
+			result, err := rig.Apply(t.Context(), program, change, rig.Approved(change), prepare.Control{})
+			a.must(err)
+			if item := result.Items[0]; item.Result != event.Failed || !strings.Contains(item.Reason, "ValidationFailed") {
+				t.Errorf("the update is %s: %s", item.Result, item.Reason)
+			}
+		})
+		a.deploy(oneResource, u.template(u.after))
+		a.checkSettled(oneResource, u.template(u.after))
+	})
+}
+
+func TestAPlanNamesTheOutsideValueThatAnExclusionRemoves(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newAccount(t, 1)
+		u := updates["a listener goes from HTTPS to HTTP"]
+		a.deploy(oneResource, u.template(u.before))
+		a.changeOutside(u.typ, u.outside)
+		a.run(func(program *app.App) {
+			if item := a.plan(program, oneResource, u.template(u.after)).Plan.Items[0]; !item.Why.Has(words.OutsideNotKept) {
+				t.Errorf("the plan says only: %s", item.Detail)
+			}
+		})
+	})
 }
 
 var oneResource = stack{file: "app.yaml"}

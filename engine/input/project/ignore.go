@@ -17,7 +17,7 @@ import (
 // Ignores are the paths under ignore: that apply to one stack.
 type Ignores []Ignore
 
-// Ignore is one path of one entry under ignore:.
+// Ignore is one path of one entry under ignore: or omit:.
 type Ignore struct {
 	// Target is a logical ID, a type, or a construct path, which covers all resources below it.
 	Target string
@@ -49,14 +49,22 @@ func (i Ignore) selects(id, construct, typ string) bool {
 // Check refuses a path that none of its resources has. It warns of a target that the template lacks, which is no error because
 // a condition may leave it out.
 func (all Ignores) Check(g *template.Graph) (warnings []string, err error) {
+	return checkEntries(all, g, "ignored", misfit)
+}
+
+// A pathCheck says why a type cannot have a path under some key, and what to write instead. Both are "" if it can.
+type pathCheck func(schema *resource.Schema, path value.Path) (text, hint string)
+
+// checkEntries checks the entries of one key against a template. effect is what the key does to a path, such as "ignored".
+func checkEntries(all []Ignore, g *template.Graph, effect string, check pathCheck) (warnings []string, err error) {
 	var problems template.Problems
 	for _, ignore := range all {
 		selected := slices.DeleteFunc(slices.Clone(g.Resources), func(r *template.Resource) bool {
 			return !ignore.selects(r.ID, r.Construct(), r.Type)
 		})
 		if len(selected) > 0 {
-			problems = append(problems, ignore.checkPath(selected)...)
-		} else if warning := ignore.unmatched(g); warning != "" {
+			problems = append(problems, ignore.checkPath(selected, check)...)
+		} else if warning := ignore.unmatched(g, effect); warning != "" {
 			warnings = append(warnings, warning)
 		}
 	}
@@ -67,7 +75,7 @@ func (all Ignores) Check(g *template.Graph) (warnings []string, err error) {
 }
 
 // unmatched warns that a target selects nothing. An entry for every stack gets a warning only if it looks like a typing error.
-func (i Ignore) unmatched(g *template.Graph) string {
+func (i Ignore) unmatched(g *template.Graph, effect string) string {
 	var targets []string
 	for _, r := range g.Resources {
 		targets = append(targets, r.ID, r.Type)
@@ -82,7 +90,7 @@ func (i Ignore) unmatched(g *template.Graph) string {
 		return ""
 	}
 	p := i.targetAt
-	p.Text = fmt.Sprintf("the stack has no resource, type or construct %q, so nothing is ignored for it", i.Target)
+	p.Text = fmt.Sprintf("the stack has no resource, type or construct %q, so nothing is %s for it", i.Target, effect)
 	if near != "" {
 		p.Hint = words.HintDidYouMean.With(near).String()
 	}
@@ -90,11 +98,11 @@ func (i Ignore) unmatched(g *template.Graph) string {
 }
 
 // checkPath returns no problem if the path fits one of the resources.
-func (i Ignore) checkPath(selected []*template.Resource) template.Problems {
+func (i Ignore) checkPath(selected []*template.Resource, check pathCheck) template.Problems {
 	var first template.Problems
 	for _, r := range selected {
 		p := i.pathAt
-		p.Text, p.Hint = misfit(r.Schema, i.Path)
+		p.Text, p.Hint = check(r.Schema, i.Path)
 		if p.Text == "" {
 			return nil
 		}
@@ -117,7 +125,7 @@ var (
 	pathStep  = lazy.Regexp(`\.?(` + plainName + `)|` + bracketed)
 )
 
-// misfit says why a type has no such path, and what to write instead. Both are "" if it has.
+// misfit is the pathCheck of ignore:. It accepts every path that the type has.
 func misfit(schema *resource.Schema, path value.Path) (text, hint string) {
 	if resource.IsCustom(schema.Type) {
 		return "a custom resource is never read, so there is nothing to ignore", "Remove the entry"

@@ -42,6 +42,7 @@ type File struct {
 
 	allow   Allow             // of every stack
 	ignores Ignores           // of every stack
+	omits   Omits             // of every stack
 	tags    map[string]string // of every stack
 	source  []byte
 }
@@ -61,6 +62,7 @@ type Stack struct {
 	tags    map[string]string
 	allow   Allow
 	ignores Ignores
+	omits   Omits
 }
 
 // Find loads the nearest reclaim.yaml in dir or above. It returns the zero File if there is none.

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"reclaim/engine/model/value"
 )
 
 // Kind classifies an error by wire code.
@@ -47,6 +49,9 @@ type Error struct {
 	ServedAt  time.Time // the service's Date of the answer, where there was one
 	Refusal   Refusal   // of a request that was accepted and then failed
 	Err       error     // the cause; never match on its text
+
+	// Undeclared are the paths that the service's message mentions, and that the update had only because a read showed them.
+	Undeclared []value.Path
 }
 
 // Conflict is the way in which an existing object keeps a new one from being created. It is "" for any other error.

@@ -21,6 +21,8 @@ type Observation struct {
 	Failed    bool   // the service has given up: waiting will not make it Ready
 	// Holds is the service's last count of Schema.Data, or "". It lags, so it is only shown and never decides anything.
 	Holds string
+	// ReservedTags are the aws: tags of a list exactly as they were read, for a provider that must repeat them. Owner has them too.
+	ReservedTags []value.Value `json:"-"`
 	// Obstacles is only read on request (Need).
 	Obstacles []Obstacle `json:"-"`
 	// Principals resolves the unique IDs in a policy document. It is nil if they were not looked up.

@@ -12,6 +12,7 @@ package resource
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"reclaim/engine/model/value"
@@ -50,6 +51,11 @@ type Change struct {
 	Desired  value.Map
 	Recorded value.Map    // what we last wrote, or were writing; members of shared collections not in here are not ours
 	Observed *Observation // never nil
+	// Declared are the template's own params. Desired also has the live values that a write must keep. Declared may have unknown values
+	// and references to secrets. If it is nil, the params that Write names count as declared.
+	Declared value.Map
+	// Omit are undeclared paths to leave out of the calls. Only a Patched type gets any.
+	Omit []value.Path
 	// Acknowledged is Recorded without what an unfinished write was changing.
 	Acknowledged value.Map
 	// Write names the top-level params to write, as the diff decided. Sync touches no other.
@@ -72,6 +78,10 @@ type Call struct {
 	Detail string   // its subject: "inline policy table"
 	Params []string // top-level params that it sends; a blocked one stops the call (S30)
 	Run    func(context.Context) error
+	// Omitted are the paths of Change.Omit that the call leaves out. Their params count among Params.
+	Omitted []value.Path
+	// Excluded are the paths of the read that the call leaves out because the service is known to reject them.
+	Excluded []value.Path
 	// Promised returns what the type's Witness must be once Run has succeeded, or Absent if that is unknown. It may be nil.
 	Promised func() value.Value
 }
@@ -82,6 +92,18 @@ func ParamsOf(calls []Call) (params []string) {
 		params = append(params, c.Params...)
 	}
 	return params
+}
+
+// OmittedBy returns the paths that some calls leave out at the user's request.
+func OmittedBy(calls []Call) (paths []value.Path) {
+	for _, c := range calls {
+		for _, path := range c.Omitted {
+			if !slices.Contains(paths, path) {
+				paths = append(paths, path)
+			}
+		}
+	}
+	return paths
 }
 
 // Delete asks for the deletion of exactly the object that Expect names (S20).

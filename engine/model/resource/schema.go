@@ -128,6 +128,9 @@ type Schema struct {
 	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
 	Settles bool
 
+	// Patched is set if an update changes a read and sends the result back whole, including values that the template does not declare.
+	Patched bool `json:"-"`
+
 	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
 	AwaitsPerson func(params value.Map) string `json:"-"`
 

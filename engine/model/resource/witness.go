@@ -14,6 +14,17 @@ type Witness struct {
 	Name string
 	// Sources are the params that it is derived from, the main ones first.
 	Sources []string
+	// Member is set if the witness is derived from only that member of the first source, as a REST API's policy is from its OpenAPI
+	// document. While the template has no such member, the witness is an ordinary param.
+	Member string
+}
+
+// For returns the witness of an object with these params. It is the zero Witness if they lack the Member.
+func (w Witness) For(params value.Map) Witness {
+	if w.Member != "" && params[w.Sources[0]].Get(w.Member).IsNil() {
+		return Witness{}
+	}
+	return w
 }
 
 // Names returns the witness and its sources.

@@ -6,6 +6,7 @@
 package value
 
 import (
+	"encoding/json"
 	"maps"
 	"slices"
 	"strconv"
@@ -80,6 +81,8 @@ func Of(v any) Value {
 		return Num(strconv.FormatInt(int64(v), 10))
 	case int64:
 		return Num(strconv.FormatInt(v, 10))
+	case json.Number:
+		return Num(string(v))
 	case float64:
 		return Num(strconv.FormatFloat(v, 'f', -1, 64))
 	case []Value:

@@ -95,10 +95,16 @@ func splitTags(s *resource.Schema, o *resource.Observation) {
 			if resource.IsMark(name) {
 				o.Owner[name] = tag.Fields().Text("Value")
 			}
+			if isReserved(name) {
+				o.ReservedTags = append(o.ReservedTags, tag)
+			}
 			return resource.IsMark(name)
 		})...)
 	}
 }
+
+// isReserved reports whether only AWS can set or remove a tag.
+func isReserved(tag string) bool { return strings.HasPrefix(tag, "aws:") }
 
 // conceal marks an output that is a secret by its name, or repeats a secret param.
 func conceal(s *resource.Schema, name string, v value.Value) value.Value {

@@ -12,12 +12,16 @@ import (
 )
 
 // patch builds a JSON Patch (RFC 6902). The service applies it to a read and takes the result as the whole object.
-// So the patch must repeat write-only values (repeat.go), and remove those of the read that an update refuses (refused.go).
+// So the patch must repeat write-only values (repeat.go), and remove those of the read that an update refuses (placeholders.go,
+// refused.go, two_forms.go and omit.go).
 type patch struct {
-	p      *provider
-	c      resource.Change
-	steps  []step
-	params []string // the params that it changes
+	p        *provider
+	c        resource.Change
+	steps    []step
+	params   []string     // the params that it changes
+	model    value.Value  // the read after the steps so far
+	omitted  []value.Path // the paths that it removes at the user's request
+	excluded []value.Path // the paths that it removes because of an exclusion
 
 	followsAnother bool // an earlier patch of the same change will have outdated its read
 }
@@ -31,20 +35,30 @@ type step struct {
 
 // build returns the patch for a change. It has no params if nothing has to be sent.
 func (p *provider) build(c resource.Change) *patch {
+	c = withDeclared(c)
 	c.Desired = p.withTexts(c.Desired)
-	b := &patch{p: p, c: c}
+	b := &patch{p: p, c: c, model: value.OfMap(c.Observed.Params)}
 	b.writeChanges()
 	if len(b.params) == 0 {
 		return b
 	}
 	b.completeModel()
 	b.dropExcluded()
-	b.dropRefusedItem()
+	b.dropSecondForms()
+	b.dropOmitted()
 	if len(b.steps) == 0 { // a write-only value is removed by leaving it out, but a patch cannot be empty
 		name := p.schema.Key[0]
 		b.test(pointer("", name), c.Observed.Output[name].Plain())
 	}
 	return b
+}
+
+// withDeclared fills in Declared for a caller that has no template, such as one that only sets ownership tags.
+func withDeclared(c resource.Change) resource.Change {
+	if c.Declared == nil {
+		c.Declared = wire.Pick(c.Desired, c.Write)
+	}
+	return c
 }
 
 // writeChanges adds the steps for the changed params. It patches leaf by leaf, because a parent may contain immutable parts.
@@ -105,14 +119,49 @@ func pointer(parent, name string) string {
 	return parent + "/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(name)
 }
 
+// pathOfPointer converts a pointer that leads through objects only.
+func pathOfPointer(pointer string) (path value.Path) {
+	for _, name := range strings.Split(pointer, "/")[1:] {
+		path = path.Child(strings.NewReplacer("~1", "/", "~0", "~").Replace(name))
+	}
+	return path
+}
+
 func (b *patch) add(path string, v any) {
 	b.steps = append(b.steps, step{Op: "add", Path: path, Value: v})
+	b.model = b.model.WithAt(pathOfPointer(path), value.Of(v))
 }
 
 func (b *patch) test(path string, v any) {
 	b.steps = append(b.steps, step{Op: "test", Path: path, Value: v})
 }
-func (b *patch) remove(path string) { b.steps = append(b.steps, step{Op: "remove", Path: path}) }
+
+func (b *patch) remove(path string) {
+	b.steps = append(b.steps, step{Op: "remove", Path: path})
+	b.model = b.model.WithAt(pathOfPointer(path), value.Value{})
+}
+
+// leaveOut removes a value from the patched model. If the value is in a list, the list is written whole, because the items of the
+// service's own read may have another order.
+func (b *patch) leaveOut(path value.Path) {
+	at := ""
+	for _, s := range path.Steps() {
+		if list := pathOfPointer(at); b.model.At(list).Kind() == value.List {
+			b.steps = slices.DeleteFunc(b.steps, func(earlier step) bool { return earlier.Path == at })
+			b.add(at, b.model.WithAt(path, value.Value{}).At(list).Plain())
+			return
+		}
+		at = pointer(at, s.Name)
+	}
+	b.remove(at)
+}
+
+// writes reports whether a step replaces or removes the value at a pointer, or one of its parents.
+func (b *patch) writes(path string) bool {
+	return slices.ContainsFunc(b.steps, func(s step) bool {
+		return s.Op != "test" && strings.HasPrefix(path+"/", s.Path+"/")
+	})
+}
 
 // put writes a value. Lists are written whole, because their order and length may have changed since the read.
 func (b *patch) put(path string, f *resource.Field, recorded, desired, observed value.Value) {
@@ -130,6 +179,10 @@ func (b *patch) put(path string, f *resource.Field, recorded, desired, observed 
 			case wire.Set(recorded): // undeclared values belong to the service
 				b.drop(pointer(path, m.Name), m, recorded, observed)
 			}
+		}
+	case b.isAppendOnly(path):
+		if all := appended(f, desired, observed); !same(f, all, observed) {
+			b.add(path, typed(f, all))
 		}
 	case f.Shared:
 		if all := merged(f, recorded, desired, observed); !same(f, all, observed) {
@@ -154,7 +207,9 @@ func (b *patch) expect(path string, recorded, desired, observed value.Value) {
 // drop removes a value that left the template. Only values that a read shows can be removed, and the service may silently keep a default.
 func (b *patch) drop(path string, f *resource.Field, recorded, observed value.Value) {
 	switch {
-	case f.Stays || !wire.Set(observed):
+	case f.WriteOnly && wire.Set(f.Default): // The handler sees the value in neither state, so a removal would do nothing.
+		b.add(path, typed(f, f.Default))
+	case f.Stays || !wire.Set(observed) || b.isAppendOnly(path):
 	case f.Shared:
 		if rest := merged(f, recorded, value.Value{}, observed); len(rest.Items())+len(rest.Fields()) == 0 {
 			b.remove(path)
@@ -210,6 +265,20 @@ func merged(f *resource.Field, recorded, desired, observed value.Value) value.Va
 		}
 	}
 	return value.ListOf(append(all, desired.Items()...)...)
+}
+
+// isAppendOnly reports whether a pointer names a list whose items can only be added.
+func (b *patch) isAppendOnly(path string) bool {
+	return path == pointer("", quirks[b.p.schema.Type].appendOnly)
+}
+
+// appended is merged for a list whose items cannot be changed or removed. The live items stay exactly as they were read, because the
+// handler would take another spelling for a change. A declared item that differs takes the place of the live one, for the service to refuse.
+func appended(f *resource.Field, desired, observed value.Value) value.Value {
+	unmatched := slices.DeleteFunc(slices.Clone(desired.Items()), func(declared value.Value) bool {
+		return slices.ContainsFunc(observed.Items(), func(live value.Value) bool { return covers(f.Elem, declared, live) })
+	})
+	return merged(f, value.Value{}, value.ListOf(unmatched...), observed)
 }
 
 // nameOf reduces a declared member to what names it, such as its Key or PolicyName. The live member of that name is then ours whatever

@@ -24,9 +24,9 @@ func TestPatchDocuments(t *testing.T) {
 		"what no read shows is not removed": {"AppConfig::Application", "Description", `{"Description":"a"}`, `{}`, `{}`, `null`},
 		"members of others stay": {"IAM::User", "Groups", `{"Groups":["old"]}`, `{"Groups":["new"]}`, `{"Groups":["theirs","old"]}`,
 			`[{"op":"add","path":"/Groups","value":["theirs","new"]}]`},
-		"a member that the service renamed is sent once": {"Cognito::UserPool", "Schema", `{"Schema":[{"Name":"a"}]}`,
+		"a member that the service renamed stays as it was read": {"Cognito::UserPool", "Schema", `{"Schema":[{"Name":"a"}]}`,
 			`{"Schema":[{"Name":"a"},{"Name":"b"}]}`, `{"Schema":[{"Name":"email"},{"Name":"dev:custom:a"},{"Name":"custom:theirs"}]}`,
-			`[{"op":"add","path":"/Schema","value":[{"Name":"email"},{"Name":"custom:theirs"},{"Name":"a"},{"Name":"b"}]}]`},
+			`[{"op":"add","path":"/Schema","value":[{"Name":"email"},{"Name":"dev:custom:a"},{"Name":"custom:theirs"},{"Name":"b"}]}]`},
 		"a member that the service filled in is sent once": {"ElasticLoadBalancingV2::LoadBalancer", "LoadBalancerAttributes", `{}`,
 			`{"LoadBalancerAttributes":[{"Key":"a","Value":"2"}]}`, `{"LoadBalancerAttributes":[{"Key":"a","Value":"1"},{"Key":"b","Value":"1"}]}`,
 			`[{"op":"add","path":"/LoadBalancerAttributes","value":[{"Key":"b","Value":"1"},{"Key":"a","Value":"2"}]}]`},
@@ -67,8 +67,25 @@ func TestPatchDocuments(t *testing.T) {
 		"of two names for one setting, one stays": {"Cognito::UserPool", "UserPoolTier", `{}`, `{"UserPoolTier":"PLUS"}`,
 			`{"AdminCreateUserConfig":{"UnusedAccountValidityDays":3},"Policies":{"PasswordPolicy":{"TemporaryPasswordValidityDays":3}}}`,
 			`[{"op":"add","path":"/UserPoolTier","value":"PLUS"},{"op":"remove","path":"/AdminCreateUserConfig/UnusedAccountValidityDays"}]`},
-		"a standard attribute that breaks the schema goes": {"Cognito::UserPool", "Schema", `{}`, `{"Schema":[{"Name":"team"}]}`,
-			`{"Schema":[{"Name":"email"},{"Name":"phone_number_verified"}]}`, `[{"op":"add","path":"/Schema","value":[{"Name":"email"},{"Name":"team"}]}]`},
+		"an edit of a message removes its mirror": {"Cognito::UserPool", "SmsVerificationMessage", `{}`, `{"SmsVerificationMessage":"b"}`,
+			`{"VerificationMessageTemplate":{"SmsMessage":"a"}}`,
+			`[{"op":"add","path":"/SmsVerificationMessage","value":"b"},{"op":"remove","path":"/VerificationMessageTemplate/SmsMessage"}]`},
+		"logging that is off goes": {"CloudFront::Distribution", "DistributionConfig", `{}`, `{"DistributionConfig":{"Comment":"a"}}`,
+			`{"DistributionConfig":{"Logging":{"Bucket":"","IncludeCookies":false},"OriginGroups":{"Quantity":0}}}`,
+			`[{"op":"add","path":"/DistributionConfig/Comment","value":"a"},{"op":"remove","path":"/DistributionConfig/Logging"},` +
+				`{"op":"remove","path":"/DistributionConfig/OriginGroups"}]`},
+		"a policy goes with the body's": {"ApiGateway::RestApi", "Body", `{"Body":{"x-amazon-apigateway-policy":{"Id":"a"}}}`,
+			`{"Body":{"swagger":"2.0"}}`, `{"Policy":{"Id":"a"}}`,
+			`[{"op":"add","path":"/Body","value":{"swagger":"2.0"}},{"op":"remove","path":"/Policy"}]`},
+		"a new Kubernetes version drops the old release": {"EKS::Nodegroup", "Version", `{}`, `{"Version":"1.34"}`,
+			`{"ReleaseVersion":"1.33.0","LaunchTemplate":{"Id":"a","Name":"b"}}`,
+			`[{"op":"add","path":"/Version","value":"1.34"},{"op":"remove","path":"/ReleaseVersion"}]`},
+		"the options of Performance Insights go with it": {"RDS::DBCluster", "PerformanceInsightsEnabled", `{}`,
+			`{"PerformanceInsightsEnabled":false}`, `{"PerformanceInsightsRetentionPeriod":7}`,
+			`[{"op":"add","path":"/PerformanceInsightsEnabled","value":false},{"op":"remove","path":"/PerformanceInsightsRetentionPeriod"}]`},
+		"without a template, the form that loses nothing stays": {"ElasticLoadBalancingV2::LoadBalancer", "Tags", `{}`,
+			`{"Tags":[{"Key":"a","Value":"b"}]}`, `{"Subnets":["s"],"SubnetMappings":[{"SubnetId":"s","AllocationId":"e"}]}`,
+			`[{"op":"add","path":"/Tags","value":[{"Key":"a","Value":"b"}]},{"op":"remove","path":"/Subnets"}]`},
 		"a rule's parameters are texts": {"Config::ConfigRule", "InputParameters", `{}`, `{"InputParameters":{"days":90,"strict":true}}`, `{}`,
 			`[{"op":"add","path":"/InputParameters","value":{"days":"90","strict":"true"}}]`},
 		"an empty text that breaks the pattern goes": {"WAFv2::IPSet", "Addresses", `{}`, `{"Addresses":["10.0.0.0/8"]}`, `{"Description":""}`,
@@ -119,10 +136,11 @@ func TestRulesForUpdatesAreOfWhatThereIs(t *testing.T) {
 	for typ, rules := range exclusions {
 		for _, rule := range rules {
 			paths = append(paths, typ+"/"+rule.path)
-			rule.when(func(path string) value.Value {
+			note := func(path string) value.Value {
 				paths = append(paths, typ+"/"+path)
 				return value.Value{}
-			})
+			}
+			rule.when(states{read: note, patched: note, deployed: note})
 		}
 	}
 	for _, path := range paths {

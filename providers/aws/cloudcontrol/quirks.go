@@ -27,6 +27,7 @@ type quirk struct {
 	fold    bool   // the service compares names without case
 
 	texts      string           // an object param whose members must be sent as texts, although the schema allows any JSON
+	appendOnly string           // a list param whose items can only be added
 	attributes []string         // extra attributes for GetAtt
 	fields     map[string]field // by path, without "*"
 	anywhere   map[string]field // by name, for a property that the type has in many places
@@ -158,7 +159,7 @@ var quirks = map[string]quirk{
 	"AWS::Cassandra::Table":             {under: true, longest: 48},
 	"AWS::CodeDeploy::DeploymentGroup":  {ref: "DeploymentGroupName"},
 	"AWS::CodePipeline::Webhook":        {ref: "Name"},
-	"AWS::Cognito::UserPool": {fields: map[string]field{
+	"AWS::Cognito::UserPool": {appendOnly: "Schema", fields: map[string]field{
 		"DeletionProtection": {empty: "INACTIVE"},
 		"MfaConfiguration":   {empty: "OFF"},
 		"Schema":             {shared: true, fills: standardAttributes},
@@ -231,6 +232,7 @@ var quirks = map[string]quirk{
 	"AWS::IAM::Role":                           {fields: map[string]field{"Policies": shared, "ManagedPolicyArns": shared}},
 	"AWS::IAM::User":                           {fields: map[string]field{"Policies": shared, "ManagedPolicyArns": shared, "Groups": shared}},
 	"AWS::IoT::TopicRule":                      {under: true},
+	"AWS::KMS::Key":                            {fields: map[string]field{"RotationPeriodInDays": {empty: 365}}},
 	"AWS::Kinesis::Stream":                     {fields: map[string]field{"RetentionPeriodHours": {empty: 24}}},
 	"AWS::KinesisFirehose::DeliveryStream":     {anywhere: map[string]field{"Parameters": processorParameters}},
 	"AWS::Lambda::Alias":                       {fields: map[string]field{"Description": {empty: ""}}},

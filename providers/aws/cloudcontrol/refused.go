@@ -2,51 +2,94 @@ package cloudcontrol
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/wire"
 )
 
-// A read holds values that the same type's update refuses. CloudFormation never meets them, because it sends the template alone.
-// Cloud Control patches a read, so the patch must take them out. It takes out only what the template does not declare.
+// A read contains values that an update of the same type rejects. CloudFormation never sends them, because it sends only the template.
+// Cloud Control applies a patch to a read, so the patch must remove them. It never removes a value that the template asks for.
+//
+// Only known cases are removed, because handlers treat a missing value as an instruction: RDS would reset the security groups, for example.
+// docs/dev/aws.md has the source of each case.
 
-// exclusion is a value of a read that an update refuses beside another one.
+// exclusion is a value of a read that an update rejects under some condition.
 type exclusion struct {
 	path string // names joined by "/"
-	when func(model) bool
+	when condition
 }
 
-// model returns the value at a path of the object after the update.
+// condition is a test of an update.
+type condition func(states) bool
+
+// states are the models of the object around an update.
+type states struct {
+	read     model // before the update
+	patched  model // after the steps so far
+	deployed model // what the last deploy declared
+}
+
+// model returns the value at a path of names joined by "/".
 type model func(path string) value.Value
 
-const certificate = "DistributionConfig/ViewerCertificate/"
+const (
+	certificate = "DistributionConfig/ViewerCertificate/"
+	spotOptions = "MixedInstancesPolicy/InstancesDistribution/"
+	// bodyPolicy is the member of an OpenAPI document that sets a REST API's resource policy.
+	bodyPolicy = "x-amazon-apigateway-policy"
+)
 
-// exclusions come from live runs of github.com/go-to-k/cdk-real-drift and pulumi-aws-native, and from the source of Step Functions' handler.
+// exclusions lists the known cases by type. They apply in their order, and each sees what the earlier ones have removed.
 var exclusions = map[string][]exclusion{
+	"AWS::ApiGateway::RestApi":            {{"Policy", policyComesFromBody}},
+	"AWS::AppSync::FunctionConfiguration": resolverSources,
+	"AWS::AppSync::Resolver":              resolverSources,
+	"AWS::AutoScaling::AutoScalingGroup": {
+		outsideLimits("DesiredCapacity", "MinSize", "MaxSize"),
+		{"AvailabilityZones", beside("VPCZoneIdentifier")},
+		{"AvailabilityZoneIds", beside("VPCZoneIdentifier")},
+		{spotOptions + "SpotInstancePools", not(where(spotOptions+"SpotAllocationStrategy", "", "lowest-price"))},
+	},
+	"AWS::Batch::ComputeEnvironment": {
+		outsideLimits("ComputeResources/DesiredvCpus", "ComputeResources/MinvCpus", "ComputeResources/MaxvCpus"),
+	},
 	"AWS::CloudFront::Distribution": {
-		{certificate + "SslSupportMethod", without(certificate+"AcmCertificateArn", certificate+"IamCertificateId")},
-		{
-			certificate + "CloudFrontDefaultCertificate",
-			beside(certificate+"AcmCertificateArn", certificate+"IamCertificateId"),
-		},
+		{certificate + "SslSupportMethod", not(beside(certificate+"AcmCertificateArn", certificate+"IamCertificateId"))},
+		{certificate + "CloudFrontDefaultCertificate", beside(certificate+"AcmCertificateArn", certificate+"IamCertificateId")},
+		{"DistributionConfig/Logging", allOf(not(beside("DistributionConfig/Logging/Bucket")), switchedOff("DistributionConfig/Logging"))},
+		{"DistributionConfig/OriginGroups", where("DistributionConfig/OriginGroups/Quantity", "0")},
 	},
-	"AWS::Cognito::UserPool": { // the old and the new name of one setting
-		{
-			"AdminCreateUserConfig/UnusedAccountValidityDays",
-			beside("Policies/PasswordPolicy/TemporaryPasswordValidityDays"),
+	"AWS::Cognito::UserPool": slices.Concat(
+		[]exclusion{ // the old and the new name of one setting
+			{"AdminCreateUserConfig/UnusedAccountValidityDays", beside("Policies/PasswordPolicy/TemporaryPasswordValidityDays")},
+			{"Policies/PasswordPolicy/TemporaryPasswordValidityDays", beside("AdminCreateUserConfig/UnusedAccountValidityDays")},
 		},
-		{
-			"Policies/PasswordPolicy/TemporaryPasswordValidityDays",
-			beside("AdminCreateUserConfig/UnusedAccountValidityDays"),
-		},
-	},
+		mirrors("LambdaConfig/PreTokenGeneration", "LambdaConfig/PreTokenGenerationConfig"),
+		mirrors("EmailVerificationMessage", "VerificationMessageTemplate/EmailMessage"),
+		mirrors("EmailVerificationSubject", "VerificationMessageTemplate/EmailSubject"),
+		mirrors("SmsVerificationMessage", "VerificationMessageTemplate/SmsMessage"),
+	),
+	"AWS::EC2::VPCEndpoint": {{"PolicyDocument", hasDefaultEndpointPolicy}},
 	"AWS::EC2::Volume": {
 		{"Iops", where("VolumeType", "gp2", "sc1", "st1", "standard")},
 		{"Throughput", where("VolumeType", "gp2", "io1", "io2", "sc1", "st1", "standard")},
 	},
 	"AWS::ECS::Service": {{"DesiredCount", where("SchedulingStrategy", "DAEMON")}},
+	// The handler treats any change of these as an update of the nodes' version, so they go only with such an update.
+	"AWS::EKS::Nodegroup": {
+		{"ReleaseVersion", changed("Version")},
+		{"ReleaseVersion", allOf(changed("LaunchTemplate"), where("AmiType", "CUSTOM"))},
+		{"Version", allOf(changed("LaunchTemplate"), where("AmiType", "CUSTOM"))},
+		{"LaunchTemplate/Name", allOf(changed("LaunchTemplate"), not(changed("LaunchTemplate/Name")), beside("LaunchTemplate/Id"))},
+		{"LaunchTemplate/Id", allOf(changed("LaunchTemplate"), beside("LaunchTemplate/Name"))},
+	},
+	"AWS::ElasticLoadBalancingV2::Listener": {
+		{"SslPolicy", dropsTLS},
+		{"AlpnPolicy", dropsTLS},
+		{"MutualAuthentication", dropsTLS},
+	},
 	"AWS::ElasticLoadBalancingV2::TargetGroup": {
 		{"HealthCheckPath", where("HealthCheckProtocol", "TCP")},
 		{"Matcher", where("HealthCheckProtocol", "TCP")},
@@ -55,165 +98,155 @@ var exclusions = map[string][]exclusion{
 		{"AllocatedCapacity", beside("MaxCapacity", "WorkerType")},
 		{"MaxCapacity", beside("AllocatedCapacity", "WorkerType")},
 	},
-	"AWS::GuardDuty::Detector":         {{"DataSources", always}, {"Features", always}},
-	"AWS::OpenSearchService::Domain":   {{"AdvancedOptions/override_main_response_version", always}},
+	"AWS::GuardDuty::Detector":             {{"DataSources", always}, {"Features", always}},
+	"AWS::KinesisFirehose::DeliveryStream": {{"ExtendedS3DestinationConfiguration", beside("S3DestinationConfiguration")}},
+	"AWS::OpenSearchService::Domain": {
+		{"AdvancedOptions/override_main_response_version", always},
+		{"AIMLOptions", switchedOff("AIMLOptions")},
+		{"EBSOptions/Iops", where("EBSOptions/VolumeType", "gp2", "standard")},
+		{"EBSOptions/Throughput", where("EBSOptions/VolumeType", "gp2", "io1", "standard")},
+	},
+	"AWS::RDS::DBCluster": {
+		{"DBClusterParameterGroupName", allOf(changed("EngineVersion"), startsWith("DBClusterParameterGroupName", "default."))},
+		{"PerformanceInsightsKmsKeyId", not(where("PerformanceInsightsEnabled", "true"))},
+		{"PerformanceInsightsRetentionPeriod", not(where("PerformanceInsightsEnabled", "true"))},
+	},
+	"AWS::RDS::DBInstance": {
+		{"Iops", hasSmallGP3Volume},
+		{"Iops", where("StorageType", "gp2", "standard")},
+		{"StorageThroughput", hasSmallGP3Volume},
+	},
 	"AWS::StepFunctions::StateMachine": {{"DefinitionString", beside("Definition", "DefinitionS3Location")}},
 }
 
-func always(model) bool { return true }
+// resolverSources removes the old text beside a new location of it. Nobody has reported which of the two would win.
+var resolverSources = []exclusion{
+	{"Code", beside("CodeS3Location")},
+	{"RequestMappingTemplate", beside("RequestMappingTemplateS3Location")},
+	{"ResponseMappingTemplate", beside("ResponseMappingTemplateS3Location")},
+}
 
-// beside holds if one of the paths has a value.
-func beside(paths ...string) func(model) bool {
-	return func(m model) bool {
-		return slices.ContainsFunc(paths, func(path string) bool { return !wire.Empty(m(path)) })
+var dropsTLS = allOf(changed("Protocol"), not(where("Protocol", "HTTPS", "TLS")))
+
+// mirrors returns the exclusions for two properties that must agree. An edit of one removes the read's old value of the other.
+func mirrors(a, b string) []exclusion { return []exclusion{{a, changed(b)}, {b, changed(a)}} }
+
+// outsideLimits returns the exclusion for a size that must be within two limits. Without the size, the service adjusts it.
+func outsideLimits(size, least, most string) exclusion {
+	return exclusion{size, func(s states) bool {
+		return isLess(s.patched(size), s.patched(least)) || isLess(s.patched(most), s.patched(size))
+	}}
+}
+
+// isLess reports whether both values are integers, and the first is the smaller.
+func isLess(a, b value.Value) bool {
+	x, errX := strconv.Atoi(a.Reveal())
+	y, errY := strconv.Atoi(b.Reveal())
+	return errX == nil && errY == nil && x < y
+}
+
+// hasSmallGP3Volume holds if a database was too small for provisioned gp3 performance. Its read then shows the baseline, which RDS
+// rejects both at that size and as too low for a larger one.
+func hasSmallGP3Volume(s states) bool {
+	const thresholdGiB = 400
+	return s.patched("StorageType").Reveal() == "gp3" && isLess(s.read("AllocatedStorage"), value.Of(thresholdGiB))
+}
+
+// hasDefaultEndpointPolicy holds if an endpoint's policy allows everything, as the policy does that EC2 shows in place of none.
+func hasDefaultEndpointPolicy(s states) bool {
+	allowAll := value.Of(map[string]string{"Effect": "Allow", "Principal": "*", "Action": "*", "Resource": "*"})
+	return value.Equal(wire.Parsed(s.patched("PolicyDocument")).Get("Statement"), value.ListOf(allowAll))
+}
+
+// policyComesFromBody holds if the update sends an OpenAPI document that sets the API's policy, or that no longer sets it.
+func policyComesFromBody(s states) bool {
+	hasPolicy := func(m model) bool { return wire.Set(wire.Parsed(m("Body")).Get(bodyPolicy)) }
+	return wire.Set(s.patched("Body")) && (hasPolicy(s.patched) || hasPolicy(s.deployed))
+}
+
+func always(states) bool { return true }
+
+func not(c condition) condition {
+	return func(s states) bool { return !c(s) }
+}
+
+func allOf(conditions ...condition) condition {
+	return func(s states) bool {
+		return !slices.ContainsFunc(conditions, func(c condition) bool { return !c(s) })
 	}
 }
 
-// without holds if none of the paths has a value.
-func without(paths ...string) func(model) bool {
-	return func(m model) bool { return !beside(paths...)(m) }
+// beside holds if one of the paths has a value.
+func beside(paths ...string) condition {
+	return func(s states) bool {
+		return slices.ContainsFunc(paths, func(path string) bool { return !wire.Empty(s.patched(path)) })
+	}
 }
 
-// where holds if the path has one of the texts.
-func where(path string, texts ...string) func(model) bool {
-	return func(m model) bool { return slices.Contains(texts, m(path).Reveal()) }
+// where holds if the path has one of the texts. "" stands for no value.
+func where(path string, texts ...string) condition {
+	return func(s states) bool { return slices.Contains(texts, s.patched(path).Reveal()) }
 }
 
-// dropExcluded removes the undeclared values that the type's exclusions name, in their order.
+func startsWith(path, prefix string) condition {
+	return func(s states) bool { return strings.HasPrefix(s.patched(path).Reveal(), prefix) }
+}
+
+// changed holds if the patch changes or removes the value at the path.
+func changed(path string) condition {
+	return func(s states) bool { return !value.Equal(s.read(path), s.patched(path)) }
+}
+
+// switchedOff holds if nothing within the value at the path is true.
+func switchedOff(path string) condition {
+	return func(s states) bool {
+		on := false
+		s.patched(path).Walk("", func(_ value.Path, v value.Value) bool {
+			on = on || v.IsTrue()
+			return !on
+		})
+		return !on
+	}
+}
+
+// dropExcluded removes the values that the type's exclusions name, unless the template asks for them.
 func (b *patch) dropExcluded() {
+	s := states{
+		read:     func(path string) value.Value { return at(b.c.Observed.Params, path) },
+		patched:  func(path string) value.Value { return b.model.At(pathOf(path)) },
+		deployed: func(path string) value.Value { return at(b.c.Recorded, path) },
+	}
 	for _, e := range exclusions[b.p.schema.Type] {
-		undeclared := !wire.Set(at(b.c.Desired, e.path)) && wire.Set(at(b.c.Observed.Params, e.path))
-		if undeclared && !b.writes("/"+e.path) && e.when(b.after) {
-			b.remove("/" + e.path)
+		path := pathOf(e.path)
+		if b.comesFromRead(path) && e.when(s) {
+			b.leaveOut(path)
+			b.excluded = append(b.excluded, path)
 		}
 	}
 }
 
-// refusedItems names the items, by their Name, that a read has in a list although the type's schema does not allow them.
-var refusedItems = map[string]struct{ list, name string }{
-	"AWS::Cognito::UserPool": {"Schema", "phone_number_verified"}, // a standard attribute, one character too long
-}
-
-// dropRefusedItem takes the type's refused item out of its list, whether the patch writes that list or not.
-func (b *patch) dropRefusedItem() {
-	refused, ok := refusedItems[b.p.schema.Type]
-	if !ok {
-		return
+// comesFromRead reports whether the patched model has a value at a path that the template does not ask for. Either the template does not
+// declare the path, or the engine has put the live value in place of the declared one because something else manages it.
+func (b *patch) comesFromRead(path value.Path) bool {
+	if b.model.At(path).IsNil() {
+		return false
 	}
-	path := pointer("", refused.list)
-	items := b.c.Observed.Params[refused.list].Items()
-	if i := slices.IndexFunc(b.steps, func(s step) bool { return s.Path == path }); i >= 0 {
-		items = value.Of(b.steps[i].Value).Items()
+	declared := value.OfMap(b.c.Declared).At(path)
+	if declared.IsNil() {
+		return true
 	}
-	rest := slices.DeleteFunc(slices.Clone(items), func(item value.Value) bool {
-		return item.Fields().Text("Name") == refused.name
-	})
-	if len(rest) < len(items) {
-		b.steps = slices.DeleteFunc(b.steps, func(s step) bool { return s.Path == path })
-		b.add(path, value.ListOf(rest...).Plain())
-	}
-}
-
-// after is the model that the steps so far lead to.
-func (b *patch) after(path string) value.Value {
-	if want := at(b.c.Desired, path); wire.Set(want) || b.writes("/"+path) {
-		return want
-	}
-	return at(b.c.Observed.Params, path)
-}
-
-// writes reports whether a step replaces or removes the value at a pointer, or one of its parents.
-func (b *patch) writes(path string) bool {
-	return slices.ContainsFunc(b.steps, func(s step) bool {
-		return s.Op != "test" && strings.HasPrefix(path+"/", s.Path+"/")
-	})
+	desired := value.OfMap(b.c.Desired).At(path)
+	isLive := value.Equal(desired, value.OfMap(b.c.Observed.Params).At(path))
+	return isLive && !value.Equal(desired, declared) && !declared.HasReference()
 }
 
 // at returns the value at a path of names joined by "/".
-func at(params value.Map, path string) value.Value {
-	v := value.OfMap(params)
-	for name := range strings.SplitSeq(path, "/") {
-		v = v.Get(name)
-	}
-	return v
-}
+func at(params value.Map, path string) value.Value { return value.OfMap(params).At(pathOf(path)) }
 
-// dropPlaceholders removes what a read has in place of "not set": empty objects and lists, and values that break the schema.
-func (b *patch) dropPlaceholders(path string, f *resource.Field, desired, observed value.Value) {
-	untouchable := fixed(f) || f.Shared
-	if !wire.Set(observed) || untouchable || b.writes(path) {
-		return
+// pathOf converts names joined by "/".
+func pathOf(names string) (path value.Path) {
+	for name := range strings.SplitSeq(names, "/") {
+		path = path.Child(name)
 	}
-	optional := !wire.Set(desired) && !f.Required
-	switch {
-	case optional && (onlyEmpty(observed) || breaksSchema(f, observed)):
-		b.remove(path)
-	case f.Type == resource.TObject:
-		for i := range f.Fields {
-			m := &f.Fields[i]
-			b.dropPlaceholders(pointer(path, m.Name), m, desired.Get(m.Name), observed.Get(m.Name))
-		}
-	case f.Type == resource.TList: // written whole, since the items of the service's own read may have another order
-		if valid := withoutInvalid(f, observed); !value.Equal(valid, observed) {
-			b.add(path, valid.Plain())
-		}
-	}
-}
-
-// withoutInvalid returns a value without the optional members that break the schema. Empty objects stay: in a rule, {} can be an action.
-func withoutInvalid(f *resource.Field, v value.Value) value.Value {
-	switch {
-	case f == nil:
-	case v.Kind() == value.List:
-		items := make([]value.Value, len(v.Items()))
-		for i, item := range v.Items() {
-			items[i] = withoutInvalid(f.Elem, item)
-		}
-		return value.ListOf(items...)
-	case v.Kind() == value.Object && f.Type == resource.TObject:
-		members := value.Map{}
-		for name, member := range v.Fields() {
-			m := f.Lookup(name)
-			removable := m != nil && !m.Required && !fixed(m)
-			if !removable || !breaksSchema(m, member) {
-				members[name] = withoutInvalid(m, member)
-			}
-		}
-		return value.OfMap(members)
-	}
-	return v
-}
-
-// breaksSchema reports whether a value is empty or zero, and its field allows no such value. Other values that seem invalid stay,
-// because AWS's schema may be newer than ours, and removing them would undo somebody's setting.
-func breaksSchema(f *resource.Field, v value.Value) bool {
-	needsSome := f.Min != nil && *f.Min > 0
-	switch v.Kind() {
-	case value.String:
-		notInEnum := len(f.Enum) > 0 && !slices.Contains(f.Enum, "")
-		refusesEmpty := needsSome || notInEnum || !f.Matches("")
-		return v.Reveal() == "" && refusesEmpty
-	case value.Number:
-		return v.Reveal() == "0" && needsSome
-	case value.List:
-		return len(v.Items()) == 0 && needsSome
-	case value.Object:
-		return len(v.Fields()) == 0 && slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return m.Required })
-	}
-	return false
-}
-
-// onlyEmpty reports whether a value has only empty objects and lists.
-func onlyEmpty(v value.Value) bool {
-	for _, e := range v.Items() {
-		if !onlyEmpty(e) {
-			return false
-		}
-	}
-	for _, e := range v.Fields() {
-		if !onlyEmpty(e) {
-			return false
-		}
-	}
-	return v.Kind() == value.List || v.Kind() == value.Object
+	return path
 }

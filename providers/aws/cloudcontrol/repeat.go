@@ -20,6 +20,14 @@ var repeated = map[string]bool{
 	"AWS::SecretsManager::Secret/GenerateSecretString":                         false,
 	"AWS::SecretsManager::Secret/SecretString":                                 false,
 
+	// A read has the text that these locations name, so the update loses nothing without them.
+	"AWS::AppSync::FunctionConfiguration/CodeS3Location":                    false,
+	"AWS::AppSync::FunctionConfiguration/RequestMappingTemplateS3Location":  false,
+	"AWS::AppSync::FunctionConfiguration/ResponseMappingTemplateS3Location": false,
+	"AWS::AppSync::Resolver/CodeS3Location":                                 false,
+	"AWS::AppSync::Resolver/RequestMappingTemplateS3Location":               false,
+	"AWS::AppSync::Resolver/ResponseMappingTemplateS3Location":              false,
+
 	"AWS::GuardDuty::Detector/Features":                 true, // a read has two features that exclude each other
 	"AWS::SSM::Document/Attachments":                    true, // a new version has only those that come with it
 	"AWS::StepFunctions::StateMachine/DefinitionString": true, // a read has the old substitutions filled in

@@ -25,27 +25,37 @@ const (
 	timeout   = 120            // a handler's default limit, in minutes
 )
 
-var schemas sync.Map // by *registry.Type: a func() *resource.Schema that builds it once
+// These caches have, by *registry.Type, a func() *resource.Schema that builds the schema once.
+var described, managed sync.Map
 
 // Schema returns a type's shared, read-only schema, built on first use. It reports false if Cloud Control cannot create the type.
 func Schema(name string) (*resource.Schema, bool) {
-	if t, ok := registry.Lookup(name); !ok || !t.Managed() {
+	t, ok := registry.Lookup(name)
+	if !ok || !t.Managed() {
 		return nil, false
 	}
-	return Described(name)
+	return cached(&managed, t, func() *resource.Schema {
+		s := schemaOf(t)
+		s.Patched = true
+		return s
+	}), true
 }
 
-// Described is Schema for any registry type. Native providers start from it.
+// Described returns the schema that the registry gives any type. Native providers start from it.
 func Described(name string) (*resource.Schema, bool) {
 	t, ok := registry.Lookup(name)
 	if !ok {
 		return nil, false
 	}
-	build, known := schemas.Load(t)
+	return cached(&described, t, func() *resource.Schema { return schemaOf(t) }), true
+}
+
+func cached(cache *sync.Map, t *registry.Type, build func() *resource.Schema) *resource.Schema {
+	once, known := cache.Load(t)
 	if !known {
-		build, _ = schemas.LoadOrStore(t, sync.OnceValue(func() *resource.Schema { return schemaOf(t) }))
+		once, _ = cache.LoadOrStore(t, sync.OnceValue(build))
 	}
-	return build.(func() *resource.Schema)(), true
+	return once.(func() *resource.Schema)()
 }
 
 // schemaOf builds a type's schema from the registry's facts and our corrections.

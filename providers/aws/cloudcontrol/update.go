@@ -12,13 +12,27 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Sync implements resource.Provider: all changes of an object are one patch, unless its handler takes them only in stages.
-func (p *provider) Sync(c resource.Change) (calls []resource.Call, _ error) {
+// Sync implements resource.Provider. All changes of an object are one patch, unless its handler takes them only in stages, or some
+// must go directly to the service.
+func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 	if refuses := quirks[p.schema.Type].refuses; refuses != nil {
 		if err := refuses(c); err != nil {
 			return nil, err
 		}
 	}
+	direct, rest, err := p.splitDirect(c)
+	if err != nil {
+		return nil, err
+	}
+	patches, err := p.patchCalls(rest)
+	if err != nil {
+		return nil, err
+	}
+	return inSequence(patches, direct), nil
+}
+
+// patchCalls returns one UpdateResource call for each stage of a change.
+func (p *provider) patchCalls(c resource.Change) (calls []resource.Call, _ error) {
 	for _, s := range p.stages(c) {
 		b := p.build(s.Change)
 		if len(b.params) == 0 {
@@ -35,12 +49,25 @@ func (p *provider) Sync(c resource.Change) (calls []resource.Call, _ error) {
 		calls = append(calls, resource.Call{
 			Name:     "UpdateResource",
 			Detail:   strings.Join(b.params, ", ") + s.detail,
-			Params:   b.params,
+			Params:   b.touchedParams(),
+			Excluded: b.excluded,
+			Omitted:  b.omitted,
 			Run:      func(ctx context.Context) error { return b.send(ctx, identifier) },
 			Promised: p.promised(s.Change),
 		})
 	}
 	return calls, nil
+}
+
+// touchedParams returns the params that the patch changes, and those from which it omits something.
+func (b *patch) touchedParams() []string {
+	params := slices.Clone(b.params)
+	for _, path := range b.omitted {
+		if !slices.Contains(params, path.Top()) {
+			params = append(params, path.Top())
+		}
+	}
+	return params
 }
 
 // stage is the part of a change that one patch carries.
@@ -69,7 +96,7 @@ func (b *patch) send(ctx context.Context, identifier string) error {
 		untested := slices.DeleteFunc(slices.Clone(fresh.steps), func(s step) bool { return s.Op == "test" })
 		err = b.p.update(ctx, identifier, untested)
 	}
-	return wire.Conceal(err, b.c.Desired)
+	return wire.Conceal(fresh.explain(err), b.c.Desired)
 }
 
 // refreshed merges shared lists again, from a read right before the write. No patch can test a list, and a retry may come minutes after
@@ -135,6 +162,7 @@ func (p *provider) awaitConflict(ctx context.Context, refused error) error {
 }
 
 // tags writes the template's tags and, for an adoption or an export, the ownership tags. Others' tags stay (S4, S26).
+// So do the aws: tags, exactly as they were read, because Cloud Control rejects a patch that changes one.
 func (b *patch) tags(f *resource.Field) {
 	write := slices.Contains(b.c.Write, f.Name)
 	// A change in the template is sent even if the type cannot update its tags: that is for the service to refuse.
@@ -152,14 +180,18 @@ func (b *patch) tags(f *resource.Field) {
 	}
 	marks := resource.Tags{}
 	for name, text := range b.c.Observed.Owner {
-		reserved := strings.HasPrefix(name, "aws:")
-		if !reserved && !slices.Contains(b.c.Disown, name) {
+		staysAsItem := isReserved(name) && b.p.schema.Tags == resource.TagList
+		if !staysAsItem && !slices.Contains(b.c.Disown, name) {
 			marks[name] = text
 		}
 	}
 	maps.Copy(marks, b.c.Own)
 	all := merged(f, recorded, desired, observed)
-	if changesOwner || !same(f, all, observed) {
-		b.add(pointer("", f.Name), b.p.tags(all, marks))
+	if !changesOwner && same(f, all, observed) {
+		return
 	}
+	if b.p.schema.Tags == resource.TagList {
+		all = value.ListOf(slices.Concat(b.c.Observed.ReservedTags, all.Items())...)
+	}
+	b.add(pointer("", f.Name), b.p.tags(all, marks))
 }

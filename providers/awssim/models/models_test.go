@@ -62,6 +62,13 @@ func TestHabitsNameTypesAndPropertiesThatAreThere(t *testing.T) {
 		for _, path := range slices.Concat(slices.Concat(h.Unique...), slices.Concat(h.Rivals...), h.Renewed, h.Lower, h.Sticky, h.Roles) {
 			there(name, path)
 		}
+		for _, r := range h.Rejects {
+			property, _, _ := strings.Cut(r.Path, "/") // The rest may be the key of a map.
+			there(name, property)
+			for _, c := range r.Conditions {
+				there(name, c.Path)
+			}
+		}
 		for _, f := range h.Fixed {
 			conditional := func(path string) bool { return strings.HasPrefix(f.Path+"/", path+"/") }
 			if !slices.ContainsFunc(typeOf(t, name).MaybeCreateOnly, conditional) {

@@ -4,19 +4,13 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
 
-var loadBalancing = api.Service{
-	ID:     "Elastic Load Balancing v2",
-	Host:   "elasticloadbalancing",
-	Speaks: api.Query("2015-12-01"),
-	Codes:  map[string]resource.Kind{"ListenerNotFound": resource.NotFound, "CertificateNotFound": resource.NotFound},
-}
-
 func init() {
-	define("AWS::ElasticLoadBalancingV2::ListenerCertificate", loadBalancing, listenerCertificateSchema, listenerCertificates.Open)
+	define("AWS::ElasticLoadBalancingV2::ListenerCertificate", cloudcontrol.LoadBalancing, listenerCertificateSchema, listenerCertificates.Open)
 }
 
 func listenerCertificateSchema(s *resource.Schema) {

@@ -1,0 +1,59 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Omitted returns the paths of a resource that the user wants left out of its updates. construct is its path in a CDK app, or "".
+type Omitted func(id, construct string, schema *resource.Schema) []value.Path
+
+// OmittedPaths returns the paths under omit: that a read has and the template does not set. A path in a value that is not known yet
+// is included, so that the plan shows all that the run may omit.
+// The calls that complete a create omit nothing, because the plan could not show the values.
+func (s *Subject) OmittedPaths(obs *resource.Observation) []value.Path {
+	if s.shared.env.Omitted == nil || s.createdByThisRun(s.Record) {
+		return nil
+	}
+	return lists.Filter(s.shared.env.Omitted(s.ID, s.construct, s.Provider.Schema()), func(path value.Path) bool {
+		declared := value.OfMap(s.Desired).At(path)
+		mayBeUndeclared := declared.IsNil() || declared.Kind() == value.Unknown
+		return mayBeUndeclared && !value.OfMap(obs.Params).At(path).IsNil()
+	})
+}
+
+// NameInSettings returns the name by which reclaim.yaml refers to the resource.
+func (s *Subject) NameInSettings() string { return cmp.Or(s.construct, s.ID) }
+
+// noteOmitted lists each omitted path with its current value, as a side effect of the update.
+// A run then refuses to omit values if its plan has shown no such effect (S17).
+func noteOmitted(it *plan.Item, omitted []value.Path) {
+	for _, path := range omitted {
+		text := words.Omits.With(path, plan.ValueWords(diff.ObservedAt(it.Fields, path))).String()
+		it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: plan.Sent, Text: text})
+	}
+}
+
+// noteOutsideLeftOut names the values that were set outside the template and that the update leaves out.
+// Otherwise the plan would list them among the values that no deploy undoes (S29).
+func noteOutsideLeftOut(it *plan.Item, leftOut []value.Path) {
+	var lost []value.Path
+	for i := range it.Fields {
+		f := &it.Fields[i]
+		if (f.Outside || f.Accepted) && slices.ContainsFunc(leftOut, f.Path.Within) {
+			lost = append(lost, f.Path)
+			f.Outside = false
+			f.Folded = true
+		}
+	}
+	if len(lost) > 0 {
+		it.Also(words.OutsideNotKept.With(plan.JoinPaths(lost)))
+	}
+}

@@ -1,0 +1,89 @@
+package cloudcontrol
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/providers/aws/wire"
+)
+
+// dropPlaceholders removes what a read has in place of "not set": empty objects and lists, and values that break the schema.
+func (b *patch) dropPlaceholders(path string, f *resource.Field, desired, observed value.Value) {
+	untouchable := fixed(f) || f.Shared
+	if !wire.Set(observed) || untouchable || b.writes(path) {
+		return
+	}
+	optional := !wire.Set(desired) && !f.Required
+	switch {
+	case optional && (onlyEmpty(observed) || breaksSchema(f, observed)):
+		b.remove(path)
+	case f.Type == resource.TObject:
+		for i := range f.Fields {
+			m := &f.Fields[i]
+			b.dropPlaceholders(pointer(path, m.Name), m, desired.Get(m.Name), observed.Get(m.Name))
+		}
+	case f.Type == resource.TList: // written whole, since the items of the service's own read may have another order
+		if valid := withoutInvalid(f, observed); !value.Equal(valid, observed) {
+			b.add(path, valid.Plain())
+		}
+	}
+}
+
+// withoutInvalid returns a value without the optional members that break the schema. Empty objects stay: in a rule, {} can be an action.
+func withoutInvalid(f *resource.Field, v value.Value) value.Value {
+	switch {
+	case f == nil:
+	case v.Kind() == value.List:
+		items := make([]value.Value, len(v.Items()))
+		for i, item := range v.Items() {
+			items[i] = withoutInvalid(f.Elem, item)
+		}
+		return value.ListOf(items...)
+	case v.Kind() == value.Object && f.Type == resource.TObject:
+		members := value.Map{}
+		for name, member := range v.Fields() {
+			m := f.Lookup(name)
+			removable := m != nil && !m.Required && !fixed(m)
+			if !removable || !breaksSchema(m, member) {
+				members[name] = withoutInvalid(m, member)
+			}
+		}
+		return value.OfMap(members)
+	}
+	return v
+}
+
+// breaksSchema reports whether a value is empty or zero, and its field allows no such value. Other values that seem invalid stay,
+// because AWS's schema may be newer than ours, and removing them would undo somebody's setting.
+func breaksSchema(f *resource.Field, v value.Value) bool {
+	needsSome := f.Min != nil && *f.Min > 0
+	switch v.Kind() {
+	case value.String:
+		notInEnum := len(f.Enum) > 0 && !slices.Contains(f.Enum, "")
+		refusesEmpty := needsSome || notInEnum || !f.Matches("")
+		return v.Reveal() == "" && refusesEmpty
+	case value.Number:
+		return v.Reveal() == "0" && needsSome
+	case value.List:
+		return len(v.Items()) == 0 && needsSome
+	case value.Object:
+		return len(v.Fields()) == 0 && slices.ContainsFunc(f.Fields, func(m resource.Field) bool { return m.Required })
+	}
+	return false
+}
+
+// onlyEmpty reports whether a value has only empty objects and lists.
+func onlyEmpty(v value.Value) bool {
+	for _, e := range v.Items() {
+		if !onlyEmpty(e) {
+			return false
+		}
+	}
+	for _, e := range v.Fields() {
+		if !onlyEmpty(e) {
+			return false
+		}
+	}
+	return v.Kind() == value.List || v.Kind() == value.Object
+}
