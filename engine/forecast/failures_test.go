@@ -208,7 +208,6 @@ func TestWhatCannotExistTwiceFails(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {
 				w.build(resources(append(slices.Clone(base), c.before)...))
-				w.cloud.AddFault(awssim.Fault{Operation: "GetBucketPolicy", Kind: awssim.Denied, Times: -1}) // Its stacks put no policy on a bucket.
 				outlook := w.forecast(resources(append(slices.Clone(base), c.after)...)).Item("New", 0).Outlook
 				if outlook.WouldFail() != c.fails {
 					w.Errorf("it fails for %q", outlook.Fails)

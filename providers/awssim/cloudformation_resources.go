@@ -49,6 +49,11 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	case typ == "AWS::Lambda::Permission":
 		r.createPermission(id, name, p)
 		return name, map[string]any{"Id": name}
+	case typ == "AWS::S3::BucketPolicy":
+		r.do("s3", "PutBucketPolicy", map[string]any{"Bucket": p["Bucket"], "Body": string(mustJSON(p["PolicyDocument"]))}, nil)
+		return models.Text(p, "Bucket"), nil
+	case typ == "AWS::Events::Rule":
+		return r.createRule(id, name, p)
 	case typ == httpAPIType:
 		return r.createAPI(id, p)
 	case slices.Contains(apiChildTypes, typ):
