@@ -38,7 +38,8 @@ func (c *course) checkKeepsFlags(s suggestion) {
 // checkAnnounces checks that a suggested command says what it loses.
 func checkAnnounces(s suggestion, losing []item) {
 	for _, it := range losing {
-		isToldOfTable := strings.HasPrefix(it.ID, string(topic)) && s.loses != "" // What a user leaves behind is a table's data.
+		isUser := strings.HasPrefix(it.ID, string(topic)) || slices.Contains(serviceUsers, it.ID)
+		isToldOfTable := isUser && s.loses != "" // What a user leaves behind is a table's data.
 		if !strings.Contains(s.loses, it.ID) && !isToldOfTable {
 			fail("a suggested command does not say what it loses", "%s, and it says %q", it.address(), s.loses)
 		}
@@ -60,7 +61,7 @@ func (op *operator) checkReply(c *course, s suggestion) {
 		}
 	}
 	op.replies++
-	if op.replies%textSample == 0 && !r.hasRun() {
+	if op.replies%textSample == 0 && !r.hasRun() && !r.wasDenied() { // Without its mishap, a denied command would run.
 		op.checkText(r)
 	}
 }

@@ -56,6 +56,12 @@ func pictureOf(cloud *awssim.Server) picture {
 	for _, g := range state.LogGroups {
 		p[g.Name] = object{madeBy: g.MadeBy, settings: encode(tree{"tags": g.Tags, "retention": g.RetentionInDays})}
 	}
+	for _, f := range state.Functions {
+		p[f.Name] = object{madeBy: f.MadeBy, settings: encode(tree{"tags": f.Tags, "code": f.CodeSha256, "config": f.FunctionConfig})}
+	}
+	for _, r := range state.Roles {
+		p[r.Name] = object{madeBy: r.MadeBy, settings: encode(r.Tags)}
+	}
 	for _, r := range state.Resources {
 		if r.Type == "AWS::CloudFormation::Stack" {
 			continue

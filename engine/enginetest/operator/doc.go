@@ -15,6 +15,9 @@
 // The account also has strangers' objects, and a second app may share the store. The first commit may forbid to replace or
 // delete a table. All later ones lift that, so the advice must lead past a guard that is lifted and still stored.
 //
+// One project in three also has a service: a function with uploaded code, a version and an alias, and an SSM parameter that one
+// stack writes and another one reads.
+//
 // # Stories
 //
 // A story is a first deploy and two to four steps. Most steps commit edits: a resource is changed, replaced, renamed, moved to another
@@ -27,6 +30,9 @@
 //
 // Some deploys are a pipeline's, which is run again after a stop, whatever that has suggested.
 //
+// A project with a service gets one or two more steps. Most are releases with the commands and flags of the documented pipelines,
+// during which AWS may also refuse uploads. The others deploy an output that cannot be resolved.
+//
 // Some stories export the app to CloudFormation, take it on trial, try a release there and finish the import. No hand-over may create
 // or delete an object, or leave other records. The later steps then work on imported resources.
 //
@@ -34,7 +40,8 @@
 //
 // It gives its own command with the moves that it means, a careful operator as a plan and a hasty one with --yes alone. After each stop it
 // runs the first suggested command, and adds only --yes and --scope.
-// After a kill it asks status. It declines a command that announces a loss, or names a move, that its edits did not mean. Once in a step
+// After a kill, and after some stops of a pipeline, it asks status.
+// It declines a command that announces a loss, or names a move, that its edits did not mean. Once in a step
 // it may then say what has moved, and that nothing else has.
 //
 // # Checks
@@ -58,6 +65,12 @@
 //   - None is malformed, drops a flag that makes a run safer, or loses data without saying so. No way back is wholly blocked
 //     without saying how to go on. With that it is a detour, and -v counts those.
 //   - The JSON has those of the last event, and the same as the text of every fifth command, if that has changed nothing.
+//
+// results_test.go compares what a deploy of the app reports with what it has done:
+//
+//   - If a stack with changes never started, history and status show the release as unfinished. After a success, status does not.
+//   - After a success, the alias serves the deployed code. An unchanged function keeps its version without a question.
+//   - A bad output fails the deploy, and leaves the resources and the other outputs in place.
 //
 // Some steps have a check of their own. An ordinary release gets through, the plan of a branch changes nothing that orphans or status
 // shows, and a preview leaves only what is retained. A job that runs again deletes nothing that it has withheld, and its rollback

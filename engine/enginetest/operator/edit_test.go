@@ -32,6 +32,8 @@ const (
 	addTopic
 	remove
 	revert
+	changeCode // of the service's function
+	changeMode // of the service's SSM parameter
 )
 
 // A repository is the history of the app's source.
@@ -78,6 +80,12 @@ func (repo *repository) edited(e edit) (_ commit, done string) {
 	case revert:
 		n := e.target % max(len(repo.commits)-1, 1)
 		return repo.commits[n], fmt.Sprint("revert to commit ", n)
+	case changeCode:
+		c.code = repo.next()
+		done = "edit the function's code"
+	case changeMode:
+		c.mode = repo.next()
+		done = "edit the SSM parameter"
 	case addTable, addTopic:
 		done = repo.add(&c, e)
 	default:

@@ -3,6 +3,7 @@ package operator
 import (
 	"encoding/json"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -17,6 +18,8 @@ type project struct {
 	shared   bool // a second app has a stack in the store
 	team     bool // the store is a team's
 	guarded  bool // the first commit forbids to replace or delete a table, and all later ones lift that
+
+	hasService bool // see service
 }
 
 // namePrefix stands before the path in the name of a stack of a named project.
@@ -54,11 +57,14 @@ func (p project) files(c commit, broken ...string) map[string]tree {
 		if slices.Contains(broken, stack) {
 			template["Outputs"].(tree)["Typo"] = tree{"Value": tree{"Ref": "Nothing"}}
 		}
+		if p.hasService {
+			c.addService(template, stack)
+			files[path.Join(path.Dir(p.templateFile(stack)), codeFolder, "index.json")] = tree{"code": c.code}
+		}
+		files[p.templateFile(stack)] = template
 		if p.cdk {
-			files["cdk.out/"+stack+".json"] = template
 			artifacts[stack] = c.artifact(p, stack)
 		} else {
-			files[stack+".json"] = template
 			listed[stack] = tree{"template": stack + ".json"}
 		}
 	}
@@ -68,6 +74,13 @@ func (p project) files(c commit, broken ...string) map[string]tree {
 		settings["stacks"] = listed
 	}
 	return p.withNever(files)
+}
+
+func (p project) templateFile(stack string) string {
+	if p.cdk {
+		return "cdk.out/" + stack + ".json"
+	}
+	return stack + ".json"
 }
 
 // withNever sets the patterns under never in every stack of a guarded project. Without any, it lifts them.
@@ -98,6 +111,9 @@ func entry(m move) string {
 // artifact is a stack's entry in the manifest of an assembly.
 func (c commit) artifact(p project, stack string) tree {
 	needed := []string{}
+	if p.hasService && stack == readerStack {
+		needed = append(needed, writerStack)
+	}
 	for _, user := range c.in(stack) {
 		used := c.find(user.uses)
 		if used != nil && used.stack != stack && !slices.Contains(needed, used.stack) {

@@ -82,6 +82,9 @@ func (op *operator) newCourse(w wish, more []string) *course {
 	flags := strings.Fields(w.flag)
 	c.own = w.run.with(moveFlags(c.moves)...).with(more...).with(flags...)
 	c.opening = c.own.preview()
+	if w.flag == workflowFlags && w.hasty { // The pipelines pass them only to the deploy.
+		c.opening = c.preview().with(more...)
+	}
 	if w.saved {
 		file := op.path(shop, "saved.plan")
 		check(os.RemoveAll(file)) // A plan that fails would leave that of an earlier step.
@@ -112,6 +115,14 @@ func (op *operator) follow(c *course) ending {
 		if end != "" {
 			return end
 		}
+		if c.asksStatus && c.last.hasRun() {
+			c.asksStatus = false
+			if planning, found := op.wayOnInStatus(); found {
+				op.note("  the operator asks status")
+				next = planning
+				continue // That plan stands in for the advice, so it is no further step.
+			}
+		}
 		if !next.isOwn {
 			steps++
 		}
@@ -136,8 +147,14 @@ func (op *operator) carryOut(c *course, s suggestion) ending {
 	c.last = op.give(o, c.mishap)
 	c.hasTried = true
 	op.checkReply(c, s)
+	if op.settled && s.isOwn {
+		checkVersionIsKept(o.shown, c.last)
+	}
+	if s.verb() == "deploy" && c.stack == "" {
+		op.checkResult(c.last)
+	}
 	c.futile = append(c.futile, s.String())
-	hadItsMishap := c.mishap != (mishap{}) && c.last.hasRun()
+	hadItsMishap := c.mishap != (mishap{}) && (c.last.hasRun() || c.last.wasDenied())
 	if hadItsMishap || c.last.madeProgress() {
 		c.mishap = mishap{}
 		c.futile = nil

@@ -70,6 +70,7 @@ func parseAddress(text, stack string) address {
 var runOnly = map[string]int{
 	"--allow-delete": 1, "--allow-replace": 1, "--allow-data-loss": 1, "--allow-revisions": 0, "--allow-overwrite": 1,
 	"--allow-probably-yours": 1, "--allow-unguarded": 1, "--decide": 1,
+	"--allow-delete=": 0, "--allow-replace=": 0, "--allow-data-loss=": 0,
 }
 
 // preview returns the command that prints the plan of a deploy or a rollback.

@@ -82,7 +82,10 @@ func (op *operator) preview(s step) {
 	consent := licence{app: previews, shown: plan{items: created}, losses: created}
 	op.give(order{args: []string{"destroy", "--throwaway", stack + "@" + scope}, licence: consent}, mishap{})
 	for _, it := range created {
-		if _, exists := op.witness.now[it.Physical]; exists {
+		_, exists := op.witness.now[it.Physical]
+		// Deleting the resource that sets the retention would delete a stranger's logs, so its handler has to stay too.
+		servesLogs := strings.Contains(it.Physical, "-LogRetention") || strings.Contains(it.Physical, "-Role-")
+		if exists && !servesLogs {
 			fail("a preview has left something", "%s", it.Physical)
 		}
 	}
@@ -97,10 +100,7 @@ func previewTemplate(stack string, retained, keepsLogs bool) tree {
 		return template
 	}
 	const handler = "LogRetentionaae0aa3c5b4d4f87b02d85b201efdd8aFD4BFC8A"
-	trust := tree{"Effect": "Allow", "Principal": tree{"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}
-	resources["Role"] = tree{"Type": "AWS::IAM::Role", "Properties": tree{
-		"AssumeRolePolicyDocument": tree{"Version": "2012-10-17", "Statement": []tree{trust}},
-	}}
+	resources["Role"] = lambdaRole()
 	resources[handler] = tree{"Type": "AWS::Lambda::Function", "Properties": tree{
 		"Runtime": "python3.13", "Handler": "index.handler", "Role": tree{"Fn::GetAtt": "Role.Arn"}, "Code": tree{"ZipFile": "pass"},
 	}}

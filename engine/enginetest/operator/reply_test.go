@@ -37,7 +37,12 @@ func (r reply) problems() []problem {
 // isMalformed reports whether a command has failed before it had a result for any stack.
 func (r reply) isMalformed() bool {
 	hasResult := slices.ContainsFunc(r.byStack(), func(one reply) bool { return len(planIn(one).items) > 0 })
-	return !r.killed && r.Exit == 1 && !hasResult
+	return !r.killed && r.Exit == 1 && !hasResult && !r.wasDenied()
+}
+
+// wasDenied reports whether AWS has refused a call. The upload of a function's code can be refused before any run has begun.
+func (r reply) wasDenied() bool {
+	return slices.ContainsFunc(r.problems(), func(p problem) bool { return strings.Contains(p.Message, "AccessDenied") })
 }
 
 // hasRun reports whether a command has got as far as a run.

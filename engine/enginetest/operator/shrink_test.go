@@ -42,6 +42,7 @@ func (s story) simpler() (stories []story) {
 		func(p *project) { p.shared = false },
 		func(p *project) { p.team = false },
 		func(p *project) { p.guarded = false },
+		func(p *project) { p.hasService = false },
 	)
 	for _, p := range plainer {
 		stories = append(stories, story{p, s.traits, s.steps})
@@ -65,6 +66,7 @@ func (s step) simpler() (steps []step) {
 		func(m *manner) { m.saved = false },
 		func(m *manner) { m.hasty = false },
 		func(m *manner) { m.quits = false },
+		func(m *manner) { m.asksStatus = false },
 	)
 	for _, m := range plainer {
 		steps = append(steps, step{s.edits, s.action, s.target, m})

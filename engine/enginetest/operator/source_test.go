@@ -80,9 +80,12 @@ func (m move) String() string { return m.from.String() + "=" + m.to.String() }
 type commit struct {
 	resources []resource
 	moved     []move // the entries of reclaim.yaml
+	service
 }
 
-func (c commit) clone() commit { return commit{slices.Clone(c.resources), slices.Clone(c.moved)} }
+func (c commit) clone() commit {
+	return commit{slices.Clone(c.resources), slices.Clone(c.moved), c.service}
+}
 
 // find returns the resource with a number, or nil.
 func (c commit) find(number int) *resource {

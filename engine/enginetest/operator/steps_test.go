@@ -70,6 +70,8 @@ func (op *operator) take(s step) {
 		settled = op.deployApp(s)
 	case runJobTwice:
 		settled = op.runJobTwice(s)
+	case deployBadOutput:
+		settled = op.deployBadOutput(s)
 	case deployStack, deployBroken:
 		op.deployStack(s, before)
 	case deployOnly:

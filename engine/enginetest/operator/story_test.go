@@ -36,10 +36,11 @@ const (
 	moveTooLate // gives --move for a table that has started empty
 	deleteByHand
 	preview
-	deployNamesake // the second app gets a stack with the name of one of ours
-	wantStrangers  // a new table gets the name of a stranger's
-	roundTrip      // to CloudFormation and back, with a release on trial
-	runJobTwice    // a pipeline deploys the app, and is simply run again
+	deployNamesake  // the second app gets a stack with the name of one of ours
+	wantStrangers   // a new table gets the name of a stranger's
+	roundTrip       // to CloudFormation and back, with a release on trial
+	runJobTwice     // a pipeline deploys the app, and is simply run again
+	deployBadOutput // an output of a new topic cannot be resolved
 )
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
@@ -49,6 +50,8 @@ type manner struct {
 	saved  bool   // the deploy takes a plan file
 	flag   string // for a deploy
 	mishap mishap // of the first try that gets as far as a run
+
+	asksStatus bool // after the first stop, the operator follows status instead of the command's own advice
 }
 
 // A mishap is what goes wrong in one command. The zero value is nothing.
@@ -63,12 +66,15 @@ const (
 	killed      mishapKind = "the process is killed"                   // see rig.Life for its occasions
 	refused     mishapKind = "AWS refuses a call"                      // each changing call is an occasion
 	undeletable mishapKind = "AWS refuses to delete tables and topics" // for the whole command
+	noUploads   mishapKind = "AWS refuses uploads"                     // likewise
 )
 
 const (
 	noRefresh       = "--no-refresh"
 	rollBackUpdates = "--on-failure rollback --undo-updates"
 	rollBackCreated = "--on-failure rollback"
+	// workflowFlags are those with which the documented pipelines deploy a saved plan, if nobody has entered an approval.
+	workflowFlags = "--all-or-nothing --allow-revisions " + rollBackUpdates + " --allow-delete= --allow-replace= --allow-data-loss="
 )
 
 // Each list has a value as often as it is worth trying.
@@ -104,6 +110,32 @@ func drawStory(seed uint64) story {
 		trip.mishap = choose([]mishap{{}, {killed, d.IntN(60)}, {refused, d.IntN(12)}}, d.Int())
 		s.steps = slices.Insert(s.steps, d.IntN(len(s.steps)), trip)
 	}
+	s.hasService = d.oneIn(3)
+	if s.hasService {
+		d.addReleases(&s)
+	}
+	return s
+}
+
+// addReleases inserts steps that change the service.
+func (d dice) addReleases(s *story) {
+	for range 1 + d.IntN(2) {
+		s.steps = slices.Insert(s.steps, d.IntN(len(s.steps)+1), d.release())
+	}
+}
+
+// release draws a deploy by one of the documented pipelines, or a deploy with a bad output.
+func (d dice) release() step {
+	if d.oneIn(6) {
+		return step{action: deployBadOutput, target: d.Int()}
+	}
+	s := step{action: deployApp, manner: manner{hasty: true, saved: true, flag: workflowFlags, asksStatus: d.oneIn(2)}}
+	code := edit{kind: changeCode}
+	mode := edit{kind: changeMode}
+	renameTable := edit{kind: rename, target: 1, listed: true} // The function's table is the second candidate of the first commit.
+	other := d.edit(choose(usualEdits, d.Int()))
+	s.edits = choose([][]edit{{code}, {mode}, {code, mode}, {code, mode}, {renameTable}, {code, other}, {mode, other}}, d.Int())
+	s.mishap = choose([]mishap{{}, {}, {kind: noUploads}, {kind: noUploads}, {refused, d.IntN(6)}, {killed, d.IntN(24)}}, d.Int())
 	return s
 }
 

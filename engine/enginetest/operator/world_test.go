@@ -159,6 +159,10 @@ func (p *process) RoundTrip(r *http.Request) (*http.Response, error) {
 		p.cloud.AddFault(awssim.Fault{Operation: "DeleteTopic", Kind: awssim.Denied})
 		defer p.cloud.ClearFaults()
 	}
+	if p.mishap.kind == noUploads {
+		p.cloud.AddFault(awssim.Fault{Operation: "PutObject", Kind: awssim.Denied})
+		defer p.cloud.ClearFaults()
+	}
 	return p.life.Change(r, p.cloud.RoundTrip)
 }
 
