@@ -40,7 +40,8 @@ func CompletesEarlierRequest(v record.View, p *plan.Plan) (bool, error) {
 	return p.IsComplete() && (completesDeploy(p, last) || endsPending(v, p, runs)), nil
 }
 
-// completesDeploy reports whether a complete plan follows a deploy that has stopped, or was limited to some resources. last may be nil.
+// completesDeploy reports whether a complete plan follows a deploy that has stopped, or was limited to some resources.
+// last may be nil.
 func completesDeploy(p *plan.Plan, last *record.Execution) bool {
 	if !IsOfDeploy(last) {
 		return false

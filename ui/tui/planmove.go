@@ -56,7 +56,7 @@ func (s *stackPlan) replanMoving(value string) {
 // goToNewMove puts the cursor on the resource that the user has just kept, since the row that it was on is gone.
 func (s *stackPlan) goToNewMove(old *plan.Plan) {
 	for _, m := range s.plan.Moves {
-		if m.To.Stack != s.stack.Name || slices.Contains(old.Moves, m) {
+		if m.Implied || m.To.Stack != s.stack.Name || slices.Contains(old.Moves, m) {
 			continue
 		}
 		if it := s.plan.Finder()(m.To.ID, 0); it != nil {

@@ -73,7 +73,7 @@ func (s *stack) hasWorkLeft() bool {
 	if s.Last == nil || s.Resume != nil || s.HalfImported {
 		return true
 	}
-	stoppedShort := (s.StoppedShort || s.IsRolledBack()) && !s.plannedLast()
+	stoppedShort := (s.StoppedShort || s.IsRolledBack() || s.IsPending()) && !s.plannedLast()
 	return s.planned.Changes+s.planned.Missing+s.planned.Blocked > 0 || stoppedShort
 }
 

@@ -77,6 +77,9 @@ type Status struct {
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
 func (s *Status) HasStoppedDeploy() bool { return s.Retry != nil && !s.Removed }
 
+// IsPending reports whether an unfinished release was to deploy this stack, and never started it.
+func (s *Status) IsPending() bool { return slices.Contains(s.Pending, s.ID) }
+
 // KeepsUndoneRelease reports whether the stack still has a failed release that another stack has rolled back.
 func (s *Status) KeepsUndoneRelease() bool { return s.failedRelease != "" }
 

@@ -69,7 +69,8 @@ func (in *Input) ImpliedMoves(items []plan.Item) (moves []record.Move) {
 		}
 		if len(olds) == 1 && in.isOnlyRenamed(own, olds[0], create) {
 			old := olds[0]
-			moves = append(moves, record.Move{From: old.Address(), To: in.address(create.ID), Gen: old.Gen, Physical: old.Physical, Implied: true})
+			to := in.address(create.ID)
+			moves = append(moves, record.Move{From: old.Address(), To: to, Gen: old.Gen, Physical: old.Physical, Implied: true})
 		}
 	}
 	return lists.Filter(moves, func(m record.Move) bool { return rivals[m.From.ID] == 1 })
@@ -88,7 +89,8 @@ func (in *Input) isAsDeployed(r *record.Record, it *plan.Item) bool {
 	tags := in.schemaOf(it.Type).TagParam
 	isIgnored := func(m resource.Managed) bool { return m.Path.Top() != tags }
 	mayDiffer := func(f diff.Field) bool { return f.Path.Top() != tags && (f.Outside || f.Verdict == diff.Blocked) }
-	return !it.Unread && len(r.Accepted) == 0 && !slices.ContainsFunc(it.Managed, isIgnored) && !slices.ContainsFunc(it.Fields, mayDiffer)
+	leavesValuesAlone := len(r.Accepted) > 0 || slices.ContainsFunc(it.Managed, isIgnored)
+	return !it.Unread && !leavesValuesAlone && !slices.ContainsFunc(it.Fields, mayDiffer)
 }
 
 // ConfirmTentative returns the tentative moves whose new revision the service would refuse, so that they keep nothing from being published.
