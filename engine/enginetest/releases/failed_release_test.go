@@ -28,6 +28,14 @@ func TestTheSavedPlanOfAFailedReleaseFinishesIt(t *testing.T) {
 	})
 }
 
+func TestAFailedReleaseIsFixedForward(t *testing.T) {
+	eachFailedRelease(t, func(p *pinned) {
+		p.approved(deploy.ExitDone, "deploy", p.path("api.yaml"), "--stack", "api", "--parameters", "Timeout=30", "--allow-revisions")
+		p.wantAliasAt("3")
+		p.wantSettled(p.plan("api"))
+	})
+}
+
 // wantAliasAt checks to which version the cloud's only alias points.
 func (p *pinned) wantAliasAt(version string) {
 	p.Helper()
