@@ -64,7 +64,7 @@ func (s *Selection) IsSaved() bool { return len(s.Members) > 0 && s.Members[0].S
 // PlanFile returns the file that the saved plans of one or several stacks come from, or "".
 func (s *Selection) PlanFile() string {
 	for _, name := range append([]string{s.Asked.SavedPlan}, s.Asked.Targets...) {
-		if asset.IsPlanFile(name) {
+		if !isProjectFile(name) && asset.IsPlanFile(name) {
 			return name
 		}
 	}
@@ -155,7 +155,7 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 
 // projectFor returns reclaim.yaml. Only a destroy can continue if the file has errors, and only if it names its stack.
 func (sl *Selector) projectFor(inv command.Invocation) (project.File, error) {
-	namesFile := len(inv.Targets) > 0 && filepath.Base(inv.Targets[0]) == project.FileName
+	namesFile := len(inv.Targets) > 0 && isProjectFile(inv.Targets[0])
 	if inv.Verb == command.Destroy && !namesFile {
 		return sl.ProjectForRemoval()
 	}
@@ -176,6 +176,9 @@ func (sl *Selector) NamesApp(inv command.Invocation) bool {
 	_, _, cdk := file.FindCDK(stackWords(inv))
 	return cdk || listedIn(file, inv) != nil
 }
+
+// isProjectFile reports whether an argument names a reclaim.yaml, without opening the file.
+func isProjectFile(arg string) bool { return filepath.Base(arg) == project.FileName }
 
 // stackWords returns the arguments together with the value of --stack.
 func stackWords(inv command.Invocation) []string {
@@ -198,7 +201,7 @@ func bundleOf(inv command.Invocation) string {
 	if len(inv.Targets) == 0 && inv.SavedPlan != "" {
 		inv.Targets = []string{inv.SavedPlan}
 	}
-	if named := stackWords(inv); len(named) == 1 && asset.IsBundleFile(named[0]) {
+	if named := stackWords(inv); len(named) == 1 && !isProjectFile(named[0]) && asset.IsBundleFile(named[0]) {
 		return named[0]
 	}
 	return ""
