@@ -119,8 +119,11 @@ func (s *Subject) differingFrom(params value.Map, obs *resource.Observation) []v
 func (s *Subject) Asks() func(param string) bool {
 	r := s.Record
 	schema := s.recordedSchema()
-	if r == nil || (s.Wanted && !s.sendsNext()) {
+	if r == nil {
 		return func(string) bool { return true }
+	}
+	if s.Wanted && !s.sendsNext() {
+		return s.shared.env.askedByPlan(schema, r, s.Desired)
 	}
 	set := slices.Concat(s.Desired.Keys(), r.Params.Keys(), r.Pending.Keys(), schema.Detaches)
 	needsEcho := s.Wanted && r.Echo == nil && r.Status != record.Created

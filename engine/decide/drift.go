@@ -19,7 +19,7 @@ import (
 func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provider, it *plan.DriftItem) {
 	s := sh.NewInput(Request{ID: r.ID, Gen: r.Gen, Provider: p}).subject
 	s.Now = sh.env.Now()
-	s.Look = At(ctx, sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
+	s.Look = At(resource.Expecting(ctx, r.Output), sh.env.Cloud, p, s.Stack.Scope, state.RecordedKey(r))
 	s.splitListsHashedWhole()
 	s.Desired = s.Record.Params
 	s.hideOwnWork()

@@ -40,6 +40,8 @@ type Env struct {
 	Guards func(record.StackID) (record.GivenGuards, error)
 	// IgnoreProtection lets a destroy go past never.delete.
 	IgnoreProtection bool
+	// ReadsAllParams makes a plan read the params that are otherwise read on demand; see resource.Field.OnDemand.
+	ReadsAllParams bool
 }
 
 // Shared is what all decisions of one plan or one run have in common.
@@ -125,6 +127,8 @@ type Prefetched struct {
 	Key   resource.Key
 	Look  Look
 	Began time.Time
+
+	asked func(param string) bool // nil if the read has asked for all params
 }
 
 // Input is what is wanted and recorded of one resource, before anything is read.

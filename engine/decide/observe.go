@@ -18,6 +18,7 @@ import (
 // Observe makes the reads that Decide needs. It does not change its input. Errors of the cloud are part of the subject, and not returned.
 func Observe(ctx context.Context, in Input) (*Subject, error) {
 	ctx = trace.WithResource(ctx, in.subject.ID)
+	defer in.subject.readParentsAhead(ctx)()
 	s, err := in.subject.observed(ctx)
 	if err == nil {
 		s, err = s.withRetained(ctx)
@@ -271,7 +272,11 @@ func (s *Subject) narrowed(ctx context.Context) context.Context {
 	if s.Record == nil {
 		return ctx
 	}
-	return resource.Needing(ctx, resource.Need{Obstacles: !s.Wanted, Param: s.Asks()})
+	ctx = resource.Needing(ctx, resource.Need{Obstacles: !s.Wanted, Param: s.Asks()})
+	if s.Record.Status == record.Deleting { // The object is probably gone.
+		return ctx
+	}
+	return resource.Expecting(ctx, s.Record.Output)
 }
 
 // skipImportedHashes leaves out a derived param, such as the hash of a file, that an import could not record.
@@ -293,7 +298,7 @@ func (s *Subject) skipImportedHashes() {
 func (s *Subject) read(ctx context.Context, p resource.Provider, key resource.Key) Look {
 	ahead := s.prefetched
 	s.prefetched = nil
-	if ahead == nil || !ahead.Key.Equal(key) {
+	if ahead == nil || !ahead.Key.Equal(key) || !ahead.covers(p.Schema(), resource.NeedOf(ctx).Param) {
 		return At(ctx, s.shared.env.Cloud, p, s.Stack.Scope, key)
 	}
 	//seed:read-time

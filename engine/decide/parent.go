@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -20,20 +21,12 @@ import (
 // somebody deletes our role and creates one of the same name, its inline policy is at our key, and is not ours (S20). Each parent is read
 // once in a plan or run.
 func (s *Subject) checkParents(ctx context.Context) {
-	if s.run != nil && s.Record != nil && s.Record.CreatedBy == s.run.Execution {
-		return
-	}
-	schema := s.recordedSchema()
-	showsOwnerItself := schema.Local || schema.HasTags()
 	mayExist := s.Look.Obs != nil || s.Finding != nil
-	if s.Record == nil || showsOwnerItself || !mayExist {
+	if !mayExist {
 		return
 	}
-	for _, r := range s.shared.parents.ParentsOf(s.Record) {
+	for _, r := range s.parentsToCheck(s.recordedSchema()) {
 		elsewhere := r.Stack != s.Stack
-		if r.Uncertain() || (!elsewhere && s.ownerCheckedAlready(r)) {
-			continue
-		}
 		switch l := s.strangerOnce(ctx, r); {
 		case elsewhere && resource.Is(l.Err, resource.AccessDenied):
 			// This stack's credentials need not cover another stack's resources.
@@ -46,6 +39,38 @@ func (s *Subject) checkParents(ctx context.Context) {
 	}
 }
 
+// parentsToCheck returns the parents that must be read to tell whether the recorded object is ours.
+func (s *Subject) parentsToCheck(schema *resource.Schema) []*record.Record {
+	if s.Record == nil {
+		return nil
+	}
+	isNew := s.run != nil && s.Record.CreatedBy == s.run.Execution
+	showsOwnerItself := schema.Local || schema.HasTags()
+	if isNew || showsOwnerItself {
+		return nil
+	}
+	return lists.Filter(s.shared.parents.ParentsOf(s.Record), func(r *record.Record) bool {
+		isChecked := r.Stack == s.Stack && s.ownerCheckedAlready(r)
+		return !r.Uncertain() && !isChecked
+	})
+}
+
+// readParentsAhead starts the reads of checkParents for an object that is to be removed, so that they overlap with the
+// read of the object itself. It returns a function that waits for them.
+func (s *Subject) readParentsAhead(ctx context.Context) (wait func()) {
+	var reads sync.WaitGroup
+	mayExist := s.Record != nil && s.Record.Status != record.Deleting
+	if s.Wanted || !mayExist || s.IsCustom() {
+		return reads.Wait
+	}
+	for _, r := range s.parentsToCheck(s.Provider.Schema()) {
+		reader := *s // The caller changes s meanwhile.
+		reader.Now = s.shared.env.Now()
+		reads.Go(func() { reader.strangerOnce(ctx, r) })
+	}
+	return reads.Wait
+}
+
 // mayBeOurParent is for a parent whose record is in another stack, and no longer fits the object at its key. It reports whether our child
 // may have been created on that very object all the same, and so is still ours. That is so if the object is the recorded one with other
 // tags, or if it is older than the child.
@@ -55,10 +80,22 @@ func (s *Subject) mayBeOurParent(r *record.Record, obs *resource.Observation) bo
 	return (known && same) || olderThanChild
 }
 
+// A parentRead is the one read of a parent that a plan or run makes.
+type parentRead struct {
+	done chan struct{}
+	look Look // valid once done is closed
+}
+
 // strangerOnce is strangerAt, with one read for the whole plan or run.
 func (s *Subject) strangerOnce(ctx context.Context, r *record.Record) Look {
-	read, _ := s.shared.parentReads.LoadOrStore(r, sync.OnceValue(func() Look { return s.strangerAt(ctx, r) }))
-	return read.(func() Look)()
+	stored, isShared := s.shared.parentReads.LoadOrStore(r, &parentRead{done: make(chan struct{})})
+	read := stored.(*parentRead)
+	if !isShared {
+		read.look = s.strangerAt(ctx, r)
+		close(read.done)
+	}
+	<-read.done
+	return read.look
 }
 
 // strangerAt reads a record's key. The result has an object only if it is a stranger's.
@@ -67,7 +104,8 @@ func (s *Subject) strangerAt(ctx context.Context, r *record.Record) Look {
 	if !ok || len(r.Key) == 0 {
 		return Look{}
 	}
-	l := At(resource.Needing(ctx, resource.Need{Param: func(string) bool { return false }}), s.shared.env.Cloud, p, s.Stack.Scope, r.Key)
+	ctx = resource.Needing(ctx, resource.Need{Param: func(string) bool { return false }})
+	l := At(resource.Expecting(ctx, r.Output), s.shared.env.Cloud, p, s.Stack.Scope, r.Key)
 	parent := s.about(r, p, l)
 	if l.Obs != nil && (!parent.isStranger(l.Obs) || parent.tagsLag(l.Obs)) {
 		l.Obs = nil

@@ -182,7 +182,7 @@ func (t *task) sendRest(ctx context.Context, s *decide.Subject, rec *record.Reco
 func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 	schema := t.provider.Schema()
 	for n := 0; ; n++ {
-		l := t.read(ctx, rec.Key)
+		l := t.read(resource.Expecting(ctx, rec.Output), rec.Key)
 		if l.Err != nil && !resource.Is(l.Err, resource.NotReady) {
 			return proceed
 		}

@@ -18,11 +18,14 @@ const keptPolls = 2
 
 // readAfterWrite reads an object after its last call. While the read shows what was there before, it may be late, so it reads again
 // within the type's visibility delay (S29). w.After stays nil if no read shows the ready object.
+// If w.After is set already, it serves as the first read.
 func (t *task) readAfterWrite(ctx context.Context, rec *record.Record, w *diff.Write) {
 	until := windowEnd(rec, w.Schema)
 	ctx = resource.Needing(ctx, resource.Need{Param: w.Asked})
 	for n := 0; ; n++ {
-		w.After = t.readyObject(ctx, rec).Obs
+		if n > 0 || w.After == nil {
+			w.After = t.readyObject(ctx, rec).Obs
+		}
 		awaited := slices.Concat(w.Unmoved(diff.Lost), w.UnmovedOutputs())
 		if n < keptPolls {
 			awaited = append(awaited, w.Unmoved(diff.Kept)...)
@@ -40,17 +43,19 @@ func (t *task) readAfterWrite(ctx context.Context, rec *record.Record, w *diff.W
 
 // readyObject reads a record's key. The result has an object only if that is the record's, and ready.
 func (t *task) readyObject(ctx context.Context, rec *record.Record) decide.Look {
-	l := t.read(ctx, rec.Key)
-	if l.Obs == nil {
-		return l
-	}
-	nonce := l.Obs.Owner[resource.TagNonce]
-	otherNonce := nonce != "" && rec.Nonce != "" && nonce != rec.Nonce
-	another := rec.Identity.Differs(l.Obs.Identity) || otherNonce
-	if another || (t.provider.Schema().Settles && !l.Obs.Ready) {
+	l := t.read(resource.Expecting(ctx, rec.Output), rec.Key)
+	if l.Obs != nil && !t.isReadyObjectOf(rec, l.Obs) {
 		l.Obs = nil
 	}
 	return l
+}
+
+// isReadyObjectOf reports whether a read shows a record's own object, and shows it ready.
+func (t *task) isReadyObjectOf(rec *record.Record, obs *resource.Observation) bool {
+	nonce := obs.Owner[resource.TagNonce]
+	otherNonce := nonce != "" && rec.Nonce != "" && nonce != rec.Nonce
+	another := rec.Identity.Differs(obs.Identity) || otherNonce
+	return !another && (obs.Ready || !t.provider.Schema().Settles)
 }
 
 // firstEchoPolls bounds the wait for a new object to show. Without an echo, drift only judges less.

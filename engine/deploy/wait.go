@@ -85,13 +85,26 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 	}
 	keepsEcho := diff.KeepsEcho(schema, t.env.Sealer)
 	if keepsEcho && !schema.Settles {
+		if end := t.releaseBeforeEcho(ctx, s, u); end.ended() {
+			return nil, end
+		}
 		t.readAfterWrite(ctx, rec, &u.Write)
 	}
 	if schema.Settles || (u.After == nil && outputsMove(schema)) {
+		var poll readyPoll
+		if untouched {
+			poll.last = &s.Look
+		}
+		if keepsEcho {
+			poll.params = u.Asked
+		}
 		var end ending
-		latest, end = t.awaitReady(ctx, rec)
+		latest, end = t.pollUntilReady(ctx, rec, &poll)
 		if end.ended() {
 			return nil, end
+		}
+		if poll.params != nil && t.isReadyObjectOf(rec, latest) {
+			u.After = latest
 		}
 		if keepsEcho {
 			t.readAfterWrite(ctx, rec, &u.Write)
@@ -101,6 +114,26 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 	return schema.Conceal(output, s.Desired, rec.Params), proceed
 }
 
+// releaseBeforeEcho lets the dependents of a new object start when its last call is answered, and only the read for
+// its echo is left. That read proves neither ownership nor readiness, and brings no output (S45).
+func (t *task) releaseBeforeEcho(ctx context.Context, s *decide.Subject, u *preparedUpdate) ending {
+	schema := t.provider.Schema()
+	rec := s.Record
+	isNew := rec.CreatedBy == t.lock.Execution && rec.Origin == record.ByCreate && rec.Incomplete == ""
+	output := s.Look.Obs.Output
+	hasFinalOutputs := hasAllOutputs(schema, output) && !outputsMove(schema)
+	needsRead := schema.Serial.ReadBack || u.work.Next != nil
+	if t.release == nil || !isNew || !hasFinalOutputs || needsRead {
+		return proceed
+	}
+	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunAccepted.With().String()); end.ended() {
+		return end
+	}
+	t.publish(s.Desired, output)
+	t.releaseDependents()
+	return proceed
+}
+
 // outputsMove reports whether an update can change an output of the type.
 func outputsMove(schema *resource.Schema) bool {
 	return slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return len(o.Follows) > 0 })
@@ -108,10 +141,39 @@ func outputsMove(schema *resource.Schema) bool {
 
 // awaitReady reads until the object is Ready or has failed, and returns that read.
 func (t *task) awaitReady(ctx context.Context, rec *record.Record) (*resource.Observation, ending) {
+	return t.pollUntilReady(ctx, rec, &readyPoll{})
+}
+
+// A readyPoll says how to read an object while waiting for it to be ready.
+type readyPoll struct {
+	// last is a read that was made just before the wait, and that serves as the first poll. It may be nil.
+	last *decide.Look
+	// params selects the params to read once the object is ready, so that the last poll also serves as the echo.
+	// If it is nil, the polls are brief. It becomes nil after a failed read, since only the echo needs more than that.
+	params func(name string) bool
+}
+
+func (t *task) nextPoll(ctx context.Context, rec *record.Record, poll *readyPoll) decide.Look {
+	if last := poll.last; last != nil {
+		poll.last = nil
+		return *last
+	}
+	if poll.params != nil {
+		l := t.read(resource.Needing(ctx, resource.Need{Param: poll.params, UntilReady: true}), rec.Key)
+		if l.Err != nil {
+			poll.params = nil
+		}
+		return l
+	}
+	return t.read(resource.Briefly(ctx), rec.Key)
+}
+
+// pollUntilReady is awaitReady with a choice of reads.
+func (t *task) pollUntilReady(ctx context.Context, rec *record.Record, poll *readyPoll) (*resource.Observation, ending) {
 	deadline := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
 	journaled := "" // why the object is not ready; a commit for each poll would cost a team store a request
 	for n := 0; ; n++ {
-		l := t.read(resource.Briefly(ctx), rec.Key)
+		l := t.nextPoll(ctx, rec, poll)
 		if l.Err == nil && l.Obs != nil && l.Obs.Ready {
 			return l.Obs, proceed
 		}

@@ -89,9 +89,7 @@ func ReadEarly(ctx context.Context, stacks []*EarlyReads, parallel int) {
 
 // make keeps only what is plain to see. An error, a missing object or one that is changing is for the plan to find out.
 func (r *earlyRead) make(ctx context.Context) {
-	env := r.of.env
-	read := &decide.Prefetched{Key: r.record.Key, Began: env.Now()}
-	read.Look = decide.At(trace.WithResource(ctx, r.record.ID), env.Cloud, r.provider, r.of.stack.Scope, read.Key)
+	read := decide.Prefetch(trace.WithResource(ctx, r.record.ID), r.of.env, r.provider, r.of.stack.Scope, r.record.Key, r.record)
 	cutShort := ctx.Err() != nil // A provider may have put a gap in place of a part that it could not read.
 	if obs := read.Look.Obs; obs != nil && obs.Ready && !cutShort {
 		r.result = read

@@ -29,8 +29,7 @@ func (m *maker) prefetch(ctx context.Context) map[string]*decide.Prefetched {
 		if !supported || key == nil {
 			return
 		}
-		read := &decide.Prefetched{Key: key, Began: m.env.Now()}
-		read.Look = decide.At(trace.WithResource(ctx, r.ID), m.env.Cloud, p, m.stack.Scope, key)
+		read := decide.Prefetch(trace.WithResource(ctx, r.ID), m.env, p, m.stack.Scope, key, m.state.Peek(r.ID))
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		reads[r.ID] = read

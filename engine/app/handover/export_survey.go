@@ -302,8 +302,10 @@ func (v *exportSurvey) planWithoutLateReads(ctx context.Context) (*plan.Plan, er
 	isLate := func(it *plan.Item) bool {
 		return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Code == words.FieldLate })
 	}
+	env := v.PlanEnv(w)
+	env.ReadsAllParams = true // The export names all values that were set outside Reclaim.
 	for {
-		p, err := planner.Make(ctx, v.PlanEnv(w), w.Graph, w.ID, o)
+		p, err := planner.Make(ctx, env, w.Graph, w.ID, o)
 		if err != nil || !p.Any(isLate) {
 			return p, err
 		}

@@ -24,10 +24,11 @@ const (
 //
 //	        role                                                log group
 //	create  read (S5), create, put the policy                   read, create
-//	read    the role; its tags and lists at once; the policy    the group, its tags
+//	read    the role with its tags and lists; the policy        the group with its tags
 //	delete  delete the policy, check identity (S20), delete     check identity, delete
 //
-// A whole read that nothing waits for follows each create, for its echo (S29). Planning a create takes one read.
+// A whole read that nothing waits for follows each create, for its echo (S29). Only that read tells a new log group's ARN,
+// so the call for its tags comes afterwards. Planning a create takes one read.
 // A delete follows a whole read (S42), and one read that nothing waits for confirms it.
 type kind struct {
 	template             string
@@ -36,7 +37,7 @@ type kind struct {
 }
 
 var (
-	role = kind{create: 3, afterCreate: 3, read: 3, delete: 3, template: `
+	role = kind{create: 3, afterCreate: 2, read: 2, delete: 3, template: `
     Type: AWS::IAM::Role
     Properties:
       RoleName: bench-%d
@@ -46,7 +47,7 @@ var (
         - {PolicyName: logs, PolicyDocument: {Statement: [{Effect: Allow, Action: logs:PutLogEvents, Resource: "*"}]}}
       Tags: [{Key: after, Value: %s}]
 `}
-	logGroup = kind{create: 2, afterCreate: 2, read: 2, delete: 2, template: `
+	logGroup = kind{create: 2, afterCreate: 2, read: 1, delete: 2, template: `
     Type: AWS::Logs::LogGroup
     Properties:
       LogGroupName: bench-%d

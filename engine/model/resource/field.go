@@ -28,6 +28,9 @@ type Field struct {
 	Loose bool `json:",omitempty"`
 	// NeedsNoCall marks a param whose edit alone changes nothing in the service, such as one that only says how other edits are made.
 	NeedsNoCall bool `json:"-"`
+	// OnDemand marks a rarely used param whose read costs a call. A plan reads it only if the template or the record has
+	// it, so only a search for drift shows a value that was set outside Reclaim (S69).
+	OnDemand bool `json:"-"`
 	// Mirror marks a field in which a read may repeat another one. It then says nothing, unless the template sets it.
 	Mirror bool `json:"-"`
 

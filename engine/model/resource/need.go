@@ -1,6 +1,10 @@
 package resource
 
-import "context"
+import (
+	"context"
+
+	"reclaim/engine/model/value"
+)
 
 // Need narrows a read. Without one, a read returns every param and no obstacles.
 type Need struct {
@@ -10,6 +14,13 @@ type Need struct {
 	Obstacles bool
 	// Brief asks only for existence, readiness, outputs, and the identity or else the owner.
 	Brief bool
+	// UntilReady says that the caller polls, and uses the params only if the object is ready.
+	// While the object is not ready, a provider may treat the read as Brief.
+	UntilReady bool
+	// Expected says that the object probably exists, and LastOutput has its outputs as they were recorded.
+	// A provider may then send the calls for the object's parts without first waiting to see the object.
+	Expected   bool
+	LastOutput value.Map
 }
 
 // Obstacle is something outside an object's params that makes its delete fail (S42).
@@ -32,6 +43,14 @@ func Needing(ctx context.Context, n Need) context.Context {
 func Briefly(ctx context.Context) context.Context {
 	n := NeedOf(ctx)
 	n.Brief = true
+	return Needing(ctx, n)
+}
+
+// Expecting adds Expected to the context's need. lastOutput may be nil.
+func Expecting(ctx context.Context, lastOutput value.Map) context.Context {
+	n := NeedOf(ctx)
+	n.Expected = true
+	n.LastOutput = lastOutput
 	return Needing(ctx, n)
 }
 

@@ -61,14 +61,14 @@ func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.O
 	op := p.Type.Delete.Name
 	hasNonce := d.Nonce != "" && p.Type.Schema.Taggable()
 	if _, known := d.Expect.Same(o.Identity); !known && hasNonce {
-		if err := p.leaveGaps(ctx, o, answer, p.readTags(ctx, o)); err != nil {
+		if err := p.leaveGaps(ctx, o, answer, p.readTags(ctx, earlyCalls{}, o)); err != nil {
 			return err
 		}
 	}
 	if hasNonce || !o.Identity.IsZero() {
 		return session.Confirm(op, d, o)
 	}
-	if err := p.complete(ctx, o, d.Key, answer); err != nil {
+	if err := p.complete(ctx, earlyCalls{}, o, d.Key, answer); err != nil {
 		return err
 	}
 	if !p.asRecorded(d.Recorded, o) {

@@ -74,7 +74,7 @@ func (p *Provider) findByName(ctx context.Context, q resource.Query, key resourc
 
 // candidate reads a listed object fully if it matches the query. Unreadable tags are an error, because the object may be ours.
 func (p *Provider) candidate(ctx context.Context, q resource.Query, o *resource.Observation) (*resource.Candidate, error) {
-	if err := p.fetchTags(ctx, o); err != nil {
+	if err := p.fetchTags(ctx, earlyCalls{}, o); err != nil {
 		return nil, err
 	}
 	c, ok := p.match(q, o)

@@ -13,17 +13,23 @@ import (
 )
 
 // complete reads tags, parts and obstacles at the same time. A denied or unsupported call leaves a gap (S30).
-func (p *Provider) complete(ctx context.Context, o *resource.Observation, key resource.Key, answer value.Map) error {
+func (p *Provider) complete(ctx context.Context, early earlyCalls, o *resource.Observation, key resource.Key, answer value.Map) error {
 	at, err := p.address(ctx, key)
 	if err != nil {
 		return err
 	}
-	if p.Obstacles != nil && resource.NeedOf(ctx).Obstacles {
+	need := resource.NeedOf(ctx)
+	if need.UntilReady && !o.Ready {
+		ctx = resource.Briefly(ctx)
+	}
+	if early.obstacles != nil {
+		defer func() { o.Obstacles = early.obstacles() }()
+	} else if p.Obstacles != nil && need.Obstacles {
 		var wg sync.WaitGroup
 		wg.Go(func() { o.Obstacles = p.Obstacles(ctx, at) })
 		defer wg.Wait()
 	}
-	failures := p.readParts(ctx, o, at, answer)
+	failures := p.readParts(ctx, early, o, at, answer)
 	if err := p.leaveGaps(ctx, o, answer, failures); err != nil || p.ReadMore == nil {
 		return err
 	}
@@ -59,17 +65,17 @@ func (p *Provider) neededParts(ctx context.Context, o *resource.Observation, ans
 }
 
 // readParts reads the needed parts and the tags at the same time, and puts what they return into o.
-func (p *Provider) readParts(ctx context.Context, o *resource.Observation, at, answer value.Map) (failures []failure) {
+func (p *Provider) readParts(ctx context.Context, early earlyCalls, o *resource.Observation, at, answer value.Map) (failures []failure) {
 	parts := p.neededParts(ctx, o, answer)
 	answers := make([]value.Map, len(parts))
 	errs := make([]error, len(parts))
 	var wg sync.WaitGroup
 	for i, part := range parts {
-		wg.Go(func() { answers[i], errs[i] = p.All(ctx, part.Op, at) })
+		wg.Go(func() { answers[i], errs[i] = p.readPart(ctx, early, part.name(), part.Op, at) })
 	}
 	// A brief read needs no tags if the create returned an identity to compare with.
 	if !resource.NeedOf(ctx).Brief || p.SilentCreate || o.Identity.IsZero() {
-		failures = p.readTags(ctx, o)
+		failures = p.readTags(ctx, early, o)
 	}
 	wg.Wait()
 	for i, part := range parts {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"reclaim/engine/model/resource"
@@ -14,9 +15,12 @@ import (
 
 // Read implements resource.Provider.
 func (p *Provider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
+	var running sync.WaitGroup
+	defer running.Wait()
+	early := p.startEarly(ctx, &running, key)
 	o, answer, err := p.Head(ctx, key)
 	if err == nil {
-		err = p.complete(ctx, o, key, answer)
+		err = p.complete(ctx, early, o, key, answer)
 	}
 	if err != nil {
 		return nil, err

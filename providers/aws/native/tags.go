@@ -48,19 +48,19 @@ func (t Tags) write(tags map[string]string) value.Value {
 }
 
 // readTags is fetchTags for callers that can do with a gap.
-func (p *Provider) readTags(ctx context.Context, o *resource.Observation) []failure {
+func (p *Provider) readTags(ctx context.Context, early earlyCalls, o *resource.Observation) []failure {
 	path := value.Path(p.Type.Schema.TagParam)
 	if _, refused := o.Gaps[path]; refused {
 		return nil
 	}
-	if err := p.fetchTags(ctx, o); err != nil {
+	if err := p.fetchTags(ctx, early, o); err != nil {
 		return []failure{{path, err}}
 	}
 	return nil
 }
 
 // fetchTags reads the tags, where that takes a call.
-func (p *Provider) fetchTags(ctx context.Context, o *resource.Observation) error {
+func (p *Provider) fetchTags(ctx context.Context, early earlyCalls, o *resource.Observation) error {
 	op := p.Tags.Read
 	if op.Name == "" || o.Owner != nil {
 		return nil
@@ -70,7 +70,7 @@ func (p *Provider) fetchTags(ctx context.Context, o *resource.Observation) error
 	if err != nil {
 		return err
 	}
-	answer, err := p.All(ctx, op, at)
+	answer, err := p.readPart(ctx, early, tagsPart, op, at)
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (p *Provider) retag(c resource.Change, detail string, set map[string]string
 func (p *Provider) replaceTags(ctx context.Context, c resource.Change, set map[string]string, remove []string) error {
 	o, _, err := p.Head(ctx, c.Key)
 	if err == nil {
-		err = p.fetchTags(ctx, o)
+		err = p.fetchTags(ctx, earlyCalls{}, o)
 	}
 	if err != nil {
 		return err

@@ -167,6 +167,12 @@ func (p Prop) OrEmpty() Prop {
 	return p
 }
 
+// OnDemand lets a plan skip the call that reads the property, unless the template or the record has the property.
+func (p Prop) OnDemand() Prop {
+	p.f.OnDemand = true
+	return p
+}
+
 // OneOf lists the allowed strings.
 func (p Prop) OneOf(values ...string) Prop {
 	p.f.Enum = values

@@ -40,8 +40,9 @@ func groupParams() []resource.Field {
 		prop.JSON("DataProtectionPolicy", "Says which data is masked in events.").Default(value.Map{}).Equal(resource.JSONDoc),
 		prop.Bool(deletionProtection, "Makes CloudWatch refuse to delete the group.").Default(false),
 		prop.Bool(bearerTokens, "Lets clients send events with a bearer token.").Default(false),
-		prop.JSON(indexPolicies, "Says which fields are indexed. A group has at most one.").Equal(resource.JSONDoc).List().Max(1).OrEmpty(),
-		prop.JSON(resourcePolicy, "Which services may write to the group.").Equal(resource.IAMPolicy),
+		prop.JSON(indexPolicies, "Says which fields are indexed. A group has at most one.").
+			Equal(resource.JSONDoc).List().Max(1).OrEmpty().OnDemand(),
+		prop.JSON(resourcePolicy, "Which services may write to the group.").Equal(resource.IAMPolicy).OnDemand(),
 		prop.Tags(),
 	)
 }
