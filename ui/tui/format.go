@@ -178,7 +178,7 @@ func entryText(entries []listedEntry) widget.Text {
 }
 
 func entryColumns(entries []listedEntry) (place, name int) {
-	const longestName = 26
+	const longestName = 30
 	for _, e := range entries {
 		if e.place != "" {
 			place = max(place, widget.Width(e.place)+2)

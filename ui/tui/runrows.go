@@ -93,9 +93,7 @@ func (r *runScreen) timelineRows(timeline []describe.TimelineRow) []widget.Row {
 		entry := &timeline[i]
 		row := r.rowOf(entry)
 		layout.name = max(layout.name, len(row.Name))
-		if entry.Task == nil || entry.Task != r.story.Cause { // that stands on top in full
-			layout.text = max(layout.text, len(row.Text))
-		}
+		layout.text = max(layout.text, len(row.Text))
 		row.Draw = func(width int) widget.Line { return layout.draw(&row, entry, width) }
 		rows = append(rows, row)
 	}
@@ -123,6 +121,9 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 	asked := r.asked[row.Key]
 	if entry.Stage == describe.StageDone || (entry.Stage == describe.StageQueued && t.Result == "") {
 		row.Text = cmp.Or(asked.text, row.Text)
+	}
+	if t == r.story.Cause { // Its reason is shown in full above the timeline.
+		row.Text = describe.Result(t.Result).Row
 	}
 	if r.isLeftForLater(t) {
 		row.Text = "left for later"
@@ -162,7 +163,7 @@ func (l *timelineLayout) draw(row *widget.Row, entry *describe.TimelineRow, widt
 	if entry.Task == nil {
 		text = theme.Dim
 	}
-	out := line(plain(" ")).With(row.MarkSpans()...)
+	out := line(plain(" ")).With(row.MarkSpans())
 	out = out.With(plain(" "), widget.Cell(row.Change, widget.CutPath(row.Name, c.Name), c.Name+2), widget.Cell(text, row.Text, c.Text))
 	bar := cmp.Or(row.Role, theme.Dim)
 	if row.Role == theme.Plain && (entry.OnPath || entry.Stage == describe.StageRunning) {

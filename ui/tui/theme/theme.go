@@ -19,20 +19,20 @@ import (
 type Role uint8
 
 const (
-	Plain    Role = iota
-	Dim           // can be skipped
-	Strong        // titles and headings
-	Rule          // lines between panes
-	Bad           // lost or failed
-	Warn          // needs a person
-	Change        // the changed part of a line in a diff
-	Good          // done, yours, added
-	Info          // runs now
-	Key           // a key in a hint
-	Selected      // the cursor of a text field, and plain text on the selection bar
-	Created       // a resource that is created
-	Updated       // a resource that is updated
-	Deleted       // a resource that is deleted
+	Plain   Role = iota
+	Dim          // can be skipped
+	Strong       // titles and headings
+	Rule         // lines between panes
+	Bad          // lost or failed
+	Warn         // needs a person
+	Change       // the changed part of a line in a diff
+	Good         // done, yours, added
+	Info         // runs now
+	Key          // a key in a hint
+	Marked       // a match of a search, and the cursor of a text field
+	Created      // a resource that is created
+	Updated      // a resource that is updated
+	Deleted      // a resource that is deleted
 	roles
 )
 
@@ -141,20 +141,20 @@ func (p palette) at(depth int) Theme {
 		selected = fg(selectedText).Background(lipgloss.Color(p[selectedBack][depth])).Bold(true)
 	}
 	t := Theme{palette: p, codes: new([roles]codes), onBar: new([roles]codes), styles: &[roles]lipgloss.Style{
-		Plain:    fg("text"),
-		Dim:      fg("dim"),
-		Strong:   fg("text").Bold(true),
-		Rule:     fg("rule"),
-		Bad:      fg("bad").Bold(true),
-		Warn:     fg("warn").Bold(lacks("warn")),
-		Change:   fg("change").Bold(true),
-		Good:     fg("good"),
-		Info:     fg("info"),
-		Key:      fg("info").Bold(true).Underline(lacks("info")),
-		Selected: selected,
-		Created:  fg("good"),
-		Updated:  fg("change"),
-		Deleted:  fg("bad"),
+		Plain:   fg("text"),
+		Dim:     fg("dim"),
+		Strong:  fg("text").Bold(true),
+		Rule:    fg("rule"),
+		Bad:     fg("bad").Bold(true),
+		Warn:    fg("warn").Bold(lacks("warn")),
+		Change:  fg("change").Bold(true),
+		Good:    fg("good"),
+		Info:    fg("info"),
+		Key:     fg("info").Bold(true).Underline(lacks("info")),
+		Marked:  lipgloss.NewStyle().Reverse(true),
+		Created: fg("good"),
+		Updated: fg("change"),
+		Deleted: fg("bad"),
 	}}
 	for role, style := range t.styles {
 		t.codes[role] = codesOf(style)
@@ -164,6 +164,7 @@ func (p palette) at(depth int) Theme {
 		}
 		t.onBar[role] = codesOf(onBar)
 	}
+	t.onBar[Marked] = codesOf(selected.Reverse(!lacks(selectedBack)).Underline(true))
 	return t
 }
 

@@ -84,7 +84,7 @@ func TestThemesKeepToTheTerminalsColourDepth(t *testing.T) {
 					t.Errorf("%s, role %d, %s: %q", name, r, p, out)
 				}
 			}
-			if th.At(p).Style(Selected, "word") == th.At(p).Style(Plain, "word") {
+			if th.At(p).OnBar(Plain, "word") == th.At(p).Style(Plain, "word") {
 				t.Errorf("%s, %s: the selected line looks like every other", name, p)
 			}
 		}
@@ -105,7 +105,7 @@ func TestThemeNoneHasNoColour(t *testing.T) {
 			t.Errorf("role %d: %q", r, out)
 		}
 	}
-	if none.Style(Selected, "word") == none.Style(Plain, "word") {
+	if none.OnBar(Plain, "word") == none.Style(Plain, "word") {
 		t.Error("the selected line looks like every other")
 	}
 }
@@ -127,10 +127,13 @@ func TestThemeFileSetsColours(t *testing.T) {
 		t.Fatal(err)
 	}
 	plain, _ := Load("light")
-	for r, want := range map[Role]string{Bad: "38;2;136;0;0", Info: "38;2;0;68;136", Key: "38;2;0;68;136", Selected: "48;2;0;68;0"} {
+	for r, want := range map[Role]string{Bad: "38;2;136;0;0", Info: "38;2;0;68;136", Key: "38;2;0;68;136"} {
 		if got := th.Style(r, "x"); !strings.Contains(got, want) {
 			t.Errorf("role %d: %q, want %s in it", r, got, want)
 		}
+	}
+	if got := th.OnBar(Plain, "x"); !strings.Contains(got, "48;2;0;68;0") {
+		t.Errorf("the selection bar: %q", got)
 	}
 	if th.Style(Good, "x") != plain.Style(Good, "x") {
 		t.Error("an unset colour differs from the base's")
@@ -192,7 +195,7 @@ func TestChangesKeepDistinctColoursOnTheSelectionBar(t *testing.T) {
 		}
 	}
 	none := palettes[None].at(depthAll)
-	if got, want := none.OnBar(Deleted, "x"), none.Style(Selected, "x"); got != want {
+	if got, want := none.OnBar(Deleted, "x"), none.OnBar(Plain, "x"); got != want {
 		t.Errorf("without colours: %q, want %q", got, want)
 	}
 }

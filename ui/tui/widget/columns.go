@@ -148,20 +148,21 @@ func (c columns) draw(r *Row, fold string, width, height int) Text {
 
 // head lays out the columns before a row's text.
 func (c columns) head(r *Row) Line {
-	out := L(T(r.Role, " ")).With(r.MarkSpans()...)
-	out = out.With(T(theme.Plain, spaces(c.mark-Width(r.Mark)+1)))
+	const mostSpans = 7
+	box, sign := r.MarkSpans()
+	spans := append(make([]Span, 0, mostSpans), T(r.Role, " "), box, sign, T(theme.Plain, spaces(c.mark-Width(r.Mark)+1)))
 	if r.isSentence() {
-		return out
+		return L(spans...)
 	}
 	if c.place > 0 {
-		out = out.With(Cell(theme.Dim, CutPath(r.Place, c.place), c.place+columnGap))
+		spans = append(spans, Cell(theme.Dim, CutPath(r.Place, c.place), c.place+columnGap))
 	}
 	indent := min(levelIndent*r.Depth, c.name-1)
-	out = out.With(Cell(r.Change, spaces(indent)+CutPath(r.Name, c.name-indent), c.name+columnGap))
+	spans = append(spans, Cell(r.Change, spaces(indent)+CutPath(r.Name, c.name-indent), c.name+columnGap))
 	if c.kind > 0 {
-		out = out.With(Cell(theme.Dim, Cut(r.Type, c.kind), c.kind+columnGap))
+		spans = append(spans, Cell(theme.Dim, Cut(r.Type, c.kind), c.kind+columnGap))
 	}
-	return out
+	return L(spans...)
 }
 
 // beside lays out a row's text, with its aside and the sign of its fold at the right edge. rest is for further lines.

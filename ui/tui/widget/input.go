@@ -55,5 +55,5 @@ func (in *Input) Line(prompt string, width int) Line {
 	rest := clean.Clean(string(runes[at:])) + " "
 	cursor, _ := first(rest)
 	before := CutMiddle(string(runes[:at]), width-Width(prompt)-2)
-	return L(T(theme.Key, prompt), T(theme.Plain, before), T(theme.Selected, cursor), T(theme.Plain, rest[len(cursor):]))
+	return L(T(theme.Key, prompt), T(theme.Plain, before), T(theme.Marked, cursor), T(theme.Plain, rest[len(cursor):]))
 }

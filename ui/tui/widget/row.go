@@ -49,10 +49,10 @@ func (r *Row) isHeading() bool { return r.Key == "" }
 
 func (r *Row) isSentence() bool { return r.Name == "" }
 
-// MarkSpans returns the mark, with its last word in the colour of the row's change.
-func (r *Row) MarkSpans() []Span {
-	sign := strings.LastIndex(strings.TrimRight(r.Mark, " "), " ") + 1
-	return []Span{T(r.Role, r.Mark[:sign]), T(cmp.Or(r.Change, r.Role), r.Mark[sign:])}
+// MarkSpans splits the mark before its last word, which gets the colour of the row's change.
+func (r *Row) MarkSpans() (before, sign Span) {
+	at := strings.LastIndex(strings.TrimRight(r.Mark, " "), " ") + 1
+	return T(r.Role, r.Mark[:at]), T(cmp.Or(r.Change, r.Role), r.Mark[at:])
 }
 
 // Matches reports whether the row contains every word of query.

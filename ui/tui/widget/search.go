@@ -27,7 +27,7 @@ func (l Line) highlight(part string) Line {
 			out.Spans = append(out.Spans, s)
 			continue
 		}
-		out.Spans = append(out.Spans, T(s.Role, s.Text[:i]), T(theme.Selected, s.Text[i:end]), T(s.Role, s.Text[end:]))
+		out.Spans = append(out.Spans, T(s.Role, s.Text[:i]), T(theme.Marked, s.Text[i:end]), T(s.Role, s.Text[end:]))
 	}
 	return out
 }
