@@ -63,8 +63,9 @@ func (s *stackPlan) toggle() {
 		}
 		s.list.MoveOn()
 	}
+	needsOwnTick := func(e *describe.Entry) bool { return s.needsOwnTick(e.Item()) }
 	switch {
-	case !slices.ContainsFunc(row.Items, s.needsOwnTick):
+	case !slices.ContainsFunc(resources, needsOwnTick):
 		flip()
 	case on && row.Kind == describe.OneEdit:
 		s.confirmParts(row.Entry, flip)
