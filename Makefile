@@ -152,10 +152,11 @@ crash:
 # Puts each template or CDK assembly of FOLDER through its whole life: deployed, killed in the middle, recovered, deployed to the end, updated,
 # exported to CloudFormation, imported, destroyed. CLOUD is sim, ministack, or aws with SCOPE=ACCOUNT/REGION.
 # SEED kills where an earlier run did.
-# On AWS it takes only stacks that have no price by the hour and no name of their own.
-CHEAP := $(addprefix testdata/stacks/,native/uploads.yaml typical/invoice-run.yaml typical/parcel-events.json typical/weather-api.json typical/web-api.yaml)
+# A template may have edits of its own in TEMPLATE.edits, which are deployed after the import.
+# On AWS it takes only stacks that cost nothing while idle, apart from one alarm, and that have no name of their own.
+CHEAP := $(addprefix testdata/stacks/,native/uploads.yaml typical/invoice-run.yaml typical/parcel-events.json typical/weather-api.json typical/web-api.yaml unproven)
 stacks: CLOUD ?= sim
-stacks: FOLDER ?= $(if $(filter aws,$(CLOUD)),$(CHEAP),$(addprefix testdata/stacks/,native typical cdk sam))
+stacks: FOLDER ?= $(if $(filter aws,$(CLOUD)),$(CHEAP),$(addprefix testdata/stacks/,native typical unproven cdk sam))
 stacks:
 	$(GO) run ./engine/enginetest/stacks -cloud $(CLOUD) $(if $(SCOPE),-scope '$(SCOPE)') $(if $(SEED),-seed $(SEED)) $(FOLDER)
 

@@ -83,6 +83,7 @@ func (l *life) live(ctx context.Context) error {
 		step{"plan after the update", l.unchanged},
 		step{"round trip", l.roundTrip},
 		l.restrict(l.with("policy")),
+		step{"edits", l.deployEdits},
 		step{"destroy", l.destroy},
 	)
 }

@@ -15,6 +15,17 @@ import (
 
 // update deploys the one edit that fits any template: a further tag on each resource that takes one in place.
 func (l *life) update(ctx context.Context) error {
+	return l.rewriteResources(ctx, func(resources *yaml.Node) {
+		for _, r := range resources.Content {
+			if added := addTag(r); added {
+				l.updated++
+			}
+		}
+	})
+}
+
+// rewriteResources edits the Resources section in the life's copy of the template, and deploys the result.
+func (l *life) rewriteResources(ctx context.Context, edit func(resources *yaml.Node)) error {
 	path := filepath.Join(l.dir, l.template)
 	text, err := os.ReadFile(path)
 	if err != nil {
@@ -28,11 +39,7 @@ func (l *life) update(ctx context.Context) error {
 	if member(root, "Transform") != nil { // its recorded expansion would no longer fit
 		return nil
 	}
-	for _, r := range member(root, "Resources").Content {
-		if added := addTag(r); added {
-			l.updated++
-		}
-	}
+	edit(member(root, "Resources"))
 	text, err = encode(root, filepath.Ext(path))
 	if err != nil {
 		return err
