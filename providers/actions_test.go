@@ -102,7 +102,7 @@ func TestNoTypeNeedsAnActionThatIAMDoesNotKnow(t *testing.T) {
 	if !slices.Contains(unlisted, "s3:rest.put.object") {
 		t.Error("the list lacks an action that the registry is known to have wrong")
 	}
-	wellFormed := regexp.MustCompile(`^[a-z0-9-]+:[a-z0-9*]+$`)
+	wellFormed := regexp.MustCompile(`^[a-z0-9-]+:[a-z0-9*-]+$`) // IAM has vpc-lattice:AssociateViaAWSService-EventsAndStates.
 	for _, typ := range providers.Names() {
 		for call, actions := range providers.Actions(typ) {
 			for _, action := range actions {
