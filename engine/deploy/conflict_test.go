@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -49,6 +50,9 @@ func TestAReplacementThatTheOldObjectBlocksDeletesFirstNextTime(t *testing.T) {
 			o := w.deploy(c.after)
 			if result(o, "It") != event.Failed || !strings.Contains(reason(o, "It"), "--allow-replace It=delete-first") {
 				t.Fatalf("the refused replacement: %s", problems(o))
+			}
+			if old := w.records()["It"]; old.Gen != 1 || old.Status != record.Created {
+				t.Errorf("generation %d is %s; want the old one in use again", old.Gen, old.Status)
 			}
 			it := w.plan(w.graph(c.after)).Item("It", 0)
 			if it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) || !it.Why.Has(words.OldConflicted) {

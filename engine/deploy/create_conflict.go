@@ -64,12 +64,13 @@ func (t *task) findsOnlyOld(ctx context.Context, rec *record.Record) bool {
 	return found == verdict.Unreadable || found == verdict.Deleting
 }
 
-// recordConflict drops the record of the refused create, and marks the old generation in the same transaction.
+// recordConflict drops the record of the refused create, and makes the old generation current again in the same transaction.
 func (t *task) recordConflict(ctx context.Context, s *decide.Subject, rec, old *record.Record, refusal error) ending {
 	old = old.Clone()
+	old.Restore()
 	old.ConflictsWith = s.SuccessorDigest()
 	why := words.RunNothingCreated.With().String()
-	if end := t.dropRecord(ctx, rec, nil, why, "", change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: why}); end.ended() {
+	if end := t.dropRecord(ctx, rec, nil, why, "", change{rec: old, step: record.StepPersist(old.ID), why: why}); end.ended() {
 		return end
 	}
 	if state.Keeps(old.UpdateReplacePolicy) { // The next plan says what to do about the policy.
