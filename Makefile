@@ -136,9 +136,11 @@ hosts:
 
 # Compares what AWS answered with what was declared, and says where that goes wrong. A line of FILE is one resource as JSON: type, declared, live,
 # the paths that truly differ in "differs", and in "id" what Ref gives.
+# It also patches each read with an edit of each mutable property, and validates the result against the type's schema.
+# CFN_LINT=cfnlint/data/schemas adds the mutually exclusive properties that cfn-lint knows.
 answers: FILE ?= providers/aws/cloudcontrol/testdata/answers.jsonl
 answers:
-	$(GO) test -count=1 -run Answers -v ./providers/aws/cloudcontrol -args -answers '$(abspath $(FILE))'
+	$(GO) test -count=1 -run Answers -v ./providers/aws/cloudcontrol -args -answers '$(abspath $(FILE))' -cfn-lint '$(abspath $(CFN_LINT))'
 
 # Draws every screen again from runs against the simulated cloud: in testdata/screens, docs/screens and the pages that show one.
 screens:

@@ -14,7 +14,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
@@ -189,18 +188,11 @@ func hide(v any) any {
 // differences compares a response with what was declared and written.
 func (c *comparison) differences(t *testing.T, live map[string]any) []diff.Field {
 	t.Helper()
-	text, err := json.Marshal(live)
-	if err != nil {
-		t.Fatal(err)
-	}
 	sealer, err := value.NewSealer(bytes.Repeat([]byte("k"), 32))
 	if err != nil {
 		t.Fatal(err)
 	}
-	o, err := observe(c.schema, c.identifier(), text, time.Time{})
-	if err != nil {
-		t.Fatalf("%s: %v", c.a.Type, err)
-	}
+	o := c.observe(t, live)
 	r := diff.Compare(diff.Input{Schema: c.schema, Desired: c.desired, Recorded: sealer.SealMap(c.desired), Observed: o, Sealer: sealer})
 	return slices.DeleteFunc(r.Fields, func(f diff.Field) bool {
 		return f.By == diff.ByCloud || f.Verdict == diff.Match || f.Verdict == diff.Unverified || f.Verdict == diff.Unknown

@@ -43,6 +43,7 @@ func (p *provider) build(c resource.Change) *patch {
 		return b
 	}
 	b.completeModel()
+	b.dropEmptyTags()
 	b.dropExcluded()
 	b.dropSecondForms()
 	b.dropOmitted()

@@ -40,6 +40,8 @@ func TestPatchDocuments(t *testing.T) {
 		"a password is not generated again": {"SecretsManager::Secret", "Description", `{}`,
 			`{"Description":"a","GenerateSecretString":{"PasswordLength":9}}`, `{}`,
 			`[{"op":"add","path":"/Description","value":"a"}]`},
+		"an empty list of tags goes if the schema forbids it": {"KinesisVideo::Stream", "DataRetentionInHours", `{}`,
+			`{"DataRetentionInHours":2}`, `{"Tags":[]}`, `[{"op":"add","path":"/DataRetentionInHours","value":2},{"op":"remove","path":"/Tags"}]`},
 		"empty objects of the read go": {"Lambda::EventSourceMapping", "BatchSize", `{}`, `{"BatchSize":5}`, `{"DestinationConfig":{"OnFailure":{}}}`,
 			`[{"op":"add","path":"/BatchSize","value":5},{"op":"remove","path":"/DestinationConfig"}]`},
 		"an unchanged password is not set again": {"RDS::DBInstance", "DBInstanceClass", `{}`,

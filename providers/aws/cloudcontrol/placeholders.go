@@ -30,6 +30,19 @@ func (b *patch) dropPlaceholders(path string, f *resource.Field, desired, observ
 	}
 }
 
+// dropEmptyTags removes the empty list of tags that a read has, if the schema allows only lists with a tag, as Kinesis Video's does.
+func (b *patch) dropEmptyTags() {
+	f := b.p.schema.Param(b.p.schema.TagParam)
+	if f == nil || fixed(f) {
+		return
+	}
+	path := pointer("", f.Name)
+	hasHiddenTags := len(b.c.Observed.Owner) > 0 // Ownership tags and aws: tags are not among the params.
+	if !hasHiddenTags && !b.writes(path) && breaksSchema(f, b.c.Observed.Params[f.Name]) {
+		b.remove(path)
+	}
+}
+
 // withoutInvalid returns a value without the optional members that break the schema. Empty objects stay: in a rule, {} can be an action.
 func withoutInvalid(f *resource.Field, v value.Value) value.Value {
 	switch {
