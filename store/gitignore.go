@@ -63,6 +63,17 @@ func hideFromGit(dir string) error {
 	return appendSynced(file, text)
 }
 
+// repairGitignore completes the .gitignore of a store that an earlier release created. It runs when a plan is saved and not
+// when the store is opened, because reading must leave the folder unchanged.
+func (s *Store) repairGitignore() {
+	if s.team != nil || s.opts.ReadOnly {
+		return
+	}
+	if err := hideFromGit(s.dir); err != nil {
+		s.opts.Log("warning: could not make git ignore the store's files: %v", err)
+	}
+}
+
 // hasOnlyOwnFiles reports whether a folder contains nothing but Reclaim's files. It is false if the folder cannot be read.
 func hasOnlyOwnFiles(dir string) bool {
 	errOtherFile := errors.New("not Reclaim's file")

@@ -49,11 +49,6 @@ func Open(dir string, o Options) (*Store, error) {
 		s.Close()
 		return nil, err
 	}
-	if s.team == nil && !o.ReadOnly {
-		if err := hideFromGit(dir); err != nil { // Earlier releases did not list all files.
-			s.opts.Log("warning: could not make git ignore the store's files: %v", err)
-		}
-	}
 	s.announceEmergencies()
 	return s, nil
 }

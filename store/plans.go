@@ -23,6 +23,7 @@ func (s *Store) SavePlan(ctx context.Context, stack record.StackID, fingerprint 
 	if stack.IsZero() || fingerprint == "" || strings.Contains(fingerprint, "/") {
 		return errors.New("save plan: it needs a stack and a fingerprint")
 	}
+	s.ignoreChecked.Do(s.repairGitignore)
 	return s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		n, err := t.next(bucketPlans)
 		if err != nil {

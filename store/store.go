@@ -44,7 +44,8 @@ type Store struct {
 	running bool          // this process has a stack locked
 	closed  bool
 
-	caches decodeCaches
+	caches        decodeCaches
+	ignoreChecked sync.Once // see repairGitignore
 }
 
 var _ record.Store = (*Store)(nil)
