@@ -121,3 +121,18 @@ func TestAPlannerMayAssumeNoRole(t *testing.T) {
 		t.Errorf("a read needs %q", got)
 	}
 }
+
+func TestUpdatesThatBypassCloudControlHaveTheirActions(t *testing.T) {
+	for typ, wanted := range map[string][]string{
+		"AWS::ElasticLoadBalancingV2::Listener":     {"elasticloadbalancing:ModifyListenerAttributes"},
+		"AWS::ElasticLoadBalancingV2::LoadBalancer": {"elasticloadbalancing:ModifyLoadBalancerAttributes"},
+		"AWS::ElasticLoadBalancingV2::TargetGroup":  {"elasticloadbalancing:ModifyTargetGroupAttributes"},
+		"AWS::OpenSearchService::Domain":            {"es:UpdateDomainConfig", "es:DescribeDomain"},
+	} {
+		for _, action := range wanted {
+			if !slices.Contains(providers.Actions(typ)["update"], action) {
+				t.Errorf("an update of %s lacks %s", typ, action)
+			}
+		}
+	}
+}

@@ -82,7 +82,7 @@ var exclusions = map[string][]exclusion{
 		{"ReleaseVersion", changed("Version")},
 		{"ReleaseVersion", allOf(changed("LaunchTemplate"), where("AmiType", "CUSTOM"))},
 		{"Version", allOf(changed("LaunchTemplate"), where("AmiType", "CUSTOM"))},
-		{"LaunchTemplate/Name", allOf(changed("LaunchTemplate"), not(changed("LaunchTemplate/Name")), beside("LaunchTemplate/Id"))},
+		{"LaunchTemplate/Name", allOf(changed("LaunchTemplate"), beside("LaunchTemplate/Id"))},
 		{"LaunchTemplate/Id", allOf(changed("LaunchTemplate"), beside("LaunchTemplate/Name"))},
 	},
 	"AWS::ElasticLoadBalancingV2::Listener": {

@@ -51,14 +51,16 @@ func (u attributeUpdate) calls(p *provider, c resource.Change) (calls []resource
 		for _, key := range keys {
 			sent[key] = changed[key]
 		}
-		members := value.Map{u.noun + "Arn": value.Of(p.schema.Physical(c.Key)), "Attributes": wire.TagList(sent)}
+		attributes := wire.TagList(sent)
+		detail := strings.Join(keys, ", ")
+		if c.Desired[u.param()].HasSensitive() { // The secret must reach neither the plan nor a trace.
+			attributes = attributes.AsSensitive()
+			detail = u.param()
+		}
+		members := value.Map{u.noun + "Arn": value.Of(p.schema.Physical(c.Key)), "Attributes": attributes}
 		run := func(ctx context.Context) error {
 			_, _, err := api.Open(p.session, LoadBalancing).Call(ctx, api.Request{Operation: operation, Members: members})
 			return wire.Conceal(err, c.Desired)
-		}
-		detail := strings.Join(keys, ", ")
-		if c.Desired[u.param()].HasSensitive() {
-			detail = u.param()
 		}
 		calls = append(calls, resource.Call{Name: operation, Detail: detail, Params: c.Write, Run: run})
 	}
