@@ -113,6 +113,22 @@ func TestARemovedRouteIsNamedByItsMethodAndPath(t *testing.T) {
 	}
 }
 
+func TestVersionsThatMoveBecauseOfARenameShareItsRow(t *testing.T) {
+	moved := func(path, typ, from string) plan.Item {
+		it := construct(path, typ, action.Update)
+		it.MovedFrom.ID = from
+		it.Explain(words.MovedHere.With(from))
+		return it
+	}
+	r := appOf(
+		[]plan.Item{moved("Purchases", "DynamoDB::Table", "Orders")},
+		[]plan.Item{construct("Fn", "Lambda::Function", action.Noop), moved("Fn/CurrentVersion", "Lambda::Version", "FnCurrentVersion4E5F6A7B")},
+	)
+	if got, want := rowsOf(r), "ORDINARY, Data, Purchases, was Orders, 2"; !slices.Equal(got, []string{want}) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestSeparateEditsKeepTheirOwnRows(t *testing.T) {
 	rest := construct("Rest", "ApiGateway::RestApi", action.Noop)
 	queue := func(path string) plan.Item { return construct(path, "SQS::Queue", action.Create) }

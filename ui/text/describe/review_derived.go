@@ -23,10 +23,11 @@ type derivations struct {
 
 func findDerivations(resources []*Entry) *derivations {
 	d := &derivations{parts: map[*Entry]bool{}}
-	for _, ofStack := range lists.GroupBy(resources, func(e *Entry) *Stack { return e.Stack }) {
+	stacks := lists.GroupBy(resources, func(e *Entry) *Stack { return e.Stack })
+	for _, ofStack := range stacks {
 		d.findOpenRenames(ofStack)
-		d.findAnsweredRenames(ofStack)
 	}
+	d.findAnsweredRenames(stacks)
 	d.findIndexEdits(resources)
 	return d
 }

@@ -208,6 +208,13 @@ func (e *Entry) Unchecked() Text { return uncheckedCounts(e.Unreadable, e.Unveri
 // waitsFor returns the ID that holds a resource back, or "".
 func (e *Entry) Status(waitsFor func(*Entry) string) Text {
 	waiting := lists.Filter(e.Resources(), func(part *Entry) bool { return waitsFor(part) != "" })
+	if e.Kind == OneEdit { // That one part waits for another is no news.
+		own := map[string]bool{}
+		for _, it := range e.Items {
+			own[it.ID] = true
+		}
+		waiting = slices.DeleteFunc(waiting, func(part *Entry) bool { return own[waitsFor(part)] })
+	}
 	switch {
 	case e.Blocked != "" && e.Blocked != e.Change:
 		return Text{Row: "blocked", Full: e.Blocked}

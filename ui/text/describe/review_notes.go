@@ -36,6 +36,7 @@ var quietNotes = []struct {
 	short string
 }{
 	{words.ChangeTogether, Explains, ""},
+	{words.VersionKept, Explains, ""},
 	{words.PlanAwaits, Explains, ""},
 	{words.ParametersKept, Explains, ""},
 	{words.ParametersImported, Explains, ""},

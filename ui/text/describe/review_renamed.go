@@ -22,39 +22,77 @@ type renamedConstruct struct {
 	moved []*Entry
 }
 
-// findAnsweredRenames adds one row for each construct whose resources the plan moves.
-func (d *derivations) findAnsweredRenames(entries []*Entry) {
-	s := entries[0].Stack
-	moved := lists.Filter(entries, func(e *Entry) bool { return s.isRenamed(e.Item()) && d.mayTake(e) })
-	if len(moved) == 0 {
-		return
-	}
-	recreated := d.recreatedParts(entries, moved)
-	for _, c := range s.renamedConstructs(moved) {
-		var parts, replaced []*Entry
-		for _, e := range c.moved {
-			onlyMoves := e.Item().Action == action.Update && e.Class == Ordinary && len(e.changes) == 0
-			switch {
-			case e.path() == c.path:
-				parts = slices.Insert(parts, 0, e)
-			case onlyMoves:
-				parts = append(parts, e)
+// keepsItsPath reports whether a moved resource only gets another hash in its logical ID. That happens to the version of
+// a function when something that the function refers to is renamed.
+func (e *Entry) keepsItsPath() bool {
+	it := e.Item()
+	return it.Type == functionVersion && strings.HasPrefix(it.MovedFrom.ID, names.AsID(e.path()))
+}
+
+const functionVersion = "AWS::Lambda::Version"
+
+// onlyMoves reports whether nothing happens to a resource but its move.
+func (e *Entry) onlyMoves() bool {
+	return e.Item().Action == action.Update && e.Class == Ordinary && len(e.changes) == 0
+}
+
+// findAnsweredRenames adds one row for each construct whose resources the plans move.
+func (d *derivations) findAnsweredRenames(stacks [][]*Entry) {
+	var found []derivation
+	var versions []*Entry
+	for _, entries := range stacks {
+		s := entries[0].Stack
+		var moved []*Entry
+		for _, e := range lists.Filter(entries, func(e *Entry) bool { return s.isRenamed(e.Item()) && d.mayTake(e) }) {
+			if e.keepsItsPath() && e.onlyMoves() {
+				versions = append(versions, e)
+			} else {
+				moved = append(moved, e)
 			}
-			replaced = append(replaced, recreated[e]...)
 		}
-		if len(parts) == 0 || len(parts)+len(replaced) == 1 {
+		if len(moved) == 0 {
 			continue
 		}
-		change := "renamed, and keeps " + words.Count(len(parts), "resource")
-		if parts[0].path() == c.path {
-			change = parts[0].Change
+		recreated := d.recreatedParts(entries, moved)
+		for _, c := range s.renamedConstructs(moved) {
+			found = append(found, c.derivation(recreated))
 		}
-		removals := lists.Filter(replaced, func(e *Entry) bool { return e.Item().Removal })
-		for _, e := range removals {
-			e.Recreated = true
-		}
-		d.add(derivation{parts: append(parts, replaced...), name: c.path, change: words.Join("; ", change, replacedParts(removals))})
 	}
+	if len(found) == 1 && len(found[0].parts) > 0 { // With several renames, nothing says which has caused a version's move.
+		found[0].parts = append(found[0].parts, versions...)
+	}
+	for _, rename := range found {
+		if len(rename.parts) > 1 {
+			d.add(rename)
+		}
+	}
+}
+
+// derivation returns the parts of the construct's row. Only the construct's own resource may have edits besides its
+// move, since the row shows those; any other edited resource keeps its own row.
+func (c *renamedConstruct) derivation(recreated map[*Entry][]*Entry) derivation {
+	var parts, replaced []*Entry
+	for _, e := range c.moved {
+		switch {
+		case e.path() == c.path:
+			parts = slices.Insert(parts, 0, e)
+		case e.onlyMoves():
+			parts = append(parts, e)
+		}
+		replaced = append(replaced, recreated[e]...)
+	}
+	if len(parts) == 0 {
+		return derivation{}
+	}
+	change := "renamed, and keeps " + words.Count(len(parts), "resource")
+	if parts[0].path() == c.path {
+		change = parts[0].Change
+	}
+	removals := lists.Filter(replaced, func(e *Entry) bool { return e.Item().Removal })
+	for _, e := range removals {
+		e.Recreated = true
+	}
+	return derivation{parts: append(parts, replaced...), name: c.path, change: words.Join("; ", change, replacedParts(removals))}
 }
 
 // renamedConstructs groups moved resources by the outermost construct in which nothing stays where it is. A resource that
