@@ -32,10 +32,16 @@ func Settle(ctx context.Context, env decide.Env, t *template.Template, in templa
 		return nil, nil, words.PlanIsAPreview.With(from).AsRefusal()
 	}
 	if g.Sources != p.Template.Sources || !plansExactly(p, g) {
-		return nil, nil, words.ImportReshapes.With(p.Awaits()).AsRefusal()
+		return nil, nil, ReshapedError{words.ImportReshapes.With(p.Awaits()).AsRefusal()}
 	}
 	return &settled, g, nil
 }
+
+// ReshapedError means that the awaited values give the template other resources than its plan has, for example through a condition.
+type ReshapedError struct{ words.Message }
+
+// Unwrap returns the message.
+func (e ReshapedError) Unwrap() error { return e.Message }
 
 // plansExactly reports whether a plan has a graph's resources and no others. An import may decide a condition.
 func plansExactly(p *plan.Plan, g *template.Graph) bool {

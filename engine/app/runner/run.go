@@ -240,8 +240,13 @@ func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control
 		r.mayBePassed = r.Step.Change.MayBePassed(r.Part.Plan)
 	case !r.LeftOut():
 		result, err := rn.apply(ctx, r.Part, ctl)
-		r.Err = err
-		if err == nil {
+		_, isReshaped := errors.AsType[planner.ReshapedError](err)
+		switch {
+		case isReshaped && r.Step.Saved == nil: // Nothing was sent, and a new plan has the values.
+			r.Outdated = true
+		case err != nil:
+			r.Err = err
+		default:
 			r.Result = &result
 		}
 	}
