@@ -86,7 +86,9 @@ func (pl *player) play(s story) {
 			moved = pl.askForMoves(step.template)
 		}
 		meddled := pl.meddle(step.mishap)
+		pl.onlyTakesLock = step.unrecovered
 		grants := pl.deploy(step.template, step.mishap, nil, meddled)
+		pl.onlyTakesLock = false
 		if step.repeated || pl.lacksHandler() {
 			pl.note("step %d again", i+1)
 			pl.deploy(step.template, mishap{}, grants, nil)

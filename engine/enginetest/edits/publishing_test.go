@@ -122,6 +122,7 @@ func (about subject) drawPublishing(t *rapid.T) story {
 		}
 		if left > 1 && !a.oneIn(3) {
 			next.mishap = drawMishap(t, about.releaseMishaps)
+			next.mishap.after *= pick(t, []int{1, 2}) // The snapshot comes late in a release.
 		}
 		if a.oneIn(max(about.rollbackEvery/2, 1)) {
 			next.rollback = &mishap{}

@@ -2,6 +2,7 @@ package edits
 
 import (
 	"maps"
+	"strings"
 	"testing"
 )
 
@@ -12,11 +13,14 @@ func resourceOf(kind, id string, s settings) resource {
 	return resource{id: id, number: int(id[len(id)-1] - '0'), kind: kindNamed(kind), settings: s}
 }
 
-func mustPlay(t *testing.T, s story) {
+// mustPlay returns what happened in a story that passes its checks.
+func mustPlay(t *testing.T, s story) string {
 	t.Helper()
-	if failed, log := play(t, s); failed != nil {
+	failed, log := play(t, s)
+	if failed != nil {
 		t.Fatalf("%s: %s\n%s", failed.check, failed.detail, log)
 	}
+	return log
 }
 
 // S5: the old object keeps the tags of its first logical ID, although it was retained under another.
@@ -248,4 +252,26 @@ func TestTheSameDefinitionAsATextIsNoLostWrite(t *testing.T) {
 		{template: machine("DefinitionS3Location: {Bucket: artifacts, Key: one.asl.json}")},
 		{template: machine("DefinitionString: '" + definition("one") + "'")},
 	})
+}
+
+// S23: the deploy of the fix finds the version of the killed release, and must not move the alias to it.
+func TestAFixReplacesTheVersionOfAnUnfinishedCreate(t *testing.T) {
+	t.Parallel()
+	release := func(code, mode string) template {
+		t := tour(kindNamed("Alias"), property{})[0].template.clone()
+		maps.Copy(t.ofKind(kindNamed("Published"))[0].settings, settings{"Code": code, "Environment": "{Variables: {MODE: " + mode + "}}"})
+		return t.published()
+	}
+	metUnfinished := false
+	for occasion := 13; occasion < 18; occasion++ { // The earlier ones are in the update of the function.
+		log := mustPlay(t, story{
+			{template: release("{ZipFile: one}", "good")},
+			{template: release("{ZipFile: two}", "typo"), mishap: mishap{killed, occasion}, unrecovered: true},
+			{template: release("{ZipFile: two}", "fixed")},
+		})
+		metUnfinished = metUnfinished || strings.Contains(log, "needs [change replace")
+	}
+	if !metUnfinished {
+		t.Error("no kill has left the version's create unfinished")
+	}
 }

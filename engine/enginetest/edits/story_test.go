@@ -19,6 +19,8 @@ type step struct {
 	mishap   mishap
 	// repeated makes the user deploy again after a mishap. Otherwise the next step starts from what the mishap left.
 	repeated bool
+	// unrecovered makes the user only take the lock after a mishap, so that the next deploy meets the uncertain creates.
+	unrecovered bool
 	// moves makes the user ask to keep what has another logical ID now.
 	moves bool
 	// changesStack makes this step move the resources of the step before to another stack, and deploy nothing else.
@@ -49,6 +51,9 @@ func (s story) String() string {
 		}
 		if step.repeated {
 			out.WriteString(", and the deploy is repeated")
+		}
+		if step.unrecovered {
+			out.WriteString(", and nothing is recovered")
 		}
 		if step.moves {
 			out.WriteString(", with --move")

@@ -35,6 +35,8 @@ type world struct {
 	team      bool // the store is a team's
 	processes int  // how many have started
 
+	onlyTakesLock bool // see step.unrecovered
+
 	moves      []string // the values of --move for the next plans
 	otherStack otherStack
 
@@ -118,11 +120,11 @@ func (w *world) recoverStack(stack record.StackID) runner.Result {
 	if status.Lock == nil && len(status.Uncertain)+len(status.Moving) == 0 {
 		return runner.Result{}
 	}
-	request := deploy.RecoverRequest{Stack: stack, Auto: true}
+	request := deploy.RecoverRequest{Stack: stack, Auto: !w.onlyTakesLock}
 	if status.Lock != nil {
 		request.TakeLock = status.Lock.Execution
 	}
-	result := w.decide(p, request, action.Retry, func(string) bool { return true })
+	result := w.decide(p, request, action.Retry, func(string) bool { return !w.onlyTakesLock })
 
 	hopeless := func(id string) bool {
 		return slices.ContainsFunc(result.Items, func(item deploy.ItemResult) bool { return item.ID == id && cannotBeRetried(item) })
