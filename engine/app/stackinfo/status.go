@@ -362,7 +362,8 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	if deletesAll && leftWork && !neverBegan && blocked == nil {
 		s.Unfinished = r
 	}
-	if blocked != nil && NeedsDeployAsOf(blocked) {
+	isAlone := r.Release == nil || len(r.Release.Stacks) <= 1 // --as-of deploys a single stack.
+	if blocked != nil && isAlone && NeedsDeployAsOf(blocked) {
 		s.recreating = new(DeployAsOf(blocked).Suggest())
 	}
 	if r.Ended.IsZero() || s.Unfinished != nil {

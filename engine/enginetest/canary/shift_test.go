@@ -172,6 +172,25 @@ func TestARollbackOfAReleaseGoesBackAtOnce(t *testing.T) {
 	})
 }
 
+// S24: the CDK deletes the previous version, so the rollback publishes it again.
+func TestARollbackShiftsToTheRecreatedVersion(t *testing.T) {
+	with(t, "cdk", func(w world) {
+		w.run(w.planRollback(w.run(w.plan(w.release(2)), deploy.ExitDone)), deploy.ExitDone)
+		w.wantDeployed(w.first, "3")
+	})
+}
+
+// S23: the fix keeps the version's logical ID, and the shift that is still owed must not go to the failed version.
+func TestAFixAfterAFailedShiftGetsANewVersion(t *testing.T) {
+	withBothTools(t, func(w world) {
+		w.onStart(awssim.Fault{Kind: awssim.NeverReady})
+		w.run(w.plan(w.release(2)), deploy.ExitError)
+		fixed := w.release(2, "index.handler", "index.fixed")
+		w.run(w.plan(fixed), deploy.ExitDone)
+		w.wantDeployed(fixed, "3")
+	})
+}
+
 // S79
 func TestAnInterruptedShift(t *testing.T) {
 	for name, next := range map[string]func(w world, interrupted runner.Result){
