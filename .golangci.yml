@@ -36,15 +36,15 @@ linters:
       - std-error-handling # printing, and closing or removing on the way out
     rules:
       # Only the engine's own code may not assign an error to _. See engine/support/optional.
-      - {linters: [errcheck], source: '\b_(, \w+)* :?= ', path-except: ^engine/}
-      - {linters: [errcheck], source: '\b_(, \w+)* :?= ', path: '^engine/(enginetest/|.*_test\.go$)'}
+      - {linters: [errcheck], source: '\b_(, [^=]+)? :?= ', path-except: ^engine/}
+      - {linters: [errcheck], source: '\b_(, [^=]+)? :?= ', path: '^engine/(enginetest/|.*_test\.go$)'}
+      # The first result of errors.AsType is the error that was passed in. exclude-functions cannot name a generic function.
+      - {linters: [errcheck], source: '= errors\.AsType\['}
 
   settings:
     errcheck:
       check-blank: true
       exclude-functions:
-        # Its first result is the error that was passed in.
-        - errors.AsType
         # Ending a process fails only if it has ended already.
         - (*os.Process).Kill
         - syscall.Kill

@@ -57,6 +57,7 @@ func (w *world) must(err error) {
 func (w *world) writeFile(name, text string) {
 	w.Helper()
 	w.must(os.WriteFile(filepath.Join(w.dir, name), []byte(text), 0o600))
+	w.app.ReloadProject() // One App stands for many commands.
 }
 
 // write writes a stack's template. Each resource is one line.

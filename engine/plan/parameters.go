@@ -26,19 +26,18 @@ func (p *Plan) SetParameters() value.Map {
 	return out
 }
 
-// LastParameters are the SetParameters of a stack's last deploy or rebuild.
-func LastParameters(v record.View, stack record.StackID) (value.Map, error) {
-	runs, err := v.Executions(stack)
+// LastParameters are the SetParameters of the last deploy or rebuild among a stack's runs.
+func LastParameters(v record.View, runs []record.Execution) (value.Map, error) {
 	last := record.LastWithParameters(runs)
-	if err != nil || last == nil {
-		return nil, err
+	if last == nil {
+		return nil, nil
 	}
 	if last.Basis.Parameters != nil {
 		return last.Basis.Parameters, nil
 	}
 	p, err := Load(v, last.Plan)
 	if err != nil {
-		return nil, fmt.Errorf("read the parameters of the last deploy of %s: %w", stack, err)
+		return nil, fmt.Errorf("read the parameters of the last deploy of %s: %w", last.Stack, err)
 	}
 	if p == nil {
 		return nil, nil
@@ -53,7 +52,7 @@ func LastBasis(v record.View, stack record.StackID) (record.Basis, error) {
 	if err != nil || last == nil {
 		return record.Basis{}, err
 	}
-	set, err := LastParameters(v, stack)
+	set, err := LastParameters(v, runs)
 	return record.Basis{Parameters: set, Encrypted: last.Basis.Encrypted}, err
 }
 

@@ -34,7 +34,7 @@ func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
 	if differ := p.OnlyOutputsChange(runs); differ || err != nil || len(p.Template.Parameters) == 0 {
 		return differ, err
 	}
-	last, err := LastParameters(v, p.Stack)
+	last, err := LastParameters(v, runs)
 	// A changed secret shows in the resource that uses it. An earlier release stored some of them in the clear.
 	same := func(was, is value.Value) bool {
 		secret := is.HasSensitive() && (was.HasSensitive() || p.Basis.Encrypted != nil)

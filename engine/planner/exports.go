@@ -55,11 +55,7 @@ func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
 
 // checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.
 func (m *maker) checkRollbackExports(ctx context.Context, execution string) error {
-	var runs []record.Execution
-	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
-		runs, err = v.Executions(m.stack)
-		return err
-	})
+	runs, err := m.state.Runs()
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	var halfImported bool
 	var source []byte
 	err := m.env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(m.stack)
+		runs, err := m.state.Runs()
 		halfImported = record.CustodyOf(runs).IsOnTrial() && !m.opts.importing
 		last = record.LastWithParameters(runs)
 		ofTrial = leftByTrial(runs)
@@ -29,7 +29,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 			source = optional.Value(v.Source(m.stack, last.Basis.Source)) // Only a note depends on it, so a damaged one must stop no plan.
 		}
 		if err == nil && len(p.Template.Parameters) > 0 {
-			previous, err = plan.LastParameters(v, m.stack)
+			previous, err = plan.LastParameters(v, runs)
 		}
 		return err
 	})

@@ -332,7 +332,7 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 	}
 	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}, unmoved: env.Store}
 	m.use(records)
-	m.guards, err = m.readGuards(ctx, stack, records.Records())
+	m.guards, err = m.readGuards(records)
 	return m, err
 }
 

@@ -157,7 +157,7 @@ func (m *maker) guardsAroundMoves(ctx context.Context) (map[string]*stackGuards,
 		if stack != m.stack {
 			other, err := state.Read(ctx, m.unmoved, stack, m.env.Now())
 			if err == nil {
-				guards, err = m.readGuards(ctx, stack, other.Records())
+				guards, err = m.readGuards(other)
 			}
 			if err != nil {
 				return nil, err

@@ -28,20 +28,16 @@ type stackGuards struct {
 }
 
 // readGuards compares a stack's stored guards with what the user's files say.
-func (m *maker) readGuards(ctx context.Context, stack record.StackID, records []record.Record) (*stackGuards, error) {
-	var given record.GivenGuards
-	var runs []record.Execution
-	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
-		runs, err = v.Executions(stack)
-		return err
-	})
+func (m *maker) readGuards(stack *state.Stack) (*stackGuards, error) {
+	runs, err := stack.Runs()
 	if err != nil {
-		return nil, fmt.Errorf("read the guards of %s: %w", stack, err)
+		return nil, fmt.Errorf("read the guards of %s: %w", stack.ID, err)
 	}
+	var given record.GivenGuards
 	if m.env.Guards != nil {
-		given, err = m.env.Guards(stack)
+		given, err = m.env.Guards(stack.ID)
 	}
-	g := &stackGuards{stored: record.StoredGuards(runs), given: given.Guards, unwatched: record.Unwatched(runs), records: records}
+	g := &stackGuards{stored: record.StoredGuards(runs), given: given.Guards, unwatched: record.Unwatched(runs), records: stack.Records()}
 	g.wanted, g.lifted = given.Apply(g.stored)
 	return g, err
 }

@@ -47,7 +47,7 @@ func (m *maker) noteImportsFromReclaim(ctx context.Context, p *plan.Plan) error 
 		return nil
 	}
 	return m.env.Store.Read(ctx, func(v record.View) error {
-		own, err := v.Executions(m.stack)
+		own, err := m.state.Runs()
 		if err != nil {
 			return fmt.Errorf("read the history of %s: %w", m.stack, err)
 		}

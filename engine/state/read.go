@@ -56,10 +56,11 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	if err != nil {
 		return nil, err
 	}
-	runs, err := v.Executions(id)
-	if err := record.SkipDamaged(err); err != nil { // A damaged run must not keep the stack from being repaired.
+	s.runs, s.runsErr = v.Executions(id)
+	if err := record.SkipDamaged(s.runsErr); err != nil {
 		return nil, err
 	}
+	runs := s.runs
 	if s.InCloudFormation() {
 		s.TrialRebuilt = record.TrialRebuilt(runs)
 		s.TrialImporters = record.TrialImporters(v, id)

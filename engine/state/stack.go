@@ -48,6 +48,8 @@ type Stack struct {
 	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
 	LettingGo bool
 
+	runs         []record.Execution // see Runs
+	runsErr      error
 	unreleased   []string                           // see record.UnreleasedRuns
 	templateDirs map[string]string                  // by execution
 	openImports  map[string][]record.ImportedObject // by execution
@@ -91,7 +93,7 @@ func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
 		TrialObstacles: s.TrialObstacles, Disowned: s.Disowned, templateDirs: s.templateDirs, openImports: s.openImports,
-		unreleased: s.unreleased}
+		unreleased: s.unreleased, runs: s.runs, runsErr: s.runsErr}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }
@@ -368,3 +370,7 @@ func (s *Stack) unlink(ref record.Ref) {
 	s.byID[ref.ID] = slices.DeleteFunc(s.byID[ref.ID], func(r *record.Record) bool { return r == old })
 	s.list = nil
 }
+
+// Runs returns the runs that the stack had when it was read, oldest first. Callers must not change them.
+// The error says that one of them is damaged. Read tolerates that, so that the stack can still be repaired.
+func (s *Stack) Runs() ([]record.Execution, error) { return s.runs, s.runsErr }

@@ -17,7 +17,7 @@ import (
 
 // checkPipeline refuses to create a stack that a pipeline deploys. It only warns if the stack has records, or if the user wants it all
 // the same. s is nil for a plain template.
-func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, runs []record.Execution, s *assembly.Stack) (warnings words.Messages, err error) {
+func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, runs []record.Execution, s *assembly.Stack) (warnings []words.Message, err error) {
 	isCopy := s != nil && s.Name != id.Name // --stack has given it a name that the pipeline does not use.
 	if s == nil || isCopy || s.Pipeline() == nil {
 		return nil, nil
@@ -30,7 +30,7 @@ func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, runs []
 	if !isManaged && !pl.Asked.IgnoreCloudFormation {
 		return nil, words.PipelineCreates.With(DeployedByPipeline(s)).AsRefusal()
 	}
-	return words.Messages{words.PipelineToo.With(DeployedByPipeline(s))}, nil
+	return []words.Message{words.PipelineToo.With(DeployedByPipeline(s))}, nil
 }
 
 // DeployedByPipeline says which pipeline deploys a stack.

@@ -89,7 +89,7 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 	if !succeeds {
 		return nil, err
 	}
-	deployed, parameterErr := plan.LastParameters(v, old)
+	basis, parameterErr := plan.LastBasis(v, old)
 	records, recordErr := record.UsableRecords(v, old)
 	isUsed, useErr := s.Uses(v, old)
 	return &Renaming{
@@ -98,7 +98,7 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 		IsUsed:     isUsed,
 		hasData:    pl.hasAppData(records),
 		ids:        lists.Map(records, func(r record.Record) string { return r.ID }),
-		Parameters: params.Readable(deployed),
+		Parameters: params.Readable(basis.Parameters),
 	}, cmp.Or(parameterErr, recordErr, useErr)
 }
 

@@ -146,6 +146,7 @@ func (w *World) WriteFile(name, text string) string {
 	w.Helper()
 	path := filepath.Join(w.Dir, name)
 	w.Must(os.WriteFile(path, []byte(text), 0o600))
+	w.App.ReloadProject() // One App stands for many commands.
 	return path
 }
 

@@ -54,6 +54,7 @@ func (s *stack) must(err error) {
 func (s *stack) write(name, text string) {
 	s.Helper()
 	s.must(os.WriteFile(filepath.Join(s.dir, name), []byte(text), 0o600))
+	s.app.ReloadProject() // One App stands for many commands.
 }
 
 // plan plans a template, given from below its "Resources:".
