@@ -62,13 +62,16 @@ func differsAtRandom(was, line, generated string) bool {
 		isStillThere := slices.Contains(strings.FieldsFunc(generated, isSeparator), old)
 		looksRandom := unreadable.MatchString(old) || unreadable.MatchString(word)
 		ofAnotherRun := len(word) >= shortestRandom && !isStillThere && looksRandom
-		fragment := isFragment(line[:at[0]], line[at[1]:]) && isEndOfRandom(word, generated)
+		isWrappedHex := beforeTail.MatchString(line[:at[0]]) && hexDigits.MatchString(old+word) // The sentence may continue after it.
+		fragment := (isWrappedHex || isFragment(line[:at[0]], line[at[1]:])) && isEndOfRandom(word, generated)
 		if ofAnotherRun || fragment {
 			copy(patched[at[0]:], old)
 		}
 	}
 	return string(patched) == was
 }
+
+var hexDigits = regexp.MustCompile(`^[0-9a-f]+$`)
 
 // unreadable matches what is no word of a language: it has a digit, or capitals all over.
 var unreadable = regexp.MustCompile(`[0-9]|([A-Z].*){3}`)
@@ -109,6 +112,7 @@ func TestAPictureMayDifferOnlyInWhatIsRandom(t *testing.T) {
 		{"group sg-0a1b2c3d4e open", "group sg-582b868d14 open", true},
 		{"group sg-0a… open", "group sg-58… open", true},
 		{"│   4e", "│   14", true},
+		{"│   def0 becomes", "│   8d14 becomes", true},
 		{"│   f57c0 becomes", "│   68d14 becomes", true},
 		{"group sg-0a1b2c3d4e shut", "group sg-582b868d14 open", false},
 		{"Handler 600", "Timeout 600", false},
