@@ -71,9 +71,19 @@ func (t *constructTree) explains(rename names.Rename) bool {
 		if stays := t.graph.Resource(dependent.ID); stays != nil {
 			return !slices.ContainsFunc(stays.DependsOn, isInNew)
 		}
-		return !slices.ContainsFunc(rename.Apply(t.recorded.Path(dependent.ID)), func(stem string) bool { return t.addedStems[stem] })
+		return !t.hasCounterpart(dependent, rename)
 	}
 	return !slices.ContainsFunc(t.dependents[rename.From], isUnexplained)
+}
+
+// hasCounterpart reports whether a rename, or that of an enclosing construct, turns a removed resource into a new one.
+func (t *constructTree) hasCounterpart(removed *record.Record, rename names.Rename) bool {
+	isAdded := func(stem string) bool { return t.addedStems[stem] }
+	if slices.ContainsFunc(rename.Apply(t.recorded.Path(removed.ID)), isAdded) {
+		return true
+	}
+	outer, ok := rename.Outer()
+	return ok && t.hasCounterpart(removed, outer)
 }
 
 // owners are those of a removed resource and of a new resource. The first is removed too, and the second is new.

@@ -70,7 +70,7 @@ func (m *model) addAppProgress(f *widget.Frame, v *view) {
 	title := words.Join("  ", describe.Stopwatch(m.now().Sub(output.started)), capital(output.announcement.String()))
 	switch {
 	case len(v.list.Rows()) == 0:
-		f.Detail = widget.Detail{Title: title, Lead: m.lastLines(app.lines, frameLines)}
+		f.Detail = widget.Detail{Lead: widget.Text{line(dim(title))}, Facts: m.lastLines(app.lines, progressLines)}
 	case len(app.lines) > 0:
 		f.Message = line(dim(widget.Cut("app: "+strings.TrimSpace(app.lines[len(app.lines)-1]), m.canvas.Width/2)))
 	default:
@@ -79,8 +79,8 @@ func (m *model) addAppProgress(f *widget.Frame, v *view) {
 }
 
 const (
-	frameLines = 6  // the lines of a screen that its detail cannot use
-	errorLines = 13 // those, and the lines of an error with its choices
+	progressLines = 8  // the lines that the frame of a screen and the title of the progress take
+	errorLines    = 13 // the lines that the frame, an error and its choices take
 )
 
 // lastLines returns as many of the last lines as fit on the screen beside some other lines.

@@ -77,7 +77,8 @@ func (s *planScreen) confirmParts(row *describe.Entry, tick func()) {
 func (s *stackPlan) editDetail(row *describe.Entry) widget.Detail {
 	lead := row.Entries[0]
 	d := widget.Detail{Title: s.itemTitle(lead.Item())}
-	if row.Name != lead.Name {
+	hasOwnResource := row.Name == lead.Name
+	if !hasOwnResource {
 		d.Title = words.Join("   ", row.Name, row.Noun)
 	}
 	for _, part := range row.Entries {
@@ -89,11 +90,15 @@ func (s *stackPlan) editDetail(row *describe.Entry) widget.Detail {
 		d.Choices = choiceText(s.renameChoices(row))
 		return d
 	}
-	d.Facts = s.changeText(lead.Item())
-	d.Facts.Section("", s.explanation(lead.Item()))
-	d.Facts.Gap()
+	parts := row.Entries
+	if hasOwnResource {
+		parts = parts[1:]
+		d.Facts = s.changeText(lead.Item())
+		d.Facts.Section("", s.explanation(lead.Item()))
+		d.Facts.Gap()
+	}
 	d.Facts.Say(theme.Dim, "Part of the same edit (→ opens them):")
-	d.Facts = append(d.Facts, resourceText(row.Stack, row.Entries[1:])...)
+	d.Facts = append(d.Facts, resourceText(row.Stack, parts)...)
 	d.Facts.Section("", followerText(row))
 	return d
 }

@@ -91,6 +91,16 @@ func TestTwoRenamedFunctionsAreTwoQuestions(t *testing.T) {
 	})
 }
 
+func TestRenamingAConstructWithTwoFunctionsIsOneQuestion(t *testing.T) {
+	construct := func(path string) []string {
+		return slices.Concat(cdkFunction(path+"/Report", "pass", path+"/First"), cdkFunction(path+"/Scan", "pass", path+"/Second"))
+	}
+	inWorld(t, func(w *world) {
+		u := w.edited(construct("Jobs"), construct("Batch")).sees("1 edit", "renamed to Batch?")
+		u.press("1").settle().sees("1 of 1 ticked", "keeps 8 resources").seesNo("renamed to")
+	})
+}
+
 // S25
 func TestDecliningARenameAsksForTheNameOfEachLoss(t *testing.T) {
 	inWorld(t, func(w *world) {

@@ -23,6 +23,16 @@ func NewRename(from, to string) Rename {
 	return Rename{From: from, To: to, fromID: AsID(from), toID: AsID(to)}
 }
 
+// Outer returns the rename of the enclosing construct, if the construct has kept its own name: if Jobs/Report becomes
+// Batch/Report, Jobs may have become Batch.
+func (r Rename) Outer() (_ Rename, ok bool) {
+	from, to := Parent(r.From), Parent(r.To)
+	if from == "" || to == "" || r.From[len(from):] != r.To[len(to):] {
+		return Rename{}, false
+	}
+	return NewRename(from, to), true
+}
+
 // Apply returns the Stem of each path that a resource may have after the rename, or nil if its path cannot change.
 // There may be two, because a unique ID can contain the construct's name by chance: the function Scan may have the
 // child SqsEventSource:DataScans58D14A8C.

@@ -113,18 +113,22 @@ func TestARemovedRouteIsNamedByItsMethodAndPath(t *testing.T) {
 	}
 }
 
-func TestVersionsThatMoveBecauseOfARenameShareItsRow(t *testing.T) {
+func TestRevisionsThatChangeBecauseOfARenameShareItsRow(t *testing.T) {
 	moved := func(path, typ, from string) plan.Item {
 		it := construct(path, typ, action.Update)
 		it.MovedFrom.ID = from
 		it.Explain(words.MovedHere.With(from))
 		return it
 	}
+	api := redeployed("Rest")
+	stage := &api[2]
+	stage.Fields = stage.Fields[:1]
+	stage.CausedBy = stage.Fields[0].Follows
 	r := appOf(
-		[]plan.Item{moved("Purchases", "DynamoDB::Table", "Orders")},
+		append(api, moved("Purchases", "DynamoDB::Table", "Orders")),
 		[]plan.Item{construct("Fn", "Lambda::Function", action.Noop), moved("Fn/CurrentVersion", "Lambda::Version", "FnCurrentVersion4E5F6A7B")},
 	)
-	if got, want := rowsOf(r), "ORDINARY, Data, Purchases, was Orders, 2"; !slices.Equal(got, []string{want}) {
+	if got, want := rowsOf(r), "ORDINARY, Data, Purchases, was Orders, 5"; !slices.Equal(got, []string{want}) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

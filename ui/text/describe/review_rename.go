@@ -75,14 +75,14 @@ func (f renameFinder) candidates() (renames []names.Rename) {
 // outermostRename drops the last levels that two paths share: if Report/Role becomes Daily/Role, Report is renamed. It
 // stops at a construct that lasts, because the resource has then only left that construct.
 func outermostRename(from, to string, lasting map[string]bool) names.Rename {
-	for lastStep(from) == lastStep(to) {
-		outerFrom, outerTo := names.Parent(from), names.Parent(to)
-		if outerFrom == "" || outerTo == "" || lasting[outerFrom] {
-			break
+	rename := names.NewRename(from, to)
+	for {
+		outer, ok := rename.Outer()
+		if !ok || lasting[outer.From] {
+			return rename
 		}
-		from, to = outerFrom, outerTo
+		rename = outer
 	}
-	return names.NewRename(from, to)
 }
 
 // A renamedPair is a removed resource and the new resource that a rename makes of it.

@@ -31,6 +31,19 @@ func (e *Entry) keepsItsPath() bool {
 
 const functionVersion = "AWS::Lambda::Version"
 
+// isRevisedWithoutEdit reports whether a revision is superseded although nothing that it is made of changes. The CDK
+// hashes logical IDs into that of an API's deployment, so renaming the API's function causes a new deployment.
+func (e *Entry) isRevisedWithoutEdit() bool {
+	it := e.Item()
+	if !it.Removal || !it.Superseded || e.Class != Ordinary {
+		return false
+	}
+	return !slices.ContainsFunc(e.Stack.revised(it), func(id string) bool {
+		source := e.Stack.cause(id)
+		return source != nil && changes(source) && len(source.CausedBy) == 0
+	})
+}
+
 // onlyMoves reports whether nothing happens to a resource but its move.
 func (e *Entry) onlyMoves() bool {
 	return e.Item().Action == action.Update && e.Class == Ordinary && len(e.changes) == 0
@@ -39,13 +52,13 @@ func (e *Entry) onlyMoves() bool {
 // findAnsweredRenames adds one row for each construct whose resources the plans move.
 func (d *derivations) findAnsweredRenames(stacks [][]*Entry) {
 	var found []derivation
-	var versions []*Entry
+	var revisions []*Entry // those that change only because some logical ID does
 	for _, entries := range stacks {
 		s := entries[0].Stack
 		var moved []*Entry
 		for _, e := range lists.Filter(entries, func(e *Entry) bool { return s.isRenamed(e.Item()) && d.mayTake(e) }) {
 			if e.keepsItsPath() && e.onlyMoves() {
-				versions = append(versions, e)
+				revisions = append(revisions, e)
 			} else {
 				moved = append(moved, e)
 			}
@@ -53,13 +66,14 @@ func (d *derivations) findAnsweredRenames(stacks [][]*Entry) {
 		if len(moved) == 0 {
 			continue
 		}
+		revisions = append(revisions, lists.Filter(entries, func(e *Entry) bool { return e.isRevisedWithoutEdit() && d.mayTake(e) })...)
 		recreated := d.recreatedParts(entries, moved)
 		for _, c := range s.renamedConstructs(moved) {
 			found = append(found, c.derivation(recreated))
 		}
 	}
-	if len(found) == 1 && len(found[0].parts) > 0 { // With several renames, nothing says which has caused a version's move.
-		found[0].parts = append(found[0].parts, versions...)
+	if len(found) == 1 && len(found[0].parts) > 0 { // With several renames, nothing says which of them is the cause.
+		found[0].parts = lists.Unique(append(found[0].parts, revisions...))
 	}
 	for _, rename := range found {
 		if len(rename.parts) > 1 {
