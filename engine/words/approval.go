@@ -3,14 +3,19 @@ package words
 // Approvals by kind, and throwaway stacks.
 var (
 	AllowRevisions = define("approval.revisions",
-		`%1, or "allow: {revisions: true}" in reclaim.yaml, approves the superseded revisions of every release`)
-	NothingSent = define("approval.all-or-nothing", "nothing was sent, since it is all or nothing: %1")
+		`%1, or "allow: {revisions: true}" in reclaim.yaml, approves deleting superseded revisions, such as old `+
+			"function versions")
+	NothingSent = define("approval.all-or-nothing",
+		"nothing was changed, because --all-or-nothing needs every change to be able to run: %1")
 
 	IsThrowaway = define("throwaway.declared",
-		"%1 is a throwaway stack: destroy --throwaway deletes what it has created, with the data, and asks nothing.")
+		"%1 is a throwaway stack: destroy --throwaway deletes the resources that it created, and their data, without "+
+			"asking.")
 	ThrowawayTooLate = define("throwaway.too-late",
-		"%1 has resources already, and only its first deploy can declare a stack throwaway. Leave --throwaway out, or name another stack")
-	ThrowawayMisses = define("throwaway.misses", "--throwaway %1 does not fit %2, so it does not make that a throwaway stack.")
+		"%1 already has resources, and only a stack's first deploy can declare it throwaway. Omit --throwaway, or "+
+			"use another stack name")
+	ThrowawayMisses = define("throwaway.misses",
+		"--throwaway %1 does not match %2, so that stack is not declared throwaway.")
 )
 
 // Why the flags of a command approve nothing, or not enough.
@@ -18,31 +23,39 @@ var (
 	NotApproved      = define("approval.none", "nothing was approved, and nothing was changed")
 	StackNotApproved = define("approval.none-of-stack", "none of the changes of %1 is approved")
 
-	RefusalNotRecorded = define("approval.refusal-not-recorded", "the refusal is not in the history: %1")
-	SomeLeftOut        = define("approval.some", "some changes are left out; to allow them, add %1")
-	WatchLeavesOut     = define("approval.watch", "%1 must wait for an ordinary deploy, because watch approves only plain creates and updates")
+	RefusalNotRecorded = define("approval.refusal-not-recorded",
+		"could not record the refused run in the stack's history: %1")
+	SomeLeftOut    = define("approval.some", "some changes are not approved; to allow them, add %1")
+	WatchLeavesOut = define("approval.watch", "%1 must wait for an ordinary deploy, because watch approves only plain creates and updates")
 
 	ApprovalInVain = define("approval.in-vain",
-		"But first resolve what blocks %1. Otherwise the deploy may delete resources for a release that cannot finish.")
+		"First resolve what blocks %1. Otherwise the deploy may delete resources for a release that cannot finish.")
 	AfterUnblocking = define("approval.after-unblocking", "%1  # once you have resolved what blocks %2")
 
 	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
 	WholeNeedsMore  = define("approval.whole-more", "%1, and the approvals that its plan then needs")
-	WholeNeedsFlags = define("approval.whole-flags", "%1; to go on, add %2")
-	WholeDeferred   = define("approval.whole-deferred", "%1 can be planned only after the stacks before it. Deploy those first, by their names")
-	WholeOvertaken  = define("approval.whole-overtaken", "another run has changed %1 since the plan was made. Next: %2")
+	WholeNeedsFlags = define("approval.whole-flags", "%1; to continue, add %2")
+	WholeDeferred   = define("approval.whole-deferred",
+		"%1 can be planned only after the stacks that it depends on are deployed. Deploy those stacks first, by name")
+	WholeOvertaken = define("approval.whole-overtaken", "another run has changed %1 since the plan was made. Next: %2")
 
-	ApprovalPattern     = define("approval.pattern", "%1 %2: this takes the name of each resource, and no pattern")
-	ApprovalOrder       = define("approval.order", "--allow-replace %1=%2: expected ID or ID=%3")
-	DecideOnlyReclaim   = define("approval.decide-choice", "--decide %1: deploy only takes reclaim. Use recover for the other answers")
-	DecideOtherObject   = define("approval.decide-object", "--decide %1: the plan would reclaim %2, not %3")
-	ApprovalSpent       = define("approval.spent", "skipping the approval of %1: nothing is left of it")
-	OnlySkipsStacks     = define("approval.only-skips-stacks", "--only leaves out %1, and all changes that would follow from new outputs there")
-	OnlySpent           = define("approval.only-spent", "--only %1: it is removed already")
-	NeedlessIfBlocked   = define("approval.needless-blocked", "%1 %2 has no effect while %2 is blocked")
-	NeedlessTakeOver    = define("approval.needless-take-over", "--take-over %1 has no effect, because %1 is %2. To use another, let go of this one first: %3")
+	ApprovalPattern = define("approval.pattern",
+		"%1 %2: this flag takes the name of each resource, and does not accept a pattern")
+	ApprovalOrder     = define("approval.order", "--allow-replace %1=%2: expected ID or ID=%3")
+	DecideOnlyReclaim = define("approval.decide-choice",
+		"--decide %1: deploy accepts only the answer reclaim. Use the recover command for other answers")
+	DecideOtherObject = define("approval.decide-object", "--decide %1: the plan would reclaim %2, not %3")
+	ApprovalSpent     = define("approval.spent", "skipping the approval for %1, because no change is left for that resource")
+	OnlySkipsStacks   = define("approval.only-skips-stacks",
+		"--only excludes %1, and every change that new outputs of those stacks would cause")
+	OnlySpent         = define("approval.only-spent", "--only %1: that resource has already been removed")
+	NeedlessIfBlocked = define("approval.needless-blocked", "%1 %2 has no effect while %2 is blocked")
+	NeedlessTakeOver  = define("approval.needless-take-over",
+		"--take-over %1 has no effect, because %1 is already recorded as %2. To take over another resource, first "+
+			"drop this record: %3")
 	Needless            = define("approval.needless", "%1 %2 has no effect: this plan does not %3")
 	NeedlessDeleteFirst = define("approval.needless-order",
-		"--allow-replace %1=delete-first allows that order but does not force it: this plan creates the new %1 first. To delete the old one first: %2")
+		"--allow-replace %1=delete-first allows deleting first but does not force it, and this plan creates the new "+
+			"%1 first. To delete the old resource first: %2")
 )

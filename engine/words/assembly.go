@@ -2,13 +2,15 @@ package words
 
 // CDK apps and their assemblies.
 var (
-	NoAssembly         = define("assembly.none", "%1 has no manifest.json or cdk.json. Name a template file, a CDK app or its cdk.out")
+	NoAssembly = define("assembly.none",
+		"%1 has no manifest.json or cdk.json. Specify a template file, a CDK app or its cdk.out folder")
 	NotJSONFile        = define("assembly.bad-json", "cannot read %1: %2")
 	AssemblyStage      = define("assembly.bad-stage", "%1: the stage %2 has no folder of its own. Run cdk synth again")
-	AssemblyDependency = define("assembly.bad-dependency", "%1 depends on %2, which the assembly does not have. Run cdk synth again")
-	AssemblyArtifact   = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
-	AssemblyNewer      = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
-	AssemblyMissing    = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
+	AssemblyDependency = define("assembly.bad-dependency",
+		"%1 depends on %2, which is not in the cloud assembly. Run cdk synth again")
+	AssemblyArtifact = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
+	AssemblyNewer    = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
+	AssemblyMissing  = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
 		"Run cdk synth with credentials and commit cdk.context.json")
 	AssemblyError   = define("assembly.error", "%1: the app reports an error: %2")
 	AssemblyNote    = define("assembly.note", "%1: %2")
@@ -19,59 +21,73 @@ var (
 	AssemblyEmpty   = define("assembly.empty", "%1 has no stacks")
 	AssemblyCycle   = define("assembly.cycle", "the stack %1 depends on itself")
 	NoStackMatches  = define("assembly.no-match", "no stack matches %1. The app has: %2")
-	StackElsewhere  = define("assembly.other-environment", "the stack %1 is for %2, but calls go to %3. "+
-		"Check --profile and --region, or give the stack a role in reclaim.yaml")
+	StackElsewhere  = define("assembly.other-environment",
+		"the stack %1 is for %2, but your AWS configuration points to %3. Check --profile and --region, or set a "+
+			"role for the stack in reclaim.yaml")
 	StackProtected = define("assembly.protected", "%1 has termination protection. "+
 		"Turn it off in reclaim.yaml or the CDK app and deploy, or %2")
-	DeployFirst      = define("assembly.deploy-first", "Deploy %1 first")
-	SeveralStacks    = define("assembly.several", "the app has several stacks. Choose one: %1")
-	AssemblyMoved    = define("assembly.other-stack", "%1 is no longer the template of the CDK stack %2. Run plan in the app's folder")
-	AppMissing       = define("app.missing", "%1 has no \"app\". Add the command that runs your CDK app")
-	AppFailed        = define("app.failed", "the command \"%1\" in cdk.json failed: %2")
-	AppWroteNothing  = define("app.no-output", "\"%1\" wrote no assembly to %2. Check that the app calls synth")
-	AppLookupEmpty   = define("app.lookup-empty", "the lookup %1 found nothing")
-	AppLookup        = define("app.lookup-failed", "the lookup %1 failed: %2")
-	NoBootstrap      = define("assembly.no-bootstrap", "this account and region have no CDK bootstrap. Only stacks with assets need one")
-	PlanIsAPreview   = define("assembly.preview", "some values come from the plan of %1, which has not brought them yet. Deploy that first, or plan again")
-	PlanAwaits       = define("assembly.awaits", "some values come from %1, and are known once that is deployed")
-	ImportReshapes   = define("assembly.import-reshapes", "the plan is stale: with the values from %1, the template has other resources. Plan again")
-	AppContextHidden = define("app.context-hidden", "the context %1 may be a secret, so it was not saved. Give it again: --context %1=VALUE")
-	StacksUnplanned  = define("assembly.unplanned", "could not be planned, so nothing can be deployed: %1")
-	StacksDeferred   = define("assembly.deferred", "planned and reviewed later, once the values that they read are deployed: %1")
-	StackRemoved     = define("assembly.stack-removed", "%1 is no longer in the app, but is still deployed. If you removed it for good: %2")
+	DeployFirst     = define("assembly.deploy-first", "Deploy %1 first")
+	SeveralStacks   = define("assembly.several", "the app has several stacks. Choose one: %1")
+	AssemblyMoved   = define("assembly.other-stack", "%1 is no longer the template of the CDK stack %2. Run plan in the app's folder")
+	AppMissing      = define("app.missing", "%1 has no \"app\". Add the command that runs your CDK app")
+	AppFailed       = define("app.failed", "the command \"%1\" in cdk.json failed: %2")
+	AppWroteNothing = define("app.no-output", "\"%1\" wrote no assembly to %2. Check that the app calls synth")
+	AppLookupEmpty  = define("app.lookup-empty", "the lookup %1 found nothing")
+	AppLookup       = define("app.lookup-failed", "the lookup %1 failed: %2")
+	NoBootstrap     = define("assembly.no-bootstrap",
+		"this account and Region are not bootstrapped for the CDK. Only stacks with assets need a bootstrap")
+	PlanIsAPreview = define("assembly.preview",
+		"some values come from the plan of %1, which is not deployed yet. Deploy that stack first, or plan again")
+	PlanAwaits     = define("assembly.awaits", "some values come from %1, and are known once that is deployed")
+	ImportReshapes = define("assembly.import-reshapes",
+		"the plan is stale: with the values from %1, the template contains different resources. Plan again")
+	AppContextHidden = define("app.context-hidden",
+		"the context value %1 may be a secret, so it was not saved. Pass it again: --context %1=VALUE")
+	StacksUnplanned = define("assembly.unplanned", "these stacks could not be planned, so nothing can be deployed: %1")
+	StacksDeferred  = define("assembly.deferred",
+		"these stacks are planned and reviewed later, once the values that they read are deployed: %1")
+	StackRemoved = define("assembly.stack-removed",
+		"%1 is no longer in the app, but is still deployed. If you no longer need that stack: %2")
 )
 
 // Stacks that a pipeline of their app deploys.
 var (
 	PipelineDeploys       = define("pipeline.deploys", "the pipeline in %2 deploys %1 through CloudFormation")
 	PipelineUpdatesItself = define("pipeline.updates-itself", "the pipeline in %1 updates its own stack through CloudFormation")
-	PipelineCreates       = define("pipeline.creates", "%1. A deploy from here would pass none of its approvals, "+
-		"and the pipeline would create the resources a second time. To leave the stack out, name the other stacks, with --exclusively. "+
-		"To see what CloudFormation would change, use reclaim review. To create it all the same, add --ignore-cloudformation")
-	PipelineImport = define("pipeline.import", "%1. After an import, deploys from here would pass none of its approvals, "+
-		"and the pipeline would create the resources a second time. Take that step out of the pipeline first, or add --ignore-cloudformation")
-	PipelineToo = define("pipeline.too", "warning: %1. A deploy from here passes none of its approvals, and the resources may exist twice. "+
-		"Take that step out of the pipeline, or leave the stack to it")
+	PipelineCreates       = define("pipeline.creates",
+		"%1. Deploying the stack with Reclaim would bypass the pipeline's approvals, and the pipeline would create "+
+			"the resources a second time. To skip the stack, specify the other stacks with --exclusively. To see what "+
+			"CloudFormation would change, use reclaim review. To deploy the stack anyway, add --ignore-cloudformation")
+	PipelineImport = define("pipeline.import",
+		"%1. After an import, Reclaim's deploys would bypass the pipeline's approvals, and the pipeline would create "+
+			"the resources a second time. Remove the stack from the pipeline first, or add --ignore-cloudformation")
+	PipelineToo = define("pipeline.too",
+		"warning: %1. Deploying the stack with Reclaim bypasses the pipeline's approvals, and may duplicate its "+
+			"resources. Remove the stack from the pipeline, or let only the pipeline deploy it")
 )
 
 // Assets.
 var (
 	AssetCommand   = define("asset.command", "%1: the asset %2 is built by an external command, which Reclaim does not support")
-	AssetBootstrap = define("asset.no-bootstrap", "the assets go to %1, which does not exist. Create it, or run: cdk bootstrap aws://%2/%3")
-	AssetNoDocker  = define("asset.no-docker",
-		"the image %1 needs %2, which is not installed. Install it, or name another program in CDK_DOCKER")
-	AssetsCollectable = define("asset.collectable", "cdk gc knows only CloudFormation's stacks, so it would delete assets that are in use here. "+
-		"Do not run it in this account and region, or bootstrap this app with a qualifier and toolkit stack of its own.")
-	StackReadsNew     = define("assembly.reads-new", "%1 reads values that have only now been deployed, so it needs a new plan")
+	AssetBootstrap = define("asset.no-bootstrap",
+		"the assets must be uploaded to %1, which does not exist. Create it, or run: cdk bootstrap aws://%2/%3")
+	AssetNoDocker = define("asset.no-docker",
+		"the image %1 needs %2, which is not installed. Install it, or set CDK_DOCKER to another program")
+	AssetsCollectable = define("asset.collectable",
+		"cdk gc knows only CloudFormation's stacks, so it would delete assets that this stack uses. Do not run cdk "+
+			"gc in this account and Region, or bootstrap this app with its own qualifier and toolkit stack.")
+	StackReadsNew = define("assembly.reads-new",
+		"%1 reads values that have only just been deployed, so it needs a new plan")
 	AssetChanged      = define("asset.changed", "%1 changed after the plan was made. Plan again")
 	AssetStale        = define("asset.stale", "the plan is stale: the asset %1 has changed. Restore it, or plan again")
-	AssetLinkLoop     = define("asset.link-loop", "%1 links to a folder that contains it")
-	AssetTooManyFiles = define("asset.too-many-files", "%1 has more than %2, counting those behind links. Name a folder that has only the code")
-	AssetOutside      = define("asset.outside-assembly", "%1 uploads %2, which is outside its assembly")
-	AssetNotAFile     = define("asset.not-a-file", "%1 is not a regular file")
-	AssetLeftOut      = define("asset.left-out", "plans, traces and event files are left out of the code in %1: %2")
-	AssetsToUpload    = define("asset.to-upload", "the deploy first uploads %1 to %2")
-	AssetUploading    = define("asset.uploading", "uploading %1")
-	AssetBuilding     = define("asset.building", "building and pushing the image %1")
-	AssetUploaded     = define("asset.uploaded", "uploaded %1 (%2 of %3)")
+	AssetLinkLoop     = define("asset.link-loop", "%1 is a symbolic link to a folder that contains the link")
+	AssetTooManyFiles = define("asset.too-many-files",
+		"%1 has more than %2, including those behind symbolic links. Specify a folder that contains only the code")
+	AssetOutside   = define("asset.outside-assembly", "%1 uploads %2, which is outside its cloud assembly")
+	AssetNotAFile  = define("asset.not-a-file", "%1 is not a regular file")
+	AssetLeftOut   = define("asset.left-out", "saved plans, traces and event files are excluded from the code in %1: %2")
+	AssetsToUpload = define("asset.to-upload", "the deploy first uploads %1 to %2")
+	AssetUploading = define("asset.uploading", "uploading %1")
+	AssetBuilding  = define("asset.building", "building and pushing the image %1")
+	AssetUploaded  = define("asset.uploaded", "uploaded %1 (%2 of %3)")
 )

@@ -2,64 +2,83 @@ package words
 
 // What a plan does with a resource, and why.
 var (
-	Retained             = defineRow("change.retained", "stays, unmanaged", "It stays, as its %1 says. Reclaim no longer manages it.")
-	NotVisibleYet        = defineRow("change.not-visible-yet", "not visible yet", "It is not visible yet.")
-	GoneAlready          = defineRow("change.gone-already", "gone already", "It is gone already. Only its record is dropped.")
-	LeftAlone            = define("change.left-alone", "It is left alone. Only the record is dropped.")
-	WillBeDeleted        = define("change.will-be-deleted", "It will be deleted.")
-	OldOneDeleted        = defineRow("change.old-one-deleted", "old one", "This is the old one of a replacement.")
-	ReclaimedThenDeleted = define("change.reclaimed-then-deleted", "It will be reclaimed, then deleted.")
-	NothingToDelete      = defineRow("change.nothing-to-delete", "nothing to delete",
-		"Nothing is there. Its record is dropped, and a note stays under orphans.")
-	NeverCreated    = defineRow("change.never-created", "nothing to delete", "Its create was refused. Only its record is dropped.")
+	Retained = defineRow("change.retained", "stays, unmanaged",
+		"The resource stays in AWS because of its %1. Reclaim no longer manages it.")
+	NotVisibleYet = defineRow("change.not-visible-yet", "not visible yet", "AWS does not show the resource yet.")
+	GoneAlready   = defineRow("change.gone-already", "gone already",
+		"The resource is already gone. Reclaim only drops its record.")
+	LeftAlone            = define("change.left-alone", "The resource is not changed. Reclaim only drops its record.")
+	WillBeDeleted        = define("change.will-be-deleted", "The resource will be deleted.")
+	OldOneDeleted        = defineRow("change.old-one-deleted", "old one", "This is the old resource from a replacement.")
+	ReclaimedThenDeleted = define("change.reclaimed-then-deleted",
+		"The resource will be recorded in the store, and then deleted.")
+	NothingToDelete = defineRow("change.nothing-to-delete", "nothing to delete",
+		"The resource was not found. Reclaim drops its record, and keeps a tombstone in the list of orphans.")
+	NeverCreated = defineRow("change.never-created", "nothing to delete",
+		"AWS rejected the resource's create request. Reclaim only drops its record.")
 	TakeOverDropped = defineRow("change.take-over-dropped", "stays, unmanaged",
-		"It was only half taken over. It stays, and its record is dropped.")
-	EarlierCreateRefused = define("change.earlier-create-refused", "An earlier create was refused, and created nothing.")
-	ReplacementDropped   = define("change.replacement-dropped", "Its replacement was refused, so the old one stays in use.")
-	AssignedID           = define("change.assigned-id", "AWS chooses its ID.")
-	AssignedIDOf         = defineRow("change.assigned-idof", "%1", "AWS chooses its ID. Until then it is known by %1.")
-	TwinByName           = defineRow("change.twin-by-name", "a second one", "%1 has the same name and no record. This creates a second one.")
-	TwinLetGo            = defineRow("change.twin-let-go", "a second one", "%1 was let go in a recovery. This creates a new, empty one.")
-	TwinRetained         = defineRow("change.twin-retained", "a second one", "An earlier run retained %1. This creates a new, empty one.")
-	TwinBySettings       = defineRow("change.twin-by-settings", "a second one",
-		"%1 has the same settings and no record. This creates a second one.")
+		"Taking over this resource never finished. The resource stays in AWS, and Reclaim drops its record.")
+	EarlierCreateRefused = define("change.earlier-create-refused",
+		"AWS rejected an earlier create request, which created nothing.")
+	ReplacementDropped = define("change.replacement-dropped",
+		"AWS rejected the replacement, so the old resource stays in use.")
+	AssignedID   = define("change.assigned-id", "AWS assigns the resource's ID.")
+	AssignedIDOf = defineRow("change.assigned-idof", "%1",
+		"AWS assigns the resource's ID. Until then, Reclaim identifies it by %1.")
+	TwinByName = defineRow("change.twin-by-name", "a duplicate",
+		"%1 has the same name, and is not in the store. This deploy creates a duplicate.")
+	TwinLetGo = defineRow("change.twin-let-go", "a duplicate",
+		"%1 was let go in an earlier recovery. This deploy creates a new, empty resource.")
+	TwinRetained = defineRow("change.twin-retained", "a duplicate",
+		"An earlier run retained %1. This deploy creates a new, empty resource.")
+	TwinBySettings = defineRow("change.twin-by-settings", "a duplicate",
+		"%1 has the same properties, and is not in the store. This deploy creates a duplicate.")
 	AlsoInCloudFormation = define("change.also-in-cloudformation",
-		"It also has the tags of CloudFormation's stack %1. If that stack still has it, do not reclaim it.")
+		"The resource also has the tags of the CloudFormation stack %1. If that stack still manages the resource, do "+
+			"not reclaim it.")
 	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",
-		"It exists and has the tags of this resource, but no record. Reclaiming keeps it.")
-	RecordedOneGone      = define("change.recorded-one-gone", "The recorded one, %1, is gone.")
-	TakenOver            = defineRow("change.taken-over", "to take over", "Once you approve, this stack manages it.")
-	DeletedOutside       = defineRow("change.deleted-outside", "deleted since, drift", "Somebody deleted it. It is created again.")
-	BeingDeleted         = defineRow("change.being-deleted", "being deleted", "Its deletion was sent, and may still take effect.")
-	CheckedAgainAt       = define("change.checked-again-at", "It is checked again after %1.")
+		"The resource exists and has this stack's tags, but is not in the store. Reclaiming it adds it to the store.")
+	RecordedOneGone = define("change.recorded-one-gone", "The recorded resource, %1, is gone.")
+	TakenOver       = defineRow("change.taken-over", "to take over",
+		"Once you approve, this stack manages the existing resource.")
+	DeletedOutside = defineRow("change.deleted-outside", "deleted since, drift",
+		"The resource was deleted outside Reclaim. The deploy creates it again.")
+	BeingDeleted = defineRow("change.being-deleted", "being deleted",
+		"A delete request was sent, and may still take effect.")
+	CheckedAgainAt       = define("change.checked-again-at", "Reclaim checks the resource again after %1.")
 	ChangesSettings      = define("change.changes-settings", "Changes %1.")
 	KnownLater           = define("change.known-later", "%1 will be known only during the deploy.")
-	ProbablyYoursChanged = define("change.probably-yours-changed", "It is only probably yours, and somebody else has changed its %1.")
-	AsTemplateSays       = defineRow("change.as-template-says", "does not change", "It is as the template says.")
-	FinishesOnly         = defineRow("change.finishes-only", "nothing is sent", "Completes its record. Nothing is left to send.")
-	RetainEnds           = defineRow("change.retain-ends", "no longer retained", "It is no longer retained: %1.")
-	NotedOnly            = defineRow("change.noted-only", "only its record: %1", "Nothing is sent. Only the record changes: %1.")
-	ItsDependencies      = define("change.its-dependencies", "its dependencies")
-	SettingsBlocked      = define("change.settings-blocked", "%1 could not be read.")
-	OutsideNotKept       = define("change.outside-not-kept", "What somebody set outside the template will be lost: %1.")
-	NamesProposed        = define("change.names-proposed", "A deploy generates other names than these, unless you give --plan %1.")
-	ReplacedNext         = define("change.replaced-next",
-		"Its %1 cannot be changed in place. The next plan replaces it, and asks for that separately.")
-	Immutable      = define("change.immutable", "Its %1 cannot be changed in place, so a new one is needed.")
-	DeletedAfter   = define("change.deleted-after", "%1 is deleted once the new one exists and is in use.")
-	OldOneKept     = define("change.old-one-kept", "%1 stays, as UpdateReplacePolicy says.")
+	ProbablyYoursChanged = define("change.probably-yours-changed",
+		"Reclaim has no proof that this resource is yours, and someone else has changed its %1.")
+	AsTemplateSays = defineRow("change.as-template-says", "does not change", "The resource matches the template.")
+	FinishesOnly   = defineRow("change.finishes-only", "nothing is sent",
+		"Completes the resource's record. Nothing needs to be sent to AWS.")
+	RetainEnds = defineRow("change.retain-ends", "no longer retained", "The resource will no longer be retained: %1.")
+	NotedOnly  = defineRow("change.noted-only", "only its record: %1",
+		"Nothing is sent to AWS. Only the resource's record changes: %1.")
+	ItsDependencies = define("change.its-dependencies", "its dependencies")
+	SettingsBlocked = define("change.settings-blocked", "%1 could not be read.")
+	OutsideNotKept  = define("change.outside-not-kept", "These values were set outside the template, and will be lost: %1.")
+	NamesProposed   = define("change.names-proposed",
+		"A deploy generates different names from those shown, unless you pass --plan %1.")
+	ReplacedNext = define("change.replaced-next",
+		"Its %1 cannot be changed in place. The next plan replaces the resource, and asks for a separate approval.")
+	Immutable      = define("change.immutable", "Its %1 cannot be changed in place, so the resource must be replaced.")
+	DeletedAfter   = define("change.deleted-after", "%1 is deleted once the new resource exists and is in use.")
+	OldOneKept     = define("change.old-one-kept", "%1 is retained because of its UpdateReplacePolicy.")
 	DeletedForName = define("change.deleted-for-name",
-		"%1 is deleted first, because the new one needs its name. For a moment there is none.")
+		"%1 is deleted first, because the new resource needs its name. For a short time, neither exists.")
 )
 
 // Replacements that cannot be planned, and the ways back from one.
 var (
 	BackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
-		"%1 was replaced and is not deleted yet. To use it again, run %2, then deploy the earlier template. "+
-			"That leaves %3 unmanaged: delete it by hand afterwards.")
+		"%1 was replaced and has not been deleted yet. To use it again, run %2, then deploy the earlier template. "+
+			"That leaves %3 unmanaged, so delete it manually afterwards.")
 	OldOneWaits = defineRow("replace.old-one-waits", "old one stays",
-		"This is the old one of a replacement. It stays while the new one is blocked.")
+		"This is the old resource from a replacement. It is kept while the new resource is blocked.")
 	PolicyChanges   = define("replace.policy-changes", "%1 from %2 to %3")
 	ExportRecreated = define("export.recreated",
-		"the export %1 comes from a resource that is created again. If its value changes, deploy the stacks that import it")
+		"the exported output %1 comes from a resource that is created again. If its value changes, deploy the stacks "+
+			"that import it")
 )

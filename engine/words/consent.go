@@ -3,21 +3,28 @@ package words
 // Why an approval does not count for an effect.
 var (
 	RunOtherEffect = define("run.other-effect",
-		"It turns out to need %1 for something that the plan did not show. Plan again to see it.")
+		"The change turns out to need %1, for an effect that the plan did not show. Plan again to see that effect.")
 	RunOtherEffectReplaces = define("run.other-effect-replaces",
-		"It turns out to need a replacement, but %1 was for the update that the plan showed. Deploy the edit that needs that approval "+
-			"by itself, and then the rest.")
-	ApprovalOutdated = define("approval.outdated", "%1 was for another change of it than the new plan has, so it no longer counts")
+		"The change turns out to need a replacement, but %1 approved only the update that the plan showed. First "+
+			"deploy only the edit that needs that approval, and then deploy the rest.")
+	ApprovalOutdated = define("approval.outdated",
+		"%1 approved a different change from the one in the new plan, so that approval no longer applies")
 )
 
 // Why an automatic rollback skips a step.
 var (
 	BackChangedEarlier = define("back.changed-earlier",
-		"An earlier run has changed it since the last complete deploy, and an automatic rollback undoes only its own run.")
-	BackInUse     = define("back.in-use", "The new object is in use and may have data or other users by now, so an automatic rollback does not leave it.")
-	BackStaysWith = defineRow("back.stays-with", "stays with %1", "It is tied to the new %1, which stays in use.")
-	BackNotListed = define("back.not-listed", "The plan did not list it among what a failure deletes.")
+		"An earlier run has changed this resource since the last complete deploy, and an automatic rollback undoes "+
+			"only the run that failed.")
+	BackInUse = define("back.in-use",
+		"The new resource is in use, and may already have data or other dependents, so an automatic rollback does "+
+			"not switch away from it.")
+	BackStaysWith = defineRow("back.stays-with", "stays with %1",
+		"This resource is tied to the new %1, which stays in use.")
+	BackNotListed = define("back.not-listed",
+		"The plan did not list this resource among those that a failure would delete.")
 )
 
 // ThrowawayUnread warns that nothing will prove whose data a custom resource works on.
-var ThrowawayUnread = define("throwaway.unread", "%1 could not be read, so destroy --throwaway will not delete it unless you name it: %2")
+var ThrowawayUnread = define("throwaway.unread",
+	"%1 could not be read, so destroy --throwaway will not delete it unless you approve it by name: %2")

@@ -3,26 +3,35 @@ package words
 // What a delete finds in its way, or in its place.
 var (
 	MembersInTheWay = define("delete.members-in-the-way",
-		"it cannot be deleted while it has what this stack did not add (%1), so nothing is sent. "+
-			"Remove that, or keep the resource with a Retain policy")
-	CameBack       = define("delete.came-back", "deleted, and there is another one of that name now; it is left alone and listed as an orphan")
-	NameTakenAgain = define("delete.name-taken-again", "another one of that name appeared right after")
-	LeftToExpire   = define("delete.left-to-expire", "AWS cannot delete it while it is unconfirmed; it expires by itself and is listed as an orphan")
+		"the resource cannot be deleted while it has attachments that this stack did not add (%1), so nothing is "+
+			"sent. Remove them, or keep the resource with a Retain policy")
+	CameBack = define("delete.came-back",
+		"deleted, but another resource now has the same name; that resource is not changed, and is listed as an "+
+			"orphan")
+	NameTakenAgain = define("delete.name-taken-again", "another resource with that name appeared right after the delete")
+	LeftToExpire   = define("delete.left-to-expire",
+		"AWS cannot delete the resource while it is unconfirmed; it expires automatically, and is listed as an orphan")
 )
 
 // Why something that left the template stays in AWS.
 var (
-	GoesWithParent  = defineRow("goes-with-parent", "goes with its parent", "AWS deletes it only with its parent. Only its record is dropped.")
-	RemovalIgnored  = define("removal-ignored", "AWS keeps %1, which the template no longer sets; to change it, set a value")
+	GoesWithParent = defineRow("goes-with-parent", "goes with its parent",
+		"AWS deletes this resource only together with its parent. Reclaim only drops its record.")
+	RemovalIgnored = define("removal-ignored",
+		"AWS keeps the current value of %1, which the template no longer sets; to change it, set a value in the "+
+			"template")
 	DeleteProtected = define("delete-protected",
-		"%1 protects it from deletion; turn that off in the template and deploy, then delete it")
+		"%1 protects the resource from deletion; turn that off in the template and deploy, then delete the resource")
 )
 
 // What a deleted resource still holds.
 var (
-	StillHeld      = define("release.still-held", "It is deleted. AWS is still freeing %1, which can take 20 minutes.")
-	HeldTooLong    = define("release.too-long", "AWS has not freed %1 in time. If that blocks a delete, remove it by hand")
-	HeldNotVisible = define("release.not-visible", "It is deleted, but Reclaim cannot see whether AWS has freed what it used: %1")
+	StillHeld = define("release.still-held",
+		"The resource is deleted. AWS is still releasing %1, which can take 20 minutes.")
+	HeldTooLong = define("release.too-long",
+		"AWS has not released %1 in time. If that blocks a delete, remove it manually")
+	HeldNotVisible = define("release.not-visible",
+		"The resource is deleted, but Reclaim cannot check whether AWS has released what it used: %1")
 )
 
 // What a change destroys. These are parts of a sentence.
@@ -38,4 +47,5 @@ var (
 )
 
 // SnapshotFirst stands beside a loss of data that a snapshot can make good.
-var SnapshotFirst = define("loss.snapshot-first", "A final snapshot is taken before the delete, and stays.")
+var SnapshotFirst = define("loss.snapshot-first",
+	"Reclaim takes a final snapshot before the delete, and keeps the snapshot.")

@@ -2,34 +2,43 @@ package words
 
 // How a resource differs from its record, or from what a plan saw.
 var (
-	DriftRefused     = define("drift.refused", "AWS refused to create it. The next deploy tries again.")
-	DriftUnfinished  = define("drift.unfinished", "Its create is uncertain. Recover it first.")
-	DriftNoID        = define("drift.no-id", "The store does not know its ID.")
-	DriftUnread      = define("drift.unread", "It could not be read: %1.")
-	DriftEarly       = define("drift.early", "It is not visible yet. Check again after %1.")
-	DriftLate        = define("drift.late", "AWS shows %1 as before the last deploy. The read may lag, or somebody has gone back. Check again after %2.")
-	DriftGone        = define("drift.gone", "Somebody deleted it. The next deploy creates it again, unless another has taken its place.")
-	DriftBroken      = define("drift.broken", "It has failed: %1.")
-	DriftImpossible  = define("drift.impossible", "AWS returned a value that is not possible. That is not drift.")
+	DriftRefused = define("drift.refused",
+		"AWS rejected the request to create this resource. The next deploy tries again.")
+	DriftUnfinished = define("drift.unfinished",
+		"It is uncertain whether this resource was created. Run reclaim recover first.")
+	DriftNoID   = define("drift.no-id", "The store does not have this resource's physical ID.")
+	DriftUnread = define("drift.unread", "The resource could not be read: %1.")
+	DriftEarly  = define("drift.early", "AWS does not show the resource yet. Check again after %1.")
+	DriftLate   = define("drift.late",
+		"AWS shows the value of %1 from before the last deploy. Either the read is outdated, or someone has reverted "+
+			"the change. Check again after %2.")
+	DriftGone = define("drift.gone",
+		"The resource was deleted outside Reclaim. The next deploy creates it again, unless another resource has "+
+			"taken its place.")
+	DriftBroken      = define("drift.broken", "The resource is in a failed state: %1.")
+	DriftImpossible  = define("drift.impossible", "AWS returned an invalid value. Reclaim does not treat that as drift.")
 	DriftChanged     = define("drift.changed", "%1 changed since the last deploy.")
-	DriftLeadsTo     = define("drift.leads-to", "It now leads to %1.")
+	DriftLeadsTo     = define("drift.leads-to", "It now points to %1.")
 	DriftHalfUpdated = define("drift.half-updated", "An interrupted update may be the cause.")
-	DriftOwesWork    = define("drift.owes-work", "No run has finished %1, so two releases may be in service. A plan shows what is left to do.")
-	DriftTwin        = define("drift.twin", "CloudFormation has a second stack named %1, so its resources may exist twice. "+
-		"Stop whatever deploys it there, such as a pipeline. To see what it has: %2")
+	DriftOwesWork    = define("drift.owes-work",
+		"No run has finished %1, so two releases may be in service. Run a plan to see what is left to do.")
+	DriftTwin = define("drift.twin",
+		"CloudFormation also has a stack named %1, so the resources may be duplicated. Stop whatever deploys that "+
+			"CloudFormation stack, such as a pipeline. To see its resources: %2")
 	Moved       = define("drift.moved", "%1 was %2, is %3")
-	SecretMoved = define("drift.secret-moved", "%1 (sensitive) has another value now")
+	SecretMoved = define("drift.secret-moved", "%1 (sensitive) now has a different value")
 )
 
 // What the read after a write has shown.
 var (
-	AwaitsEcho        = define("echo.awaited", "Waiting until AWS shows the new value of %1.")
-	ReadIsLate        = define("echo.late", "AWS may still show %1 as it was before the last deploy.")
-	NotApplied        = define("echo.not-applied", "AWS accepted the change of %1, but still shows the old value. The next plan has the change again.")
+	AwaitsEcho = define("echo.awaited", "Waiting until AWS shows the new value of %1.")
+	ReadIsLate = define("echo.late", "AWS may still show the value of %1 from before the last deploy.")
+	NotApplied = define("echo.not-applied",
+		"AWS accepted the change to %1, but still shows the old value. The next plan includes the change again.")
 	StoredDifferently = define("echo.stored-differently", "AWS stored %1 differently: the template has %2, and in AWS it is %3.")
-	DriftAccepted     = define("echo.accepted", "accepted what was set outside the template: %1")
+	DriftAccepted     = define("echo.accepted", "accepted these values, which were set outside the template: %1")
 	DriftNotAccepted  = define("echo.not-accepted",
-		"not accepted: what changed in %1 is set by the template, so the next deploy undoes it. "+
+		"not accepted: the template sets the properties that changed in %1, so the next deploy undoes the changes. "+
 			"To keep a value, write it into the template, or list it under ignore: in reclaim.yaml")
 	AcceptNeedsKey = define("echo.accept-needs-key", "the store's hash key is missing, so no value can be accepted. Nothing was changed")
 )
@@ -40,10 +49,12 @@ var (
 	ManagedThrough  = define("managed.through", "%1 (%2)")
 	ItsHandover     = define("managed.its-handover", "what its UpdatePolicy leaves to others")
 	ItsConstruct    = define("managed.its-construct", "its construct path")
-	MayFollow       = defineRow("managed.may-follow", "may follow %1", "It is updated only if the deploy changes %1.")
-	MayFollowAnew   = defineRow("managed.may-follow-anew", "may be replaced", "It changes only if the deploy changes %1.")
-	KeptAsDeployed  = define("managed.kept-as-deployed",
-		"Its %1 stays as deployed. A reference gives another name for the same object now, which is no reason for a new one.")
+	MayFollow       = defineRow("managed.may-follow", "may follow %1", "This resource is updated only if the deploy changes %1.")
+	MayFollowAnew   = defineRow("managed.may-follow-anew", "may be replaced",
+		"This resource changes only if the deploy changes %1.")
+	KeptAsDeployed = define("managed.kept-as-deployed",
+		"Its %1 keeps the deployed value. A reference now returns a different identifier for the same resource, "+
+			"which does not require a replacement.")
 	ReadAgain    = define("managed.read-again", "attributes read again")
-	NotReadAgain = define("managed.not-read-again", "%1 has changed its attributes, and they could not be read again: %2")
+	NotReadAgain = define("managed.not-read-again", "the attributes of %1 have changed, and could not be read again: %2")
 )

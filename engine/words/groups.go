@@ -2,31 +2,39 @@ package words
 
 // What a plan says of an Auto Scaling group's policies. A short form names what is given up.
 var (
-	GroupSettingUnknown = defineRow("group.setting-unknown", "its rollout", "Reclaim does not know the setting %1, so it cannot carry out that policy.")
-	GroupSettingBad     = defineRow("group.setting-bad", "its rollout", "%1 must be %2, but is %3, so Reclaim cannot carry out that policy.")
-	GroupSettingSecret  = defineRow("group.setting-secret", "its rollout",
-		"%1 comes from a secret, which no record may keep, so Reclaim cannot carry out that policy.")
-	GroupNeedsSetting = defineRow("group.needs-setting", "its rollout", "%1 needs %2, so Reclaim cannot carry out that policy.")
-	GroupTwoPolicies  = defineRow("group.two-policies", "its rollout",
-		"Its UpdatePolicy has both AutoScalingRollingUpdate and AutoScalingInstanceRefresh, and only one can be carried out.")
+	GroupSettingUnknown = defineRow("group.setting-unknown", "its rollout",
+		"Reclaim does not support %1, so it cannot apply that policy.")
+	GroupSettingBad = defineRow("group.setting-bad", "its rollout",
+		"%1 must be %2, but is %3, so Reclaim cannot apply that policy.")
+	GroupSettingSecret = defineRow("group.setting-secret", "its rollout",
+		"%1 comes from a secret, which Reclaim never stores, so Reclaim cannot apply that policy.")
+	GroupNeedsSetting = defineRow("group.needs-setting", "its rollout",
+		"%1 needs %2, so Reclaim cannot apply that policy.")
+	GroupTwoPolicies = defineRow("group.two-policies", "its rollout",
+		"The UpdatePolicy has both AutoScalingRollingUpdate and AutoScalingInstanceRefresh, and Reclaim can apply "+
+			"only one of them.")
 	SuccessorNotReady = defineRow("orphan.successor-not-ready", "still in service",
-		"Its successor has not become healthy, so it stays. Finish that deploy, or roll it back.")
-	GroupSuspendsNothing  = define("group.suspends-nothing", "without SuspendProcesses, which a refresh does not need")
-	GroupToleratesNothing = define("group.tolerates-nothing", "without MinSuccessfulInstancesPercent, since a refresh needs every new instance healthy")
+		"The replacement has not become healthy, so this resource is kept. Finish that deploy, or roll it back.")
+	GroupSuspendsNothing = define("group.suspends-nothing",
+		"without SuspendProcesses, which an instance refresh does not need")
+	GroupToleratesNothing = define("group.tolerates-nothing",
+		"without MinSuccessfulInstancesPercent, because an instance refresh needs every new instance to be healthy")
 
-	PolicyReplaces = defineRow("group.policy-replaces", "policy wants a new one", "Its UpdatePolicy asks for a new one when its %1 changes.")
-	NameStopsSwap  = defineRow("group.name-stops-swap", "its name is fixed",
-		"Its UpdatePolicy asks for a new one beside the old one when its %1 changes, but both cannot have the name %2. "+
-			"Remove or change %3, or use a rolling update.")
+	PolicyReplaces = defineRow("group.policy-replaces", "policy wants a new one",
+		"The UpdatePolicy requires a replacement when %1 changes.")
+	NameStopsSwap = defineRow("group.name-stops-swap", "its name is fixed",
+		"The UpdatePolicy requires a new group beside the old group when %1 changes, but both groups cannot have the "+
+			"name %2. Remove or change %3, or use a rolling update.")
 )
 
 // What a run says of a group's instances, as part of a sentence.
 var (
 	GroupMissing   = define("group.missing", "AWS does not show the group %1")
 	GroupSuspended = define("group.suspended",
-		"the group has suspended %1, which a refresh needs. Resume that with aws autoscaling resume-processes, and deploy again")
+		"the group has suspended %1, which an instance refresh needs. Run aws autoscaling resume-processes, and "+
+			"deploy again")
 	GroupHealthy   = define("group.healthy", "%1 healthy of the %2 needed")
-	GroupInGrace   = define("group.in-grace", "%1, which counts after the grace period of %2 s")
+	GroupInGrace   = define("group.in-grace", "%1, which must still be true after the grace period of %2 s")
 	GroupUnhealthy = define("group.unhealthy", "%1 after %2. The group's activity history says why")
 
 	RefreshRuns  = define("group.refresh-runs", "%1, %2 percent done")

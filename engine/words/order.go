@@ -2,36 +2,42 @@ package words
 
 // The order of a deploy: what goes first, what goes last, and what changes together.
 var (
-	MakesWay = defineRow("order.makes-way", "deleted first",
-		"It is deleted first, to make way for %1.")
+	MakesWay     = defineRow("order.makes-way", "deleted first", "This resource is deleted first, to make way for %1.")
 	AfterDeletes = define("order.after-deletes",
-		"It needs the %1 that %2 has, so that one is deleted first. For a moment there is none.")
-	AfterRelease   = define("order.after-release", "It waits until %2 has given up its %1.")
+		"This resource needs the %1 of %2, so %2 is deleted first. For a short time, neither exists.")
+	AfterRelease   = define("order.after-release", "This change waits until %2 no longer uses its %1.")
 	DeletedForPart = define("order.deleted-for-part",
-		"%1 is deleted first, because the new one needs its %2. For a moment there is none.")
+		"%1 is deleted first, because the new resource needs its %2. For a short time, neither exists.")
 	DeletedWithParent = define("order.deleted-with-parent",
-		"%1 is deleted first, to make way for %2. There is none until that is ready.")
+		"%1 is deleted first, to make way for %2. It is created again once %2 is ready.")
 	CannotMakeWay = defineRow("order.cannot-make-way", "%2 has its %1",
-		"It needs the %1 that %2 has, and that one cannot be deleted first. Give it another %1, or remove %2 in a separate deploy.")
+		"This resource needs the %1 of %2, which cannot be deleted first. Use another %1, or remove %2 in a separate "+
+			"deploy.")
 	StaysInTheWay = defineRow("order.stays-in-the-way", "%2 is still in use",
-		"It needs the %1 that %2 has, but %3 cannot exist without that one. Give it another %1, or remove %3 in a separate deploy.")
+		"This resource needs the %1 of %2, but %3 cannot exist without %2. Use another %1, or remove %3 in a "+
+			"separate deploy.")
 	WayInCircle = defineRow("order.in-circle", "%2 has its %1",
-		"It needs the %1 that %2 gives up, but %2 has to wait for it. Give one of them another %1 in a separate deploy.")
+		"This resource needs the %1 of %2, but %2 must wait for this resource before it can change. Change the %1 of "+
+			"one of them in a separate deploy.")
 	ChangeTogether = define("order.change-together",
-		"%1 change together, since they leave the same resource. If one cannot run, none does; --only splits them, which can leave the rest broken")
+		"%1 change together, because they all stop using the same resource. If one change cannot run, none runs. "+
+			"--only separates them, which can leave the others broken")
 	RevisionStaysBehind = define("order.revision-stays-behind",
-		"MAY BREAK: %1 can still need the old %2. %3 moves on, but what is published never changes. "+
-			"Publish a new one in this deploy: change its logical ID, or in the CDK the function's description")
+		"MAY BREAK: %1 may still need the old %2. %3 is updated, but a published version never changes. Publish a "+
+			"new version in this deploy: change its logical ID, or in the CDK change the function's description")
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
-		"%1 was replaced and is not deleted yet. It fits the template, so it is used again.")
-	SuccessorGone = define("order.successor-gone", "Somebody has deleted its successor, %1.")
+		"%1 was replaced and has not been deleted yet. It matches the template, so the stack uses it again.")
+	SuccessorGone = define("order.successor-gone", "Its replacement, %1, was deleted outside Reclaim.")
 
-	RunOnlyServes      = define("run.only-serves", "It exists only for %1, which is left out.")
-	RunHeldWith        = define("run.held-with", "It changes together with %1, which is left out.")
-	RunDeletesComeLast = define("run.deletes-come-last", "Deletes come last, and %1 has not changed yet.")
-	RunWayNotFree      = define("run.way-not-free", "It waits for the delete of %1.")
-	RunReplacedOnce    = define("run.replaced-once", "It was replaced, and the new one differs too. %1 A run replaces a resource only once.")
-	RunReturned        = define("run.returned", "used again as version %1")
-	RunOldIsGone       = define("run.old-is-gone", "the old %1 IS DELETED, so its users have none until a deploy gets through")
-	RunExportInUse     = define("run.export-in-use", "It would end an export: %1")
+	RunOnlyServes      = define("run.only-serves", "This resource exists only for %1, which this deploy skips.")
+	RunHeldWith        = define("run.held-with", "This resource must change together with %1, which this deploy skips.")
+	RunDeletesComeLast = define("run.deletes-come-last", "Deletes run last, and %1 has not been updated yet.")
+	RunWayNotFree      = define("run.way-not-free", "This change waits for the delete of %1.")
+	RunReplacedOnce    = define("run.replaced-once",
+		"The resource was replaced, and the new resource also differs from the template. %1 A run replaces a "+
+			"resource only once.")
+	RunReturned  = define("run.returned", "used again as generation %1")
+	RunOldIsGone = define("run.old-is-gone",
+		"the old %1 IS DELETED, so its dependents have no such resource until a deploy succeeds")
+	RunExportInUse = define("run.export-in-use", "This change would remove an exported output: %1")
 )

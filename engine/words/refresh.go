@@ -2,9 +2,13 @@ package words
 
 // Plans that read only a part of a stack.
 var (
-	NoRefresh   = define("refresh.skipped", "This plan did not check for drift: it read only what the template edited, and what depends on that.")
-	NotRead     = defineRow("refresh.not-read", "not read", "The template has not edited it, so it was not read.")
-	NotSelected = defineRow("refresh.not-selected", "not read", "It is not among the resources that --only selects, so it was not read.")
-	UsesForeign = defineRow("refresh.uses-foreign", "%1 is not yours", "It uses %1, which is no longer yours. A plan without --no-refresh says what to do.")
-	UsesUnread  = defineRow("refresh.uses-unreadable", "cannot read %1", "It uses %1, which cannot be read: %2.")
+	NoRefresh = define("refresh.skipped",
+		"This plan did not check for drift: it read only the resources that you edited, and their dependents.")
+	NotRead     = defineRow("refresh.not-read", "not read", "You did not edit this resource, so it was not read.")
+	NotSelected = defineRow("refresh.not-selected", "not read",
+		"--only does not select this resource, so it was not read.")
+	UsesForeign = defineRow("refresh.uses-foreign", "%1 is not yours",
+		"This resource uses %1, which no longer belongs to this stack. Run a plan without --no-refresh to see what "+
+			"to do.")
+	UsesUnread = defineRow("refresh.uses-unreadable", "cannot read %1", "This resource uses %1, which cannot be read: %2.")
 )

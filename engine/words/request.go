@@ -10,22 +10,24 @@ var (
 	UsingKept         = define("request.using-kept", "using %1, from which the stack was deployed")
 	UsingConfigEnv    = define("request.using-config-env", "using [%1] of %2")
 	UsingVariables    = define("request.using-variables", "using %1 from the environment")
-	NameListed        = define("request.name-listed", "name a template FILE or a STACK from %1: %2")
-	NameFileOrStack   = define("request.name-file-or-stack", "name a template FILE or a STACK: %1")
-	NameFileNoneHere  = define("request.name-file-none-here", "name a template FILE: this folder has none")
-	NameFileLike      = define("request.name-file-like", "name a template FILE. Try: %1")
-	NameFileAmong     = define("request.name-file-among", "name a template FILE: %1")
+	NameListed        = define("request.name-listed", "specify a template FILE or a STACK from %1: %2")
+	NameFileOrStack   = define("request.name-file-or-stack", "specify a template FILE or a STACK: %1")
+	NameFileNoneHere  = define("request.name-file-none-here", "specify a template FILE: this folder has none")
+	NameFileLike      = define("request.name-file-like", "specify a template FILE. Try: %1")
+	NameFileAmong     = define("request.name-file-among", "specify a template FILE: %1")
 	NameFileInFolder  = define("request.name-file-in-folder",
-		"%1 is a folder with no cdk.json or manifest.json: name a template FILE in it")
-	NameFileOfStack = define("request.name-file-of-stack", "name the template of stack %1. In place of %1, write: %2")
-	NameStack       = define("request.name-stack", "name a STACK: %1")
-	NameAllOrOne    = define("request.name-all-or-one", "with --yes, name %1 for all its stacks, or a STACK: %2")
+		"%1 is a folder with no cdk.json or manifest.json: specify a template FILE in it")
+	NameFileOfStack = define("request.name-file-of-stack", "specify the template of stack %1. Instead of %1, write: %2")
+	NameStack       = define("request.name-stack", "specify a STACK: %1")
+	NameAllOrOne    = define("request.name-all-or-one", "with --yes, specify %1 for all its stacks, or a STACK: %2")
 	NoKnownTemplate = define("request.no-known-template", "this stack has no known template. Next: %1")
 	BadStackName    = define("request.bad-stack-name",
 		"invalid stack name %1: use letters, digits, '.', '_' and '-'. Set the name with --stack")
-	BadCloudFormationName = define("request.bad-cloudformation-name", "%1 is not the name or ID of a CloudFormation stack. For an app, name its reclaim.yaml or its CDK folder")
-	ListedOtherwise       = define("request.listed-otherwise", "%1 gives stack %2 the template %3, not %4. Choose another name with --stack")
-	CannotRenameStack     = define("request.cannot-rename-stack", "%1 is a stack; --stack cannot rename it")
+	BadCloudFormationName = define("request.bad-cloudformation-name",
+		"%1 is not the name or ID of a CloudFormation stack. For an app, specify its reclaim.yaml or its CDK folder")
+	ListedOtherwise = define("request.listed-otherwise",
+		"%1 sets the template of stack %2 to %3, not %4. Choose another name with --stack")
+	CannotRenameStack = define("request.cannot-rename-stack", "%1 is a stack; --stack cannot rename it")
 )
 
 // Flags that do not fit the request.
@@ -33,30 +35,36 @@ var (
 	FlagsOfCDK = define("flag.of-cdk",
 		"--context and --exclusively are for CDK apps. A template takes --parameters NAME=VALUE")
 	WatchNeedsSources = define("flag.watch-needs-sources",
-		"watch needs a template, or the folder that has cdk.json. It takes no plan file and no finished assembly")
+		"watch needs a template, or the folder that contains cdk.json. It does not accept a plan file or a "+
+			"synthesized assembly")
 	OfflineOnlyReads = define("flag.offline-only-reads",
-		"--offline works only with commands that just read the store, such as status")
+		"--offline works only with commands that only read the store, such as status")
 	ConfigEnvOfSeveral = define("flag.config-env-of-several",
-		"--config-env is for one template. Name its FILE or STACK")
-	TagsAfterwards    = define("flag.tags-afterwards", "%1  # afterwards, since the other stacks are not to get these tags")
-	FlagsOfUnattended = define("flag.of-unattended", "without --on-failure and --all-or-nothing: here you decide")
-	FlagFitsNone      = define("flag.fits-none", "%1 %2 fits none of the stacks: %3")
-	FilePassesOver    = define("flag.file-passes-over", "%1 does not get %2 from %3, since it lacks other parameters of that file. "+
-		"Split the file, or write STACK:%3")
-	FlagFitsSeveral      = define("flag.fits-several", "%1 %2 fits several stacks: %3. Write STACK:%2")
-	OrderOfNoReplacement = define("flag.order-of-no-replacement", "%1: only a replacement has an order")
-	BadOrder             = define("flag.bad-order", "%1: expected PATTERN or PATTERN=%2")
-	ContextOfAssembly    = define("flag.context-of-assembly",
-		"--context cannot change a finished assembly. Name the folder that has cdk.json")
-	TakeOverTwice  = define("flag.take-over-twice", "--take-over names %1 twice, with different resources")
-	OtherRegion    = define("flag.other-region", "%1 is in %2, but --region says %3. Leave --region out")
+		"--config-env applies to one template. Specify its FILE or STACK")
+	TagsAfterwards = define("flag.tags-afterwards",
+		"%1  # run this afterwards, so that the other stacks do not get these tags")
+	FlagsOfUnattended = define("flag.of-unattended",
+		"--on-failure and --all-or-nothing are ignored, because you decide interactively")
+	FlagFitsNone   = define("flag.fits-none", "%1 %2 matches none of the stacks: %3")
+	FilePassesOver = define("flag.file-passes-over",
+		"%1 does not get %2 from %3, because that stack does not declare the file's other parameters. Split the "+
+			"file, or write STACK:%3")
+	FlagFitsSeveral      = define("flag.fits-several", "%1 %2 matches several stacks: %3. Write STACK:%2")
+	OrderOfNoReplacement = define("flag.order-of-no-replacement",
+		"%1: only a replacement can specify an order, such as delete-first")
+	BadOrder          = define("flag.bad-order", "%1: expected PATTERN or PATTERN=%2")
+	ContextOfAssembly = define("flag.context-of-assembly",
+		"--context cannot change a synthesized assembly. Specify the folder that contains cdk.json")
+	TakeOverTwice  = define("flag.take-over-twice", "--take-over lists %1 twice, with different physical IDs")
+	OtherRegion    = define("flag.other-region", "%1 is in %2, but --region says %3. Omit --region")
 	AsOfTemplate   = define("flag.as-of-template", "--as-of takes no template: %1 is a run of stack %2, not of %3")
 	AsOfParameters = define("flag.as-of-parameters",
-		"--as-of keeps that run's parameters. To change one, give its value with --parameters")
-	AsOfPresent    = define("flag.as-of-present", "%1  # to go on with the template as it is now")
-	AsOfSettings   = define("flag.as-of-settings", "--as-of keeps that run's settings, and takes neither --tags nor --config-env")
+		"--as-of uses that run's parameters. To change a parameter, pass its value with --parameters")
+	AsOfPresent  = define("flag.as-of-present", "%1  # to continue with the current template")
+	AsOfSettings = define("flag.as-of-settings",
+		"--as-of uses that run's settings, and does not accept --tags or --config-env")
 	ThrowawaySaved = define("flag.throwaway-saved", "--throwaway cannot change a saved plan. Next: %1")
-	FollowOffline  = define("flag.follow-offline", "a run on another machine cannot be followed with --offline")
+	FollowOffline  = define("flag.follow-offline", "--offline cannot watch a run on another machine")
 )
 
 // Types that a request asks about.
@@ -64,8 +72,8 @@ var (
 	TypeNotSupported  = define("type.not-supported", "type %1 is not supported. %2")
 	TypeMisspelt      = define("type.misspelt", "there is no type %1. Did you mean %2?")
 	TypeNoneFits      = define("type.none-fits", "no type has %1 in its name")
-	TypeNotOffline    = define("type.not-offline", "%1 is not known offline; plan asks AWS for it")
-	TypeSchemasUnread = define("type.schemas-unread", "could not ask AWS for newer schemas of %1: %2")
+	TypeNotOffline    = define("type.not-offline", "Reclaim has no built-in schema for %1; plan fetches the schema from AWS")
+	TypeSchemasUnread = define("type.schemas-unread", "could not fetch newer schemas of %1 from AWS: %2")
 )
 
 // Remarks while a request is served.
@@ -73,9 +81,10 @@ var (
 	AppRunning           = define("app.running", "running the app of %1")
 	AppRunningAndReading = define("app.running-and-reading", "running the app of %1, and meanwhile reading %2 in AWS")
 	AppAndReading        = define("app.and-reading", "running the app, and reading AWS")
-	ConsentSaved         = define("macro.consent-saved", "saving your consent in %1")
+	ConsentSaved         = define("macro.consent-saved", "saving your approval in %1")
 	PolicyWithoutStore   = define("policy.without-store",
-		"warning: the policy may not cover resources that have left the template, because the store cannot be read: %1")
+		"warning: the policy may not cover resources that you removed from the template, because the store cannot be "+
+			"read: %1")
 	RunUnwatchable = define("run.unwatchable", "other processes cannot watch this run: %1")
 	NotRecovered   = define("run.not-recovered", "nothing is recovered automatically: %1")
 )
@@ -86,7 +95,7 @@ var (
 	CredentialsTooShort   = define("credentials.too-short", "warning: %1, and this plan takes at least %2")
 	CredentialsMayBeShort = define("credentials.may-be-short", "%1, and this plan may take up to %2")
 	CredentialsRenewal    = define("credentials.renewal",
-		"%1. If the SDK cannot renew them, the run records what it has done and stops. To renew them first: %2")
+		"%1. If the SDK cannot renew them, the run records its progress and stops. To renew them first: %2")
 )
 
 // Arguments and flags that do not go together.
@@ -96,12 +105,15 @@ var (
 	SeveralTemplates   = define("flag.several-templates", "expected one template FILE or STACK, got %1 arguments")
 	EmptyTemplate      = define("flag.empty-template", "expected a template FILE or STACK, got an empty argument")
 	PlanIsNoTemplate   = define("flag.plan-as-template", "%1 is a saved plan, not a template. Next: %2")
-	PlanAndTemplate    = define("flag.plan-and-template", "deploy takes FILE or --plan, not both: the plan names its template")
-	PlanOfOtherStack   = define("flag.plan-of-other-stack", "--stack says %1, but the plan is for %2. Nothing was changed")
-	FlagNeedsNewPlan   = define("flag.needs-new-plan", "%1 cannot change a saved plan: give it to plan")
-	SettingsNeedPlan   = define("flag.settings-need-plan", "--tags and --config-env cannot change a saved plan: give them to plan")
-	ThrowawayOfApp     = define("flag.throwaway-of-app", "--throwaway takes no app. Give it a pattern for the names of the stacks, such as 'pr-7-*'")
-	ThrowawayOfOther   = define("flag.throwaway-of-other", "--throwaway names %1, not %2. Nothing was changed")
-	OnlyOfPattern      = define("flag.only-of-pattern", "--only needs one stack, and --throwaway has a pattern")
-	ContextUnused      = define("flag.context-unused", "--context has no effect: %1 is in the store, so no CDK app was run")
+	PlanAndTemplate    = define("flag.plan-and-template",
+		"deploy takes FILE or --plan, not both, because a plan already specifies its template")
+	PlanOfOtherStack = define("flag.plan-of-other-stack", "--stack says %1, but the plan is for %2. Nothing was changed")
+	FlagNeedsNewPlan = define("flag.needs-new-plan", "%1 cannot change a saved plan: pass it to the plan command")
+	SettingsNeedPlan = define("flag.settings-need-plan",
+		"--tags and --config-env cannot change a saved plan: pass them to the plan command")
+	ThrowawayOfApp = define("flag.throwaway-of-app",
+		"--throwaway does not accept an app. Pass a pattern for the stack names, such as 'pr-7-*'")
+	ThrowawayOfOther = define("flag.throwaway-of-other", "--throwaway specifies %1, not %2. Nothing was changed")
+	OnlyOfPattern    = define("flag.only-of-pattern", "--only needs a single stack, but --throwaway specifies a pattern")
+	ContextUnused    = define("flag.context-unused", "--context has no effect: %1 is in the store, so no CDK app was run")
 )

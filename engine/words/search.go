@@ -4,18 +4,18 @@ package words
 var (
 	CheckLeftUnread   = define("check.left-unread", "%1; %2 could not be read")
 	CheckPartial      = define("check.partial", "%1; incomplete: %2")
-	SearchingLeftover = define("searching-leftover", "%1; checking that it left nothing behind")
+	SearchingLeftover = define("searching-leftover", "%1; checking that the request created nothing")
 	CreateEndedWith   = define("create-ended-with", "The create ended with: %1")
 )
 
 // Objects that carry a resource's tags and have no record.
 var (
 	SearchFailed = define("search.failed",
-		"could not search for objects of this stack that the store does not know. "+
-			"If the store is an older copy, a create may make a second one. The search needs tag:GetResources and iam:ListRoles: %1")
+		"could not search AWS for resources of this stack that are missing from the store. If the store is an older "+
+			"copy, the deploy may create duplicates. The search needs tag:GetResources and iam:ListRoles: %1")
 	SeveralTagged = defineRow("search.several", "%1 candidates",
-		"%1 carry the tags of this resource: %2. Choose yours with --take-over %3=PHYSICAL")
+		"%1 resources have this resource's tags: %2. Choose yours with --take-over %3=PHYSICAL")
 	NewerTagged = defineRow("search.newer", "the store may be old",
-		"%1 carries this resource's tags, but the store records %2, so it may be an older copy. "+
-			"To reclaim it, forget the record and plan again: %3. To create another one instead, remove its reclaim:* tags")
+		"%1 has this resource's tags, but the store records %2, so the store may be an older copy. To reclaim %1, "+
+			"forget the record and plan again: %3. To create a new resource instead, remove the reclaim:* tags from %1")
 )

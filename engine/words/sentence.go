@@ -7,9 +7,18 @@ import (
 
 var argument = regexp.MustCompile(`%[1-9]`)
 
-// IsSentence reports whether a text is the code's sentence, with any arguments. It is for what is stored as text, such as a plan's notes.
+// IsSentence reports whether a text is the code's current or former sentence, with any arguments. It identifies messages that
+// are stored as text, such as a plan's notes.
 func (c Code) IsSentence(text string) bool {
-	fixed := argument.Split(sentences[c], -1)
+	if matchesSentence(sentences[c], text) {
+		return true
+	}
+	former, wasReworded := formerSentences[c]
+	return wasReworded && matchesSentence(former, text)
+}
+
+func matchesSentence(sentence, text string) bool {
+	fixed := argument.Split(sentence, -1)
 	text, found := strings.CutPrefix(text, fixed[0])
 	if len(fixed) == 1 {
 		return found && text == ""

@@ -5,32 +5,37 @@ var (
 	NoStacks         = define("stack.none", "the store has no stacks. Next: %1")
 	NoStackYet       = define("stack.none-yet", "no stack %1: the store is empty. Next: %2")
 	NoSuchStack      = define("stack.unknown", "no stack %1 in this store%2")
-	NoStackFits      = define("stack.none-fits", "no stack in the store fits %1. Next: %2")
+	NoStackFits      = define("stack.none-fits", "no stack in the store matches %1. Next: %2")
 	NotInStore       = define("stack.not-in-store", "%1 is not in the store")
 	NotDeployed      = define("stack.not-deployed", "%1 is not deployed")
-	NothingToDestroy = define("stack.nothing-to-destroy", "there is nothing to destroy in this account and region. Next: %1")
-	NotThrowaway     = define("stack.not-throwaway", "%1 was not declared throwaway, or has nothing left that was, so it stays")
-	DeployedByOther  = define("stack.deployed-by-other",
-		"no resource was deleted: store %1 deployed %2. This store had only plans of it, which are now removed. If you have that "+
-			"store, open it with --store. If it is lost, run state rebuild, then destroy again")
+	NothingToDestroy = define("stack.nothing-to-destroy",
+		"there is nothing to destroy in this account and Region. Next: %1")
+	NotThrowaway = define("stack.not-throwaway",
+		"%1 was not declared throwaway, or has no throwaway resources left, so it is not destroyed")
+	DeployedByOther = define("stack.deployed-by-other",
+		"no resource was deleted, because another store, %1, deployed %2. This store had only plans for that stack, "+
+			"which are now removed. If you have the other store, open it with --store. If it is lost, run state rebuild, "+
+			"then destroy again")
 	NoOutputsYet  = define("stack.no-outputs-yet", "%1 has no outputs: no deploy has finished yet. Next: %2")
 	NoOutputsLeft = define("stack.no-outputs-left", "%1 has no outputs: it has no resources left. Next: %2")
-	StackIsNoRun  = define("stack.is-no-run", "%1 is a stack: name one of its runs. Next: %2")
+	StackIsNoRun  = define("stack.is-no-run", "%1 is a stack, so specify one of its runs. Next: %2")
 	NoSuchRun     = define("stack.no-such-run", "no run %1 in this store. Next: %2")
 )
 
 // Stacks that are elsewhere, or share a name or a template.
 var (
-	StackOfOtherMachine = define("stack.other-machine", "stack %1 belongs to another machine; this one is %2")
+	StackOfOtherMachine = define("stack.other-machine", "stack %1 belongs to another machine; this machine is %2")
 	StackOfOtherScope   = define("stack.other-scope", "the stack is %1, but calls go to %2. %3")
-	Namesakes           = define("stack.namesakes", "several stacks are named %1. Name one: %2")
-	NamesakesInRegions  = define("stack.namesakes-in-regions", "several stacks are named %1. Choose with --region, or name one: %2")
-	NewOfSameFile       = define("stack.new-of-same-file", "%1 is a new stack with its own resources; if you mean %2, name it with --stack")
-	NewNamesake         = define("stack.new-namesake", "%1 is a new stack; if you mean %2, %3")
-	ReachByRegion       = define("stack.reach-by-region", "choose it with --region or --profile")
-	ReachByEndpoint     = define("stack.reach-by-endpoint", "choose it with --region, --profile or AWS_ENDPOINT_URL")
-	ReachInSimulation   = define("stack.reach-in-simulation",
-		"that is in another simulated cloud. Each one starts empty, unless you keep it with: %1")
+	Namesakes           = define("stack.namesakes", "several stacks are named %1. Specify one: %2")
+	NamesakesInRegions  = define("stack.namesakes-in-regions",
+		"several stacks are named %1. Choose with --region, or specify one: %2")
+	NewOfSameFile = define("stack.new-of-same-file",
+		"%1 is a new stack with its own resources; if you mean %2, specify it with --stack")
+	NewNamesake       = define("stack.new-namesake", "%1 is a new stack; if you mean %2, %3")
+	ReachByRegion     = define("stack.reach-by-region", "choose it with --region or --profile")
+	ReachByEndpoint   = define("stack.reach-by-endpoint", "choose it with --region, --profile or AWS_ENDPOINT_URL")
+	ReachInSimulation = define("stack.reach-in-simulation",
+		"that stack is in another simulated cloud. Each simulation starts empty, unless you save its state with: %1")
 )
 
 // A stack's lock.
@@ -38,7 +43,7 @@ var (
 	LockHeld        = define("lock.held", "%1 is locked by %2 %3 (%4 on %5, pid %6) since %7; its process is %8.")
 	LockRunning     = define("lock.running", "running")
 	LockDead        = define("lock.dead", "dead")
-	LockMaybeDead   = define("lock.maybe-dead", "maybe dead: this machine cannot see whether it still runs")
+	LockMaybeDead   = define("lock.maybe-dead", "possibly dead: this machine cannot check whether it is still running")
 	LockLastWrite   = define("lock.last-write", "It last wrote at %1.")
 	LockJob         = define("lock.job", "See its job (%1).")
 	LockNext        = define("lock.next", "Next: %1")

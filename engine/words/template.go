@@ -3,19 +3,23 @@ package words
 // What a template asks for and does not get.
 var (
 	PatternNotChecked = define("template.pattern-not-checked",
-		"the AllowedPattern of %1 is not checked: it is written for another kind of regular expression")
+		"the AllowedPattern of %1 is not checked, because it uses regular expression syntax that Reclaim does not "+
+			"support")
 	KeptInPlace = defineRow("template.kept-in-place", "needs an upgrade",
-		"Changing %1 needs a replacement, but its UpdatePolicy asks for an upgrade in place. Upgrade it in AWS, then deploy again.")
-	LikelyMistake    = define("template.likely-mistake", "%1 deploys, but will not work: %2. %3")
-	MayBeRefused     = define("template.may-be-refused", "%1 may fail to deploy: %2. %3")
-	KeyTwice         = define("template.key-twice", "the key %1 appears twice, at lines %3 and %2: the last one counts")
-	RuleNotChecked   = define("template.rule-not-checked", "the rule %1 is not checked: it needs what is not known here")
-	ParametersNeeded = define("template.parameters-needed", "what depends on %1 is not checked. A first plan needs --parameters %2")
+		"Changing %1 needs a replacement, but the UpdatePolicy asks for an in-place upgrade. Upgrade the resource in "+
+			"AWS, then deploy again.")
+	LikelyMistake  = define("template.likely-mistake", "%1 deploys, but will not work: %2. %3")
+	MayBeRefused   = define("template.may-be-refused", "%1 may fail to deploy: %2. %3")
+	KeyTwice       = define("template.key-twice", "the key %1 appears twice, at lines %3 and %2: the last value is used")
+	RuleNotChecked = define("template.rule-not-checked",
+		"the rule %1 is not checked, because it needs values that Reclaim does not have")
+	ParametersNeeded = define("template.parameters-needed",
+		"values that depend on %1 are not checked. The first plan needs --parameters %2")
 )
 
 // Mistakes in a policy document.
 var (
-	PolicyMember = define("template.policy-member", "the policy has %1 where only these are allowed: %2")
+	PolicyMember = define("template.policy-member", "the policy has the key %1, but only these keys are allowed: %2")
 	PolicyValue  = define("template.policy-value", "the policy's %1 is %2, and must be %3")
 	PolicyAction = define("template.policy-action", "the action %1 is not written as service:Action")
 )
@@ -37,38 +41,45 @@ var (
 	SecureNotHere = define("template.ssm-secure-not-here", "{{resolve:ssm-secure:…}} is not allowed in %1 of %2")
 	SecretAsName  = define("template.secret-as-name", "%1 identifies the resource and is stored, so it cannot be a secret")
 	NoEchoAsName  = define("template.no-echo-as-name",
-		"%1 is identified by its %2, so the secret or NoEcho value there cannot stay secret. Reclaim deploys such a resource only if it exists already. "+
-			"Remove NoEcho, or use another name")
-	SecretInLookup = define("template.secret-in-lookup", "%1 cannot take a NoEcho value, because the name that it asks for is stored")
-	OutputSecret   = define("lookup.output-secret",
+		"%1 is identified by its %2, so a secret or NoEcho value in that property cannot stay secret. Reclaim "+
+			"deploys such a resource only if it already exists. Remove NoEcho, or use another name")
+	SecretInLookup = define("template.secret-in-lookup",
+		"%1 cannot take a NoEcho value, because Reclaim stores the name that the function looks up")
+	OutputSecret = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
-	ImportStale = define("export.import-stale", "the %1 has changed or is gone. If this plan is a saved one, make a new one. "+
-		"To go back to an earlier deploy, check out the app's earlier templates, and deploy them together")
+	ImportStale = define("export.import-stale",
+		"the %1 has changed or is gone. If you are deploying a saved plan, make a new plan. To return to an earlier "+
+			"deploy, check out the app's earlier templates, and deploy them together")
 )
 
 // Nested stacks, macros and local code.
 var (
-	NestedTooDeep    = define("nested.too-deep", "stacks are nested more than %1 levels deep")
-	NestedTooMany    = define("nested.too-many", "there are more than %1 nested stacks")
-	NestedIDTooLong  = define("nested.id-too-long", "with the nested stacks around it, the ID has more than %1 characters")
+	NestedTooDeep   = define("nested.too-deep", "stacks are nested more than %1 levels deep")
+	NestedTooMany   = define("nested.too-many", "there are more than %1 nested stacks")
+	NestedIDTooLong = define("nested.id-too-long",
+		"including the names of its nested stacks, the logical ID has more than %1 characters")
 	NestedURL        = define("nested.bad-url", "%1 is neither a file nor an object in S3")
 	NestedUnreadable = define("nested.unreadable", "cannot read the nested template: %1")
 	NestedNoOutput   = define("nested.no-output", "the nested stack %1 has no %2")
 	NestedNotChecked = define("nested.not-checked", "the template of %1 is not checked here. A plan reads it from S3")
 	NestedLate       = define("nested.value-too-late", "%1 must be known before the deploy, but it comes from the resource %2")
-	TemplatePartial  = define("template.partial", "cannot plan without all of the template. Not read: %1")
+	TemplatePartial  = define("template.partial", "cannot plan, because these parts of the template were not read: %1")
 
 	SAMWithoutTransform = define("macro.sam-not-declared", "%1 needs the SAM transform")
-	MacroNotChecked     = define("macro.not-checked", "the result of %1 is not checked here. A plan asks CloudFormation for it")
-	MacroLeftOver       = define("macro.not-expanded", "CloudFormation returned the template without expanding %1")
-	MacroConsent        = define("macro.needs-consent", "only CloudFormation can expand %1. For that, planning creates an empty stack "+
-		"with a change set in %2 and deletes it again. To allow it, add --transform, or write \"transform: cloudformation\" in reclaim.yaml")
-	MacroQuestion = define("macro.question", "Only CloudFormation can expand %1. For that, planning creates an empty stack with a change "+
-		"set in %2 and deletes it again. The change set never runs. Allow this for the project?")
+	MacroNotChecked     = define("macro.not-checked",
+		"the result of %1 is not checked here. A plan asks CloudFormation to expand it")
+	MacroLeftOver = define("macro.not-expanded", "CloudFormation returned the template without expanding %1")
+	MacroConsent  = define("macro.needs-consent",
+		"only CloudFormation can expand %1. To do that, the plan creates an empty stack with a change set in %2, and "+
+			`then deletes the stack. To allow this, add --transform, or write "transform: cloudformation" in reclaim.yaml`)
+	MacroQuestion = define("macro.question",
+		"Only CloudFormation can expand %1. To do that, the plan creates an empty stack with a change set in %2, and "+
+			"then deletes the stack. The change set is never executed. Allow this for the project?")
 	MacroExpanding  = define("macro.expanding", "expanding %1 through the temporary CloudFormation stack %2")
 	MacroFailed     = define("macro.failed", "CloudFormation could not expand the template: %1")
 	MacroNotPlanned = define("macro.not-planned", "the template, its code or its parameters changed after the plan was made. Plan again")
-	MacroExecuted   = define("macro.executed", "its status is %1, so someone ran the change set. Check and delete it yourself")
+	MacroExecuted   = define("macro.executed",
+		"its status is %1, so someone executed the change set. Check the stack, and delete it yourself")
 	MacroCleaned    = define("macro.cleaned-up", "deleted the temporary CloudFormation stack %1, which an interrupted plan left behind")
 	MacroNotCleaned = define("macro.not-cleaned-up", "could not delete the temporary CloudFormation stack %1: %2. The next plan tries again")
 

@@ -3,17 +3,20 @@ package words
 // What a plan says of code, and of other values that only a derived value shows.
 var (
 	UndoesRelease = defineRow("witness.undoes-release", "undoes another's release",
-		"It runs other code than the last deploy has recorded, and this deploy undoes that release. "+
-			"If something else is to release it, put this into reclaim.yaml: ignore: {%1: %2}")
+		"The function runs different code from what the last deploy recorded, and this deploy overwrites that code. "+
+			"If another tool releases the code, add this to reclaim.yaml: ignore: {%1: %2}")
 	OverwritesRelease = defineRow("witness.overwrites-release", "overwrites a hotfix",
-		"It runs other code than the last deploy has recorded, and this deploy replaces that release.")
+		"The function runs different code from what the last deploy recorded, and this deploy replaces that code.")
 	RevisionKeepsCode = define("witness.revision-keeps-code",
-		"%1 was published with the code that %2 runs now, and keeps it. If that is not the template's code, publish a new version with your next release.")
+		"%1 was published with the code that %2 runs now, and a published version cannot change. If that is not the "+
+			"template's code, publish a new version with your next release.")
 	WouldPublishOther = defineRow("witness.would-publish-other", "needs its release",
-		"Nothing was found. What it was to publish has changed since, so a retry would publish something else. "+
-			"Deploy its release again, or let it go if you have reverted that.")
+		"Nothing was found. The resource to be published has changed since, so a retry would publish something "+
+			"different. Deploy that release again, or let this resource go if you have reverted the release.")
 	AcceptedStays = define("witness.accepted-stays",
-		"%1 is not as the template says: somebody changed it, and that was accepted. It is sent when the template edits it.")
+		"%1 differs from the template, because a change made outside Reclaim was accepted. The template's value is "+
+			"sent when you next edit it.")
 	NoCallForEdit = defineRow("blocked.no-call", "cannot be sent",
-		"The template gives %1 a new value, but no call can send that to this resource. Undo the edit, or rename the resource to replace it.")
+		"The template changes %1, but no API call can apply that change to this resource. Undo the edit, or change "+
+			"the logical ID to replace the resource.")
 )

@@ -1,11 +1,11 @@
-// Package words has the sentences that Reclaim says.
+// Package words defines the messages that Reclaim prints.
 //
-// The engine reports a [Fact]: a [Code] with its arguments. Programs and tests match the code. People read [Fact.String], or [Fact.Row]
-// in a list. To add a sentence, define a code in the file of its topic and call its With method. [Banned] lists the internal terms
-// that no sentence may use.
+// The engine reports a [Message], which is a [Code] with its arguments. Programs and tests match the code. People read
+// [Message.String], or [Message.Row] in a list. To add a message, define a code in the file for its topic and call its With
+// method. [Banned] lists the terms that no message may use.
 //
 // Codes are stored in plans and matched by scripts, so a code must never change its value or the order of its arguments.
-// Its sentence may change at any time. Start at fact.go.
+// A code's sentence may change, but see earlier_releases.go for the sentences that plans store. Start at message.go.
 package words
 
 import (
