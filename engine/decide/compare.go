@@ -16,7 +16,7 @@ func (s *Subject) compare(obs *resource.Observation) diff.Result {
 	return res
 }
 
-// Comparison returns all that is known of the subject's values, with a read that may be nil.
+// Comparison builds the input for a comparison of the subject's desired, recorded and observed values. obs may be nil.
 func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true, Managed: s.managed}
 	r := s.Record
@@ -46,9 +46,10 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	return in
 }
 
-// SetBeforeRetained returns what this resource had set on an unrecorded object before a policy retained it, or nil. Reclaiming the object
-// then removes what the template has dropped meanwhile (S31). Only params that can be read and changed in place count, so that an old
-// note never causes a replacement, and never keeps a password from being sent.
+// SetBeforeRetained returns the params that this resource had set on an unrecorded object before a policy retained the
+// object, or nil. Reclaiming the object then removes the params that the template has dropped since (S31). Only
+// readable, mutable params are returned, so that an old tombstone never causes a replacement or keeps a password from
+// being sent.
 func (s *Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
 	if obs == nil || !s.OwnTags(obs.Owner) {
 		return nil
@@ -68,14 +69,16 @@ func (s *Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
 	return nil
 }
 
-// hasAllParams reports whether a record has all that the last template set. One that was made from tags or from a note has only a part.
+// hasAllParams reports whether a record has every param that the last template set. A record that was built from tags
+// or from a tombstone has only some of them.
 func hasAllParams(r *record.Record) bool {
 	finished := r.Status == record.Created || r.Made() != nil
 	return r.Echo != nil || (finished && len(r.Params) > 0)
 }
 
-// addUnfinishedCreate tells the comparison what a create has deployed, while the calls that complete it may be outstanding. That is all
-// that its one call could carry. For example, CreateLogGroup cannot set RetentionInDays, so that param is still to be written.
+// addUnfinishedCreate adds to a comparison the params that an unfinished create has deployed. These are only the params
+// that the create call itself can carry, because the follow-up calls may be outstanding. For example, CreateLogGroup
+// cannot set RetentionInDays, so that param is still to be written.
 func (s *Subject) addUnfinishedCreate(in *diff.Input) {
 	intent := s.Record.Intent
 	if s.isOfAnotherRequest(in.Observed) {
@@ -113,9 +116,9 @@ func (s *Subject) differingFrom(params value.Map, obs *resource.Observation) []v
 	return diff.Unequal(in)
 }
 
-// Asks returns a filter for the params that a read of the recorded object must fetch. Only a plan shows what was set outside,
-// so a run and a removal spare the calls for unset params.
-// A first echo needs the Loose ones too, because their schemas do not say what the service fills in.
+// Asks returns a filter for the params that a read of the recorded object must fetch. Only a plan shows values that
+// were set outside the template, so a run and a removal skip the calls for unset params. The first echo also needs the
+// Loose params, because their schemas do not say which defaults the service fills in.
 func (s *Subject) Asks() func(param string) bool {
 	r := s.Record
 	schema := s.recordedSchema()

@@ -9,7 +9,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// SuccessorDigest identifies the replacement that the template asks for. It omits a generated name, which differs in each plan.
+// SuccessorDigest returns a hash of the params of the replacement that the template asks for. It omits a generated
+// name, which differs in each plan.
 func (s *Subject) SuccessorDigest() string {
 	params := s.Desired
 	if s.Generated {

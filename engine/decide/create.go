@@ -60,8 +60,8 @@ func (s *Subject) planFirstCreate(it *plan.Item) {
 	}
 }
 
-// suspectRetained gives a create the resource's earlier object if a search has found that, or if nothing could look for it because
-// its parent has no record either.
+// suspectRetained marks a create with the resource's retained object if a search found that object, or if no search was
+// possible because the object's parent has no record either.
 func (s *Subject) suspectRetained(it *plan.Item) {
 	note := s.fate().Note
 	foundGone := s.retained != nil && s.retained.gone
@@ -84,7 +84,8 @@ func (s *Subject) suspectRetained(it *plan.Item) {
 	it.RetainedDiffers = s.wouldReplace(&unedited)
 }
 
-// namesSecondParent reports whether a text has the new name of a dependency that would be created beside its retained object.
+// namesSecondParent reports whether text contains the new name of a dependency that would be created although its
+// retained object may still exist.
 func (s *Subject) namesSecondParent(text string) bool {
 	return slices.ContainsFunc(s.absentDeps, func(id string) bool {
 		parent := s.planned(id)
@@ -93,7 +94,8 @@ func (s *Subject) namesSecondParent(text string) bool {
 	})
 }
 
-// recogniseRetained tells a blocked create that the object in its way is the resource's earlier one, unless somebody has claimed it since.
+// recogniseRetained tells the user that the object which blocks a create is the one that the resource retained or let
+// go earlier. It adds nothing if a store or CloudFormation has tagged the object as its own.
 func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 	note := s.fate().Note
 	isNoted := note != nil && note.Key.Equal(obs.Key) && !note.Identity.Differs(obs.Identity)
@@ -109,7 +111,8 @@ func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 	}
 }
 
-// idToCome says that AWS will assign the ID. It adds the last part of the natural key, since people know a route by that and not by its ID.
+// idToCome returns the message that AWS will assign the ID. The message includes the last part of the natural key,
+// because people recognize a resource such as a route by that part and not by its ID.
 func (s *Subject) idToCome() words.Message {
 	if natural := s.Provider.Schema().Natural; len(natural) > 0 {
 		if name := s.Desired.Text(natural[len(natural)-1]); name != "" {
@@ -124,7 +127,7 @@ func (s *Subject) planCreate(it *plan.Item, why ...words.Message) {
 	it.Calls = s.createCalls(s.Desired)
 }
 
-// setKey gives the item the key that params address, if that is known.
+// setKey sets the item's key and physical ID from params, and reports whether params determine the key.
 func (s *Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 	schema := s.Provider.Schema()
 	key, known := schema.KeyOf(params, s.Look.Machine)
@@ -135,11 +138,12 @@ func (s *Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 	return known
 }
 
-// MayMeanTwin reports whether a create resembles an object that exists. That is normal for a revision: those that earlier releases have
-// retained look the same, and a new ID asks for a new one.
+// MayMeanTwin reports whether a create resembles an existing object, and the type is not a revision. Revisions are
+// excluded because those that earlier releases retained look the same, and a new logical ID asks for a new revision.
 func (s *Subject) MayMeanTwin() bool { return len(s.Twins) > 0 && !s.Provider.Schema().Revision }
 
-// warnOfTwin names existing objects that the user may mean. It does not block, since the create touches none of them.
+// warnOfTwin lists existing objects that the user may want to take over instead of creating a duplicate. It does not
+// block, because the create changes none of them.
 func (s *Subject) warnOfTwin(it *plan.Item) {
 	if !s.MayMeanTwin() {
 		return
@@ -193,7 +197,7 @@ func (s *Subject) decideUncertain(it *plan.Item) {
 	}
 }
 
-// changedSinceIntent names what the template changed since an unresolved create: "type", "key" or "" (S7).
+// changedSinceIntent returns what the template has changed since an unresolved create: "type", "key" or "" (S7).
 func (s *Subject) changedSinceIntent() string {
 	r := s.Record
 	schema := s.Provider.Schema()
@@ -221,7 +225,8 @@ func (s *Subject) blockIfKeyTaken(it *plan.Item) bool {
 	return true
 }
 
-// blockAsTaken says who has the key that the new object needs, and what the user can do about it.
+// blockAsTaken blocks an item because another object has the key that the new object needs. The message says who owns
+// that object, and what the user can do.
 func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 	if old := s.replacedAtNewKey(); old != nil {
 		it.Block(verdict.ClaimedTwice, s.RollbackAdvice(old))

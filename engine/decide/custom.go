@@ -30,7 +30,8 @@ func (s *Subject) IsCustom() bool {
 	return resource.IsCustom(s.Provider.Schema().Type) || recordedAsCustom
 }
 
-// observeCustom judges an open request. Without one, the record stands in for a read, because a handler's work cannot be read back.
+// observeCustom observes a custom resource. If a request is open, it gathers evidence and sets the finding. Otherwise
+// it builds the observation from the record, because a handler's work cannot be read back.
 func (s *Subject) observeCustom(ctx context.Context) error {
 	h, ok := s.Provider.(resource.Handler)
 	if !ok {
@@ -67,7 +68,7 @@ func (s *Subject) prepareRequest(ctx context.Context, h resource.Handler) error 
 	return err
 }
 
-// applied returns the properties that the handler has, or will have once it answers.
+// applied returns the properties of the open request, or else the recorded properties, with their secrets unsealed.
 func (s *Subject) applied() value.Map {
 	if q := s.Record.OpenRequest(); q != nil {
 		return s.Custom.Secrets.Unseal(q.Properties)
@@ -75,8 +76,8 @@ func (s *Subject) applied() value.Map {
 	return s.Custom.Secrets.Unseal(s.Record.Params)
 }
 
-// nextRequest returns what the handler must be asked next. It is never an Update with the same old and new properties,
-// because a needless one can empty a live bucket (S48).
+// nextRequest returns the next request for the handler, or a zero request if none is needed. It never returns an Update
+// with equal old and new properties, because a needless Update can empty a live bucket (S48).
 func (s *Subject) nextRequest() resource.CustomRequest {
 	r := s.Record
 	if r == nil {
@@ -99,7 +100,7 @@ func sameProperties(a, b value.Map) bool {
 	return value.Equal(value.OfMap(a.Without(resource.ServiceTimeout)), value.OfMap(b.Without(resource.ServiceTimeout)))
 }
 
-// decideCustom decides about a custom resource that the template names.
+// decideCustom chooses the action for a custom resource that is in the template.
 func (s *Subject) decideCustom(it *plan.Item) {
 	it.Key = nil // Handlers choose their IDs, and two resources may share one.
 	r := s.Record
@@ -158,9 +159,9 @@ func (s *Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant)
 	}
 }
 
-// planRecreate follows a failed Create with a Delete and a new Create. The Delete needs approval, because the Create may have failed on
-// something that was there already, which the handler would now delete. It needs none if the handler is known to ignore it, or if
-// Reclaim is the handler.
+// planRecreate plans a Delete and a new Create after a failed Create. The Delete needs approval, because the Create may
+// have failed on something that already existed, which the handler would now delete. No approval is needed if the
+// handler is known to ignore the Delete, or if Reclaim is the handler.
 func (s *Subject) planRecreate(it *plan.Item) {
 	if s.Provider.(resource.Handler).IgnoresDelete(s.Record.Physical) || resource.HandledByReclaim(s.Record.Params) {
 		s.planRequest(it, action.Create, plan.GrantChange)
@@ -176,7 +177,8 @@ func (s *Subject) planRecreate(it *plan.Item) {
 	it.Explain(words.CustomRecreate.With(s.Record.Incomplete))
 }
 
-// planCustomUpdate plans an Update. Any change may replace the resource, because the handler may answer with a new ID.
+// planCustomUpdate plans an Update request. Any change may replace the resource, because the handler may respond with a
+// new physical ID.
 func (s *Subject) planCustomUpdate(it *plan.Item) {
 	next := s.Custom.Next
 	it.Fields = s.changedProperties(next.Old)
@@ -196,7 +198,8 @@ func (s *Subject) planCustomUpdate(it *plan.Item) {
 	}
 }
 
-// changedProperties compares exact values, as a handler would.
+// changedProperties returns the properties that differ between old and the template. It compares exact values, as a
+// handler would.
 func (s *Subject) changedProperties(old value.Map) (out []diff.Field) {
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(old.Keys(), s.Desired.Keys()...)))) {
 		have := old[name]
@@ -221,7 +224,7 @@ func (s *Subject) changedProperties(old value.Map) (out []diff.Field) {
 	return out
 }
 
-// finishRequest plans the end of an open request, and the Update that may follow it.
+// finishRequest plans the completion of an open request, and the Update that may be needed afterwards.
 func (s *Subject) finishRequest(it *plan.Item) {
 	f := s.Finding
 	it.Finding = f
@@ -261,7 +264,8 @@ func (s *Subject) removeCustom(it *plan.Item, policy string) {
 	}
 }
 
-// customOutput is nil where a request comes first, since its answer replaces every attribute.
+// customOutput returns a custom resource's current attributes. It returns nil if a request must be sent first, because
+// the response replaces every attribute.
 func (s *Subject) customOutput() value.Map {
 	if s.Look.Obs == nil || s.Custom.Next.Type != "" {
 		return nil

@@ -24,7 +24,7 @@ type Secrets struct {
 	byHash  value.Map
 }
 
-// NewSecrets returns an empty set.
+// NewSecrets returns an empty set of secrets.
 func NewSecrets(h resource.Handler, sealer value.Sealer) *Secrets {
 	return &Secrets{handler: h, sealer: sealer}
 }
@@ -45,7 +45,7 @@ func (s *Secrets) load(ctx context.Context, r *record.Record) error {
 	return nil
 }
 
-// Seal returns m as a record keeps it, and remembers its secrets.
+// Seal returns m with hashes in place of its secrets, as a record stores it, and remembers the secrets for Unseal.
 func (s *Secrets) Seal(m value.Map) value.Map {
 	value.OfMap(m).Walk("", func(_ value.Path, v value.Value) bool {
 		if v.Sensitive() && v.Kind() != value.Hash {
@@ -56,7 +56,7 @@ func (s *Secrets) Seal(m value.Map) value.Map {
 	return s.sealer.SealMap(m)
 }
 
-// Unseal is the reverse of Seal.
+// Unseal returns m with each remembered secret in place of its hash.
 func (s *Secrets) Unseal(m value.Map) value.Map {
 	return value.OfMap(m).Rewrite(func(v value.Value) value.Value {
 		if plain, ok := s.byHash[v.Reveal()]; ok && v.Kind() == value.Hash {
@@ -66,10 +66,11 @@ func (s *Secrets) Unseal(m value.Map) value.Map {
 	}).Fields()
 }
 
-// Mask hides the secrets in a text that a handler wrote.
+// Mask hides the secrets in a string that a handler wrote.
 func (s *Secrets) Mask(text string) string { return value.OfMap(s.byHash).Mask(text, "****") }
 
-// Save keeps the secrets that r needs, and notes in r where. It never overwrites what the committed record needs.
+// Save encrypts and stores the secrets that r needs, and sets their location in r. It never overwrites the secrets that
+// the committed record needs.
 func (s *Secrets) Save(ctx context.Context, r *record.Record) error {
 	c := *r.Custom
 	needed := value.Map{}

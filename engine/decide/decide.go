@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Decide returns what to do with one resource, and why. It reads nothing: all that it may know is in the subject, which it leaves as it is.
+// Decide returns what to do with one resource, and why. It uses only the subject, makes no reads, and does not modify
+// the subject.
 func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)
@@ -43,7 +44,7 @@ func Decide(s *Subject) plan.Item {
 	return it
 }
 
-// choose picks the action by what is wanted and what is recorded.
+// choose picks the item's action from what the template wants and what the store has recorded.
 func (s *Subject) choose(it *plan.Item) {
 	switch {
 	case s.Wanted && s.IsCustom():
@@ -67,7 +68,7 @@ func (s *Subject) choose(it *plan.Item) {
 	}
 }
 
-// noteRefusedCreate says that the record of a refused create is dropped.
+// noteRefusedCreate adds a message that the record of a refused create will be dropped.
 func (s *Subject) noteRefusedCreate(it *plan.Item) {
 	if s.RefusedCreate == nil || it.Action == action.Blocked {
 		return
@@ -79,7 +80,8 @@ func (s *Subject) noteRefusedCreate(it *plan.Item) {
 	}
 }
 
-// bindToFacts records what the decision rests on, so that a run can tell whether its approval still holds (S17).
+// bindToFacts stores the input hash and a summary of the read in the item, so that a run can tell whether the approval
+// is still valid (S17).
 func (s *Subject) bindToFacts(it *plan.Item) {
 	if f := it.Finding; f != nil && len(f.Looks) > 0 {
 		it.ReadAt = f.Looks[len(f.Looks)-1].At
@@ -95,7 +97,7 @@ func (s *Subject) bindToFacts(it *plan.Item) {
 	}
 }
 
-// newItem returns what is known of the item before the decision.
+// newItem returns an item without an action, filled in from the template and the record.
 func (s *Subject) newItem() plan.Item {
 	it := plan.Item{
 		ID: s.ID, Type: s.Provider.Schema().Type, Gen: s.LastGen + 1, DependsOn: s.DependsOn, Name: s.Name, Removal: !s.Wanted,
@@ -149,7 +151,9 @@ func (s *Subject) decideExisting(it *plan.Item) {
 	}
 }
 
-// whyGone says why a recorded object is missing. The update of a link takes it apart first, so that is no stranger's doing.
+// whyGone returns the message that explains why a recorded object is missing. A link is a resource that connects two
+// others, and updating a link removes it first. If such an update is unfinished, the message names that update as the
+// cause. Otherwise it reports a deletion outside Reclaim.
 func (s *Subject) whyGone() words.Message {
 	if len(s.recordedSchema().Ends) > 0 && s.Record.Status == record.Updating && s.Record.Pending != nil {
 		return words.LeftApart.With()
@@ -157,8 +161,9 @@ func (s *Subject) whyGone() words.Message {
 	return words.DeletedOutside.With()
 }
 
-// plansReplacement reports whether a plan replaces the object however its delete ends. Only the run waits for that delete,
-// because the order of the deletes that make way depends on the replacement being in the plan (S60).
+// plansReplacement reports whether we are planning, not running, and the object cannot be updated in place. The plan
+// then shows the replacement even if an earlier delete is still in progress. Only the run waits for that delete. The
+// planner needs the replacement in order to schedule the deletes that must precede it (S60).
 func (s *Subject) plansReplacement() bool { return s.run == nil && s.mustReplace() }
 
 // inWindow reports whether the consistency window after the last send or acknowledgement is still open (S12).
@@ -166,12 +171,12 @@ func (s *Subject) plansReplacement() bool { return s.run == nil && s.mustReplace
 //seed:plan-window
 func (s *Subject) inWindow() bool { return s.Now.Before(s.visibleFrom()) }
 
-// visibleFrom returns the time from which reads surely show the record's last write.
+// visibleFrom returns the time from which reads are certain to show the record's last write.
 func (s *Subject) visibleFrom() time.Time {
 	return s.Record.TouchedAt.Add(crash.Scale(s.recordedSchema().Window))
 }
 
-// wait plans another read for when the window has passed.
+// wait plans another read for when the visibility delay has passed.
 func (s *Subject) wait(it *plan.Item, why words.Message) {
 	until := s.visibleFrom()
 	if c := s.Record.InFlight; c != nil && c.SentAt.Add(c.Deadline).After(until) { // A run also waits for an unanswered call (S33).

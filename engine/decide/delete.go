@@ -15,8 +15,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// CallsBeforeDelete returns the calls that come before a delete, or an error where a stranger's member would make the delete fail (S42).
-// It is for the moment of sending, when another stack's member counts as gone only if that stack's records say so.
+// CallsBeforeDelete returns the calls that must precede a delete, or an error if a member that this stack does not own
+// would make the delete fail (S42). It is called just before sending, so another stack's member is treated as gone only
+// if that stack's current records say so.
 func (s *Subject) CallsBeforeDelete(ctx context.Context, d resource.Delete, obs *resource.Observation) ([]resource.Call, error) {
 	return s.callsBeforeDelete(d, obs, func(other record.Record, isInTheWay matcher) bool {
 		now, err := state.ReadOthers(ctx, s.shared.env.Store, s.Stack)
@@ -34,8 +35,9 @@ type matcher = func(record.Record) bool
 // givesWay reports whether another stack's record, which was in the way when the plan or run began, no longer is at the delete.
 type givesWay func(other record.Record, isInTheWay matcher) bool
 
-// expectedToGiveWay is givesWay for a decision. A delete that comes last waits for the object's users (S60). A run has to trust its
-// plan in that, until it sends the delete.
+// expectedToGiveWay returns the givesWay function for a decision. That function expects another stack's record to be
+// gone if an earlier stack deletes it, or if this delete comes last and waits for that stack's dependents (S60). A run
+// assumes that it will wait, as its plan says, and checks only when it sends the delete.
 func (s *Subject) expectedToGiveWay(comesLast bool) givesWay {
 	return func(other record.Record, _ matcher) bool {
 		isAwaited := s.run != nil || (s.shared.awaits != nil && s.shared.awaits(other.Stack, s.Record))
@@ -43,7 +45,8 @@ func (s *Subject) expectedToGiveWay(comesLast bool) givesWay {
 	}
 }
 
-// AwaitUsers tells the decisions of a plan for which other stacks the delete of a record will wait.
+// AwaitUsers sets the function that tells a plan's decisions whether the delete of a record will wait for another
+// stack.
 func (sh *Shared) AwaitUsers(awaits func(user record.StackID, r *record.Record) bool) {
 	sh.awaits = awaits
 }
@@ -74,9 +77,9 @@ func (s *Subject) callsBeforeDelete(d resource.Delete, obs *resource.Observation
 	return s.Provider.Unmake(d, obs)
 }
 
-// goesFirst reports whether a stack has a matching record that will be out of the way before the subject's object is deleted, so that
-// it need not block the plan. That is so if the record's object is deleted too. In a replacement it is so even for one that a policy
-// retains, because it moves on to the new object.
+// goesFirst reports whether any stack has a matching record that will be out of the way before the subject's object is
+// deleted, and so need not block the plan. In this stack, that is a record whose object is deleted too. In a
+// replacement, a retained record also qualifies, because it moves to the new object.
 func (s *Subject) goesFirst(others givesWay, match matcher) bool {
 	if slices.ContainsFunc(s.shared.atStart.Others, func(r record.Record) bool { return match(r) && others(r, match) }) {
 		return true
@@ -104,8 +107,8 @@ func (s *Subject) clears(by *record.Record, o resource.Obstacle) bool {
 	return ok && dependsOnUs && handler.MayDeleteContent(by.Params)
 }
 
-// strangers names the members of a shared list that would still be there at the delete, and that are not ours to remove. An example is a
-// policy that somebody has attached to our role in the console.
+// strangers returns the names of the members of a shared list that would still exist at the delete, and that this stack
+// must not remove. An example is a policy that somebody attached to our role in the console.
 func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *resource.Observation, others givesWay) (names []string) {
 	if obs == nil {
 		return nil
@@ -133,7 +136,8 @@ func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *res
 	return names
 }
 
-// noteRetainedUser warns of a delete that a retained object will keep from succeeding. It blocks nothing, since that may be gone by now.
+// noteRetainedUser warns that a retained dependent will make a delete fail. It does not block, because the dependent
+// may have been deleted since.
 func (s *Subject) noteRetainedUser(it *plan.Item) {
 	if it.Action != action.Delete || len(it.Calls) == 0 || !s.recordedSchema().FreedLate {
 		return
@@ -152,11 +156,11 @@ func (s *Subject) noteRetainedUser(it *plan.Item) {
 	}
 }
 
-// DeleteOf builds the request to delete the record's object as it was read. The request says how to recognize the object, so that the
-// provider can refuse to delete another one at the same key.
+// DeleteOf builds the request to delete the record's object as it was read. The request says how to recognize the
+// object, so that the provider can refuse to delete another object at the same key.
 //
-// consent says that the user has approved the loss of the object's data. A superseded revision, such as a function's old version, gets
-// that consent without the user (S25).
+// consent is true if the user has approved the loss of the object's data. A superseded revision, such as a function's
+// old version, needs no such approval (S25).
 func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent || s.Superseded(),
@@ -186,8 +190,9 @@ func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Del
 	return d
 }
 
-// takesSnapshot reports whether either policy asks for a snapshot, since an extra one is harmless. Without a DeletionPolicy the type
-// decides, but a half-made object has nothing to save and would refuse.
+// takesSnapshot reports whether a snapshot is taken before the delete. Either policy can ask for one, because an extra
+// snapshot is harmless. Without a DeletionPolicy the type's default applies, except to a partly created object, which
+// has nothing to save and would refuse.
 func (s *Subject) takesSnapshot() bool {
 	r := s.Record
 	if r.DeletionPolicy == record.PolicySnapshot || r.UpdateReplacePolicy == record.PolicySnapshot {
@@ -200,11 +205,12 @@ func (s *Subject) takesSnapshot() bool {
 	return r.Incomplete == "" && byDefault(r.Params)
 }
 
-// respelledAsRead returns params with the read's spelling wherever the two mean the same.
+// respelledAsRead returns params with the read's spelling wherever the two are equivalent.
 //
-// An object without an identity is deleted only if it still has the recorded params, and the provider compares those literally. So a
-// policy that the service has only reformatted would look like a stranger's. Each value that is replaced here passes that check, and a
-// value that really differs stays as recorded and fails it. A referenced secret is always replaced, since rotating it is no change.
+// An object without an identity is deleted only if it still has the recorded params, and the provider compares those
+// literally. A policy that the service has only reformatted would therefore look like another owner's. Each value that
+// is replaced here passes that check, and a value that really differs stays as recorded and fails it. A referenced
+// secret is always replaced, because rotating it is not a change.
 func (s *Subject) respelledAsRead(params value.Map, obs *resource.Observation) value.Map {
 	moved := s.differingFrom(params, obs)
 	for _, f := range s.recordedSchema().Params {
@@ -226,7 +232,8 @@ func (s *Subject) respelledAsRead(params value.Map, obs *resource.Observation) v
 	return params
 }
 
-// findObstacles reads what would stop the delete of an object that must be replaced. If that read fails, the delete will tell.
+// findObstacles reads what would prevent the delete of an object that must be replaced. A failed read is ignored,
+// because the delete itself will report any obstacle.
 func (s *Subject) findObstacles(ctx context.Context, p resource.Provider) {
 	if !s.wantsRecordedObject() || !p.Schema().Obstacles || !s.mustReplace() {
 		return

@@ -50,7 +50,8 @@ func (s *Subject) judgeDrift(it *plan.DriftItem) {
 	}
 }
 
-// compareWithRecord compares field by field with the params of the last acknowledged write.
+// compareWithRecord compares a read, field by field, with the params of the last acknowledged write, and sets the drift
+// item's state.
 func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observation) {
 	r := s.Record
 	res := diff.Compare(diff.Input{
@@ -93,7 +94,8 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 	}
 }
 
-// noteNewEnd says where a link leads that has lost one of its ends. A route's new target may be in a param that is not compared.
+// noteNewEnd reports the new target of a link that has lost one of its ends. A route's new target may be in a param
+// that is not compared.
 func (s *Subject) noteNewEnd(it *plan.DriftItem, obs *resource.Observation) {
 	ends := s.Provider.Schema().Ends
 	lostEnd := slices.ContainsFunc(it.Fields, func(f diff.Field) bool {

@@ -16,7 +16,8 @@ type earlier struct {
 	item plan.Item // what it needs once it is current
 }
 
-// findEarlier reads the replaced versions of an object that is gone or must be replaced, and keeps the newest one that can take its place.
+// findEarlier reads the replaced generations of an object that is gone or must be replaced, and sets s.earlier to the
+// newest generation that can be used again.
 func (s *Subject) findEarlier(ctx context.Context) error {
 	if len(s.retired) == 0 || s.IsCustom() || s.TakesBack != nil {
 		return nil
@@ -46,7 +47,8 @@ func (s *Subject) findEarlier(ctx context.Context) error {
 	return nil
 }
 
-// fitsInPlace reports whether the object is as we left it, and needs no more than an update or the rest of its create.
+// fitsInPlace reports whether the object is unchanged since we last wrote it, and needs at most an update or the
+// completion of its create.
 func (s *Subject) fitsInPlace(it *plan.Item) bool {
 	if s.Finding != nil {
 		isWhole := s.Finding.Verdict == verdict.Ours && s.Finding.Incomplete == ""
@@ -56,15 +58,15 @@ func (s *Subject) fitsInPlace(it *plan.Item) bool {
 	return inPlace && s.outsideChanges(s.Look.Obs) == ""
 }
 
-// dropsItsName reports whether the template no longer has the name that it gave the object. Alone that changes nothing, but if
-// the name caused a replacement, the template means the replaced version again.
+// dropsItsName reports whether the template no longer sets the name that it gave the object. That alone changes
+// nothing. But if setting the name caused a replacement, the template now describes the replaced generation again.
 func (s *Subject) dropsItsName() bool {
 	made := s.Record.Made()
 	return s.Generated && made != nil && made.Name == ""
 }
 
-// mayReturnTo reports whether a replaced version is surely ours, whole, not being deleted, and not a stale snapshot.
-// A run returns only where its plan has shown that.
+// mayReturnTo reports whether a replaced generation is certainly ours, complete, not being deleted, and not a stale
+// snapshot. A run returns only to the generation that its plan showed.
 func (s *Subject) mayReturnTo(old *record.Record) bool {
 	if s.run != nil && s.run.ReturnsTo != old.Gen {
 		return false
@@ -76,7 +78,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	return old.Type == s.Provider.Schema().Type && stays && !doubtful && !isStale
 }
 
-// withCurrent returns the subject as it would be if a replaced version were current again.
+// withCurrent returns a copy of the subject in which a replaced generation is current again.
 func (s Subject) withCurrent(old *record.Record) *Subject {
 	s.Record = old.Clone()
 	s.Record.Restore()
@@ -88,7 +90,7 @@ func (s Subject) withCurrent(old *record.Record) *Subject {
 	return &s
 }
 
-// planReturn makes a replacement use the earlier version instead of creating one.
+// planReturn makes a replacement reuse the earlier generation instead of creating a new object.
 func (s *Subject) planReturn(it *plan.Item) {
 	back := s.earlier
 	it.ReturnsTo = back.Record.Gen

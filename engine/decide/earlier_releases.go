@@ -15,10 +15,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// KeepDeployed undoes differences that only a corrected Ref or GetAtt makes, where they could force a replacement.
+// KeepDeployed keeps the deployed value of a param that differs only because Ref or GetAtt was corrected, if the
+// difference could force a replacement.
 //
-// An earlier release may have given another part of an object's key for Ref, or the template's spelling of a name. If that explains
-// a deployed value, nobody has edited it, and it stays for as long as its object does. Everywhere else the corrected value is sent.
+// An earlier release may have returned another part of an object's key for Ref, or the template's spelling of a name.
+// If that explains a deployed value, nobody has edited the value, and it stays as long as its object exists. Everywhere
+// else the corrected value is sent.
 func (sh *Shared) KeepDeployed(r *template.Resource, resolved Resolved, attributes template.AttributeFunc) Resolved {
 	rec := sh.records.Peek(r.ID)
 	if rec == nil || rec.Type != r.Type {
@@ -87,8 +89,9 @@ func (sh *Shared) keepExplained(f *resource.Field, want, former, deployed value.
 // maxCombinations bounds the search of formerAnswers. Most references have no other answer at all.
 const maxCombinations = 256
 
-// formerAnswers returns the ways in which an earlier release may have answered a resource's references. Each has only the answers that
-// differ from today's. A reference to an object that has been replaced since is an edit, and has no other answer.
+// formerAnswers returns the combinations of values that an earlier release may have resolved a resource's references
+// to. Each combination has only the values that differ from today's. A reference to an object that has since been
+// replaced is an edit, and has no alternative value.
 func (sh *Shared) formerAnswers(r *template.Resource, rec *record.Record, attributes template.AttributeFunc) []map[template.Use]value.Value {
 	combinations := []map[template.Use]value.Value{{}}
 	for _, use := range r.Uses() {
@@ -109,8 +112,9 @@ func (sh *Shared) formerAnswers(r *template.Resource, rec *record.Record, attrib
 	return combinations[1:]
 }
 
-// otherSpellings returns what a reference may have given for a recorded object, if it still gives what the record says.
-// An attribute may have come from the template. Ref may have been any part of the key, or all of it.
+// otherSpellings returns the other values that an earlier release may have resolved a reference to, or nil if the value
+// has really changed. An attribute may have come from the template. Ref may have been any part of the key, or the whole
+// key.
 func otherSpellings(target *record.Record, schema *resource.Schema, attr string, now value.Value) []value.Value {
 	params := plan.Readable(target.Params)
 	recorded := plan.NewKnown()
@@ -135,7 +139,7 @@ func otherSpellings(target *record.Record, schema *resource.Schema, attr string,
 	return spellings
 }
 
-// correctForNewObject gives up what KeepDeployed kept, if a new object is made anyway.
+// correctForNewObject restores the corrected values that KeepDeployed held back, if a new object is created anyway.
 func (s *Subject) correctForNewObject() {
 	if len(s.corrected) == 0 || s.Finding != nil {
 		return
@@ -149,7 +153,7 @@ func (s *Subject) correctForNewObject() {
 	s.corrected = nil
 }
 
-// noteKept says which params stay as deployed.
+// noteKept adds a message that lists the params for which KeepDeployed kept the deployed value.
 func (s *Subject) noteKept(it *plan.Item) {
 	if len(s.corrected) > 0 && it.Action != action.Blocked {
 		it.Also(words.KeptAsDeployed.With(strings.Join(s.corrected.Keys(), ", ")))
@@ -159,8 +163,9 @@ func (s *Subject) noteKept(it *plan.Item) {
 // maxArrangements bounds the search of membersBehind to a fraction of a second. It covers every order of every part of eight members.
 const maxArrangements = 120_000
 
-// splitListsHashedWhole gives the record a hash of each member of a secret list, where an earlier release recorded one hash of the whole
-// list, without secretByMember. That hash proves which members are ours, and so no other is ever removed (S26).
+// splitListsHashedWhole gives the record a hash of each member of a secret list, where an earlier release recorded one
+// hash of the whole list (see secretByMember). The old hash proves which members are ours, so no other member is ever
+// removed (S26).
 func (s *Subject) splitListsHashedWhole() {
 	if s.Record == nil || !s.Sealer.HasKey() {
 		return
@@ -188,9 +193,9 @@ func (s *Subject) isListHashedWhole(param string) bool {
 	return f != nil && f.Shared && f.Type == resource.TList
 }
 
-// membersBehind searches for the list that has a hash, among the members that the template wants and those that the object has.
-// The hash depends on their order, which a read does not keep. So the search starts from the template's order, which reaches long lists
-// that are unedited or have lost a few members.
+// membersBehind searches for the list that has the given hash, among the members that the template wants and those that
+// the object has. The hash depends on their order, which a read does not keep. So the search starts from the template's
+// order, which reaches long lists that are unedited or have lost a few members.
 func (s *Subject) membersBehind(hash, desired, read value.Value) (list value.Value, found bool) {
 	among := func(members []value.Value) func(value.Value) bool {
 		return func(v value.Value) bool {
@@ -217,7 +222,8 @@ func (s *Subject) membersBehind(hash, desired, read value.Value) (list value.Val
 	return list, found
 }
 
-// arrange yields each list that has the fixed members in their order, and any of the optional ones anywhere. It ends when yield says so.
+// arrange yields each list that has the fixed members in their order, and any of the optional members in any position.
+// It stops when yield returns false.
 func arrange(fixed, optional []value.Value, yield func([]value.Value) (more bool)) (more bool) {
 	if len(optional) == 0 {
 		return yield(fixed)
@@ -229,8 +235,8 @@ func arrange(fixed, optional []value.Value, yield func([]value.Value) (more bool
 	return more
 }
 
-// noteListsHashedWhole warns of a secret list whose members splitListsHashedWhole has not found.
-// No run can tell those that the template has dropped from those of others, so they stay (S26).
+// noteListsHashedWhole warns of an edited secret list whose members splitListsHashedWhole did not find. A run cannot
+// tell the members that the template dropped from those that others added, so all of them stay (S26).
 func (s *Subject) noteListsHashedWhole(it *plan.Item) {
 	objectStays := it.Action == action.Update || it.Action == action.Noop
 	if !s.Wanted || s.Record == nil || !objectStays {

@@ -36,7 +36,7 @@ func (s *Subject) relocated() resource.Key {
 	return nil
 }
 
-// observeCopy reads this checkout's copy as if nothing were recorded.
+// observeCopy reads this checkout's copy of a file as if nothing were recorded.
 func (s *Subject) observeCopy(ctx context.Context, key resource.Key) (err error) {
 	s.Look = At(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, key)
 	s.conceal()

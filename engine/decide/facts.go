@@ -15,7 +15,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// facts hashes what a decision depends on: existence, identity and compared fields, but no times or counters (S17).
+// facts returns the input hash of a decision. It covers existence, identity and the compared fields, but no timestamps
+// or counters (S17).
 func facts(it *plan.Item, l Look) string {
 	if it.Finding != nil {
 		return it.Finding.InputHash
@@ -34,8 +35,9 @@ func facts(it *plan.Item, l Look) string {
 // hotfixDigits is how many hex digits tell two hotfixes apart.
 const hotfixDigits = 12
 
-// hotfixUnder identifies what somebody else has put in place of a param that only a witness shows, if the item would overwrite that.
-// No compared field has it, since no read returns a function's code (S84). It is "" otherwise, and keyed, as it may be made of secrets.
+// hotfixUnder returns a keyed hash of the witness if the item would overwrite an outside change that only the witness
+// shows, and otherwise "". No compared field has such a change, because no read returns, for example, a function's
+// code (S84). The hash is keyed because the witness may be derived from secrets.
 func (s *Subject) hotfixUnder(it *plan.Item) string {
 	witness := s.Provider.Schema().Witness
 	isOverwritten := func(f diff.Field) bool { return f.Overwrites && witness.Covers(f.Path) && !it.Manages(f.Path) }
@@ -46,8 +48,8 @@ func (s *Subject) hotfixUnder(it *plan.Item) string {
 	return s.Sealer.Sum(digest[:])[:hotfixDigits]
 }
 
-// withAssignedIDs lets an assigned ID stand in for a missing identity. One that is made of a name proves no ownership,
-// but it does say which object an approval was for.
+// withAssignedIDs returns l with the service-assigned ID as the identity of each object that has none. An ID that is
+// derived from a name does not prove ownership, but it does identify the object that an approval was for.
 func withAssignedIDs(schema *resource.Schema, l Look) Look {
 	if schema.Identity != resource.Assigned {
 		return l
@@ -68,7 +70,7 @@ func withAssignedIDs(schema *resource.Schema, l Look) Look {
 	return l
 }
 
-// appendTexts prefixes each text with its length, so that different lists never give the same bytes.
+// appendTexts appends each string with its length as a prefix, so that different lists never produce the same bytes.
 func appendTexts(b []byte, texts ...string) []byte {
 	for _, t := range texts {
 		b = append(append(strconv.AppendInt(b, int64(len(t)), 10), ':'), t...)
@@ -76,8 +78,8 @@ func appendTexts(b []byte, texts ...string) []byte {
 	return b
 }
 
-// appendObject appends an object's identity, owner and template-set fields, in a fixed order.
-// It leaves out what something else moves, or a service that scales would make every plan stale.
+// appendObject appends an object's identity, owner and template-set fields, in a fixed order. It omits fields that
+// something else manages, because a service that scales would otherwise make every plan stale.
 func appendObject(b []byte, o *resource.Observation, it *plan.Item) []byte {
 	identity := ""
 	if !o.Identity.IsZero() {
@@ -98,7 +100,8 @@ func appendObject(b []byte, o *resource.Observation, it *plan.Item) []byte {
 	return appendTexts(appendTexts(b, strconv.Itoa(len(seen))), seen...)
 }
 
-// identityWords is hashed into Item.Facts: other words would make stored plans stale.
+// identityWords describes an identity by its unique ID or creation time. The result is part of Item.InputHash, so
+// rewording it would make saved plans stale.
 func identityWords(i resource.Identity) string {
 	if i.UniqueID != "" {
 		return "ID " + i.UniqueID
@@ -106,7 +109,8 @@ func identityWords(i resource.Identity) string {
 	return "creation time " + i.CreatedAt.UTC().Format(time.RFC3339Nano)
 }
 
-// seen records the facts other than fields, so that a stale approval can say what changed. It is nil if nothing was there.
+// seen summarizes the inputs of a decision other than the fields, so that a stale approval can say what changed. It
+// returns nil if the read succeeded and found nothing.
 func seen(l Look) map[string]string {
 	out := map[string]string{}
 	switch {

@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// requireGuardConsent makes an item wait for consent if its change is one that the template guards in a way that Reclaim cannot carry
-// out. A rollback only says so, because waiting would prolong the outage that it is to end (S78).
+// requireGuardConsent makes an item require approval if the template guards its change in a way that Reclaim does not
+// support. A rollback only reports this, because waiting for approval would prolong the outage that the rollback should
+// end (S78).
 func (s *Subject) requireGuardConsent(it *plan.Item) {
 	it.Unguarded = nil
 	for _, u := range s.unmet {
@@ -22,7 +23,8 @@ func (s *Subject) requireGuardConsent(it *plan.Item) {
 	}
 }
 
-// goWithout adds something that the item cannot carry out.
+// goWithout adds an unsupported safeguard to the item. Except in a rollback, the item then requires approval to run
+// without it.
 func (s *Subject) goWithout(it *plan.Item, why words.Message) {
 	it.Unguarded = append(it.Unguarded, why)
 	if !s.shared.goesBack() {
@@ -30,7 +32,7 @@ func (s *Subject) goWithout(it *plan.Item, why words.Message) {
 	}
 }
 
-// concerns reports whether an item makes a change that an unmet request is about.
+// concerns reports whether an unsupported request of the template applies to the change that an item makes.
 func (s *Subject) concerns(u template.Unmet, it *plan.Item) bool {
 	reusesObject := it.TakesBack || it.ReturnsTo > 0
 	switch {
@@ -46,8 +48,9 @@ func (s *Subject) concerns(u template.Unmet, it *plan.Item) bool {
 	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && u.ConcernsEdit(f.Path.Top()) })
 }
 
-// requireConsentToStart is requireGuardConsent for work that is about to start. If that is owed from an earlier run, no field differs
-// any more. But a second refresh starts machines just as the first did, and the consent was for one run.
+// requireConsentToStart applies the rule of requireGuardConsent to a rollout that is about to start. If the rollout is
+// pending from an earlier run, no field differs any more. But a second refresh starts instances just as the first did,
+// and the earlier approval was for one run only.
 func (s *Subject) requireConsentToStart(it *plan.Item, w Work) {
 	unmet := s.unmet
 	if g := s.shared.graph; w.isInherited {
@@ -61,15 +64,16 @@ func (s *Subject) requireConsentToStart(it *plan.Item, w Work) {
 	}
 }
 
-// replacesUnguarded reports whether a replacement of the object would need that consent.
+// replacesUnguarded reports whether a replacement of the object would require approval to run without an unsupported
+// safeguard.
 func (s *Subject) replacesUnguarded() bool {
 	replacement := plan.Item{Action: action.Replace}
 	s.requireGuardConsent(&replacement)
 	return replacement.Asks(plan.GrantUnguarded)
 }
 
-// GuardsEdit reports whether the template makes a change of this field wait for consent: to go without something that it asks for, or
-// to the new object that its UpdatePolicy wants.
+// GuardsEdit reports whether the template makes a change of this field require approval: either to run without an
+// unsupported safeguard, or to create the new object that its UpdatePolicy asks for.
 func (s *Subject) GuardsEdit(f diff.Field) bool {
 	if s.shared.goesBack() {
 		return false

@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// hideLeaving takes an object out of a read if this stack deletes it before the subject is created, so that its key counts as free. For
-// example, a role gets another logical ID and keeps its RoleName. The old role is then no stranger that blocks the new one.
+// hideLeaving removes an object from a read if this stack deletes the object before it creates the subject, so that the
+// key is treated as free. For example, a role gets another logical ID and keeps its RoleName. The old role then does
+// not block the new one.
 func (s *Subject) hideLeaving(ctx context.Context, l *Look) error {
 	createsFromTemplate := s.Wanted && s.adopt == nil && s.shared.graph != nil
 	if l.Obs == nil || !createsFromTemplate {
@@ -50,9 +51,10 @@ func (s *Subject) deletedFirst(r *record.Record) bool {
 	return s.run == nil || slices.Contains(s.run.DeletesFirst, r.Ref()) || !s.shared.records.Has(r.Ref())
 }
 
-// hideRetained takes retained objects out of a search by tags. They are no longer managed, although they keep their tags.
-// One that has a name which the template needs stays in sight, since no second one can be created.
-// The object may have been retained under another logical ID than its tags have, if it was moved and replaced in one deploy.
+// hideRetained removes retained objects from the results of a search by tags. They keep their tags but are no longer
+// managed. An object with a name that the template needs stays in the results, because no second object can have that
+// name. The object may have been retained under another logical ID than its tags show, if one deploy both moved and
+// replaced it.
 func (s *Subject) hideRetained() {
 	if s.adopt != nil {
 		return
@@ -63,7 +65,8 @@ func (s *Subject) hideRetained() {
 	})
 }
 
-// readRetained finds a retained version that has a name which the next one needs, although AWS assigns the ID.
+// readRetained looks for a retained generation that has a unique name which the next generation needs, and stores that
+// read in s.next. It is for types that have such a name although AWS assigns the ID.
 func (s *Subject) readRetained(ctx context.Context) {
 	schema := s.Provider.Schema()
 	if len(schema.Exclusive) == 0 || s.Look.Obs == nil {
@@ -91,15 +94,16 @@ func (s *Subject) retainedKeys() (keys []resource.Key) {
 	return keys
 }
 
-// retainedOfType returns the notes of the stack's retained objects that have this resource's type.
+// retainedOfType returns the tombstones of the stack's retained objects that have this resource's type.
 func (s *Subject) retainedOfType() []record.Tombstone {
 	return lists.Filter(s.shared.records.Tombstones(), func(t record.Tombstone) bool {
 		return t.Type == s.Provider.Schema().Type && t.Why == record.WhyRetained && len(t.Key) > 0
 	})
 }
 
-// hideDeleted takes out of a read what this stack has just deleted, and sets DeleteLags if it does. Reads lag, so a deploy right after a
-// destroy may still see the old role. It must neither keep that one nor call it a stranger's (S44).
+// hideDeleted removes from a read the objects that this stack has just deleted, and sets DeleteLags if there were any.
+// Reads are eventually consistent, so a deploy right after a destroy may still see the old role. It must neither
+// reclaim that role nor report it as another owner's (S44).
 func (s *Subject) hideDeleted(l *Look) {
 	//seed:hide-deleted
 	if s.adopt != nil {
@@ -119,7 +123,8 @@ func (s *Subject) hideDeleted(l *Look) {
 	l.Ours = slices.DeleteFunc(l.Ours, func(c resource.Candidate) bool { return lags(&c.Observation) })
 }
 
-// MayBeDeleted reports whether nothing tells an object from the one that the tombstone stands for.
+// MayBeDeleted reports whether an object could be the one that a tombstone describes, judging by key, identity and
+// nonce.
 func MayBeDeleted(t *record.Tombstone, obs *resource.Observation) bool {
 	if same, known := t.Identity.Same(obs.Identity); known {
 		return same && t.Key.Equal(obs.Key)

@@ -23,8 +23,8 @@ func (s *Subject) inCloudFormation() bool {
 	return s.Record != nil && s.shared.atStart.CloudFormationHas(s.Record)
 }
 
-// leaveToCloudFormation keeps an object whatever its policy says. That goes for what a deploy has added too, since CloudFormation's
-// resources may have come to use it.
+// leaveToCloudFormation retains an object at the end of a trial, whatever its policy says. That includes objects that a
+// deploy has added, because CloudFormation's resources may now use them.
 func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 	switch {
 	case s.inCloudFormation():
@@ -43,7 +43,8 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 	}
 }
 
-// whyStays warns of a rename since the import. CloudFormation has not seen the move, and would take the new ID for another resource.
+// whyStays returns the message that an object stays in CloudFormation, with a warning if it was renamed since the
+// import. CloudFormation has not seen the move, and would treat the new logical ID as another resource.
 func whyStays(r *record.Record) words.Message {
 	if id := r.IDAtImport(); id != r.ID {
 		return words.StaysRenamed.With(id)
@@ -51,9 +52,10 @@ func whyStays(r *record.Record) words.Message {
 	return words.StaysInCloudFormation.With()
 }
 
-// blockIfInCloudFormation blocks what would take an object away from under CloudFormation's stack (S50). Retaining it counts too,
-// because its note would be offered for deletion. So does a change of members, such as a policy's roles: CloudFormation counts on
-// those that it knows, and nobody would know of an added one once the trial has ended.
+// blockIfInCloudFormation blocks deleting or replacing an object that is still in a CloudFormation stack (S50). It also
+// blocks retaining the object, because its tombstone would be offered for deletion. A change of members, such as a
+// policy's roles, is blocked too: CloudFormation relies on the members that it knows, and nothing would track an added
+// member after the trial.
 func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 	if !s.inCloudFormation() || s.endsTrial() {
 		return
@@ -75,7 +77,8 @@ func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 	it.Block(verdict.Unsupported, why.With(ImportCommand(s.flags, s.Stack, s.shared.atStart.TrialImporters...)))
 }
 
-// ImportCommand imports a stack, or finishes its import. It names the region, because a CDK stack's may differ from the shell's.
+// ImportCommand returns the command line that imports a stack or finishes its import. It includes the region, because a
+// CDK stack's region may differ from the shell's.
 func ImportCommand(flags command.Flags, stack record.StackID, importers ...string) string {
 	args := record.ImportArgs(stack.Name, importers...)
 	if !slices.Contains(flags, "--region") {

@@ -13,7 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteIncomplete offers both ways to finish a half-made object: an update, or an approved replacement.
+// noteIncomplete marks an item whose object is only partly created, and offers both ways to finish the object: an
+// update, or an approved replacement.
 func (s *Subject) noteIncomplete(it *plan.Item, why string) {
 	if why == "" || it.Action == action.Blocked {
 		return
@@ -27,7 +28,8 @@ func (s *Subject) noteIncomplete(it *plan.Item, why string) {
 	it.Also(words.HalfMadeAgain.With(command.Shell(remake.Approvals(nil)...)))
 }
 
-// missingTags returns the ownership tags that a half-made or moved object lacks, or nil if it has them or no call can add them.
+// missingTags returns the ownership tags that a partly created or moved object lacks. It returns nil if the object has
+// them, or if no call can add them.
 func (s *Subject) missingTags(obs *resource.Observation) resource.Tags {
 	r := s.Record
 	wasHalfMade := r != nil && r.Incomplete != "" && r.Intent != nil
@@ -50,7 +52,8 @@ func (s *Subject) canRetag(obs *resource.Observation) bool {
 	return obs.Owner != nil && schema.HasTags() && mutable
 }
 
-// AsFound returns the sent params as a half-made object has them. They identify it until it is complete.
+// AsFound returns the values that a partly created object has for the params that were sent. They identify the object
+// until it is complete.
 func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
 	out := value.Map{}
 	for name, sent := range in.Params {
@@ -65,7 +68,7 @@ func AsFound(in *record.Intent, obs *resource.Observation) value.Map {
 	return out
 }
 
-// noteFailed shows a state that the service calls final, and offers the replacement (S41).
+// noteFailed reports an object that the service has put in a final failed state, and offers to replace it (S41).
 func (s *Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
 	if !obs.Failed || it.Incomplete != "" {
 		return
@@ -84,7 +87,7 @@ func (s *Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
 	}
 }
 
-// GaveUp gives the service's reason for a failed object, and the ways out.
+// GaveUp returns a message with the service's reason for a failed object, and the ways to resolve the failure.
 func GaveUp(id string, obs *resource.Observation) words.Message {
 	return words.ServiceGaveUp.With(obs.NotReady, plan.ApprovalLine(plan.GrantDeleteFirst, id, ""))
 }

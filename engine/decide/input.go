@@ -73,7 +73,7 @@ func NewShared(env Env, records, atStart *state.Stack, graph *template.Graph) *S
 // SearchThoroughly makes searches read every object that they list. Call it before the first decision.
 func (sh *Shared) SearchThoroughly() { sh.memo = nil }
 
-// inTemplate reports whether the template names a resource.
+// inTemplate reports whether the template declares a resource.
 func (sh *Shared) inTemplate(id string) bool { return sh.graph != nil && sh.graph.Resource(id) != nil }
 
 // Request is all that a caller chooses. NewInput derives the rest from the records and the template.
@@ -134,7 +134,8 @@ type Prefetched struct {
 // Input is what is wanted and recorded of one resource, before anything is read.
 type Input struct{ subject Subject }
 
-// NewInput is the only way to a decision, so that a plan and its deploy cannot fill one in differently.
+// NewInput builds the input for a decision. Plans and runs both use it, so that they cannot fill in a subject
+// differently.
 func (sh *Shared) NewInput(r Request) Input {
 	s := Subject{ID: r.ID, Provider: r.Provider, Stack: sh.records.ID, Sealer: sh.env.Sealer, shared: sh, stores: sh.records.Stores,
 		flags: sh.env.Flags, run: r.Run, prefetched: r.Prefetched, LastGen: sh.records.LastGen(r.ID), retired: sh.records.Replaced(r.ID),
@@ -166,14 +167,15 @@ func (sh *Shared) NewInput(r Request) Input {
 	return Input{s}
 }
 
-// staysCurrent reports whether a generation is current, and was no replaced one when the run began.
-// A replaced one keeps the policy that its plan has shown, although the run may drop the newer record first (S23).
+// staysCurrent reports whether a generation is current, and was not already replaced when the run began. A replaced
+// generation keeps the policy that its plan showed, although the run may drop the newer record first (S23).
 func (sh *Shared) staysCurrent(ref record.Ref) bool {
 	wasReplaced := sh.atStart.Has(ref) && !sh.atStart.IsCurrent(ref)
 	return sh.records.IsCurrent(ref) && !wasReplaced
 }
 
-// want fills in the goal. A recovery has no template, so it keeps the dependencies and policies of the record.
+// want fills in the subject's desired state from a goal. A recovery has no template, so it keeps the record's
+// dependencies and policies.
 func (s *Subject) want(g *Goal) {
 	sh := s.shared
 	s.Wanted = true
@@ -222,7 +224,7 @@ func (s Subject) AsNew() Input {
 	return Input{s}
 }
 
-// AsNamed is AsNew under another name, which the template gives in param.
+// AsNamed is like AsNew, but first sets the name param to another name.
 func (s Subject) AsNamed(param, name string) Input {
 	s.Name = name
 	s.Desired = s.Desired.With(param, value.Of(name))

@@ -58,7 +58,7 @@ func Search(ctx context.Context, cloud resource.Cloud, p resource.Provider, scop
 	return l
 }
 
-// Preflight returns what a create's record keeps of the read before it (S5).
+// Preflight returns the summary of this read that is stored in the record of the create that follows it (S5).
 func (l Look) Preflight() record.Preflight {
 	if l.Partial != nil {
 		return record.Preflight{Existing: l.Existing, Source: l.Source}

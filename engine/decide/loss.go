@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// requireDataLossApproval makes an update need the user's consent if writing these params destroys data, as a shorter RetentionInDays
-// does to a log group (S25). If the present value could not be read, the recorded one stands in for it.
+// requireDataLossApproval makes an update require the user's approval if writing these params destroys data, as a
+// shorter RetentionInDays does in a log group (S25). If the current value could not be read, the recorded value is
+// used.
 func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observation, write []string) {
 	schema := s.Provider.Schema()
 	var lost words.Messages
@@ -35,8 +36,9 @@ func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observati
 	}
 }
 
-// partOfCreate reports whether writing a param only finishes the create that asked for it. Such a write needs no consent to a loss of
-// data. For example, a new log group keeps its events for ever until the second call sets the retention.
+// partOfCreate reports whether writing a param only finishes the create that requested that value. Such a write needs
+// no data-loss approval. For example, a new log group keeps its events forever until the second call sets the
+// retention.
 func (s *Subject) partOfCreate(param string) bool {
 	r := s.Record
 	if r == nil || r.Origin == record.ByAdopt || r.Intent == nil {
@@ -46,7 +48,7 @@ func (s *Subject) partOfCreate(param string) bool {
 	return asked.IsSet() && value.Equal(asked, s.Sealer.Seal(s.Desired[param]))
 }
 
-// UpdateLosses returns what it destroys to give a param another value.
+// UpdateLosses returns the data that is destroyed by changing a param from have to want.
 func UpdateLosses(schema *resource.Schema, param string, have, want value.Value) (lost words.Messages) {
 	for _, l := range schema.Losses {
 		if l.Param == param && isLost(schema, l, have, want) {
@@ -68,7 +70,7 @@ func orDefault(v value.Value, f *resource.Field) value.Value {
 	return f.Default
 }
 
-// Loss names the user data and kept children that are destroyed with the object, or "".
+// Loss describes the user data that is destroyed with the object, including children that should stay, or returns "".
 func (s *Subject) Loss() string { return plan.LossText(s.lost()) }
 
 func (s *Subject) lost() (out words.Messages) {
@@ -81,7 +83,7 @@ func (s *Subject) lost() (out words.Messages) {
 	return out
 }
 
-// DataLoss names the data of an object. obs may be nil.
+// DataLoss returns the message that describes the data in an object. obs may be nil.
 func DataLoss(schema *resource.Schema, obs *resource.Observation) words.Message {
 	if obs != nil && obs.Holds != "" {
 		return words.LosesCountedData.With(schema.Data, obs.Holds)
@@ -89,9 +91,9 @@ func DataLoss(schema *resource.Schema, obs *resource.Observation) words.Message 
 	return words.LosesData.With(schema.Data)
 }
 
-// requireDeleteApprovals adds the approvals that giving up the record's object needs, beside that for the delete or replacement itself.
-// One is for the data that is destroyed with it (S25); destroyed is false if a policy retains the object. The other is for an object that
-// is only presumed to be ours (S19).
+// requireDeleteApprovals adds the approvals that removing the record's object requires, in addition to that for the
+// delete or replacement itself. One is for the data that is destroyed with the object (S25); destroyed is false if a
+// policy retains the object. The other is for an object that is only presumed to be ours (S19).
 func (s *Subject) requireDeleteApprovals(it *plan.Item, destroyed bool) {
 	if lost := s.lost(); destroyed && len(lost) > 0 {
 		it.Needs = append(it.Needs, plan.GrantDataLoss)
@@ -107,7 +109,7 @@ func (s *Subject) requireDeleteApprovals(it *plan.Item, destroyed bool) {
 	}
 }
 
-// RemakeGrants returns the approvals that it takes to delete a half-made object and create it again.
+// RemakeGrants returns the approvals that are required to delete a partly created object and create it again.
 func (s *Subject) RemakeGrants() []plan.Grant {
 	grants := []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}
 	if s.Loss() != "" {

@@ -21,7 +21,8 @@ func (s *Subject) MayDouble() bool {
 	return s.IsCustom() || s.Generated || onlyKnownByID
 }
 
-// lostNote returns the newest note of a version whose record this store lacks, or nil. A newer record has settled the question.
+// lostNote returns the newest tombstone of a generation whose record this store has lost, or nil. It ignores a
+// tombstone that is not newer than the subject's record.
 func (s *Subject) lostNote() *record.Tombstone {
 	for i, t := range slices.Backward(s.shared.atStart.Tombstones()) {
 		if t.LostAs(s.ID, s.Provider.Schema().Type) && (s.Record == nil || s.Record.Gen < t.Gen) {
@@ -31,7 +32,7 @@ func (s *Subject) lostNote() *record.Tombstone {
 	return nil
 }
 
-// blockIfLost blocks what could make a second object after a rebuild or a restore (S59).
+// blockIfLost blocks an action that could create a duplicate after the store was rebuilt or restored (S59).
 func (s *Subject) blockIfLost(it *plan.Item) {
 	handlerMayReplace := s.IsCustom() && slices.Contains(it.Calls, string(resource.UpdateRequest))
 	creates := it.Action == action.Create || it.Action == action.Replace || handlerMayReplace
@@ -62,7 +63,8 @@ func (s *Subject) blockIfLost(it *plan.Item) {
 	}
 }
 
-// offerTakeOver says how to take over the object whose record was lost. found are the IDs that it may have.
+// offerTakeOver adds advice on taking over the object whose record was lost. found lists the object's possible physical
+// IDs.
 func (s *Subject) offerTakeOver(it *plan.Item, found []string) {
 	// These were the new object's, which is not created now.
 	it.Key = nil

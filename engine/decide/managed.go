@@ -16,7 +16,8 @@ import (
 // Ignored returns the paths of a resource that the user has told every deploy to leave alone. construct is its path in a CDK app, or "".
 type Ignored func(id, construct string, schema *resource.Schema) []resource.Managed
 
-// findManaged returns the paths that something else moves. A deploy takes them from its plan, so that it does what was approved.
+// findManaged returns the paths whose values something other than Reclaim manages. A deploy takes them from its plan,
+// so that it does what was approved.
 func (s *Subject) findManaged() []resource.Managed {
 	if s.run != nil && s.shared.graph != nil {
 		return s.run.Managed
@@ -35,7 +36,7 @@ func (s *Subject) ignored() []resource.Managed {
 	return s.shared.env.Ignored(s.ID, s.construct, s.Provider.Schema())
 }
 
-// handedOver returns the paths that the stack itself hands over to the service.
+// handedOver returns the paths that the stack's own configuration lets AWS manage.
 func (s *Subject) handedOver() []resource.Managed {
 	var managed []resource.Managed
 	add := func(paths []value.Path, by string) {
@@ -77,8 +78,9 @@ type neighbour struct {
 	params value.Map
 }
 
-// othersOfType returns the resources of a type that may be about the subject's object. They come from the template if there is one,
-// because a take-over has no records yet, and a resource that the template drops hands nothing over any more.
+// othersOfType returns the resources of a type that may refer to the subject's object. They come from the template if
+// there is one, because a take-over has no records yet, and a resource that the template has dropped no longer manages
+// anything.
 func (s *Subject) othersOfType(typ string) []neighbour {
 	var others []neighbour
 	if s.shared.graph == nil {
@@ -97,8 +99,9 @@ func (s *Subject) othersOfType(typ string) []neighbour {
 	return others
 }
 
-// mayBeAbout reports whether a resource with these dependencies can mean the subject's object. One that refers to another resource of
-// its type means that one, even if both have the same name, as services in two clusters may.
+// mayBeAbout reports whether a resource with these dependencies can refer to the subject's object. It cannot if it
+// depends only on another resource of the subject's type, even one with the same name, as services in two clusters may
+// have.
 func (s *Subject) mayBeAbout(dependencies []string) bool {
 	isRival := func(id string) bool {
 		r := s.shared.records.Current(id)
@@ -107,8 +110,9 @@ func (s *Subject) mayBeAbout(dependencies []string) bool {
 	return slices.Contains(dependencies, s.ID) || !slices.ContainsFunc(dependencies, isRival)
 }
 
-// presentAttributes is a template.AttributeFunc for resources that are planned after the subject. It answers with what exists now. For the rest it
-// gives a placeholder, since an unknown value would hide the subject's name in a text such as service/CLUSTER/NAME.
+// presentAttributes is a template.AttributeFunc for resources that are planned after the subject. It returns the values
+// that exist now, and a placeholder for the rest. An unknown value would hide the subject's name in a string such as
+// service/CLUSTER/NAME.
 func (s *Subject) presentAttributes(id, attr string) (value.Value, bool) {
 	known := plan.NewKnown()
 	if id == s.ID {

@@ -24,7 +24,7 @@ func (s *Subject) tagsOutdated(obs *resource.Observation) bool {
 	return s.justMoved() || lost
 }
 
-// whereFrom says that the resource has moved.
+// whereFrom returns the message that says where the resource has moved from.
 func (s *Subject) whereFrom() words.Message {
 	from := s.Record.LastAddress()
 	from.ID = names.Former(from.ID, s.ID)

@@ -15,7 +15,7 @@ import (
 // NameDigits is how many random hex digits a generated name has.
 const NameDigits = 8
 
-// NewName makes a name: stack, logical ID and random digits, cut to the type's limit.
+// NewName generates a name from the stack name, the logical ID and random digits, shortened to the type's limit.
 func NewName(stack, id string, rule *resource.NameRule) string {
 	var b [NameDigits / 2]byte
 	rand.Read(b[:])
@@ -72,7 +72,8 @@ func PinnedName(r *record.Record, s *resource.Schema) string {
 	return r.Params.Text(s.Name.Param) // The service addresses the object by an ID of its own.
 }
 
-// pinFoundName keeps the name of a recorded object if the record lacks it, as one made from a note may. A new name would replace it.
+// pinFoundName takes the generated name from the object that was read if the record lacks the name, as a record built
+// from a tombstone may. A new name would replace the object.
 func (s *Subject) pinFoundName() {
 	schema := s.Provider.Schema()
 	r := s.Record

@@ -15,7 +15,8 @@ import (
 	"reclaim/engine/support/trace"
 )
 
-// Observe makes the reads that Decide needs. It does not change its input. Errors of the cloud are part of the subject, and not returned.
+// Observe makes the reads that Decide needs. It does not change its input. Errors from AWS are stored in the subject,
+// not returned.
 func Observe(ctx context.Context, in Input) (*Subject, error) {
 	ctx = trace.WithResource(ctx, in.subject.ID)
 	defer in.subject.readParentsAhead(ctx)()
@@ -69,7 +70,8 @@ func (s *Subject) observed(ctx context.Context) (*Subject, error) {
 	return s, err
 }
 
-// mayRemake reports whether the run may delete the object and create it again. A new object that fails too is kept.
+// mayRemake reports whether the run may delete a failed or partly created object and create it again. If the new object
+// fails too, it is kept.
 func (s *Subject) mayRemake() bool {
 	if s.Record == nil || !s.runState().MayRemake {
 		return false
@@ -78,7 +80,7 @@ func (s *Subject) mayRemake() bool {
 	return failed || s.Record.Incomplete != ""
 }
 
-// judge adds the verdict on an unfinished create, and returns the subject to go on with.
+// judge gathers evidence on an unfinished create, sets the finding, and returns the subject to continue with.
 func (s *Subject) judge(ctx context.Context) (*Subject, error) {
 	env := s.shared.env
 	g := recovery.Gatherer{Store: env.Store, Cloud: env.Cloud, Sealer: env.Sealer, Now: env.Now, Config: s.Desired, Removes: !s.Wanted,
@@ -136,8 +138,9 @@ func (s *Subject) observeObject(ctx context.Context) error {
 	return s.findTwins(ctx) // There may be some if findSuccessor has set the record aside.
 }
 
-// explainUnrecorded finds out what the read of a resource without a record means: it may show objects that are
-// on their way out, one that another record claims, or objects that a create would duplicate.
+// explainUnrecorded interprets the read of a resource that has no record. It hides objects that are deleted, retained
+// or about to be deleted. It then looks up the record that claims the object, or the objects that a create would
+// duplicate.
 func (s *Subject) explainUnrecorded(ctx context.Context) error {
 	s.shareInsteadOfTakingOver()
 	s.hideDeleted(&s.Look)
@@ -195,7 +198,8 @@ func (s *Subject) findTwins(ctx context.Context) error {
 	})
 }
 
-// showsSettings reports whether a read agrees with some params, and has at least one of them. That of a launch template may have none.
+// showsSettings reports whether a read matches params, and contains at least one of them. The read of a launch template
+// may contain none.
 func (s *Subject) showsSettings(obs *resource.Observation, params value.Map) bool {
 	showsAny := len(params) == 0 || slices.ContainsFunc(params.Keys(), func(name string) bool { return obs.Params[name].IsSet() })
 	return showsAny && len(s.differingFrom(params, obs)) == 0
@@ -204,7 +208,7 @@ func (s *Subject) showsSettings(obs *resource.Observation, params value.Map) boo
 // search looks for the subject's object by natural key, tags and params.
 func (s *Subject) search(ctx context.Context) Look { return s.searchWith(ctx, s.shared.memo) }
 
-// searchWith may reuse the lists in memo, which may be nil.
+// searchWith searches for the subject's object, and may reuse the listings in memo. memo may be nil.
 func (s *Subject) searchWith(ctx context.Context, memo *resource.Memo) Look {
 	found := Search(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: s.ID,
 		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.sendsNext() && s.Record == nil, Memo: memo})
@@ -213,10 +217,10 @@ func (s *Subject) searchWith(ctx context.Context, memo *resource.Memo) Look {
 	return found
 }
 
-// SearchAfresh uses none of the lists that the run has kept.
+// SearchAfresh searches for the subject's object without the listings that the run has cached.
 func (s *Subject) SearchAfresh(ctx context.Context) Look { return s.searchWith(ctx, nil) }
 
-// FindExisting returns the object that has the desired name or place by now, or nil.
+// FindExisting searches again, and returns the object that now has the desired name or natural key, or nil.
 func (s *Subject) FindExisting(ctx context.Context) (*resource.Observation, error) {
 	l := s.SearchAfresh(ctx)
 	if s.Provider.Schema().Sharing != nil {
@@ -230,7 +234,8 @@ func (s *Subject) FindExisting(ctx context.Context) (*resource.Observation, erro
 	return l.Obs, l.Err
 }
 
-// conceal marks outputs that derive from sensitive params. A read alone cannot know that (S32).
+// conceal marks as sensitive the outputs that derive from sensitive params. The read alone cannot tell which those
+// are (S32).
 func (s *Subject) conceal() {
 	if s.Look.Obs == nil {
 		return
@@ -267,7 +272,7 @@ func keyToRead(s *Subject) (resource.Key, error) {
 	return key, nil
 }
 
-// narrowed limits the read of a recorded object to what the decision needs.
+// narrowed returns a context that limits the read of a recorded object to what the decision needs.
 func (s *Subject) narrowed(ctx context.Context) context.Context {
 	if s.Record == nil {
 		return ctx
@@ -279,8 +284,9 @@ func (s *Subject) narrowed(ctx context.Context) context.Context {
 	return resource.Expecting(ctx, s.Record.Output)
 }
 
-// skipImportedHashes leaves out a derived param, such as the hash of a file, that an import could not record.
-// Otherwise it would look like an edit. It counts again once a param that it is derived from changes.
+// skipImportedHashes removes from the desired params any derived param, such as the hash of a file, that an import
+// could not record. It would otherwise look like an edit. The param is compared again once a param that it is derived
+// from changes.
 func (s *Subject) skipImportedHashes() {
 	r := s.Record
 	if r == nil || r.Origin != record.ByAdopt || len(r.Params) == 0 {
@@ -294,7 +300,7 @@ func (s *Subject) skipImportedHashes() {
 	}
 }
 
-// read reads the object at key, unless that was prefetched. A prefetched read serves once.
+// read reads the object at key, or returns the prefetched read. A prefetched read is used only once.
 func (s *Subject) read(ctx context.Context, p resource.Provider, key resource.Key) Look {
 	ahead := s.prefetched
 	s.prefetched = nil

@@ -29,7 +29,7 @@ func (s *Subject) readNextKey(ctx context.Context, key resource.Key) {
 	s.hideDeleted(&s.next)
 }
 
-// mustSearchForNext reports whether only a search can find what is in the place of the next version.
+// mustSearchForNext reports whether a search is needed to find an object that would conflict with the next generation.
 func (s *Subject) mustSearchForNext() bool {
 	if s.Look.Err != nil {
 		return false
@@ -48,7 +48,8 @@ func (s *Subject) mustSearchForNext() bool {
 	return gone || s.Record.Type != schema.Type || !schema.Place(s.Desired).Equal(schema.Place(s.placeOfObject()))
 }
 
-// placeOfObject returns the params that say where the record's object is. One that was just taken over has none recorded yet.
+// placeOfObject returns the params that locate the record's object. It uses the read if no params are recorded yet, as
+// just after a take-over.
 func (s *Subject) placeOfObject() value.Map {
 	sent := state.SentParams(s.Record)
 	if len(sent) == 0 && s.Look.Obs != nil {
@@ -126,7 +127,7 @@ func (s *Subject) Explained(ctx context.Context, obs *resource.Observation) (kno
 	return known, err
 }
 
-// claimed reports whether a record has the object.
+// claimed reports whether any record in the store claims the object.
 func (s *Subject) claimed(ctx context.Context, obs *resource.Observation) (bool, error) {
 	schema := s.Provider.Schema()
 	if slices.ContainsFunc(s.retired, func(r record.Record) bool { return r.Physical == schema.Physical(obs.Key) }) {

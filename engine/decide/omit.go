@@ -32,8 +32,8 @@ func (s *Subject) OmittedPaths(obs *resource.Observation) []value.Path {
 // NameInSettings returns the name by which reclaim.yaml refers to the resource.
 func (s *Subject) NameInSettings() string { return cmp.Or(s.construct, s.ID) }
 
-// noteOmitted lists each omitted path with its current value, as a side effect of the update.
-// A run then refuses to omit values if its plan has shown no such effect (S17).
+// noteOmitted lists each omitted path with its current value, as a side effect of the update. A run refuses to omit
+// values if its plan showed no such effect (S17).
 func noteOmitted(it *plan.Item, omitted []value.Path) {
 	for _, path := range omitted {
 		text := words.Omits.With(path, plan.ValueWords(diff.ObservedAt(it.Fields, path))).String()

@@ -9,8 +9,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteOthersRelease says that an update takes back code which somebody else has released. Teams often leave releases to another tool,
-// and then want an entry under ignore:. That would not hold back an edit, so it is named only where there is none.
+// noteOthersRelease warns that an update overwrites code which somebody else has released. Teams often release code
+// with another tool, and then need an entry under ignore:. That entry would not hold back an edit in the template, so
+// it is suggested only if there is no edit.
 func (s *Subject) noteOthersRelease(it *plan.Item) {
 	schema := s.Provider.Schema()
 	if it.Action != action.Update || schema.Released == "" || s.shared.goesBack() {

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/plan"
 )
 
-// PlannedOutput returns the outputs that stay valid while the item is carried out, or nil if a new object is made.
+// PlannedOutput returns the outputs that stay valid when the item is applied, or nil if a new object may be created.
 func PlannedOutput(it *plan.Item, s *Subject) value.Map {
 	if it.ReturnsTo > 0 { // That object exists, so its dependents can be planned with its values.
 		return PlannedOutput(&s.earlier.item, &s.earlier.Subject)
@@ -54,9 +54,9 @@ func Moves(it *plan.Item, schema *resource.Schema, o resource.Output) bool {
 	return slices.ContainsFunc(it.Fields, moves)
 }
 
-// idleOutputs names the outputs that have moved without an update, and that the template does not use.
-// A database's latest restorable time would otherwise be a change in every plan, and so would an output that an earlier release lacked,
-// or that only Cloud Control gave before the type became native.
+// idleOutputs returns the names of outputs that have changed without an update, and that the template does not use. A
+// database's latest restorable time would otherwise be a change in every plan. So would an output that an earlier
+// release lacked, or that only Cloud Control returned before the type became native.
 func (s *Subject) idleOutputs() []string {
 	var moved []string
 	for _, o := range s.Provider.Schema().Outputs {

@@ -62,8 +62,9 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	}
 }
 
-// missingParents returns the absent dependencies without which an object cannot be what the template describes (S38). For an object
-// that the user has named, that is not so of a revision to which it can be switched in place, as an alias can to a new version.
+// missingParents returns the absent dependencies without which an object cannot be the one that the template
+// describes (S38). If the user has asked to take the object over, a revision is left out if the object can be switched
+// to it in place, as an alias can to a new version.
 func (s *Subject) missingParents(obs *resource.Observation) []string {
 	isNamed := s.userAskedToTakeOver(s.Provider.Schema().Physical(obs.Key))
 	if !isNamed || len(s.absentDeps) == 0 || s.shared.graph == nil {
@@ -97,7 +98,8 @@ func (s *Subject) TaggedByAStore(t resource.Tags) bool {
 	return t[resource.TagStore] != "" && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
 }
 
-// otherStore returns the store that has deployed this very stack by an object's tags, if that is neither ours nor an ancestor.
+// otherStore returns the ID of the store that has deployed this same stack according to an object's tags. It returns ""
+// for our own store and its ancestors.
 func (s *Subject) otherStore(o *resource.Observation) string {
 	store := o.Owner[resource.TagStore]
 	if slices.Contains(s.stores, store) || o.Owner[resource.TagStack] != s.Stack.String() {
@@ -106,7 +108,7 @@ func (s *Subject) otherStore(o *resource.Observation) string {
 	return store
 }
 
-// owner says whose an object is, as far as its tags tell.
+// owner returns a message that says who owns an object, according to its tags.
 func (s *Subject) owner(o *resource.Observation) words.Message {
 	switch {
 	case !s.Provider.Schema().Taggable():
@@ -132,12 +134,13 @@ func (s *Subject) IsRecorded(obs *resource.Observation) bool {
 	return !s.isStranger(obs) && s.outsideChanges(obs) == ""
 }
 
-// whyStranger says why the object at the recorded key is not ours, or is zero if it counts as ours. There are four reasons: it has
-// another identity, as a role that was deleted and created again has another RoleId; another store has tagged it; CloudFormation's
-// tags have taken the place of ours, as after an export that a backup does not know; or it has no identity to compare, and our nonce is
-// gone from its tags.
+// whyStranger returns the reason why the object at the recorded key is not ours, or a zero message if it is treated as
+// ours. There are four reasons: it has another identity, as a role that was deleted and created again has another
+// RoleId; another store has tagged it; CloudFormation's tags have replaced ours, as after an export that a backup does
+// not know of; or it has no identity to compare, and our nonce is gone from its tags.
 //
-// Zero is no proof. An object with neither identity nor tags always passes, so a delete also checks outsideChanges.
+// A zero message is not proof. An object with neither identity nor tags always passes, so a delete also checks
+// outsideChanges.
 func (s *Subject) whyStranger(obs *resource.Observation) words.Message {
 	same, known := s.Record.Identity.Same(obs.Identity)
 	if known && !same {
@@ -176,8 +179,8 @@ func (s *Subject) mayBeInherited(r *record.Record, obs *resource.Observation) bo
 	return s.taggedByAncestor(obs) && !r.Identity.Differs(obs.Identity)
 }
 
-// CloudFormationByTags returns the ID of the stack whose tag a recorded object has in place of ours, or "". That tag outlasts its stack,
-// so on an imported object it may be from before the import.
+// CloudFormationByTags returns the ID of the CloudFormation stack whose tag a recorded object has instead of our tags,
+// or "". That tag remains after its stack is deleted, so on an imported object it may date from before the import.
 func (s *Subject) CloudFormationByTags(obs *resource.Observation) string {
 	if obs == nil || s.Record == nil {
 		return ""
@@ -198,7 +201,8 @@ func (s *Subject) LacksAdoptionTags(obs *resource.Observation) bool {
 	return tagsRead && obs.Owner[resource.TagStore] == ""
 }
 
-// tagsLag reports whether only missing tags make the object look like a stranger's, while they may still appear (S12).
+// tagsLag reports whether the object seems not to be ours only because its tags are missing, while they may still
+// appear (S12).
 func (s *Subject) tagsLag(obs *resource.Observation) bool {
 	if obs == nil || !s.inWindow() || !s.recordedSchema().Untagged(obs) {
 		return false

@@ -71,9 +71,9 @@ func (s *Subject) readParentsAhead(ctx context.Context) (wait func()) {
 	return reads.Wait
 }
 
-// mayBeOurParent is for a parent whose record is in another stack, and no longer fits the object at its key. It reports whether our child
-// may have been created on that very object all the same, and so is still ours. That is so if the object is the recorded one with other
-// tags, or if it is older than the child.
+// mayBeOurParent reports whether our child may have been created on the object that is now at its parent's key, and so
+// is still ours. It is for a parent whose record is in another stack and no longer matches that object. The result is
+// true if the object is the recorded one with other tags, or if it is older than the child.
 func (s *Subject) mayBeOurParent(r *record.Record, obs *resource.Observation) bool {
 	same, known := r.Identity.Same(obs.Identity)
 	olderThanChild := !obs.CreatedAt.IsZero() && obs.CreatedAt.Before(s.Record.AckedAt)
@@ -86,7 +86,7 @@ type parentRead struct {
 	look Look // valid once done is closed
 }
 
-// strangerOnce is strangerAt, with one read for the whole plan or run.
+// strangerOnce returns the result of strangerAt, and caches it for the whole plan or run.
 func (s *Subject) strangerOnce(ctx context.Context, r *record.Record) Look {
 	stored, isShared := s.shared.parentReads.LoadOrStore(r, &parentRead{done: make(chan struct{})})
 	read := stored.(*parentRead)
@@ -98,7 +98,7 @@ func (s *Subject) strangerOnce(ctx context.Context, r *record.Record) Look {
 	return read.look
 }
 
-// strangerAt reads a record's key. The result has an object only if it is a stranger's.
+// strangerAt reads a record's key. The result has an object only if that object is not the recorded one.
 func (s *Subject) strangerAt(ctx context.Context, r *record.Record) Look {
 	p, ok := s.shared.env.Cloud.Provider(r.Type)
 	if !ok || len(r.Key) == 0 {
@@ -119,7 +119,7 @@ func (s *Subject) goesWithEarlierStack(r record.Record) bool {
 	return s.run == nil && s.shared.env.Earlier.Deletes(&r)
 }
 
-// Label is a record's ID, with its stack if that is another.
+// Label returns a record's logical ID, with its stack's name if the record is in another stack.
 func (s *Subject) Label(r *record.Record) string {
 	if r.Stack == s.Stack {
 		return r.ID
@@ -197,10 +197,12 @@ func (s *Subject) Children() (children []*record.Record) {
 	return children
 }
 
-// IsHeldBy reports whether the service refuses to delete the subject's object while one of a type refers to it.
+// IsHeldBy reports whether the service refuses to delete the subject's object while a resource of type typ refers to
+// it.
 func (s *Subject) IsHeldBy(typ string) bool { return s.recordedSchema().IsHeldBy(typ) }
 
-// BlockAsParent blocks a delete-first replacement for the dependents that stay and cannot exist without the old object.
+// BlockAsParent blocks a delete-first replacement because of dependents that stay and cannot exist without the old
+// object.
 func (s *Subject) BlockAsParent(it *plan.Item, staying []string) {
 	it.Lose()
 	it.OldFate = ""

@@ -14,7 +14,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// recordOnly names a change that needs no call. It must still be recorded, because destroy works from records alone (S6).
+// recordOnly describes a change that needs no call, or returns "". Such a change must still be recorded, because
+// destroy works from records alone (S6).
 func (s *Subject) recordOnly(it *plan.Item) string {
 	r := s.Record
 	switch {
@@ -44,7 +45,8 @@ func (s *Subject) policyChanges() string {
 		textChange("UpdateReplacePolicy", r.UpdateReplacePolicy, s.Policies.UpdateReplace))
 }
 
-// noteEndOfRetain is for an update with other edits, whose fields do not show the policies.
+// noteEndOfRetain warns that an update removes a Retain policy. It is for an update with other edits, whose fields do
+// not show the policies.
 func (s *Subject) noteEndOfRetain(it *plan.Item) {
 	ends := func(was, now string) bool { return state.Keeps(was) && !state.Keeps(now) }
 	if ends(s.Record.DeletionPolicy, s.Policies.Deletion) || ends(s.Record.UpdateReplacePolicy, s.Policies.UpdateReplace) {
@@ -52,7 +54,8 @@ func (s *Subject) noteEndOfRetain(it *plan.Item) {
 	}
 }
 
-// paramChange names an edited param, and its values if both are plain scalars or absent.
+// paramChange returns the name of an edited param, with its old and new values if both are short plain scalars or
+// absent.
 func paramChange(name string, from, to value.Value) string {
 	before, plainBefore := from.Str()
 	after, plainAfter := to.Str()
@@ -67,9 +70,9 @@ func paramChange(name string, from, to value.Value) string {
 // maxShownEdit is how long the two values of paramChange may be together, so that they fit in a row.
 const maxShownEdit = 60
 
-// Deployed returns the params to record once the fields are written. What cannot be read, or cannot be removed, keeps its recorded value.
-// latest is the newest read, since a write may end what could not be removed: a stream that turns on-demand has no ShardCount any more.
-// It is nil for an object that only a search has found.
+// Deployed returns the params to record once the fields are written. A param that cannot be read or removed keeps its
+// recorded value. latest is the newest read, or nil for an object that only a search has found. It is needed because a
+// write may clear a param that could not be removed: a stream that switches to on-demand no longer has a ShardCount.
 func (s *Subject) Deployed(fields []diff.Field, latest *resource.Observation) value.Map {
 	out := s.Sealer.SealMap(s.Desired)
 	for _, f := range fields {

@@ -14,9 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// decideRemoval handles a resource that left the template, was replaced, or is being destroyed. It chooses the policy that decides
-// between deleting and retaining: UpdateReplacePolicy for a version that was replaced, and otherwise DeletionPolicy. Neither applies if
-// the user has asked to delete this very object after it was retained (S23).
+// decideRemoval handles a resource that left the template, was replaced, or is being destroyed. It chooses the policy
+// that decides between deleting and retaining: UpdateReplacePolicy for a replaced generation, and otherwise
+// DeletionPolicy. Neither applies if the user has asked to delete this object after it was retained (S23).
 func (s *Subject) decideRemoval(it *plan.Item) {
 	policy := s.Record.DeletionPolicy
 	if s.replaced() && (s.IsCustom() || !s.needsVerdict()) {
@@ -98,14 +98,15 @@ func (s *Subject) leaveInPlace(it *plan.Item, why words.Message) {
 	it.Act(action.Retain, plan.GrantChange, why, words.LeftAlone.With())
 }
 
-// waitToDelete plans another read of an object that is too new to show, or to show its tags. The run deletes it if it then does (S12).
+// waitToDelete plans another read of an object that is so new that it, or its tags, may not be visible yet. The run
+// deletes the object if it then appears (S12).
 func (s *Subject) waitToDelete(it *plan.Item) {
 	s.wait(it, words.NotVisibleYet.With())
 	it.Need(plan.GrantDelete)
 	s.requireDeleteApprovals(it, true)
 }
 
-// replaced reports whether a later generation, which was not given up, took the record's place.
+// replaced reports whether a later generation has replaced the record, and that generation was not abandoned.
 func (s *Subject) replaced() bool {
 	if s.runState().Replaced {
 		return true
@@ -134,11 +135,13 @@ func (s *Subject) unidentifiable(obs *resource.Observation) bool {
 	return noIdentity && r.Nonce == "" && noParams
 }
 
-// outsideChanges names the settings that somebody else has changed, on an object that only its settings identify. Any such change blocks
-// the delete, because the object may be a stranger's that has taken the place of ours (S20).
+// outsideChanges lists the properties that somebody else has changed, on an object that only its properties identify.
+// Any such change blocks the delete, because the object may belong to someone else and have taken the place of
+// ours (S20).
 //
-// It returns "" if a nonce or a unique ID proves the object to be ours, whatever its settings are. The params of an interrupted update
-// count as ours. Params that we never set are ignored, since no deploy would restore them, and the delete would be blocked for ever.
+// It returns "" if a nonce or a unique ID proves that the object is ours, whatever its properties are. The params of an
+// interrupted update are treated as ours. Params that we never set are ignored, because no deploy would restore them,
+// and the delete would be blocked forever.
 func (s *Subject) outsideChanges(obs *resource.Observation) string {
 	r := s.Record
 	marked := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
@@ -172,7 +175,7 @@ func (s *Subject) deleteCalls(obs *resource.Observation, order plan.Order) ([]st
 	return append(callNames(calls), s.deleteCall()), err
 }
 
-// deleteCall names the last of those calls.
+// deleteCall returns the name of the API call that deletes the object itself.
 func (s *Subject) deleteCall() string {
 	var params value.Map
 	switch r := s.Record; {

@@ -70,7 +70,8 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 // keyPart is what a replacement contests if the new object has the old one's key.
 const keyPart = "name"
 
-// isName reports whether what a replacement contests is a name, unlike the addresses of a subnet.
+// isName reports whether the value that the old and new objects of a replacement cannot share is a name, as opposed to,
+// for example, a subnet's address range.
 func isName(contested string) bool {
 	return contested == keyPart || strings.HasSuffix(contested, "Name")
 }
@@ -98,7 +99,8 @@ func (s *Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) 
 	return false, schema.Contested(s.Sealer.SealMap(desired), s.placeOfObject())
 }
 
-// planOldFate says what becomes of the replaced object. contested is what the new one needs of it, or "".
+// planOldFate plans whether the replaced object is retained or deleted. contested is the value that the old and new
+// objects cannot share, or "".
 func (s *Subject) planOldFate(it *plan.Item, contested string) {
 	it.Old = s.Record.Physical
 	it.OldFate = words.DeletedAfter.With(it.Old).String()
@@ -109,8 +111,9 @@ func (s *Subject) planOldFate(it *plan.Item, contested string) {
 	}
 }
 
-// DeleteFirstFor makes a replacement delete its old object before it creates the new one, and adds the approval for that. It is for an
-// old object that depends on another, which must be deleted to make way for successor.
+// DeleteFirstFor makes a replacement delete its old object before it creates the new one, and adds the approval for
+// that. It is used when the old object depends on another object, which must be deleted before successor can be
+// created.
 func (s *Subject) DeleteFirstFor(it *plan.Item, successor string) {
 	if it.Order == plan.DeleteFirst {
 		return
@@ -221,7 +224,7 @@ func maybeMutable(at value.Path, fields []resource.Field, above ...*resource.Fie
 	return out
 }
 
-// AsReplacement returns what an update would be if it turned into a replacement.
+// AsReplacement returns the item that an update would become if it turned into a replacement.
 func (s *Subject) AsReplacement(it plan.Item) plan.Item {
 	s.planReplace(&it, it.MaybeReplace)
 	s.requireGuardConsent(&it)

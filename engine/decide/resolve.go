@@ -50,8 +50,9 @@ func Resolve(ctx context.Context, p resource.Provider, r *template.Resource, f t
 	return out, nil
 }
 
-// secretByMember turns each secret list that others may add to into a list of secrets. The record then has a hash of each member,
-// by which a later run tells ours from the others (S26). One hash of the whole list would match none of them.
+// secretByMember turns each secret list that others may add to into a list of secrets. The record then has a hash of
+// each member, so that a later run can tell our members from the others (S26). One hash of the whole list would match
+// no member.
 func secretByMember(schema *resource.Schema, params value.Map) value.Map {
 	for name, v := range params {
 		isSecretList := v.Kind() == value.List && v.Sensitive()

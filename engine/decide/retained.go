@@ -27,10 +27,11 @@ type retained struct {
 	reason   verdict.Kind
 }
 
-// UseHistory lets the decisions of a plan ask what became of an object. A run goes by its plan instead.
+// UseHistory sets the history in which a plan's decisions look up what happened to an object. A run uses its plan
+// instead.
 func (sh *Shared) UseHistory(h *state.History) { sh.history = h }
 
-// fate says what became of the subject's object.
+// fate returns what happened to the subject's earlier object, such as whether it was retained, moved or deleted.
 func (s *Subject) fate() state.Fate {
 	typ := s.Provider.Schema().Type
 	if s.shared.history != nil {
@@ -49,7 +50,7 @@ func (s *Subject) fate() state.Fate {
 	return state.Fate{}
 }
 
-// predecessors returns the notes of the objects that the resource had before its present one, and that a policy has retained.
+// predecessors returns the tombstones of the resource's earlier objects that a policy has retained.
 func (s *Subject) predecessors() []record.Tombstone {
 	if !s.hasObject() {
 		return nil
@@ -57,7 +58,7 @@ func (s *Subject) predecessors() []record.Tombstone {
 	return lists.Filter(s.retainedOfType(), func(note record.Tombstone) bool { return note.ID == s.ID && !note.Key.Equal(s.Record.Key) })
 }
 
-// namedPredecessor returns the one that --take-over names, or nil.
+// namedPredecessor returns the tombstone of the retained predecessor that --take-over specifies, or nil.
 func (s *Subject) namedPredecessor() *record.Tombstone {
 	if s.adopt == nil {
 		return nil
@@ -70,8 +71,8 @@ func (s *Subject) namedPredecessor() *record.Tombstone {
 	return nil
 }
 
-// fittingPredecessor names the retained object that fits the template, as after a revert, or is "". Of several, only a person
-// knows which has the data.
+// fittingPredecessor returns the physical ID of the only retained object that matches the template, as after a revert,
+// or "". If several match, only the user knows which has the data.
 func (s *Subject) fittingPredecessor() string {
 	fitting := lists.Filter(s.predecessors(), func(note record.Tombstone) bool { return len(note.Params) > 0 && !s.wouldReplace(&note) })
 	wasTried := s.retained != nil
@@ -81,7 +82,8 @@ func (s *Subject) fittingPredecessor() string {
 	return s.Provider.Schema().Physical(fitting[0].Key)
 }
 
-// withRetained returns the subject with the retained object of the earlier deploy, if there is one that can come back.
+// withRetained returns a subject that uses the retained object of an earlier deploy, if that object can be taken back.
+// Otherwise it returns s.
 func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 	fate := s.fate()
 	//seed:take-back
@@ -111,10 +113,10 @@ func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 	return back, nil
 }
 
-// hasObject reports whether the subject's record stands for an object that exists.
+// hasObject reports whether the template declares the subject, its object was found, and its create is not in doubt.
 func (s *Subject) hasObject() bool { return s.wantsRecordedObject() && s.Finding == nil }
 
-// mayTakeBack reports whether a noted object may take the place of whatever the resource has now.
+// mayTakeBack reports whether a tombstone's object may take the place of the resource's current object, if it has one.
 func (s *Subject) mayTakeBack(note *record.Tombstone) bool {
 	r := s.Record
 	takesOver := s.adopt != nil && (*s.adopt != "" || s.Look.Obs != nil) // Without a name or a find, the flag means no object.
@@ -140,7 +142,8 @@ func (s *Subject) createsAgain() bool {
 	return s.Look.Err == nil && s.Look.Obs == nil && !s.Look.Unplaced && !s.inWindow()
 }
 
-// recordOf returns the record that a note becomes. It has no request, so no run counts as having created the object.
+// recordOf builds a record from a tombstone. The record has no request, so no run is treated as having created the
+// object.
 func (s *Subject) recordOf(note *record.Tombstone) *record.Record {
 	r := &record.Record{Stack: s.Stack, ID: s.ID, Type: note.Type, Gen: s.LastGen + 1, Status: record.Created, Origin: record.ByAdopt,
 		Identity: note.Identity, Nonce: note.Nonce, Params: note.Params, TouchedAt: note.At, DependsOn: s.Refs, Construct: s.construct,
@@ -157,14 +160,16 @@ func (s *Subject) recordOf(note *record.Tombstone) *record.Record {
 	return r
 }
 
-// wasAwaySince reports whether the resource has moved away from a noted object's address after that was retained, even if it is back.
+// wasAwaySince reports whether the resource has moved away from a tombstone's address since the object was retained,
+// even if the resource has moved back.
 func (s *Subject) wasAwaySince(note *record.Tombstone) bool {
 	hasMovedSince := s.Record != nil && len(s.Record.MovedFrom) > len(note.MovedFrom)
 	return hasMovedSince && slices.ContainsFunc(s.Record.Arrivals(), func(d record.Departure) bool { return d.From == note.LastAddress() })
 }
 
-// movesFrom returns the moves that bring a noted object from its last address. If the resource has moved on from there, the object
-// follows it, so that those moves still count as done (S63). Otherwise it reverses its own.
+// movesFrom returns the moves that lead from a retained object's last address to the subject's. If the resource has
+// moved on from that address, the object gets the same moves, so that they are still treated as done (S63). Otherwise
+// the result is one move back.
 func (s *Subject) movesFrom(last record.Address, gen int) []record.Departure {
 	moves := []record.Departure{{From: last, Back: true}}
 	if s.Record != nil {
@@ -180,7 +185,8 @@ func (s *Subject) movesFrom(last record.Address, gen int) []record.Departure {
 	return moves
 }
 
-// judgeRetained says what the read of a noted object means. The subject stands for that object, and it is the decision about it.
+// judgeRetained determines whether a retained object is gone, can be taken back, or is unavailable and why. s is the
+// subject for the retained object, and the plan item is the decision about that object.
 func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.Item) (*retained, error) {
 	obs := s.Look.Obs
 	physical := s.Record.Physical
@@ -229,8 +235,8 @@ func (s *Subject) provesRetained(ctx context.Context, obs *resource.Observation)
 	return hasOurNonce || r.Identity.Matches(obs.Identity)
 }
 
-// isMarkedByOther reports whether another tool's tags claim an object. Those of CloudFormation stay for good on an imported one, so
-// they count unless its stack is known to be gone.
+// isMarkedByOther reports whether another tool's tags claim an object. CloudFormation's tags remain on an imported
+// object permanently, so they are ignored if their stack is known to be gone.
 func (s *Subject) isMarkedByOther(ctx context.Context, tags resource.Tags) bool {
 	marks := tags.Foreign()
 	stack := tags[resource.TagCloudFormation]
@@ -243,7 +249,7 @@ func (s *Subject) isMarkedByOther(ctx context.Context, tags resource.Tags) bool 
 	return exists || err != nil
 }
 
-// Retaken returns the record that the object of TakesBack gets, with the read that has proved it.
+// Retaken returns the new record for the object in TakesBack, and the read that proved the object's identity.
 func (s *Subject) Retaken() (*record.Record, *resource.Observation) {
 	if s.earlier != nil {
 		return s.earlier.Record.Clone(), s.earlier.Look.Obs
@@ -251,7 +257,8 @@ func (s *Subject) Retaken() (*record.Record, *resource.Observation) {
 	return s.Record.Clone(), s.Look.Obs
 }
 
-// noteTakeBack says that the item takes a retained object back. Without another object in its place, that is all that it needs.
+// noteTakeBack marks an item that takes back a retained object. Unless the item replaces another object, its action
+// becomes Reclaim.
 func (s *Subject) noteTakeBack(it *plan.Item) {
 	if s.TakesBack == nil || it.Action == action.Blocked {
 		return
@@ -270,7 +277,8 @@ func (s *Subject) noteTakeBack(it *plan.Item) {
 	}
 }
 
-// blockEmptyStandIn blocks a create whose resource may still have its object, because an empty one would pass for that.
+// blockEmptyStandIn blocks a create if the resource's earlier object may still exist, because a new, empty object would
+// be mistaken for it.
 func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	if it.Action != action.Create {
 		return
@@ -299,7 +307,8 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	}
 }
 
-// whereIsOldOne says what became of the object that a rollback misses. gone is the answer if it is known to be deleted.
+// whereIsOldOne returns a message that says what happened to the object that a rollback needs. It returns gone if the
+// object is known to be deleted.
 func (s *Subject) whereIsOldOne(gone words.Message) words.Message {
 	fate := s.fate()
 	foundGone := s.retained != nil && s.retained.gone
@@ -316,7 +325,8 @@ func (s *Subject) whereIsOldOne(gone words.Message) words.Message {
 	return words.BackNoRecord.With()
 }
 
-// wouldReplace reports whether the template has changed a create-only property of a noted object. Its generated name would be kept.
+// wouldReplace reports whether the template has changed a create-only property of a tombstone's object. A generated
+// name is not a change, because the object would keep its name.
 func (s *Subject) wouldReplace(note *record.Tombstone) bool {
 	schema := s.Provider.Schema()
 	return len(note.Params) > 0 && slices.ContainsFunc(diff.Edited(schema, s.Desired, note.Params, s.Sealer), func(name string) bool {
@@ -332,7 +342,8 @@ func (s *Subject) wouldReplace(note *record.Tombstone) bool {
 	})
 }
 
-// mentionRetained names the object that the resource had before, which a new generated name or assigned ID would hide.
+// mentionRetained tells the user about the resource's retained object. A create with a new generated name or assigned
+// ID would not collide with that object, so nothing else would reveal it.
 func (s *Subject) mentionRetained(it *plan.Item) {
 	schema := s.Provider.Schema()
 	note := s.fate().Note

@@ -78,7 +78,8 @@ func (s *Subject) replacedAtNewKey() *record.Record {
 	return &s.retired[i]
 }
 
-// RollbackAdvice explains how to return to a replaced generation. A create would collide with it (S23).
+// RollbackAdvice returns the message that explains how to return to a replaced generation. A create would collide with
+// that generation (S23).
 func (s *Subject) RollbackAdvice(old *record.Record) words.Message {
 	if old.Status == record.Deleting {
 		return words.OldOneHalfDeleted.With(old.Physical)
@@ -93,7 +94,7 @@ func (s *Subject) RollbackAdvice(old *record.Record) words.Message {
 	return words.OldOneInTheWay.With(old.Physical, s.flags.Line("rollback", run))
 }
 
-// outlasts reports whether a rollback of run would leave a record, or something that uses it (S23, S24).
+// outlasts reports whether a rollback of run would leave a record or one of its dependents in place (S23, S24).
 func outlasts(records *state.Stack, run string, r *record.Record, seen map[record.Ref]bool) bool {
 	seen[r.Ref()] = true
 	for _, ref := range records.Users(r.Ref()) {
@@ -114,7 +115,8 @@ func outlasts(records *state.Stack, run string, r *record.Record, seen map[recor
 	return r.Origin == record.Presumed
 }
 
-// forgetAdvice is the way back once dependents have moved: without the new record, the replaced one is current again.
+// forgetAdvice returns the advice to forget the new record, which makes the replaced generation current again. It is
+// for cases in which dependents have moved, so that a rollback cannot do this.
 func (s *Subject) forgetAdvice(old *record.Record) words.Message {
 	return words.BackByForgetting.With(old.Physical, s.ForgetCommand(), s.Record.Physical)
 }

@@ -13,7 +13,7 @@ import (
 // Deleting it then loses no data, because every release does so (S25).
 func (s *Subject) Superseded() bool { return s.SupersededBy() != "" }
 
-// SupersededBy returns the logical ID of that revision, or "".
+// SupersededBy returns the logical ID of the revision in the template that supersedes the record's object, or "".
 func (s *Subject) SupersededBy() string {
 	schema := s.recordedSchema()
 	graph := s.shared.graph
@@ -63,7 +63,7 @@ func (sh *Shared) deployedAttribute(id, attribute string) (value.Value, bool) {
 	return RecordedFact(sh.env.Cloud, sh.atStart.Current(id), attribute)
 }
 
-// RecordedFact returns what Ref or GetAtt gives for a record, which may be nil.
+// RecordedFact returns the value of Ref or GetAtt for a record. r may be nil.
 func RecordedFact(cloud resource.Cloud, r *record.Record, attribute string) (value.Value, bool) {
 	if r == nil {
 		return value.Value{}, false

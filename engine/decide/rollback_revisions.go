@@ -19,7 +19,8 @@ func (sh *Shared) RecreateRevisions(published map[string]resource.Copies) {
 	sh.published = published
 }
 
-// mayRecreate reports whether a rollback may create a revision of the subject's type. A run goes by its plan.
+// mayRecreate reports whether a rollback may create a revision of the subject's type. A run does so only if its plan
+// says so.
 func (s *Subject) mayRecreate() bool {
 	if !s.shared.goesBack() || !s.Provider.Schema().Revision {
 		return false

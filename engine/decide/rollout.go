@@ -32,7 +32,8 @@ type Work struct {
 	isInherited bool          // that policy is an earlier run's
 }
 
-// Work returns the work around an update with these fields. A recovery has no template, so it leaves all that to a deploy.
+// Work returns the rollout work for an update with these fields, and whether it resumes or supersedes a started
+// rollout. A recovery has no template, so it leaves rollouts to the next deploy.
 func (s *Subject) Work(obs *resource.Observation, fields []diff.Field) Work {
 	rolloutProvider, follows := s.Provider.(resource.RolloutProvider)
 	if !follows || s.shared.graph == nil {
@@ -46,7 +47,8 @@ func (s *Subject) Work(obs *resource.Observation, fields []diff.Field) Work {
 	return w
 }
 
-// WorkAfterCreate returns the work that a new object with the subject's params must pass. replaces is as in resource.Policy.
+// WorkAfterCreate returns the rollout work that must succeed after an object is created with the subject's params.
+// replaces has the same meaning as in resource.Policy.
 func (s *Subject) WorkAfterCreate(replaces bool) Work {
 	rolloutProvider, follows := s.Provider.(resource.RolloutProvider)
 	if !follows || s.shared.graph == nil {
@@ -72,7 +74,7 @@ func (s *Subject) askRolloutProvider(rolloutProvider resource.RolloutProvider, c
 	return Work{Next: next, New: c.Policy.New, policy: c.Policy.Update}
 }
 
-// owed returns the record's work, or nil.
+// owed returns the record's pending rollout, or nil.
 func (s *Subject) owed() *record.PendingRollout {
 	if s.Record == nil {
 		return nil
@@ -80,7 +82,8 @@ func (s *Subject) owed() *record.PendingRollout {
 	return s.Record.PendingRollout
 }
 
-// changeToFollow describes an update to a follower. It includes the triggers of work that is owed, although no field may differ any more.
+// changeToFollow describes an update for a RolloutProvider. It includes the triggers of a pending rollout, although no
+// field may differ any more.
 func (s *Subject) changeToFollow(obs *resource.Observation, fields []diff.Field) resource.Change {
 	c := s.Change(obs, nil)
 	c.Policy = s.policy
@@ -103,7 +106,7 @@ func (s *Subject) changeToFollow(obs *resource.Observation, fields []diff.Field)
 	return c
 }
 
-// isSameWork reports whether work that was started brings out all that next would.
+// isSameWork reports whether a started rollout already deploys every change that next would.
 func (s *Subject) isSameWork(started *record.PendingRollout, next *resource.FollowUp) bool {
 	isNewEdit := func(param string) bool {
 		return !slices.Contains(started.Triggers, param) || !s.isTarget(started, s.Desired, param)
@@ -111,12 +114,12 @@ func (s *Subject) isSameWork(started *record.PendingRollout, next *resource.Foll
 	return started.Kind == next.Kind && !slices.ContainsFunc(next.Triggers, isNewEdit)
 }
 
-// isTarget reports whether one of params has the value that the work brings out.
+// isTarget reports whether param has the value in params that the rollout deploys.
 func (s *Subject) isTarget(work *record.PendingRollout, params value.Map, param string) bool {
 	return len(diff.Edited(s.Provider.Schema(), only(params, param), only(work.Target, param), s.Sealer)) == 0
 }
 
-// ToRecord returns Next as a record keeps it before it is started, or nil.
+// ToRecord returns w.Next as the pending rollout that is recorded before it starts, or nil.
 func (w Work) ToRecord(s *Subject) *record.PendingRollout {
 	if w.Next == nil {
 		return nil
@@ -127,7 +130,7 @@ func (w Work) ToRecord(s *Subject) *record.PendingRollout {
 	return owed
 }
 
-// LeaveOut returns a change without the params that the work itself sets.
+// LeaveOut returns a change without the params that the rollout itself sets.
 func (w Work) LeaveOut(c resource.Change) resource.Change {
 	if w.Next == nil {
 		return c
@@ -137,7 +140,7 @@ func (w Work) LeaveOut(c resource.Change) resource.Change {
 	return c
 }
 
-// carries returns the params that the work itself sets.
+// carries returns the params that the rollout itself sets.
 func (w Work) carries() []string {
 	if w.Next == nil {
 		return nil
@@ -145,8 +148,9 @@ func (w Work) carries() []string {
 	return w.Next.Carries
 }
 
-// hideOwnWork makes the read show the recorded values of all that our work changes. Those are neither drift, nor a sign that the object
-// is a stranger's, nor a reason for a plan to go stale. Once the work has ended, an update must see where it has left them.
+// hideOwnWork makes the read show the recorded values of the params that our own rollout changes. Those changes are not
+// drift, do not suggest another owner, and must not make a plan stale. Once the rollout has ended, an update sees the
+// real values.
 func (s *Subject) hideOwnWork() {
 	owed := s.owed()
 	mayUpdate := s.Wanted && !owed.Started()
@@ -159,8 +163,8 @@ func (s *Subject) hideOwnWork() {
 	s.Look.Obs = &obs
 }
 
-// pending returns what an unfinished write was sending. That includes what its failed work has left behind, such as a weight on a new
-// version, so that the next update removes it.
+// pending returns the params that an unfinished write was sending. They include values that its failed rollout left
+// behind, such as a weight on a new version, so that the next update removes them.
 func (s *Subject) pending(obs *resource.Observation) value.Map {
 	r := s.Record
 	if r.PendingRollout == nil || obs == nil {
@@ -169,7 +173,8 @@ func (s *Subject) pending(obs *resource.Observation) value.Map {
 	return withValuesOf(r.Pending, obs.Params, r.PendingRollout.Moves)
 }
 
-// noteWork says what follows the item's write. If the template asks for work that cannot be carried out, the item waits for consent.
+// noteWork adds the rollout that comes after the item's write. If the template asks for a rollout that is not
+// supported, the item requires approval.
 func (s *Subject) noteWork(it *plan.Item) {
 	var w Work
 	reusesObject := it.TakesBack || it.ReturnsTo > 0
@@ -204,7 +209,7 @@ func (s *Subject) noteWork(it *plan.Item) {
 	s.orderAfterPolicy(it, w)
 }
 
-// announceWork puts new work into an item.
+// announceWork adds the description of a new rollout to an item.
 func announceWork(it *plan.Item, w Work) {
 	it.Then = append(it.Then, thenDoes[w.Next.Kind].With(w.Next.Settings))
 	if w.isInherited {
@@ -213,8 +218,8 @@ func announceWork(it *plan.Item, w Work) {
 	it.StartsWork = w.starts()
 }
 
-// noteWorkAfterWait says what follows an update that first waits for a late read. Only edits count, since other differences may be
-// that read's own.
+// noteWorkAfterWait adds the rollout that comes after an update which first waits for a stale read to catch up. Only
+// edits are considered, because the stale read may be the cause of other differences.
 func (s *Subject) noteWorkAfterWait(it *plan.Item) {
 	obs := s.Look.Object()
 	if s.Finding != nil || obs == nil {
@@ -227,8 +232,9 @@ func (s *Subject) noteWorkAfterWait(it *plan.Item) {
 	}
 }
 
-// orderAfterPolicy lets an item wait for the resources that its policy names. That holds for any existing object, since a run may find
-// that it has to follow a change which the plan could not foresee. A create or a rollback waits only if work follows it.
+// orderAfterPolicy makes an item wait for the resources that its policy refers to. That applies to any existing object,
+// because a run may need a rollout for a change that the plan could not foresee. A create, a replacement or a rollback
+// waits only if it has a rollout.
 func (s *Subject) orderAfterPolicy(it *plan.Item, w Work) {
 	_, follows := s.Provider.(resource.RolloutProvider)
 	mayBeUpdated := it.Action != action.Create && it.Action != action.Replace && !s.policy.Back
@@ -253,7 +259,8 @@ func (s *Subject) objectToUpdate() *resource.Observation {
 	return nil
 }
 
-// describeBeforeWrite says what becomes of an earlier run's work, and what a rollback goes without.
+// describeBeforeWrite returns messages that say what happens to an earlier run's rollout, and which rollout a rollback
+// skips.
 func (s *Subject) describeBeforeWrite(w Work, obs *resource.Observation, fields []diff.Field) (facts words.Messages) {
 	switch owed := s.owed(); {
 	case w.Resumes:
@@ -277,7 +284,8 @@ func (s *Subject) describeBeforeWrite(w Work, obs *resource.Observation, fields 
 	return facts
 }
 
-// dropsOwedWork reports whether a deploy leaves owed work undone. If that was to set params, the write does so in its place.
+// dropsOwedWork reports whether a deploy abandons a pending rollout. A rollout that was to set params is not abandoned,
+// because the update sets them instead.
 func (s *Subject) dropsOwedWork(w Work) bool {
 	owed := s.owed()
 	asksForNothing := w.Next == nil && w.unmet.IsZero()
@@ -290,16 +298,16 @@ var thenDoes = map[resource.Rollout]words.Code{
 	resource.AwaitHealth:  words.ThenAwaitsHealth,
 }
 
-// NameOfWork names a kind of work in a sentence.
+// NameOfWork returns the name of a kind of rollout, for use in a message.
 func NameOfWork(kind resource.Rollout) string { return words.Work(string(kind)) }
 
 // NameOfJob is NameOfWork with the service's ID, if that is known.
 func NameOfJob(j resource.Job) string { return words.Join(" ", NameOfWork(j.Kind), j.ID) }
 
-// only returns some of the params.
+// only returns a map with only the named params.
 func only(params value.Map, names ...string) value.Map { return withValuesOf(nil, params, names) }
 
-// withValuesOf returns params with the named ones as source has them, set or not.
+// withValuesOf returns params with the named entries copied from source, whether or not source sets them.
 func withValuesOf(params, source value.Map, names []string) value.Map {
 	for _, name := range names {
 		params = params.With(name, source[name])

@@ -10,7 +10,8 @@ import (
 // The template's policy alone does not say what is owed. What an earlier run has begun under another policy must be finished by a
 // deploy, and undone by a rollback, or machines of two releases would stay in service (S79).
 
-// workFor returns the work that the template's policy asks for after a change, or else what an earlier run's policy does.
+// workFor returns the rollout work that the template's policy requires after a change, or else the work that an earlier
+// run's policy requires.
 func (s *Subject) workFor(rolloutProvider resource.RolloutProvider, c resource.Change) Work {
 	own := s.askRolloutProvider(rolloutProvider, c)
 	c.Policy.Update = s.earlierPolicy()
@@ -26,13 +27,14 @@ func (s *Subject) workFor(rolloutProvider resource.RolloutProvider, c resource.C
 	return earlier
 }
 
-// starts reports whether the work is more than a wait.
+// starts reports whether the work starts a rollout with a call, instead of only waiting.
 func (w Work) starts() bool { return w.Next != nil && w.Next.Call != "" }
 
-// earlierPolicy returns the UpdatePolicy of an earlier run that still counts, or nil.
+// earlierPolicy returns the UpdatePolicy of an earlier run that still applies, or nil.
 //
-// In a rollback that is the one by which the undone runs may have rolled something out. In a deploy it is that of the owed work,
-// unless the template asks for no rollout at all, which is the way to give up work that cannot succeed.
+// In a rollback, that is the policy under which the undone runs may have started a rollout. In a deploy, it is the
+// policy of the pending rollout, unless the template asks for no rollout at all. That is how a user abandons a rollout
+// that cannot succeed.
 func (s *Subject) earlierPolicy() value.Map {
 	switch owed := s.owed(); {
 	case s.Record == nil:

@@ -20,8 +20,8 @@ import (
 // FromSource reports whether the template is a stored source.
 func (s *Subject) FromSource() bool { return s.shared.graph != nil && s.shared.graph.Stored() }
 
-// keepDeployedSecrets puts the recorded hash in place of each withheld secret that has it.
-// A handler gets all properties with each request, so nothing is kept for a custom resource.
+// keepDeployedSecrets replaces each withheld secret with its recorded hash, if the two match. It does nothing for a
+// custom resource, because a handler gets all properties with each request.
 func (s *Subject) keepDeployedSecrets() {
 	if !s.FromSource() || s.Record == nil || s.IsCustom() {
 		return
@@ -59,7 +59,7 @@ func withDeployedSecrets(want, deployed value.Value) value.Value {
 	return want
 }
 
-// blockIfWithheld blocks a change that needs a secret which the source lacks.
+// blockIfWithheld blocks a change that needs a secret which the stored source does not contain.
 func (s *Subject) blockIfWithheld(it *plan.Item) {
 	if !s.Wanted || !s.FromSource() {
 		return
@@ -106,8 +106,8 @@ func (s *Subject) sendsHash(it *plan.Item) bool {
 	return err != nil || slices.ContainsFunc(write, hashed) || slices.ContainsFunc(calls, carriesHash)
 }
 
-// WithoutHashes returns params with the value that was read in place of each that has a hash. No call of a source's update needs those,
-// and this way none can send one by mistake.
+// WithoutHashes returns params with the observed value in place of each value that contains a hash. An update from a
+// stored source never needs those params, and this ensures that no call sends a hash by mistake.
 func (s *Subject) WithoutHashes(params value.Map) value.Map {
 	for name, v := range params {
 		if v.HasHash() {
@@ -117,7 +117,8 @@ func (s *Subject) WithoutHashes(params value.Map) value.Map {
 	return params
 }
 
-// blockSecretName keeps a secret out of a new identifier, which is stored and shown in clear (S32).
+// blockSecretName blocks an item that would put a secret into a new identifier, because identifiers are stored and
+// shown in plain text (S32).
 func (s *Subject) blockSecretName(it *plan.Item) {
 	if !s.Wanted || s.Undo != nil || !it.CanRun() {
 		return

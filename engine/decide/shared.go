@@ -19,7 +19,8 @@ import (
 // Any record or list of the store that has it makes it ours: a create shares it, and it goes with the last of them.
 // Nothing is stored about who shares with whom: it follows from the records, so no kill can leave a count wrong.
 
-// RereadOthers brings up to date what the subject knows of the other stacks. A run does that right before it joins or leaves an object.
+// RereadOthers reloads the subject's view of the other stacks. A run calls it just before it starts or stops sharing an
+// object.
 func (s *Subject) RereadOthers(ctx context.Context) error {
 	others, err := state.ReadOthers(ctx, s.shared.env.Store, s.Stack)
 	if err == nil {
@@ -28,7 +29,8 @@ func (s *Subject) RereadOthers(ctx context.Context) error {
 	return err
 }
 
-// SharersOf returns the records that have an object, in whichever stack: resources like the subject, and the owner if it lists the object.
+// SharersOf returns the records, in any stack, that share an object: resources of the subject's type, and the owner if
+// it lists the object inline.
 func (s *Subject) SharersOf(obs *resource.Observation) []record.Record {
 	schema := s.recordedSchema()
 	if obs == nil || schema.Sharing == nil {
@@ -37,7 +39,7 @@ func (s *Subject) SharersOf(obs *resource.Observation) []record.Record {
 	return s.findInAnyStack(func(r *record.Record) bool { return s.has(r, schema, obs) })
 }
 
-// Sharers returns the other records that have the object of the subject's record, and have not begun to leave it.
+// Sharers returns the other records that share the subject's object, and have not begun to remove it.
 func (s *Subject) Sharers() []record.Record {
 	obs := s.Look.Obs
 	schema := s.recordedSchema()
@@ -51,7 +53,8 @@ func (s *Subject) isOwn(r *record.Record) bool {
 	return r.Stack == s.Stack && r.Ref() == s.Record.Ref()
 }
 
-// findInAnyStack returns copies of the records that fit: those of this stack by ID, and then those of the others.
+// findInAnyStack returns copies of the matching records: first those of this stack, sorted by ID, and then those of
+// other stacks.
 func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record {
 	found := s.shared.records.Find(fits)
 	slices.SortFunc(found, func(a, b record.Record) int { return strings.Compare(a.ID, b.ID) })
@@ -64,7 +67,7 @@ func (s *Subject) findInAnyStack(fits func(*record.Record) bool) []record.Record
 	return found
 }
 
-// has reports whether a record has an object, which is of the schema's type.
+// has reports whether a record manages an object of the schema's type, either directly or as a member of its list.
 func (s *Subject) has(r *record.Record, schema *resource.Schema, obs *resource.Observation) bool {
 	switch {
 	case r.Type == schema.Type && r.Status == record.Creating: // The resource's own unfinished create is for a recovery to judge.
@@ -76,7 +79,8 @@ func (s *Subject) has(r *record.Record, schema *resource.Schema, obs *resource.O
 	return s.declaresMember(r, schema, obs.Params)
 }
 
-// declaresMember reports whether a record's params have a member of an owner: as a resource of its own, or in the owner's list.
+// declaresMember reports whether a record declares a member of an owner, either as a separate resource or in the
+// owner's list.
 func (s *Subject) declaresMember(r *record.Record, schema *resource.Schema, member value.Map) bool {
 	of := schema.MemberOf
 	switch r.Type {
@@ -121,7 +125,8 @@ func (s *Subject) isDesired(obs *resource.Observation) bool {
 	return value.Equal(s.Desired[owner], obs.Params[owner]) && schema.Sharing.Same(s.Desired, obs.Params)
 }
 
-// sortShared finds the desired object in a search. It also hides what has the resource's tags from before, but is another's by now.
+// sortShared sets l.Equal to the object in a search that equals the desired one. It also removes objects that still
+// have this resource's tags but that a record now shares, and sets l.Obs if the equal object blocks the create.
 func (s *Subject) sortShared(l *Look) {
 	sharing := s.Provider.Schema().Sharing
 	if sharing == nil || s.oldProvider != nil {
@@ -147,7 +152,8 @@ func (s *Subject) sortShared(l *Look) {
 	}
 }
 
-// isInTheWay reports whether the desired object, which lacks the resource's own tags, must be kept or taken over and cannot be shared.
+// isInTheWay reports whether the desired object, which lacks the resource's own tags, must be reclaimed or taken over
+// instead of being shared.
 func (s *Subject) isInTheWay(obs *resource.Observation) bool {
 	switch {
 	case len(s.SharersOf(obs)) > 0:
@@ -164,8 +170,8 @@ func (s *Subject) taggedByThisStack(obs *resource.Observation) bool {
 	return s.Provider.Schema().Sharing != nil && ofThisStack && s.storeID() != anyStore
 }
 
-// shareInsteadOfTakingOver turns the take-over of an object that a record has by now into a share. So a command that names one rule
-// for two resources can be repeated (S63).
+// shareInsteadOfTakingOver turns a take-over into a share if a record already has the object. A command that takes over
+// one rule for two resources can therefore be repeated (S63).
 func (s *Subject) shareInsteadOfTakingOver() {
 	obs := s.Look.Obs
 	if len(s.SharersOf(obs)) > 0 && s.isDesired(obs) {
@@ -175,8 +181,9 @@ func (s *Subject) shareInsteadOfTakingOver() {
 	}
 }
 
-// hideRemarks shows a shared object with the subject's own remarks, so that two descriptions do not overwrite each other for ever.
-// The owner's list decides them, or else the resource that made the object. One that is left alone with it writes only its edits.
+// hideRemarks makes the read of a shared object show the subject's own remarks, such as a description, so that two
+// resources do not overwrite each other's forever. The owner's list decides the remarks, or else the resource that
+// created the object. A resource that becomes the only sharer writes only its own edits.
 func (s *Subject) hideRemarks() {
 	sharing := s.recordedSchema().Sharing
 	if sharing == nil || s.Record == nil || s.Look.Obs == nil {
@@ -205,8 +212,8 @@ func (s *Subject) hideRemarks() {
 	s.Look.Obs = &obs
 }
 
-// undoesShare reports whether a rollback may drop a record that only shares its object: others keep it, the same run has made it,
-// or the earlier template does not have it.
+// undoesShare reports whether a rollback may drop a record that only shares its object. It may if other records keep
+// the object, if the same run created it, or if the earlier template does not have it.
 func (s *Subject) undoesShare(obs *resource.Observation) bool {
 	r := s.Record
 	if r.Origin != record.ByShare {
@@ -222,7 +229,8 @@ func (s *Subject) undoesShare(obs *resource.Observation) bool {
 	return hasTemplate && (s.run == nil || !s.returnsToList(obs.Params))
 }
 
-// takesInMember reports whether the template begins to list something that the object has, and no record (S26).
+// takesInMember reports whether the template newly lists a member that the object already has, and that no record
+// declares (S26).
 func (s *Subject) takesInMember() bool {
 	if s.Record == nil || s.Look.Obs == nil {
 		return false
@@ -236,8 +244,9 @@ func (s *Subject) takesInMember() bool {
 	})
 }
 
-// noteSharing says with whom a create shares its object, or for whom a delete leaves it. A run decides that again, since the others may
-// change first, so the item keeps its calls and approvals.
+// noteSharing adds messages that say with which resource a create shares its object, or for which resources a delete
+// leaves it. A run decides this again, because the other resources may change first, so the item keeps its calls and
+// approvals.
 func (s *Subject) noteSharing(it *plan.Item) {
 	it.Leaves = s.leaves(it)
 	if it.Action == action.Update && s.takesInMember() {

@@ -13,8 +13,8 @@ import (
 // A member can leave a list in the deploy that makes it a resource of its own, its heir. The heir depends on the list's owner, and so
 // runs after it. The owner therefore removes nothing, and keeps the member among its pending params until the heir has a record (S81).
 
-// HeirOf returns the ID of an item that asks for a member which only the subject's list has so far, or "".
-// A blocked item counts too, since the template still wants the member. In a rollback, every create is blocked.
+// HeirOf returns the ID of an item that declares a member which so far only the subject's list has, or "". Blocked
+// items are included, because the template still wants the member, and a rollback blocks every such create.
 func (s *Subject) HeirOf(m plan.Member, items []plan.Item) string {
 	if m.Type == s.Record.Type || len(s.Keepers(m)) > 0 {
 		return ""
@@ -29,7 +29,8 @@ func (s *Subject) HeirOf(m plan.Member, items []plan.Item) string {
 	return ""
 }
 
-// askedFor returns the member that an item is to have. A plan keeps the params of a create or a blocked item, and otherwise the fields.
+// askedFor returns the member that an item declares. It combines the item's params and fields, because a plan keeps the
+// params only for a create or a blocked item.
 func askedFor(it *plan.Item) plan.Member {
 	params := it.Desired
 	for _, f := range it.Fields {
@@ -40,7 +41,8 @@ func askedFor(it *plan.Item) plan.Member {
 	return plan.Member{Type: it.Type, Params: params}
 }
 
-// HoldForHeirs keeps an update from removing the members that have an heir among the items. It reports whether there are any.
+// HoldForHeirs keeps an update from removing the members that another item will declare (see HeirOf). It reports
+// whether there are any.
 func (s *Subject) HoldForHeirs(items []plan.Item) bool {
 	s.heldForHeirs = slices.DeleteFunc(s.DroppedMembers(), func(m plan.Member) bool { return s.HeirOf(m, items) == "" })
 	return len(s.heldForHeirs) > 0
@@ -50,7 +52,8 @@ func (s *Subject) isHeldForHeir(m plan.Member) bool {
 	return slices.ContainsFunc(s.heldForHeirs, func(held plan.Member) bool { return s.isSameMember(m, held) })
 }
 
-// PendingForHeirs returns what stays pending after an update that has deployed params. It is nil if no member is held.
+// PendingForHeirs returns params plus the held members, which stay pending after the update. It returns nil if no
+// member is held.
 func (s *Subject) PendingForHeirs(params value.Map) value.Map {
 	if len(s.heldForHeirs) == 0 {
 		return nil
@@ -62,12 +65,12 @@ func (s *Subject) PendingForHeirs(params value.Map) value.Map {
 	return params
 }
 
-// HeirsHaveAll reports whether each held member has another record by now.
+// HeirsHaveAll reports whether another record now declares each held member.
 func (s *Subject) HeirsHaveAll() bool {
 	return !slices.ContainsFunc(s.heldForHeirs, func(m plan.Member) bool { return len(s.Keepers(m)) == 0 })
 }
 
-// returnsToList reports whether the template lists an heir's member again.
+// returnsToList reports whether the template lists a member inline in its owner again.
 func (s *Subject) returnsToList(member value.Map) bool {
 	sh := s.shared
 	schema := s.recordedSchema()

@@ -15,7 +15,7 @@ import (
 
 // This file says what becomes of a shared object when one resource or list gives it up (S81).
 
-// KeptFor names the resources for which the object stays when the subject's record goes.
+// KeptFor returns the labels of the resources for which the object must stay when the subject's record is dropped.
 func (s *Subject) KeptFor() []string {
 	return append(lists.Map(s.Sharers(), func(r record.Record) string { return s.Label(&r) }), s.retainedFor()...)
 }
@@ -43,12 +43,12 @@ func (s *Subject) schemaOf(typ string) *resource.Schema {
 	return p.Schema()
 }
 
-// asMember returns an item of one of the subject's lists as a resource of its own would declare it.
+// asMember converts an entry in one of the subject's lists to the member that a separate resource would declare.
 func (s *Subject) asMember(schema *resource.Schema, listed value.Value) plan.Member {
 	return plan.Member{Type: schema.Type, Params: listed.Fields().With(schema.MemberOf.Owner, value.Of(s.Record.Physical))}
 }
 
-// DroppedMembers returns what the record lists and the template does not, of all that can be shared.
+// DroppedMembers returns the shareable members that the record lists and the template does not.
 func (s *Subject) DroppedMembers() (dropped []plan.Member) {
 	for _, typ := range s.recordedSchema().SharesWith {
 		schema := s.schemaOf(typ)
@@ -67,8 +67,8 @@ func (s *Subject) Keepers(m plan.Member) []record.Record {
 	return s.findInAnyStack(func(r *record.Record) bool { return !s.isOwn(r) && s.declaresMember(r, schema, m.Params) })
 }
 
-// withoutSharedMembers returns recorded params without the members that the template has dropped, but that a resource of their own has
-// or is about to get. They are that resource's, so no update removes them.
+// withoutSharedMembers returns the recorded params without the members that the template has dropped but that a
+// separate resource declares or is about to declare. Those members belong to that resource, so no update removes them.
 func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
 	for _, typ := range s.Provider.Schema().SharesWith {
 		schema := s.schemaOf(typ)
@@ -87,7 +87,7 @@ func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
 	return recorded
 }
 
-// leaves returns what an item gives up, of all that can be shared.
+// leaves returns the shareable members that an item stops declaring.
 func (s *Subject) leaves(it *plan.Item) []plan.Member {
 	if s.Record == nil || !it.CanRun() || it.Action == action.Retain {
 		return nil
@@ -103,13 +103,15 @@ func (s *Subject) leaves(it *plan.Item) []plan.Member {
 	return []plan.Member{{Type: s.Record.Type, Params: s.Record.Params}}
 }
 
-// Stays reports whether a member outlives the deploy in which the subject gives it up. itemsOf returns what is planned for a stack.
+// Stays reports whether a member still exists after the deploy in which the subject stops declaring it. itemsOf returns
+// a stack's planned items.
 func (s *Subject) Stays(m plan.Member, itemsOf func(record.StackID) []plan.Item) bool {
 	keepsIt := func(r record.Record) bool { return !s.plansToLeave(&r, m, itemsOf(r.Stack)) }
 	return slices.ContainsFunc(s.Keepers(m), keepsIt) || len(s.retainedFor()) > 0
 }
 
-// SpareRemovals notes which of an item's calls are needless, because others keep or inherit what it gives up.
+// SpareRemovals marks the item's calls that are unnecessary because other resources keep or take over the members that
+// it drops.
 func (s *Subject) SpareRemovals(it *plan.Item, itemsOf func(record.StackID) []plan.Item) {
 	if len(it.Leaves) == 0 || len(it.Calls) == 0 {
 		return
@@ -124,7 +126,7 @@ func (s *Subject) SpareRemovals(it *plan.Item, itemsOf func(record.StackID) []pl
 	}
 }
 
-// plansToLeave reports whether a record gives a member up in these items of its stack.
+// plansToLeave reports whether a record stops declaring a member in the given plan items of its stack.
 func (s *Subject) plansToLeave(r *record.Record, m plan.Member, items []plan.Item) bool {
 	isIt := func(other plan.Member) bool { return s.isSameMember(m, other) }
 	return slices.ContainsFunc(items, func(it plan.Item) bool { return it.ID == r.ID && slices.ContainsFunc(it.Leaves, isIt) })
@@ -140,7 +142,7 @@ func (s *Subject) isSameMember(m, other plan.Member) bool {
 	return other.Params.Text(owner) == m.Params.Text(owner) && SameMember(schema, s.Sealer, other.Params, m.Params)
 }
 
-// Declaring returns params of the subject's type that declare only a member.
+// Declaring returns params of the subject's type that declare only the member m.
 func (s *Subject) Declaring(m plan.Member) value.Map {
 	if m.Type == s.Record.Type {
 		return m.Params

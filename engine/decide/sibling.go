@@ -45,8 +45,8 @@ func mayBeHidden(f *resource.Field, v value.Value) bool {
 	return slices.ContainsFunc(v.Items(), func(item value.Value) bool { return mayBeHidden(f.Elem, item) })
 }
 
-// EqualCreate reports whether r is an unresolved create with the same sealed params. A second one must wait, or the two could not be told
-// apart (S13).
+// EqualCreate reports whether r is an unresolved create with the same type and sealed params. A second such create must
+// wait, because recovery could not tell the two apart (S13).
 func EqualCreate(r *record.Record, s *resource.Schema, params value.Map) bool {
 	unresolved := r.Status == record.Creating && r.Intent != nil && r.Intent.MaybeExecuted()
 	return r.Type == s.Type && unresolved && value.DigestMap(r.Intent.Params) == value.DigestMap(params)

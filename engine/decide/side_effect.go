@@ -26,7 +26,8 @@ type sideEffect struct {
 	kind plan.SideEffectKind
 }
 
-// findSideEffects asks the provider, and leaves out the effects that would remove what a template declares.
+// findSideEffects asks the provider for the subject's side effects, and stores each with whether it will be sent. It
+// leaves out the effects that would remove something a template declares.
 func (s *Subject) findSideEffects(ctx context.Context) error {
 	p, ok := s.Provider.(resource.SideEffecter)
 	if !ok || s.oldProvider != nil || s.finishesOwnCreate() {
@@ -117,7 +118,8 @@ func (s *Subject) findHost(ctx context.Context, host *resource.Host) (hostState,
 	return hostState{ours: r != nil, isNew: s.createdByThisRun(r)}, err
 }
 
-// awaitedHost is for a host whose key only the run will know. The run asks again whose it is.
+// awaitedHost returns the state of a host whose key is unknown until the run. The run checks the host's ownership
+// again.
 func (s *Subject) awaitedHost(host *resource.Host) hostState {
 	state := hostState{ours: host.Name.HasUnknown()} // No record can have a key that is only a reference to a secret.
 	for _, awaited := range host.Name.Waits() {
@@ -130,7 +132,8 @@ func (s *Subject) awaitedHost(host *resource.Host) hostState {
 	return state
 }
 
-// plannedHost returns the ID of the dependency as which the plan takes the host over or keeps it, or "". It may have no record yet.
+// plannedHost returns the logical ID of the dependency whose plan item has the host's type and key, or "". That
+// dependency may have no record yet, as in a take-over.
 func (s *Subject) plannedHost(host *resource.Host) string {
 	if s.planned == nil {
 		return ""
@@ -160,7 +163,7 @@ func (s *Subject) declares(id string, host *resource.Host) bool {
 	return hasItems(params[host.Unless])
 }
 
-// hasItems counts a list that is unknown or sealed as a whole too.
+// hasItems reports whether a list is not empty. A list that is unknown or sealed as a whole is treated as not empty.
 func hasItems(list value.Value) bool {
 	return !list.IsNil() && (list.Kind() != value.List || len(list.Items()) > 0)
 }
@@ -174,13 +177,14 @@ func (s *Subject) claimantOf(ctx context.Context, object resource.Object) (*reco
 	return record.ClaimantIn(ctx, s.shared.env.Store, p.Schema().Claim(s.Stack.Scope, object.Key))
 }
 
-// Spares reports whether the calls of an occasion must leave everything beside the resource alone.
+// Spares reports whether the calls of a create, update or delete must change nothing but the resource itself.
 func (s *Subject) Spares(occasion resource.Occasion) bool {
 	isSent := func(e sideEffect) bool { return e.With == occasion && e.kind != plan.NotSent }
 	return s.sideEffects.sought && !slices.ContainsFunc(s.sideEffects.list, isSent)
 }
 
-// TakenAway returns what an item's side effects take away, so that access is compared with what was there.
+// TakenAway returns the params that an item's side effects remove, so that access can be compared with the earlier
+// state.
 func (s *Subject) TakenAway(it *plan.Item) (params []value.Map) {
 	for _, e := range s.sideEffects.list {
 		if e.kind != plan.NotSent && s.hasOccasion(it, e.SideEffect) {
@@ -190,7 +194,8 @@ func (s *Subject) TakenAway(it *plan.Item) (params []value.Map) {
 	return params
 }
 
-// noteSideEffects adds the effects of the item's action. In a rollback, it adds what stays of those that the undone runs had.
+// noteSideEffects adds the side effects of the item's action. In a rollback, it also adds the undone runs' side effects
+// that cannot be reversed.
 func (s *Subject) noteSideEffects(it *plan.Item) {
 	if it.Action == action.Blocked {
 		return
@@ -209,7 +214,8 @@ func (s *Subject) noteSideEffects(it *plan.Item) {
 	}
 }
 
-// hasOccasion reports whether an item may send the call with which an effect comes. One that waits may go on to create or delete.
+// hasOccasion reports whether an item may send the call that causes a side effect. A waiting item may continue with a
+// create or a delete.
 func (s *Subject) hasOccasion(it *plan.Item, e resource.SideEffect) bool {
 	replaces := it.Action == action.Replace
 	switch e.With {
@@ -235,8 +241,8 @@ func (s *Subject) undoesLasting() bool {
 	return s.Undo != nil || slices.Contains(s.shared.undone, s.Record.Lasting.Run)
 }
 
-// NoteLasting writes into a record what a rollback would leave of the side effects of the call that is about to be sent.
-// An effect on an object that the run has created goes with that object.
+// NoteLasting stores in a record the side effect of the next call that a rollback could not undo. Effects on an object
+// that the run has created are ignored, because a rollback deletes that object.
 func (s *Subject) NoteLasting(r *record.Record, occasion resource.Occasion) {
 	for _, e := range s.sideEffects.list {
 		onOlderObject := e.kind == plan.Sent || (e.kind == plan.SentAsRoutine && e.Routine)

@@ -85,8 +85,8 @@ func (s *Subject) wasWrittenSince(id string, taken *record.Attempt) bool {
 	return writtenByThisRun || source.TouchedAt.After(taken.SentAt)
 }
 
-// outdatedBy returns the resource whose change calls for a new snapshot in place of the subject's, or "".
-// A run creates one only where its plan has shown that.
+// outdatedBy returns the logical ID of the resource whose change requires a new snapshot instead of the subject's, or
+// "". A run creates a snapshot only if its plan showed that.
 func (s *Subject) outdatedBy() string {
 	isSnapshot := s.Provider.Schema().Captures && s.Record != nil && s.oldProvider == nil
 	if !isSnapshot || !s.Wanted || s.shared.graph == nil {

@@ -112,10 +112,10 @@ func policiesOf(r *record.Record) Policies {
 // storeID returns the ID of our own store.
 func (s *Subject) storeID() string { return s.stores[0] }
 
-// needsVerdict reports whether the record is of a create whose object may not be ours.
+// needsVerdict reports whether the record is of a create that recovery must judge, because its object may not be ours.
 func (s *Subject) needsVerdict() bool { return recovery.NeedsVerdict(s.Record, s.Provider.Schema()) }
 
-// wantsRecordedObject reports whether the template names a recorded resource, and the read found an object for it.
+// wantsRecordedObject reports whether the template declares a recorded resource, and the read found an object for it.
 func (s *Subject) wantsRecordedObject() bool { return s.Wanted && s.Record != nil && s.Look.Obs != nil }
 
 // sendsNext reports whether a create may follow the read at once, so that a newly generated name must be read too (S5).
@@ -147,12 +147,12 @@ func (s *Subject) Annotate(r *record.Record) {
 	}
 }
 
-// ForgetCommand is the command line that drops the subject's record.
+// ForgetCommand returns the command line that drops the subject's record.
 func (s *Subject) ForgetCommand() string {
 	return s.flags.Line("state", "forget", s.Stack.String(), s.ID, "--gen", strconv.Itoa(s.Record.Gen))
 }
 
-// recordedSchema is the schema of the record's object.
+// recordedSchema returns the schema of the record's object, whose type may differ from the template's.
 func (s *Subject) recordedSchema() *resource.Schema {
 	if s.oldProvider != nil {
 		return recovery.SchemaFor(s.Record, s.oldProvider.Schema())
@@ -169,7 +169,8 @@ func (s *Subject) rename(name string) {
 // anyStore stands for a store ID that is not known yet.
 const anyStore = ""
 
-// about returns a subject that only serves to ask whether a read shows another record's object.
+// about returns a minimal subject for another record, which is used only to check whether a read shows that record's
+// object.
 func (s *Subject) about(r *record.Record, p resource.Provider, l Look) Subject {
 	return Subject{ID: r.ID, Provider: p, Stack: r.Stack, Record: r, stores: s.stores, Observed: Observed{Now: s.Now, Look: l}}
 }

@@ -12,15 +12,17 @@ import (
 
 // An UpdatePolicy can ask that an edit which the service would take in place makes a new object instead (resource.SwapMachines).
 
-// swapsFor reports whether the policy wants a new object for a change at this path.
+// swapsFor reports whether the UpdatePolicy requires a new object for a change at this path.
 //
-// A rollback creates nothing. It leaves an object that the undone runs have swapped in, and any other gets its old values in place.
-// Otherwise it could never return to a group, whose launch template has a new version number even when its content has gone back.
+// In a rollback, which creates nothing, the result is true only for an object that the undone runs swapped in. Any
+// other object gets its old values in place. Otherwise a rollback could never return to a group, whose launch template
+// has a new version number even after its content is rolled back.
 func (s *Subject) swapsFor(path value.Path) bool {
 	return slices.Contains(s.swappedBy, path.Top()) && (!s.shared.goesBack() || s.replacesTarget())
 }
 
-// markSwaps makes the fields that the policy wants a new object for count as immutable, so that all rules of a replacement apply.
+// markSwaps marks as immutable the changed fields for which the UpdatePolicy requires a new object, so that all rules
+// of a replacement apply.
 func (s *Subject) markSwaps(fields []diff.Field) {
 	for i, f := range fields {
 		f.Immutable = true

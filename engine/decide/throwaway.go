@@ -9,7 +9,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Disposable reports whether all that is destroyed with the object was declared throwaway. A child that should stay never is.
+// Disposable reports whether everything that is destroyed with the object was declared throwaway. It is false if the
+// object has a child that should stay.
 func (s *Subject) Disposable() bool {
 	if s.Record == nil || !state.Disposable(s.Record) || len(s.keptChildren) > 0 {
 		return false
@@ -22,8 +23,9 @@ func (s *Subject) Disposable() bool {
 	return !known || s.isThrowaway(target)
 }
 
-// isThrowaway reports whether the object on which a custom resource works began empty in a throwaway stack. That the stack has created
-// the custom resource proves nothing of the kind: the CDK's log retention takes any log group that has the name (S25).
+// isThrowaway reports whether the object on which a custom resource works began empty in a throwaway stack. It is not
+// enough that the stack created the custom resource: the CDK's log retention uses any log group that has the
+// name (S25).
 func (s *Subject) isThrowaway(target resource.Target) bool {
 	isTarget := func(r record.Record) bool {
 		return r.Type == target.Type && r.Physical == target.Name && target.Region == ""

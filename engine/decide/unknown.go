@@ -45,8 +45,9 @@ func (s *Subject) isRenewed(awaited string) bool {
 	})
 }
 
-// getsNewObject reports whether a dependency will stand for another object than the one that the subject was deployed with.
-// An object that returns under its name mostly has the same attributes, so it does not count.
+// getsNewObject reports whether a dependency will have a different object from the one that the subject was deployed
+// with. An object that is created again under the same name is not treated as different, because it usually has the
+// same attributes.
 func (s *Subject) getsNewObject(id string) bool {
 	planned := s.planned(id)
 	if planned == nil {
@@ -77,8 +78,8 @@ func (s *Subject) deployedWith(id string) *record.Record {
 	return s.shared.records.Generation(s.Record.DependsOn[at])
 }
 
-// mayEqual reports whether want can still equal the deployed value once its unknown parts are known. In doubt it can: a list may be
-// a set, a document may be written as text, and an older record may lack the value.
+// mayEqual reports whether want can still equal the deployed value once its unknown parts are known. In doubt it
+// reports true: a list may be a set, a document may be written as a string, and an older record may lack the value.
 func mayEqual(want, deployed value.Value) bool {
 	switch {
 	case want.Kind() == value.Object && deployed.Kind() == value.Object:
@@ -115,8 +116,8 @@ type preview struct {
 	excluded []value.Path // see resource.Call.Excluded
 }
 
-// previewCalls names the calls of an update. No request is built from an unknown value: in place of its calls, such a param is named
-// as one to write later.
+// previewCalls lists the calls of an update. It builds no request from an unknown value, and lists such a param as one
+// to write later.
 func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (preview, error) {
 	known := c
 	known.Write = slices.DeleteFunc(slices.Clone(c.Write), func(param string) bool { return c.Desired[param].HasUnknown() })
@@ -149,10 +150,11 @@ func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (preview,
 	return p, nil
 }
 
-// callLater stands in Item.Calls for the calls that write a param, while its value is not known.
+// callLater returns the placeholder in Item.Calls for the calls that write a param whose value is not known yet.
 func callLater(param string) string { return "later " + param }
 
-// noteMayFollow marks an update that has no edit of its own. It only waits for attributes that may move, and the run skips it if they stay.
+// noteMayFollow marks an update that has no edit of its own, and only depends on attributes that may change. The run
+// skips the update if they stay the same.
 func (s *Subject) noteMayFollow(it *plan.Item) {
 	if it.Action != action.Update || s.planned == nil || s.owed() != nil {
 		return

@@ -17,8 +17,9 @@ import (
 // A plan with --no-refresh or --only does not read every object. This file says which resources can go without a read,
 // and makes up for what those reads would have proved.
 
-// Settled reports whether nothing is left to find out about a resource's record: it has none, or one of a finished write
-// that stands alone. Any other needs a read in every plan, since only that can finish it.
+// Settled reports whether a resource has no record, or only the record of a finished write with no replaced
+// generations. Any other resource must be read in every plan, because its unfinished work cannot be completed
+// otherwise.
 func (in Input) Settled() bool {
 	s := in.subject
 	r := s.Record
@@ -34,7 +35,8 @@ func (in Input) Settled() bool {
 	return finished && applied && !leftToTidy
 }
 
-// Edited reports whether the template asks for anything but what the record has. The comparison is exact, so in doubt it is edited.
+// Edited reports whether the template differs from the record. The comparison is exact, so in doubt the resource is
+// treated as edited.
 func (in Input) Edited() bool {
 	s := in.subject
 	r := s.Record
@@ -63,8 +65,8 @@ func (in Input) LacksOutputs() bool {
 	})
 }
 
-// Unread returns the item of a settled resource without reading its object, and the subject that stands behind it.
-// An unedited one is taken to be as its record says. An edited one only holds a place, and its plan must not let it run.
+// Unread returns the item and the subject of a settled resource without reading its object. An unedited resource is
+// assumed to match its record. The item of an edited resource is only a placeholder, which the plan must not run.
 func (in Input) Unread() (plan.Item, *Subject) {
 	s := in.subject
 	s.managed = s.findManaged() // A run needs them if the resource has to follow another after all.
@@ -82,9 +84,10 @@ func (in Input) Unread() (plan.Item, *Subject) {
 	return it, &s
 }
 
-// CheckUnreadDependencies blocks a change that could reach into a stranger's object, such as a new policy for a role that somebody has
-// deleted and created again. A plan that reads all objects blocks the role, and the policy with it. An update of an object with our tags
-// that keeps its dependencies reaches only that object, so it needs no such read (S69).
+// CheckUnreadDependencies reads an item's unread dependencies, and blocks the item if one of them is no longer ours or
+// cannot be read. An example is a new policy for a role that somebody deleted and created again. A plan that reads all
+// objects would block the role, and the policy with it. The check is skipped for an update of a tagged object that
+// keeps its dependencies, because that update affects only the object itself (S69).
 func (s *Subject) CheckUnreadDependencies(ctx context.Context, it *plan.Item) {
 	staysInOwnObject := it.Action == action.Update && s.Record != nil && s.Provider.Schema().HasTags() && slices.Equal(s.Record.DependsOn, s.Refs)
 	if !it.CanRun() || staysInOwnObject {

@@ -7,8 +7,9 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// unsentEdits returns the fields that get a new value although no call carries them. Recording such an edit would call it deployed,
-// and no later plan would show it again (S85). sent are the params that the calls, or the work after them, write.
+// unsentEdits returns the fields that get a new value although no call sends them. Recording such an edit would report
+// it as deployed, and no later plan would show it again (S85). sent lists the params that the calls, or the rollout
+// after them, write.
 func (s *Subject) unsentEdits(fields []diff.Field, sent []string) (paths []value.Path) {
 	for _, f := range fields {
 		getsNewValue := f.Edited && !f.Desired.IsNil() && (f.Verdict == diff.Differs || f.Verdict == diff.Changed)

@@ -68,7 +68,8 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	s.requireDataLossApproval(it, obs, write)
 }
 
-// noteReconnect warns of an update that leaves a gap. As in CloudFormation it needs no approval, so nothing else would point it out.
+// noteReconnect warns of an update that interrupts traffic by disconnecting a link. As in CloudFormation, such an
+// update needs no approval, so nothing else would point it out.
 func (s *Subject) noteReconnect(it *plan.Item) {
 	keepsObject := it.Action != action.Create && it.Action != action.Replace && !it.Removal
 	if keepsObject && it.CanRun() && s.Reconnects(it) {
@@ -83,7 +84,8 @@ func (s *Subject) Reconnects(it *plan.Item) bool {
 	})
 }
 
-// blockedEdits returns the edited fields that cannot be read. Passing over them would call the resource deployed (S30).
+// blockedEdits returns the edited fields that cannot be read. Ignoring them would report the resource as
+// deployed (S30).
 func blockedEdits(fields []diff.Field) (paths []string) {
 	for _, f := range fields {
 		if f.Verdict == diff.Blocked && f.Edited {
@@ -93,7 +95,8 @@ func blockedEdits(fields []diff.Field) (paths []string) {
 	return paths
 }
 
-// describeChanges says how many settings an update changes, how many are not known yet, and whether the object gets new tags after a move.
+// describeChanges returns messages that say how many properties an update changes, how many are not known yet, and
+// whether the object gets new tags after a move.
 func (s *Subject) describeChanges(fields []diff.Field) words.Messages {
 	known := count(fields, diff.Differs) + count(fields, diff.Changed) + count(fields, diff.Removed)
 	unknown := count(fields, diff.Unknown)
@@ -111,7 +114,7 @@ func (s *Subject) describeChanges(fields []diff.Field) words.Messages {
 	return changes
 }
 
-// chooseAction chooses between an update and nothing. An update without calls only brings the record up to date.
+// chooseAction chooses between an update and a no-op. An update without calls only brings the record up to date.
 func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
 	isCarried := func(f diff.Field) bool { return f.Changes() && slices.Contains(work.carries(), f.Path.Top()) }
 	maySend := len(calls) > 0 || count(it.Fields, diff.Unknown) > 0 || slices.ContainsFunc(it.Fields, isCarried)
@@ -149,8 +152,8 @@ func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
 	}
 }
 
-// changedByOthers lists outside changes to an object that is only presumed to be ours. Equal settings were the only evidence, so it may
-// be somebody else's after all, and an update that overwrites those changes needs an approval (S19).
+// changedByOthers lists outside changes to an object that is only presumed to be ours. Equal properties were the only
+// evidence, so the object may belong to someone else, and an update that overwrites those changes needs approval (S19).
 func (s *Subject) changedByOthers() []value.Path {
 	r := s.Record
 	obs := s.Look.Obs

@@ -16,7 +16,8 @@ type Changes struct {
 	MayReplace []value.Path // immutable fields whose value is not known yet
 }
 
-// ClassifyChanges says what each changed field calls for.
+// ClassifyChanges sorts changed fields into those that require a replacement, those that may require one, and those
+// that can be written in place.
 func ClassifyChanges(fields []diff.Field) (c Changes) {
 	for _, f := range fields {
 		switch {

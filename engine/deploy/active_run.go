@@ -79,7 +79,8 @@ func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, pa
 	return s, s.loadHosts(ctx)
 }
 
-// readUsable reads a stack, and refuses it if its records do not tell all that it has.
+// readUsable reads a stack's state. It returns an error if a record is damaged or a move was interrupted, because the
+// records may then be incomplete.
 func readUsable(ctx context.Context, env Env, stack record.StackID) (*state.Stack, error) {
 	records, err := state.Read(ctx, env.Store, stack, env.Clock.Now())
 	if err != nil {
@@ -106,7 +107,7 @@ func newActiveRun(env Env, lock record.Lock, records *state.Stack, parallel int)
 	}
 }
 
-// abort unlocks a run that could not start, and returns why.
+// abort releases the lock of a run that could not start, and returns why, joined with any error from the release.
 func abort(ctx context.Context, env Env, lock record.Lock, why error) error {
 	return errors.Join(why, releaseUnstarted(ctx, env, lock, why, words.IsRefusal(why)))
 }

@@ -66,7 +66,7 @@ func (t *task) reclaimByTags(ctx context.Context, s *decide.Subject, it *plan.It
 	return t.save(ctx, rec, words.RunReclaimedByTags.With().String(), t.dropGone(s)...)
 }
 
-// takeOver adopts an object that the user named. It gets ownership tags but no nonce (S4).
+// takeOver takes over an object that the user specified. The object gets ownership tags but no nonce (S4).
 func (t *task) takeOver(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if s.Finding != nil {
 		c := chosen(s.Finding)
@@ -90,7 +90,7 @@ func (t *task) recordFor(s *decide.Subject, it *plan.Item, obs *resource.Observa
 	return rec
 }
 
-// attach points a record at an object.
+// attach sets a record's key, identity, outputs, nonce and status from the read of an object.
 func (t *task) attach(rec *record.Record, obs *resource.Observation) {
 	schema := t.provider.Schema()
 	if p, ok := t.env.Cloud.Provider(rec.Type); ok {
@@ -119,7 +119,8 @@ func sentParams(rec *record.Record) value.Map {
 	return rec.Intent.Params
 }
 
-// adoptObject writes the adopting record, then the tags, then hands over to the ordinary diff.
+// adoptObject commits the record as Adopting, writes the ownership tags, and commits the record as Updating. The
+// ordinary comparison then applies the template.
 func (t *task) adoptObject(ctx context.Context, s *decide.Subject, rec *record.Record, obs *resource.Observation, with ...change) ending {
 	t.attach(rec, obs)
 	rec.Status = record.Adopting

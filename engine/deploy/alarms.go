@@ -42,7 +42,7 @@ type alarmWatch struct {
 // needsWatch reports whether a run has alarms, and may change something.
 func (r *Request) needsWatch() bool { return len(r.Plan.Watch.Alarms) > 0 && r.part().HasChanges() }
 
-// owesWatch reports whether a plan has alarms, and an earlier deploy than the given run has not passed its watch.
+// owesWatch reports whether a plan has alarms, and an earlier deploy, other than run, has not passed its alarm watch.
 func owesWatch(v record.View, p *plan.Plan, run string) (bool, error) {
 	if len(p.Watch.Alarms) == 0 {
 		return false, nil
@@ -52,7 +52,8 @@ func owesWatch(v record.View, p *plan.Plan, run string) (bool, error) {
 	return record.Unwatched(earlier) != nil, err
 }
 
-// watching runs the creates and updates under the watch, if the run has one.
+// watching calls changes, which runs the creates and updates. If the run needs an alarm watch, it polls the alarms
+// before, during and after that call.
 func (d *deployment) watching(ctx context.Context, changes func()) {
 	if !d.lock.Basis.NeedsWatch && !d.owesWatch {
 		changes()
@@ -75,7 +76,8 @@ func (d *deployment) watching(ctx context.Context, changes func()) {
 	w.linger(ctx)
 }
 
-// begin makes the read before the first write, and reports whether the run may go on. It drops the alarms that the user has passed.
+// begin reads the alarms before the first write, and reports whether the run may continue. It stops watching the alarms
+// that the user has allowed the run to ignore.
 func (w *alarmWatch) begin(ctx context.Context) bool {
 	isNamed := func(a plan.Alarm) bool { return slices.Contains(w.req.PassedAlarms, a.Name) }
 	w.alarms = lists.Filter(w.alarms, func(a plan.Alarm) bool { return !(a.Lifted && isNamed(a)) })
@@ -99,7 +101,7 @@ func (w *alarmWatch) begin(ctx context.Context) bool {
 	return false
 }
 
-// earlyStop says how troubles stop a deploy before its first write.
+// earlyStop returns the AlarmStop and the messages for alarm problems that stop a deploy before its first write.
 func earlyStop(troubles []trouble) (*AlarmStop, words.Messages) {
 	stop := &AlarmStop{Early: true}
 	if i := slices.IndexFunc(troubles, func(t trouble) bool { return !t.firing && !t.alarm.Lifted }); i >= 0 {
@@ -109,7 +111,7 @@ func earlyStop(troubles []trouble) (*AlarmStop, words.Messages) {
 	return stop, words.Messages{troubles[0].why, words.AlarmBeforeStart.With()}
 }
 
-// check reads the alarms once, and reports whether the watch goes on.
+// check reads the alarms once, and reports whether the watch continues. It fails the deploy if an alarm has a problem.
 func (w *alarmWatch) check(ctx context.Context) bool {
 	troubles, answered := w.read(ctx)
 	if len(troubles) > 0 {
@@ -118,7 +120,7 @@ func (w *alarmWatch) check(ctx context.Context) bool {
 	return answered && len(troubles) == 0
 }
 
-// linger goes on watching after the last create or update, and ends with a read.
+// linger keeps watching the alarms for the configured time after the last create or update, and ends with a final read.
 func (w *alarmWatch) linger(ctx context.Context) {
 	if w.halt.draining() != "" {
 		return
@@ -153,13 +155,14 @@ func (w *alarmWatch) linger(ctx context.Context) {
 	}
 }
 
-// outlastsCleanUp reports whether the run does not mean to delete a record's object, which would end its rollout.
+// outlastsCleanUp reports whether the plan leaves a record's object in place. Deleting the object would end its
+// rollout.
 func (d *deployment) outlastsCleanUp(r record.Record) bool {
 	it := d.remover(r.Ref())
 	return it == nil || it.Action != action.Delete
 }
 
-// confirmWatch keeps the watch owed if the clean-up has left a rollout running after all.
+// confirmWatch marks the alarm watch as not passed if a rollout is still running after the clean-up.
 func (d *deployment) confirmWatch() {
 	d.watchPassed = d.watchPassed && len(d.startedWork()) == 0
 }
@@ -172,7 +175,8 @@ func (w *alarmWatch) fail(stop *AlarmStop, why words.Messages) {
 	w.addResult(&plan.Item{ID: event.WatchID}, w.settle(ItemResult{ID: event.WatchID, Action: action.Watch, Result: event.Failed, Reason: why.Error()}, true))
 }
 
-// read returns the alarms that are in trouble. answered is false if the run was stopped first.
+// read returns the alarms that are firing, missing or unreadable, and retries a failed read. answered is false if the
+// run was stopped first.
 func (w *alarmWatch) read(ctx context.Context) (troubles []trouble, answered bool) {
 	for try := 1; ; try++ {
 		troubles, err := readAlarms(ctx, w.env.Cloud, w.stack.Scope, lists.Map(w.alarms, w.target))
@@ -194,7 +198,8 @@ func (w *alarmWatch) read(ctx context.Context) (troubles []trouble, answered boo
 	}
 }
 
-// target counts one of the stack's own alarms only once it exists, and reads can show it.
+// target returns the name under which an alarm is read. One of the stack's own alarms may be missing until it has been
+// created and its visibility delay has passed.
 func (w *alarmWatch) target(a plan.Alarm) alarmTarget {
 	if a.ID == "" {
 		return outsideTarget(a)

@@ -24,7 +24,7 @@ type alarmTarget struct {
 	mayLack   bool
 }
 
-// outsideTarget is the target of an entry that is not one of the stack's own alarms.
+// outsideTarget returns the target for an alarm that is not one of the stack's own.
 func outsideTarget(a plan.Alarm) alarmTarget {
 	name, isARN := resource.AlarmName(a.Name)
 	if isARN {
@@ -58,13 +58,14 @@ func readAlarms(ctx context.Context, cloud resource.Cloud, scope resource.Scope,
 	return troubles, nil
 }
 
-// unread returns the troubles of alarms that cannot be read.
+// unread returns a problem for each alarm, saying that it could not be read.
 func unread(alarms []plan.Alarm, err error) []trouble {
 	return lists.Map(alarms, func(a plan.Alarm) trouble { return trouble{alarm: a, why: words.AlarmsUnread.With(err)} })
 }
 
-// ForeseeAlarmStop says how a plan's alarms would stop its run before the first write, or returns nil. passed are as in Request.
-// It leaves two things to the run's own watch: an alarm that a plan of the same deploy may bring, and a failed read that is no denial.
+// ForeseeAlarmStop predicts how a plan's alarms would stop its run before the first write, or returns nil. passed is
+// the same as Request.PassedAlarms. Two cases are left to the run's own watch: an alarm that another plan of the same
+// deploy may create, and a read that fails for a reason other than access denied.
 func ForeseeAlarmStop(ctx context.Context, cloud resource.Cloud, p *plan.Plan, passed []string, together plan.Earlier) (*AlarmStop, words.Messages) {
 	isPassed := func(a plan.Alarm) bool { return slices.Contains(passed, a.Name) }
 	counted := lists.Filter(p.Watch.Alarms, func(a plan.Alarm) bool { return !(a.Lifted && isPassed(a)) })

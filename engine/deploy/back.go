@@ -12,8 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// addSource lets a lock store what its run's graph was read from, so that a later rollback can return to it.
-// Without the key that would encrypt it, nothing is stored.
+// addSource stores the source of the run's graph in a lock, so that a later rollback can return to it. Nothing is
+// stored without the key that encrypts the source.
 func (e Env) addSource(lock *record.Lock, g *template.Graph) {
 	if g != nil && e.Sealer.HasKey() {
 		lock.Basis.Source, lock.Source = g.Source(e.Sealer).Pack(e.Sealer)
@@ -23,13 +23,15 @@ func (e Env) addSource(lock *record.Lock, g *template.Graph) {
 // A rollback takes a replacement back in three steps: the old version becomes current, its dependents are updated, and the clean-up
 // removes the new one (S23). Only the first is special.
 
-// mustRestore reports whether a task has just found the replaced version that its plan goes back to, and that is not current yet.
+// mustRestore reports whether a task has just found the replaced generation that its plan rolls back to, and that
+// generation is not current yet.
 func (t *task) mustRestore(it *plan.Item) bool {
 	found := it.Action == action.Noop || it.Action == action.Update
 	return t.planned.Restores > 0 && found && !t.records.IsCurrent(record.Ref{ID: it.ID, Gen: t.planned.Restores})
 }
 
-// restoreOld makes the subject's version current, and all newer ones rolled back, in one transaction.
+// restoreOld makes the subject's generation current, and marks all newer generations as rolled back, in one
+// transaction.
 func (t *task) restoreOld(ctx context.Context, s *decide.Subject) ending {
 	old := s.Record
 	why := words.RunRolledBack.With(old.Gen).String()
@@ -49,7 +51,7 @@ func (t *task) restoreOld(ctx context.Context, s *decide.Subject) ending {
 	return t.save(ctx, old, why, newer...)
 }
 
-// createdNothing reports whether every create of a version was refused, and the plan has found nothing of it (S23).
+// createdNothing reports whether every create of a generation was refused, and the plan found no object for it (S23).
 func (d *deployment) createdNothing(r *record.Record) bool {
 	it := d.remover(r.Ref())
 	if it == nil || !it.Removal || it.Rev != r.Rev {
@@ -59,7 +61,8 @@ func (d *deployment) createdNothing(r *record.Record) bool {
 	return r.Refused() && foundNothing
 }
 
-// dropOrdering takes the versions that a rollback is going to remove out of the dependencies of resources that only waited for them.
+// dropOrdering removes the generations that a rollback will delete from the dependencies of resources that depended on
+// them only for ordering.
 func (d *deployment) dropOrdering(ctx context.Context) error {
 	users := map[record.Ref]*record.Record{}
 	var changes []change

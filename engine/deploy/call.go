@@ -16,7 +16,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// taskLimit is how many tasks may run. It exceeds --parallel, so that waiting tasks free their slots and share commits.
+// taskLimit returns how many tasks may run at once. The limit exceeds --parallel, so that waiting tasks can free their
+// slots and share commits.
 func (s *activeRun) taskLimit() int {
 	if n := cap(s.slots); n > 1 {
 		return max(n, min(32*n, maxTasks))
@@ -34,10 +35,11 @@ func (s *activeRun) withSlot(f func()) {
 	f()
 }
 
-// journalAndSend journals a call with note and, if that succeeds, sends it. It returns only the error of send.
+// journalAndSend calls note to journal a call and, if that succeeds, sends the call. It returns only the error from
+// sending.
 //
-// A cloud call takes its slot before the commit, so that no wait uses up its deadline (S33).
-// A local call takes it afterwards, so that many files share one commit.
+// A cloud call takes its slot before the commit, so that waiting for a slot does not use up its deadline (S33). A local
+// call takes its slot afterwards, so that many files share one commit.
 func (t *task) journalAndSend(ctx context.Context, op string, note func() (at time.Time, ok bool), send func(context.Context) error) error {
 	leave := sync.OnceFunc(func() { <-t.slots })
 	if !t.provider.Schema().Local {
@@ -77,7 +79,7 @@ func (t *task) sendInTime(ctx context.Context, op string, at time.Time, send fun
 	return send(resource.WithRun(call, ctx))
 }
 
-// runCalls journals and sends the calls in order. The caller's next commit records the last answer.
+// runCalls journals and sends the calls in order. The caller's next commit records the last response.
 func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resource.Call) ending {
 	for _, c := range calls {
 		if err := t.halt.stopped(); err != nil {

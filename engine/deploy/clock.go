@@ -50,14 +50,15 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// windowEnd returns the time from which reads surely show the record's last write (S12).
+// windowEnd returns the time from which reads are certain to show the record's last write (S12).
 func windowEnd(rec *record.Record, s *resource.Schema) time.Time {
 	return rec.TouchedAt.Add(crash.Scale(s.Window))
 }
 
 func (s *activeRun) now() time.Time { return s.env.Clock.Now() }
 
-// sleepUntil shows why the task waits, unless the time has passed. It ends the task if the run is stopped meanwhile.
+// sleepUntil reports why the task is waiting, and sleeps until the given time. It ends the task if the run is stopped
+// meanwhile.
 func (t *task) sleepUntil(ctx context.Context, until time.Time, why words.Message) ending {
 	if !until.After(t.now()) {
 		return proceed

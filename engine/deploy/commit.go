@@ -32,12 +32,13 @@ func (t *task) dropRecord(ctx context.Context, rec *record.Record, tomb *record.
 	return ends(r, errors.New(why))
 }
 
-// dropChange is the change that drops a record together with the start of its successor.
+// dropChange returns a change that drops a record, for the transaction that writes the record's successor.
 func (t *task) dropChange(rec *record.Record, why string) change {
 	return change{rec: rec, drop: true, tomb: t.lateCreateTombstone(rec), step: record.StepDropped(rec.ID), why: why}
 }
 
-// dropGone drops the record whose object is gone, if another object replaces it.
+// dropGone returns the change that drops the record which a new record supersedes, because its object is gone or is in
+// another checkout. It returns nil if there is no such record.
 func (t *task) dropGone(s *decide.Subject) []change {
 	if s.Elsewhere != nil {
 		return []change{t.dropElsewhere(s.Elsewhere)}
@@ -48,7 +49,7 @@ func (t *task) dropGone(s *decide.Subject) []change {
 	return []change{t.dropChange(s.Gone, words.RunGoneSince.With().String())}
 }
 
-// commitFailed turns a task's failed commit into its ending. The journal has already halted the run where that is needed.
+// commitFailed converts a task's failed commit into its ending. The journal has already halted the run if necessary.
 func (t *task) commitFailed(err error) ending {
 	if c, ok := errors.AsType[*record.ClaimedError](err); ok {
 		return ends(event.Blocked, words.RunNameShared.With(c))
@@ -59,7 +60,8 @@ func (t *task) commitFailed(err error) ending {
 	return ends(event.Skipped, err)
 }
 
-// writeFailed is commitFailed for a transaction that did not go through the journal, so it halts the run itself.
+// writeFailed converts a failed transaction that did not go through the journal into an ending. Unlike commitFailed, it
+// halts the run itself if necessary.
 func (s *activeRun) writeFailed(err error) ending {
 	s.halt.onWrite(err)
 	if errors.Is(err, record.ErrConflict) {
@@ -76,7 +78,7 @@ func (s *activeRun) step(name, detail string) record.Step {
 	return record.Step{At: s.now().UTC(), Stack: s.stack, Name: name, Detail: detail}
 }
 
-// uncancelled returns a context that survives cancellation, so that an answer is always recorded.
+// uncancelled returns a context that is never cancelled, so that a response is always recorded.
 func uncancelled(ctx context.Context, id string) context.Context {
 	return crash.With(context.WithoutCancel(ctx), id)
 }

@@ -14,8 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// endAtAcknowledgement ends a delete without waiting for the window. A tombstone stays until a read confirms the delete (S21).
-// Before visibleAt, a read may miss even an existing object, so "not found" does not yet confirm the delete.
+// endAtAcknowledgement finishes an acknowledged delete without waiting for the visibility delay. A tombstone remains
+// until a read confirms the delete (S21). Before visibleAt, a read may miss even an existing object, so "not found"
+// does not yet confirm the delete.
 func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, visibleAt time.Time) ending {
 	tomb := t.tombstone(rec, record.WhyUnconfirmed, "")
 	//seed:unconfirmed-delete
@@ -35,13 +36,13 @@ func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, vis
 	return end
 }
 
-// Confirmable reports whether the tombstone is an unconfirmed delete whose window has passed.
+// Confirmable reports whether the tombstone is of an unconfirmed delete whose visibility delay has passed.
 func Confirmable(cloud resource.Cloud, tomb *record.Tombstone, now time.Time) bool {
 	p, ok := cloud.Provider(tomb.Type)
 	return ok && tomb.Unconfirmed() && !now.Before(tomb.At.Add(crash.Scale(p.Schema().Window)))
 }
 
-// confirmDeletes confirms the deletes of earlier runs. What it cannot confirm stays for the next run.
+// confirmDeletes confirms the deletes of earlier runs. A delete that it cannot confirm is left for the next run.
 func (s *activeRun) confirmDeletes(ctx context.Context) {
 	tombs := s.atStart.Unconfirmed
 	schedule.Each(ctx, len(tombs), cap(s.slots), func(i int) {
@@ -51,7 +52,9 @@ func (s *activeRun) confirmDeletes(ctx context.Context) {
 	})
 }
 
-// confirmDelete reads the key of an unconfirmed delete. If a record has taken that key since, its create has shown that the key was free.
+// confirmDelete reads the key of an unconfirmed delete, and drops the tombstone if nothing is there, or turns it into
+// an orphan if an object is. No read is needed if a record has claimed the key since, because its create showed that
+// the key was free.
 func (s *activeRun) confirmDelete(ctx context.Context, p resource.Provider, tomb *record.Tombstone) {
 	successor, err := record.ClaimantIn(ctx, s.env.Store, p.Schema().Claim(s.stack.Scope, tomb.Key))
 	claimed := successor != nil

@@ -51,7 +51,9 @@ func (t *task) create(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	return t.send(ctx, s, next, append(t.dropVacated(next, rec), t.dropChange(rec, words.RunGoneSince.With().String()))...)
 }
 
-// equalCreate returns the ID of an unresolved create with equal params, or "" (S13).
+// equalCreate returns the logical ID of another resource that has an unresolved create with the same type and params,
+// or "". It applies only to types with a service-assigned ID and no tags. Recovery could not tell two such creates
+// apart, so the caller blocks the second (S13).
 func (t *task) equalCreate(desired value.Map) string {
 	schema := t.provider.Schema()
 	if !schema.IdentifiedOnlyByParams() {
@@ -101,7 +103,7 @@ func (t *task) newRecord(s *decide.Subject, gen int) *record.Record {
 	return r
 }
 
-// newIntent returns a new request with a new nonce, and with what the read before it found.
+// newIntent returns a new create request with a new nonce and the result of the preceding read.
 func (t *task) newIntent(s *decide.Subject) *record.Intent {
 	schema := t.provider.Schema()
 	now := t.now().UTC()
@@ -133,7 +135,8 @@ func (t *task) setToken(in *record.Intent, params value.Map) {
 	}
 }
 
-// send commits an attempt and the other changes in one transaction, sends it, and commits the answer.
+// send commits an attempt and the other changes in one transaction, sends the create, and commits the response. It
+// retries a refusal that may be temporary.
 func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, with ...change) ending {
 	if t.mode != recovering { // A recovery has no template, and keeps what the first try has recorded.
 		rec.PendingRollout = s.WorkAfterCreate(rec.Intent.Replaces > 0).ToRecord(s)

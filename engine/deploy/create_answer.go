@@ -77,7 +77,8 @@ func outcomeOf(err error) verdict.Outcome {
 	}
 }
 
-// acknowledge commits key, identity and output before any further call (S8).
+// acknowledge commits the key, identity and outputs of a successful create before any further call (S8). It then
+// finishes the resource if the response is enough for that.
 func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.Record, created resource.Created) ending {
 	schema := t.provider.Schema()
 	now := t.now().UTC()
@@ -130,7 +131,8 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	return proceed
 }
 
-// replacesRead reports whether a create's answer says all that a read before its follow-up calls would (S45).
+// replacesRead reports whether a create's response contains everything that a read before its follow-up calls would
+// return (S45).
 func replacesRead(schema *resource.Schema, created resource.Created) bool {
 	finalOutputs := hasAllOutputs(schema, created.Output) && !outputsMove(schema)
 	return !schema.Tokened() && created.Identity.UniqueID != "" && finalOutputs
@@ -150,7 +152,8 @@ func conclusive(schema *resource.Schema, rec *record.Record) bool {
 	return rec.Incomplete == "" && !replayed && !needsRead
 }
 
-// sendRest writes the params that the create could not carry. The acknowledgement said all that a read would (S45).
+// sendRest writes the params that the create call could not carry. It needs no read first, because the create's
+// response contained everything that a read would return (S45).
 func (t *task) sendRest(ctx context.Context, s *decide.Subject, rec *record.Record, created resource.Created) ending {
 	params, err := t.withSecrets(ctx, s.Desired)
 	if err != nil {
@@ -178,7 +181,8 @@ func (t *task) sendRest(ctx context.Context, s *decide.Subject, rec *record.Reco
 	return done
 }
 
-// verifyUpsert polls after an upsert until a read shows our nonce or, without tags, an object where there was none (S9). Otherwise recovery judges it.
+// verifyUpsert polls after an upsert until a read shows our nonce or, for a type without tags, an object where there
+// was none (S9). If no read does, the next round leaves the create to recovery.
 func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 	schema := t.provider.Schema()
 	for n := 0; ; n++ {
@@ -244,7 +248,8 @@ func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) 
 	t.halt.keepLost(e)
 }
 
-// onAccepted records the request's ID as soon as the service gives it, so that a recovery can ask for its status.
+// onAccepted returns a callback that records the request's ID as soon as the service returns it, so that a recovery can
+// ask for the request's status.
 func (t *task) onAccepted(ctx context.Context, rec *record.Record) func(string) {
 	return func(name string) {
 		//seed:request-name

@@ -34,8 +34,8 @@ func (t *task) conflictingOld(rec *record.Record, refusal error) *record.Record 
 	return old
 }
 
-// settleConflict ends a create that the old object has probably blocked, once the create is known to have made nothing.
-// In every other case it returns end, which is how the create has ended so far.
+// settleConflict calls recordConflict for a create that the old object has probably blocked, once the create is known
+// to have created nothing. In every other case it returns end, the create's result so far.
 func (t *task) settleConflict(ctx context.Context, s *decide.Subject, rec *record.Record, refusal error, end ending) ending {
 	old := t.conflictingOld(rec, refusal)
 	if old == nil || hasOpenAttempt(rec) {

@@ -15,8 +15,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// settleExists ends a create that the service has answered with "exists", if it can: a record has that object, or the refusal is certain.
-// It lets the task proceed if one of the create's own tries may have made the object, which only a recovery can judge (S10).
+// settleExists ends a create that got the response "already exists", if a record has that object or the create
+// certainly created nothing. It lets the task proceed if one of the create's own attempts may have created the object,
+// which only recovery can judge (S10).
 func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.Record, refusal error) ending {
 	rec.Intent.Last().Outcome = verdict.Exists
 	newest, met := t.metEarlierRevision(ctx, s, rec)
@@ -64,8 +65,9 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 	return ends(event.Blocked, words.Messages{words.RunExistsAlready.With(physical), takeOver})
 }
 
-// metEarlierRevision reports whether "exists" has meant a revision from before the create: after the visibility delay, a whole search
-// lists some, and none that is new. searchLeftover cannot tell that, since a recovery's search passes over what was there before.
+// metEarlierRevision reports whether "already exists" referred to a revision from before the create. That is the case
+// if, after the visibility delay, a complete search lists revisions and none of them is new. searchLeftover cannot
+// determine this, because a recovery's search ignores objects that existed before.
 func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *record.Record) (newest string, met bool) {
 	schema := t.provider.Schema()
 	if !schema.OnePerEdit || hasOpenAttempt(rec) {
@@ -91,8 +93,9 @@ func hasOpenAttempt(rec *record.Record) bool {
 	return slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
 }
 
-// keepSnapshot gives up the replacement of a provisional snapshot, and reports whether it did. It does so if that snapshot is the newest
-// revision and has the refused create's params, because "exists" then proves that the snapshot is up to date.
+// keepSnapshot abandons the replacement of a provisional snapshot, and reports whether it did. It does so if that
+// snapshot is the newest revision and has the refused create's params, because "already exists" then proves that the
+// snapshot is up to date.
 func (t *task) keepSnapshot(refused *record.Record, newest string) bool {
 	old := t.records.Peek(refused.ID)
 	if old == nil || old.Gen != refused.Intent.Replaces || old.Physical != newest {
@@ -106,7 +109,9 @@ func (t *task) keepSnapshot(refused *record.Record, newest string) bool {
 	return true
 }
 
-// explainSameRevision suggests a move only if the stack has the newest revision, since any other has older content.
+// explainSameRevision returns the message for a create that was refused because an equal revision exists. It suggests
+// taking over the newest revision if the stack has no record of it, and otherwise a move. Any other revision has older
+// content.
 func (t *task) explainSameRevision(rec *record.Record, newest string) words.Message {
 	isNewest := func(r *record.Record) bool { return r.Physical == newest }
 	if newest == "" || t.records.Any(isNewest) {
@@ -115,8 +120,9 @@ func (t *task) explainSameRevision(rec *record.Record, newest string) words.Mess
 	return words.RunSameRevisionUnrecorded.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, newest))
 }
 
-// findExisting returns the object for which the service has refused a create, or nil if no read shows it.
-// It waits out the visibility delay only for one that may be shared, since any other only serves to word the result.
+// findExisting returns the existing object that made the service refuse a create, or nil if no read shows it. It waits
+// for the visibility delay only if the object can be shared, because any other object is needed only for the error
+// message.
 func (t *task) findExisting(ctx context.Context, s *decide.Subject) *resource.Observation {
 	schema := t.provider.Schema()
 	until := t.now().Add(crash.Scale(schema.Window))

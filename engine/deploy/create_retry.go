@@ -56,8 +56,8 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 	return t.send(ctx, s, rec)
 }
 
-// lateRequestShows returns when reads show what another run's unanswered create has made. The finding went by the sender's clock,
-// which says nothing if that was another machine (S46).
+// lateRequestShows returns the time from which reads show an object that another run's unanswered create may have
+// created. The finding used the sender's clock, which cannot be trusted if the sender was another machine (S46).
 func (t *task) lateRequestShows(rec *record.Record) time.Time {
 	return t.inFlightUntil(rec).Add(crash.Scale(t.provider.Schema().Window))
 }
@@ -99,8 +99,9 @@ func (t *task) replay(ctx context.Context, s *decide.Subject) ending {
 	return proceed
 }
 
-// refuseNewCandidates stops a retry at an object with our tags that the finding missed, since an earlier request may have created it.
-// Replaced and retained versions have those tags too, but other requests made them.
+// refuseNewCandidates stops a retry if the search shows an object with our tags that the finding did not judge, because
+// an earlier request may have created it. Replaced and retained generations have those tags too, but are ignored
+// because other requests created them.
 func (t *task) refuseNewCandidates(ctx context.Context, s *decide.Subject) ending {
 	for _, c := range s.Look.Ours {
 		physical := t.provider.Schema().Physical(c.Key)

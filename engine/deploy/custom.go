@@ -25,7 +25,7 @@ type customStep struct {
 	secrets *decide.Secrets
 }
 
-// custom takes the place of the step table for a custom resource.
+// custom runs the next step for a custom resource. It is used instead of the steps table.
 func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	c := &customStep{task: t, s: s, rec: s.Record, handler: t.provider.(resource.Handler), secrets: s.Custom.Secrets}
 	switch {
@@ -52,7 +52,7 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	return c.request(ctx, s.Custom.Next)
 }
 
-// approved ends the task unless the plan showed the item and its grants were given.
+// approved ends the task unless the plan showed the item and the user has approved it.
 func (c *customStep) approved(it *plan.Item) ending {
 	replaced := c.unplanned() // An Update of this run was answered with a new ID, and this is the old one.
 	missing := c.lacking(it.Needs)
@@ -70,7 +70,8 @@ func (c *customStep) approved(it *plan.Item) ending {
 	return cmp.Or(c.permitEffect(it), checkSize(it))
 }
 
-// flagsForOldID returns the flags that a replaced ID's Delete lacks. The approval of a replacement covers it, also in a later run (S63).
+// flagsForOldID returns the approval flags that the Delete of a replaced physical ID still needs. The approval of a
+// replacement covers that Delete, even in a later run (S63).
 func flagsForOldID(it *plan.Item, missing []plan.Grant) string {
 	var flags []string
 	for _, g := range missing {
@@ -82,8 +83,8 @@ func flagsForOldID(it *plan.Item, missing []plan.Grant) string {
 	return command.Shell(flags...)
 }
 
-// successor names another resource that Reclaim handles for the same log group or security group, as after a rename.
-// A Delete would undo its work.
+// successor returns the logical ID of another resource that Reclaim handles for the same log group or security group,
+// as after a rename, or "". A Delete would undo that resource's work.
 func (c *customStep) successor() string {
 	if !resource.HandledByReclaim(c.rec.Params) {
 		return ""
@@ -106,7 +107,8 @@ func (c *customStep) updateRecord(ctx context.Context) ending {
 	return c.save(ctx, words.CustomRecordOnly.With())
 }
 
-// takeBack records a custom resource whose record was lost, under the ID that the user gave. It sends nothing (S59).
+// takeBack records a custom resource whose record was lost, under the physical ID that the user specified. It sends
+// nothing (S59).
 func (c *customStep) takeBack(ctx context.Context, it *plan.Item) ending {
 	if waits := value.OfMap(c.s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
@@ -117,7 +119,7 @@ func (c *customStep) takeBack(ctx context.Context, it *plan.Item) ending {
 	return c.updateRecord(ctx)
 }
 
-// resume finishes a request that an earlier run left open, as the verdict or the operator says.
+// resume finishes a request that an earlier run left open, according to the finding or the user's decision.
 func (c *customStep) resume(ctx context.Context) ending {
 	d, end := c.choose()
 	if end.ended() {
@@ -145,7 +147,8 @@ func (c *customStep) resume(ctx context.Context) ending {
 	return ends(event.Uncertain, c.s.Finding.Why)
 }
 
-// choose returns the operator's decision if it still fits (S17), else the default where that needs no approval (S19).
+// choose returns the user's decision if it still matches the finding (S17). Without a decision, it returns the default
+// choice if that needs no approval (S19).
 func (c *customStep) choose() (record.Decision, ending) {
 	f := c.s.Finding
 	d := c.decision
@@ -166,7 +169,8 @@ func (c *customStep) choose() (record.Decision, ending) {
 	return record.Decision{Choice: d.Choice, Physical: option.Physical, Who: d.Who, Note: d.Note}, proceed
 }
 
-// deleteUnanswered closes an unanswered Create as failed, and sends a Delete for whatever it may have made.
+// deleteUnanswered closes a Create that got no response as failed, and sends a Delete for whatever the Create may have
+// created.
 func (c *customStep) deleteUnanswered(ctx context.Context, q record.Request, physical string) ending {
 	if !c.consented() {
 		return notApproved(c.planned, []plan.Grant{plan.GrantDataLoss})
@@ -191,7 +195,8 @@ func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Deci
 	return c.drop(ctx, tomb, ends(event.Done, why))
 }
 
-// save commits the record with other generations of it. Their secrets are written before, and the outdated ones deleted after.
+// save commits the record together with changes to its other generations. It stores their secrets before the commit,
+// and deletes outdated secrets after it.
 func (c *customStep) save(ctx context.Context, why words.Message, with ...change) ending {
 	ctx = uncancelled(ctx, c.rec.ID)
 	all := append(with, change{rec: c.rec, step: record.StepPersist(c.rec.ID), why: why.String()})
@@ -218,7 +223,7 @@ func (c *customStep) save(ctx context.Context, why words.Message, with ...change
 	return proceed
 }
 
-// drop ends the record and returns then, unless the store fails.
+// drop drops the record and deletes its secrets. It returns the given ending, unless the store fails.
 func (c *customStep) drop(ctx context.Context, tomb *record.Tombstone, then ending) ending {
 	if end := c.dropRecord(ctx, c.rec, tomb, then.reason(), ""); end.ended() {
 		return end

@@ -13,7 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// awaitAnswer polls until the deadline. Without an answer the request stays open, so a late one still counts.
+// awaitAnswer polls for the handler's response until the deadline, and applies it. Without a response the request stays
+// open, so that a late response is still accepted.
 func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 	waiting := words.CustomWaiting.With(q.Type)
 	if q.Delivery == "" {
@@ -39,7 +40,8 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 	return ends(event.Uncertain, words.CustomStopped.With(q.Type))
 }
 
-// apply records the answer to the open request. The answer's object is deleted last, so a kill before that loses nothing.
+// apply records the response to the open request. The S3 object that holds the response is deleted last, so that a kill
+// before then loses nothing.
 func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending {
 	q := *c.rec.OpenRequest()
 	gen := c.rec.Gen
@@ -70,7 +72,7 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 	return proceed
 }
 
-// hideEchoes marks attributes that repeat a secret property (S32).
+// hideEchoes marks as sensitive the attributes that contain a secret property (S32).
 func (c *customStep) hideEchoes(data value.Map) value.Map {
 	return value.OfMap(data).Rewrite(func(v value.Value) value.Value {
 		if c.secrets.Mask(v.Reveal()) != v.Reveal() {
@@ -80,7 +82,7 @@ func (c *customStep) hideEchoes(data value.Map) value.Map {
 	}).Fields()
 }
 
-// recordAnswer commits what the answer means for the record, and for its other versions.
+// recordAnswer commits the effect of a response on the record and on its other generations.
 func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *resource.CustomAnswer) ending {
 	why := words.CustomAnswered.With(q.Type, "SUCCESS")
 	var with []change
@@ -116,7 +118,8 @@ func (c *customStep) retire() []change {
 	return []change{{rec: &old, step: record.StepRetired(old.ID, old.Gen)}}
 }
 
-// closeRequest writes an answer, whose data is sealed, into the record.
+// closeRequest closes the open request and applies a response to the record. The response's data must be sealed
+// already.
 func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 	r := c.rec
 	q := *c.rec.OpenRequest()
@@ -144,7 +147,7 @@ func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 	}
 }
 
-// setPhysical gives a record the ID and the attributes that its handler answered.
+// setPhysical sets the physical ID and the attributes that a record's handler returned.
 func setPhysical(r *record.Record, id string, data value.Map) {
 	r.Physical = id
 	r.Key = resource.Key{resource.PhysicalID: id}

@@ -16,13 +16,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// timeout returns how long a handler may take to answer.
+// timeout returns how long a handler may take to respond.
 func (c *customStep) timeout(properties value.Map) time.Duration {
 	seconds, _ := properties[resource.ServiceTimeout].Int()
 	return crash.Scale(cmp.Or(time.Duration(seconds)*time.Second, c.provider.Schema().Deadlines.Settle))
 }
 
-// request sends a new request and waits for its answer.
+// request sends a new request and waits for the response.
 func (c *customStep) request(ctx context.Context, next resource.CustomRequest) ending {
 	if waits := value.OfMap(next.Properties).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
@@ -49,8 +49,8 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 	return c.deliver(ctx, q)
 }
 
-// awaitPolicies waits until the new permissions that the handler depends on have spread, because a function that starts earlier
-// keeps its old ones while it is warm. It returns false when the run was stopped.
+// awaitPolicies waits until the handler's new permissions have propagated, because a function that starts earlier keeps
+// its old permissions while it is warm. It returns false if the run was stopped.
 func (c *customStep) awaitPolicies(ctx context.Context) bool {
 	var until time.Time
 	seen := map[record.Ref]bool{}
@@ -68,7 +68,8 @@ func (c *customStep) awaitPolicies(ctx context.Context) bool {
 	return !c.sleepUntil(ctx, until, words.CustomPolicyDelay.With()).ended()
 }
 
-// deliver sends a request, new or open, and repeats it only while AWS certainly refuses it (S47).
+// deliver sends a new or open request and waits for the response. It repeats the request only if AWS has certainly
+// refused it, or if Reclaim is the handler (S47).
 func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 	before := c.records.Generation(c.rec.Ref())
 	retries := &retrier{t: c.task, rec: c.rec}
@@ -93,7 +94,8 @@ func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 	}
 }
 
-// sendOnce journals a request, sends it, and journals that AWS accepted it. Only one that Reclaim handles itself is answered at once.
+// sendOnce journals a request, sends it, and journals that AWS accepted it. It returns a response only for a request
+// that Reclaim handles itself.
 func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *resource.CustomAnswer, end ending, err error) {
 	r := resource.CustomRequest{Type: q.Type, ID: q.ID, StackID: c.rec.Custom.StackID, LogicalID: c.rec.ID, Physical: c.rec.Physical,
 		Properties: c.secrets.Unseal(q.Properties), Old: c.secrets.Unseal(q.Old)}
@@ -121,7 +123,8 @@ func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *r
 	return answer, end, err
 }
 
-// openMailbox sets the request's times and returns the URL for its answer. The wait never outlasts the URL.
+// openMailbox sets the request's times and returns the URL for its response. The request's deadline is never later than
+// the URL's expiry.
 func (c *customStep) openMailbox(ctx context.Context, q *record.Request) (string, error) {
 	q.Execution = c.lock.Execution
 	q.SentAt = c.now().UTC()

@@ -10,8 +10,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// readTarget notes whether the object that a request of a throwaway stack may create is absent so far. The note is committed with the
-// request, and is the only proof that the object's data goes with the stack (S25).
+// readTarget records whether the object that a request of a throwaway stack may create does not exist yet. The result
+// is committed with the request, and is the only proof that the object's data may be deleted with the stack (S25).
 func (c *customStep) readTarget(ctx context.Context, next resource.CustomRequest) {
 	if !c.rec.Throwaway || next.Type == resource.DeleteRequest {
 		return
@@ -29,7 +29,8 @@ func (c *customStep) readTarget(ctx context.Context, next resource.CustomRequest
 	c.rec.Custom = &custom
 }
 
-// wasAbsent reports whether a target is missing, or was before another record of the stack began to work on it, as before a rename.
+// wasAbsent reports whether a target does not exist, or did not exist before another record of the stack began to work
+// on it, as happens in a rename.
 func (c *customStep) wasAbsent(ctx context.Context, target resource.Target) bool {
 	noted := c.records.Find(func(r *record.Record) bool {
 		if r.Type != c.rec.Type || !state.Disposable(r) || r.DeleteBegun() {

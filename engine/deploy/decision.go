@@ -58,7 +58,7 @@ func (t *task) applyVerdict(ctx context.Context, s *decide.Subject, it *plan.Ite
 	return proceed
 }
 
-// applyDecision applies the user's decision, unless its facts have changed (S17).
+// applyDecision applies the user's decision, unless the finding has changed since the decision was made (S17).
 func (t *task) applyDecision(ctx context.Context, s *decide.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
 	//seed:decision-facts
@@ -153,8 +153,8 @@ func changesSince(d *record.Decision, f *recovery.Finding) []string {
 	return out
 }
 
-// keepUnchosen leaves a tombstone for each object with our marks that the operator passed over, so that orphans lists it.
-// It runs before the reclaim, because no verdict names these objects afterwards.
+// keepUnchosen adds a tombstone for each object with our tags that the user did not choose, so that the orphans command
+// lists it. It runs before the reclaim, because no finding lists these objects afterwards.
 func (t *task) keepUnchosen(ctx context.Context) ending {
 	d := t.decision
 	if d == nil || d.Choice != action.Reclaim || d.Physical == "" {

@@ -22,7 +22,7 @@ func (d *deployment) releasesEarly(it *plan.Item) bool {
 	return it.Action == action.Create || it.Action == action.Delete
 }
 
-// released names the node that ends when an item releases its dependents.
+// released returns the name of the node that ends when an item lets its dependents start.
 func released(name string) string { return "released " + name }
 
 // split makes two nodes of an item: the first ends when it releases its dependents, the second when it has finished.
@@ -47,7 +47,8 @@ func (d *deployment) split(n schedule.Node, it *plan.Item) []node {
 	}
 }
 
-// awaitOutputs waits for the reads of a create's dependencies if it needs an output that only they bring.
+// awaitOutputs waits for a create's dependencies to finish their reads, if the create needs an output that only those
+// reads return.
 func (d *deployment) awaitOutputs(it *plan.Item) {
 	if it.Action != action.Create || len(it.DependsOn) == 0 {
 		return

@@ -16,9 +16,9 @@ import (
 // keptPolls bounds the wait for a dropped value to leave the read. It may be the service's default, and then it never does.
 const keptPolls = 2
 
-// readAfterWrite reads an object after its last call. While the read shows what was there before, it may be late, so it reads again
-// within the type's visibility delay (S29). w.After stays nil if no read shows the ready object.
-// If w.After is set already, it serves as the first read.
+// readAfterWrite reads an object after its last call, and stores the read in w.After. A read that still shows the old
+// values may be stale, so it reads again within the type's visibility delay (S29). w.After stays nil if no read shows
+// the ready object. If w.After is already set, it is used as the first read.
 func (t *task) readAfterWrite(ctx context.Context, rec *record.Record, w *diff.Write) {
 	until := windowEnd(rec, w.Schema)
 	ctx = resource.Needing(ctx, resource.Need{Param: w.Asked})
@@ -61,7 +61,7 @@ func (t *task) isReadyObjectOf(rec *record.Record, obs *resource.Observation) bo
 // firstEchoPolls bounds the wait for a new object to show. Without an echo, drift only judges less.
 const firstEchoPolls = 5
 
-// recordFirstEcho reads a new object whose create needed no read, and records what the service made of its params (S29).
+// recordFirstEcho reads a new object whose create needed no read, and records how the service stored its params (S29).
 func (t *task) recordFirstEcho(ctx context.Context, rec *record.Record, desired value.Map) {
 	schema := t.provider.Schema()
 	if !diff.KeepsEcho(schema, t.env.Sealer) {
@@ -95,7 +95,8 @@ func (t *task) recordFirstEcho(ctx context.Context, rec *record.Record, desired 
 	t.save(uncancelled(ctx, rec.ID), rec, words.BaselineRecorded.With().String()) // A failure halts the run.
 }
 
-// warnOfRespelled says once, with both values, which of the written params the service stored in a way that we cannot explain.
+// warnOfRespelled warns once, with both values, of each written param that the service stored differently for no known
+// reason.
 func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *resource.Observation, written func(param string) bool) {
 	if rec.Echo == nil || read == nil {
 		return
@@ -114,7 +115,8 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 	}
 }
 
-// warnOfUnmoved says which values the service left as they were, although it acknowledged the write. It returns the last warning, if any.
+// warnOfUnmoved warns of the values that the service left unchanged although it acknowledged the write. It returns the
+// last warning, if any.
 func (t *task) warnOfUnmoved(w diff.Write) (note words.Message) {
 	for _, fact := range []words.Message{
 		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),

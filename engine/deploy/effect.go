@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// permitEffect ends a task that would use an approval for another effect than its plan has shown (S25).
+// permitEffect ends a task that would use an approval for a different effect than its plan showed (S25).
 func (t *task) permitEffect(it *plan.Item) ending {
 	if t.mode == recovering {
 		return proceed

@@ -10,7 +10,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// leaveUnfinished ends an uncertain create of a file that can be neither checked nor written from here. Its tombstone keeps the path.
+// leaveUnfinished drops the record of an uncertain create of a file that can be neither checked nor written from here.
+// The tombstone keeps the path.
 func (t *task) leaveUnfinished(ctx context.Context, rec *record.Record) ending {
 	if err := t.journal.commit(ctx, t.dropElsewhere(rec)); err != nil {
 		return failed(err)
@@ -18,7 +19,8 @@ func (t *task) leaveUnfinished(ctx context.Context, rec *record.Record) ending {
 	return ends(event.Done, words.OutOfReach.With())
 }
 
-// dropElsewhere ends the record of another checkout's file. Its tombstone lets that checkout recognize the file later (S58).
+// dropElsewhere returns the change that drops the record of another checkout's file. The tombstone lets that checkout
+// recognize the file later (S58).
 func (t *task) dropElsewhere(rec *record.Record) change {
 	c := t.dropChange(rec, record.WhyElsewhere)
 	noted := slices.ContainsFunc(t.atStart.Tombstones(), func(tomb record.Tombstone) bool {

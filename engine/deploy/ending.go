@@ -26,7 +26,7 @@ type Ending struct {
 	HadTries bool
 }
 
-// advise asks for the next commands, once the lock is released or lost.
+// advise returns the commands to suggest to the user next. It is called once the lock is released or lost.
 func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Result]int) command.Advice {
 	if s.env.Advise == nil {
 		return command.Advice{}
@@ -48,12 +48,13 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 // line formats a command for a message.
 func (s *activeRun) line(args ...string) string { return s.env.Flags.Line(args...) }
 
-// canRollBack reports whether a rollback of the run would have anything to do, also for its earlier tries.
+// canRollBack reports whether a rollback of the run, including earlier attempts at the same deploy, would have anything
+// to do.
 func (s *activeRun) canRollBack() bool {
 	return s.journal.createdAny() || s.hasUpdatesToUndo() || s.earlier.ChangedAny
 }
 
-// hasUpdatesToUndo reports whether the run has written something, and there is an earlier deploy to go back to.
+// hasUpdatesToUndo reports whether the run has written something, and there is an earlier deploy to roll back to.
 func (s *activeRun) hasUpdatesToUndo() bool { return s.canGoBack && s.journal.wrote.Load() }
 
 // Refuse records a deploy that was refused before it began, so that the stack's status can repeat what was asked for.

@@ -29,7 +29,8 @@ type storedOutputs struct {
 	withdrawn []string
 }
 
-// guardExports runs before the first change. It refuses a run whose imports have gone, or that would end an export which is in use.
+// guardExports checks imports and exports before the first change, and withdraws the outputs that the run may
+// invalidate. It refuses a run whose imported values are gone, or that would remove an export which is in use.
 func (d *deployment) guardExports(ctx context.Context) error {
 	if err := d.readHistory(ctx); err != nil {
 		return fmt.Errorf("read the outputs of %s: %w", d.stack, err)
@@ -56,7 +57,8 @@ func (d *deployment) guardExports(ctx context.Context) error {
 	return d.withdraw(ctx, func(o plan.Output) bool { return d.mayEnd(o, doomed) || slices.Contains(interrupted, o.Export) })
 }
 
-// checkNoImportBreaks refuses to delete first what an importer still has, whether or not that is in the deploy.
+// checkNoImportBreaks refuses a run that would delete a resource early while another stack still imports it, whether or
+// not that stack is part of the deploy.
 func (d *deployment) checkNoImportBreaks(ctx context.Context) error {
 	if len(d.part.EarlyDeletes()) == 0 {
 		return nil
@@ -68,8 +70,9 @@ func (d *deployment) checkNoImportBreaks(ctx context.Context) error {
 	return err
 }
 
-// interruptedExports names the exports that nobody imports and whose resource is deleted first. Even if the successor brings the same
-// value, they name nothing for a while. One that is imported stays, or its resource could never be repaired.
+// interruptedExports returns the exports that no stack imports and whose resource is deleted first. Even if the
+// successor has the same value, they refer to nothing for a while. An imported export is left out, because its resource
+// could otherwise never be repaired.
 func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.Ref]bool) ([]string, error) {
 	isEarly := map[string]bool{}
 	for it := range d.part.EarlyDeletes() {
@@ -87,7 +90,7 @@ func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.R
 	return lists.Map(unused, func(o plan.Output) string { return o.Export }), err
 }
 
-// readHistory reads what earlier runs have left: their outputs, and a deploy to return to.
+// readHistory reads the stored outputs of earlier runs, and whether there is a deploy to roll back to.
 func (d *deployment) readHistory(ctx context.Context) error {
 	return d.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(d.stack)
@@ -105,7 +108,8 @@ func (d *deployment) readHistory(ctx context.Context) error {
 	})
 }
 
-// guessSources finds the resources that outputs mention. It serves for an import or an older version, which stored no sources.
+// guessSources finds the resources that each output's value mentions. It is used after an import or a run of an older
+// Reclaim version, which stored no sources.
 func guessSources(outputs []plan.Output, records *state.Stack) map[string][]record.Ref {
 	sources := map[string][]record.Ref{}
 	for _, r := range records.Records() {
@@ -119,7 +123,7 @@ func guessSources(outputs []plan.Output, records *state.Stack) map[string][]reco
 	return sources
 }
 
-// doomed returns the versions that the run is going to delete or let go.
+// doomed returns the generations that the run will delete or let go.
 func (d *deployment) doomed() map[record.Ref]bool {
 	doomed := map[record.Ref]bool{}
 	for i := range d.part.Items {
@@ -137,7 +141,7 @@ func (d *deployment) doomed() map[record.Ref]bool {
 	return doomed
 }
 
-// mayEnd reports whether the run takes away what a stored output says.
+// mayEnd reports whether the run may invalidate a stored output.
 func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 	p := d.req.Plan
 	losesSource := slices.ContainsFunc(d.stored.sources[o.Name], func(ref record.Ref) bool { return doomed[ref] })
@@ -161,7 +165,8 @@ func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 	return losesSource || (o.Export != "" && comparable)
 }
 
-// withdraw ends outputs until the run says what became of them. It fails if a stack outside the deploy imports one.
+// withdraw marks the matching outputs as stale until the run stores its result. It fails if a stack outside the deploy
+// imports one of them.
 func (d *deployment) withdraw(ctx context.Context, ends func(plan.Output) bool) error {
 	ending := slices.DeleteFunc(slices.Clone(d.stored.list), func(o plan.Output) bool { return !ends(o) })
 	//seed:withdraw
@@ -202,7 +207,7 @@ func (d *deployment) checkNotImported(ctx context.Context, outputs []plan.Output
 	return err
 }
 
-// withdrawOutputsOf ends the outputs of a version whose replacement the plan could not foresee.
+// withdrawOutputsOf withdraws the outputs of a generation whose replacement the plan could not foresee.
 func (d *deployment) withdrawOutputsOf(ctx context.Context, ref record.Ref) error {
 	return d.withdraw(ctx, func(o plan.Output) bool { return slices.Contains(d.stored.sources[o.Name], ref) })
 }

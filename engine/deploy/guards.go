@@ -17,7 +17,7 @@ import (
 // A plan has obeyed the guards that its stack had then. A run makes sure that it has no more by now, and that no step which the plan
 // could not foresee goes against them (S80).
 
-// CheckGuards refuses a plan that does not know all guards which its stack has now.
+// CheckGuards refuses a plan if its stack now has a guard that the plan did not take into account.
 func CheckGuards(v record.View, p *plan.Plan) error {
 	runs, err := v.Executions(p.Stack)
 	if err != nil {
@@ -29,7 +29,8 @@ func CheckGuards(v record.View, p *plan.Plan) error {
 	return nil
 }
 
-// checkGuardsOfMoves refuses a move that its source forbids. Another stack's guards are no part of the plan, so they are read again.
+// checkGuardsOfMoves refuses a move that a guard of its source stack forbids. Another stack's guards are not part of
+// the plan, so they are read again.
 func checkGuardsOfMoves(v record.View, r *Request, moves []record.Move) error {
 	pending, err := move.Pending(v, r.Plan.Stack.Scope, moves)
 	if err != nil {
@@ -55,7 +56,7 @@ func checkGuardsOfMoves(v record.View, r *Request, moves []record.Move) error {
 	return nil
 }
 
-// forbidMove returns the stored guards that count a move as a forbidden delete.
+// forbidMove returns the stored guards that forbid a move, which they treat as a delete.
 func forbidMove(v record.View, source record.StackID, m record.Move) (record.Guards, error) {
 	runs, err := v.Executions(source)
 	guards := record.StoredGuards(runs).Under(record.NeverDelete)
@@ -85,8 +86,8 @@ func (t *task) permitByGuards(it *plan.Item) ending {
 	return proceed
 }
 
-// takesOverGuarded reports whether a recovery takes over an object that the stored guards forbid to update. Its settings are then left
-// to a plan, which can ask for consent.
+// takesOverGuarded reports whether a recovery takes over an object that the stored guards forbid updating. Its
+// properties are then left to a plan, which can ask for approval.
 func (t *task) takesOverGuarded(ctx context.Context, rec *record.Record) (bool, error) {
 	takesOver := rec.Status == record.Adopting || (t.decision != nil && t.decision.Choice == action.Adopt)
 	if !takesOver {
@@ -104,7 +105,8 @@ func (t *task) takesOverGuarded(ctx context.Context, rec *record.Record) (bool, 
 	return len(fitting(rec.ID, rec.Type)) > 0, nil
 }
 
-// guardsOfStep returns the keys that can forbid a step. The writes that complete a new object are no update.
+// guardsOfStep returns the guard keys that can forbid a step. The writes that complete a new object are not treated as
+// an update.
 func (t *task) guardsOfStep(it *plan.Item) []record.GuardKey {
 	before, now := t.atStart.Peek(it.ID), t.record()
 	isOldObject := before != nil && now != nil && before.Gen == now.Gen && !before.Uncertain() && before.Status != record.Acknowledged
@@ -119,7 +121,8 @@ func (t *task) guardsOfStep(it *plan.Item) []record.GuardKey {
 	return nil
 }
 
-// checkGuardsBeforeLock comes before the moves between stacks, which take locks of their own.
+// checkGuardsBeforeLock checks the guards of a plan's moves before the stack is locked. It must run before the moves
+// between stacks, which take their own locks.
 func checkGuardsBeforeLock(ctx context.Context, env Env, r *Request, moves []record.Move) error {
 	if len(moves) == 0 {
 		return nil
@@ -127,7 +130,8 @@ func checkGuardsBeforeLock(ctx context.Context, env Env, r *Request, moves []rec
 	return env.Store.Read(record.LatestOfAll(ctx), func(v record.View) error { return checkGuardsOfMoves(v, r, moves) })
 }
 
-// checkGuardsUnderLock is CheckGuards once no other run can add any. It also reports whether an earlier deploy's watch is owed.
+// checkGuardsUnderLock calls CheckGuards under the lock, when no other run can add a guard. It also reports whether an
+// earlier deploy's alarm watch is still pending.
 func checkGuardsUnderLock(ctx context.Context, env Env, p *plan.Plan, lock record.Lock) (owed bool, _ error) {
 	err := env.Store.Read(ctx, func(v record.View) (err error) {
 		owed, err = owesWatch(v, p, lock.Execution)

@@ -86,7 +86,8 @@ func (h *halt) lostEvidence() []record.Evidence {
 	return h.lost
 }
 
-// drainExpired drains the run when its credentials ran out: every further call would be refused.
+// drainExpired drains the run if err says that its credentials have expired, because every further call would be
+// refused.
 func (s *activeRun) drainExpired(err error) {
 	if resource.Is(err, resource.Expired) {
 		s.halt.drain(whyExpired)

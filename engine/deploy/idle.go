@@ -18,8 +18,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// NeedsRun reports whether a plan without changes must run all the same: to store guards, outputs, construct paths or a new source,
-// to watch alarms again, to say that an orphan is wanted again, or to confirm earlier deletes (S21).
+// NeedsRun reports whether a plan without changes must run anyway: to store guards, outputs, construct paths or a new
+// source, to watch alarms again, to record that an orphan is in the template again, or to confirm earlier
+// deletes (S21).
 func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
 	if p.Verb == plan.VerbDeploy && p.TightensGuards() {
 		return true, nil
@@ -51,8 +52,9 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	return p.OutputsDiffer(v)
 }
 
-// HasUnstoredTemplate reports whether a deploy without changes must run to store its templates, because an export and a rollback
-// go by those of the last complete deploy. For example, another stack's deploy may have moved a resource out of this one.
+// HasUnstoredTemplate reports whether a deploy without changes must run to store its templates, because an export to
+// CloudFormation and a rollback use those of the last complete deploy. For example, another stack's deploy may have
+// moved a resource out of this stack.
 func HasUnstoredTemplate(v record.View, p *plan.Plan, g *template.Graph, sealer value.Sealer) (bool, error) {
 	canStore := g != nil && sealer.HasKey()
 	if !p.IsComplete() || !canStore {
@@ -75,8 +77,9 @@ func HasUnstoredTemplate(v record.View, p *plan.Plan, g *template.Graph, sealer 
 	return isUnusable || !stored.EqualFunc(g.Source(sealer), cfn.SameTemplate), nil
 }
 
-// hasNewSource reports whether the template has moved since the last deploy. Unless that is stored now, a later edit would look like
-// the template of a stranger. A stack whose source was never recorded can wait for its next change.
+// hasNewSource reports whether the template's repository or path has changed since the last deploy. Unless the change
+// is stored now, a later edit would look like an unrelated template. It reports false if the source was never recorded,
+// because that can wait for the stack's next change.
 func hasNewSource(runs []record.Execution, p *plan.Plan) bool {
 	last := record.LastWithParameters(runs)
 	known := last != nil && last.Basis.Repository.Path != "" && p.Basis.Repository.Path != ""

@@ -19,8 +19,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Import records the resources of a CloudFormation stack in one transaction, tags them, and proves that a deploy would change nothing.
-// Only a run that ends well allows LetGo (S50). The error is non-nil only when nothing was recorded.
+// Import records the resources of a CloudFormation stack in one transaction, tags them, and proves that a deploy would
+// change nothing. Only a successful run allows LetGo (S50). The error is non-nil only if nothing was recorded.
 func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Outcome, error) {
 	p := im.Plan
 	// Taking the lock records the stack's ID, so a stack that must be refused is refused before that too.
@@ -54,7 +54,7 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 	return s.finish(ctx, items, p.Outputs), nil
 }
 
-// recordImport replaces whatever an earlier import of the stack recorded.
+// recordImport commits the imported records, and drops those of any earlier import of the stack.
 func (s *activeRun) recordImport(ctx context.Context, im *planner.Import) error {
 	if err := planner.CanImport(ctx, s.env.Store, s.stack, s.lock.Basis.StackID); err != nil {
 		return err
@@ -129,8 +129,9 @@ func (t *task) tagImported(ctx context.Context) ending {
 	return ends(event.Done, note)
 }
 
-// noteAfterTrial keeps what a trial has deployed to an object and where it has moved it, since CloudFormation's template tells neither.
-// It is nil if the trial has left the object alone.
+// noteAfterTrial builds a tombstone with the params that a trial deployed to an object and the address that it moved
+// the object to, because CloudFormation's template has neither. It returns nil for a custom resource, and if the trial
+// did not change the object.
 func (t *task) noteAfterTrial(ctx context.Context, rec *record.Record) *record.Tombstone {
 	hasMoved := len(rec.MovesSinceImport()) > 0
 	isChanged := hasMoved || t.writtenSinceImport(ctx, rec)

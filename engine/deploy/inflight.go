@@ -12,7 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// unanswered returns the record's create attempt if it may still be on its way. One that the service has named has arrived.
+// unanswered returns the record's last create attempt if it may still be in transit, or nil. An attempt for which the
+// service has returned a request ID has arrived.
 func unanswered(rec *record.Record) *record.Attempt {
 	if a := rec.Intent.Last(); a != nil && a.Outcome == verdict.Sent && a.Request == "" {
 		return a
@@ -20,7 +21,7 @@ func unanswered(rec *record.Record) *record.Attempt {
 	return nil
 }
 
-// loadHosts notes which machine each earlier run used, if any of them left a call unanswered.
+// loadHosts loads which machine each earlier run used, if any record has an unanswered call or a started rollout.
 func (s *activeRun) loadHosts(ctx context.Context) error {
 	mayHaveOpenCall := func(r record.Record) bool {
 		return r.InFlight != nil || unanswered(&r) != nil || r.PendingRollout.Started()
@@ -38,8 +39,8 @@ func (s *activeRun) loadHosts(ctx context.Context) error {
 	})
 }
 
-// sentBy is the latest time, by our clock, at which an earlier run journaled a call.
-// Another machine's clock says nothing here, so every run counts from its own lock (S46).
+// sentBy returns the latest time, by our clock, at which an earlier run can have journaled a call. Another machine's
+// clock cannot be trusted, so for a run on another machine it returns the time at which this run took the lock (S46).
 func (s *activeRun) sentBy(run string, recorded time.Time) time.Time {
 	owner, known := s.hosts[run]
 	if !known && s.lock.Taken != nil {
@@ -53,7 +54,7 @@ func (s *activeRun) sentBy(run string, recorded time.Time) time.Time {
 	return earlier(recorded, s.now()) // The clock may have been set back.
 }
 
-// inFlightUntil is when another run's last call on the record is certainly over.
+// inFlightUntil returns the time by which another run's last call on the record has certainly ended.
 func (s *activeRun) inFlightUntil(rec *record.Record) (until time.Time) {
 	p, ok := s.env.Cloud.Provider(rec.Type)
 	if !ok {
@@ -85,7 +86,8 @@ func (t *task) awaitEarlierCall(ctx context.Context) ending {
 	return t.sleepUntil(ctx, t.inFlightUntil(rec), words.RunDeadRunsCall.With())
 }
 
-// earlierCallsEnd returns when earlier runs' calls on the records are over, or zero if they already are.
+// earlierCallsEnd returns the time by which earlier runs' calls on the records have ended, or the zero time if that has
+// passed.
 func (s *activeRun) earlierCallsEnd(records []record.Record) time.Time {
 	var until time.Time
 	for i := range records {

@@ -53,7 +53,8 @@ func (t *task) sleep(ctx context.Context, d time.Duration) bool {
 	return t.acted && !until.After(graceEnds) && t.env.Clock.Sleep(ctx, until.Sub(t.now())) == nil
 }
 
-// sleepUntilInterrupt reports whether all of the duration has passed.
+// sleepUntilInterrupt sleeps for d, or until the run is interrupted or ctx is cancelled. It reports whether the whole
+// duration has passed.
 func (s *activeRun) sleepUntilInterrupt(ctx context.Context, d time.Duration) bool {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -55,10 +55,12 @@ type change struct {
 	revives *record.Tombstone
 }
 
-// outdates reports whether a note calls the dropped record's object retained, as after a take-over.
+// outdates reports whether a tombstone still lists the dropped record's object as retained, as happens after a
+// take-over.
 func (c change) outdates(note record.Tombstone) bool { return recovery.TakenOverBy(&note, c.rec) }
 
-// outdatedNotes is empty unless a drop ends a delete. To search for each retained resource too would take quadratic time.
+// outdatedNotes returns the tombstones that still list a deleted object as retained. It searches only if the change
+// finishes a delete, because searching for each retained resource too would take quadratic time.
 func (j *journal) outdatedNotes(c change) []record.Tombstone {
 	deleted := c.rec.Status == record.Deleting && (c.tomb == nil || c.tomb.Deleted())
 	if !deleted {
@@ -67,7 +69,8 @@ func (j *journal) outdatedNotes(c change) []record.Tombstone {
 	return lists.Filter(j.records.Tombstones(), c.outdates)
 }
 
-// dropOutdatedNotes keeps a deleted object from being listed as an orphan again. Most drops have no such note, and read nothing.
+// dropOutdatedNotes drops the tombstones that still list a deleted object as retained, so that the object is not listed
+// as an orphan again. Most drops have no such tombstone, and read nothing.
 func (j *journal) dropOutdatedNotes(tx record.Tx, c change, step record.Step) error {
 	if len(j.outdatedNotes(c)) == 0 {
 		return nil
@@ -198,7 +201,8 @@ func (j *journal) checkLock(ctx context.Context) error {
 	return err
 }
 
-// addTombstone writes a tombstone unless its object has one. It gets its own generation, so that --gen can name it.
+// addTombstone writes a tombstone unless its object already has one. The tombstone gets its own generation, so that
+// --gen can select it.
 func (j *journal) addTombstone(ctx context.Context, tomb record.Tombstone, step record.Step) error {
 	if slices.ContainsFunc(j.records.Tombstones(), func(t record.Tombstone) bool { return t.ID == tomb.ID && t.Key.Equal(tomb.Key) }) {
 		return nil

@@ -27,7 +27,7 @@ type Leaving struct {
 	FlagPrefix string
 }
 
-// NewExportName returns a record.Leave.Name.
+// NewExportName returns a new random name for an export to CloudFormation (record.Leave.Name).
 func NewExportName() string { return "reclaim-export-" + random(6) }
 
 // exporter is one run of an export, or of its cancelling.
@@ -41,7 +41,8 @@ type exporter struct {
 	rolledBack  bool   // it has tried one, and failed
 }
 
-// runLeaving takes the lock, which commits the export, and then calls do. It ends with finished if that returns nil.
+// runLeaving takes the lock, which also records the export to CloudFormation, and then calls do. If do returns nil, the
+// run ends with the message finished.
 func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished words.Message, do func(context.Context, *exporter) error) (Outcome, error) {
 	lock := env.newLock(l.Stack, verb)
 	ctx = trace.WithRun(ctx, lock.Execution)
@@ -82,7 +83,8 @@ func runLeaving(ctx context.Context, env Env, l Leaving, verb string, finished w
 	}), nil
 }
 
-// checkNoRunSince refuses a review that another run has overtaken. The newest run is the caller's own.
+// checkNoRunSince refuses to continue if another run has started since the user reviewed the export. The newest run is
+// the caller's own.
 func (l Leaving) checkNoRunSince(ctx context.Context, st record.Store) error {
 	return st.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(l.Stack)
@@ -93,8 +95,8 @@ func (l Leaving) checkNoRunSince(ctx context.Context, st record.Store) error {
 	})
 }
 
-// earlierChangeSets waits until none that an earlier run has sent is at work, and returns those that can be executed, by name.
-// A stack's status may not show yet that one is being executed.
+// earlierChangeSets waits until none of the change sets from earlier runs is being created or executed, and returns the
+// executable ones by name. A stack's status may not show yet that a change set is being executed.
 func (x *exporter) earlierChangeSets(ctx context.Context) (map[string]*cfn.ChangeSet, error) {
 	found := map[string]*cfn.ChangeSet{}
 	for _, name := range slices.Concat(x.executed, x.changeSets) {
@@ -116,7 +118,7 @@ func (x *exporter) earlierChangeSets(ctx context.Context) (map[string]*cfn.Chang
 // errStranger means that the stack of our name is somebody else's.
 var errStranger = errors.New("another stack")
 
-// claim notes a stack that this export has made, and refuses any other.
+// claim journals the ID of a stack that this export has created, and returns an error for any other stack.
 func (x *exporter) claim(ctx context.Context, s *cfn.Stack) error {
 	made, err := x.hasMade(ctx, x.service, s)
 	if err != nil {
@@ -128,7 +130,9 @@ func (x *exporter) claim(ctx context.Context, s *cfn.Stack) error {
 	return x.note(ctx, notedStack, s.ID)
 }
 
-// awaitStack waits until CloudFormation does nothing to our stack, and a little longer unless it is as expected. It is nil if there is none.
+// awaitStack waits until CloudFormation has no operation in progress on our stack, and returns the stack, or nil if
+// there is none. If the stack is not as expected and was never seen busy, it waits a little longer, because the status
+// may lag.
 func (x *exporter) awaitStack(ctx context.Context, expected func(*cfn.Stack) bool) (s *cfn.Stack, err error) {
 	shown := x.now().Add(crash.Scale(stackLag))
 	wasBusy := false

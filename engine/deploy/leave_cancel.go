@@ -13,8 +13,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// CancelExport ends an unfinished export as an import ends: it reads Retain back, and deletes CloudFormation's stack (S50).
-// It needs no template. It returns an error only if the run did not start.
+// CancelExport cancels an unfinished export in the same way that an import ends: it verifies that every resource has
+// the Retain policy, and deletes CloudFormation's stack (S50). It needs no template. It returns an error only if the
+// run did not start.
 func CancelExport(ctx context.Context, env Env, l Leaving) (Outcome, error) {
 	return runLeaving(ctx, env, l, record.VerbCancel, words.LeaveCancelled.With(), func(ctx context.Context, x *exporter) error {
 		if err := x.disarm(ctx); err != nil {
@@ -45,7 +46,8 @@ func CancelExport(ctx context.Context, env Env, l Leaving) (Outcome, error) {
 	})
 }
 
-// disarm deletes the change sets that could still be executed. A late request for the last one would take Retain away.
+// disarm deletes the change sets that could still be executed. A late request to execute the last change set would
+// remove the Retain policies.
 func (x *exporter) disarm(ctx context.Context) error {
 	earlier, err := x.earlierChangeSets(ctx)
 	if err != nil || len(earlier) == 0 {
@@ -111,7 +113,8 @@ func (x *exporter) deleteEmpty(ctx context.Context, s *cfn.Stack) error {
 	return words.LetGoNotDeleted.With(left.Name, left.Status)
 }
 
-// checkRecorded refuses a stack with a resource that nobody would know afterwards.
+// checkRecorded refuses a stack that has a resource without a record, because nothing would track that resource
+// afterwards.
 func (x *exporter) checkRecorded(s *cfn.Stack) error {
 	unrecorded := lists.Filter(lists.SortedKeys(s.Resources), func(id string) bool {
 		return s.Has(id) && !template.MakesNothing(s.Resources[id].Type) && x.records.Current(id) == nil

@@ -27,8 +27,8 @@ type ExportRequest struct {
 	Protect    bool // CloudFormation's stack gets termination protection
 }
 
-// Export runs the change sets of a route, and drops the records last (S82). Each step follows from what CloudFormation says now,
-// so a killed run is simply run again. It returns an error only if the run did not start.
+// Export runs the change sets of a route, and drops the records last (S82). Each step is chosen from CloudFormation's
+// current state, so a killed run can simply be run again. It returns an error only if the run did not start.
 func Export(ctx context.Context, env Env, r ExportRequest) (Outcome, error) {
 	return runLeaving(ctx, env, r.Leaving, record.VerbExport, words.LeaveDone.With(), func(ctx context.Context, x *exporter) error {
 		if r.Route == nil {
@@ -49,7 +49,7 @@ func Export(ctx context.Context, env Env, r ExportRequest) (Outcome, error) {
 	})
 }
 
-// handOver takes the stages that are left, and returns the stack after the last.
+// handOver runs the remaining stages of an export, and returns the stack after the last stage.
 func (x *exporter) handOver(ctx context.Context, r ExportRequest) (*cfn.Stack, error) {
 	stages, err := r.Route.Stages()
 	if err != nil {
@@ -98,7 +98,8 @@ func (x *exporter) handOver(ctx context.Context, r ExportRequest) (*cfn.Stack, e
 	return s, nil
 }
 
-// take executes one stage's change set, if that shows what it should. s is nil before the first one.
+// take creates one stage's change set, and executes it if it shows the expected changes. s is nil before the first
+// stage.
 func (x *exporter) take(ctx context.Context, r ExportRequest, stage *cfnexport.Stage, s *cfn.Stack, earlier map[string]*cfn.ChangeSet) (*cfn.Stack, error) {
 	if s != nil && !s.Stable() && !s.InReview() {
 		return nil, words.LeaveUnstable.With(s.Status)
@@ -154,7 +155,7 @@ func (x *exporter) propose(ctx context.Context, r ExportRequest, stage *cfnexpor
 	return x.awaitChangeSet(ctx, id)
 }
 
-// execute returns the stack once it has reached the stage.
+// execute executes a change set, and returns the stack once it has reached the stage.
 func (x *exporter) execute(ctx context.Context, stage *cfnexport.Stage, set cfn.ChangeSet) (*cfn.Stack, error) {
 	err := x.change(ctx, "ExecuteChangeSet", &cfn.Stack{Name: x.stack.Name, ID: set.ID}, func(ctx context.Context) error {
 		err := x.service.ExecuteChangeSet(ctx, set.ID)
@@ -201,7 +202,8 @@ func (x *exporter) noteSecrets(ctx context.Context, route *cfnexport.Route) erro
 	return nil
 }
 
-// compareSecrets stops once for each secret that has a new value, since its users may have the old one.
+// compareSecrets returns an error, once, for each secret that has a new value, because its consumers may still have the
+// old value.
 func (x *exporter) compareSecrets(ctx context.Context, route *cfnexport.Route) error {
 	var changed []error
 	for _, secret := range route.Secrets() {
@@ -220,7 +222,8 @@ func (x *exporter) compareSecrets(ctx context.Context, route *cfnexport.Route) e
 	return errors.Join(changed...)
 }
 
-// letGoOfRecords is the last step. It turns all records into notes in one commit.
+// letGoOfRecords is the last step of an export. It removes the ownership tags, and replaces all records with tombstones
+// in one commit.
 func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect bool) error {
 	if err := x.awaitExports(ctx, s); err != nil {
 		return err
@@ -251,7 +254,8 @@ func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect boo
 	})...)
 }
 
-// awaitExports waits until CloudFormation lists the stack's exports, because the stacks that stay will read them there.
+// awaitExports waits until CloudFormation lists the stack's exported outputs, because the stacks that stay in Reclaim
+// will read them there.
 func (x *exporter) awaitExports(ctx context.Context, s *cfn.Stack) error {
 	var exports []record.Output
 	err := x.env.Store.Read(ctx, func(v record.View) error {
@@ -284,8 +288,9 @@ func (x *exporter) awaitExports(ctx context.Context, s *cfn.Stack) error {
 	})
 }
 
-// acceptNewValues gives exports the values that CloudFormation has worked out, as from its own AWS::StackId. It refuses a new value for
-// one that is imported, because the importer's next deploy would change with it.
+// acceptNewValues updates exported outputs to the values that CloudFormation has computed, for example from its own
+// AWS::StackId. It refuses a new value for an output that another stack imports, because that would change the
+// importer's next deploy.
 func (x *exporter) acceptNewValues(ctx context.Context, s *cfn.Stack, exports []record.Output) error {
 	for i, o := range exports {
 		now, has := s.Outputs[o.Name]

@@ -47,7 +47,7 @@ func (l Leaving) readJournal(ctx context.Context, st record.Store) (exportJourna
 	return j, err
 }
 
-// note journals something for the export's later runs, unless they would find it already.
+// note journals a value for the export's later runs, unless the journal already has it.
 func (x *exporter) note(ctx context.Context, what, detail string) error {
 	if x.noted[what] == detail {
 		return nil
@@ -59,7 +59,7 @@ func (x *exporter) note(ctx context.Context, what, detail string) error {
 	return nil
 }
 
-// HasMade reports whether an earlier run of the export has made a stack.
+// HasMade reports whether an earlier run of the export created the stack s.
 func (l Leaving) HasMade(ctx context.Context, st record.Store, s *cfn.Stack) (bool, error) {
 	j, err := l.readJournal(ctx, st)
 	if err != nil {
@@ -68,7 +68,7 @@ func (l Leaving) HasMade(ctx context.Context, st record.Store, s *cfn.Stack) (bo
 	return j.hasMade(ctx, l.Service, s)
 }
 
-// hasMade reports whether a stack has the noted ID, or one of the export's change sets.
+// hasMade reports whether a stack has the journaled ID, or one of the export's change sets.
 func (j *exportJournal) hasMade(ctx context.Context, service cfn.Service, s *cfn.Stack) (bool, error) {
 	if s.ID == j.noted[notedStack] {
 		return true, nil

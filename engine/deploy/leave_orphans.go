@@ -18,7 +18,8 @@ import (
 // CloudFormation can make a second object for a recorded resource, as a handler may for its second Create. Retain keeps both, so the
 // one that ends up with neither side becomes an orphan (S18).
 
-// journalMade journals such objects while CloudFormation still tells of them. s is nil if its stack is gone.
+// journalMade journals the objects that CloudFormation has created in addition to the recorded ones, while it still
+// reports them. s is nil if CloudFormation's stack is gone.
 func (x *exporter) journalMade(ctx context.Context, s *cfn.Stack) error {
 	seen, err := x.createdByHandlers(ctx)
 	if err != nil {
@@ -37,7 +38,8 @@ func (x *exporter) journalMade(ctx context.Context, s *cfn.Stack) error {
 	return nil
 }
 
-// createdByHandlers goes by the stack's events, because a rollback takes what it has retained out of the list of resources.
+// createdByHandlers returns the stack events for custom resources that CloudFormation has created or retained. It uses
+// events because a rollback removes retained resources from the stack's resource list.
 func (x *exporter) createdByHandlers(ctx context.Context) (created []cfn.Event, _ error) {
 	stack := x.noted[notedStack]
 	if stack == "" || !slices.ContainsFunc(x.records.Records(), hasOwnHandler) {
@@ -58,7 +60,8 @@ func (x *exporter) createdByHandlers(ctx context.Context) (created []cfn.Event, 
 	}
 }
 
-// hasOwnHandler is false for the CDK's handlers whose work Reclaim does itself. Those make no object.
+// hasOwnHandler reports whether a record is a custom resource whose handler Reclaim invokes. It is false for the CDK's
+// handlers whose work Reclaim does itself, which create no object.
 func hasOwnHandler(r record.Record) bool {
 	return r.Custom != nil && !resource.HandledByReclaim(r.Params)
 }
@@ -75,13 +78,13 @@ func (x *exporter) isSecondObject(ctx context.Context, e cfn.Event) bool {
 	return hasOwnID && !goesBy(r, e.Physical)
 }
 
-// goesBy reports whether a record has each part of a physical ID.
+// goesBy reports whether a record contains a physical ID, or each of its parts.
 func goesBy(r *record.Record, physical string) bool {
 	has := state.NamedIn(value.Of([]any{map[string]string(r.Key), r.Physical, r.Output, r.Params}))
 	return has(physical) || !slices.ContainsFunc(strings.Split(physical, "|"), func(part string) bool { return !has(part) })
 }
 
-// orphanMade gives a note to each journalled object that the stack does not keep.
+// orphanMade adds a tombstone for each object that journalMade has journaled and that the stack does not keep.
 func (x *exporter) orphanMade(ctx context.Context, keeping *cfn.Stack) error {
 	for _, what := range lists.SortedKeys(x.noted) {
 		object, isMade := strings.CutPrefix(what, notedMade)
@@ -97,7 +100,8 @@ func (x *exporter) orphanMade(ctx context.Context, keeping *cfn.Stack) error {
 	return nil
 }
 
-// orphan notes an object that CloudFormation has made beside a record's, unless an earlier run has.
+// orphan adds a tombstone for an object that CloudFormation created in addition to a record's object, unless an earlier
+// run has added it.
 func (x *exporter) orphan(ctx context.Context, beside *record.Record, physical string) error {
 	made := record.Record{ID: beside.ID, Type: beside.Type, Gen: beside.Gen, Construct: beside.Construct, Key: x.keyOfListed(beside, physical)}
 	why := words.LeaveStays.With(x.names.Of(made.ID), physical)
@@ -116,7 +120,8 @@ func (x *exporter) orphan(ctx context.Context, beside *record.Record, physical s
 	return nil
 }
 
-// keyOfListed is nil if CloudFormation's ID is not the whole key. The note's sentence has that ID anyway.
+// keyOfListed converts the physical ID that CloudFormation lists into a key. It returns nil if that ID is not the whole
+// key; the tombstone's text contains the ID anyway.
 func (x *exporter) keyOfListed(like *record.Record, physical string) resource.Key {
 	if like.Custom != nil {
 		return resource.Key{resource.PhysicalID: physical}
@@ -132,7 +137,8 @@ func (x *exporter) keyOfListed(like *record.Record, physical string) resource.Ke
 	return key
 }
 
-// lastNote is what remains of a record once the stack has taken over. A handler may have given that another object.
+// lastNote builds the tombstone for a record once CloudFormation's stack has taken over. If a handler gave that stack a
+// different object, it warns and marks the recorded object as left behind.
 func (x *exporter) lastNote(r *record.Record, s *cfn.Stack) *record.Tombstone {
 	note := x.handoverTombstone(r, s.ID)
 	if listed := s.Resources[r.ID].Physical; hasOwnHandler(*r) && listed != r.Physical {

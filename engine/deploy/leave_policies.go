@@ -35,7 +35,7 @@ type inlinePolicy struct {
 	copied   value.Map // the params of the copy
 }
 
-// inlinePolicies returns those of the stack.
+// inlinePolicies returns the stack's inline policies, each with the params of its temporary copy.
 func (x *exporter) inlinePolicies(ctx context.Context) (policies []*inlinePolicy) {
 	for _, r := range x.records.Records() {
 		p, supported := x.env.Cloud.Provider(r.Type)
@@ -47,7 +47,8 @@ func (x *exporter) inlinePolicies(ctx context.Context) (policies []*inlinePolicy
 	return policies
 }
 
-// swapPolicies makes way for the policies that CloudFormation is about to create.
+// swapPolicies creates a temporary copy of each policy that CloudFormation is about to create, and then deletes the
+// original.
 func (x *exporter) swapPolicies(ctx context.Context, route *cfnexport.Route, s *cfn.Stack) error {
 	policies := lists.Filter(x.inlinePolicies(ctx), func(p *inlinePolicy) bool { return !s.Has(p.ID) })
 	if len(policies) == 0 {
@@ -83,8 +84,9 @@ func (x *exporter) swapPolicies(ctx context.Context, route *cfnexport.Route, s *
 	return x.awaitRemoved(ctx, policies)
 }
 
-// lacksRoom reports whether IAM has refused a copy as it does at a quota. Deleting the original helps with nothing else.
-// For example, a caller who may not write the copy could not put the original back, and nor could CloudFormation.
+// lacksRoom reports whether IAM has refused a copy in the way that it does at a quota. Deleting the original would help
+// in no other case. For example, a caller who may not write the copy could not restore the original, and nor could
+// CloudFormation.
 func lacksRoom(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok {
@@ -95,7 +97,8 @@ func lacksRoom(err error) bool {
 	return refusedForGood && wroteNothing
 }
 
-// awaitRemoved waits a little until no read shows the originals, since CloudFormation would fail on one that it still sees.
+// awaitRemoved waits briefly until no read shows the original policies, because CloudFormation would fail on a policy
+// that it still sees.
 func (x *exporter) awaitRemoved(ctx context.Context, policies []*inlinePolicy) error {
 	shown := x.now().Add(crash.Scale(stackLag))
 	return x.pollUntil(ctx, func() (bool, error) {
@@ -108,7 +111,8 @@ func (x *exporter) awaitRemoved(ctx context.Context, policies []*inlinePolicy) e
 	})
 }
 
-// putPoliciesBack writes the originals that CloudFormation has not created, and then deletes the copies. It must be idle.
+// putPoliciesBack writes the original policies that CloudFormation has not created, and then deletes the copies.
+// CloudFormation must have no operation in progress.
 func (x *exporter) putPoliciesBack(ctx context.Context) error {
 	if x.noted[notedPolicies] != policiesSwapped {
 		return nil
@@ -132,7 +136,8 @@ func (x *exporter) putPoliciesBack(ctx context.Context) error {
 	return x.note(ctx, notedPolicies, policiesBack)
 }
 
-// putMissing goes on in a run that is stopping, because a role may be without its rights.
+// putMissing writes each original policy that is missing, and reports whether any was. It continues even in a run that
+// is stopping, because a role may otherwise lack its permissions.
 func (x *exporter) putMissing(ctx context.Context, policies []*inlinePolicy) (wrote bool, _ error) {
 	for _, p := range policies {
 		obs, err := x.readPolicy(ctx, p, p.Params)
@@ -168,7 +173,7 @@ func (x *exporter) awaitIAM(ctx context.Context, policies []*inlinePolicy) error
 	return nil
 }
 
-// keyOf returns the address of the original or of the copy.
+// keyOf returns the key of the original policy or of its copy, depending on params.
 func (p *inlinePolicy) keyOf(params value.Map) resource.Key {
 	key := maps.Clone(p.Key)
 	for part := range key {
@@ -179,13 +184,14 @@ func (p *inlinePolicy) keyOf(params value.Map) resource.Key {
 	return key
 }
 
-// readPolicy returns nil if nobody has it.
+// readPolicy reads the original policy or its copy. It returns nil if no principal has the policy.
 func (x *exporter) readPolicy(ctx context.Context, p *inlinePolicy, params value.Map) (*resource.Observation, error) {
 	look := decide.At(ctx, x.env.Cloud, p.provider, x.stack.Scope, p.keyOf(params))
 	return look.Obs, look.Err
 }
 
-// putPolicy writes the original or the copy. The document is that of the other one, if that exists, so that the rights stay as they are.
+// putPolicy writes the original policy or its copy. If the other of the two exists, its document is used, so that the
+// permissions stay the same.
 func (x *exporter) putPolicy(ctx context.Context, p *inlinePolicy, params, other value.Map) error {
 	schema := p.provider.Schema()
 	key := p.keyOf(params)

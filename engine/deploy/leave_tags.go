@@ -16,7 +16,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// removeTags takes the ownership tags away. A rebuild would claim the objects by them, and another store's import would refuse them.
+// removeTags removes the ownership tags from all objects. A rebuild would otherwise claim the objects, and another
+// store's import would refuse them.
 func (x *exporter) removeTags(ctx context.Context) error {
 	return x.retag(ctx, words.LeaveTagsStay, disown)
 }
@@ -26,8 +27,8 @@ func disown(_ *record.Record, has resource.Tags) (c resource.Change) {
 	return c
 }
 
-// untagAfterTrial is removeTags for an object that CloudFormation has kept all along. A trial must be able to end, so a failure is
-// only reported.
+// untagAfterTrial removes the ownership tags from an object that stays in CloudFormation after a trial. A failure is
+// only a warning, because a trial must always be able to end.
 func (t *task) untagAfterTrial(ctx context.Context, r *record.Record) {
 	h := newHandover(t.activeRun, nil)
 	if err := h.retagOne(ctx, r, disown); err != nil {
@@ -45,7 +46,8 @@ func (x *exporter) putTagsBack(ctx context.Context) error {
 	})
 }
 
-// retag changes the ownership tags of all objects. Records work without tags and notes too, so a failure is only reported, as problem.
+// retag changes the ownership tags of all objects. A failure is only a warning with the code problem, because records
+// and tombstones work without tags.
 func (x *exporter) retag(ctx context.Context, problem words.Code, changeOf func(*record.Record, resource.Tags) resource.Change) error {
 	records := x.records.Records()
 	schedule.Each(ctx, len(records), plan.DefaultParallel, func(i int) {

@@ -14,7 +14,8 @@ import (
 
 // A deploy whose creates and updates are all done has made its release, whatever becomes of its clean-up (S60). Nothing rolls it back.
 
-// isLive reports whether the run is a deploy whose changes have all succeeded. A delete that makes way is a part of its create.
+// isLive reports whether the run is a deploy whose creates and updates have all succeeded. A delete that must precede a
+// create is treated as part of that create.
 func (d *deployment) isLive() bool {
 	unfinished := func(it *plan.Item) bool { return !it.Removal && !succeeded(d.results[it.ID]) }
 	return d.req.Plan.Verb == plan.VerbDeploy && d.halt.draining() == "" && !d.part.Any(unfinished)
@@ -24,8 +25,8 @@ func (d *deployment) removalsAwaitingImport() []record.Ref {
 	return lists.Map(lists.Where(d.part.Items, (*plan.Item).AwaitsImport), (*plan.Item).Ref)
 }
 
-// leftToDelete names what the clean-up of a live release could not remove. It is nil if a person has still to approve or mend a
-// part of the plan, or has stopped the run.
+// leftToDelete returns the names of the resources that the clean-up of a live release could not remove. It returns nil
+// if the user must still approve or fix a part of the plan, or has stopped the run.
 func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 	if !s.live || s.halt.draining() != "" {
 		return nil
@@ -42,18 +43,19 @@ func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 	return slices.Compact(names)
 }
 
-// mayLeaveRevision reports whether a run is complete without the task's delete: the object is a superseded revision that is in nobody's way.
+// mayLeaveRevision reports whether a run is complete without the task's delete, because the object is a superseded
+// revision that blocks no other change.
 func (t *task) mayLeaveRevision(s *decide.Subject) bool { return s.Superseded() && !t.makesWay }
 
-// leaveRevision ends the delete of a revision that AWS keeps for its replicas. Every release meets that refusal, so it is no failure.
-// The record stays, and the next plan has the delete again.
+// leaveRevision skips the delete of a revision that AWS keeps for its replicas. Every release gets that refusal, so it
+// is not a failure. The record stays, and the next plan contains the delete again.
 func (t *task) leaveRevision() ending {
 	t.replicated = true
 	t.warn(words.ReplicasRemain.With())
 	return ends(event.Skipped, words.ReplicasRemain.With())
 }
 
-// leftToReplicas counts the deletes that leaveRevision has ended.
+// leftToReplicas counts the deletes that leaveRevision has skipped.
 func leftToReplicas(items []ItemResult) int {
 	return len(lists.Filter(items, func(it ItemResult) bool { return it.Replicated }))
 }

@@ -24,8 +24,9 @@ const (
 	stackCall     = time.Minute      // for one call
 )
 
-// LetGo deletes the CloudFormation stacks of the last import and keeps all their resources (S50). Each step follows from what
-// CloudFormation says now, so a killed run is simply run again. It stores the guards that those stacks have by now.
+// LetGo deletes the CloudFormation stacks of the last import and keeps all their resources (S50). Each step is chosen
+// from CloudFormation's current state, so a killed run can simply be run again. It stores the guards that those stacks
+// have now.
 func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service, guards record.Guards, importedWith []string) (Outcome, error) {
 	item := event.Item{ID: stack.Name, Type: cfn.NestedType, Action: record.VerbLetGo}
 	lock := env.newLock(stack, record.VerbLetGo)
@@ -71,8 +72,8 @@ func newHandover(s *activeRun, service cfn.Service) *handover {
 	return &handover{task: &task{activeRun: s, planned: &plan.Item{ID: s.stack.Name}}, service: service}
 }
 
-// run goes parents first: a parent that retains its nested stacks leaves them as stacks of their own.
-// It returns the resources that have not outlived the stack.
+// run deletes the imported CloudFormation stacks, and returns the resources that are missing or unreadable afterwards.
+// Parents come first, because a parent that retains its nested stacks leaves them as separate stacks.
 func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 	var stacks []record.ImportedStack
 	err := h.env.Store.Read(ctx, func(v record.View) error {
@@ -100,7 +101,7 @@ func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 	return h.findLost(ctx)
 }
 
-// letGo deletes one stack, but only once it has read back Retain on every resource.
+// letGo deletes one CloudFormation stack, but only after a read shows the Retain policy on every resource.
 func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) error {
 	s, err := h.retainAll(ctx, imported)
 	if err != nil || s == nil {
@@ -117,7 +118,8 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 	return words.LetGoNotDeleted.With(s.Name, cmp.Or(h.mask(s.Reason), s.Status))
 }
 
-// retainAll returns the stack once it has Retain on every resource, or nil if it is gone.
+// retainAll sets the Retain policy on every resource of a stack if necessary, and verifies it. It returns the stack, or
+// nil if the stack is gone.
 func (h *handover) retainAll(ctx context.Context, imported record.ImportedStack) (*cfn.Stack, error) {
 	s, err := h.awaitIdle(ctx, imported, func(*cfn.Stack) bool { return true })
 	if err == nil && s != nil && !s.Retained() {
@@ -141,7 +143,8 @@ func (h *handover) retainAll(ctx context.Context, imported record.ImportedStack)
 	return s, nil
 }
 
-// awaitIdle waits until CloudFormation does nothing to the stack, and a little longer until it is as expected. It is nil once it is gone.
+// awaitIdle waits until CloudFormation has no operation in progress on the stack, and a little longer if the stack is
+// not as expected. It returns nil if the stack is gone.
 func (h *handover) awaitIdle(ctx context.Context, imported record.ImportedStack, expected func(*cfn.Stack) bool) (s *cfn.Stack, err error) {
 	shown := h.now().Add(crash.Scale(stackLag))
 	err = h.pollUntil(ctx, func() (ok bool, err error) {
@@ -165,7 +168,8 @@ func (h *handover) awaitIdle(ctx context.Context, imported record.ImportedStack,
 	return s, checked.Check()
 }
 
-// inspect fills a stack in, and reports whether it has kept its status meanwhile. An update shows its template before it has applied it.
+// inspect loads a stack's details, and reports whether its status stayed the same meanwhile. The check is needed
+// because an update shows its new template before it has applied the template.
 func (h *handover) inspect(ctx context.Context, s *cfn.Stack) (steady bool, _ error) {
 	if err := h.service.Inspect(ctx, s); err != nil {
 		return false, err
@@ -174,7 +178,7 @@ func (h *handover) inspect(ctx context.Context, s *cfn.Stack) (steady bool, _ er
 	return err == nil && now != nil && now.Status == s.Status, err
 }
 
-// setRetain gives every resource the policy Retain, by a change set that must show nothing else.
+// setRetain sets the Retain policy on every resource, through a change set that must show no other change.
 func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 	if !s.Stable() {
 		return words.ImportUnstable.With(s.Name, s.Status).AsRefusal()
@@ -201,7 +205,7 @@ func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 	return h.change(ctx, "ExecuteChangeSet", s, func(ctx context.Context) error { return h.service.ExecuteChangeSet(ctx, id) })
 }
 
-// awaitChangeSet waits until CloudFormation has worked the changes out.
+// awaitChangeSet waits until CloudFormation has finished computing a change set.
 func (h *handover) awaitChangeSet(ctx context.Context, id string) (set cfn.ChangeSet, err error) {
 	err = h.pollUntil(ctx, func() (ok bool, err error) {
 		set, err = h.service.DescribeChangeSet(ctx, id)
@@ -211,7 +215,7 @@ func (h *handover) awaitChangeSet(ctx context.Context, id string) (set cfn.Chang
 	return set, err
 }
 
-// change makes a call about a stack, unless the run is stopping.
+// change journals and sends a call that changes a stack, unless the run is stopping.
 func (h *handover) change(ctx context.Context, name string, s *cfn.Stack, send func(context.Context) error) error {
 	if h.halt.draining() != "" {
 		return errLetGoStopped

@@ -11,7 +11,8 @@ import (
 
 // CloudFormation may quote a NoEcho value in any error or reason, and those are shown and stored (S32).
 
-// recallSecrets takes the hashes of all secret parameters that the stack has had. A cancelling and the end of an import are given no values.
+// recallSecrets loads the hashes of all secret parameters that the stack has had, so that messages can be masked. The
+// commands that cancel an export or finish an import receive no parameter values.
 func (h *handover) recallSecrets(ctx context.Context) error {
 	return h.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(h.stack)
@@ -26,7 +27,7 @@ func (h *handover) mask(text string) string {
 	return h.env.Sealer.Mask(value.ListOf(h.secrets...), text, "(sensitive)")
 }
 
-// maskError keeps the kind and the code of an error, which may be nil.
+// maskError hides secrets in an error's text, and keeps its kind and code. err may be nil.
 func (h *handover) maskError(err error) error {
 	if err == nil || h.mask(err.Error()) == err.Error() {
 		return err

@@ -15,8 +15,8 @@ import (
 // releaseDeadline is well above the half hour for which a function's network interface has been seen to stay.
 const releaseDeadline = 45 * time.Minute
 
-// awaitRelease waits until a deleted object has let go of what it held, so that its dependencies outlive that (S21).
-// The record stays meanwhile, so the run after a kill waits too.
+// awaitRelease waits until a deleted object has released what it held, such as network interfaces, so that its
+// dependencies are not deleted earlier (S21). The record stays meanwhile, so the run after a kill waits too.
 func (t *task) awaitRelease(ctx context.Context, rec *record.Record) ending {
 	deadline := t.now().Add(crash.Scale(releaseDeadline))
 	for n := 0; ; n++ {

@@ -33,7 +33,7 @@ func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value
 	return proceed
 }
 
-// dropMembers takes the members out of a record's key that a finished update has removed.
+// dropMembers removes from a record's key the members that a finished update has removed.
 func (t *task) dropMembers(rec *record.Record, desired value.Map) {
 	if schema := t.provider.Schema(); schema.Shrinks(rec.Key, desired) {
 		want, _ := schema.KeyOf(desired, t.env.Cloud.Machine())

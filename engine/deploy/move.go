@@ -38,8 +38,8 @@ func neededMoves(ctx context.Context, env Env, r *Request) (moves []record.Move,
 	return moves, nil
 }
 
-// moveWithinStack carries out a plan's moves within its stack, in one transaction before the run reads its records.
-// It reports whether there were any left to do.
+// moveWithinStack applies a plan's moves within its stack, in one transaction before the run reads its records. It
+// reports whether any were still pending.
 func moveWithinStack(ctx context.Context, env Env, lock record.Lock, moves []record.Move) (moved bool, _ error) {
 	moves = lists.Filter(moves, func(m record.Move) bool { return !m.BetweenStacks() })
 	if len(moves) == 0 {
@@ -69,7 +69,7 @@ func newRewrite(env Env, lock record.Lock, tx record.Tx, moves []record.Move) *r
 	return &rewrite{tx: tx, lock: lock, now: env.Clock.Now().UTC(), moves: moves}
 }
 
-// run rewrites records, notes and the sources of outputs. It returns the records that have left the stack.
+// run rewrites records, tombstones and the sources of outputs. It returns the records that have left the stack.
 func (w *rewrite) run() (left []record.Record, _ error) {
 	left, err := w.records()
 	if err == nil {
@@ -84,7 +84,7 @@ func (w *rewrite) run() (left []record.Record, _ error) {
 	return left, nil
 }
 
-// step returns the journal step of a move. The zero move stands for a change that only follows one.
+// step returns the journal step of a move. The zero move means a change that another resource's move has caused.
 func (w *rewrite) step(id string, by record.Move) record.Step {
 	step := record.Step{At: w.now, Stack: w.lock.Stack, Name: record.StepMove(id), Detail: words.RunMoveFollowed.With().String()}
 	if by != (record.Move{}) {
@@ -93,7 +93,8 @@ func (w *rewrite) step(id string, by record.Move) record.Step {
 	return step
 }
 
-// records drops all that move before it writes any, so that two resources can swap their IDs and claims.
+// records applies the moves to the stack's records, and returns those that leave the stack. It drops all moving records
+// before it writes any, so that two resources can swap their IDs and claims.
 func (w *rewrite) records() (left []record.Record, _ error) {
 	records, _, err := w.tx.Records(w.lock.Stack)
 	if err != nil {
@@ -123,7 +124,7 @@ func (w *rewrite) records() (left []record.Record, _ error) {
 	return left, nil
 }
 
-// notes lets the tombstones of moved resources follow.
+// notes applies the moves to the stack's tombstones.
 func (w *rewrite) notes() error {
 	notes, err := w.tx.Tombstones(w.lock.Stack)
 	if err != nil {
@@ -144,7 +145,8 @@ func (w *rewrite) notes() error {
 	return nil
 }
 
-// outputSources lets the stored outputs follow, so that a later delete still withdraws them first (S62).
+// outputSources applies the moves to the sources of the stored outputs, so that a later delete still withdraws those
+// outputs first (S62).
 func (w *rewrite) outputSources() error {
 	runs, err := w.tx.Executions(w.lock.Stack)
 	last := plan.LastWithOutputs(runs)

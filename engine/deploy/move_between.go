@@ -26,7 +26,7 @@ import (
 //
 // A recovery repeats the last two. That undoes a move which died before the second, and finishes any other.
 
-// moveBetweenStacks carries out a plan's moves to and from other stacks. It runs before the plan's own stack is locked.
+// moveBetweenStacks applies a plan's moves to and from other stacks. It runs before the plan's own stack is locked.
 func moveBetweenStacks(ctx context.Context, env Env, r *Request, moves []record.Move) error {
 	route := func(m record.Move) [2]string { return [2]string{m.From.Stack, m.To.Stack} }
 	for _, together := range lists.GroupBy(lists.Filter(moves, record.Move.BetweenStacks), route) {
@@ -49,7 +49,8 @@ func pendingMoves(ctx context.Context, env Env, scope resource.Scope, moves []re
 	return pending, err
 }
 
-// moveUnderLocks locks the stacks in the order of their names, so that of two moves at once one gets both.
+// moveUnderLocks locks both stacks and transfers the records. It locks them in the order of their names, so that one of
+// two concurrent moves gets both locks.
 func moveUnderLocks(ctx context.Context, env Env, r *Request, moves []record.Move) (err error) {
 	locks := map[string]record.Lock{}
 	for _, stack := range move.Stacks(r.Plan.Stack.Scope, moves) {
@@ -69,7 +70,7 @@ func moveUnderLocks(ctx context.Context, env Env, r *Request, moves []record.Mov
 	return t.run(context.WithoutCancel(ctx), moves) // An interrupt would only leave work for a recovery.
 }
 
-// endMoveRun unlocks a stack. It returns failure, or why the stack stays locked.
+// endMoveRun releases the lock of a move. It returns failure, joined with any error from the release.
 func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Message, failure error) error {
 	if failure != nil {
 		return abort(ctx, env, lock, failure)
@@ -80,7 +81,8 @@ func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Mes
 	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e)
 }
 
-// reportDeparture ends the item of a resource that goes to another stack. It has gone before the run began, unless it was held back.
+// reportDeparture reports the result of a resource that moves to another stack. The move happened before the run began,
+// unless it was held back.
 func (d *deployment) reportDeparture(it *plan.Item) {
 	t := &task{activeRun: d.activeRun, planned: it, gen: it.Gen, grants: d.grants(it)}
 	end := ends(event.Done, words.RunMoved.With(it.ID, it.MovesTo))
@@ -99,7 +101,7 @@ type transfer struct {
 	from, to record.Lock
 }
 
-// run makes all four commits.
+// run performs a transfer in four commits: announce, depart, and the two of finish.
 func (t transfer) run(ctx context.Context, moves []record.Move) error {
 	for _, lock := range []record.Lock{t.from, t.to} {
 		records, err := readUsable(ctx, t.env, lock.Stack)
@@ -124,7 +126,7 @@ func (t transfer) run(ctx context.Context, moves []record.Move) error {
 	return err
 }
 
-// announce is the first commit.
+// announce writes a tombstone for each move in the destination stack. It is the first commit of a transfer.
 func (t transfer) announce(ctx context.Context, moves []record.Move) error {
 	return t.env.Store.Write(ctx, t.to.Fence(), func(tx record.Tx) error {
 		for _, m := range moves {
@@ -141,7 +143,8 @@ func (t transfer) announce(ctx context.Context, moves []record.Move) error {
 	})
 }
 
-// depart is the second commit. It frees the claims.
+// depart replaces the moving records in the source stack with tombstones that contain them, which frees their claims.
+// It is the second commit of a transfer.
 func (t transfer) depart(ctx context.Context, moves []record.Move) error {
 	return t.env.Store.Write(ctx, t.from.Fence(), func(tx record.Tx) error {
 		left, err := newRewrite(t.env, t.from, tx, moves).run()
@@ -160,7 +163,8 @@ func (t transfer) depart(ctx context.Context, moves []record.Move) error {
 	})
 }
 
-// finish makes the last two commits, and says what became of each move.
+// finish writes the records in the destination stack and drops both stacks' tombstones, which are the last two commits
+// of a transfer. It returns the result of each move.
 func (t transfer) finish(ctx context.Context) ([]ItemResult, error) {
 	var announced, departed []record.Tombstone
 	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
@@ -190,7 +194,8 @@ func (t transfer) finish(ctx context.Context) ([]ItemResult, error) {
 	return results, nil
 }
 
-// arrive is the third commit. A record whose announcement is gone has arrived before, and may have been deleted since.
+// arrive writes the departed records in the destination stack, and drops the announcements. It is the third commit of a
+// transfer. A record whose announcement is gone is skipped, because it arrived earlier and may have been deleted since.
 func (t transfer) arrive(tx record.Tx, announced, departed []record.Tombstone) error {
 	for _, note := range departed {
 		m := note.Transit.Move
@@ -215,7 +220,7 @@ func (t transfer) dropNotes(tx record.Tx, lock record.Lock, notes, departed []re
 	return nil
 }
 
-// fate says whether a move was carried out or undone. The second commit decides that.
+// fate returns the message that a move was applied or undone. The second commit of the transfer decides which.
 func fate(m record.Move, departed []record.Tombstone) words.Message {
 	if hasMove(departed, m) {
 		return words.RunMoved.With(m.From, m.To)
@@ -227,7 +232,7 @@ func hasMove(notes []record.Tombstone, m record.Move) bool {
 	return slices.ContainsFunc(notes, func(note record.Tombstone) bool { return note.Transit.Move == m })
 }
 
-// notesOf returns one side's notes of this transfer.
+// notesOf returns this transfer's tombstones in one of its two stacks.
 func (t transfer) notesOf(v record.View, stack record.StackID) ([]record.Tombstone, error) {
 	notes, err := v.Tombstones(stack)
 	return lists.Filter(notes, func(note record.Tombstone) bool {
@@ -244,7 +249,7 @@ func (t transfer) step(lock record.Lock, id string, detail words.Message) record
 	return record.Step{At: t.env.Clock.Now().UTC(), Stack: lock.Stack, Name: record.StepMove(id), Detail: detail.String()}
 }
 
-// recoverMoves ends the interrupted moves of the stack that a recovery has locked.
+// recoverMoves finishes or undoes the interrupted moves of the stack that a recovery has locked.
 func recoverMoves(ctx context.Context, env Env, lock record.Lock) (results []ItemResult, _ error) {
 	partners, err := movePartners(ctx, env, lock)
 	if err != nil {
@@ -268,7 +273,8 @@ func recoverMoves(ctx context.Context, env Env, lock record.Lock) (results []Ite
 	return results, nil
 }
 
-// movePartners returns the other stacks of a stack's interrupted moves. Before the first commit and after the last, only the locks tell.
+// movePartners returns the other stacks of a stack's interrupted moves. It checks locks as well as tombstones, because
+// only the locks show a move before its first commit and after its last.
 func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []record.StackID, err error) {
 	diedMoving := lock.Taken != nil && lock.Taken.Verb == record.VerbMove
 	if diedMoving {
@@ -296,7 +302,8 @@ func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []re
 	return slices.DeleteFunc(partners, func(stack record.StackID) bool { return stack == lock.Stack }), err
 }
 
-// lockPartner locks the other stack of a move. It takes a move's lock from the process that the user has declared dead, and no other.
+// lockPartner locks the other stack of a move. It takes over an existing lock only from the process that the user has
+// declared dead.
 func lockPartner(ctx context.Context, env Env, own record.Lock, stack record.StackID) (record.Lock, error) {
 	wanted := env.newLock(stack, record.VerbMove)
 	lock, err := env.Store.Acquire(ctx, wanted)

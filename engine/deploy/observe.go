@@ -69,9 +69,10 @@ func (t *task) runState() *decide.RunState {
 	return run
 }
 
-// refresh reads the object of rec, which may be nil. It retries while reads lag: they show a deleted object (S44), or one without some
-// of its parts. The latter need not follow a change of our own: a sibling may have removed a role's policy during the read.
-// An input is large, so each try makes its own, and no waiting task has copies on its stack.
+// refresh reads the object of rec, which may be nil. It retries while reads are stale, which means that they show a
+// deleted object (S44), or an object without some of its parts. The latter can happen without a change of our own: a
+// sibling may have removed a role's policy during the read. Each attempt builds its own input, because an input is
+// large, and waiting tasks should not keep copies on their stacks.
 func (t *task) refresh(ctx context.Context, rec *record.Record, input func() decide.Input) (s *decide.Subject, err error) {
 	retries := &retrier{t: t, rec: rec}
 	for n := 0; ; n++ {
@@ -93,7 +94,7 @@ func (t *task) refresh(ctx context.Context, rec *record.Record, input func() dec
 	}
 }
 
-// refs returns the current versions of those resources that have a record.
+// refs returns the current generations of those resources in ids that have a record.
 func (t *task) refs(ids []string) []record.Ref {
 	var out []record.Ref
 	for _, id := range ids {
@@ -104,7 +105,7 @@ func (t *task) refs(ids []string) []record.Ref {
 	return out
 }
 
-// reuseRead lets the next round decide on a read that has just found the object.
+// reuseRead stores a read that has just found the object, so that the next round does not read it again.
 func (t *task) reuseRead(obs *resource.Observation) {
 	t.lastRead = &decide.Prefetched{Key: obs.Key, Began: t.now(), Look: decide.Look{Obs: obs, At: obs.ServedAt, Machine: t.env.Cloud.Machine()}}
 }

@@ -33,7 +33,7 @@ func (d *deployment) runNodes(ctx context.Context, nodes []node) {
 	schedule.Run(ctx, order, d.taskLimit(), func(ctx context.Context, name string) { work[name](ctx) })
 }
 
-// itemNodes returns the node of an item, or the two of one that releases its dependents early.
+// itemNodes returns the node of an item, or two nodes if the item lets its dependents start early.
 func (d *deployment) itemNodes(n schedule.Node, it *plan.Item) []node {
 	if d.releasesEarly(it) {
 		return d.split(n, it)
@@ -62,8 +62,8 @@ func (d *deployment) changeNodes() (nodes []node) {
 	return nodes
 }
 
-// cleanupNodes returns the second phase: the removals, and the versions that the first phase has replaced.
-// It follows the recorded dependencies, because the template may have reversed them since (S22).
+// cleanupNodes returns the second phase: the removals, and the generations that the first phase has replaced. It orders
+// them by the recorded dependencies, because the template may have reversed them since (S22).
 func (d *deployment) cleanupNodes() (nodes []node) {
 	afterUsers := func(ref record.Ref) schedule.Node {
 		n := schedule.Node{Name: cleanupName(ref)}
@@ -90,8 +90,8 @@ func (d *deployment) cleanupNodes() (nodes []node) {
 
 func cleanupName(ref record.Ref) string { return fmt.Sprint(ref.ID, " ", ref.Gen) }
 
-// orderLinksLast lets the delete of a link wait for those of the objects that it carries, unless they wait for it.
-// Its refused call would otherwise hold a slot that they may need.
+// orderLinksLast makes the delete of a link wait for the deletes of the objects that it carries, unless they wait for
+// the link. The link's refused call would otherwise hold a slot that they may need.
 func (d *deployment) orderLinksLast(nodes []node) {
 	byName := map[string]*node{}
 	for i := range nodes {
@@ -124,9 +124,9 @@ func waitsForNode(byName map[string]*node, name, other string, seen map[string]b
 	})
 }
 
-// deletesWaitFor returns a resource whose change keeps the run from cleaning up, or "".
-// That is one that was tried and did not succeed, or a new or unguarded one that is held back, unless the user has chosen the
-// deletes knowingly.
+// deletesWaitFor returns the ID of a resource whose change keeps the run from starting its deletes, or "". That is a
+// change that was attempted and did not succeed, or a new or unguarded resource that is held back, unless the user has
+// explicitly selected a part of the plan.
 func (d *deployment) deletesWaitFor() string {
 	//seed:deletes-wait
 	if d.halt.draining() != "" { // Nothing more starts anyway.

@@ -108,7 +108,7 @@ func (o *Outcome) failOutputs(names []string) {
 	}
 }
 
-// HasLooseEnds reports whether a release is live, but has left something to delete or an output unresolved.
+// HasLooseEnds reports whether a release is live, but has left a resource to delete or an output unresolved.
 func (o *Outcome) HasLooseEnds() bool { return len(o.LeftToDelete)+len(o.FailedOutputs) > 0 }
 
 func (s *activeRun) unfinishedDeletes() (ids []string) {
@@ -119,7 +119,7 @@ func (s *activeRun) unfinishedDeletes() (ids []string) {
 	return ids
 }
 
-// conclude ends a run and reports it.
+// conclude releases the lock, completes the outcome with the exit code and advice, and emits the run's last event.
 func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Result]int) Outcome {
 	o.Exit = FirstExit(o.Exits)
 	o.Cause = event.Cause(s.problems.first())
@@ -129,7 +129,8 @@ func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Re
 	return o
 }
 
-// exits returns all exit codes that apply to the run. excused is how many of its skipped items are no reason for one.
+// exits returns all exit codes that apply to the run. excused is the number of skipped items that must not cause an
+// exit code.
 func (s *activeRun) exits(counts map[event.Result]int, uncertain []record.Record, excused int) []int {
 	var codes []int
 	add := func(applies bool, code int) {
@@ -172,7 +173,8 @@ func summary(counts map[event.Result]int, why string) string {
 	return text
 }
 
-// unlock writes the emergency file if needed, and reports whether it released the lock.
+// unlock stores the run's summary and releases the lock, and reports whether that succeeded. It first writes the
+// emergency file if needed.
 func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Result]int) bool {
 	if lost := s.halt.lostEvidence(); len(lost) > 0 {
 		path, err := s.env.Store.Emergency(lost)
@@ -221,7 +223,7 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	return true
 }
 
-// storeExit is the exit code for a write that halted the run.
+// storeExit returns the exit code for a failed write that halted the run.
 func storeExit(err error) int {
 	if errors.Is(err, record.ErrStale) {
 		return ExitLocked

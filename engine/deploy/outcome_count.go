@@ -5,8 +5,9 @@ import (
 	"reclaim/engine/model/event"
 )
 
-// asPlanned counts results as a plan counts resources. The delete of a replaced version has a result of its own, but is a part of the
-// replacement, so it counts only if it went wrong, or was all that an earlier run had left of that.
+// asPlanned counts results in the same way that a plan counts resources. The delete of a replaced generation has its
+// own result, but is part of the replacement. It is therefore counted only if it did not succeed, or if it was all that
+// an earlier run had left of the replacement.
 func asPlanned(items []ItemResult) map[event.Result]int {
 	replaced := map[string]bool{}
 	deleted := map[string]bool{}

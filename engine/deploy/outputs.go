@@ -15,8 +15,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// outputs returns the stack's outputs after the run, and notes their sources for the run's summary.
-// It returns nil without a template. An output that cannot be resolved is stored as unknown, so that no importer takes its old value.
+// outputs returns the stack's outputs after the run, and stores their sources for the run's summary. It returns nil
+// without a template. An output that cannot be resolved is stored as unknown, so that no importer uses its old value.
 func (d *deployment) outputs() []plan.Output {
 	d.staleOutputs = d.endedOutputs()
 	if d.req.Graph == nil {
@@ -54,12 +54,13 @@ func (d *deployment) reportFailedOutputs(failed map[string]error) {
 // outputPrefix starts the ID of a problem with an output. No logical ID has a dot.
 const outputPrefix = "Outputs."
 
-// unresolvedOutputs gives no facts, so each output waits for all its sources, which names them.
+// unresolvedOutputs resolves the outputs with no attribute known, so that each value lists all the resources that it
+// depends on.
 func unresolvedOutputs(g *template.Graph) []template.ResolvedOutput {
 	return optional.Value(g.ResolveOutputs(nil))
 }
 
-// noteOutputSources keeps for the run's summary which resources each output is made of.
+// noteOutputSources stores the resources that each output depends on, for the run's summary.
 func (s *activeRun) noteOutputSources(unresolved []template.ResolvedOutput) {
 	s.outputSources = map[string][]record.Ref{}
 	for _, o := range unresolved {
@@ -71,7 +72,7 @@ func (s *activeRun) noteOutputSources(unresolved []template.ResolvedOutput) {
 	}
 }
 
-// firstUnfinished returns a resource that is not yet as the template says, or "".
+// firstUnfinished returns the ID of a resource that does not match the template yet, or "".
 func (d *deployment) firstUnfinished() string {
 	for i := range d.req.Plan.Items {
 		it := &d.req.Plan.Items[i]
@@ -83,7 +84,8 @@ func (d *deployment) firstUnfinished() string {
 	return ""
 }
 
-// partialOutputs are the outputs after a deploy that is not complete. They follow the changes that ran; the others stay as they were.
+// partialOutputs returns the outputs after an incomplete deploy. An output gets its new value if one of its sources has
+// changed, and otherwise keeps its stored value if it has one.
 func (d *deployment) partialOutputs(outputs []plan.Output, unresolved []template.ResolvedOutput, unfinished string) []plan.Output {
 	previous := map[string]plan.Output{}
 	for _, o := range d.stored.list {
@@ -117,8 +119,8 @@ func (d *deployment) partialOutputs(outputs []plan.Output, unresolved []template
 	return outputs
 }
 
-// outputsAfter resolves the outputs again, without the resources that a rollback deleted.
-// One that has a template has outputs of its own.
+// outputsAfter resolves the outputs again, without the resources that a rollback deleted. A rollback with a template
+// has its own outputs, which are returned instead.
 func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 	if rollback.Outputs != nil {
 		return rollback.Outputs

@@ -18,7 +18,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// withPatience returns the context for an item's task, with what the request says about waiting.
+// withPatience returns the context for an item's task, with the request's options for how long to wait.
 func (d *deployment) withPatience(ctx context.Context, it *plan.Item) context.Context {
 	if d.req.FullWait {
 		return resource.WithPatience(ctx, resource.Patience{Full: true})
@@ -41,7 +41,8 @@ func isBlank(v value.Value) bool {
 	return !v.IsSet() || (v.Kind() == value.String && v.Reveal() == "")
 }
 
-// mustFinish reports whether an item's own record counts on the end of its change. used are the attributes that the template uses.
+// mustFinish reports whether an item must wait for its change to finish for the sake of its own record. used lists the
+// attributes that the template uses.
 func (d *deployment) mustFinish(it *plan.Item, used []string) bool {
 	createsOrUpdates := it.Action == action.Create || it.Action == action.Update
 	if !createsOrUpdates || it.MayBeReplaced() || len(it.Then) > 0 {
@@ -84,7 +85,8 @@ func (d *deployment) precedesDelete(it *plan.Item) bool {
 	})
 }
 
-// isExported reports whether an export has a value of the resource. Nobody here knows what other stacks need of it.
+// isExported reports whether an exported output uses a value of the resource. The caller then waits for the resource,
+// because it cannot know what other stacks need.
 func (d *deployment) isExported(id string) bool {
 	outputs, err := d.req.Graph.ResolveOutputs(nil)
 	isOurs := func(source string) bool {
@@ -96,10 +98,11 @@ func (d *deployment) isExported(id string) bool {
 	})
 }
 
-// usersNeedReady reports whether anything that is built on a slow item needs more of it than its values (S45).
+// usersNeedReady reports whether any dependent of a slow item needs the item to be ready, and not only its
+// values (S45).
 //
-// For example, a route can be made on a NAT gateway that is still pending, and so can a function that depends on the route.
-// But a custom resource would run that function, so with one of those the gateway is waited for.
+// For example, a route can be created on a NAT gateway that is still pending, and so can a function that depends on the
+// route. But a custom resource would invoke that function, so the run then waits for the gateway.
 func (d *deployment) usersNeedReady(slow *plan.Item) bool {
 	usableEarly := d.req.Waits(slow.Type).UsableEarly
 	seen := map[string]bool{}
@@ -171,7 +174,8 @@ func (t *task) finishRunning(ctx context.Context) ending {
 	return proceed
 }
 
-// awaitVisible ends a full wait: it waits out the visibility delay of all that changed, so that this run confirms its own deletes too.
+// awaitVisible waits for the visibility delay of everything that changed, so that this run can confirm its own deletes
+// too. It is the last step of a full wait.
 func (d *deployment) awaitVisible(ctx context.Context) {
 	now, err := state.Read(ctx, d.env.Store, d.stack, d.now())
 	if err != nil {

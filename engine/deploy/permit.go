@@ -15,8 +15,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// permit ends the task if the action goes beyond what was approved. A run decides afresh on a new read, so its item may differ
-// from the planned one. It may do the same or less; anything else needs a new plan (S17).
+// permit ends the task if the action goes beyond what was approved. A run decides again from a new read, so its item
+// may differ from the planned item. It may do the same or less; anything else needs a new plan (S17).
 func (t *task) permit(it *plan.Item) ending {
 	switch it.Action {
 	case action.Noop, action.Blocked, action.Wait:
@@ -83,7 +83,8 @@ func checkSize(it *plan.Item) ending {
 	return proceed
 }
 
-// permitUnplanned limits a task that no plan has shown. It ends well where it may do no more, because the rest is for the next plan.
+// permitUnplanned lets a task that no plan has shown take only the actions of its mode. Otherwise it ends the task
+// successfully, because the rest is left for the next plan.
 func (t *task) permitUnplanned(it *plan.Item) ending {
 	if t.mayDoUnplanned(it) {
 		return proceed
@@ -94,8 +95,9 @@ func (t *task) permitUnplanned(it *plan.Item) ending {
 	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
 }
 
-// mayDoUnplanned reports whether an action belongs to the task's mode. A recovery only retries creates that were begun,
-// and never makes a doubtful or lossy update.
+// mayDoUnplanned reports whether the task's mode allows an action without a plan. A recovery retries only creates that
+// were begun, and never makes an update that is guarded, destroys data, or overwrites an object that is only presumed
+// ours.
 func (t *task) mayDoUnplanned(it *plan.Item) bool {
 	if t.mode == removingReplaced {
 		return it.Action == action.Delete || it.Action == action.Retain
@@ -112,8 +114,9 @@ func (t *task) mayDoUnplanned(it *plan.Item) bool {
 	return false
 }
 
-// mayCallForWork reports whether an update changes an object that an UpdatePolicy can guard. Only the template tells whether one does,
-// so a recovery that gave an alias its version would move all traffic past the canary (S79).
+// mayCallForWork reports whether an update changes an object that an UpdatePolicy can guard. Only the template says
+// whether such a policy exists, so a recovery that set an alias's version could move all traffic without the
+// canary (S79).
 func (t *task) mayCallForWork(it *plan.Item) bool {
 	_, follows := t.provider.(resource.RolloutProvider)
 	return follows && len(decide.ClassifyChanges(it.Fields).Write) > 0
@@ -142,7 +145,8 @@ func (t *task) withinPlan(it *plan.Item) bool {
 	}
 }
 
-// sameFacts passes over the remarks of a shared object, which an earlier task of this very run may have joined or left (S81).
+// sameFacts reports whether the inputs of a decision are the same as in the plan. It ignores the remarks of a shared
+// object, because an earlier task of this run may have started or stopped sharing the object (S81).
 func (t *task) sameFacts(it *plan.Item) bool {
 	if plan.SameFacts(t.planned, it, t.env.Sealer) {
 		return true
@@ -158,16 +162,17 @@ func (t *task) sameFacts(it *plan.Item) bool {
 	return len(plan.Moved(withoutRemarks(*t.planned), withoutRemarks(*it))) == 0
 }
 
-// movesRefusedCreate reports whether a create that the plan would try again has turned out to have another key, as a queue's policy
-// does when its queue is replaced. The refused one has made nothing, and the run has found nothing at the new key.
+// movesRefusedCreate reports whether a refused create that the plan would retry now has another key, as a queue's
+// policy does when its queue is replaced. The refused create made nothing, and the run has found nothing at the new
+// key.
 func (t *task) movesRefusedCreate(it *plan.Item) bool {
 	wasRefused := t.planned.Action == action.Create && t.planned.Finding != nil && t.planned.Finding.NeverRan
 	startsAfresh := it.Action == action.Create && it.Finding == nil
 	return wasRefused && startsAfresh
 }
 
-// sparesReplacement reports whether an update will do for an approved replacement. The plan foresees one for a reference to a new
-// resource, whose value may turn out to be the deployed one.
+// sparesReplacement reports whether an update is enough where the plan showed a replacement. The plan predicts a
+// replacement for a reference to a new resource, whose value may turn out to equal the deployed value.
 func (t *task) sparesReplacement(it *plan.Item) bool {
 	return it.Action == action.Update && t.planned.Action == action.Replace && !t.acted
 }
@@ -253,7 +258,7 @@ func (t *task) permitAfterWait(it *plan.Item) ending {
 	return proceed
 }
 
-// notApproved ends a task that lacks approvals, and names the flags that give them.
+// notApproved ends a task that lacks approvals, and lists the flags that grant them.
 func notApproved(it *plan.Item, missing []plan.Grant) ending {
 	lacking := *it
 	lacking.Needs = missing
@@ -273,7 +278,7 @@ func (t *task) consented() bool {
 	return t.dataLoss || slices.Contains(t.grants, plan.GrantDataLoss)
 }
 
-// guardData blocks a delete that destroys data without consent (S25).
+// guardData blocks a delete that destroys data without approval (S25).
 func (t *task) guardData(s *decide.Subject) ending {
 	if loss := s.Loss(); loss != "" && !t.consented() {
 		return ends(event.Blocked, words.RunLosesData.With(loss, t.planned.ID))

@@ -119,7 +119,7 @@ func (c *recoveryRun) keepDecisions(ctx context.Context) {
 
 func nodeName(r record.Ref) string { return fmt.Sprintf("%s %d", r.ID, r.Gen) }
 
-// inDoubt returns the records that need a verdict, and those whose work after a write may be running.
+// inDoubt returns the records that need a verdict, and those whose rollout may be running.
 func (c *recoveryRun) inDoubt() []record.Record {
 	return c.records.Find(func(r *record.Record) bool {
 		p, supported := c.env.Cloud.Provider(r.Type)
@@ -167,8 +167,9 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	return t.reconcile(ctx)
 }
 
-// isPostponed reports whether the user has left a record for later, either by saying so or by answering only for other records.
-// The run only reads such a record. It therefore need not wait for an earlier run's call; the next run that changes it does (S33).
+// isPostponed reports whether the user has left a record for later, either explicitly or by deciding only about other
+// records. The run only reads such a record, so it need not wait for an earlier run's call. The next run that changes
+// the record waits instead (S33).
 func (c *recoveryRun) isPostponed(rec *record.Record) bool {
 	answersOthers := !c.req.Auto && len(c.req.Decide) > 0
 	return c.decision(rec) == nil && (answersOthers || slices.Contains(c.req.Later, rec.ID))
@@ -184,7 +185,8 @@ func (c *recoveryRun) decision(rec *record.Record) *record.Decision {
 	return nil
 }
 
-// fromIntent uses the recorded params in place of a template. Secrets are only hashes there, so a deploy must finish such a resource.
+// fromIntent returns a source that uses the recorded params instead of a template. The record has only hashes of
+// secrets, so a deploy must finish a resource that needs them.
 func fromIntent(rec *record.Record) *source {
 	var deps []string
 	for _, d := range rec.DependsOn {

@@ -10,9 +10,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// replaceFound deletes the candidate that the user chose, and sends the stored request again as the next version (S16).
+// replaceFound deletes the candidate that the user chose, and sends the stored request again as the next
+// generation (S16).
 //
-// Each step leaves a state that a deploy's own delete-first replacement leaves too, so a killed run needs no rule of its own.
+// Each step leaves the same state as a deploy's delete-first replacement, so a killed run needs no special handling.
 func (t *task) replaceFound(ctx context.Context, s *decide.Subject) ending {
 	if end := t.mayCreateAgain(ctx, s); end.ended() {
 		return end
@@ -54,7 +55,8 @@ func (t *task) mayCreateAgain(ctx context.Context, s *decide.Subject) ending {
 	return proceed
 }
 
-// takePlaceOf gives a new record what its deploy gave the deleted one, and the version that it was to replace.
+// takePlaceOf copies the dependencies, policies and other deploy metadata from a deleted record to its successor,
+// including the generation that the deleted record was to replace.
 func takePlaceOf(next, old *record.Record) {
 	next.DependsOn = old.DependsOn
 	next.Construct = old.Construct

@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// settleRefusal finds out whether a create that the service accepted and then turned down has left an object (S10).
-// If not, it is a refusal like any other, which fails or is retried. Otherwise the next round judges what is there.
+// settleRefusal finds out whether a create that the service accepted and then rejected has left an object (S10). If
+// not, the create fails or is retried like any other refusal. Otherwise the next round judges the object.
 func (t *task) settleRefusal(ctx context.Context, rec *record.Record, refusal error, retries *retrier) (end ending, retry bool) {
 	// Asked before the wait too, because a role that was too new for the first try is no longer new afterwards.
 	retry = retries.tries == 0 && retries.shouldRetry(refusal)
@@ -31,7 +31,8 @@ func (t *task) settleRefusal(ctx context.Context, rec *record.Record, refusal er
 	return failed(refusal), retry || retries.shouldRetry(refusal)
 }
 
-// searchLeftover judges the failed create, and again when its object would have become visible.
+// searchLeftover searches for an object that a failed create has left, and searches again once such an object would be
+// visible. It reports whether the create certainly left nothing.
 func (t *task) searchLeftover(ctx context.Context, rec *record.Record, refusal error) (leftNothing bool, end ending) {
 	g := recovery.Gatherer{Store: t.env.Store, Cloud: t.env.Cloud, Sealer: t.env.Sealer, Now: t.now}
 	for range maxRounds {
@@ -55,7 +56,8 @@ func (t *task) searchLeftover(ctx context.Context, rec *record.Record, refusal e
 	return false, proceed
 }
 
-// markRefused records that a request made nothing. Under one token, all its attempts are that one request.
+// markRefused marks every attempt of a request as rejected, which records that the request created nothing. Attempts
+// with the same token are a single request to the service.
 func markRefused(in *record.Intent) {
 	in.Attempts = slices.Clone(in.Attempts)
 	for i := range in.Attempts {

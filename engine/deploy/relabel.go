@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// relabel gives the records of unchanged resources their construct paths and what their policies hand over, in one commit. Whatever
-// works without a template needs them: names on the screens, what reclaim.yaml ignores by path, and drift.
+// relabel updates the construct paths, and the properties that policies let AWS manage, in the records of unchanged
+// resources. It uses one commit. Features that work without a template need these: displayed names, the paths that
+// reclaim.yaml ignores, and drift.
 func (d *deployment) relabel(ctx context.Context) {
 	if !d.journal.wrote.Load() && !d.req.Plan.IsLive() {
 		return // A run that was refused leaves the records as they are.
@@ -40,7 +41,8 @@ func (d *deployment) relabel(ctx context.Context) {
 	}
 }
 
-// mayHaveLabels spares most stacks a look at their records.
+// mayHaveLabels reports whether an item has a construct path, or a type that supports an UpdatePolicy. If no item does,
+// the records need not be read.
 func mayHaveLabels(cloud resource.Cloud, it *plan.Item) bool {
 	p, supported := cloud.Provider(it.Type)
 	takesPolicy := supported && len(p.Schema().UpdatePolicySupport.Update) > 0

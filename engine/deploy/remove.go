@@ -49,7 +49,7 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	return t.deleteAndDrop(ctx, s, t.lateCreateTombstone(rec), "deleted")
 }
 
-// deleteAndDrop deletes the object and drops its record. It leaves tomb, unless that is nil.
+// deleteAndDrop deletes the object and drops its record. It writes tomb as the tombstone, unless tomb is nil.
 func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *record.Tombstone, why string) ending {
 	if end := t.leaveToSharers(ctx, s); end.ended() {
 		return end
@@ -86,7 +86,8 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	return t.dropDeleted(ctx, rec, tomb, why)
 }
 
-// dropDeleted drops a deleted object's record. If another object has its name, that becomes an orphan (S21).
+// dropDeleted drops a deleted object's record. If another object has taken its name, that object becomes an
+// orphan (S21).
 func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string) ending {
 	if t.keyReused {
 		tomb = t.tombstone(rec, why, words.NameTakenAgain.With().String())
@@ -167,7 +168,8 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	return sent, t.runCall(ctx, rec, sent.call)
 }
 
-// sharesObject reports whether another generation has the same object. A service may answer a create with the old one (S22).
+// sharesObject reports whether another generation has the same object. A service may respond to a create by returning
+// the old object (S22).
 func (t *task) sharesObject(rec *record.Record) bool {
 	return slices.ContainsFunc(t.records.Generations(rec.ID), func(r record.Record) bool { return r.Gen != rec.Gen && sameObject(&r, rec) })
 }
@@ -184,8 +186,8 @@ func sameObject(a, b *record.Record) bool {
 	return a.Claim != "" && a.Claim == b.Claim
 }
 
-// confirmGone polls until the object is gone. Absence counts from visible on.
-// While a read shows the object of a delete that was not acknowledged, that delete is sent again (S21).
+// confirmGone polls until the object is gone. A read that finds nothing is conclusive only once the time in visible has
+// passed. If the delete was not acknowledged and a read still shows the object, the delete is sent again (S21).
 func (t *task) confirmGone(ctx context.Context, s *decide.Subject, sent *sentDelete, visible time.Time) ending {
 	rec := s.Record
 	retries := &retrier{t: t, rec: rec}

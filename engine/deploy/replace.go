@@ -52,7 +52,7 @@ func (t *task) replace(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	return t.send(ctx, s, next, append(t.dropVacated(next, old), retire(s, it))...)
 }
 
-// retire returns the change that marks the current version as replaced.
+// retire returns the change that marks the current generation as replaced.
 func retire(s *decide.Subject, it *plan.Item) change {
 	old := s.Record
 	old.Status = record.Retired
@@ -62,8 +62,8 @@ func retire(s *decide.Subject, it *plan.Item) change {
 	return change{rec: old, step: record.StepRetired(old.ID, old.Gen), why: words.RunReplaced.With(it.Gen, it.Cause).String()}
 }
 
-// returnToEarlier makes a replaced version current again, in one transaction and without a call (S23).
-// Its record gets the next number, so that the newest version is still the current one.
+// returnToEarlier makes a replaced generation current again, in one transaction and without a call (S23). Its record
+// gets the next generation number, so that the newest generation is still the current one.
 func (t *task) returnToEarlier(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	earlier := t.records.Generation(record.Ref{ID: it.ID, Gen: it.ReturnsTo})
 	next := earlier.Clone()
@@ -90,7 +90,8 @@ func (t *task) awaitFreeKey(ctx context.Context, s *decide.Subject) ending {
 	return proceed
 }
 
-// dropVacated drops old generations that still claim the new key. A read has just found nothing there.
+// dropVacated returns the changes that drop old generations which still claim the new key. A read has just found
+// nothing at that key.
 func (t *task) dropVacated(next, current *record.Record) []change {
 	var out []change
 	for _, old := range t.oldClaimants(next.Claim, current) {
@@ -129,7 +130,8 @@ func (t *task) nextGeneration(ctx context.Context, s *decide.Subject, it *plan.I
 	return t.newRecord(s, it.Gen), proceed
 }
 
-// replaceDeleteFirst deletes first. One transaction drops the old record and writes the new one (S22).
+// replaceDeleteFirst deletes the old object and then creates the new one. One transaction drops the old record and
+// writes the new record (S22).
 func (t *task) replaceDeleteFirst(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	old := s.Record
 	if end := t.deleteFirst(ctx, s); end.ended() {
@@ -173,8 +175,8 @@ func (t *task) replaceInstead(ctx context.Context, rec *record.Record, c resourc
 	return cmp.Or(t.recordRejection(ctx, rec, c, string(resource.NeedsReplacement)), replan)
 }
 
-// replacedBy returns the version that an item has replaced and that is still there, or nil.
-// If the same saved plan runs again, an earlier run may have done that. Other old versions are items of their own.
+// replacedBy returns the generation that an item has replaced and that is still recorded, or nil. If a saved plan runs
+// again, an earlier run may have made the replacement. Other old generations have their own items.
 func (d *deployment) replacedBy(it *plan.Item) *record.Record {
 	if it.Removal {
 		return nil
@@ -190,7 +192,8 @@ func (d *deployment) replacedBy(it *plan.Item) *record.Record {
 	return nil
 }
 
-// oldVersionTask prepares the removal of the version that an item replaces. The item's approvals cover it.
+// oldVersionTask returns the task that removes the generation which an item replaces. The item's approvals cover that
+// task.
 func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, error) {
 	removal := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: action.Delete, Removal: true, Physical: old.Physical,
 		DependsOn: append(slices.Clone(d.users[it.ID]), it.ID), Never: it.Never.Under(record.NeverReplace), Lifted: it.Lifted.Under(record.NeverReplace)}
@@ -201,7 +204,7 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 	return t, err
 }
 
-// userOf returns a resource of the stack that still depends on a version, or "" (S22).
+// userOf returns the ID of a resource in the stack that still depends on a generation, or "" (S22).
 func (d *deployment) userOf(version record.Ref) string {
 	if users := d.records.Users(version); len(users) > 0 {
 		return users[0].ID
@@ -214,7 +217,7 @@ func (d *deployment) userOf(version record.Ref) string {
 	return ""
 }
 
-// removeReplaced removes the version that an item has replaced, as its policy says.
+// removeReplaced deletes or retains the generation that an item has replaced, according to its policy.
 func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *record.Record) {
 	t, err := d.oldVersionTask(it, old)
 	next := d.records.Current(it.ID)

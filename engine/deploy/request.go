@@ -102,10 +102,11 @@ func (r *Request) limits() []string {
 	return r.Plan.Limits()
 }
 
-// splits reports whether the user has chosen a part of the plan knowingly.
+// splits reports whether the user has explicitly selected a part of the plan.
 func (r *Request) splits() bool { return r.Picked || len(r.limits()) > 0 }
 
-// part returns what the run is to do of the plan.
+// part returns the part of the plan that the run applies: the selected resources and their dependencies, or the whole
+// plan.
 func (r *Request) part() *plan.Plan {
 	ids := r.limits()
 	if len(ids) == 0 {

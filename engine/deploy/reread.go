@@ -24,7 +24,8 @@ type fillable struct {
 	fillers []string // types
 }
 
-// fillables returns the fillable resources of a template by ID. g may be nil.
+// fillables returns, by ID, the template's resources that have a used attribute which another resource fills in. g may
+// be nil.
 func fillables(g *template.Graph) map[string]*fillable {
 	if g == nil {
 		return nil
@@ -45,7 +46,8 @@ func fillables(g *template.Graph) map[string]*fillable {
 	return all
 }
 
-// filledBy returns the fillable resources that an item refers to, or did before the run.
+// filledBy returns the IDs of the resources whose attributes an item fills in, because it refers to them or did so
+// before the run.
 func (d *deployment) filledBy(it *plan.Item) []string {
 	var ids []string
 	for id, f := range d.fillable {
@@ -87,8 +89,8 @@ func (d *deployment) rereadFilled(ctx context.Context, t *task) {
 	}
 }
 
-// awaitFilled reads a resource until it shows what the task has done to it, because reads lag behind changes (S12).
-// After the resource's visibility delay the read counts as it is: not every filler changes an attribute.
+// awaitFilled reads a resource until it shows the task's change, because reads are eventually consistent (S12). After
+// the resource's visibility delay, any read is accepted, because not every filler changes an attribute.
 func (d *deployment) awaitFilled(ctx context.Context, t *task, id string) error {
 	rec := d.records.Current(id)
 	if rec == nil || rec.Status != record.Created {
@@ -109,10 +111,10 @@ func (d *deployment) awaitFilled(ctx context.Context, t *task, id string) error 
 	}
 }
 
-// showsFill returns the test of whether a read of filled has caught up with the filler's change.
+// showsFill returns a function that reports whether a read of filled shows the filler's change.
 //
-// Mostly the attribute repeats a value of the filler, as a VPC lists a block's range. Where it does not, any change of it will do,
-// unless another filler may have caused that.
+// Usually the attribute contains a value of the filler, as a VPC lists the range of a CIDR block. Otherwise any change
+// of the attribute is accepted, unless another filler may have caused it.
 func (d *deployment) showsFill(filler *plan.Item, filled *record.Record, schema *resource.Schema) func(output value.Map) bool {
 	attributes := func(output value.Map) []string {
 		var texts []string
@@ -144,7 +146,7 @@ func (d *deployment) showsFill(filler *plan.Item, filled *record.Record, schema 
 	}
 }
 
-// textsIn returns the texts in a value that are not empty, sorted.
+// textsIn returns the non-empty strings in a value, sorted.
 func textsIn(v value.Value) (texts []string) {
 	v.Walk("", func(_ value.Path, part value.Value) bool {
 		if text, ok := part.Str(); ok && text != "" {
@@ -164,7 +166,8 @@ func (d *deployment) hasEnded(id string) bool {
 	return ended && d.known.Has(id)
 }
 
-// reread records and publishes the present outputs of a finished resource, if a read shows it and they are accepted.
+// reread reads a finished resource again. If the read shows the resource and accept returns true, it records and
+// publishes the outputs.
 func (d *deployment) reread(ctx context.Context, id string, p resource.Provider, accept func(output value.Map) bool) (recorded bool, _ error) {
 	f := d.fillable[id]
 	f.mu.Lock()

@@ -19,8 +19,8 @@ type RestoreRequest struct {
 	ToDelete  bool // plan.MakeRemoval may override its policies; no other plan may
 }
 
-// Restore runs a RestoreRequest if exactly one object is proven to be the tombstone's. It changes only the store.
-// It returns an error only if the run did not start.
+// Restore turns a tombstone back into a record, if exactly one object is proven to be the tombstone's. It changes only
+// the store. It returns an error only if the run did not start.
 func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	tomb := r.Tombstone
 	item := event.Item{ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Action: "restore"}
@@ -48,7 +48,8 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	})
 }
 
-// policiesOf returns the policies of a dropped record. Tombstones of older versions only say that the object was retained.
+// policiesOf returns the policies of a dropped record. Tombstones from older Reclaim versions say only that the object
+// was retained.
 func policiesOf(tomb *record.Tombstone) (deletion, updateReplace string) {
 	if tomb.Why == record.WhyRetained && tomb.DeletionPolicy == "" && tomb.UpdateReplacePolicy == "" {
 		return record.PolicyRetain, ""
@@ -56,7 +57,8 @@ func policiesOf(tomb *record.Tombstone) (deletion, updateReplace string) {
 	return tomb.DeletionPolicy, tomb.UpdateReplacePolicy
 }
 
-// findTombstoned finds the tombstone's object and returns its record. That is retired if the resource has a newer one.
+// findTombstoned finds the tombstone's object and returns a new record for it. The record is retired if the resource
+// already has a current record.
 func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) (*record.Record, ending) {
 	p, ok := s.env.Cloud.Provider(tomb.Type)
 	if !ok {
@@ -87,7 +89,8 @@ func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) 
 	return rec, proceed
 }
 
-// attachProven points a record at a proven object. It counts as created by us only if it has our nonce.
+// attachProven sets a record's key, identity and outputs from a proven object. The object is treated as created by us
+// only if it has a nonce.
 func (s *activeRun) attachProven(rec *record.Record, schema *resource.Schema, c *resource.Candidate, tomb *record.Tombstone) {
 	rec.SetKey(schema, c.Key)
 	rec.Identity = c.Identity

@@ -35,7 +35,7 @@ func (p *problems) add(problem record.Problem) {
 	}
 }
 
-// first returns those that the summary keeps.
+// first returns the first problems, up to the number that the run's summary stores. Failures come first.
 func (p *problems) first() []record.Problem {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -52,7 +52,8 @@ func (s *activeRun) announce(began event.Began, table *names.Table) {
 	s.out.emit(began)
 }
 
-// settle names and reports the result of one item. acted says whether the run has changed the resource or its record.
+// settle reports the result of one item, and adds it to the run's problems if necessary. acted says whether the run has
+// changed the resource or its record.
 func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 	r.Name = s.names.IfOther(r.ID)
 	neverBegan := r.Result == event.Skipped && !acted

@@ -36,7 +36,7 @@ type retrier struct {
 	paused  time.Duration
 }
 
-// shouldRetry reports whether waiting may cure a refusal.
+// shouldRetry reports whether a refused call may succeed if it is retried later.
 func (r *retrier) shouldRetry(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok || r.t.halt.draining() != "" {
@@ -66,7 +66,8 @@ func (r *retrier) shouldRetry(err error) bool {
 	return r.mayBeTooEarly(e)
 }
 
-// withRetainedUser turns a refusal for which the run would wait long into a final one, if the object's user is never going to leave.
+// withRetainedUser turns an "in use" refusal, for which the run would wait a long time, into a final error if a
+// retained dependent still uses the object.
 func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
 	if !resource.Is(refusal, resource.InUse) || !t.provider.Schema().FreedLate {
 		return refusal
@@ -77,8 +78,9 @@ func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
 	return refusal
 }
 
-// mayBeTooEarly reports whether the service may have refused the call because it does not see a new dependency yet (S14).
-// Services say so with the code of any bad value or denial, so no code is asked for. An error without one is Reclaim's own.
+// mayBeTooEarly reports whether the service may have refused the call because it does not see a new dependency
+// yet (S14). Services report that with the same codes as any bad value or denial, so any error code qualifies. An error
+// without a code comes from Reclaim itself.
 func (r *retrier) mayBeTooEarly(e *resource.Error) bool {
 	refused := e.Kind == resource.Rejected || e.Kind == resource.AccessDenied || e.Kind == resource.InUse
 	curable := refused && e.Code != "" && !e.Final
@@ -86,7 +88,8 @@ func (r *retrier) mayBeTooEarly(e *resource.Error) bool {
 	return curable && usesDependencies && r.freshDependency()
 }
 
-// refusedFor returns how long the call has been refused. The tries count too, since a handler may take minutes to give up.
+// refusedFor returns the time since the call was first refused. It includes the time spent in attempts, because a
+// handler may take minutes to fail.
 func (r *retrier) refusedFor() time.Duration {
 	if r.since.IsZero() {
 		r.since = r.t.now()
@@ -94,13 +97,14 @@ func (r *retrier) refusedFor() time.Duration {
 	return r.t.now().Sub(r.since)
 }
 
-// recent reports whether the object's window after a change is still open.
+// recent reports whether the object's visibility delay after a change has not passed yet.
 func (r *retrier) recent(change time.Time) bool {
 	return r.t.now().Before(change.Add(crash.Scale(r.t.provider.Schema().Window)))
 }
 
-// freshDependency reports whether the last change to a direct or indirect dependency, by any execution, may still be spreading (S14).
-// An event source needs the new rights of its function's role, although the function has not changed.
+// freshDependency reports whether the last change to a direct or indirect dependency, by any run, may still be
+// propagating (S14). For example, an event source needs the new permissions of its function's role, although the
+// function has not changed.
 func (r *retrier) freshDependency() bool {
 	t := r.t
 	todo := slices.Clone(r.rec.DependsOn)
@@ -123,7 +127,7 @@ func (r *retrier) freshDependency() bool {
 	return false
 }
 
-// pause shows the refusal and sleeps until the next try. It returns false when the run was stopped.
+// pause reports the refusal and sleeps until the next attempt. It returns false if the run was stopped.
 func (r *retrier) pause(ctx context.Context, refusal error) bool {
 	d := r.t.backoff(r.tries, r.longestPause(refusal))
 	r.tries++
@@ -135,8 +139,9 @@ func (r *retrier) pause(ctx context.Context, refusal error) bool {
 	return r.t.sleep(ctx, crash.Scale(d))
 }
 
-// longestPause keeps the pauses short while a new dependency spreads. That mostly takes five to ten seconds, and trying less often does not
-// help it, whereas a service that throttles or is busy needs the rest.
+// longestPause returns the upper limit of the next pause. The limit is low while a new dependency propagates, which
+// usually takes five to ten seconds however often the call is retried. A service that throttles or is busy needs longer
+// pauses.
 func (r *retrier) longestPause(refusal error) time.Duration {
 	e, ok := errors.AsType[*resource.Error](refusal)
 	missesObject := ok && (e.Kind == resource.NotReady || e.Kind == resource.NotFound)
@@ -147,10 +152,11 @@ func (r *retrier) longestPause(refusal error) time.Duration {
 	return min(max(r.paused/4, time.Second), longestPause)
 }
 
-// countWait charges the budget with time that passed outside of pause.
+// countWait deducts time that passed outside of pause from the retry budget.
 func (r *retrier) countWait(d time.Duration) { r.paused += d }
 
-// awaitLateRead sleeps until a read that lags is tried again, after n earlier pauses. It ends on an interrupt.
+// awaitLateRead sleeps before a stale read is repeated, after n earlier pauses. It returns false if the run was stopped
+// or interrupted.
 func (t *task) awaitLateRead(ctx context.Context, n int) bool {
 	return t.sleep(ctx, t.lagPause(n))
 }
@@ -161,11 +167,12 @@ func (t *task) poll(ctx context.Context, n int) bool {
 	return t.env.Clock.Sleep(ctx, pace.Pause(n)) == nil
 }
 
-// lagPause is the time between two reads that lag, after n earlier pauses. It grows faster than the pause of a poll,
-// because a read that has not caught up at once may never do so.
+// lagPause returns the pause before a stale read is repeated, after n earlier pauses. It grows faster than the pause of
+// a poll, because a read that has not caught up quickly may never do so.
 func (t *task) lagPause(n int) time.Duration { return crash.Scale(t.backoff(n, pace.LongestPause)) }
 
-// backoff is the pause after n earlier ones. The jitter is a hash, so resources fall out of step and a run stays repeatable.
+// backoff returns the pause after n earlier pauses. The jitter is a hash, so that resources do not retry in step and a
+// run stays repeatable.
 func (t *task) backoff(n int, longest time.Duration) time.Duration {
 	d := min(longest, firstPause<<min(n, 8))
 	jitter := sha256.Sum256(fmt.Appendln(nil, t.stack.Name, t.planned.ID, n))[0]
@@ -175,7 +182,8 @@ func (t *task) backoff(n int, longest time.Duration) time.Duration {
 // stillThere are the refusals that cast no doubt on the object, so the call is sent again without a read.
 var stillThere = []resource.Kind{resource.Throttled, resource.Cooldown, resource.Busy, resource.InUse}
 
-// await waits until a refused call on an existing object may be sent again, or ends the task with the service's last answer.
+// await waits until a refused call on an existing object may be sent again, or ends the task with the service's last
+// error.
 func (r *retrier) await(ctx context.Context, refusal error) ending {
 	t := r.t
 	schema := r.t.provider.Schema()

@@ -39,7 +39,8 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 	return t.save(ctx, rec, words.RunRolledBack.With(with[0].rec.Gen).String(), with...)
 }
 
-// needsRollback reports whether a failed resource, and nothing else, ended a run that has something to undo.
+// needsRollback reports whether a run should be rolled back automatically: its release is not live, it has something to
+// undo, and only a failed resource or an alarm ended it.
 func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	failed := slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed })
 	hasUpdates := d.hasUpdatesToUndo() || len(d.earlier.Updated) > 0
@@ -91,8 +92,8 @@ func planRollback(ctx context.Context, env Env, r Request, execution string) (*p
 	return p, nil, err
 }
 
-// approveRollback returns the request for those steps of a rollback that the approval of the failed run r covers: its own deletes and
-// plain updates. A loss of data takes an approval that the run itself had no use for (S25).
+// approveRollback returns a request for the steps of a rollback that the approval of the failed run r covers: deleting
+// what the run created, and plain updates. Destroying data requires an approval that the run itself did not use (S25).
 func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, earlier release.EarlierWork) (Request, error) {
 	run, err := readFailedRun(ctx, env.Store, r.part(), p, earlier)
 	if err != nil {
@@ -130,8 +131,9 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 	return req, nil
 }
 
-// movesBack reports whether an item takes users off a new object that is in use. Only a person can weigh what it has by now.
-// That object is the item's replacement, unless it is a revision, or, where the item takes a retained object back, any new one with data.
+// movesBack reports whether an item would switch dependents away from a new object that is in use. Only a person can
+// judge the data that the object has gained. The new object is the item's replacement, unless that is a revision. If
+// the item takes back a retained object, it is any new object that holds data.
 func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
 	if it.Restores == 0 && !it.TakesBack {
 		return false
@@ -165,7 +167,7 @@ func rollbackFailed(execution string, why error) Outcome {
 	return o
 }
 
-// addRollback adds a rollback's outcome. If that has run, its advice is the later one.
+// addRollback adds a rollback's outcome to the run's. If the rollback ran, its advice replaces the run's advice.
 func (o *Outcome) addRollback(r Outcome) {
 	o.Rollback = &r
 	o.Exits = union(o.Exits, r.Exits)

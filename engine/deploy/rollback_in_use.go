@@ -9,7 +9,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// keepWhole skips the steps of an automatic rollback that would take something from a new object which it leaves in use (S24).
+// keepWhole skips the steps of an automatic rollback that would remove something from a new object which stays in
+// use (S24).
 func (f *failedRun) keepWhole(r *Request) {
 	back := planner.PartialRollback{Items: r.Plan.Items, Records: f.records, Undone: []string{f.back.RolledBackRun}, RecordID: f.presentID}
 	for again := true; again; { // A skipped step holds back others, which may leave more in use.
@@ -22,7 +23,7 @@ func (f *failedRun) keepWhole(r *Request) {
 	}
 }
 
-// willRun returns a test for whether a step of an automatic rollback is approved, and not held back.
+// willRun returns a function that reports whether a step of an automatic rollback is approved and not held back.
 func (r *Request) willRun() func(*plan.Item) bool {
 	approved := map[record.Ref]bool{}
 	for _, a := range r.Approvals {
@@ -33,8 +34,9 @@ func (r *Request) willRun() func(*plan.Item) bool {
 	return func(it *plan.Item) bool { return approved[it.Ref()] && held[it] == "" }
 }
 
-// strippingDeletes returns the deletes that a rollback must leave out, now that it knows which resources have not gone back (S24).
-// Each comes with the new object that stays in use. A user who has picked the steps by hand gets just those.
+// strippingDeletes returns the deletes that a rollback must skip, now that it knows which resources were not rolled
+// back (S24). Each delete maps to the new object that stays in use. Nothing is skipped if the user has selected the
+// steps explicitly.
 func (d *deployment) strippingDeletes() map[*plan.Item]string {
 	p := d.part
 	if p.Verb != plan.VerbRollback || d.req.splits() {
@@ -50,7 +52,7 @@ func (d *deployment) strippingDeletes() map[*plan.Item]string {
 	return planner.PartialRollback{Items: p.Items, Records: d.journal.records, Undone: undone, Runs: runs}.Stripping()
 }
 
-// skip leaves a step of an automatic rollback to a person.
+// skip removes a step's approval from an automatic rollback, and stores the reason.
 func (r *Request) skip(it *plan.Item, why words.Message) {
 	r.skips.why[it.Ref()] = why
 	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.Approval) bool { return a.ID == it.ID && a.Gen == it.Gen })

@@ -26,7 +26,7 @@ type skips struct {
 	inPlace map[string]bool
 }
 
-// has reports whether the rollback leaves some version of a resource as it is.
+// has reports whether the rollback skips any generation of a resource.
 func (s skips) has(id string) bool {
 	for ref := range s.why {
 		if ref.ID == id {
@@ -79,7 +79,8 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 	return f, nil
 }
 
-// withoutTakenBack drops the steps on each resource that a run has changed, and its rollback has wholly taken back.
+// withoutTakenBack removes the journal steps of each resource that a run changed and that its rollback then fully
+// restored.
 func (f *failedRun) withoutTakenBack(steps []record.Step, runs []record.Execution) []record.Step {
 	for _, rollback := range runs {
 		if rollback.Of == "" || rollback.Ended.IsZero() {
@@ -99,7 +100,8 @@ func (f *failedRun) withoutTakenBack(steps []record.Step, runs []record.Executio
 	return steps
 }
 
-// hasFinished reports whether a rollback has done all its work on a resource that it has touched. It may have left others to a person.
+// hasFinished reports whether a rollback finished all its work on a resource that it changed. It may have left other
+// resources to the user.
 func (f *failedRun) hasFinished(rollback *record.Execution, id string) bool {
 	if rollback.Exit != ExitBlocked {
 		return rollback.Exit == ExitDone
@@ -109,7 +111,8 @@ func (f *failedRun) hasFinished(rollback *record.Execution, id string) bool {
 	return !hadProblem && !mayHaveLeftVersion
 }
 
-// addEarlierMoves counts an earlier run's move as a change. What cannot get its old ID back because of one stays too.
+// addEarlierMoves marks the resources that an earlier run moved as changed earlier, so that the rollback skips them. It
+// also marks those that cannot get their old logical ID back because of such a move.
 func (f *failedRun) addEarlierMoves() {
 	own := move.Back(f.records.Records(), func(run string) bool { return run == f.back.RolledBackRun })
 	for again := true; again; {
@@ -125,8 +128,9 @@ func (f *failedRun) addEarlierMoves() {
 	}
 }
 
-// addTakers counts as changed what waits for a value from a skipped resource, and reports whether it found more of those.
-// Such an item would get the present value, and so go forward: a group would roll out the very launch template that has just failed.
+// addTakers marks the items that wait for a value from a skipped resource as changed earlier, and reports whether it
+// marked any. Such an item would get the current value instead of the old one. For example, a group would roll out the
+// launch template that has just failed.
 func (f *failedRun) addTakers() (added bool) {
 	for _, it := range lists.Where(f.back.Items, (*plan.Item).CanRun) {
 		for _, field := range it.Fields {
@@ -142,14 +146,15 @@ func (f *failedRun) addTakers() (added bool) {
 	return added
 }
 
-// limit keeps the request for the rollback from undoing more than the failed run.
+// limit restricts a rollback request so that it undoes no more than the failed run.
 func (f *failedRun) limit(r *Request) {
 	r.skips = f.skips()
 	r.Plan = new(*f.back)
 	r.Plan.Moves = lists.Filter(f.back.Moves, func(m record.Move) bool { return !f.changedEarlier[m.To.ID] })
 }
 
-// presentID returns the ID under which the failed run knew an item of the rollback, which is planned as if it had moved back.
+// presentID returns the logical ID that a rollback item had in the failed run. The item itself is planned as if it had
+// already moved back.
 func (f *failedRun) presentID(it *plan.Item) string {
 	if i := slices.IndexFunc(f.back.Moves, func(m record.Move) bool { return m.To.ID == it.ID }); i >= 0 {
 		return f.back.Moves[i].From.ID

@@ -16,12 +16,14 @@ import (
 // Work that follows a write is recorded before that write, started once, and awaited (S79). This file has the steps that an update takes
 // for it, rollout_wait.go the waits, and rollout_stop.go what ends such work early.
 
-// rolloutProvider is the task's provider. A record has work, and a decision asks for some, only if the provider is one.
+// rolloutProvider returns the task's provider as a RolloutProvider. The assertion is safe because records and decisions
+// have rollouts only for such providers.
 func (t *task) rolloutProvider() resource.RolloutProvider {
 	return t.provider.(resource.RolloutProvider)
 }
 
-// beforeWrite ends what an earlier run has started, or else checks that new work can follow the write.
+// beforeWrite stops or waits for a rollout that an earlier run started, or else checks that a new rollout can start
+// after the write.
 func (t *task) beforeWrite(ctx context.Context, rec *record.Record, w decide.Work) ending {
 	switch {
 	case w.Supersedes:
@@ -41,7 +43,7 @@ func (t *task) beforeWrite(ctx context.Context, rec *record.Record, w decide.Wor
 	return end
 }
 
-// owe puts new work into the record, so that the commit before the first call has it.
+// owe adds a new pending rollout to the record, so that the commit before the first call stores it.
 func (t *task) owe(s *decide.Subject, w decide.Work) {
 	if w.Next == nil || w.Resumes {
 		return
@@ -56,7 +58,7 @@ func (t *task) owe(s *decide.Subject, w decide.Work) {
 	}
 }
 
-// afterWrite starts new work, and waits for its success.
+// afterWrite starts a new rollout, and waits for it to succeed.
 func (t *task) afterWrite(ctx context.Context, rec *record.Record, w decide.Work) ending {
 	if w.Next == nil || w.Resumes {
 		return proceed
@@ -72,8 +74,9 @@ func (t *task) afterWrite(ctx context.Context, rec *record.Record, w decide.Work
 	return t.awaitSuccess(ctx, rec)
 }
 
-// startWork journals and sends the start. It repeats that only after a refusal that surely started nothing (S40).
-// f is the record's work with its secrets. If the answer is lost, the record stays without an ID, and a poll searches for the work.
+// startWork journals and sends the call that starts a rollout. It repeats the call only after a refusal that certainly
+// started nothing (S40). f is the record's rollout with its secrets. If the response is lost, the record has no rollout
+// ID, and a poll searches for the rollout.
 func (t *task) startWork(ctx context.Context, rec *record.Record, f resource.FollowUp) ending {
 	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt}
 	for {
@@ -111,7 +114,7 @@ func (t *task) startWork(ctx context.Context, rec *record.Record, f resource.Fol
 	}
 }
 
-// markSent makes a job the record's latest try, and returns the time of sending.
+// markSent sets job as the latest attempt to start the record's rollout, and returns the time of sending.
 func (t *task) markSent(rec *record.Record, job resource.Job) time.Time {
 	sent := rec.PendingRollout.Owed()
 	sent.Nonce = job.Nonce
@@ -122,7 +125,7 @@ func (t *task) markSent(rec *record.Record, job resource.Job) time.Time {
 	return sent.SentAt
 }
 
-// recordStart commits the service's ID of the work. It is "" if the answer was lost.
+// recordStart commits the service's ID of the rollout. If id is "", the response was lost, and nothing is committed.
 func (t *task) recordStart(ctx context.Context, rec *record.Record, id string) ending {
 	t.beforeUpdate = nil
 	for _, d := range rec.DependsOn {
@@ -139,7 +142,8 @@ func (t *task) recordStart(ctx context.Context, rec *record.Record, id string) e
 	return t.saveWork(uncancelled(ctx, rec.ID), rec, begins)
 }
 
-// recordRefusedStart commits that the start was not executed. If no write came before it, the object is as it was, and nothing is owed.
+// recordRefusedStart commits that the rollout was not started. If no write preceded it, the object is unchanged, so the
+// record is stored as it was before the update.
 func (t *task) recordRefusedStart(ctx context.Context, rec *record.Record, why error) ending {
 	rec.PendingRollout = rec.PendingRollout.Owed()
 	stored := rec
@@ -155,7 +159,8 @@ func (t *task) recordRefusedStart(ctx context.Context, rec *record.Record, why e
 // maxLostStarts is how many starts may get no answer, and turn out to have started nothing, before the resource fails.
 const maxLostStarts = 3
 
-// awaitSuccess waits for the end of the record's work. The record keeps the work even after a success, until the update is recorded too.
+// awaitSuccess waits for the record's rollout to end. Even after a success, the record keeps the rollout until the
+// update is recorded too.
 func (t *task) awaitSuccess(ctx context.Context, rec *record.Record) ending {
 	p, end := t.awaitWork(ctx, rec, false)
 	if end.ended() {
@@ -182,7 +187,7 @@ func (t *task) awaitSuccess(ctx context.Context, rec *record.Record) ending {
 	return replan
 }
 
-// recordEnd commits that the record's work has failed, was stopped, or was never started. It stays owed.
+// recordEnd commits that the record's rollout has failed, was stopped, or was never started. The rollout stays pending.
 func (t *task) recordEnd(ctx context.Context, rec *record.Record, p resource.Progress) ending {
 	why := describeProgress(rec.PendingRollout.Job, p)
 	rec.PendingRollout = rec.PendingRollout.Owed()
@@ -190,7 +195,7 @@ func (t *task) recordEnd(ctx context.Context, rec *record.Record, p resource.Pro
 	return t.saveWork(uncancelled(ctx, rec.ID), rec, why)
 }
 
-// describeProgress says what a poll has shown of a job.
+// describeProgress describes the state of a rollout that a poll has returned.
 func describeProgress(job resource.Job, p resource.Progress) string {
 	name := decide.NameOfJob(job)
 	switch p.State {
@@ -204,7 +209,7 @@ func describeProgress(job resource.Job, p resource.Progress) string {
 	return words.WorkAbsent.With(name).String()
 }
 
-// saveWork commits how far the record's work is.
+// saveWork commits the progress of the record's rollout.
 func (t *task) saveWork(ctx context.Context, rec *record.Record, why string) ending {
 	return t.commitWork(ctx, rec, record.StepFollow(rec.ID), why)
 }
@@ -217,8 +222,8 @@ func (t *task) commitWork(ctx context.Context, rec *record.Record, step, why str
 	return proceed
 }
 
-// owedParams returns the params that the resource's work concerned when the run began. A plan does not show what the work has made of
-// them, so its approval covers writing them.
+// owedParams returns the params that the resource's pending rollout could change when the run began. A plan does not
+// show what the rollout did to them, so the plan's approval covers writing them.
 func (t *task) owedParams() []string {
 	rec := t.atStart.Peek(t.planned.ID)
 	if rec == nil {

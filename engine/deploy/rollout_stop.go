@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// cancelWork makes the run start no more work after a write, and stop what it has started. The first reason wins.
+// cancelWork makes the run start no more rollouts, and stop those that it has started. Only the first reason is kept.
 func (h *halt) cancelWork(why error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -25,14 +25,14 @@ func (h *halt) cancelWork(why error) {
 	}
 }
 
-// workCancelled returns the reason of cancelWork, or nil.
+// workCancelled returns the reason that was passed to cancelWork, or nil.
 func (h *halt) workCancelled() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.cancelled
 }
 
-// endSuperseded stops work that the template no longer asks for, and records how it has ended.
+// endSuperseded stops a rollout that the template no longer asks for, and records how it ended.
 func (t *task) endSuperseded(ctx context.Context, rec *record.Record) ending {
 	p, end := t.awaitWork(ctx, rec, true)
 	if end.ended() {
@@ -49,7 +49,8 @@ func (t *task) endSuperseded(ctx context.Context, rec *record.Record) ending {
 	return t.saveWork(ctx, rec, why)
 }
 
-// stopWork journals and sends the request to stop the record's work. It repeats that only after a refusal (S40).
+// stopWork journals and sends the request to stop the record's rollout. It retries if the service throttles, is busy,
+// or does not respond (S40).
 func (t *task) stopWork(ctx context.Context, rec *record.Record) ending {
 	job := rec.PendingRollout.Job
 	name := decide.NameOfJob(job)
@@ -80,13 +81,13 @@ func (t *task) stopWork(ctx context.Context, rec *record.Record) ending {
 
 const maxStopTries = 6
 
-// startedWork returns the records whose work may be running in AWS.
+// startedWork returns the records whose rollout may be running in AWS.
 func (d *deployment) startedWork() []record.Record {
 	return d.records.Find(func(r *record.Record) bool { return r.PendingRollout.Started() && r.Current() })
 }
 
-// stopUnattendedWork stops the work that no task is waiting for, if the run has cancelled its work. An earlier run may have started
-// that, and this one has not got to its resource, or its wait has timed out.
+// stopUnattendedWork stops the rollouts that no task is waiting for, if the run has cancelled its rollouts. An earlier
+// run may have started such a rollout, and this run has not reached its resource, or the wait for it has timed out.
 func (d *deployment) stopUnattendedWork(ctx context.Context) {
 	if d.halt.workCancelled() == nil || d.halt.stopped() != nil {
 		return
@@ -108,7 +109,7 @@ func (d *deployment) stopUnattendedWork(ctx context.Context) {
 	}
 }
 
-// amendResult gives another end to a resource that has its result already.
+// amendResult overwrites the result of a resource that already has one.
 func (d *deployment) amendResult(id string, end ending) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -120,7 +121,8 @@ func (d *deployment) amendResult(id string, end ending) {
 	}
 }
 
-// reportWork is all that a recovery does with work that was started: it reads how that stands, and records its ID if that was missing.
+// reportWork reads and reports the state of a started rollout, and records its ID if that was missing. A recovery does
+// nothing else with a rollout.
 func (t *task) reportWork(ctx context.Context, rec *record.Record) ending {
 	p, end, err := t.pollWork(ctx, rec)
 	if end.ended() {
@@ -146,8 +148,8 @@ type StopRequest struct {
 	Parallel int
 }
 
-// StopWork stops work that an earlier run has left running, for a deploy that cannot begin. It needs no plan, so history lists it as
-// a recovery. It returns an error only if the run did not start.
+// StopWork stops the rollouts that an earlier run left running, for a deploy that cannot begin. It needs no plan, so
+// history lists it as a recovery. It returns an error only if the run did not start.
 func StopWork(ctx context.Context, env Env, r StopRequest) (Outcome, error) {
 	lock, err := env.Store.Acquire(ctx, env.newLock(r.Stack, record.VerbRecover))
 	if err != nil {

@@ -22,7 +22,7 @@ type workWait struct {
 	failingSince time.Time
 }
 
-// deadline is when the user's --timeout ends all of the task's waits for work, or zero.
+// deadline returns the time at which the user's --timeout ends all of the task's waits for rollouts, or the zero time.
 func (w *workWait) deadline() time.Time {
 	t := w.t
 	limit := t.provider.Schema().Deadlines.Follow
@@ -32,7 +32,8 @@ func (w *workWait) deadline() time.Time {
 	return t.workDeadline
 }
 
-// pause sleeps until the next read. It returns why the run waits no longer, with the result that the task then has.
+// pause sleeps until the next poll. It ends the task instead if the run is stopped or interrupted, or if the deadline
+// has passed.
 func (w *workWait) pause(ctx context.Context) ending {
 	t := w.t
 	if err := t.halt.stopped(); err != nil {
@@ -49,7 +50,8 @@ func (w *workWait) pause(ctx context.Context) ending {
 	return proceed
 }
 
-// givesUp reports whether the result of a read ends the wait. A failed read says nothing about the work, so passing faults are borne.
+// givesUp reports whether a read's error ends the wait. A failed read says nothing about the rollout, so temporary
+// errors are tolerated within the retry budget.
 func (w *workWait) givesUp(err error) bool {
 	if err == nil {
 		w.failingSince = time.Time{}
@@ -66,8 +68,9 @@ func (w *workWait) givesUp(err error) bool {
 	return w.t.now().Sub(w.failingSince) >= crash.Scale(retryBudget)
 }
 
-// prepareWork makes the reads before a start, and returns what Start must know of them. If a stranger's work is in the way, it waits
-// for its end and then has the resource decided again, because that work may have changed it.
+// prepareWork makes the reads before a rollout starts, and returns the values that Start needs. If somebody else's
+// rollout is running, it waits for that to end and then has the resource decided again, because that rollout may have
+// changed the resource.
 func (t *task) prepareWork(ctx context.Context, f resource.FollowUp) (before value.Map, _ ending) {
 	name := decide.NameOfWork(f.Kind)
 	wait := &workWait{t: t}
@@ -102,8 +105,8 @@ func (t *task) prepareWork(ctx context.Context, f resource.FollowUp) (before val
 	}
 }
 
-// awaitWork polls until the record's work has ended, or has surely never begun. With stop, or once the run cancels its work,
-// it first asks the service to stop it.
+// awaitWork polls until the record's rollout has ended, or has certainly never begun. If stop is true, or once the run
+// cancels its rollouts, it first asks the service to stop the rollout.
 func (t *task) awaitWork(ctx context.Context, rec *record.Record, stop bool) (resource.Progress, ending) {
 	wait := &workWait{t: t}
 	stopSent := false
@@ -151,7 +154,8 @@ func (t *task) awaitWork(ctx context.Context, rec *record.Record, stop bool) (re
 	}
 }
 
-// pollWork reads how the record's work stands. If that finds the work of a start whose answer was lost, it commits the ID.
+// pollWork reads the state of the record's rollout. If it finds a rollout whose start got no response, it commits the
+// rollout's ID.
 func (t *task) pollWork(ctx context.Context, rec *record.Record) (p resource.Progress, _ ending, err error) {
 	t.withSlot(func() { p, err = t.rolloutProvider().Poll(ctx, rec.PendingRollout.Job) })
 	hasBegun := err == nil && p.State != resource.JobAbsent && p.State != resource.JobBusy
@@ -167,7 +171,7 @@ func (t *task) pollWork(ctx context.Context, rec *record.Record) (p resource.Pro
 	return p, t.saveWork(ctx, rec, words.WorkBegins.With(decide.NameOfJob(rec.PendingRollout.Job)).String()), nil
 }
 
-// startShowsBy returns the time from which a poll surely shows the work, if its start was executed (S12, S33).
+// startShowsBy returns the time from which a poll is certain to show the rollout, if its start was executed (S12, S33).
 func (t *task) startShowsBy(f *record.PendingRollout) time.Time {
 	sent := f.SentAt
 	if f.Execution != t.lock.Execution {
@@ -177,7 +181,7 @@ func (t *task) startShowsBy(f *record.PendingRollout) time.Time {
 	return sent.Add(crash.Scale(schema.Deadlines.Call + schema.Window))
 }
 
-// leftUnfinished adds to the end of a wait what becomes of the work.
+// leftUnfinished adds to an ending whether the rollout continues in AWS or stays pending.
 func leftUnfinished(rec *record.Record, end ending) ending {
 	rest := words.WorkStaysOwed
 	if rec.PendingRollout.Started() {

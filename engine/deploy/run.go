@@ -82,7 +82,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	return o, nil
 }
 
-// describePlan puts into a lock what history and a later rollback must know of the run.
+// describePlan stores in a lock the details of the run that history and a later rollback need.
 func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	p := r.Plan
 	lock.Template = p.Template.Path
@@ -260,8 +260,9 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	d.addResult(it, result)
 }
 
-// isAboutToBePublished reports whether the run is to make a version of a resource's code. Even an unchanged one is then read again,
-// or a hotfix that came after the plan would be published as the release (S69).
+// isAboutToBePublished reports whether the run will publish a version of a resource's code. The resource is then read
+// again even if it is unchanged. Otherwise a hotfix that was made after the plan would be published as the
+// release (S69).
 func (d *deployment) isAboutToBePublished(it *plan.Item) bool {
 	source, known := d.env.Cloud.Provider(it.Type)
 	if !known || source.Schema().Witness.Name == "" {
@@ -277,7 +278,8 @@ func (d *deployment) isAboutToBePublished(it *plan.Item) bool {
 	})
 }
 
-// whyNotStart ends an item's task before its first read, or lets it proceed.
+// whyNotStart returns the ending of an item that must not start, such as one whose dependency has failed. Otherwise it
+// returns proceed.
 func (d *deployment) whyNotStart(t *task) ending {
 	it := t.planned
 	if why, skipped := d.req.skips.why[it.Ref()]; skipped {
@@ -342,8 +344,8 @@ func (d *deployment) leaveOut(it *plan.Item, missing []plan.Grant) ending {
 	return notApproved(it, missing)
 }
 
-// mayStart reports whether an item has one of the grants that it needs. Its run may turn out to need no more than that.
-// The consent to go without a guard approves no change by itself, so it starts none.
+// mayStart reports whether an item has at least one of the grants that it needs, because its run may turn out to need
+// no more. The approval to run without a guard approves no change on its own, so it does not start an item.
 func mayStart(it *plan.Item, grants []plan.Grant) bool {
 	starts := func(g plan.Grant) bool { return g != plan.GrantUnguarded && slices.Contains(grants, g) }
 	if it.PassesLifted() && !slices.Contains(grants, plan.GrantUnguarded) { // Its move would be made before any other check.
@@ -358,9 +360,9 @@ func (d *deployment) hasSucceeded(id string) bool {
 	return succeeded(d.results[id])
 }
 
-// noteMove remembers a resource whose dependents must follow although the plan showed them unchanged:
-// AWS or a handler has turned its update into a replacement, a wait has shown that it must be created again, or it has followed such
-// a resource itself.
+// noteMove remembers a resource whose dependents must be updated although the plan showed them unchanged. That happens
+// if AWS or a handler turned its update into a replacement, if a wait showed that it must be created again, or if it
+// was itself updated because of such a resource.
 func (d *deployment) noteMove(t *task, r ItemResult) {
 	plannedToStay := t.planned.Action == action.Update || t.planned.Action == action.Wait
 	unforeseen := plannedToStay && r.Gen != t.planned.Gen
@@ -378,7 +380,8 @@ func (d *deployment) followsMove(it *plan.Item) bool {
 	return !it.Removal && slices.ContainsFunc(it.DependsOn, func(id string) bool { return d.moved[id] })
 }
 
-// publishUnchanged publishes an unchanged resource's outputs. It reads the object only for secret ones, which are not stored.
+// publishUnchanged publishes an unchanged resource's outputs. It reads the object only for secret outputs, which are
+// not stored.
 func (d *deployment) publishUnchanged(ctx context.Context, it *plan.Item) {
 	t, err := d.newTask(it)
 	rec := d.records.Current(it.ID)
@@ -454,7 +457,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 	return t, nil
 }
 
-// source resolves the item's params from the template when the task asks for them.
+// source returns a source that resolves the item's params from the template when the task asks for them.
 func (d *deployment) source(it *plan.Item) *source {
 	r := d.req.Graph.Resource(it.ID)
 	return &source{dependsOn: r.DependsOn, stackID: r.StackID(),

@@ -29,7 +29,7 @@ func (t *task) withSecrets(ctx context.Context, params value.Map) (value.Map, er
 	return value.OfMap(params).WithSecrets(secrets).Fields(), nil
 }
 
-// secretsUnread is the error of a call that was certainly not sent, because its secrets could not be read.
+// secretsUnread returns the error for a call that was certainly not sent, because its secrets could not be read.
 func secretsUnread(cause error) error {
 	return &resource.Error{Kind: resource.Rejected, Op: "read secrets", Executed: resource.No, Err: fmt.Errorf("nothing was sent: %w", cause)}
 }
@@ -49,8 +49,8 @@ func hideSecretName(err error, params value.Map) error {
 	return words.RunSecretUnread.With(resource.Unquoted(err), at.Top())
 }
 
-// rotatedSecrets returns the params whose references stand for other secrets than those that were last sent. An update sends them too,
-// as CloudFormation does. It skips params that may need a replacement.
+// rotatedSecrets returns the params whose secret references now resolve to other values than were last sent. An update
+// sends those params too, as CloudFormation does. It skips params that may need a replacement.
 func (t *task) rotatedSecrets(s *decide.Subject, resolved value.Map) (params []string) {
 	schema := t.provider.Schema()
 	for _, name := range s.Desired.Keys() {

@@ -12,8 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// listening returns a context whose waits show what the service says about the record's request, each time that changes.
-// Nothing is shown for a resource with a secret, because the service may quote it (S32).
+// listening returns a context that reports the service's status for the record's request each time it changes. Nothing
+// is reported for a resource with a secret, because the service may quote the secret (S32).
 func (t *task) listening(ctx context.Context, rec *record.Record) context.Context {
 	if value.OfMap(state.SentParams(rec)).HasSecret() {
 		return ctx
@@ -28,7 +28,7 @@ func (t *task) listening(ctx context.Context, rec *record.Record) context.Contex
 	})
 }
 
-// longestWait is how long the run waits for a request of the record.
+// longestWait returns how long the run waits for one of the record's requests.
 func (t *task) longestWait(rec *record.Record) time.Duration {
 	if rec.Status == record.Deleting {
 		return t.provider.Schema().Deadlines.Delete
@@ -36,7 +36,7 @@ func (t *task) longestWait(rec *record.Record) time.Duration {
 	return t.provider.Schema().Deadlines.Settle
 }
 
-// askPerson says what somebody must do for the record's create to end, if the type knows of anything.
+// askPerson tells the user about a manual step that the record's create is waiting for, if the type has one.
 func (t *task) askPerson(rec *record.Record) {
 	awaits := t.provider.Schema().AwaitsPerson
 	if awaits == nil {

@@ -21,14 +21,16 @@ import (
 // Other stacks run under other locks. So whoever would leave an object to one of them first commits that it is leaving, and then
 // reads their records again. Of two that leave at once, at least one sees that the other does too.
 
-// awaitSharers waits until no other task joins or leaves an object. Two that left at once would each leave it to the other.
+// awaitSharers waits until no other task is starting or ending its share of an object. Two tasks that ended their
+// shares at once would each leave the object to the other.
 func (t *task) awaitSharers(physical string) (release func()) {
 	lock := t.turns.of("shared " + physical)
 	lock.take()
 	return lock.release
 }
 
-// awaitTurnToLeave is awaitSharers for the whole of a removal, so that it reads its record after any claim was handed to it.
+// awaitTurnToLeave calls awaitSharers for the whole of a removal, so that the task reads its record only after any
+// claim has been passed to it.
 func (t *task) awaitTurnToLeave() (release func()) {
 	if t.wanted != nil || t.provider.Schema().Sharing == nil {
 		return func() {}
@@ -40,7 +42,8 @@ func (t *task) awaitTurnToLeave() (release func()) {
 	return t.awaitSharers(rec.Physical)
 }
 
-// share records an object for a create without sending it, if another record has that object already. Otherwise it lets the create proceed.
+// share records an existing object instead of sending a create, if another record already has that object. Otherwise it
+// lets the create proceed.
 func (t *task) share(ctx context.Context, s *decide.Subject, rec *record.Record, obs *resource.Observation, with ...change) ending {
 	schema := t.provider.Schema()
 	if obs == nil || schema.Sharing == nil {
@@ -98,7 +101,8 @@ func (t *task) mayClaim(ctx context.Context, claim string, sharers []record.Reco
 	return claimant == nil, err
 }
 
-// announceLeaving reads who else has the subject's object. If only other stacks do, it commits that the record is leaving and reads again.
+// announceLeaving reloads which other records share the subject's object. If only other stacks do, it commits that the
+// record is being deleted and reloads them again.
 func (t *task) announceLeaving(ctx context.Context, s *decide.Subject) ending {
 	if t.provider.Schema().Sharing == nil {
 		return proceed
@@ -114,8 +118,8 @@ func (t *task) announceLeaving(ctx context.Context, s *decide.Subject) ending {
 	return t.commitLeaving(ctx, s)
 }
 
-// announceUnlisting is announceLeaving for the members that an update drops from a list. If their keepers have changed meanwhile, the
-// update is decided again.
+// announceUnlisting is announceLeaving for the members that an update removes from a list. If the records that declare
+// those members have changed meanwhile, the update is decided again.
 func (t *task) announceUnlisting(ctx context.Context, s *decide.Subject) ending {
 	dropped := s.DroppedMembers()
 	if !slices.ContainsFunc(dropped, func(m plan.Member) bool { return t.allElsewhere(s.Keepers(m)) }) {
@@ -150,7 +154,8 @@ func (t *task) commitLeaving(ctx context.Context, s *decide.Subject) ending {
 	return proceed
 }
 
-// leaveToSharers drops a record in place of deleting its object, if others still have that. Otherwise it lets the delete proceed.
+// leaveToSharers drops a record instead of deleting its object, if other resources still share the object. Otherwise it
+// lets the delete proceed.
 func (t *task) leaveToSharers(ctx context.Context, s *decide.Subject) ending {
 	if end := t.announceLeaving(ctx, s); end.ended() {
 		return end
@@ -178,7 +183,7 @@ func (t *task) leaveToSharers(ctx context.Context, s *decide.Subject) ending {
 	return ends(event.Done, why)
 }
 
-// spareInherited returns an update without the removal of the members that other items of the plan ask for.
+// spareInherited returns an update item that does not remove the members which other items of the plan declare.
 func (t *task) spareInherited(s *decide.Subject, it *plan.Item) *plan.Item {
 	if t.deployment == nil {
 		return it
@@ -190,7 +195,8 @@ func (t *task) spareInherited(s *decide.Subject, it *plan.Item) *plan.Item {
 	return new(decide.Decide(s))
 }
 
-// awaitHeirs notes a finished update whose record has nothing pending but the members that it holds for their heirs.
+// awaitHeirs remembers a finished update whose record has nothing pending except the members that it holds for other
+// items. leaveToHeirs releases them later.
 func (t *task) awaitHeirs(s *decide.Subject) {
 	d := t.deployment
 	d.mu.Lock()
@@ -198,8 +204,8 @@ func (t *task) awaitHeirs(s *decide.Subject) {
 	d.holders = append(d.holders, s)
 }
 
-// leaveToHeirs takes the held members out of their lists' records. A run that has stopped leaves that to the next one, so that a rollback
-// can still drop an heir without closing its port.
+// leaveToHeirs removes the held members from the records of their lists, once other records declare them. A run that
+// has stopped leaves this to the next run, so that a rollback can still drop the new record without closing its port.
 func (d *deployment) leaveToHeirs(ctx context.Context) {
 	if d.halt.draining() != "" {
 		return

@@ -23,8 +23,8 @@ type sibling struct {
 	done   chan struct{} // no lock, because a simulated clock stands still while a goroutine waits for one
 }
 
-// lock waits for a create's turn, and reports whether it is this run's first under that parent.
-// A create waits only for earlier ones, so no two wait for each other.
+// lock waits for earlier creates that a recovery could confuse with this one, and reports whether this is the run's
+// first create under that parent. A create waits only for earlier creates, so there is no deadlock.
 func (s *siblings) lock(schema *resource.Schema, params value.Map, sealer value.Sealer) (first bool, unlock func()) {
 	if !schema.IdentifiedOnlyByParams() {
 		return true, func() {}

@@ -8,8 +8,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// permitSideEffects ends a task that would change something beside its resource although its plan has shown nothing of the kind (S17).
-// A task without a plan only finishes what an earlier one has shown.
+// permitSideEffects ends a task that would have a side effect although its plan showed none (S17). A task without a
+// plan is exempt, because it only finishes what an earlier plan showed.
 func (t *task) permitSideEffects(it *plan.Item) ending {
 	if t.unplanned() || slices.ContainsFunc(t.planned.SideEffects, plan.SideEffect.Happens) {
 		return proceed
@@ -22,7 +22,8 @@ func (t *task) permitSideEffects(it *plan.Item) ending {
 	return proceed
 }
 
-// reportWhatRemains warns once of what the task leaves as it is, and adds that to its result. Nobody reads an automatic rollback's plan.
+// reportWhatRemains warns once of each side effect that is not sent or not undone, and adds it to the task's result.
+// The plan is not enough, because nobody reads the plan of an automatic rollback.
 func (t *task) reportWhatRemains(it *plan.Item) {
 	for _, e := range it.SideEffects {
 		note := e.Fact().String()

@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/state"
 )
 
-// runStoreChange is runStoreChanges for one item, which do may refine.
+// runStoreChange is runStoreChanges for one item. do may return the item with more details.
 func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb string, item event.Item,
 	do func(context.Context, *activeRun) (ending, event.Item)) (Outcome, error) {
 	items := []event.Item{item}
@@ -21,7 +21,8 @@ func runStoreChange(ctx context.Context, env Env, stack record.StackID, verb str
 	})
 }
 
-// runStoreChanges changes the store under the lock; all items end alike. It ignores unusable records, because it may be dropping one.
+// runStoreChanges takes the lock and calls do to change the store. All items get the same result. It ignores unusable
+// records, because it may be dropping one.
 func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []event.Item, outputs []plan.Output,
 	do func(context.Context, *activeRun) ending) (Outcome, error) {
 	lock, err := env.Store.Acquire(ctx, lock)
@@ -38,7 +39,8 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 	return runLocked(ctx, env, lock, records, items, outputs, do), nil
 }
 
-// runLocked is the part of runStoreChanges that comes after the lock.
+// runLocked announces the items, calls do, gives every item the result, and ends the run. The caller must hold the
+// lock.
 func runLocked(ctx context.Context, env Env, lock record.Lock, records *state.Stack, items []event.Item, outputs []plan.Output,
 	do func(context.Context, *activeRun) ending) Outcome {
 	s := newActiveRun(env, lock, records, 1)

@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// takeBack turns the note of a retained object into its record, in one transaction with the other changes and without a call (S73).
-// So wherever a kill comes, the store has either the note or the record. The next round sends what the template changes.
+// takeBack turns the tombstone of a retained object into a record, in one transaction with the other changes and
+// without a call (S73). After a kill at any point, the store has either the tombstone or the record. The next round
+// sends the template's changes.
 func (t *task) takeBack(ctx context.Context, s *decide.Subject, with ...change) ending {
 	rec, obs := s.Retaken()
 	rec.Identity = obs.Identity

@@ -120,7 +120,7 @@ type ending struct {
 
 func (e ending) ended() bool { return e.result != "" }
 
-// reason is why, as a result shows it.
+// reason returns the text of e.why for a result, or "".
 func (e ending) reason() string {
 	if e.why == nil {
 		return ""
@@ -174,8 +174,8 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 	return t.end(failed(words.RunKeepsChanging.With(maxRounds)))
 }
 
-// round reads the resource, decides as a plan would, checks that against the approvals, and takes one step.
-// A step whose answer is lost needs no code of its own: the next round finds an uncertain record, and judges it as a recovery would.
+// round reads the resource, decides as a plan would, checks the decision against the approvals, and takes one step. A
+// lost response needs no special code: the next round finds an uncertain record, and judges it as a recovery would.
 func (t *task) round(ctx context.Context, n int) ending {
 	if end := t.mayContinue(ctx, n); end.ended() {
 		return end
@@ -251,7 +251,7 @@ func (t *task) record() *record.Record {
 	return t.records.Current(t.planned.ID)
 }
 
-// peek is record for a caller that changes nothing of it.
+// peek is like record, but may return the shared record instead of a copy. The caller must not modify it.
 func (t *task) peek() *record.Record {
 	if t.gen > 0 {
 		return t.record()
@@ -281,7 +281,8 @@ func (t *task) publish(desired, output value.Map) {
 	t.known.Set(t.planned.ID, t.provider.Schema(), desired, output)
 }
 
-// end emits the task's result. A task that had begun counts as failed, not skipped, if the lock or store is lost.
+// end emits and returns the task's result. If the lock or the store is lost, a task that had begun is reported as
+// failed, not skipped.
 func (t *task) end(e ending) ItemResult {
 	if e.result == event.Skipped && t.acted && t.halt.stopped() != nil {
 		e = failed(words.RunCutShort.With(e.why))
@@ -317,7 +318,8 @@ func (t *task) end(e ending) ItemResult {
 	return t.settle(r, t.acted)
 }
 
-// wasDenied reports whether a task has ended for lack of a right. The ending of a create has only the text of its refusal.
+// wasDenied reports whether a task ended because a permission was missing. It also checks the last refused call,
+// because the ending of a create has only the text of its refusal.
 func (t *task) wasDenied(e ending) bool {
 	byLastCall := t.refusal != nil && t.refusal.Kind == resource.AccessDenied && errors.Is(e.why, t.refusal)
 	return byLastCall || resource.Is(e.why, resource.AccessDenied)

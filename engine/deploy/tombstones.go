@@ -22,7 +22,9 @@ func (s *activeRun) tombstone(rec *record.Record, why, note string) *record.Tomb
 	return tomb
 }
 
-// stayingTombstone is the tombstone of an object that stays. It has the key that an unanswered create never recorded, if a tag proves it.
+// stayingTombstone builds the tombstone for an object that remains in AWS after its record is dropped. If the create
+// got no response, the record may have no key. The key is then copied from the object that recovery found, provided
+// that the object's nonce tag matches the record.
 func (t *task) stayingTombstone(s *decide.Subject, why, note string) *record.Tombstone {
 	rec := s.Record
 	tomb := t.tombstone(rec, why, note)
@@ -47,7 +49,8 @@ func (s *activeRun) lateCreateTombstone(rec *record.Record) *record.Tombstone {
 	return s.tombstone(rec, "deleted", record.NoteUnanswered)
 }
 
-// handoverTombstone is the tombstone of an object that is left to CloudFormation. It keeps the record's past for the next import (S72).
+// handoverTombstone builds the tombstone for an object that is left to CloudFormation. It keeps the record's history
+// for the next import (S72).
 func (s *activeRun) handoverTombstone(rec *record.Record, text string) *record.Tombstone {
 	note := s.tombstone(rec, record.WhyHandedOver, text)
 	note.Inherit(rec, s.lock.Execution)

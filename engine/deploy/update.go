@@ -66,7 +66,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	return t.finishUpdate(ctx, s, u)
 }
 
-// promisedBy returns what the type's witness must be after some calls that have succeeded, or Absent.
+// promisedBy returns the value that the type's witness must have after these calls have succeeded, or Absent.
 func promisedBy(calls []resource.Call) value.Value {
 	for _, c := range slices.Backward(calls) {
 		if c.Promised != nil {
@@ -125,8 +125,8 @@ func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Ca
 	return decide.SyncCalls(t.provider, u.work.LeaveOut(change), u.Fields)
 }
 
-// repeatsSecret reports whether a call carries a reference to a secret although no param is edited. Cloud Control needs the write-only
-// values again even to change our tags, and would take the reference for the secret.
+// repeatsSecret reports whether a call carries a reference to a secret although no param is edited. Cloud Control needs
+// the write-only values again even to change our tags, and would mistake the reference for the secret.
 func (t *task) repeatsSecret(s *decide.Subject, u preparedUpdate) (bool, error) {
 	if !value.OfMap(s.Desired).HasReference() {
 		return false, nil

@@ -31,7 +31,9 @@ func (d *deployment) isInDeploy(stack record.StackID) bool {
 	return slices.Contains(d.req.Others, stack.Name)
 }
 
-// findLooseUses must come before any output is withdrawn.
+// findLooseUses finds the uses of this stack's current outputs, other than imports of an exported output, by stacks
+// that are not part of the deploy. The clean-up keeps nothing for those uses. It must run before any output is
+// withdrawn.
 func (d *deployment) findLooseUses(ctx context.Context) error {
 	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
 		return nil
@@ -45,7 +47,9 @@ func (d *deployment) findLooseUses(ctx context.Context) error {
 	return err
 }
 
-// awaitUsers comes between the changes and the clean-up, and finds what that must leave.
+// awaitUsers finds the generations that other stacks still use, which the clean-up must keep. If new outputs may end
+// those uses, it publishes the outputs and waits for the other stacks of the deploy. It runs between the changes and
+// the clean-up.
 func (d *deployment) awaitUsers(ctx context.Context) {
 	if d.unfinished != "" || d.halt.draining() != "" { // Nothing is removed anyway.
 		return
@@ -111,7 +115,7 @@ func (d *deployment) findKept(ctx context.Context) error {
 	return err
 }
 
-// leaving returns the versions that the clean-up is to remove.
+// leaving returns the generations that the clean-up will remove.
 func (d *deployment) leaving() (records []*record.Record) {
 	for i := range d.part.Items {
 		it := &d.part.Items[i]
@@ -127,7 +131,8 @@ func (d *deployment) leaving() (records []*record.Record) {
 	return records
 }
 
-// keptForOther ends the removal of a version that another stack still uses or may go back to, or lets it proceed.
+// keptForOther ends the removal of a generation that another stack still uses or may roll back to. Otherwise it lets
+// the removal proceed.
 func (d *deployment) keptForOther(it *plan.Item) ending {
 	u, isKept := d.others.kept[it.Ref()]
 	mayGoBack := d.others.behind != "" && d.req.Plan.Verb == plan.VerbDeploy && it.MovesTo.ID == ""

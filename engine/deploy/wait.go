@@ -18,7 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// minWait is a second, the resolution of a service's Date. In crash tests, maxRounds waits still add up to more than that.
+// minWait returns the shortest wait: one second, which is the resolution of a service's Date header. Crash tests
+// shorten it, but maxRounds waits still add up to more than a second.
 func minWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Millisecond) }
 
 // wait sleeps until the resource can be judged again.
@@ -114,8 +115,8 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 	return schema.Conceal(output, s.Desired, rec.Params), proceed
 }
 
-// releaseBeforeEcho lets the dependents of a new object start when its last call is answered, and only the read for
-// its echo is left. That read proves neither ownership nor readiness, and brings no output (S45).
+// releaseBeforeEcho lets the dependents of a new object start once its last call has succeeded, and only the read for
+// its echo remains. That read is not needed for ownership, readiness or any output (S45).
 func (t *task) releaseBeforeEcho(ctx context.Context, s *decide.Subject, u *preparedUpdate) ending {
 	schema := t.provider.Schema()
 	rec := s.Record
@@ -168,7 +169,8 @@ func (t *task) nextPoll(ctx context.Context, rec *record.Record, poll *readyPoll
 	return t.read(resource.Briefly(ctx), rec.Key)
 }
 
-// pollUntilReady is awaitReady with a choice of reads.
+// pollUntilReady reads the object until it is ready, has failed, or the deadline has passed. poll selects the reads to
+// make.
 func (t *task) pollUntilReady(ctx context.Context, rec *record.Record, poll *readyPoll) (*resource.Observation, ending) {
 	deadline := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
 	journaled := "" // why the object is not ready; a commit for each poll would cost a team store a request

@@ -18,8 +18,8 @@ type earlyDelete struct {
 	tried   bool
 }
 
-// once runs the delete in the first caller, and lets the others wait for its end.
-// Unlike a sync.Once, it lets a simulated clock run on while they wait.
+// once runs the delete in the first caller, and makes the other callers wait for it. Unlike a sync.Once, it lets a
+// simulated clock advance while they wait.
 func (e *earlyDelete) once(try func() (tried bool)) {
 	if e.claimed.CompareAndSwap(false, true) {
 		e.tried = try()
@@ -38,7 +38,8 @@ func earlyDeletes(p *plan.Plan) map[record.Ref]*earlyDelete {
 	return out
 }
 
-// goneInPlan returns the records that the plan creates again, as after a kill between a delete that made way and its record's drop.
+// goneInPlan returns the records whose objects the plan found gone and creates again. That happens, for example, after
+// a kill between an early delete and the drop of its record.
 func goneInPlan(p *plan.Plan, records *state.Stack) []record.Ref {
 	var gone []record.Ref
 	for i := range p.Items {
@@ -50,7 +51,8 @@ func goneInPlan(p *plan.Plan, records *state.Stack) []record.Ref {
 	return gone
 }
 
-// makeWay deletes what is in the task's way. It runs once the task is known to be approved and not stale, so no delete is in vain.
+// makeWay runs the deletes that must precede the task. It is called only once the task is known to be approved and not
+// stale, so that nothing is deleted needlessly.
 func (t *task) makeWay(ctx context.Context) ending {
 	d := t.deployment
 	if !d.approved(t.planned) {
@@ -67,8 +69,8 @@ func (t *task) makeWay(ctx context.Context) ending {
 	return proceed
 }
 
-// deleteEarly removes one version before the clean-up, and reports whether it has tried. The plan has ordered its dependents:
-// those that are left keep their place in the stack, and do not prevent the delete.
+// deleteEarly removes one generation before the clean-up, and reports whether it attempted to. The plan has already
+// ordered the dependents: those that remain stay in the stack, and do not prevent the delete.
 func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
 	it := d.remover(ref)
 	old := d.records.Generation(ref)
@@ -95,12 +97,13 @@ func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
 	return true
 }
 
-// wentFirst reports whether the first phase has handled a version's delete. Call it only after that phase.
+// wentFirst reports whether the first phase has handled a generation's delete. Call it only after that phase.
 func (d *deployment) wentFirst(ref record.Ref) bool {
 	return d.early[ref] != nil && d.early[ref].tried
 }
 
-// deletedEarly returns the version of a replacement that this run has already deleted to make way for another resource, or 0.
+// deletedEarly returns the old generation of a replacement that this run has already deleted for the sake of another
+// resource, or 0.
 func (d *deployment) deletedEarly(it *plan.Item) (gen int) {
 	if it.Removal || it.Order != plan.DeleteFirst {
 		return 0

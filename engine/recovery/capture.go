@@ -15,7 +15,8 @@ import (
 // another object later, such as a version of a hotfix under the name of a release. A deploy first gives the function its code. A recovery
 // has no template, so it repeats such a create only while nothing has changed (S19).
 
-// capturesOtherState reports whether a repeat of a record's create may publish something else than its first try would have.
+// capturesOtherState reports whether repeating a record's create may publish different content than its first attempt
+// would have.
 func (g *Gatherer) capturesOtherState(ctx context.Context, r *record.Record, schema *resource.Schema) (bool, error) {
 	if !schema.Captures || g.HasTemplate || r.Intent.Last() == nil {
 		return false, nil
@@ -37,7 +38,8 @@ func (g *Gatherer) capturesOtherState(ctx context.Context, r *record.Record, sch
 	return false, nil
 }
 
-// mayRunOtherCode reports whether a record's witness has moved, or cannot be read.
+// mayRunOtherCode reports whether a record's witness, such as the hash of a function's code, has changed or cannot be
+// read.
 func (g *Gatherer) mayRunOtherCode(ctx context.Context, r *record.Record) bool {
 	p, ok := g.provider(r.Type)
 	if !ok || p.Schema().Witness.Name == "" {
@@ -52,7 +54,8 @@ func (g *Gatherer) mayRunOtherCode(ctx context.Context, r *record.Record) bool {
 	return slices.ContainsFunc(compared.Fields, func(f diff.Field) bool { return f.Overwrites && p.Schema().Witness.Covers(f.Path) })
 }
 
-// withholdRetry leaves the repeat of such a create to a deploy.
+// withholdRetry removes the option to retry a create that may now publish different content. Only a deploy may repeat
+// such a create.
 func (q *inquiry) withholdRetry(f *Finding) {
 	isRetry := func(o Option) bool { return o.Choice == action.Retry }
 	if !q.CapturesOther || !slices.ContainsFunc(f.Offered, isRetry) {

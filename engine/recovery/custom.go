@@ -21,7 +21,8 @@ type Reply struct {
 	Notes  []words.Message
 }
 
-// ReadReply checks for the answer to a record's open request. A type that Reclaim handles itself has no handler, so it never has an answer.
+// ReadReply checks for the response to a record's open request. A type that Reclaim handles itself has no handler, so
+// it never has a response.
 func ReadReply(ctx context.Context, from resource.Reader, r *record.Record) (Reply, error) {
 	request := r.OpenRequest()
 	if err := from.Verify(ctx); err != nil {
@@ -37,7 +38,8 @@ func ReadReply(ctx context.Context, from resource.Reader, r *record.Record) (Rep
 	return Reply{Answer: answer}, err
 }
 
-// HandlerLog returns what the function logged for a request. Handlers log their requests, so one with secrets gets no lines (S32).
+// HandlerLog returns what the function logged for a request. It returns no log lines for a request with secrets,
+// because handlers log their requests (S32).
 func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []words.Message {
 	group, lines, err := h.Log(ctx, q.Properties.Text(resource.ServiceToken), q.Bucket, q.SentAt, q.ID, cmp.Or(q.Delivery, q.ID))
 	switch {
@@ -57,12 +59,13 @@ func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []wo
 	return out
 }
 
-// TimedOut says what to check when a handler has not answered.
+// TimedOut returns the message that says what to check when a handler has not responded.
 func TimedOut(q *record.Request) words.Message {
 	return words.CustomTimedOut.With(q.Type, words.Clock(q.Deadline), q.Bucket)
 }
 
-// gatherReply completes the evidence about a custom resource. Once the answer is overdue, the handler's log may say why.
+// gatherReply adds the handler's response to the evidence about a custom resource. If the response is overdue, it adds
+// the handler's log, which may show why.
 func (g *Gatherer) gatherReply(ctx context.Context, e Evidence, p resource.Provider, entered string) Evidence {
 	q := e.Record.OpenRequest()
 	e.Looked = true
@@ -75,7 +78,8 @@ func (g *Gatherer) gatherReply(ctx context.Context, e Evidence, p resource.Provi
 	return e
 }
 
-// judgeRequest judges a custom resource's open request. A handler's work cannot be read back, so only its answer and the deadline count (S47).
+// judgeRequest judges a custom resource's open request. A handler's work cannot be read back, so the finding depends
+// only on the response and the deadline (S47).
 func judgeRequest(e Evidence) Finding {
 	r := &e.Record
 	q := r.OpenRequest()
@@ -138,7 +142,7 @@ func requestLines(e Evidence) (lines []Line) {
 	return lines
 }
 
-// withoutAnswer is what the user can do while the handler says nothing.
+// withoutAnswer returns the user's options while the handler has not responded.
 func withoutAnswer(e Evidence) (out []Option) {
 	q := e.Record.OpenRequest()
 	late := !e.Now.Before(q.Deadline)
@@ -176,7 +180,7 @@ func resend(q *record.Request) Option {
 	return o
 }
 
-// giveUp offers to stop waiting. An update then counts as failed, and the record stays.
+// giveUp offers to stop waiting. An update is then treated as failed, and its record stays.
 func giveUp(q *record.Request) Option {
 	if q.Type == resource.UpdateRequest {
 		return offer(action.Abandon, words.CustomThenFailed)

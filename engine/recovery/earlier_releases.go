@@ -7,9 +7,9 @@ import (
 
 // SchemaFor returns the schema by which a record's object is recognized. r may be nil.
 //
-// Some types carry ownership tags although no property of theirs sets tags. Earlier releases created those through a service that could
-// send only properties, and protected the create with a token instead. Such an object lacks our tags and is ours all the same,
-// so it is judged as one of a type without tags (S4).
+// Some types carry ownership tags although none of their properties sets tags. Earlier releases created those through a
+// service that could send only properties, and protected the create with a token instead. Such an object is ours
+// although it lacks our tags, so it is judged as if its type had no tags (S4).
 func SchemaFor(r *record.Record, s *resource.Schema) *resource.Schema {
 	hasOnlyOwnershipTags := s.HasTags() && s.Param(s.TagParam) == nil
 	madeWithToken := r != nil && r.Intent != nil && r.Intent.Token != ""

@@ -49,8 +49,9 @@ func (e *Evidence) has(key resource.Key) bool {
 	return slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool { return c.Key.Equal(key) })
 }
 
-// searchedAll reports whether the searches have read every object that could be ours. Otherwise finding nothing proves nothing. An object
-// that was listed and could not be read does no harm if another record claims it, or if another read has returned it.
+// searchedAll reports whether the searches have read every object that could be ours. Otherwise an empty result proves
+// nothing. A listed object that could not be read is ignored if another record claims it, or if another read has
+// returned it.
 func (e *Evidence) searchedAll() bool {
 	unexplained := func(key resource.Key) bool {
 		_, claimed := e.Claims[e.Schema.Physical(key)]

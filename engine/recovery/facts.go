@@ -13,8 +13,8 @@ import (
 	"reclaim/engine/support/invariant"
 )
 
-// facts hashes existence, identity, ownership and the compared fields. A decision is void once this hash changes,
-// so it must leave out everything that moves with time alone (S17).
+// facts returns the finding's input hash, which covers existence, identity, ownership and the compared fields. A
+// decision is void once this hash changes, so the hash must omit everything that changes with time alone (S17).
 func (q *inquiry) facts() string {
 	all := struct {
 		Answered bool

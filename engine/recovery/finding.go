@@ -132,15 +132,15 @@ func (f *Finding) setWhy(why ...words.Message) {
 	f.Summary = f.Why.String()
 }
 
-// defaultWithoutAsking makes a choice the default, and authorises deploy and `recover --yes` to carry it out without a question. Use it
-// only for a choice that can neither make a second object nor delete one, such as keeping a queue that has our nonce (S19). To suggest a
-// choice that the user must make, set Default alone.
+// defaultWithoutAsking makes a choice the default, and allows deploy and `recover --yes` to apply it without asking.
+// Use it only for a choice that can neither create a duplicate nor delete an object, such as reclaiming a queue that
+// has our nonce (S19). To suggest a choice that the user must make, set Default alone.
 func (f *Finding) defaultWithoutAsking(choice action.Kind) {
 	f.Auto = true
 	f.Default = choice
 }
 
-// then returns the option with more that follows from it.
+// then returns the option with more messages about its effect.
 func (o Option) then(effect ...words.Message) Option {
 	o.Effect = slices.Concat(o.Effect, effect)
 	o.Follows = o.Effect.String()

@@ -107,7 +107,8 @@ func (g *Gatherer) provider(typ string) (resource.Provider, bool) {
 	return g.Cloud.Provider(typ)
 }
 
-// gather completes e, which has what the caller knows.
+// gather completes the evidence e from the store and, if readCloud is true, from the cloud. entered is an ID that the
+// user typed, or "".
 func (g *Gatherer) gather(ctx context.Context, e Evidence, readCloud bool, entered string) (Evidence, error) {
 	r := e.Record
 	ctx = trace.WithResource(ctx, r.ID)
@@ -150,7 +151,8 @@ func (g *Gatherer) gather(ctx context.Context, e Evidence, readCloud bool, enter
 	return e, nil
 }
 
-// readStore adds what the store knows about the record's surroundings. It overwrites its results, because the store may retry the read.
+// readStore adds the store's related data to the evidence, such as earlier generations, tombstones and rival creates.
+// It overwrites its earlier results, because the store may retry the read.
 func readStore(v record.View, e *Evidence) error {
 	r := &e.Record
 	e.StoreID = v.StoreID()
@@ -208,7 +210,7 @@ func findRivals(v record.View, e *Evidence) error {
 	return nil
 }
 
-// sameParent reports whether another create may be under the same parent as ours. In doubt it is.
+// sameParent reports whether another create may be under the same parent as ours. In doubt it reports true.
 func sameParent(e *Evidence, o record.Record) bool {
 	if e.Record.Intent == nil {
 		return true

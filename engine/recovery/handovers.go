@@ -12,7 +12,8 @@ import (
 // Handovers are the notes of the objects that stacks have left to CloudFormation.
 type Handovers []record.Tombstone
 
-// ReadHandovers passes over what cannot be read.
+// ReadHandovers returns the tombstones of all objects that were left to CloudFormation, in any stack. It skips what
+// cannot be read.
 func ReadHandovers(v record.View) (all Handovers) {
 	ids := optional.Value(v.Stacks())
 	for _, id := range ids {
@@ -27,7 +28,8 @@ func ReadHandovers(v record.View) (all Handovers) {
 	return all
 }
 
-// ExporterOf names the stack that has handed over the object with a key since a note of it was made, or is "".
+// ExporterOf returns the name of the stack that left the object at key to CloudFormation after a tombstone was written,
+// or "".
 func (h Handovers) ExporterOf(note *record.Tombstone, key resource.Key) string {
 	for _, t := range h {
 		isSameObject := t.Stack.Scope == note.Stack.Scope && t.Type == note.Type && t.Key.Equal(key)

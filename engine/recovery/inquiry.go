@@ -35,8 +35,8 @@ type object struct {
 	fields            []diff.Field
 }
 
-// proven reports whether the current intent has made the object beyond doubt. If exactly one object is proven, it is kept without a
-// question.
+// proven reports whether the current intent has certainly created the object. If exactly one object is proven, it is
+// reclaimed without asking.
 func (o *object) proven() bool {
 	return o.hasNonce || o.hasAcknowledgedID || o.madeByRequest || o.isOwnLink
 }
@@ -150,9 +150,9 @@ func (q *inquiry) compare(o *object) {
 	}
 }
 
-// isCandidate reports whether an object is judged at all. If the template gives the key, whatever is there is judged. If the service
-// assigns the ID, an object needs a sign: our nonce or tags, tags that could not be read, or equal params for a type without tags. A name
-// alone is no sign, since any number of VPCs may be called "main".
+// isCandidate reports whether an object is judged at all. If the template determines the key, any object at that key is
+// judged. If the service assigns the ID, an object needs a sign: our nonce or tags, tags that could not be read, or
+// equal params for a type without tags. A name alone is not a sign, because any number of VPCs may be called "main".
 func (q *inquiry) isCandidate(o *object) bool {
 	entered := q.Entered != "" && o.physical == q.Entered
 	switch {
@@ -168,41 +168,46 @@ func (q *inquiry) isCandidate(o *object) bool {
 	return o.equal
 }
 
-// isAdoptionTarget recognizes the object of an unfinished take-over by its key or identity, since it may have none of our marks yet.
+// isAdoptionTarget reports whether an object is the target of an unfinished take-over, by its key or identity. The
+// object may not have our tags yet.
 func (q *inquiry) isAdoptionTarget(o *object) bool {
 	return o.Key.Equal(q.Record.Key) || (!o.Identity.IsZero() && q.sameIdentity(o))
 }
 
-// atKey reports whether the template alone says where the object is: by its key, such as a role's name, or by a natural key, such as a
-// route's table and destination. It is a fact about the type, and says nothing about what was found.
+// atKey reports whether the template alone determines where the object is: by its key, such as a role's name, or by a
+// natural key, such as a route's table and destination. The result depends only on the type, not on what was found.
 func (q *inquiry) atKey() bool {
 	return q.schema.Identity == resource.Named || q.schema.Identity == resource.Upsert
 }
 
-// refusesSecond reports whether the service would refuse a second object with the request's params, as EC2 does a second equal rule.
-// A retry is then as safe as one at a known key: if the first try runs late, one of the two fails, and the one-time tag finds the other.
+// refusesSecond reports whether the service would refuse a second object with the request's params, as EC2 refuses a
+// second equal rule. A retry is then as safe as a retry at a known key: if the first attempt runs late, one of the two
+// fails, and the one-time tag finds the other.
 func (q *inquiry) refusesSecond() bool {
 	findable := q.schema.Taggable() && q.searchedAll()
 	exclusive := q.schema.RefusesRepeat || q.schema.Contested(q.intent.Params, q.intent.Params) != ""
 	return q.intent.Token == "" && findable && exclusive
 }
 
-// leftNoTrace reports whether complete searches found nothing of a create whose late twin would do no harm, and would be found by its tag.
-// A request that the service has accepted does not count: its handler may have left an object before it set the tags.
+// leftNoTrace reports whether two complete searches found no object for an unanswered create, and a late duplicate
+// would be harmless and could be found by its tag. A request that the service has accepted never qualifies, because its
+// handler may have left an object before it set the tags.
 func (q *inquiry) leftNoTrace() bool {
 	unanswered := q.intent.Unanswered() && q.intent.Request() == ""
 	searchedTwice := q.Searches >= 2 && q.searchedAll()
 	return q.schema.HarmlessTwin && unanswered && searchedTwice
 }
 
-// existsUnexplained reports whether the service answered "exists", and it is too late for that to be an earlier try's object on its way.
+// existsUnexplained reports whether the service responded "already exists", and it is too late for the cause to be an
+// earlier attempt's object that is not visible yet.
 func (q *inquiry) existsUnexplained() bool {
 	mayStillShow := q.maybeSent() && q.windowLeft() > 0
 	return answeredExists(&q.intent) != nil && !mayStillShow
 }
 
-// presumable reports whether an object that cannot have tags is presumably ours: it fits, it is new, and our create may have run.
-// The verdict table also requires that it is the only one, and that the window has passed.
+// presumable reports whether an object that cannot have tags is presumably ours: it matches the request, it is new, and
+// our create may have run. The verdict table also requires that it is the only such object, and that the visibility
+// delay has passed.
 func (q *inquiry) presumable(o *object) bool {
 	// An acknowledged write is at its key, however the service has spelled it (S9).
 	fits := o.equal || (q.atKey() && q.acknowledged())
@@ -252,8 +257,8 @@ func (q *inquiry) allRefused() bool {
 
 func notRejected(a record.Attempt) bool { return a.Outcome != verdict.Rejected }
 
-// sameIdentity reports whether o is the object that was being taken over. If neither the record nor the object has a unique ID or a
-// creation time, nothing can tell two objects at one key apart, and the answer is yes.
+// sameIdentity reports whether o is the object that was being taken over. It also reports true if neither the record
+// nor the object has a unique ID or a creation time, because nothing can then tell two objects at one key apart.
 func (q *inquiry) sameIdentity(o *object) bool {
 	same, known := q.Record.Identity.Same(o.Identity)
 	neitherHasOne := q.Record.Identity.IsZero() && o.Identity.IsZero()

@@ -63,7 +63,7 @@ var table = []row{
 	{"14", verdict.Uncertain, func(*inquiry) bool { return true }, (*inquiry).reportUncertain},
 }
 
-// Judge says what became of an unfinished create. It is a pure function of the evidence.
+// Judge returns the finding about an unfinished create. It is a pure function of the evidence.
 func Judge(e Evidence) Finding {
 	if e.Record.OpenRequest() != nil {
 		return judgeRequest(e)
@@ -107,7 +107,8 @@ func (q *inquiry) failedWithoutTrace() bool {
 	return q.answer.failed() && nothingThere && allRejected
 }
 
-// lastFailure returns the service's answer to the last try, or "" if there was none or it was a success.
+// lastFailure returns the service's error message for the last attempt, or "" if there was no response or the attempt
+// succeeded.
 func (q *inquiry) lastFailure() string {
 	if last := q.intent.Last(); last != nil && last.Code != "" {
 		return last.Message
@@ -131,8 +132,9 @@ func (q *inquiry) adopting() bool { return q.Record.Status == record.Adopting }
 
 func (q *inquiry) adoptedExists() bool { return slices.ContainsFunc(q.objects, q.sameIdentity) }
 
-// allRuledOut fits if all candidates are ruled out, the deciding one for the given reason.
-// Where the service assigns the ID, a stranger's object is in nobody's way, so the table goes on as if nothing were there.
+// allRuledOut returns a condition that holds if all candidates are ruled out, and the deciding candidate for the given
+// reason. If the service assigns the ID and the user has typed none, the condition never holds: another owner's object
+// blocks nothing, so the table continues as if nothing were there.
 func allRuledOut(reason Exclusion) func(*inquiry) bool {
 	return func(q *inquiry) bool {
 		noneLeft := len(q.objects) > 0 && len(q.remaining) == 0

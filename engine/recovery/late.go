@@ -7,8 +7,9 @@ import (
 	"reclaim/engine/model/resource"
 )
 
-// LateRequests returns a note for each unanswered request that a retry passed over: it may have run late and made a second object (S15).
-// The store has no such notes, only the requests in their records. One is an orphan only once a check has found its object.
+// LateRequests returns an orphan with a tombstone for each unanswered request that a retry superseded. Such a request
+// may have run late and created a duplicate (S15). These tombstones are not stored, but built from the requests in the
+// records. Each is a real orphan only once a check has found its object.
 func LateRequests(v record.View, stack record.StackID, lookup func(typ string) (*resource.Schema, bool)) (out []Orphan, _ error) {
 	records, _, err := v.Records(stack)
 	if err != nil {
@@ -46,9 +47,9 @@ func LateRequests(v record.View, stack record.StackID, lookup func(typ string) (
 	return out, err
 }
 
-// mayDuplicate reports whether an unanswered request can still make a second object beside the record's, with a nonce by which we could
-// find it. That is so if it was for another name, or if the service gives each request a new ID, as with CreateVpc. A request for the
-// record's own name would only fail.
+// mayDuplicate reports whether an unanswered request can still create a duplicate of the record's object, with a nonce
+// by which we could find it. That is the case if the request was for another name, or if the service assigns a new ID
+// to each request, as with CreateVpc. A request for the record's own name would only fail.
 func mayDuplicate(r *record.Record, in *record.Intent, s *resource.Schema) bool {
 	renamed := func(part string) bool { return r.PlaceOf(in, s)[part] != r.PlaceOf(r.Intent, s)[part] }
 	atOtherKey := len(in.Key) > 0 && !in.Key.Equal(r.Key)
@@ -57,7 +58,8 @@ func mayDuplicate(r *record.Record, in *record.Intent, s *resource.Schema) bool 
 	return s.Taggable() && in.Unanswered() && elsewhere
 }
 
-// duplicates reports whether a note's object comes from another request than the one that its record had.
+// duplicates reports whether an object that was found for a tombstone comes from a different request than the recorded
+// object did.
 func duplicates(t *record.Tombstone, c *resource.Candidate) bool {
 	nonce := c.Owner[resource.TagNonce]
 	ofEarlierRequest := t.Nonce != "" && nonce != t.Nonce && slices.Contains(t.Nonces, nonce)

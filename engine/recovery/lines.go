@@ -133,7 +133,7 @@ func tagsOf(params value.Map) map[string]string {
 	return out
 }
 
-// preflightLine reports what the preflight knew of the object.
+// preflightLine returns the evidence line that says whether the read before the create saw the object.
 func (q *inquiry) preflightLine(o *object) Line {
 	p := q.intent.Preflight
 	l := Line{Source: cmp.Or(p.Source, "first check"), At: p.At, Seq: q.creatingSeq()}
@@ -160,7 +160,8 @@ func (q *inquiry) claimLine(o *object) Line {
 	return l.with(For, words.SignUnclaimed)
 }
 
-// ageLine compares the creation time with the intent, both by the service's clock. Within five minutes it says nothing.
+// ageLine returns the evidence line that compares the object's creation time with the intent's, both by the service's
+// clock. A difference within five minutes is neutral.
 func (q *inquiry) ageLine(o *object, l Line) Line {
 	if o.CreatedAt.IsZero() {
 		return l.with(Missing, words.SignNoAge)

@@ -9,7 +9,8 @@ import (
 
 // A link, such as a route or a gateway's attachment, cannot have tags. The objects that it connects can, and they stand in for it.
 
-// findEnds finds out whether records prove every object that a create connects to be ours. They may be in any stack of the store.
+// findEnds sets e.OwnEnds if records prove that every object which a create connects is ours. The records may be in any
+// stack of the same scope.
 func findEnds(v record.View, e *Evidence) error {
 	e.OwnEnds = false
 	if e.Schema == nil || len(e.Schema.Ends) == 0 || e.Record.Intent == nil {
@@ -43,14 +44,16 @@ func findEnds(v record.View, e *Evidence) error {
 	return nil
 }
 
-// provesOwnership reports whether a record has its object by a one-time tag or a unique ID.
+// provesOwnership reports whether a record identifies its object by a one-time tag or a unique ID, and is neither
+// uncertain nor presumed.
 func provesOwnership(r *record.Record) bool {
 	identified := r.Nonce != "" || r.Identity.UniqueID != ""
 	return identified && !r.Uncertain() && r.Origin != record.Presumed
 }
 
-// isOwnLink reports whether an object is the link that our unanswered create asked for, between objects of ours, and was not there before.
-// Its place takes only one link, so unlike a presumed object it need not wait for a second one to show.
+// isOwnLink reports whether an object is the link that our unanswered create requested, connects objects of ours, and
+// did not exist before. Only one link can exist in that place, so unlike for a presumed object there is no need to wait
+// for a second one to appear.
 func (q *inquiry) isOwnLink(o *object) bool {
 	uncontested := o.claim == nil && len(o.rivals) == 0
 	isNew := q.absentBefore() && !q.atPreflight(o)

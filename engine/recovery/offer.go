@@ -26,7 +26,7 @@ func enterID() Option { return offer(action.EnterID, words.TypesID) }
 func recheck() Option { return offer(action.Recheck, words.ChecksAgain) }
 func later() Option   { return offer(action.Later, words.StaysUncertain) }
 
-// reclaimOption records an object as ours, and finishes what the request asked for (S16).
+// reclaimOption offers to record an object as ours, and to finish what the request asked for (S16).
 func (q *inquiry) reclaimOption(o *object) Option {
 	reclaim := Option{Choice: action.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: NoLoss}
 	return reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), afterKeeping(o))
@@ -63,7 +63,8 @@ func (q *inquiry) noteTakenName(f *Finding) {
 	}
 }
 
-// keepCall says what the run that keeps an object sends to it. It sends nothing if no update can make the object fit.
+// keepCall describes the call that a run sends when it reclaims an object. It returns NoCall if the object needs no
+// update, or if no update can make it match.
 func keepCall(fields []diff.Field) string {
 	call := NoCall
 	for _, f := range fields {
@@ -77,7 +78,8 @@ func keepCall(fields []diff.Field) string {
 	return call
 }
 
-// afterKeeping says what follows from keeping an object. That depends on how it differs from what the create sent (S16).
+// afterKeeping describes what happens after an object is reclaimed, which depends on how the object differs from what
+// the create sent (S16).
 func afterKeeping(o *object) words.Message {
 	if next, needed := workAfterKeeping(o); needed {
 		return next
@@ -85,7 +87,7 @@ func afterKeeping(o *object) words.Message {
 	return words.ThenNothing.With()
 }
 
-// workAfterKeeping describes the work that a kept object needs, or returns false if it needs none.
+// workAfterKeeping describes the work that a reclaimed object needs, or returns false if it needs none.
 func workAfterKeeping(o *object) (words.Message, bool) {
 	var update []value.Path
 	for _, f := range o.fields {
@@ -107,7 +109,7 @@ func workAfterKeeping(o *object) (words.Message, bool) {
 	return words.Message{}, false
 }
 
-// immutableChanges are the fields that differ and cannot be changed in place.
+// immutableChanges returns the fields that differ and cannot be changed in place.
 func immutableChanges(fields []diff.Field) []value.Path {
 	var out []value.Path
 	for _, f := range fields {
@@ -118,7 +120,7 @@ func immutableChanges(fields []diff.Field) []value.Path {
 	return out
 }
 
-// chooseFrom offers to keep any one of the objects, or none.
+// chooseFrom offers to reclaim any one of the objects, or none.
 func (q *inquiry) chooseFrom(objects []*object) []Option {
 	var out []Option
 	for _, o := range objects {
@@ -141,7 +143,7 @@ func (q *inquiry) adoptOption(o *object, typed string) Option {
 	return option
 }
 
-// lostBySettings names the data that an object would lose if it got the params of our create.
+// lostBySettings lists the data that an object would lose if it got the params of our create.
 func (q *inquiry) lostBySettings(o *object) (lost []string) {
 	for _, l := range q.schema.Losses {
 		if want := q.intent.Params[l.Param]; want.IsSet() && l.When(o.Params[l.Param], want) {

@@ -70,8 +70,8 @@ func (n *Named) renamed(id, typ string, key resource.Key) bool {
 	return n != nil && n.IDOf != nil && cmp.Or(n.IDOf(typ, key), id) != id
 }
 
-// Orphans lists a stack's orphans from the store alone, by ID and generation. named is nil if the template is unknown. While the lock's
-// process is alive, its records are not orphans.
+// Orphans lists a stack's orphans from the store alone, sorted by ID and generation. named is nil if the template is
+// unknown. While the lock's process is alive, the stack's records are not orphans.
 func Orphans(v record.View, stack record.StackID, named *Named, alive func(record.Owner) resource.Tri) ([]Orphan, error) {
 	records, _, err := v.Records(stack)
 	if err != nil {
@@ -124,7 +124,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	return out, nil
 }
 
-// OrphanNotes returns the notes whose objects none of a stack's records stands for.
+// OrphanNotes returns the tombstones whose objects none of the stack's records manages.
 func OrphanNotes(all []record.Tombstone, records []record.Record) []record.Tombstone {
 	notes, _ := record.SplitTombstones(withoutRepeats(slices.Clone(all)))
 	return slices.DeleteFunc(notes, func(t record.Tombstone) bool {
@@ -135,10 +135,11 @@ func OrphanNotes(all []record.Tombstone, records []record.Record) []record.Tombs
 	})
 }
 
-// onlyRetained reports whether a tombstone stands for one kept object, and for no earlier request that may still create another.
+// onlyRetained reports whether a tombstone stands for one retained object, and for no earlier request that may still
+// create another.
 func onlyRetained(t *record.Tombstone) bool { return t.Why == record.WhyRetained && len(t.Nonces) <= 1 }
 
-// TakenOverBy reports whether a note stands only for a retained object that has this record now.
+// TakenOverBy reports whether a tombstone stands only for a retained object that the record r now manages.
 func TakenOverBy(t *record.Tombstone, r *record.Record) bool {
 	hasSameName := r.Type == t.Type && r.Key.Equal(t.Key)
 	isSameObject := hasSameName && !r.Identity.Differs(t.Identity)
@@ -146,7 +147,8 @@ func TakenOverBy(t *record.Tombstone, r *record.Record) bool {
 	return isManaged && onlyRetained(t)
 }
 
-// TakenOver returns TakenOverBy for the records of all stacks, also for those that have been exported since. A note may be nil.
+// TakenOver returns a function that reports whether a tombstone's object is now managed by a record of any stack, or
+// has since been exported to CloudFormation. That function accepts a nil tombstone.
 func TakenOver(v record.View, lookup func(typ string) (*resource.Schema, bool)) func(*record.Tombstone) bool {
 	handovers := sync.OnceValue(func() Handovers { return ReadHandovers(v) })
 	return func(t *record.Tombstone) bool {
@@ -188,7 +190,7 @@ type orphanFinder struct {
 	destroyed string // the last run, if it was a destroy
 }
 
-// destroyedBy names the last run if it destroyed the whole stack, not just a part.
+// destroyedBy returns the ID of the last run if it was a destroy of the whole stack, and otherwise "".
 func destroyedBy(runs []record.Execution) string {
 	if len(runs) == 0 {
 		return ""
@@ -200,7 +202,7 @@ func destroyedBy(runs []record.Execution) string {
 	return last.ID
 }
 
-// orphan returns a record as an orphan, or false if it is none. versions are all records of its logical ID.
+// orphan returns a record as an orphan, or false if it is not one. versions holds all records of its logical ID.
 func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orphan, bool) {
 	o := Orphan{Stack: r.Stack, ID: r.ID, Type: r.Type, Gen: r.Gen, Status: string(r.Status), Physical: r.Physical, Since: r.UpdatedAt, Record: r}
 	if f.running {

@@ -86,7 +86,7 @@ func (o *Orphan) is(r *record.Record) bool {
 	return o.Record != nil && sameVersion
 }
 
-// qualifyByTombstone says what the search result means, given why the record was dropped.
+// qualifyByTombstone adjusts the state and summary of a check according to why the record was dropped.
 func (s *OrphanCheck) qualifyByTombstone(t *record.Tombstone, e *Evidence) {
 	switch s.State {
 	case verdict.OrphanAnother:
@@ -180,7 +180,8 @@ func judgeSearch(e *Evidence) OrphanCheck {
 	return s.conclude(e, proven, others)
 }
 
-// conclude judges a successful search. proven are the orphan's objects, and others are strangers in their place.
+// conclude judges a successful search. proven holds the orphan's objects, and others holds other objects that were
+// found in their place.
 func (s OrphanCheck) conclude(e *Evidence, proven, others []*resource.Candidate) OrphanCheck {
 	visible := slices.MaxFunc([]time.Time{e.Record.TouchedAt, e.Record.AckedAt}, time.Time.Compare).Add(crash.Scale(e.Schema.Window))
 	switch {
@@ -212,9 +213,10 @@ func (s OrphanCheck) conclude(e *Evidence, proven, others []*resource.Candidate)
 	return s
 }
 
-// isSought reports whether an object is the orphan's. A true answer lets the user delete it as such. A unique ID decides if there is one,
-// and otherwise one of our nonces. An object of a type with neither must be at the recorded key, and have the recorded params.
-// So must an imported object, which never had a nonce, and that must also have our store's tag. A note has no params here.
+// isSought reports whether an object is the orphan's, which allows the user to delete it as such. A unique ID decides
+// if there is one, and otherwise one of our nonces does. An object of a type with neither must be at the recorded key
+// and have the recorded params. So must an imported object, which never had a nonce, and it must also have our store's
+// tag. A record that was rebuilt from a tombstone has no params.
 func isSought(e *Evidence, c *resource.Candidate) bool {
 	r := &e.Record
 	n := c.Owner[resource.TagNonce]
@@ -238,8 +240,8 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 	return equal
 }
 
-// unprovable reports that neither tags nor an identity could tell the object at the key from a later one.
-// An imported object never had a nonce, so lacking one says nothing against it as long as it has our store's tag.
+// unprovable reports whether neither tags nor an identity can tell the object at the key from a later one. An imported
+// object never had a nonce, so a missing nonce is no evidence against it as long as it has our store's tag.
 func unprovable(e *Evidence) bool {
 	hasOurTag := slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
 		store := c.Owner[resource.TagStore]
@@ -252,9 +254,10 @@ func unprovable(e *Evidence) bool {
 	})
 }
 
-// searchable reports whether finding nothing proves that the object is gone, which allows its note to be dropped. A read at a complete
-// key proves it. A search by nonce does only if the type can be listed, the search was complete, and we know where to look: the
-// permissions of a function, for example, cannot be listed without the function's name.
+// searchable reports whether finding nothing proves that the object is gone, which allows its tombstone to be dropped.
+// A read at a complete key is proof. A search by nonce is proof only if the type can be listed, the search was
+// complete, and we know where to look. For example, a function's permissions cannot be listed without the function's
+// name.
 func searchable(e *Evidence) bool {
 	s := e.Schema
 	unknown := func(part string) bool { return s.Param(part) != nil && e.Place[part] == "" }

@@ -38,8 +38,9 @@ func BodyOf(p resource.Provider, s value.Sealer, c resource.Create) string {
 	return s.Sum(text)
 }
 
-// Identical returns the params that repeat a record's last create exactly, or false if there are none. A token must not be used
-// for any other request (S11). The record has only the hashes of secrets, so their values must come from now, the template's params.
+// Identical returns the params that repeat a record's last create exactly, or false if there are none. A token must not
+// be used for any other request (S11). The record has only the hashes of secrets, so their values must come from the
+// argument now, which holds the template's params.
 func Identical(p resource.Provider, s value.Sealer, store string, r *record.Record, now value.Map) (value.Map, bool) {
 	in := r.Intent
 	if in == nil || in.Token == "" {
@@ -60,9 +61,9 @@ func Identical(p resource.Provider, s value.Sealer, store string, r *record.Reco
 	return params, true
 }
 
-// tokenEnds returns the time, by the service's clock, after which we no longer rely on the client token. A service that has forgotten a
-// token makes a second object, so this is a 36th of the token's life early: one hour of Cloud Control's 36. The time is zero if there is
-// no token, or if the request has ended or cannot have been executed.
+// tokenEnds returns the time, by the service's clock, after which we no longer rely on the client token. A service that
+// has forgotten a token creates a duplicate, so the time includes a margin of 1/36 of the token's life: one hour of
+// Cloud Control's 36. It is zero if there is no token, or if the request has ended or cannot have been executed.
 func (q *inquiry) tokenEnds() time.Time {
 	tried := q.intent.Attempts
 	hasToken := q.schema.Tokened() && q.intent.Token != ""
@@ -76,11 +77,11 @@ func (q *inquiry) tokenEnds() time.Time {
 //seed:token-life
 func (q *inquiry) tokenAlive() bool { return q.serviceNow().Before(q.tokenEnds()) }
 
-// replayable reports whether the identical request may be sent again without a question. While its client token is alive, the service
-// answers with the first result, and makes no second object.
+// replayable reports whether the identical request may be sent again without asking. While its client token is valid,
+// the service returns the first result and creates no duplicate.
 //
-// If an object is there already, two cases are left to the user. An upsert would overwrite it. And if its tags were read and lack our
-// nonce, it is not what our request would have made.
+// If an object already exists, two cases are left to the user. An upsert would overwrite the object. And if the
+// object's tags were read and lack our nonce, our request did not create it.
 func (q *inquiry) replayable() bool {
 	lacksNonce := func(o *object) bool { return q.schema.Taggable() && !q.ownershipUnread(o) }
 	wouldOverwrite := q.schema.Identity == resource.Upsert
@@ -90,7 +91,7 @@ func (q *inquiry) replayable() bool {
 	return canRepeat && !q.acknowledged() && harmless
 }
 
-// tokenEndText is when the token ends, by our clock.
+// tokenEndText formats the time at which the token expires, by our clock.
 func (q *inquiry) tokenEndText() string {
 	return q.tokenEnds().Add(-q.intent.Offset).UTC().Format("2006-01-02 15:04 UTC")
 }

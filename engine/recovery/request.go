@@ -15,7 +15,8 @@ type Request struct {
 	resource.Request
 }
 
-// made reports whether the request may have created the object at key. One that existed already is somebody else's.
+// made reports whether the request may have created the object at key. A request that failed with "already exists" has
+// not.
 func (r *Request) made(key resource.Key) bool {
 	namesKey := len(r.Key) > 0 && r.Key.Equal(key)
 	return r.ended() && namesKey && !resource.Is(r.Err, resource.AlreadyExists)
@@ -28,7 +29,7 @@ func (r *Request) ended() bool {
 
 func (r *Request) failed() bool { return r != nil && r.State == resource.RequestFailed }
 
-// why is the reason of a failure in the service's words.
+// why returns the service's reason for the request's failure.
 func (r *Request) why() string {
 	if r.Err == nil {
 		return words.NoReason.With().String()
@@ -36,8 +37,9 @@ func (r *Request) why() string {
 	return r.Err.Error()
 }
 
-// applyRequestStatus replaces "may have run" with what the service says of the request, once that has ended. It does so for all attempts
-// of the intent, since under one token they are one request. It changes only the inquiry's copy, and not the record.
+// applyRequestStatus replaces the outcome "may have run" with the request's status from the service, once the request
+// has ended. It does so for all attempts of the intent, because attempts with one token are one request. It changes
+// only the inquiry's copy, not the record.
 func (q *inquiry) applyRequestStatus() {
 	for i := range q.Requests {
 		if r := &q.Requests[i]; r.Nonce == q.intent.Nonce {
@@ -59,8 +61,9 @@ func (q *inquiry) applyRequestStatus() {
 	}
 }
 
-// outcomeOfRequest says what the ended request did. Rejected allows another create without a question, so a failure counts as rejected
-// only if it surely left nothing (S10). A Cloud Control handler may create an object, fail at a later step, and leave it there.
+// outcomeOfRequest returns the outcome of the ended request. Rejected allows another create without asking, so a
+// failure is treated as rejected only if it certainly left nothing (S10). A Cloud Control handler may create an object,
+// fail at a later step, and leave the object behind.
 func (q *inquiry) outcomeOfRequest() verdict.Outcome {
 	err := q.answer.Err
 	namesObject := len(q.answer.Key) > 0
@@ -90,7 +93,8 @@ func (q *inquiry) refusalLeftNothing() bool {
 	return q.readSucceeded() && q.searchedAll() && !slices.ContainsFunc(q.Candidates, q.mayBeLeftover)
 }
 
-// mayBeLeftover reports whether a failed create may have made an object. A half-made one need not equal what was sent.
+// mayBeLeftover reports whether a failed create may have created the candidate. Params are not compared, because a
+// partly created object need not equal what was sent.
 func (q *inquiry) mayBeLeftover(c resource.Candidate) bool {
 	o := &object{Candidate: c, physical: q.schema.Physical(c.Key)}
 	if nonce := c.Owner[resource.TagNonce]; nonce != "" {
@@ -109,10 +113,11 @@ func (q *inquiry) endedRecently() bool {
 	return q.serviceNow().Before(ended.Add(crash.Scale(q.schema.Window)))
 }
 
-// matchRequests decides what it proves that the status of one of our requests names this object.
+// matchRequests marks an object as created, or possibly created, by one of our requests whose status returns the
+// object's key.
 //
-// An ID that the service never uses twice is proof, and so is a name that we generated. A name from the template is not, nor is an ID
-// that is made of one, because somebody else may have used it before or since.
+// An ID that the service never reuses is proof, and so is a name that we generated. A name from the template is not
+// proof, nor is an ID that is derived from one, because somebody else may have used it before or since.
 func (q *inquiry) matchRequests(o *object) {
 	for i := range q.Requests {
 		r := &q.Requests[i]

@@ -45,7 +45,8 @@ func (o *Orphan) Option(to action.Kind, seen *OrphanCheck) (Option, bool) {
 	return seen.Finding.only(to)
 }
 
-// Decision turns a resolution into a decision bound to the check's revision and facts (S17). The caller fills in Who and At.
+// Decision turns a resolution into a decision that is bound to the check's revision and input hash (S17). The caller
+// fills in Who and At.
 func (o *Orphan) Decision(to action.Kind, seen *OrphanCheck) (record.Decision, bool) {
 	opt, ok := o.Option(to, seen)
 	if !ok {

@@ -31,7 +31,8 @@ func (q *inquiry) reportUnknown(f *Finding) {
 	f.Offered = []Option{recheck(), abandon()}
 }
 
-// reportAdopting finishes an interrupted take-over without asking. The user has approved it before, and the object is still the same one.
+// reportAdopting fills in the finding for an interrupted take-over, which is finished without asking. The user has
+// already approved it, and the object is still the same.
 func (q *inquiry) reportAdopting(f *Finding) {
 	f.setWhy(words.HalfTakenOver.With())
 	f.defaultWithoutAsking(action.Continue)
@@ -45,7 +46,8 @@ func (q *inquiry) reportAdopting(f *Finding) {
 	}
 }
 
-// reportChanged is for an interrupted take-over whose object is gone, or has been replaced by one that the approval was not for.
+// reportChanged fills in the finding for an interrupted take-over whose object is gone, or has been replaced by an
+// object that the approval did not cover.
 func (q *inquiry) reportChanged(f *Finding) {
 	if len(q.objects) > 0 {
 		f.setWhy(words.TakeOverSwapped.With())
@@ -55,8 +57,9 @@ func (q *inquiry) reportChanged(f *Finding) {
 	f.Offered = []Option{recheck(), abandon()}
 }
 
-// reportForeign is for an object that is ruled out, and that has our name or the ID that the user typed. To take over one that another
-// store or tool has marked, the user must type that owner, and not just the object's ID.
+// reportForeign fills in the finding for an object that is ruled out, and that has our name or the ID that the user
+// typed. To take over an object that another store or tool has tagged, the user must type that owner instead of the
+// object's ID.
 func (q *inquiry) reportForeign(f *Finding) {
 	o := q.decidingObject()
 	f.Physical = o.physical
@@ -72,8 +75,8 @@ func (q *inquiry) reportForeign(f *Finding) {
 	f.Offered = []Option{q.adoptOption(o, typed), abandon(), recheck()}
 }
 
-// reportDeletion is for an object that has our name, and is the version that this create replaces. Reads may still show it shortly after
-// its delete, so only then is there something to wait for.
+// reportDeletion fills in the finding for an object that has our name and is the generation that this create replaces.
+// It waits only shortly after that object's delete, when reads may still show the object.
 func (q *inquiry) reportDeletion(f *Finding) {
 	o := q.decidingObject()
 	f.Physical = o.physical
@@ -91,7 +94,8 @@ func (q *inquiry) reportDeletion(f *Finding) {
 	}
 }
 
-// reportOurs keeps the one object that is proven to be ours, without asking. Deleting it is only offered.
+// reportOurs fills in the finding for the one object that is proven to be ours, which is reclaimed without asking.
+// Deleting it is only an option.
 func (q *inquiry) reportOurs(f *Finding) {
 	o := q.proven[0]
 	f.Physical = o.physical
@@ -109,7 +113,7 @@ func (q *inquiry) reportOurs(f *Finding) {
 	q.offerReplace(f, o, "")
 }
 
-// whyOurs names the proof, and says that any other candidates are left alone.
+// whyOurs returns messages that state the proof of ownership, and that any other candidates are left alone.
 func (q *inquiry) whyOurs(o *object) words.Messages {
 	var why words.Messages
 	switch {
@@ -126,7 +130,8 @@ func (q *inquiry) whyOurs(o *object) words.Messages {
 	return why
 }
 
-// reportHalfMade leaves the choice to the user: only its name and timing tie the object to our create.
+// reportHalfMade fills in the finding for an object that a failed create may have left. The user must decide, because
+// only the name and timing tie the object to our create.
 func (q *inquiry) reportHalfMade(f *Finding) {
 	o := q.doubted[0]
 	f.Physical = o.physical
@@ -137,16 +142,16 @@ func (q *inquiry) reportHalfMade(f *Finding) {
 	q.offerReplace(f, o, o.physical)
 }
 
-// reportSeveralProven is for several objects that each have proof, as when somebody has copied our tags to a second VPC. The proof cannot
-// tell the original from the copy, so the user chooses.
+// reportSeveralProven fills in the finding for several objects that each have proof, as when somebody has copied our
+// tags to a second VPC. The proof cannot tell the original from the copy, so the user chooses.
 func (q *inquiry) reportSeveralProven(f *Finding) {
 	f.setWhy(words.SeveralWithTag.With(len(q.proven)))
 	f.Offered = q.chooseFrom(q.proven)
 	f.NoReplace = words.NoReplaceSeveral.With().String()
 }
 
-// reportOtherAttempt is for objects with this resource's tags, but without the nonce of this create. An earlier request may have made
-// them, or the tags may be copied, so the user decides.
+// reportOtherAttempt fills in the finding for objects that have this resource's tags but not the nonce of this create.
+// An earlier request may have created them, or the tags may be copied, so the user decides.
 func (q *inquiry) reportOtherAttempt(f *Finding) {
 	f.Offered = q.chooseFrom(q.tagged)
 	if len(q.tagged) > 1 {
@@ -160,8 +165,9 @@ func (q *inquiry) reportOtherAttempt(f *Finding) {
 	q.offerReplace(f, o, o.physical)
 }
 
-// reportPresumed keeps, without asking, an object that cannot have tags and that only its settings and timing tie to our create. Keeping
-// it deletes nothing. Its record stays marked as presumed, so that a later delete needs an approval of its own (S19).
+// reportPresumed fills in the finding for an object that cannot have tags, and that only its properties and timing tie
+// to our create. The object is reclaimed without asking, because that deletes nothing. Its record stays marked as
+// presumed, so that a later delete needs its own approval (S19).
 func (q *inquiry) reportPresumed(f *Finding) {
 	o := q.equal[0]
 	f.Physical = o.physical
@@ -172,7 +178,8 @@ func (q *inquiry) reportPresumed(f *Finding) {
 	q.offerReplace(f, o, o.physical)
 }
 
-// reportEarly waits, because another equal object may still appear, and then nobody knows which one is ours.
+// reportEarly fills in a finding that waits for the visibility delay. Another equal object may still appear, and it
+// would then be unknown which is ours.
 func (q *inquiry) reportEarly(f *Finding) {
 	f.setWhy(words.TooEarly.With())
 	if len(q.equal) == 1 {
@@ -181,7 +188,8 @@ func (q *inquiry) reportEarly(f *Finding) {
 	q.waitWithoutAsking(f, q.windowLeft(), recheck(), abandon())
 }
 
-// reportAlike is for objects without tags that cannot be matched to creates: several fit ours, or one fits other creates too (S13).
+// reportAlike fills in the finding for objects without tags that cannot be matched to creates: several match ours, or
+// one also matches other creates (S13).
 func (q *inquiry) reportAlike(f *Finding) {
 	if len(q.equal) == 1 {
 		f.setWhy(words.OneForSeveral.With(len(q.equal[0].rivals) + 1))
@@ -192,7 +200,8 @@ func (q *inquiry) reportAlike(f *Finding) {
 	f.Offered = q.chooseFrom(q.equal)
 }
 
-// reportUnproven is for objects that are neither ruled out nor tied to our create. Only a take-over with the typed ID makes one ours.
+// reportUnproven fills in the finding for objects that are neither ruled out nor tied to our create. Such an object
+// becomes ours only through a take-over for which the user types its ID.
 func (q *inquiry) reportUnproven(f *Finding) {
 	upserted := q.acknowledged() && q.schema.Identity == resource.Upsert
 	switch first := q.remaining[0]; {
@@ -212,8 +221,8 @@ func (q *inquiry) reportUnproven(f *Finding) {
 	f.Offered = append(f.Offered, recheck(), abandon())
 }
 
-// doubt says "maybe yours" of an object that only lacks proof, and "probably not yours" if something speaks against it or no try can have
-// run.
+// doubt returns "maybe yours" for an object that only lacks proof. It returns "probably not yours" if there is evidence
+// against the object, or if no attempt can have run.
 func (q *inquiry) doubt(o *object) words.Messages {
 	against := slices.ContainsFunc(q.linesOf(o), func(l Line) bool { return l.Side == Against })
 	if !against && q.maybeSent() {
@@ -239,7 +248,8 @@ func (q *inquiry) reportRefused(f *Finding) {
 	q.retryWithoutAsking(f)
 }
 
-// reportUnreadable is for a create that was answered with "already exists", although no read finds the object.
+// reportUnreadable fills in the finding for a create that got the response "already exists", although no read finds the
+// object.
 func (q *inquiry) reportUnreadable(f *Finding) {
 	f.setWhy(words.ExistsNotFound.With(cmp.Or(answeredExists(&q.intent).Code, "no code")))
 	f.Offered = []Option{recheck(), q.retryOption(words.RetriesAfterCheck), enterID(), abandon()}
@@ -261,8 +271,9 @@ func (q *inquiry) reportGone(f *Finding) {
 	f.Offered = []Option{recheck()}
 }
 
-// reportNotCreated retries without asking. Even if the first request still runs, there cannot be two objects: both requests have the same
-// key, such as a role's name, or the service refuses a second such object.
+// reportNotCreated fills in the finding for a create that created nothing, which is retried without asking. Even if the
+// first request still runs, there cannot be two objects: both requests have the same key, such as a role's name, or the
+// service refuses a second such object.
 func (q *inquiry) reportNotCreated(f *Finding) {
 	if q.schema.Identity == resource.Upsert {
 		f.setWhy(words.NotWritten.With())
@@ -272,8 +283,8 @@ func (q *inquiry) reportNotCreated(f *Finding) {
 	q.retryWithoutAsking(f)
 }
 
-// reportReplayable repeats the request without asking. It has the same client token, so the service returns the first object if there is
-// one, as EC2 does for CreateNatGateway.
+// reportReplayable fills in the finding for a request that is repeated without asking. The repeat has the same client
+// token, so the service returns the first object if there is one, as EC2 does for CreateNatGateway.
 func (q *inquiry) reportReplayable(f *Finding) {
 	f.setWhy(words.SendsAgain.With(q.tokenEndText()))
 	f.defaultWithoutAsking(action.Retry)
@@ -285,8 +296,9 @@ func (q *inquiry) reportMayArrive(f *Finding) {
 	q.waitWithoutAsking(f, q.arrivalLeft(), recheck(), enterID(), abandon())
 }
 
-// reportNoTrace retries without asking, although the first request could still run. Its object would be an empty one, such as a VPC that
-// nothing uses, and the old nonce would find it (S19).
+// reportNoTrace fills in the finding for a create that left no trace, which is retried without asking although the
+// first request could still run. Its object would be empty, such as a VPC that nothing uses, and the old nonce would
+// find it (S19).
 func (q *inquiry) reportNoTrace(f *Finding) {
 	f.setWhy(words.NoTrace.With())
 	f.MayRunLate = true
@@ -294,8 +306,8 @@ func (q *inquiry) reportNoTrace(f *Finding) {
 	f.Offered = []Option{q.retryOption(words.RetriesAndWatches), enterID(), abandon()}
 }
 
-// reportUncertain is for a create of which nothing was found, although it may have run, such as a CreateApi without an answer. A retry
-// could make a second object, so nothing happens until the user decides.
+// reportUncertain fills in the finding for a create that may have run although no object was found, such as a CreateApi
+// without a response. A retry could create a duplicate, so nothing happens until the user decides.
 func (q *inquiry) reportUncertain(f *Finding) {
 	f.Default = action.Later
 	retry := q.retryOption(words.CreatesAnother)
@@ -313,7 +325,7 @@ func (q *inquiry) reportUncertain(f *Finding) {
 	}
 }
 
-// retryWithoutAsking authorises another create. The caller must know that it cannot make a second object.
+// retryWithoutAsking makes a retry the automatic choice. The caller must know that the retry cannot create a duplicate.
 func (q *inquiry) retryWithoutAsking(f *Finding) {
 	f.defaultWithoutAsking(action.Retry)
 	f.Offered = []Option{q.retryOption(words.RetriesSafely), abandon()}

@@ -20,8 +20,9 @@ const (
 	ReplacedVersion  Exclusion = "d" // it is an earlier version of this resource
 )
 
-// ruleOut excludes an object that cannot be ours. It leaves three kinds alone: one that is proven or has a nonce of ours, one whose tags
-// could not be read, and any object during a take-over, which is meant to be older than our request and is judged by its identity.
+// ruleOut excludes an object that cannot be ours. It never excludes an object that is proven or has one of our nonces,
+// or an object whose tags could not be read. Nor does it exclude anything during a take-over, whose object is expected
+// to be older than our request and is judged by its identity.
 func (q *inquiry) ruleOut(o *object) {
 	ours := o.proven() || o.hasFormerNonce
 	if ours || q.adopting() || q.ownershipUnread(o) {
@@ -59,8 +60,8 @@ func (q *inquiry) ownershipUnread(o *object) bool {
 	return q.schema.Taggable() && o.Owner == nil && !o.madeByRequest
 }
 
-// foreignOwner names another store or tool whose marks the object carries. An ancestor's tags are ours only together
-// with the recorded unique ID (S4).
+// foreignOwner returns the other store or tool whose tags the object carries, or "". An ancestor store's tags are ours
+// only if the object also has the recorded unique ID (S4).
 func (q *inquiry) foreignOwner(o *object) string {
 	store := o.Owner[resource.TagStore]
 	inherited := slices.Contains(q.Ancestors, store) && q.Record.Identity.Matches(o.Identity)
@@ -98,7 +99,7 @@ func (q *inquiry) older(o *object) (bool, time.Duration) {
 	return by > clockTolerance, by
 }
 
-// retiredWith returns the earlier version that has the object's unique ID, or nil.
+// retiredWith returns the earlier generation that has the object's unique ID, or nil.
 func (q *inquiry) retiredWith(o *object) *record.Record {
 	for i := range q.Retired {
 		r := &q.Retired[i]

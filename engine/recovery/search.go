@@ -22,7 +22,8 @@ type searcher struct {
 	foundByRequest bool           // the status of our request named the created object, and it exists, so no search is needed
 }
 
-// run makes all reads. It verifies the client last, because "not found" counts only if the credentials were still right (S2).
+// run makes all reads of a search. It verifies the client last, because "not found" is valid only if the credentials
+// were still for the right account (S2).
 func (s *searcher) run(ctx context.Context) {
 	s.e.Looked = true
 	if m := s.key().Machine(); m != "" && m != s.Cloud.Machine() {
@@ -65,7 +66,8 @@ func (s *searcher) byKey(ctx context.Context) error {
 	return nil
 }
 
-// bySearch searches if the service assigns the ID, or if it answered "exists" and nothing is at our spelling of the key.
+// bySearch searches for the object if the service assigns the ID, or if the service responded "already exists" and
+// nothing is at our spelling of the key.
 func (s *searcher) bySearch(ctx context.Context) error {
 	respelled := len(s.e.Candidates) == 0 && answeredExists(s.e.Record.Intent) != nil
 	_, canSearch := s.Provider.(resource.Finder)
@@ -98,8 +100,8 @@ func (s *searcher) bySearch(ctx context.Context) error {
 	return nil
 }
 
-// bySecondSearch searches again where finding nothing lets a create be repeated that the service would not refuse.
-// Another of the service's replicas may answer, and know more.
+// bySecondSearch repeats the search if an empty result would allow a retry that the service would not refuse as a
+// duplicate. The second search may reach another of the service's replicas, with newer data.
 func (s *searcher) bySecondSearch(ctx context.Context) error {
 	r := &s.e.Record
 	unanswered := r.Status == record.Creating && r.Intent != nil && r.Intent.Unanswered()
@@ -124,7 +126,7 @@ func (s *searcher) criteria(q resource.Query) string {
 	return strings.TrimSuffix(" by "+strings.Join(by, ", "), " by ")
 }
 
-// answeredExists returns the first attempt that was answered "already exists", or nil.
+// answeredExists returns the first attempt that got the response "already exists", or nil.
 func answeredExists(in *record.Intent) *record.Attempt {
 	for i := 0; in != nil && i < len(in.Attempts); i++ {
 		if in.Attempts[i].Outcome == verdict.Exists {
@@ -239,7 +241,7 @@ func (s *searcher) byRequest(ctx context.Context) error {
 	return nil
 }
 
-// read looks at one key.
+// read reads one key, and adds the result to the evidence.
 func (s *searcher) read(ctx context.Context, key resource.Key) error {
 	a := s.Read(ctx, key)
 	what := words.CheckAbsent

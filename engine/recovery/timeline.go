@@ -9,7 +9,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// timeline lists events from the record and the journal, if given.
+// timeline lists the events of the record's creates in order of time, including the journal's steps if the evidence has
+// them.
 func (q *inquiry) timeline() []Moment {
 	var out []Moment
 	if i := q.Record.Intent; i != nil {
@@ -41,7 +42,7 @@ func (q *inquiry) timeline() []Moment {
 	return out
 }
 
-// prepared says what the check before a create found.
+// prepared returns the message that says what the read before a create found.
 func prepared(i *record.Intent) words.Message {
 	code := words.TimelinePrepared
 	switch p := i.Preflight; {
@@ -55,7 +56,8 @@ func prepared(i *record.Intent) words.Message {
 	return code.With(shortNonce(i.Nonce), len(i.Preflight.Existing))
 }
 
-// creatingSeq returns the intent's journal number. Without the journal, a record that is unchanged since then has it.
+// creatingSeq returns the journal sequence number of the intent, or 0 if it is unknown. Without the journal, it uses
+// the record's number if the record is unchanged since the intent.
 func (q *inquiry) creatingSeq() uint64 {
 	for _, s := range q.Steps {
 		if s.Name == record.StepCreating(q.Record.ID, q.Record.Gen) {

@@ -44,8 +44,9 @@ func (q *inquiry) lastSend() time.Time {
 	return last.Add(q.intent.Offset)
 }
 
-// windowLeft returns how much longer a missing object may just be not visible yet. For example, IAM may answer NoSuchEntity for a role
-// that it created seconds ago. Only once the result is zero or less does "not found" mean that the object is not there (S12).
+// windowLeft returns how much longer a missing object may simply not be visible yet. For example, IAM may return
+// NoSuchEntity for a role that it created seconds ago. "Not found" means that the object does not exist only once the
+// result is zero or less (S12).
 func (q *inquiry) windowLeft() time.Duration {
 	sent := q.lastSend()
 	if sent.IsZero() {
@@ -60,7 +61,7 @@ func (q *inquiry) arrivalLeft() time.Duration {
 	return q.windowLeft() + crash.Scale(q.schema.Deadlines.Call)
 }
 
-// deletionWindow returns how much longer reads may still show a replaced version whose delete was sent.
+// deletionWindow returns how much longer reads may still show a replaced generation whose delete was sent.
 func (q *inquiry) deletionWindow(r *record.Record) time.Duration {
 	if r.Status != record.Deleting {
 		return 0
@@ -68,7 +69,8 @@ func (q *inquiry) deletionWindow(r *record.Record) time.Duration {
 	return r.TouchedAt.Add(q.intent.Offset + crash.Scale(q.schema.Window)).Sub(q.serviceNow())
 }
 
-// tagsLag reports whether our create may have made what is there, and its tags may still appear.
+// tagsLag reports whether our create may have created the untagged objects that were found, and their tags may still
+// appear.
 func (q *inquiry) tagsLag() bool {
 	tagged := func(o *object) bool { return !q.schema.Untagged(&o.Observation) }
 	noneTagged := len(q.remaining) > 0 && !slices.ContainsFunc(q.remaining, tagged)
