@@ -111,6 +111,7 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.BackOldOneGone.With()), instead)
 	case it.Action == action.Create, it.Action == action.Adopt:
 		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.BackGone.With()), instead)
+	case s.Provider.Schema().Revision: // One that matches the earlier template is as good as the one that it replaced.
 	case s.replacesTarget() && slices.ContainsFunc(s.retired, func(old record.Record) bool { return old.Status == record.Deleting }):
 		it.Block(verdict.NotRolledBack, words.BackOldOneGoing.With(), instead)
 	case s.replacesTarget() && it.Action != action.Blocked && it.ReturnsTo == 0:

@@ -275,3 +275,12 @@ func TestAFixReplacesTheVersionOfAnUnfinishedCreate(t *testing.T) {
 		t.Error("no kill has left the version's create unfinished")
 	}
 }
+
+// S24: the rollback has recreated the revision, and has then stopped while it deleted the bad one.
+func TestARepeatedRollbackKeepsTheRevisionThatItRecreated(t *testing.T) {
+	t.Parallel()
+	task := func(image string) template {
+		return template{resourceOf("Task", "Task1", settings{"ContainerDefinitions": `[{Name: app, Image: "` + image + `", Memory: 128}]`})}
+	}
+	mustPlay(t, story{{template: task("shop:1")}, {template: task("shop:2"), rollback: &mishap{kind: denied, after: 1}}})
+}
