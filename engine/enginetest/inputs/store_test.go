@@ -36,6 +36,8 @@ type scenario struct {
 	files   map[string]string
 	command string
 	exit    int
+	// isNewStack says that the plan has a random stack ID, so its fingerprint differs each time.
+	isNewStack bool
 }
 
 var release = map[string]string{
@@ -52,10 +54,11 @@ var scenarios = map[string]scenario{
 		command: "deploy web --allow-replace Access --allow-data-loss Access" + unattended,
 		exit:    4,
 	},
-	"deploy of a renamed stack": {
-		files:   map[string]string{"reclaim.yaml": strings.Replace(bothStacks, "{data:", "{storage:", 1)},
-		command: "deploy reclaim.yaml" + unattended,
-		exit:    4,
+	"plan of a renamed stack": {
+		files:      map[string]string{"reclaim.yaml": strings.Replace(bothStacks, " web:", " site:", 1)},
+		command:    "plan site",
+		isNewStack: true,
+		exit:       4,
 	},
 	"destroy": {command: "destroy web --ignore-protection --allow-delete Access --allow-data-loss Access" + unattended},
 }
@@ -89,9 +92,9 @@ func (w *world) failEachRead(s scenario) {
 	if undisturbed.exit != s.exit {
 		w.Fatalf("exit %d, want %d\n%s%s", undisturbed.exit, s.exit, undisturbed.stdout, undisturbed.stderr)
 	}
-	want := w.effectOf(undisturbed)
-	if s.exit == 0 && len(want.Plans)+len(want.Changes) == 0 {
-		w.Fatalf("the output has no fingerprint to compare:\n%s", undisturbed.stdout)
+	want := s.effectOf(undisturbed)
+	if strings.HasPrefix(s.command, "plan") && len(want.Plans) == 0 {
+		w.Fatalf("the output has no plan to compare:\n%s", undisturbed.stdout)
 	}
 
 	reported := 0
@@ -109,7 +112,7 @@ func (w *world) failEachRead(s scenario) {
 		case r.exit != 0 && strings.Contains(r.stdout+r.stderr, errInjected.Error()):
 			reported++
 		default:
-			if diff := cmp.Diff(want, w.effectOf(r)); diff != "" {
+			if diff := cmp.Diff(want, s.effectOf(r)); diff != "" {
 				w.Errorf("read %d failed silently (-undisturbed +disturbed):\n%s\n%s", n, diff, f.stack)
 			}
 		}
@@ -134,17 +137,21 @@ func (w *world) snapshot() (restore func()) {
 // An effect is what a failed read must not change unnoticed.
 type effect struct {
 	Exit    int
-	Plans   []string // the fingerprints that the command has printed or run
+	Plans   []string // the actions, notes and fingerprints that the command has printed
 	Changes []string // the changing calls
 }
 
 var (
+	planDetail  = regexp.MustCompile(`"action":"\w+"|"notes":\[[^]]*]`)
 	fingerprint = regexp.MustCompile(`"(?:fingerprint|plan)": ?"[0-9a-f]{64}"`)
 	oneTimeTag  = regexp.MustCompile(`reclaim:nonce:\w+`)
 )
 
-func (w *world) effectOf(r result) effect {
-	e := effect{Exit: r.exit, Plans: fingerprint.FindAllString(r.stdout, -1)}
+func (s scenario) effectOf(r result) effect {
+	e := effect{Exit: r.exit, Plans: planDetail.FindAllString(r.stdout, -1)}
+	if !s.isNewStack {
+		e.Plans = append(e.Plans, fingerprint.FindAllString(r.stdout, -1)...)
+	}
 	for _, call := range r.calls {
 		if call.Changing {
 			e.Changes = append(e.Changes, oneTimeTag.ReplaceAllString(fmt.Sprint(call.Operation, call.Params), ""))
