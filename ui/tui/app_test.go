@@ -86,7 +86,7 @@ func TestAnExporterIsRefusedBeforeTheQuestionIfItsImporterIsUnticked(t *testing.
 		w.openApp().press("D").settle().press("Y").finish()
 		w.edit("data.yaml", "!Ref Events", "other")
 		w.edit("reclaim.yaml", "7", "14")
-		w.openApp().on("Logs").press("space D").settle().sees("would not follow").press("Y").sees("Nothing can be sent")
+		w.openApp().on("Logs").press("space D").settle().sees("would not be updated to match").press("Y").sees("Nothing can be sent")
 	})
 }
 
@@ -95,7 +95,7 @@ func TestARefusalThatNoTickLiftsIsOnTheFirstScreen(t *testing.T) {
 		w.twoStacks()
 		w.openApp().press("D").settle().press("Y").finish()
 		w.edit("data.yaml", "Name: events", "Name: news")
-		w.openApp().sees("NOTHING CAN BE SENT").sees("would not follow")
+		w.openApp().sees("NOTHING CAN BE SENT").sees("would not be updated to match")
 	})
 }
 

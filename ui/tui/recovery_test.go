@@ -78,7 +78,7 @@ func TestATypedIDIsCheckedFirst(t *testing.T) {
 func TestARecoveryChecksAgainWhenAWaitIsOver(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
-		w.open("").press("enter").sees(words.NothingYet.With().Row()).wait(3 * time.Minute).sees("not created").sent()
+		w.open("").size(120, 40).press("enter").sees(words.NothingYet.With().Row()).wait(3 * time.Minute).sees("not created").sent()
 	})
 }
 
@@ -119,7 +119,7 @@ func TestTheLastQuestionFitsOneScreenForFifteenAnswers(t *testing.T) {
 		time.Sleep(time.Hour)
 		u := w.open("").size(80, 24).press("enter D").sees("15 answers", "Go back")
 		u.sees(lists.Map(names, func(name string) string { return name[len(name)-30:] })...)
-		u.press("x").sees("There cannot be two")
+		u.press("x").sees(words.RetriesSafely.With().String())
 	})
 }
 

@@ -6,7 +6,7 @@ import (
 )
 
 // watching stays on the screen for as long as another process runs. The title and the marks change once a call has waited five seconds.
-const watching = "you are watching"
+const watching = "is read-only"
 
 func TestADeployOfAnotherProcessIsWatchedInTheInterface(t *testing.T) {
 	t.Parallel()
