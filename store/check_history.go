@@ -49,7 +49,7 @@ func (c *checker) checkTombstones() error {
 			c.ids[resourceName(s, t.ID)] = true
 			if t.ID != f.ID || t.Gen != f.Gen || tombstoneKey(*t) != strings.TrimPrefix(f.Where, bucketTombstones+" ") {
 				f.Kind = record.FlawKey
-				f.Text = fmt.Sprintf("its content says %s version %d, step %d", t.ID, t.Gen, t.Seq)
+				f.Text = fmt.Sprintf("its content says %s generation %d, step %d", t.ID, t.Gen, t.Seq)
 				c.add(f)
 			}
 		})
@@ -185,7 +185,7 @@ func (c *checker) checkDecisions() error {
 				return
 			}
 			f.Kind = record.FlawDecision
-			f.Text = fmt.Sprintf("%s decided %q about %s version %d, which never had a record", d.Who, d.Choice, d.ID, d.Gen)
+			f.Text = fmt.Sprintf("%s decided %q about %s generation %d, which never had a record", d.Who, d.Choice, d.ID, d.Gen)
 			f.Remedy = "nothing: it has no effect"
 			c.add(f)
 		})

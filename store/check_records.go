@@ -104,7 +104,7 @@ func (c *checker) checkClaims() error {
 		f.Remedy = "deploy the stack to restore the claim"
 		if other := first[r.Claim]; other != "" {
 			f.Kind = record.FlawTwice
-			f.Text = fmt.Sprintf("%s claims the same object, %s", describeRecord(other), r.Physical)
+			f.Text = fmt.Sprintf("%s claims the same resource, %s", describeRecord(other), r.Physical)
 			f.Remedy = "find out which one owns it, then forget the other record"
 			f.Ways = [][]string{forgetCommand(f)}
 		}
@@ -136,7 +136,7 @@ func (c *checker) checkClaimIndex() error {
 		}
 		f.Text = fmt.Sprintf("the index gives claim %q to record %q, which does not claim it", claim, key)
 		if body == nil {
-			f.Remedy = "nothing: the next record that claims the object takes it over"
+			f.Remedy = "nothing: the next record that claims the resource takes it over"
 		}
 		c.add(f)
 		return nil
@@ -149,7 +149,7 @@ func describeRecord(key string) string {
 	if err != nil {
 		return fmt.Sprintf("record %q", key)
 	}
-	return fmt.Sprintf("%s version %d of stack %s", id, gen, s)
+	return fmt.Sprintf("%s generation %d of stack %s", id, gen, s)
 }
 
 // checkReferences verifies each record's dependencies and its journal step.
@@ -164,7 +164,7 @@ func (c *checker) checkReferences() error {
 				continue
 			}
 			f := flawAt(record.FlawDependency, bucketRecords, key)
-			f.Text = fmt.Sprintf("it depends on %s version %d, which has no record", d.ID, d.Gen)
+			f.Text = fmt.Sprintf("it depends on %s generation %d, which has no record", d.ID, d.Gen)
 			f.Remedy = "run plan to see what happens to " + d.ID
 			c.add(f)
 		}

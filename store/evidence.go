@@ -127,7 +127,7 @@ func (s *Store) ImportLog(ctx context.Context, log io.Reader) (found []record.Ev
 				continue
 			}
 			if !slices.Contains(ours, e.Store) {
-				return nil, fmt.Errorf("line %d: the evidence belongs to store %q, and this is %s. Name that store with --store", n, e.Store, s.id)
+				return nil, fmt.Errorf("line %d: the evidence belongs to store %q, and this is %s. Specify that store with --store", n, e.Store, s.id)
 			}
 			found = append(found, e.Evidence)
 		}

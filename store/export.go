@@ -11,7 +11,7 @@ import (
 
 // leftOut tells the reader of an export what it lacks.
 var leftOut = []string{
-	"hash.key: without it, sensitive values count as changed, and no rollback can read the sources",
+	"hash.key: without it, sensitive values are treated as changed, and no rollback can read the sources",
 	"plans: they name the store that made them; plan again",
 	"event files, emergency files and backups",
 }

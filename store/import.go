@@ -119,7 +119,7 @@ func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 		r := &e.Records[i]
 		key := recordKey(r.Stack, r.ID, r.Gen)
 		if err := t.claim(r, key, ""); err != nil {
-			return fmt.Errorf("record %s version %d: %w", r.ID, r.Gen, err)
+			return fmt.Errorf("record %s generation %d: %w", r.ID, r.Gen, err)
 		}
 		if err := t.put(bucketRecords, key, r); err != nil {
 			return err

@@ -114,7 +114,7 @@ func splitRecordKey(key string) (s record.StackID, id string, gen int, err error
 	gen, genErr := strconv.Atoi(number)
 	id, idErr := url.PathUnescape(id)
 	if genErr != nil || idErr != nil || gen < 1 {
-		return s, id, gen, errors.New("the key names no version of a resource")
+		return s, id, gen, errors.New("the key does not identify a generation of a resource")
 	}
 	return s, id, gen, nil
 }

@@ -101,7 +101,7 @@ func (s *Store) fitToSchema(ctx context.Context, h *record.Lock) error {
 		h.Basis.CDK.Protected = true
 		return nil
 	}
-	return fmt.Errorf("%s has guards or a rollout, which older releases would pass over: %w", h.Stack.Name, err)
+	return fmt.Errorf("%s has guards or a rollout, which older versions of reclaim would ignore: %w", h.Stack.Name, err)
 }
 
 // recordStart records the start of h's run, and the fate of the run that it took the lock from.

@@ -43,7 +43,7 @@ func (s seal) admits(o Options) error {
 	case s.Filling != "":
 		return fmt.Errorf("%w: a store move or store restore into it has not finished. Run that command again", record.ErrLocked)
 	case s.Move.Stage == moveDone:
-		return fmt.Errorf("%w to %s. Name that store with --store, RECLAIM_STORE, or store: in reclaim.yaml", record.ErrMoved, s.Move.To)
+		return fmt.Errorf("%w to %s. Specify that store with --store, RECLAIM_STORE, or store: in reclaim.yaml", record.ErrMoved, s.Move.To)
 	case s.Move.Stuck && !o.ReadOnly:
 		return fmt.Errorf("%w in part to %s. Run store move with a new prefix or folder for the rest", record.ErrMoved, s.Move.To)
 	case s.Move.Stage != "" && !o.ReadOnly:

@@ -87,7 +87,7 @@ func (p Place) create(ctx context.Context, m manifest, keys keyring) (created bo
 // Init tests the server and creates a team store. It leaves an existing store as it is.
 func Init(ctx context.Context, p Place, log Logf) (created bool, err error) {
 	if p.Team == nil {
-		return false, errors.New("a local store needs no init: the first plan creates it. Name a team store as s3://BUCKET/PREFIX")
+		return false, errors.New("a local store needs no init: the first plan creates it. Specify a team store as s3://BUCKET/PREFIX")
 	}
 	if err := p.prepare(ctx, log); err != nil {
 		return false, err

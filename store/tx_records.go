@@ -15,7 +15,7 @@ func (t *tx) PutRecord(r *record.Record, step record.Step) error {
 	}
 	identified := r.ID != "" && r.Gen >= 1
 	if !identified || r.Type == "" || r.Status == "" {
-		return fmt.Errorf("write record %q: it needs an ID, a version of at least 1, a type and a status", r.ID)
+		return fmt.Errorf("write record %q: it needs an ID, a generation of at least 1, a type and a status", r.ID)
 	}
 	key := recordKey(r.Stack, r.ID, r.Gen)
 	old, found, err := t.headAt(key)
@@ -49,9 +49,9 @@ func (t *tx) PutRecord(r *record.Record, step record.Step) error {
 func checkRevision(r *record.Record, old record.Head, found bool) error {
 	switch {
 	case !found && r.Rev != 0:
-		return fmt.Errorf("write record %s version %d at revision %d: it is gone: %w", r.ID, r.Gen, r.Rev, record.ErrConflict)
+		return fmt.Errorf("write record %s generation %d at revision %d: it is gone: %w", r.ID, r.Gen, r.Rev, record.ErrConflict)
 	case found && old.Rev != r.Rev:
-		return fmt.Errorf("write record %s version %d at revision %d: it is at %d: %w", r.ID, r.Gen, r.Rev, old.Rev,
+		return fmt.Errorf("write record %s generation %d at revision %d: it is at %d: %w", r.ID, r.Gen, r.Rev, old.Rev,
 			record.ErrConflict)
 	}
 	return nil
@@ -68,7 +68,7 @@ func (t *tx) DropRecord(r *record.Record, tb *record.Tombstone, step record.Step
 		return err
 	}
 	if !found {
-		return fmt.Errorf("drop record %s version %d: it is gone: %w", r.ID, r.Gen, record.ErrConflict)
+		return fmt.Errorf("drop record %s generation %d: it is gone: %w", r.ID, r.Gen, record.ErrConflict)
 	}
 	if err := checkRevision(r, old, true); err != nil {
 		return err
@@ -143,7 +143,7 @@ func (t *tx) DropTombstone(tb record.Tombstone, step record.Step) error {
 		return err
 	}
 	if tb.ID == "" {
-		return errors.New("drop note: it has no ID")
+		return errors.New("drop tombstone: it has no ID")
 	}
 	key := tombstoneKey(tb)
 	value, err := t.get(bucketTombstones, key)
@@ -151,7 +151,7 @@ func (t *tx) DropTombstone(tb record.Tombstone, step record.Step) error {
 		return err
 	}
 	if value == nil {
-		return fmt.Errorf("drop note of %s version %d: it is gone: %w", tb.ID, tb.Gen, record.ErrConflict)
+		return fmt.Errorf("drop tombstone of %s generation %d: it is gone: %w", tb.ID, tb.Gen, record.ErrConflict)
 	}
 	if err := t.remove(bucketTombstones, key); err != nil {
 		return err

@@ -190,7 +190,7 @@ func checkHead(h record.Head, key string) error {
 	case h.Stack != s:
 		return fmt.Errorf("its key says stack %s, its content %s", s, h.Stack)
 	case h.ID != id || h.Gen != gen:
-		return fmt.Errorf("its key says %s version %d, its content %s version %d", id, gen, h.ID, h.Gen)
+		return fmt.Errorf("its key says %s generation %d, its content %s generation %d", id, gen, h.ID, h.Gen)
 	case h.Type == "" || h.Status == "":
 		return errors.New("it has no type or no status")
 	}

@@ -32,7 +32,7 @@ func (u *Undo) readOld(ctx context.Context, cloud resource.Cloud, scope resource
 	}
 	p, ok := cloud.Provider(u.Old.Type)
 	if !ok {
-		return fmt.Errorf("%s: the one it replaced is of type %s, which is not supported", u.Old.ID, u.Old.Type)
+		return fmt.Errorf("%s: the resource that it replaced is of type %s, which is not supported", u.Old.ID, u.Old.Type)
 	}
 	u.OldProvider = p
 	if key := state.RecordedKey(u.Old); key != nil {

@@ -52,7 +52,7 @@ func TestAStaleApprovalNamesTheChange(t *testing.T) { // S17
 			[]string{"the object was there, is not readable"}},
 		"a deleted object": {plan.Item{Seen: seen(there("a"))}, plan.Item{}, []string{"the object was there, is absent"}},
 		"the verdict": {plan.Item{Finding: found(verdict.Ours, "a")}, plan.Item{Finding: found(verdict.Ambiguous, "a", "b")},
-			[]string{`the finding was "yours", is "several fit"`, "the list of candidates was [a], is [a, b]"}},
+			[]string{`the finding was "yours", is "several match"`, "the list of candidates was [a], is [a, b]"}},
 	} {
 		b, err := json.Marshal(c.was) // as in a saved plan
 		if err != nil {

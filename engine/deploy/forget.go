@@ -68,7 +68,7 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	case err != nil:
 		return item, err
 	case !found || rec.Rev != r.Rev:
-		return item, fmt.Errorf("forget %s version %d: %w", r.ID, r.Gen, record.ErrConflict)
+		return item, fmt.Errorf("forget %s generation %d: %w", r.ID, r.Gen, record.ErrConflict)
 	}
 	item.Type = rec.Type
 	item.Physical = rec.Physical

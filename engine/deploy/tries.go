@@ -25,7 +25,7 @@ func readEarlierWork(ctx context.Context, st record.Store, lock record.Lock) (wo
 		return err
 	})
 	if err != nil {
-		return work, fmt.Errorf("read what earlier tries have changed in %s: %w", lock.Stack, err)
+		return work, fmt.Errorf("read what earlier attempts have changed in %s: %w", lock.Stack, err)
 	}
 	return work, nil
 }

@@ -117,7 +117,7 @@ func (in *Inspection) prepare(ctx context.Context, s *stack) (notes []Remark) {
 		users, err := in.env.Stacks.Importers(ctx, export)
 		s.Importers[export] = users
 		if err != nil {
-			notes = append(notes, notRead("the users of the export "+export, err))
+			notes = append(notes, notRead("the stacks that import the output "+export, err))
 		} else if deleting && len(users) > 0 {
 			notes = append(notes, remark(words.InspectExportUsed, export, strings.Join(users, ", ")))
 		}

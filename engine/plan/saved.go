@@ -31,7 +31,7 @@ func Last(v record.View, id record.StackID) (*Plan, error) {
 func Find(v record.View, prefix string) (p *Plan, err error) {
 	found, err := v.Fingerprints(prefix)
 	if len(found) > 1 {
-		return nil, fmt.Errorf("several plans begin with %s. Give more digits: %.12s, %.12s", prefix, found[0], found[1])
+		return nil, fmt.Errorf("several plans begin with %s. Specify more digits: %.12s, %.12s", prefix, found[0], found[1])
 	}
 	if err == nil && len(found) == 1 {
 		p, err = Load(v, found[0])

@@ -21,7 +21,7 @@ func handoverNotes(ctx context.Context, st record.Store, stack record.StackID) (
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("read the notes of %s: %w", stack, err)
+		return nil, fmt.Errorf("read the tombstones of %s: %w", stack, err)
 	}
 	slices.SortFunc(notes, func(a, b record.Tombstone) int { return cmp.Compare(b.Seq, a.Seq) })
 	return notes, nil

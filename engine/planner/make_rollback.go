@@ -139,7 +139,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("read what earlier tries have changed in %s: %w", stack, err)
+		return nil, fmt.Errorf("read what earlier attempts have changed in %s: %w", stack, err)
 	}
 	m.noteWhatStays(p, way, steps, earlier.Updated)
 	return finish(p)
@@ -164,7 +164,7 @@ var stayingSentences = map[lastingChange]words.Code{
 	lastingTakeOver:   words.StaysTakenOver,
 }
 
-// noteWhatStays names the run's changes that a rollback without a source does not undo, and what its earlier tries have updated.
+// noteWhatStays names the run's changes that a rollback without a source does not undo, and what its earlier attempts have updated.
 func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step, updatedEarlier []string) {
 	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
 	if len(updatedEarlier) > 0 {

@@ -12,7 +12,7 @@ var (
 		"adopting":              "half taken over",
 		"changed":               "changed meanwhile",
 		"ours":                  "yours",
-		"ambiguous":             "several fit",
+		"ambiguous":             "several match",
 		"ours, other attempt":   "yours, from before",
 		"presumed ours":         "probably yours",
 		"unproven":              "no proof that it is yours",

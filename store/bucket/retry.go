@@ -135,7 +135,7 @@ func (r *Retrying) down() error {
 
 func unreachable(cause error) error {
 	if cause == nil {
-		return fmt.Errorf("%w: no answer", ErrUnreachable)
+		return fmt.Errorf("%w: no response", ErrUnreachable)
 	}
 	return fmt.Errorf("%w: %v", ErrUnreachable, cause) //nolint:errorlint // a request that timed out is not the caller's cancellation
 }

@@ -142,7 +142,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	case !slices.ContainsFunc(items, func(it *plan.Item) bool { return it.Action != action.Retain }):
 		question = fmt.Sprintf("Stop managing %s? This deletes nothing.", listed)
 	case p.Any(risky):
-		question = fmt.Sprintf("%s %s (%s)? Questions about the risky ones follow.", questionVerbs[p.Verb], changes, listed)
+		question = fmt.Sprintf("%s %s (%s)? You will be asked separately about each risky change.", questionVerbs[p.Verb], changes, listed)
 	}
 	all := "yes"
 	if len(items) > 1 && s.plain { // typing the number shows that the user knows how many
@@ -195,15 +195,15 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 	case plan.GrantReplace:
 		return fmt.Sprintf("Replace %s? %s", name, it.OldFate)
 	case plan.GrantDeleteFirst:
-		return fmt.Sprintf("Delete %s before the new one is created? Until then there is none.", name)
+		return fmt.Sprintf("Delete %s before its replacement is created? The resource is unavailable in between.", name)
 	case plan.GrantAdopt:
 		return fmt.Sprintf("Take over %s? Nothing proves that it is yours.", name)
 	case plan.GrantReclaim:
 		return fmt.Sprintf("Reclaim %s? %s", name, table.In(it.Detail))
 	case plan.GrantOverwrite:
-		return fmt.Sprintf("This undoes more of %s than the deploy has changed. Overwrite that?", name)
+		return fmt.Sprintf("Rolling back %s also undoes changes that the deploy did not make. Overwrite them?", name)
 	case plan.GrantUnguarded:
-		return fmt.Sprintf("%s: %s Go on without %s?", name, table.In(it.Unguarded.String()), it.GivesUp())
+		return fmt.Sprintf("%s: %s Continue without %s?", name, table.In(it.Unguarded.String()), it.GivesUp())
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:

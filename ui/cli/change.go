@@ -22,7 +22,7 @@ func (s *session) change(ctx context.Context, verb string) error {
 		return err
 	}
 	if len(sel.Members) == 0 {
-		s.printf("No throwaway stack that fits %s is left.", s.opt.Throwaway)
+		s.printf("No throwaway stack that matches %s is left.", s.opt.Throwaway)
 		s.rep.result = sel.result
 		return nil
 	}

@@ -19,7 +19,7 @@ var demoCommand = spec{
 	short: "Practise recovering a killed deploy, in the simulated cloud",
 	long: `Deploys a small stack to the simulated cloud, kills the deploy halfway, and
 opens the UI. You find a role that is yours, an API that exists twice, and a log
-group that somebody else created. Without a terminal it prints what to try next.
+group that somebody else created. Without a terminal, it prints commands to try.
 
 With --inspect you find a CloudFormation stack whose rollback has failed, and
 a healthy one with an edit to review.
@@ -56,7 +56,7 @@ func (s *session) demo(ctx context.Context) (err error) {
 	}
 	if s.interactive() {
 		err = s.runChild(d.command(fmt.Sprint("--plain=", s.plain), fmt.Sprint("--no-color=", s.noColor)))
-		s.rep.text = "To come back:" + d.nextSteps()
+		s.rep.text = "To return to the demo:" + d.nextSteps()
 		return cmp.Or(err, s.print())
 	}
 	status, err := d.command("status", "checkout").Output()
@@ -64,7 +64,7 @@ func (s *session) demo(ctx context.Context) (err error) {
 		return fmt.Errorf("status of the demo: %w", err)
 	}
 	s.printStory(story)
-	s.rep.text += "\nWhat the store knows, without asking the cloud:\n\n" + string(status) + "\nGo on with:" + d.nextSteps()
+	s.rep.text += "\nWhat the store knows, without asking the cloud:\n\n" + string(status) + "\nContinue with:" + d.nextSteps()
 	return nil
 }
 
@@ -84,7 +84,7 @@ func (s *session) demoInspect(d *demoRun) error {
 	if err != nil {
 		return err
 	}
-	s.rep.text = "\nTo come back:\n\n  cd " + command.Quote(d.dir) + "\n  " + d.inSim() + " inspect " + stuckStack + "\n"
+	s.rep.text = "\nTo return to the demo:\n\n  cd " + command.Quote(d.dir) + "\n  " + d.inSim() + " inspect " + stuckStack + "\n"
 	if err := d.prepareReview(); err != nil {
 		return fmt.Errorf("prepare the demo: %w", err)
 	}
@@ -124,7 +124,7 @@ func freeFolder(name string) string {
 // prepareDemo makes the folder and starts the simulated cloud.
 func (s *session) prepareDemo(dir string) (*demoRun, error) {
 	if left, _ := os.ReadDir(dir); len(left) > 0 {
-		return nil, fmt.Errorf("folder %s is not empty; remove it or name another: %s", dir, s.app.Line("demo", "FOLDER"))
+		return nil, fmt.Errorf("folder %s is not empty; remove it or choose another folder: %s", dir, s.app.Line("demo", "FOLDER"))
 	}
 	self, err := ownPath()
 	source, readErr := fs.ReadFile(s.Stacks, demoStack)
@@ -193,5 +193,5 @@ func (d *demoRun) nextSteps() string {
 		"\n\nthe UI:\n  " + inSim +
 		"\n\nthe evidence, as text:\n  " + inSim + " recover checkout" +
 		"\n\nwhat a deploy would do now:\n  " + inSim + " plan " + demoStack +
-		"\n\nother stories, of stacks that stay in CloudFormation:\n  " + command.Shell(d.program(), "demo", "--inspect") + "\n"
+		"\n\nanother demo, with stacks that stay in CloudFormation:\n  " + command.Shell(d.program(), "demo", "--inspect") + "\n"
 }

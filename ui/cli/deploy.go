@@ -15,20 +15,21 @@ var deployCommand = spec{
 	use:     "deploy [FILE|STACK]",
 	aliases: []string{"apply", "up"},
 	short:   "Deploy a template or a saved plan",
-	long: `Shows the plan, asks, and applies it. Without a terminal it needs --yes and
---scope. Ctrl-C lets running calls finish; a second Ctrl-C stops at once.
+	long: `Shows the plan, asks for confirmation, and applies the plan. Without a terminal,
+pass --yes and --scope. Ctrl-C lets running calls finish; a second Ctrl-C stops
+immediately.
 
 --yes allows creates, updates and safe recovery. Each delete, replacement,
-take-over and loss of data needs its own flag. A pipeline adds --allow-revisions
-and --all-or-nothing once. Those, and approvals by pattern, can also stand in
-reclaim.yaml.
+take-over and loss of data needs its own flag. Pipelines usually also pass
+--allow-revisions and --all-or-nothing. You can set those two, and approvals by
+pattern, in reclaim.yaml instead.
 
-A parameter comes from --parameters, else from $RECLAIM_PARAM_Name, else from
-reclaim.yaml. If reclaim.yaml lists none for the stack, an omitted parameter
-keeps its last value. NoEcho parameters must be given each time.
+A parameter's value comes from --parameters, $RECLAIM_PARAM_Name or
+reclaim.yaml, in that order. If reclaim.yaml lists no parameters for the stack,
+an omitted parameter keeps its last value. Pass NoEcho parameters every time.
 
-STACK is a name in reclaim.yaml. If that lists none, it is a deployed stack.
-A stack that was last deployed from another source needs --stack, once.` + appHelp,
+STACK is a stack in reclaim.yaml or, if that file lists none, a deployed stack.
+To deploy a stack from a different source than last time, pass --stack once.` + appHelp,
 	example: `  reclaim deploy orders.yaml
   reclaim deploy orders.yaml --stack orders-prod --parameters Stage=prod Size=2
   reclaim deploy data api --parameters api:Size=2

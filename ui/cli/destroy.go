@@ -12,22 +12,23 @@ var destroyCommand = spec{
 	use:   "destroy STACK",
 	short: "Delete a stack's resources",
 	long: `Deletes the stack's resources, newest first, following each DeletionPolicy. It
-needs no template. It reads each resource first, and leaves it alone if it is
-not the recorded one. Data is deleted only with --allow-data-loss ID.
+needs no template. Reclaim reads each resource first, and skips it if it is not
+the resource that was recorded. Data is deleted only with --allow-data-loss ID.
 
-"destroy --throwaway NAME@ACCOUNT/REGION" stands for --yes, --scope and
---allow-delete '*'. If the stack's first deploy had --throwaway, it also covers
-the data of what the stack created. With * in NAME it destroys all such stacks.
+"destroy --throwaway NAME@ACCOUNT/REGION" implies --yes, --scope and
+--allow-delete '*'. If the stack was first deployed with --throwaway, this also
+deletes the data in resources that the stack created. With * in NAME, it
+destroys all matching throwaway stacks.
 
-After "import --keep-stack" it deletes nothing: it drops Reclaim's records and
-tags, and leaves the stack to CloudFormation.
+After "import --keep-stack", destroy deletes no resource. It removes Reclaim's
+records and tags, and leaves the stack to CloudFormation.
 
 A stack that this store never deployed is removed together with its plans. If
 its last plan found that another store deployed it, the exit code is 4.` + appHelp,
 	flags: deleteFlags + "allow-probably-yours all-or-nothing only throwaway context ignore-protection full-wait timeout resume take-lock",
 	flagHelp: flagHelp{
 		"resume":    "take a dead run's lock, then destroy",
-		"throwaway": "destroy `STACK`, or all throwaway stacks that fit a pattern, without asking",
+		"throwaway": "destroy `STACK`, or all throwaway stacks that match a pattern, without asking",
 	},
 	anyArgs: true,
 	writes:  true,

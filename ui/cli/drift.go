@@ -16,11 +16,12 @@ var driftCommand = spec{
 	aliases: []string{"refresh"},
 	short:   "Find changes made outside Reclaim",
 	long: `Compares each resource with what was last deployed. It needs no template and
-changes nothing in AWS. Fields that AWS does not return count as unverified, not
-drift.
+changes nothing in AWS. Properties that AWS does not return are reported as
+unverified, not as drift.
 
---accept records the values that somebody set outside the template. They are
-reported again only when they change. What the template sets stays drift.
+--accept records the current values of properties that the template does not
+set. They are reported again only when they change. A change to a property that
+the template sets is still reported as drift.
 
 Exits 3 if resources are uncertain, and 4 if one could not be read.` + inferredHelp + deployedAppHelp,
 	flags:    "detailed-exitcode all accept parallel context",

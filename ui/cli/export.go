@@ -14,17 +14,17 @@ import (
 
 var exportCommand = spec{
 	use:   "export STACK|APP... --to-cloudformation",
-	short: "Hand a stack to CloudFormation",
-	long: `Lets CloudFormation import the stack's resources, with the template and the
-parameters of its last deploy. No resource is replaced. Reclaim drops its
-records last, and until then refuses to deploy, destroy or roll back the stack.
+	short: "Export a stack to CloudFormation",
+	long: `Imports the stack's resources into CloudFormation, using the template and the
+parameters of the last deploy. No resource is replaced. Reclaim removes its
+records last. Until then, it refuses to deploy, destroy or roll back the stack.
 
---dry-run names every obstacle, and exits 4 if there is one. If an export is cut
-off, run it again, or end it with --cancel.
+--dry-run lists every obstacle, and exits 4 if there is one. If an export is
+interrupted, run it again, or end it with --cancel.
 
-For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
-"reclaim.yaml" stands for all stacks in that file. With several stacks, write
-STACK:ID in flags where an ID or a parameter is in more than one.`,
+For a CDK app, pass its folder or cdk.out, then stacks such as Api or 'Prod/*'.
+Pass "reclaim.yaml" to select all stacks in that file. If an ID or a parameter
+exists in several of the stacks, write it as STACK:ID in flags.`,
 	example: `  reclaim export shop --to-cloudformation --dry-run
   reclaim export cdk.out --to-cloudformation --allow-recreate Api:Seed
   reclaim export shop --to-cloudformation --cancel`,
@@ -33,7 +33,7 @@ STACK:ID in flags where an ID or a parameter is in more than one.`,
 		"allow-overwrite": "allow the import of `ID` to remove values that are set outside the template",
 		"dry-run":         "only show the review, with every obstacle",
 		"parameters":      "NoEcho parameters, as last deployed: `NAME=VALUE`, or file://FILE",
-		"yes":             "do not ask",
+		"yes":             "do not ask for confirmation",
 	},
 	completes: "STACK",
 	anyArgs:   true,

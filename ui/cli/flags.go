@@ -68,12 +68,12 @@ const (
 
 func (s *session) globalFlags(f *pflag.FlagSet) {
 	f.StringVar(&s.app.StorePath, "store", "", "`PATH` or s3:// URL (default: $RECLAIM_STORE, reclaim.yaml, .reclaim)")
-	f.BoolVar(&s.app.Offline, "offline", false, "read a team store from this machine's copy")
+	f.BoolVar(&s.app.Offline, "offline", false, "read this machine's cached copy of a team store")
 	f.StringVar(&s.app.Region, "region", "", "AWS `REGION`")
 	f.StringVar(&s.app.Profile, "profile", "", "AWS `PROFILE`")
 	f.StringVar(&s.app.Role, "role-arn", "", "assume the role `ARN` for the stack's calls")
-	f.StringVar(&s.tracePath, "trace", "", "add each call to AWS to `FILE`, without secrets (or set $RECLAIM_TRACE)")
-	f.DurationVar(&s.app.VisibilityDelay, "visibility-delay", 0, "give AWS at least this `TIME` to show a new resource, such as 2m")
+	f.StringVar(&s.tracePath, "trace", "", "log each AWS call to `FILE`, without secrets (or set $RECLAIM_TRACE)")
+	f.DurationVar(&s.app.VisibilityDelay, "visibility-delay", 0, "wait at least this `TIME` for a new resource to become visible in AWS, such as 2m")
 	f.BoolVar(&s.json, "json", false, "print one JSON value")
 	f.BoolVar(&s.plain, "plain", false, "for screen readers: words instead of signs, numbered questions")
 	f.BoolVar(&s.noColor, "no-color", false, "no colours (or set $NO_COLOR)")
@@ -93,7 +93,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.ConfigEnv, "config-env", "", "take stack name, region, parameters and tags from `ENV` in samconfig.toml")
 	f.StringSliceVar(&o.Reset, "reset-parameter", nil, "set parameter `NAME` back to its default")
 	f.StringArrayVarP(&o.Context, "context", "c", nil, "pass `KEY=VALUE` to the CDK app")
-	f.BoolVarP(&o.Exclusively, "exclusively", "e", false, "leave out the CDK stacks that the named ones depend on")
+	f.BoolVarP(&o.Exclusively, "exclusively", "e", false, "skip the CDK stacks that the selected stacks depend on")
 	f.BoolVar(&o.Transform, "transform", false, "expand SAM and macros through a temporary CloudFormation stack")
 	f.StringSliceVar(&o.Only, "only", nil, "only resource `ID` and what must change before it")
 	f.BoolVar(&o.NoRefresh, "no-refresh", false, "do not check for drift: read only what was edited, and its dependents")
@@ -101,28 +101,28 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.SavedPlan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 
 	// What is allowed.
-	f.BoolVarP(&o.Yes, "yes", "y", false, "do not ask; deletes, replacements and data loss need their own flags")
+	f.BoolVarP(&o.Yes, "yes", "y", false, "do not ask for confirmation; deletes, replacements and data loss need their own flags")
 	f.StringVar(&s.app.Scope, "scope", "", "fail unless calls go to `ACCOUNT/REGION`; required without a terminal")
-	f.StringSliceVar(&o.Deletes, "allow-delete", nil, "allow deleting `ID`, or all that fit a type or a pattern with *; does not cover data")
+	f.StringSliceVar(&o.Deletes, "allow-delete", nil, "allow deleting `ID`, or resources that match a type or a pattern with *; does not cover data")
 	f.StringSliceVar(&o.Replaces, "allow-replace", nil, "allow replacing `ID`, a type or a pattern; ID=delete-first also allows downtime")
 	f.BoolVar(&o.Revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
 	f.StringSliceVar(&o.Losses, "allow-data-loss", nil, "allow losing the data of `ID`")
 	f.StringSliceVar(&o.ProbablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
-	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; a name also passes a guard that was just lifted, or an alarm that fires already")
-	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow rolling `ID` back over a value that somebody has set since")
+	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; an exact name also overrides a guard that this deploy removes, or an alarm that is already firing")
+	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow the rollback of `ID` to overwrite a value that was changed after the deploy")
 	f.BoolVar(&o.UndoUpdates, "undo-updates", false, "let the rollback undo updates too")
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.TakeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
 	f.StringArrayVar(&o.Moves, "move", nil, "keep a renamed resource: `OLD=NEW`, 'STACK:*=STACK:*', detected or none")
 	f.StringArrayVar(&o.Decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
-	f.StringVar(&o.Throwaway, "throwaway", "", "declare the new stacks that fit the pattern `STACK` throwaway")
-	f.BoolFunc("all-or-nothing", "send nothing unless every change is approved and none is blocked", o.setAllOrNothing)
-	f.BoolVar(&o.IgnoreProtection, "ignore-protection", false, "also destroy what termination protection or never.delete guards")
-	f.BoolVar(&o.IgnoreCloudFormation, "ignore-cloudformation", false, "go on although CloudFormation or a CDK pipeline deploys this stack")
-	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover what is certain, then deploy")
-	f.StringVar(&o.takeLock, "take-lock", "", "in place of --resume, for a `RUN` elsewhere that has ended")
-	f.BoolVar(&o.force, "force", false, "remove it even if the process may be running")
+	f.StringVar(&o.Throwaway, "throwaway", "", "mark new stacks that match the pattern `STACK` as throwaway (ephemeral)")
+	f.BoolFunc("all-or-nothing", "change nothing unless every change is approved and none is blocked", o.setAllOrNothing)
+	f.BoolVar(&o.IgnoreProtection, "ignore-protection", false, "destroy despite termination protection and never.delete")
+	f.BoolVar(&o.IgnoreCloudFormation, "ignore-cloudformation", false, "continue even if CloudFormation or a CDK pipeline deploys this stack")
+	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover resources that need no decision, then deploy")
+	f.StringVar(&o.takeLock, "take-lock", "", "take the stack's lock from `RUN`; use this instead of --resume if that run was on another machine and has ended")
+	f.BoolVar(&o.force, "force", false, "remove the lock even if its process may be running")
 
 	// How to run.
 	f.Var((*positiveInt)(&o.Parallel), "parallel", "make at most `N` calls at once")
@@ -130,13 +130,13 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.Strict, "strict", false, "recover nothing automatically")
 	f.StringVar(&o.OnFailure, "on-failure", "", "`ACTION` if a resource fails: stop, or rollback")
 	f.Lookup("on-failure").DefValue = "stop"
-	f.BoolVar(&o.NoWait, "no-wait", false, "do not wait for slow resources that nothing needs ready")
+	f.BoolVar(&o.NoWait, "no-wait", false, "do not wait for slow resources, unless another resource needs them to be ready")
 	f.BoolVar(&o.FullWait, "full-wait", false, "also wait until every change is visible")
 	f.Func("timeout", "how long to wait for a type: `TYPE=DURATION`", s.setTimeout)
 	f.StringVar(&o.events, "events", "", "write events to `FILE` as NDJSON")
 
 	// What to print.
-	f.BoolVar(&o.all, "all", false, "show everything, also what is folded")
+	f.BoolVar(&o.all, "all", false, "show everything, including collapsed details")
 	f.StringVar(&o.out, "out", "", "")
 	f.StringVar(&o.out, "dir", "", "write all pages into `FOLDER`")
 	f.BoolVar(&o.accept, "accept", false, "stop reporting the values that are now set outside the template")
@@ -152,12 +152,12 @@ func (s *session) flagSet() *pflag.FlagSet {
 	// import
 	f.StringVar(&o.cloudFormation, "from-cloudformation", "", "name or ID of the `STACK`, or the folder of its app")
 	f.StringArrayVar(&o.attributes, "attribute", nil, "a custom resource's attribute: `ID.NAME=VALUE`")
-	f.StringSliceVar(&o.allowDrift, "allow-drift", nil, "take `ID` over although the next deploy updates it")
+	f.StringSliceVar(&o.allowDrift, "allow-drift", nil, "import `ID` even though the next deploy will update it")
 	f.BoolVar(&o.dryRun, "dry-run", false, "only save the template and show the review")
-	f.BoolVar(&o.keepStack, "keep-stack", false, "leave CloudFormation's stack until the next import")
+	f.BoolVar(&o.keepStack, "keep-stack", false, "start a trial: keep the CloudFormation stack until you import again")
 
 	// export
-	f.BoolVar(&o.ToCloudFormation, "to-cloudformation", false, "hand the resources to CloudFormation")
+	f.BoolVar(&o.ToCloudFormation, "to-cloudformation", false, "export the resources to CloudFormation")
 	f.BoolVar(&o.Cancel, "cancel", false, "end an unfinished export, and keep the stack in Reclaim")
 	f.StringSliceVar(&o.Gaps, "allow-gap", nil, "allow the inline policy `ID` to be missing for a moment, if IAM has no room for its copy")
 	f.StringSliceVar(&o.Recreates, "allow-recreate", nil, "allow a second Create for the custom resource `ID`")
@@ -166,22 +166,22 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.changeSet, "change-set", "", "take the template and the parameters from the existing change set `NAME`")
 	f.BoolVar(&o.revertDrift, "revert-drift", false, "forecast a deploy that reverts drift")
 	f.StringSliceVar(&o.failOn, "fail-on", []string{string(plan.RiskFailure)}, "exit 4 for each `RISK`: failure, loss, delete, access, drift")
-	f.StringSliceVar(&o.excused, "allow", nil, "let the row `ID` pass --fail-on")
+	f.StringSliceVar(&o.excused, "allow", nil, "exempt the row `ID` from --fail-on")
 
 	// inspect
-	f.BoolVar(&o.inspectOrphans, "orphans", false, "list what CloudFormation let go of, and still exists")
+	f.BoolVar(&o.inspectOrphans, "orphans", false, "list resources that CloudFormation no longer manages but that still exist")
 	f.BoolVar(&o.demoInspect, "inspect", false, "practise on stacks that stay in CloudFormation instead")
 
 	// orphans
 	f.StringVar(&o.orphans.File, "file", "", "compare with the template `FILE` instead of the last deploy")
-	f.StringVar(&o.orphans.Type, "type", "", "only those of `TYPE`")
-	f.StringVar(&o.orphans.Status, "status", "", "only those with `STATUS`: creating, retired, note, unnamed, ...")
-	f.DurationVar(&o.orphans.Age, "age", 0, "only those unchanged for this `TIME`, such as 72h")
-	f.BoolVar(&o.check, "check", false, "ask AWS whether each one still exists")
+	f.StringVar(&o.orphans.Type, "type", "", "only orphans of this `TYPE`")
+	f.StringVar(&o.orphans.Status, "status", "", "only orphans with this `STATUS`: creating, retired, note, unnamed, ...")
+	f.DurationVar(&o.orphans.Age, "age", 0, "only orphans unchanged for this `TIME`, such as 72h")
+	f.BoolVar(&o.check, "check", false, "ask AWS whether each orphan still exists")
 
 	// state, store and sim
-	f.IntVar(&o.gen, "gen", 0, "version `N` of the resource, if there are several")
-	f.BoolVar(&o.note, "note", false, "forget the resource's notes instead of its record")
+	f.IntVar(&o.gen, "gen", 0, "generation `N` of the resource, if there are several")
+	f.BoolVar(&o.note, "note", false, "forget the resource's tombstones (markers that it may still exist) instead of its record")
 	f.StringVar(&o.why, "why", "", "`REASON` for the journal")
 	f.StringVar(&o.from, "from", "", "")
 	f.BoolVar(&o.printOnly, "print", false, "only print a template of the bucket and its access policies")
@@ -249,7 +249,7 @@ func splitParameters(args, given []string, isParameter func(string) bool) (rest,
 // checkOverwrite keeps a slip such as "plan --out app.yaml" from destroying the template. isOwn recognizes the flag's earlier output.
 func checkOverwrite(flag, path string, isOwn func(string) bool) error {
 	if project.IsSource(path) && !isOwn(path) {
-		return fmt.Errorf("%s would overwrite %s, which it did not write. Name another file", flag, path)
+		return fmt.Errorf("%s would overwrite %s, which it did not write. Choose another file", flag, path)
 	}
 	return nil
 }

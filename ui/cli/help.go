@@ -13,8 +13,8 @@ var flagGroups = []struct{ heading, flags string }{
 	{"Approvals", "allow-delete allow-replace allow-data-loss allow-revisions allow-unguarded all-or-nothing allow-overwrite " +
 		"allow-probably-yours ignore-protection"},
 	{"Renamed and existing resources", "move take-over decide ignore-cloudformation"},
-	{"Failures and the way back", "on-failure undo-updates as-of resume take-lock strict"},
-	{"More about what is planned", "plan exclusively tags config-env reset-parameter transform throwaway"},
+	{"Failures and rollback", "on-failure undo-updates as-of resume take-lock strict"},
+	{"More planning options", "plan exclusively tags config-env reset-parameter transform throwaway"},
 	{"Speed and progress", "no-refresh no-wait full-wait parallel timeout events"},
 }
 

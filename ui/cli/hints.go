@@ -9,10 +9,10 @@ import (
 type hint struct{ words, answer string } // commas separate the words
 
 var flagHints = []hint{
-	{"all", "A command on a CDK app takes all stacks by itself, but destroy needs '*'. For those in reclaim.yaml, run it once each"},
-	{"app,a", "Name the folder instead, such as cdk.out"},
+	{"all", "A command on a CDK app selects all stacks by default, but destroy needs '*'. For stacks in reclaim.yaml, run it once per stack"},
+	{"app,a", "Pass the folder instead, such as cdk.out"},
 	{"capabilities", "Leave it out: the plan shows IAM changes"},
-	{"chdir,cwd,C", "Change to the folder first, or name the template and --store"},
+	{"chdir,cwd,C", "Change to the folder first, or pass the template and --store"},
 	{"ci,input,non-interactive", "Leave it out: Reclaim asks only on a terminal"},
 	{"compact-warnings,diff,no-cli-pager,progress", "Leave it out. For less or more output, use --json or plan --all"},
 	{"concurrency", "Leave it out: independent stacks run together. --parallel limits the calls"},
@@ -35,7 +35,7 @@ var flagHints = []hint{
 	{"no-fail-on-empty-changeset", "Leave it out: a deploy without changes exits 0"},
 	{"O,outputs-file", `Set "outputsFile" in cdk.json, or run output STACK --json after the deploy`},
 	{"query", "Use --json and jq"},
-	{"raw", "For one bare value, give its NAME after the STACK"},
+	{"raw", "To print only one value, pass its NAME after the STACK"},
 	{"refresh", "Every plan reads AWS. To read only what was edited, use --no-refresh"},
 	{"refresh-only", "Use the drift command"},
 	{"replace", "To recreate a resource, run destroy STACK --only ID, then deploy"},
@@ -79,8 +79,8 @@ var commandHints = []hint{
 	{"taint", "To recreate a resource, run destroy STACK --only ID, then deploy"},
 	{"unlock", "Did you mean lock clear?"},
 	{"validate-template", "Did you mean validate?"},
-	{"wait", "deploy waits by itself. For somebody else's deploy, use status STACK --follow"},
-	{"workspace", "Give each environment its own --stack NAME"},
+	{"wait", "deploy waits automatically. For somebody else's deploy, use status STACK --follow"},
+	{"workspace", "Use a different --stack NAME for each environment"},
 }
 
 func hintFor(hints []hint, word string) string {

@@ -19,9 +19,9 @@ var historyCommand = spec{
 	use:     "history [STACK] [RUN]",
 	aliases: []string{"events"},
 	short:   "List a stack's runs, or show one as a timeline",
-	long: `Lists who ran what and how it ended, newest first. With RUN it shows why that
-run failed, what took how long, what it changed, and its steps and decisions.
-Without STACK, it lists the releases of all stacks if there are several.
+	long: `Lists each run, who started it and how it ended, newest first. With RUN, it
+shows that run's failures, timings, changes, steps and decisions. Without STACK,
+it lists the releases of all stacks if there are several.
 It reads only the store.` + inferredHelp,
 	flags: "all",
 	run:   (*session).history,

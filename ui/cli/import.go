@@ -18,32 +18,32 @@ import (
 
 var importCommand = spec{
 	use:   "import --from-cloudformation STACK|APP [STACK...]",
-	short: "Take over CloudFormation's stacks",
-	long: `Saves each stack's template as a file and finds its resources. After your review
-it records and tags them, and checks that a deploy would change nothing. Then it
-sets every resource to Retain and deletes CloudFormation's stack. That stack's
-tags stay. Its termination protection, stack policy and rollback alarms become
-its guards here.
+	short: "Import stacks from CloudFormation",
+	long: `Saves each stack's template as a file and finds its resources. After you
+confirm, Reclaim records and tags the resources, and checks that a deploy would
+change nothing. It then sets every resource to Retain and deletes the
+CloudFormation stack. The stack's tags are kept. Reclaim continues to enforce
+its termination protection, stack policy and rollback alarms, as guards.
 
---keep-stack makes it a trial, and CloudFormation keeps its stacks. Import again
+--keep-stack starts a trial, which keeps the CloudFormation stacks. Import again
 to finish, or end the trial with "reclaim destroy", which then deletes nothing.
 
-Name stacks in any order, or an app: the folder of a CDK app, such as . or
-./infra, or reclaim.yaml. With several stacks, write STACK:ID in flags where an
-ID or a parameter is in more than one. CloudFormation's stacks are deleted only
-if the app passes the checks of "reclaim validate".
+Pass stack names in any order, the folder of a CDK app (such as . or ./infra),
+or reclaim.yaml. If an ID or a parameter exists in several of the stacks, write
+it as STACK:ID in flags. The CloudFormation stacks are deleted only if the app
+passes the checks of "reclaim validate".
 
-No resource is deleted. If an import is cut off, run it again.`,
+No resource is deleted. If an import is interrupted, run it again.`,
 	example: `  reclaim import --from-cloudformation shop --dry-run
   reclaim import --from-cloudformation . --keep-stack
   reclaim import --from-cloudformation shop --yes --scope 123456789012/eu-west-1`,
 	flags: runFlags + "from-cloudformation context out parameters attribute allow-drift allow-unguarded dry-run keep-stack ignore-cloudformation",
 	flagHelp: flagHelp{
-		"out":                   "save the templates in `FOLDER` (default: this one)",
+		"out":                   "save the templates in `FOLDER` (default: the current folder)",
 		"parameters":            "NoEcho parameters: `NAME=VALUE`, or file://FILE",
-		"allow-unguarded":       "delete the stack although cfn-init on `ID`, a type or a pattern reads from it; or, given its name, although its policy cannot be read",
-		"yes":                   "do not ask",
-		"ignore-cloudformation": "go on although a pipeline of the CDK app deploys the stack",
+		"allow-unguarded":       "delete the CloudFormation stack even though cfn-init on `ID` (or a type or pattern) reads from it; pass the stack's name if its stack policy cannot be read",
+		"yes":                   "do not ask for confirmation",
+		"ignore-cloudformation": "continue even if a pipeline of the CDK app deploys the stack",
 	},
 	anyArgs: true,
 	writes:  true,

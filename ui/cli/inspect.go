@@ -17,18 +17,18 @@ import (
 var inspectCommand = spec{
 	use:   "inspect [STACK]",
 	short: "Explain a stack that stays in CloudFormation",
-	long: `Says why a CloudFormation stack is stuck, what really exists, and which command
-CloudFormation will accept. A healthy stack shows its drift. Without a STACK,
-it lists the region's stacks that are in trouble.
+	long: `Explains why a CloudFormation stack is stuck, which resources really exist, and
+which command CloudFormation will accept. For a healthy stack, it shows drift.
+Without a STACK, it lists the region's stacks that have problems.
 
-It needs no store and cannot write: it prints commands, and runs none.
+It needs no store and is read-only: it prints commands, but never runs them.
 STACK is a name, or the ID of a stack that may be deleted already.
 On a terminal it opens a screen. Pipe it, or add --plain, for text.`,
 	example: `  reclaim inspect
   reclaim inspect shop
   reclaim inspect --orphans --region eu-west-1`,
 	flags:     "orphans all parallel detailed-exitcode theme",
-	flagHelp:  flagHelp{"all": "also list what is healthy", "detailed-exitcode": "exit 2 for drift, a stack that takes no update, or orphans; 4 if a read failed"},
+	flagHelp:  flagHelp{"all": "also list what is healthy", "detailed-exitcode": "exit 2 for drift, a stack that cannot be updated, or orphans; 4 if a read failed"},
 	completes: "NAME",
 	run:       (*session).inspect,
 }

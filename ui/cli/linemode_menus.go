@@ -119,7 +119,7 @@ func (s *session) orphanEntry(o orphanJSON) entry {
 		resolve := s.call(resolveCommand, options{gen: o.Gen}, o.Stack, o.ID, to)
 		return entry{describe.Resolution(action.Kind(to)).Row, s.backAfter(resolve)}
 	})
-	return entry{fmt.Sprintf("resolve %s, version %d", o.Label(), o.Gen), s.submenu(func(context.Context) ([]entry, error) {
+	return entry{fmt.Sprintf("resolve %s, generation %d", o.Label(), o.Gen), s.submenu(func(context.Context) ([]entry, error) {
 		s.rep.text = s.page().Orphans([]repair.Orphan{{Orphan: o.Orphan, Seen: o.Seen, Next: o.Next}}, 0, nil)
 		return answers, nil
 	})}

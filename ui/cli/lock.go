@@ -67,7 +67,7 @@ var lockClearCommand = spec{
 crash you usually want "reclaim recover STACK" instead.
 
 If the process is running or on another machine, it may still change things.
-Then you must type the run's ID, or use --force. If a lock cannot be read, give
+In that case, type the run's ID or use --force. If a lock cannot be read, pass
 its STACK instead of RUN.`,
 	flags:     "force",
 	completes: "LOCK",
@@ -91,7 +91,7 @@ func (s *session) lockClear(ctx context.Context) error {
 	}
 	i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run })
 	if i < 0 && len(locks) == 1 {
-		return fmt.Errorf("%s is locked: name the run, not the stack. Next: %s", locks[0].Stack, s.app.Line("lock", "clear", locks[0].Execution))
+		return fmt.Errorf("%s is locked: specify the run, not the stack. Next: %s", locks[0].Stack, s.app.Line("lock", "clear", locks[0].Execution))
 	}
 	if i < 0 {
 		return fmt.Errorf("no run %s has a lock. Next: %s", run, s.app.Line("lock", "show"))

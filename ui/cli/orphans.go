@@ -19,15 +19,16 @@ var orphansCommand = spec{
 	use:   "orphans",
 	short: "List resources that no template manages any more",
 	long: `Lists, for all stacks: unfinished creates and deletes, old resources left by a
-replacement or a destroy, resources that the template no longer names, and notes
-of resources that you let go. Without --check it reads only the store.`,
+replacement or a destroy, resources that are no longer in the template, and
+tombstones. A tombstone marks a resource that Reclaim stopped managing and that
+may still exist. Without --check, the command reads only the store.`,
 	flags:       "stack type status age check file parameters parallel",
 	flagHelp:    orphanFlagHelp,
 	run:         (*session).orphans,
 	subcommands: []spec{resolveCommand},
 }
 
-var orphanFlagHelp = flagHelp{"stack": "only those of `STACK`", "parameters": "`NAME=VALUE` or file://FILE, for --file"}
+var orphanFlagHelp = flagHelp{"stack": "only orphans of this `STACK`", "parameters": "`NAME=VALUE` or file://FILE, for --file"}
 
 type orphanJSON struct {
 	recovery.Orphan

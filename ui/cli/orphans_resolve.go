@@ -23,8 +23,9 @@ var resolveCommand = spec{
 	short: "Reclaim, delete or forget one orphan",
 	long: `Checks the orphan in AWS, and then:
   reclaim  makes it part of the stack again, with the DeletionPolicy it had
-  delete   deletes it like destroy; if it is gone, only its record or note goes
-  forget   drops its note, if the resource is gone or is somebody else's
+  delete   deletes it, as destroy would; if the resource is already gone,
+           removes only its record or tombstone
+  forget   removes its tombstone, if the resource is gone or is somebody else's
 Without a terminal it needs --yes, and --allow-delete ID for a delete.`,
 	flags:    deleteFlags + "allow-probably-yours gen file parameters",
 	flagHelp: orphanFlagHelp,
@@ -53,7 +54,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 	case to == action.Delete:
 		return s.deleteOrphan(ctx, list, record.Ref{ID: id, Gen: orphan.Gen})
 	case to == action.Forget:
-		return fmt.Errorf("%s has a record, not a note. Delete it, or as a last resort: %s", id,
+		return fmt.Errorf("%s has a record, not a tombstone. Delete it, or as a last resort: %s", id,
 			s.app.Line("state", "forget", list.Stack.String(), id, "--gen", strconv.Itoa(orphan.Gen)))
 	case orphan.Kind == recovery.OrphanUnfinished:
 		s.opt.Decide = []string{id + "=reclaim"}
@@ -98,7 +99,7 @@ func (s *session) findOrphan(ctx context.Context, stack, name string) (*repair.O
 	case len(list.Orphans) == 0:
 		return nil, fmt.Errorf("%s is not an orphan of %s. Next: %s", id, list.Stack, s.app.Line("orphans", "--stack", list.Stack.String()))
 	case slices.ContainsFunc(list.Orphans, func(one repair.Orphan) bool { return one.Gen != list.Orphans[0].Gen }):
-		return nil, fmt.Errorf("%s has several versions. Choose one with --gen", id)
+		return nil, fmt.Errorf("%s has several generations. Choose one with --gen", id)
 	}
 	return list, nil
 }
@@ -138,7 +139,7 @@ func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to 
 	case err != nil:
 		return err
 	case check.Drop != nil:
-		if err := approve("Drop the note of " + id + "? Nothing changes in AWS."); err != nil {
+		if err := approve("Remove the tombstone of " + id + "? Nothing changes in AWS."); err != nil {
 			return err
 		}
 		return s.forget(ctx, check.Drop)

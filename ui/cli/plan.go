@@ -28,7 +28,7 @@ var planCommand = spec{
 saved in the store, which is created if needed.
 
 STACK is a stack in reclaim.yaml. Without one, all its stacks are planned.
-Flags of a run, such as --on-failure, go into the deploy that it suggests.
+Deploy flags, such as --on-failure, are copied into the suggested next command.
 
 Exits 3 if resources are uncertain, and 4 if a change is blocked.` + appHelp,
 	example: `  reclaim plan orders.yaml

@@ -17,7 +17,7 @@ var policyCommand = spec{
 template, including its uploads and a team store. It calls AWS only to read a
 team store, to expand macros, and to read templates in S3.
 
-For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
+For a CDK app, pass its folder or cdk.out, then stacks such as Api or 'Prod/*'.
 They share one policy.`,
 	example: `  reclaim policy orders.yaml > deploy.json
   reclaim policy cdk.out --plan-only`,
@@ -57,7 +57,7 @@ func (s *session) policy(ctx context.Context) error {
 	case len(policy.Statement) == 0:
 		s.note("nothing here needs AWS")
 	case len(parts) > 1 && !s.json:
-		s.note("this policy has %d characters, and a managed one takes %d. With --json, result.parts has it in %d that fit",
+		s.note("this policy has %d characters, but a managed policy allows only %d. With --json, result.parts splits it into %d smaller policies",
 			policy.Size(), access.MaxSize, len(parts))
 	}
 	s.rep.result = policyJSON{policy, parts}

@@ -96,7 +96,7 @@ func (s *session) askFor(ctx context.Context, question, want, effect string) (st
 	typed := strings.ToLower(line)
 	nearMiss := typed == strings.ToLower(want) || typed == "y" || typed == "yes"
 	if line != want && nearMiss {
-		return s.ask(ctx, fmt.Sprintf("  %s does not count here.", clean.Clean(line))+instruction)
+		return s.ask(ctx, fmt.Sprintf("  %s is not accepted here.", clean.Clean(line))+instruction)
 	}
 	return line, err
 }

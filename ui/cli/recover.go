@@ -22,12 +22,13 @@ var recoverCommand = spec{
 	use:   "recover STACK",
 	short: "Find out what a killed deploy created, and decide what to keep",
 	long: `Checks each uncertain resource in AWS and shows whether it is yours, why, and
-what you can do. On a terminal it asks about each one. Without a terminal it
+what you can do. On a terminal, it asks about each resource. Otherwise it
 prints the evidence and exits 3, unless --yes or --decide say what to do.
 
---yes does only what is certain. It reclaims resources with your one-time tag,
-finishes take-overs, repeats requests that AWS surely did not run, and waits
-for resources that may not be visible yet.`,
+--yes takes only the steps that need no decision. It reclaims resources that
+have your one-time tag (reclaim:nonce), finishes take-overs, repeats requests
+that AWS certainly did not run, and waits for resources that may not be visible
+yet.`,
 	example: `  reclaim recover orders
   reclaim recover orders --yes --scope 123456789012/eu-west-1
   reclaim recover orders --take-lock e-9c41a0b2

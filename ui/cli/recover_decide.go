@@ -155,7 +155,7 @@ func findOption(f *recovery.Finding, choice action.Kind, physical string) (recov
 		return option, workspace.Blocked("%s: %s is not offered. Choose from: %s",
 			f.ID, text.Choice(choice, physical), cmp.Or(offeredChoices(f), "later"))
 	case physical == "" && slices.ContainsFunc(f.Offered, another):
-		return option, workspace.Blocked("%s: several resources fit. Name one: %s", f.ID, offeredChoices(f))
+		return option, workspace.Blocked("%s: several resources match. Specify one: %s", f.ID, offeredChoices(f))
 	}
 	return option, nil
 }

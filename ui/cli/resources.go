@@ -16,16 +16,16 @@ var resourcesCommand = spec{
 	use:   "resources [STACK] [NAME]",
 	short: "Show what is deployed",
 	long: `Lists a stack's resources from the store, without a template or credentials.
-With the NAME of a resource or a construct, it shows settings, outputs, users
-and history.
+With the NAME of a resource or a construct, it shows properties, outputs,
+dependents and history.
 
---check also reads AWS, and marks what somebody has changed. It changes nothing.
-For an exit code that tells, use "reclaim drift --detailed-exitcode".` + inferredHelp,
+--check also reads AWS, and marks resources that have drifted. It changes
+nothing. For an exit code, use "reclaim drift --detailed-exitcode".` + inferredHelp,
 	example: `  reclaim resources orders
   reclaim resources orders Api/Handler
   reclaim resources orders --check`,
 	flags:     "check all parallel",
-	flagHelp:  flagHelp{"check": "compare each resource with AWS", "all": "show each resource in full, with values that others have set"},
+	flagHelp:  flagHelp{"check": "compare each resource with AWS", "all": "show each resource in full, including values set outside Reclaim"},
 	completes: "STACK ID",
 	run:       onInferredStack((*session).resources),
 }

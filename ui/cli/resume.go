@@ -69,7 +69,7 @@ func (s *session) resume(ctx context.Context, err error, finish bool) error {
 			r.Advice = command.Advice{}
 		}
 		if !stopped(r) && !finish && r.Exit == deploy.ExitUncertain { // no failure: it was not asked to resolve anything
-			r.Summary = "Took the lock. The plan below deals with what is uncertain."
+			r.Summary = "Took the lock. The plan below includes the uncertain resources."
 		}
 		return r, err
 	})
@@ -99,7 +99,7 @@ func (s *session) approveResume(ctx context.Context, locked *workspace.LockedErr
 	}
 	offer := "Take its lock and show the plan?"
 	if finish {
-		offer = "Take its lock, finish what is certain, and plan again?"
+		offer = "Take its lock, recover what needs no decision, and plan again?"
 	}
 	question := fmt.Sprintf("The %s of %s by %s died. %s", lock.Verb, lock.Stack, describe.Who(lock.Owner), offer)
 	return s.require(ctx, question, "yes", locked)

@@ -27,13 +27,13 @@ var reviewCommand = spec{
 	short: "Forecast what CloudFormation would do with a template",
 	long: `Shows what an update of a stack that stays in CloudFormation would change: what
 would fail, lose data or open access, and which drift stays or is overwritten.
-It needs no store and only ReadOnlyAccess, and cannot write.
+It needs no store and only ReadOnlyAccess, and it changes nothing.
 
-Name a template and its stack, a CDK app, or a stack and one of its change sets.
+Pass a template and its stack, a CDK app, or a stack and one of its change sets.
 SAM and other macros need a change set. On a terminal it opens a screen, unless
-you give --fail-on. Pipe it, or add --plain, for text.
+you pass --fail-on. Pipe it, or add --plain, for text.
 
-Exits 4 if a row has a risk that --fail-on names.`,
+Exits 4 if a row has a risk that is listed in --fail-on.`,
 	example: `  reclaim review shop.yaml shop
   reclaim review cdk.out 'Prod/*' --markdown --fail-on failure,loss
   reclaim review shop --change-set samcli-deploy1767225600`,
@@ -100,9 +100,9 @@ func (s *session) reviewRequest() (r handover.ReviewRequest, err error) {
 	case !s.cmd.Flags().Changed("change-set"):
 		return r, nil
 	case r.ChangeSet == "", hasOwnInputs, r.Stack != "" && !project.ValidStackName(r.Stack):
-		return r, errors.New("a change set has its own template and parameters. Name only its stack: reclaim review STACK --change-set NAME")
+		return r, errors.New("a change set has its own template and parameters. Pass only its stack: reclaim review STACK --change-set NAME")
 	case r.Stack == "" && !strings.HasPrefix(r.ChangeSet, "arn:"):
-		return r, errors.New("name the change set's stack too, or give its ARN")
+		return r, errors.New("specify the change set's stack too, or pass the change set's ARN")
 	}
 	return r, nil
 }
@@ -173,7 +173,7 @@ func (s *session) exitAsShown(shown *handover.Review, err error, gate forecast.G
 func (s *session) noteStops(stops []string) {
 	if len(stops) > 0 {
 		s.flushText()
-		s.note("--fail-on stops at %s. To excuse a row, add --allow with its name", workspace.ShortList(stops))
+		s.note("--fail-on stops at %s. To exempt a row, add --allow with its name", workspace.ShortList(stops))
 	}
 }
 

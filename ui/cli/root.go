@@ -35,10 +35,10 @@ var rootCommand = spec{
 It records each request before it sends it, so a killed deploy can be recovered.
 
 "reclaim" alone opens the terminal UI, and "reclaim FILE" a template's plan.
-For an app, name its folder, cdk.json or reclaim.yaml.
+For an app, pass its folder, cdk.json or reclaim.yaml.
 
-STACK is NAME or NAME@ACCOUNT/REGION. If several stacks have one name, --region
-and --scope choose; without them, the one that has resources is meant.
+STACK is NAME or NAME@ACCOUNT/REGION. If several stacks share a name, choose one
+with --region or --scope. By default, Reclaim uses the stack that has resources.
 
 ` + exitHelp,
 	flags:       templateFlags + "context theme no-refresh ignore-cloudformation",

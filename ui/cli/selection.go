@@ -14,10 +14,10 @@ import (
 // appHelp ends the help of the commands that take several stacks.
 const appHelp = `
 
-For a CDK app, name its folder or cdk.out, then stacks such as Api or 'Prod/*'.
-Beside a cdk.json you can leave the folder out. "reclaim.yaml" stands for all
-stacks in that file. With several stacks, write STACK:ID in flags where an ID
-or a parameter is in more than one.`
+For a CDK app, pass its folder or cdk.out, then stacks such as Api or 'Prod/*'.
+If the current folder has a cdk.json, you can omit the folder. Pass
+"reclaim.yaml" to select all stacks in that file. If an ID or a parameter exists
+in several of the stacks, write it as STACK:ID in flags.`
 
 // stacksJSON is the result of a command on an app: one reply for each stack that it reached.
 type stacksJSON struct {

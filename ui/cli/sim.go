@@ -57,7 +57,7 @@ var simCommand = spec{
 	long: `Simulates AWS on this machine, so that you can try Reclaim without an account.
 
 With COMMAND it runs that command against the simulation and exits with its
-code. Without, it prints the variables to export and serves until interrupted.`,
+code. Otherwise it prints the variables to export and serves until interrupted.`,
 	flags:     "listen state delay-scale like-aws used-account",
 	completes: "FILE",
 	anyArgs:   true,
@@ -71,7 +71,7 @@ func (s *session) sim(ctx context.Context) (err error) {
 	options := s.opt.sim
 	options.Region = cmp.Or(s.app.Region, simRegion)
 	if inRange := options.DelayScale > 0 && options.DelayScale <= maxDelayScale; !inRange {
-		return fmt.Errorf("--delay-scale is %g: give a factor above 0 and at most %d", options.DelayScale, maxDelayScale)
+		return fmt.Errorf("--delay-scale is %g: specify a factor above 0 and at most %d", options.DelayScale, maxDelayScale)
 	}
 	cloud, err := s.Sim(options)
 	if err != nil {

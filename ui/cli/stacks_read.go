@@ -11,8 +11,8 @@ import (
 
 const deployedAppHelp = `
 
-For all stacks of an app, name its folder, cdk.out or reclaim.yaml. In its
-folder you can leave that out.`
+For all stacks of an app, pass its folder, cdk.out or reclaim.yaml. In the app's
+folder, you can omit that argument.`
 
 // readsStack is a command that reads one recorded stack.
 type readsStack = func(*session, context.Context, record.StackID) error

@@ -32,8 +32,8 @@ during a deploy. It never overwrites a file. The key that compares secrets goes
 to FILE.key; in another folder, restore that as hash.key.
 
 To restore it, stop everything that uses the store and copy it over store.db.
-If a stack was deployed after the backup, plan warns, and you can only take
-existing resources back.`,
+If a stack was deployed after the backup, plan warns, and you can only reclaim
+resources that already exist.`,
 	run: (*session).stateBackup,
 }
 
@@ -82,9 +82,9 @@ func (s *session) saveKey(ctx context.Context, j *copyJSON) (err error) {
 var stateExportCommand = spec{
 	use:   "export",
 	short: "Write the store as JSON",
-	long: `Prints all records, notes, journals and locks as one JSON document. The same
-state always gives the same bytes. Secrets appear only as keyed hashes. Plans
-and events are left out. With --out, the key of those hashes goes to FILE.key.`,
+	long: `Prints all records, tombstones, journals and locks as one JSON document. The
+same state always produces the same bytes. Secrets appear only as keyed hashes.
+Plans and events are omitted. With --out, the hash key is saved as FILE.key.`,
 	flags:    "out",
 	flagHelp: flagHelp{"out": "write to the new `FILE`, readable only by you"},
 	run:      (*session).stateExport,
@@ -133,7 +133,7 @@ var stateImportCommand = spec{
 	short: "Fill a new or empty store from an export",
 	long: `Checks the whole export, then imports it in one transaction. The store gets a
 new ID and remembers the old one. It takes the hash key from FILE.key. Without
-that key, every secret counts as changed once.`,
+that key, every secret is treated as changed on the next deploy.`,
 	writes: true,
 	run:    (*session).stateImport,
 }

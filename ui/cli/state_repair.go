@@ -20,8 +20,8 @@ import (
 var stateForgetCommand = spec{
 	use:   "forget STACK ID",
 	short: "Remove a resource from the store, as a last resort",
-	long: `Removes a record or note, even a damaged one. The resource stays in AWS, and
-Reclaim no longer tracks it. The store is backed up first, and the journal
+	long: `Removes a record or tombstone, even a damaged one. The resource stays in AWS,
+and Reclaim no longer tracks it. The store is backed up first, and the journal
 records who did it and why.
 
 Try "reclaim recover" or "reclaim orphans resolve" first: they check AWS.`,
@@ -47,7 +47,7 @@ func (s *session) stateForget(ctx context.Context, id record.StackID) error {
 	if slices.Equal(f.Names.Lookup(s.opt.allow), []string{f.ID}) {
 		s.opt.allow = name
 	}
-	if err := s.requireName(ctx, "--allow-forget", fmt.Sprintf("Forget %s %s for good?", f.What, name), name); err != nil {
+	if err := s.requireName(ctx, "--allow-forget", fmt.Sprintf("Forget %s %s permanently?", f.What, name), name); err != nil {
 		return err
 	}
 	return s.forget(ctx, f)
@@ -67,8 +67,8 @@ var stateRebuildCommand = spec{
 	long: `Finds the template's resources by their tags, lists them, asks for the stack's
 name and records them. It changes nothing in AWS. Run it once for each stack.
 
-Give the template and parameters of the last deploy: tags do not say what
-depends on what, or what to retain. History cannot be rebuilt.`,
+Pass the template and parameters of the last deploy, because tags do not record
+dependencies or deletion policies. History cannot be rebuilt.`,
 	flags:    templateFlags + "context transform from allow-rebuild",
 	flagHelp: flagHelp{"from": "use only the tags of the store with this `ID`"},
 	anyArgs:  true,
@@ -124,7 +124,7 @@ type loggedEvidenceJSON struct {
 func (s *session) stateEvidence(ctx context.Context) error {
 	from := s.opt.from
 	if from == "" {
-		return errors.New("name the job's log with --from FILE")
+		return errors.New("specify the job's log with --from FILE")
 	}
 	log, err := os.Open(from)
 	if err != nil {

@@ -29,14 +29,14 @@ type storeJSON struct {
 
 // onStore completes the spec of a store command. run gets the location of the current store.
 func onStore(run func(s *session, ctx context.Context, admin workspace.StoreAdmin, location string) error, sp spec) spec {
-	help := flagHelp{"yes": "do not ask"}
+	help := flagHelp{"yes": "do not ask for confirmation"}
 	maps.Copy(help, sp.flagHelp)
 	sp.flags += " yes"
 	sp.flagHelp = help
 	sp.writes = true
 	sp.run = func(s *session, ctx context.Context) error {
 		if slices.Contains(s.args, "") {
-			return errors.New("the argument is empty. Name a folder or s3://BUCKET/PREFIX")
+			return errors.New("the argument is empty. Specify a folder or s3://BUCKET/PREFIX")
 		}
 		admin, adminErr := s.app.Admin()
 		location, _, err := s.app.StoreLocation()
@@ -115,7 +115,7 @@ var storeMoveCommand = onStore((*session).storeMove, spec{
 	short: "Move all stacks to another store",
 	long: `Moves every stack of the current store to s3://BUCKET/PREFIX or to a folder. The
 destination is created if needed, and may be in use. No stack of the current
-store may be locked. Afterwards the old store only names the new one.
+store may be locked. Afterwards, the old store only points to the new store.
 
 If the move is interrupted, run it again.`,
 })
@@ -154,18 +154,18 @@ func (s *session) storeRestore(ctx context.Context, admin workspace.StoreAdmin, 
 	restored, err := admin.Restore(ctx, location, s.arg(0), until)
 	if err == nil {
 		s.reportTransfer("Restored", restored)
-		s.printf("What later runs created has only a note, which blocks a second create. Deploy from only one of the two stores.")
+		s.printf("Each resource that a later run created has only a tombstone, which prevents a duplicate. Deploy from only one of the two stores.")
 	}
 	return err
 }
 
 var storeUpgradeCommand = onStore((*session).storeUpgrade, spec{
 	use:   "upgrade",
-	short: "Raise the store to this version's format",
-	long: `A team store never changes its format by itself, because older versions of
-reclaim could no longer use it. Update everyone first. No stack may be locked.
+	short: "Upgrade the store to this version's format",
+	long: `A team store is never upgraded automatically, because older versions of reclaim
+could no longer use it. Have everyone update first. No stack may be locked.
 
-If a run has died with its lock, upgrade with --force and recover it afterwards.`,
+If a dead run still holds a lock, upgrade with --force and then recover.`,
 	flags:    "force",
 	flagHelp: flagHelp{"force": "upgrade although stacks are locked; a run that is still alive may stop"},
 })

@@ -19,7 +19,7 @@ func (s *session) startTrace() error {
 	info, err := os.Stat(path)
 	hasContent := err == nil && info.Mode().IsRegular() && info.Size() > 0
 	if hasContent && !asset.IsTraceFile(path) {
-		return fmt.Errorf("%s exists and is no trace. Name another file for --trace or RECLAIM_TRACE", path)
+		return fmt.Errorf("%s exists and is not a trace file. Choose another file for --trace or RECLAIM_TRACE", path)
 	}
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
 	if err != nil {

@@ -29,12 +29,13 @@ var watchCommand = spec{
 	short:   "Deploy again whenever the sources change",
 	long: `Deploys as "deploy --no-refresh" does, now and after each change of the
 template, its nested templates, its local code or its settings. For a CDK app it
-watches what "watch" in cdk.json says, and runs the app again. After an error it
-goes on watching. Ctrl-C ends it.
+watches the files that "watch" in cdk.json lists, and runs the app again. It
+keeps watching after an error. Ctrl-C ends it.
 
-It asks once, unless the stack is throwaway; --yes answers that. It creates,
-updates, and puts superseded revisions away. All other deletes and replacements
-are left for deploy, whatever reclaim.yaml approves.` + appHelp,
+It asks for confirmation once, unless the stack is throwaway or you pass --yes.
+It creates and updates resources, and removes superseded revisions. Other
+deletes and replacements need "reclaim deploy", even if reclaim.yaml approves
+them.` + appHelp,
 	example: `  reclaim watch template.yaml --stack orders-dev
   reclaim watch 'Dev/*' --throwaway 'Dev-*'`,
 	flags: templateFlags + runFlags + "context exclusively transform only ignore-cloudformation throwaway resume no-wait timeout",
@@ -180,7 +181,7 @@ func (s *session) askToWatch(ctx context.Context) error {
 	}
 	if !s.opt.Yes {
 		stacks := strings.Join(lists.Map(w.unasked, record.StackID.String), ", ")
-		question := "Deploy " + stacks + " now and after every change, without asking again? Nothing is deleted or replaced but superseded revisions."
+		question := "Deploy " + stacks + " now and after every change, without asking again? Only superseded revisions are deleted or replaced."
 		yes, err := s.confirm(ctx, question, "yes")
 		if err == nil && !yes {
 			err = runner.ErrNotApproved

@@ -244,7 +244,7 @@ func (p *prospect) planAgain(ctx context.Context) error {
 	return nil
 }
 
-var errSavedPlan = errors.New("a saved plan cannot get more moves")
+var errSavedPlan = errors.New("moves cannot be added to a saved plan")
 
 // maxNamedMoves is how many moves a suggested command spells out. For more it has --move detected.
 const maxNamedMoves = 5

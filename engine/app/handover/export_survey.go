@@ -320,9 +320,9 @@ func whatDiffers(it *plan.Item) string {
 	changed := lists.Filter(it.Fields, diff.Field.Changes)
 	switch {
 	case it.Removal:
-		return "that deploy did not have it, so the next may delete it"
+		return "that deploy did not have it, so the next deploy may delete it"
 	case it.Action == action.Create:
-		return "it is missing, so the next creates a new one"
+		return "it is missing, so the next deploy creates it again"
 	case it.Action == action.Wait:
 		return "AWS does not show it as deployed yet"
 	case it.Action == action.Blocked:

@@ -96,7 +96,7 @@ func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 		}
 		updated = append(updated, p.Names().Of(id))
 		if id != note.ID {
-			renamed = append(renamed, id+" in place of "+note.ID)
+			renamed = append(renamed, id+" instead of "+note.ID)
 		}
 	}
 	if len(updated) > 0 {

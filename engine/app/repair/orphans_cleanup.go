@@ -178,7 +178,7 @@ func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Or
 	// The notes of one version are dropped together, so the answer must cover exactly those that are there now.
 	coversAll := answered == len(notes) && answered == len(group)
 	if answered == 0 || (first.To == action.Forget && !coversAll) {
-		return nil, fmt.Errorf("the notes of %s changed after you answered: %w. Nothing was changed", first.ID, record.ErrConflict)
+		return nil, fmt.Errorf("the tombstones of %s changed after you answered: %w. Nothing was changed", first.ID, record.ErrConflict)
 	}
 	return notes, nil
 }

@@ -105,7 +105,7 @@ func (rp *Repair) ImportStore(ctx context.Context, file string) (*ImportedStore,
 		return nil, err
 	}
 	if err := st.Import(ctx, export, keys); err != nil {
-		return nil, fmt.Errorf("%w. Name an empty or new store with --store", err)
+		return nil, fmt.Errorf("%w. Specify an empty or new store with --store", err)
 	}
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (*ImportedStore, error) {
 		ids, err := v.Stacks()

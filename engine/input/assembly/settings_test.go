@@ -48,7 +48,7 @@ func TestTheAppsSettingsWinOverTheUsers(t *testing.T) {
 
 func TestMistakesInSettingsNameTheirPlace(t *testing.T) {
 	for _, c := range []struct{ project, user, want string }{
-		{`{"profile": 7}`, "", "profile: expected text"},
+		{`{"profile": 7}`, "", "profile: expected a quoted string"},
 		{`{"lookups": "maybe"}`, "", "lookups: expected true or false"},
 		{`{"context": []}`, "", "context: expected an object"},
 		{`{"watch": {"include": {}}}`, "", "watch: expected"},

@@ -37,7 +37,7 @@ func (s *Settings) takeWatch(v value.Value) error {
 func (s *Settings) Watched(dir string) (_ Watched, err error) {
 	for _, pattern := range slices.Concat(s.watch.include, s.watch.exclude) {
 		if !doublestar.ValidatePattern(pattern) {
-			err = errors.Join(err, fmt.Errorf("%s: %q under \"watch\" is no valid pattern", s.From("watch"), pattern))
+			err = errors.Join(err, fmt.Errorf("%s: %q under \"watch\" is not a valid pattern", s.From("watch"), pattern))
 		}
 	}
 	exclude := slices.Concat(s.watch.exclude, neverSources)

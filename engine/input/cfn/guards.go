@@ -74,7 +74,7 @@ func ParsePolicy(body string) (*Policy, error) {
 	}
 	var p Policy
 	if err := json.Unmarshal([]byte(body), &p); err != nil {
-		return nil, fmt.Errorf("it is no policy: %w", err)
+		return nil, fmt.Errorf("it is not a valid policy: %w", err)
 	}
 	return &p, nil
 }

@@ -49,7 +49,7 @@ func TestMistakesInAFileAreExplainedWithoutItsValues(t *testing.T) { // S32
 	for text, want := range map[string]string{
 		"":                             "expected an object",
 		"A=swordfish":                  "expected an object",
-		"A:":                           "A: expected text",
+		"A:":                           "A: expected a string",
 		"A: *swordfish":                "in quotes",
 		"A: !swordfish":                "in quotes",
 		"A: {{swordfish}}":             "in quotes",

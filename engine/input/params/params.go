@@ -76,7 +76,7 @@ func (s *Set) checkReset(declared []template.Parameter) error {
 		case i < 0:
 			return fmt.Errorf("--reset-parameter %s: the template has no such parameter%s", name, template.DidYouMean(name, names))
 		case given:
-			return fmt.Errorf("--reset-parameter %s: --parameters or reclaim.yaml gives it a value too", name)
+			return fmt.Errorf("--reset-parameter %s: --parameters or reclaim.yaml also sets a value for it", name)
 		case !declared[i].Default.IsSet():
 			return fmt.Errorf("--reset-parameter %s: it has no default", name)
 		}

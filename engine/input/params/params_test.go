@@ -26,7 +26,7 @@ func TestParameterFilesAreParsedOrExplained(t *testing.T) {
 		"a list of pairs":                    {file: `["A=1=2"]`, want: map[string]string{"A": "1=2"}},
 		"a CodePipeline file":                {file: `{"Parameters": {"A": "1"}}`, want: map[string]string{"A": "1"}},
 		"a name twice": {file: `[{"ParameterKey": "A", "ParameterValue": "1"}, {"ParameterKey": "A", "ParameterValue": "2"}]`,
-			err: "given twice"},
+			err: "specified twice"},
 		"a nested object":  {file: `{"A": {"b": "swordfish"}}`, err: "found object"},
 		"UsePreviousValue": {file: `[{"ParameterKey": "A", "UsePreviousValue": true}]`, err: "leave the parameter out"},
 		"a string":         {file: `"A"`, err: "expected an object"},

@@ -85,7 +85,7 @@ func Read(args []string) (values map[string]string, files []File, _ error) {
 
 func (s parsed) add(name string, v value.Value) (err error) {
 	if _, twice := s[name]; twice {
-		return fmt.Errorf("parameter %s is given twice", name)
+		return fmt.Errorf("parameter %s is specified twice", name)
 	}
 	s[name], err = format(v)
 	if err != nil {
@@ -115,13 +115,13 @@ func format(v value.Value) (string, error) {
 		return t, nil
 	}
 	if v.Kind() != value.List {
-		return "", fmt.Errorf("expected text, a number, a boolean or a list of them, found %s", v.Kind())
+		return "", fmt.Errorf("expected a string, a number, a boolean or a list of them, found %s", v.Kind())
 	}
 	var parts []string
 	for _, item := range v.Items() {
 		t, ok := item.Str()
 		if !ok {
-			return "", fmt.Errorf("expected a list of text, found %s in it", item.Kind())
+			return "", fmt.Errorf("expected a list of strings, found %s in it", item.Kind())
 		}
 		parts = append(parts, t)
 	}

@@ -49,7 +49,7 @@ func (r *reader) allow(n *yaml.Node, where string) Allow {
 		case "unguarded":
 			allow.Unguarded = r.patterns(v, in)
 		case "data-loss":
-			r.fail(key, where, "Give --allow-data-loss NAME to the one deploy that needs it", "a loss of data cannot be approved in advance")
+			r.fail(key, where, "Pass --allow-data-loss NAME to the one deploy that needs it", "a loss of data cannot be approved in advance")
 		}
 	})
 	return allow

@@ -149,11 +149,11 @@ func misfit(schema *resource.Schema, path value.Path) (text, hint string) {
 		case field.Type == resource.TMap && itemKey == "":
 			field = field.Elem
 		case field.Type == resource.TList && field.ItemKey != "" && itemKey != field.ItemKey:
-			return "the items of " + reached + " go by their " + field.ItemKey, fmt.Sprintf("Write %s[%s=NAME]", reached, field.ItemKey)
+			return "the items of " + reached + " are identified by their " + field.ItemKey, fmt.Sprintf("Write %s[%s=NAME]", reached, field.ItemKey)
 		case field.Type == resource.TList && name == "" && itemKey == field.ItemKey:
 			field = field.Elem
 		default:
-			return reached + " has no part " + step + " that is compared by itself", "Write " + reached
+			return reached + " has no part " + step + " that is compared separately", "Write " + reached
 		}
 		reached += step
 	}
@@ -177,7 +177,7 @@ func (r *reader) ignores(n *yaml.Node, where string, everyStack bool) Ignores {
 	var all Ignores
 	r.members(n, where, nil, func(target string, key, v *yaml.Node) {
 		if strings.Trim(target, "/") == "" {
-			r.fail(key, where, "Write a logical ID, a construct path or a type", "%q names no resource", target)
+			r.fail(key, where, "Write a logical ID, a construct path or a type", "%q does not identify a resource", target)
 			return
 		}
 		in := where + "." + target

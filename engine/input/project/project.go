@@ -150,7 +150,7 @@ func (f File) Pick(arg, stack string) (none Stack, _ error) {
 // NoSuchStack is the error for a name that the file does not list.
 func (f File) NoSuchStack(name string) error {
 	return fmt.Errorf("%s has no stack %s%s", f.Path, name,
-		cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)+". For another stack, name its template FILE"))
+		cmp.Or(template.DidYouMean(name, f.Names()), "; it has "+words.Some(f.Names(), 10)+". For another stack, pass its template FILE"))
 }
 
 // Several returns the stacks that arguments name as one app: all for the file alone, or for no argument if it has several.

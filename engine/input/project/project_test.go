@@ -49,7 +49,7 @@ func TestMessagesForAnInvalidReclaimYAML(t *testing.T) {
 		"allow as a word":    {"allow: true\n", `1:8: allow: expected a map, found "true". Write lines of NAME: VALUE, such as for revisions`},
 		"nothing to ignore":  {"ignore:\n  Web:\n", "2:7: ignore.Web: expected the path of a property, found nothing"},
 		"a broken path":      {"ignore:\n  Web: [A, 'Tags[team']\n", `2:12: ignore.Web: expected the path of a property, found "Tags[team"`},
-		"an empty target":    {"ignore: {/: A}\n", `1:10: ignore: "/" names no resource`},
+		"an empty target":    {"ignore: {/: A}\n", `1:10: ignore: "/" does not identify a resource`},
 		"a role's name":      {"stacks:\n  a: {template: x, role: deploy}\n", `2:26: stacks.a.role: expected a role, found "deploy"`},
 		"a tab":              {"stacks:\n\ta: {template: x}\n", "2:1: not YAML: a tab indents this line"},
 		"a no-break space":   {"stacks: {a: {template: x}}\n\u00a0store: s\n", `2:1: "\u00a0store" is not supported here. It starts with "\u00a0"`},

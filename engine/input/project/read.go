@@ -130,13 +130,13 @@ func (r *reader) members(n *yaml.Node, where string, known []string, visit func(
 		v := n.Content[i+1]
 		switch {
 		case key.Kind != yaml.ScalarNode:
-			r.fail(key, where, "", "a name must be text, found %s", describe(key))
+			r.fail(key, where, "", "a name must be a string, found %s", describe(key))
 		case seen[key.Value]:
 			r.fail(key, where, "Keep one of the two", "%q appears twice", key.Value)
 		case known != nil && !slices.Contains(known, key.Value):
 			hint := "It takes " + strings.Join(known, ", ")
 			if space, odd := template.OddSpace([]byte(key.Value)); odd {
-				hint = "It starts with " + space + ", which is no plain space. " + words.HintPlainSpaces
+				hint = "It starts with " + space + ", which is not a plain space. " + words.HintPlainSpaces
 			} else if near := template.Nearest(key.Value, known); near != "" {
 				hint = "Did you mean " + near + "?"
 			}
@@ -228,7 +228,7 @@ func (r *reader) absolute(path string) string {
 
 func (r *reader) text(n *yaml.Node, where string) string {
 	if n.Kind != yaml.ScalarNode || n.Tag == "!!null" {
-		r.fail(n, where, "", "expected text, found %s", describe(n))
+		r.fail(n, where, "", "expected a string, found %s", describe(n))
 		return ""
 	}
 	return n.Value

@@ -35,7 +35,7 @@ func (w Waits) Check(isType func(string) bool, types func() []string) error {
 		p := setting.at
 		switch {
 		case resource.IsCustom(typ):
-			p.Text = fmt.Sprintf("%s is always waited for, since only its answer has its values", typ)
+			p.Text = fmt.Sprintf("%s is always waited for, because its values are known only from its response", typ)
 			p.Hint = "Remove the entry"
 		case !isType(typ):
 			p.Text = fmt.Sprintf("there is no type %q", typ)

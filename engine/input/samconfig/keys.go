@@ -110,7 +110,7 @@ func (c *Config) parametersOf(item value.Value) (map[string]string, error) {
 	}
 	values, files, err := params.Read([]string{params.FilePrefix + path})
 	if err == nil && len(files[0].Tags) > 0 {
-		return nil, fmt.Errorf("%s has tags too. Give it to --parameters instead", path)
+		return nil, fmt.Errorf("%s has tags too. Pass it to --parameters instead", path)
 	}
 	return values, err
 }

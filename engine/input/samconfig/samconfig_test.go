@@ -45,7 +45,7 @@ func TestMistakesNameTheirKeyAndNoValue(t *testing.T) { // S32
 	for text, want := range map[string]string{
 		"":                                       "has no environment default",
 		"default: {deploy: [swordfish]}":         "deploy.parameters",
-		within("region: [swordfish]"):            "region: expected text",
+		within("region: [swordfish]"):            "region: expected a quoted string",
 		within("no_execute_changeset: maybe"):    "true or false",
 		within("parameter_overrides: swordfish"): "parameter_overrides: expected",
 		within("parameter_overrides: 'file://gone.yaml'"): "gone.yaml",

@@ -59,7 +59,7 @@ func IsEmpty(v value.Value) bool {
 // Text reads a key that takes text.
 func Text(into *string, v value.Value) error {
 	if v.Kind() != value.String {
-		return words.SettingWants.With("text in quotes")
+		return words.SettingWants.With("a quoted string")
 	}
 	*into = v.Reveal()
 	return nil

@@ -111,9 +111,9 @@ func (e *evaluation) fitString(f *resource.Field, r result) value.Value {
 			return value.Wait()
 		}
 		if f.Loose { // CloudFormation does not enforce all patterns of its registry.
-			return e.wrong(f, r, "", "text that matches "+f.Pattern)
+			return e.wrong(f, r, "", "a string that matches "+f.Pattern)
 		}
-		return e.invalid(f, r, "", "text that matches "+f.Pattern)
+		return e.invalid(f, r, "", "a string that matches "+f.Pattern)
 	case f.LocalPath && text == "":
 		return e.wrong(f, r, "", "a path")
 	case !e.within(f, r, int64(utf8.RuneCountInString(text)), "characters"):

@@ -58,14 +58,14 @@ func TestMessagesForInvalidParameters(t *testing.T) {
 		"too long":            {`Type: String, MaxLength: 3`, "abcd", `the value "abcd" is longer than 3 characters`},
 		"too small":           {`Type: Number, MinValue: 3`, "2.9", `the value "2.9" is less than 3`},
 		"too large":           {`Type: Number, MaxValue: 3`, "4", `the value "4" is more than 3`},
-		"invalid UTF-8":       {`Type: String`, "caf\xe9", `is not UTF-8. Give the value as UTF-8`},
+		"invalid UTF-8":       {`Type: String`, "caf\xe9", `is not UTF-8. Pass the value as UTF-8`},
 		"not a number":        {`Type: Number`, "many", `the value "many" is not a number`},
 		"one item of a list":  {`Type: List<Number>`, "1,b", `the value "b" is not a number`},
 		"an item not allowed": {`Type: CommaDelimitedList, AllowedValues: [a, b]`, "a,c", `the value "c" is not one of the allowed values`},
 		"a bad default": {`Type: String, Default: c, AllowedValues: [a, b]`, "a",
 			`1:41: Parameters.P.Default: the default "c" is not one of the allowed values`},
 		"a list as default": {`Type: CommaDelimitedList, Default: [a]`, "a",
-			`Parameters.P.Default: Default takes text, found a list. A list is written as text, with commas`},
+			`Parameters.P.Default: Default takes text, found a list. Write the list as one comma-separated string`},
 		"an SSM type in a list": {`Type: List<AWS::SSM::Parameter::Value<String>>`, "a",
 			`the parameter type "List<AWS::SSM::Parameter::Value<String>>" is not supported`},
 		"an unknown type": {`Type: Strin`, "a", `the parameter type "Strin" is not supported. Did you mean String?`},
@@ -97,7 +97,7 @@ func TestMessagesNameAllMissingParameters(t *testing.T) {
 		func(b *Binding) { b.Parameters = map[string]string{"BB": "1"} })
 	want := []string{
 		"1:1: Parameters: the template has no parameter \"BB\"",
-		"2:3: Parameters.A: the parameter has no value and no default. Give them all with --parameters A=… B=…",
+		"2:3: Parameters.A: the parameter has no value and no default. Pass them all with --parameters A=… B=…",
 		"3:3: Parameters.B: the parameter has no value and no default",
 		"6:84: Resources.R.Properties.Txt: Test::Any has no property \"Txt\". Did you mean Text?",
 	}

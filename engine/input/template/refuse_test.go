@@ -213,7 +213,7 @@ func TestMessagesForInvalidTemplates(t *testing.T) {
 			`1:50: Resources.F.Properties: the required property Path is missing`},
 		"required, no Properties": {"Resources: {F: {Type: Std::FS::File}}\n", `1:16: Resources.F: the required property Path is missing`},
 		"an invalid mode": {"Resources: {F: {Type: Std::FS::File, Properties: {Path: a, Mode: 644}}}\n",
-			`1:66: Resources.F.Properties.Mode: Mode wants text that matches 0[0-7]{3}, found 644`},
+			`1:66: Resources.F.Properties.Mode: Mode wants a string that matches 0[0-7]{3}, found 644`},
 		"an empty path": {"Resources: {F: {Type: Std::FS::File, Properties: {Path: ''}}}\n",
 			`1:57: Resources.F.Properties.Path: Path wants a path, found ""`},
 		"mutually exclusive properties": {"Resources: {F: {Type: Std::FS::File, Properties: {Path: a, Content: b, Source: c}}}\n",

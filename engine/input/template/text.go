@@ -25,7 +25,7 @@ func (p *parser) selectItem(n, arg *node, in context) {
 }
 
 func (p *parser) split(n, arg *node, in context) {
-	if a := p.args(n, arg, in, "Fn::Split", 2, 2, "a delimiter and a text"); a != nil {
+	if a := p.args(n, arg, in, "Fn::Split", 2, 2, "a delimiter and a string"); a != nil {
 		p.literalText(a[0], "the delimiter of Fn::Split")
 		if a[0].isText() && a[0].text == "" {
 			p.fail(a[0], words.HintDelimiter, words.EmptyDelimiter.With())

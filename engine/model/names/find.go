@@ -80,5 +80,5 @@ func (t *Table) Resolve(typed string, fits func(id string) bool) (string, error)
 	for i, id := range found {
 		found[i] = t.Typed(id)
 	}
-	return "", fmt.Errorf("%s fits several resources. Name one: %s", typed, strings.Join(found, ", "))
+	return "", fmt.Errorf("%s matches several resources. Specify one: %s", typed, strings.Join(found, ", "))
 }

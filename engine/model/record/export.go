@@ -62,7 +62,7 @@ func DecodeExport(b []byte) (*Export, error) {
 	}
 	switch {
 	case head.Format == nil:
-		return nil, errors.New(`it is no export of reclaim: it does not say "reclaimExport"`)
+		return nil, errors.New(`it is not a Reclaim state export: it does not contain "reclaimExport"`)
 	case *head.Format > ExportFormat:
 		return nil, fmt.Errorf("%w: it is an export of format %d, this version knows %d; use a newer reclaim", ErrNewer, *head.Format, ExportFormat)
 	}
@@ -129,7 +129,7 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 	case c.stacks[s.Stack]:
 		return fmt.Errorf("%s: stack %s appears twice", at, s.Stack)
 	case s.Lock != nil && !s.lockFits():
-		return fmt.Errorf("%s: its lock does not fit stack %s, which was locked %d times", at, s.Stack, s.Epoch)
+		return fmt.Errorf("%s: its lock does not match stack %s, which was locked %d times", at, s.Stack, s.Epoch)
 	}
 	c.stacks[s.Stack] = true
 	if err := c.records(at, s); err != nil {
@@ -167,10 +167,10 @@ func (c *exportCheck) records(at string, s *StackExport) error {
 	seen := map[Ref]bool{}
 	for i := range s.Records {
 		r := &s.Records[i]
-		at := fmt.Sprintf("%s.records[%d] (%s version %d)", at, i, r.ID, r.Gen)
+		at := fmt.Sprintf("%s.records[%d] (%s generation %d)", at, i, r.ID, r.Gen)
 		switch {
 		case r.ID == "" || r.Gen < 1 || r.Type == "":
-			return fmt.Errorf("%s: it needs an ID, a type and a version of at least 1", at)
+			return fmt.Errorf("%s: it needs an ID, a type and a generation of at least 1", at)
 		case r.Stack != s.Stack:
 			return fmt.Errorf("%s: it names stack %s but is listed under %s", at, r.Stack, s.Stack)
 		case !slices.Contains(statuses, r.Status):
@@ -180,7 +180,7 @@ func (c *exportCheck) records(at string, s *StackExport) error {
 		case r.Seq > c.export.JournalSeq:
 			return fmt.Errorf("%s: step %d wrote it, and only %d were written", at, r.Seq, c.export.JournalSeq)
 		case r.Claim != "" && c.claims[r.Claim] != "":
-			return fmt.Errorf("%s: it claims the same object as %s", at, c.claims[r.Claim])
+			return fmt.Errorf("%s: it claims the same resource as %s", at, c.claims[r.Claim])
 		}
 		seen[r.Ref()] = true
 		c.claims[r.Claim] = at
@@ -196,7 +196,7 @@ func (c *exportCheck) history(at string, s *StackExport) error {
 	for i, t := range s.Tombstones {
 		identified := t.ID != "" && t.Gen >= 1
 		if t.Stack != s.Stack || !identified || t.Seq > c.export.JournalSeq {
-			return fmt.Errorf("%s.tombstones[%d]: it belongs to %s, resource %q version %d, step %d", at, i, t.Stack, t.ID, t.Gen, t.Seq)
+			return fmt.Errorf("%s.tombstones[%d]: it belongs to %s, resource %q generation %d, step %d", at, i, t.Stack, t.ID, t.Gen, t.Seq)
 		}
 	}
 	for i, x := range s.Journal {

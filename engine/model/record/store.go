@@ -58,7 +58,7 @@ type ClaimedError struct {
 
 // Error names the other record.
 func (e *ClaimedError) Error() string {
-	return fmt.Sprintf("it already belongs to %s of stack %s (version %d)", e.ID, e.By, e.Gen)
+	return fmt.Sprintf("it already belongs to %s of stack %s (generation %d)", e.ID, e.By, e.Gen)
 }
 
 // View is a consistent read of the store. What it returns is copied and stays valid.

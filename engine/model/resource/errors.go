@@ -97,7 +97,7 @@ func RefusalOf(err error) Refusal {
 }
 
 // TraceHint follows an answer that Reclaim did not expect.
-const TraceHint = "to record AWS's answers, add --trace FILE"
+const TraceHint = "to record AWS's responses, add --trace FILE"
 
 func (e *Error) Error() string {
 	var b strings.Builder

@@ -129,7 +129,7 @@ func Named(item string, list value.Value) value.Value {
 	return value.OfMap(out)
 }
 
-var errNoObject = errors.New("the answer is not an object")
+var errNoObject = errors.New("the response is not an object")
 
 // decode returns the members of a response. The query protocol wraps them in an element such as CreateRoleResult.
 func (p Protocol) decode(text []byte) (value.Map, error) {

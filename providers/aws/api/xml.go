@@ -12,7 +12,7 @@ import (
 // maxDepth is far above the nesting of any real answer. It keeps a broken one from exhausting the stack.
 const maxDepth = 200
 
-var errTooDeep = errors.New("the answer is nested too deeply")
+var errTooDeep = errors.New("the response is nested too deeply")
 
 // rootName names the root element, or is "" if there is none.
 func rootName(text []byte) string {

@@ -83,7 +83,7 @@ func (p *provider) list(ctx context.Context, parents string) (listing, error) {
 			return "", err
 		}
 		if answer["ResourceDescriptions"].Kind() != value.List {
-			return "", session.Invalid("ListResources", "the answer has no list")
+			return "", session.Invalid("ListResources", "the response has no list")
 		}
 		for _, d := range answer["ResourceDescriptions"].Items() {
 			identifier := d.Fields().Text("Identifier")

@@ -78,7 +78,7 @@ func (p *provider) get(ctx context.Context, identifier string) (*resource.Observ
 	}
 	found := answer["ResourceDescription"].Fields()
 	if found.Text("Identifier") == "" {
-		return nil, session.Invalid("GetResource", "the answer has no resource")
+		return nil, session.Invalid("GetResource", "the response has no resource")
 	}
 	return observe(p.schema, found.Text("Identifier"), []byte(found.Text("Properties")), reply.ServedAt)
 }

@@ -100,7 +100,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		s.Ref = wholeKey
 		s.Outputs = append(s.Outputs, resource.Output{
 			Name: wholeKey,
-			Doc:  "What Ref gives: " + strings.Join(s.Key, "|") + ".",
+			Doc:  "What Ref returns: " + strings.Join(s.Key, "|") + ".",
 		})
 	}
 	if s.Identity == resource.Assigned {

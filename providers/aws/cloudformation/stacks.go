@@ -34,7 +34,7 @@ func (c *Client) Find(ctx context.Context, stack string) (*cfn.Stack, error) {
 	}
 	found := api.Items(out["Stacks"])
 	if len(found) != 1 {
-		return nil, session.Invalid("DescribeStacks", "the answer is not about one stack")
+		return nil, session.Invalid("DescribeStacks", "the response does not describe exactly one stack")
 	}
 	return stackOf(found[0].Fields()), nil
 }

@@ -47,22 +47,22 @@ func parseAnswer(body []byte, requestID string) *resource.CustomAnswer {
 	status := m.Text("Status")
 	switch {
 	case doc.Kind() != value.Object:
-		a.Failure = "its answer is not a JSON object"
+		a.Failure = "its response is not a JSON object"
 	case len(body) > maxAnswer:
-		a.Failure = fmt.Sprintf("its answer has %d bytes; keep it under %d", len(body), maxPortableAnswer)
+		a.Failure = fmt.Sprintf("its response has %d bytes; keep it under %d", len(body), maxPortableAnswer)
 	case status == "FAILED":
 		a.Failure = cmp.Or(hideSignatures(strings.TrimSpace(m.Text("Reason"))), "it gave no reason")
 		a.Data = data.Fields()
 	case status != "SUCCESS":
-		a.Failure = "the Status of its answer is neither SUCCESS nor FAILED"
+		a.Failure = "the Status of its response is neither SUCCESS nor FAILED"
 	case a.Physical == "":
-		a.Failure = fmt.Sprintf("its answer needs a PhysicalResourceId of 1 to %d bytes", maxPhysical)
+		a.Failure = fmt.Sprintf("its response needs a PhysicalResourceId of 1 to %d bytes", maxPhysical)
 	case data.IsSet() && data.Kind() != value.Object && data.Kind() != value.Null:
-		a.Failure = "the Data of its answer is not an object"
+		a.Failure = "the Data of its response is not an object"
 	default:
 		a.Data = data.Fields()
 		if len(body) > maxPortableAnswer {
-			a.Warning = fmt.Sprintf("the handler's answer has %d bytes; CloudFormation would refuse more than %d", len(body), maxPortableAnswer)
+			a.Warning = fmt.Sprintf("the handler's response has %d bytes; CloudFormation would refuse more than %d", len(body), maxPortableAnswer)
 		}
 	}
 	return a

@@ -45,7 +45,7 @@ func (c *Client) bucket(ctx context.Context, name string) (string, error) {
 		_, _, err = c.s3.Size(ctx, name, answers) // shows that the bucket is this account's
 	}
 	if err != nil {
-		return "", fmt.Errorf("prepare bucket %s for the handler's answer: %w. %s can name another bucket", name, err, bucketVariable)
+		return "", fmt.Errorf("prepare bucket %s for the handler's response: %w. Set %s to use another bucket", name, err, bucketVariable)
 	}
 	c.ready[name] = true
 	return name, nil

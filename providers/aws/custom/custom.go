@@ -58,10 +58,10 @@ func Schema(typ string) (*resource.Schema, bool) {
 				Min:     new(int64(1)),
 				Max:     new(int64(3600)),
 				Default: value.Of(3600),
-				Doc:     "How many seconds the handler has to answer.",
+				Doc:     "How many seconds the handler has to respond.",
 			},
 		},
-		Outputs:   []resource.Output{{Name: resource.CustomRef, Doc: "The physical ID that the handler answered."}},
+		Outputs:   []resource.Output{{Name: resource.CustomRef, Doc: "The physical ID that the handler returned."}},
 		Deadlines: resource.Deadlines{Call: 30 * time.Second, Settle: time.Hour, Delete: time.Hour},
 	}
 	if typ == resource.WaitCondition || typ == resource.WaitHandle {

@@ -93,7 +93,7 @@ func member(v value.Value, s secret) (string, error) {
 	case value.String, value.Number, value.Bool:
 		return m.Reveal(), nil
 	default:
-		return "", fmt.Errorf("the secret %s has no text under the key %s", s.id, s.key)
+		return "", fmt.Errorf("the secret %s has no string under the key %s", s.id, s.key)
 	}
 }
 

@@ -44,7 +44,7 @@ func (p *Provider) Head(ctx context.Context, key resource.Key) (*resource.Observ
 	}
 	o, err := p.observe(answer, key, reply.ServedAt, op.Name)
 	if err == nil && !p.sameID(o.Key, key) {
-		err = session.Invalid(op.Name, "the response is not the object that was asked for")
+		err = session.Invalid(op.Name, "the response describes a different resource than the one requested")
 	}
 	return o, answer, err
 }
@@ -98,7 +98,7 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 		got[name] = t.decode(name, t.Schema.Param(name), value.Of(text))
 	}
 	if o.Key[t.id()] == "" || t.lacksRequired(got) {
-		return nil, session.Invalid(source, "the response does not say which object it is about")
+		return nil, session.Invalid(source, "the response does not identify its resource")
 	}
 	for name, v := range got {
 		if t.Schema.HasOutput(name) {

@@ -63,7 +63,7 @@ func (f *follower) Start(ctx context.Context, j resource.Job) (string, error) {
 	}
 	id := answer.Text("InstanceRefreshId")
 	if id == "" {
-		return "", session.Unacknowledged(j.Call, reply, "the answer names no refresh")
+		return "", session.Unacknowledged(j.Call, reply, "the response has no instance refresh")
 	}
 	return id, nil
 }

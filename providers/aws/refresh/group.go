@@ -36,7 +36,7 @@ func (f *follower) readGroup(ctx context.Context, name string) (*group, error) {
 	shown := found[0].Fields()
 	desired, ok := shown["DesiredCapacity"].Int()
 	if !ok {
-		return nil, session.Invalid(operation, "the answer does not give the size of the group")
+		return nil, session.Invalid(operation, "the response does not include the size of the group")
 	}
 	g := &group{desired: desired, grace: number(shown["HealthCheckGracePeriod"], 0), launchTemplates: launchTemplatesOf(shown)}
 	g.warmUp = g.grace

@@ -28,7 +28,7 @@ func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error
 	)
 	cfg, err := config.LoadDefaultConfig(ctx, opts...)
 	if missing, ok := errors.AsType[config.SharedConfigProfileNotExistError](err); ok {
-		return cfg, fmt.Errorf("read AWS configuration: %w; give an existing one with --profile", missing)
+		return cfg, fmt.Errorf("read AWS configuration: %w; pass an existing profile with --profile", missing)
 	}
 	if errors.Is(err, config.AssumeRoleTokenProviderNotSetError{}) {
 		profile := cmp.Or(c.Profile, os.Getenv("AWS_PROFILE"), os.Getenv("AWS_DEFAULT_PROFILE"), "default")

@@ -130,7 +130,7 @@ func (c *credentials) explain(ctx context.Context, err error) error {
 	case process:
 		return fmt.Errorf("%w; run the credential_process of profile %s by hand to see why", err, c.profile)
 	}
-	return fmt.Errorf("no AWS credentials: give --profile, set AWS_PROFILE or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or run %q (%w)",
+	return fmt.Errorf("no AWS credentials: pass --profile, set AWS_PROFILE or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or run %q (%w)",
 		"aws configure", err)
 }
 

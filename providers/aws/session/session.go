@@ -72,7 +72,7 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 		return nil, err
 	}
 	if cfg.Region == "" {
-		return nil, errors.New("no AWS region: give --region, set AWS_REGION, or set region in the profile (aws configure)")
+		return nil, errors.New("no AWS region: pass --region, set AWS_REGION, or set region in the profile (aws configure)")
 	}
 	if c.Transport != nil {
 		cfg.HTTPClient = &http.Client{Transport: c.Transport}

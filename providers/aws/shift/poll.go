@@ -162,7 +162,7 @@ func (f *follower) get(ctx context.Context, id string) (*deployment, error) {
 	}
 	d := &deployment{info: answer["deploymentInfo"].Fields(), servedAt: reply.ServedAt}
 	if d.status() == "" || d.info.Text("deploymentId") != id {
-		return nil, session.Invalid(operation, "the answer lacks the deployment or its status")
+		return nil, session.Invalid(operation, "the response lacks the deployment or its status")
 	}
 	return d, nil
 }

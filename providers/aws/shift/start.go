@@ -68,7 +68,7 @@ func (f *follower) Start(ctx context.Context, j resource.Job) (string, error) {
 	}
 	id := answer.Text("deploymentId")
 	if id == "" {
-		return "", session.Unacknowledged(j.Call, reply, "the answer names no deployment")
+		return "", session.Unacknowledged(j.Call, reply, "the response has no deployment ID")
 	}
 	return id, nil
 }

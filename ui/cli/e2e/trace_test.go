@@ -60,7 +60,7 @@ func TestATraceHasEveryCallThatTheCloudGot(t *testing.T) {
 		}
 	}
 
-	wants(t, "a slip", w.exits(1, "plan", "logs.yaml", "--trace", "logs.yaml").stderr, "is no trace")
+	wants(t, "a slip", w.exits(1, "plan", "logs.yaml", "--trace", "logs.yaml").stderr, "is not a trace file")
 }
 
 const plantedSecrets = `

@@ -49,7 +49,7 @@ func originOf(params value.Map) clusterOrigin {
 }
 
 func docClusterSchema(s *resource.Schema) {
-	databaseSchema(s, "DBClusterIdentifier", "A DocumentDB database: its storage, its backups and its endpoints. It needs an instance to answer.")
+	databaseSchema(s, "DBClusterIdentifier", "A DocumentDB database: its storage, its backups and its endpoints. It needs an instance to serve requests.")
 	s.Data = "documents and automatic backups"
 	s.Address = "its endpoint"
 	s.Losses = []resource.Loss{{Param: "BackupRetentionPeriod", What: "older backups", When: resource.Shorter}}

@@ -25,7 +25,7 @@ func init() { define("AWS::Elasticsearch::Domain", elasticsearch, domainSchema, 
 
 func domainSchema(s *resource.Schema) {
 	s.Doc = "An Elasticsearch cluster. It cannot be upgraded in place. " +
-		"A setting that the template drops keeps its value, except AccessPolicies."
+		"A property that is removed from the template keeps its value, except AccessPolicies."
 	s.Data = "indexes"
 	keyedBy(s, "DomainName")
 	mutable(s)

@@ -35,7 +35,7 @@ func streamSchema(s *resource.Schema) {
 	})
 	staying(s, "ShardCount", "WarmThroughputMiBps", "RecordDistributionStrategy")
 	s.Param(shardMetrics).Set = true
-	refuse(s, "it changes by itself while the stream scales; use WarmThroughputMiBps", "WarmThroughputObject")
+	refuse(s, "it changes automatically while the stream scales; use WarmThroughputMiBps", "WarmThroughputObject")
 }
 
 func stream(*api.Client) native.Type {

@@ -113,7 +113,7 @@ func (k gatewayKind) checkSwap(c resource.Change) error {
 	case !slices.Contains(c.Write, k.param):
 		return nil
 	case wire.Empty(c.Desired[k.param]):
-		return native.Rejected(k.detach, "the attachment names no gateway; set "+k.param+", or remove the resource")
+		return native.Rejected(k.detach, "the attachment specifies no gateway; set "+k.param+", or remove the resource")
 	case !ours && !takenOver:
 		return native.Rejected(k.detach, "the VPC has the gateway "+attached+", which this stack did not attach; detach it, or name it in the template")
 	}

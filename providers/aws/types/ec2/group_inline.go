@@ -67,7 +67,7 @@ func (d direction) checkList(params value.Map) (problems []resource.Problem) {
 	for i, item := range params[d.param()].Items() {
 		if item.Kind() == value.Object && len(d.split(item.Fields())) == 0 {
 			problems = append(problems, resource.Problem{Param: d.param(), Warning: true,
-				Text: fmt.Sprintf("rule %d of %s names no range, group or prefix list, so it allows nothing and is left out", i+1, d.param()),
+				Text: fmt.Sprintf("rule %d of %s specifies no range, group or prefix list, so it allows nothing and is left out", i+1, d.param()),
 				Hint: d.peerHint()})
 		}
 	}

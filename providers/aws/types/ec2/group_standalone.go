@@ -54,13 +54,13 @@ func (d direction) sameTraffic(a, b value.Map) bool {
 func (d direction) checkRule(params value.Map) (problems []resource.Problem) {
 	switch peers := d.peersOf(params); {
 	case len(peers) == 0 && !d.byName(params):
-		problems = append(problems, resource.Problem{Text: "the rule names no range, group or prefix list", Hint: d.peerHint()})
+		problems = append(problems, resource.Problem{Text: "the rule specifies no range, group or prefix list", Hint: d.peerHint()})
 	case len(peers) > 1 && !value.OfMap(params).HasUnknown():
 		problems = append(problems, resource.Problem{Param: peers[1].property,
 			Text: "a rule cannot have both " + peers[0].property + " and " + peers[1].property, Hint: "make one rule for each"})
 	}
 	if wire.Empty(params["GroupId"]) && wire.Empty(params["GroupName"]) {
-		problems = append(problems, resource.Problem{Text: "the rule names no group to be a rule of", Hint: "set GroupId"})
+		problems = append(problems, resource.Problem{Text: "the rule does not specify its security group", Hint: "set GroupId"})
 	}
 	return problems
 }

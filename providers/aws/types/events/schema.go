@@ -25,7 +25,7 @@ const defaultBus = "default"
 
 func ruleSchema() *resource.Schema {
 	return &resource.Schema{
-		Doc: "An EventBridge rule that calls targets on events or a schedule. Ref gives the name, or bus|name on a custom bus. " +
+		Doc: "An EventBridge rule that calls targets on events or a schedule. Ref returns the name, or bus|name on a custom bus. " +
 			"A rule on a bus of another account belongs to that account and is refused.",
 		Identity: resource.Upsert,
 		Check:    check,

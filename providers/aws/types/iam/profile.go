@@ -26,7 +26,7 @@ const (
 // profileSchema has no Tags property, like CloudFormation's type. IAM takes tags all the same, so a profile carries our ownership tags.
 func profileSchema() *resource.Schema {
 	return &resource.Schema{
-		Doc:      "An instance profile: it hands a role to EC2 instances. EC2 can use a new one after some seconds, and its users wait for that.",
+		Doc:      "An instance profile: it passes a role to EC2 instances. EC2 can use a new profile after a few seconds, so dependents wait.",
 		Identity: resource.Named,
 		Space:    resource.PerAccount,
 		Key:      []string{profileName},

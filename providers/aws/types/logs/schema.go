@@ -20,7 +20,7 @@ func groupSchema() *resource.Schema {
 		Identity: resource.Named,
 		Key:      []string{"LogGroupName"},
 		Params:   groupParams(),
-		Outputs:  []resource.Output{{Name: "Arn", Doc: `ARN of the group, ending in ":*", as GetAtt gives it.`}},
+		Outputs:  []resource.Output{{Name: "Arn", Doc: `ARN of the group, ending in ":*", as GetAtt returns it.`}},
 		Name:     &resource.NameRule{Param: "LogGroupName", Max: 512},
 		Aliases:  []resource.Alias{{Name: "LogGroupArn", Of: "Arn", Without: ":*"}},
 		Tags:     resource.TagList,
