@@ -147,7 +147,7 @@ func (op *operator) carryOut(c *course, s suggestion) ending {
 	c.last = op.give(o, c.mishap)
 	c.hasTried = true
 	op.checkReply(c, s)
-	if op.settled && s.isOwn {
+	if op.settled && s.isOwn && !op.wasImported {
 		checkVersionIsKept(o.shown, c.last)
 	}
 	if s.verb() == "deploy" && c.stack == "" {

@@ -22,6 +22,7 @@ type operator struct {
 	settled       bool   // the head is deployed whole, and nothing has happened since
 	saved         *order // the deploy of the last plan that was put aside
 	deletedByHand bool   // so an earlier state may be gone for good
+	wasImported   bool   // so nothing shows whether the function was edited after its version was published
 	replies       int    // how many it has checked
 }
 

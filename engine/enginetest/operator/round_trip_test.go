@@ -15,6 +15,7 @@ func (op *operator) roundTrip(s step) (settled bool) {
 		return op.settled
 	}
 	managed := op.ownRecords()
+	op.wasImported = true
 	op.handOver(export, s.mishap, nil)
 
 	finish := line{"import", "--from-cloudformation"}.with(op.target("")...).with("--out", op.path(shop, "imported"))
