@@ -30,7 +30,7 @@ func unrecorded() map[string]decision {
 		}), action: action.Create, needs: change},
 		"S5: an object with our tags is reclaimed with approval": {of: wanted(named, ours), action: action.Reclaim, needs: []plan.Grant{plan.GrantReclaim}},
 		"a reclaim lists the differences": {of: wanted(named, ours, desired("Size", 4)), action: action.Reclaim, needs: []plan.Grant{plan.GrantReclaim},
-			says: words.ChangesSettings.With("1 setting"), check: calls("Update (size and label)")},
+			says: words.ChangesSettings.With("1 property"), check: calls("Update (size and label)")},
 		"an object that needs replacing is reclaimed first": {of: wanted(named, ours, desired("Shape", "square")), action: action.Reclaim,
 			needs: []plan.Grant{plan.GrantReclaim}, says: words.ReplacedNext.With("shape"), check: func(t *testing.T, it plan.Item) {
 				if d := cmp.Diff([]value.Path{"Shape"}, it.Cause); d != "" || it.Order != "" {

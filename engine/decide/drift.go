@@ -70,7 +70,7 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 	case res.Invalid:
 		it.Set(verdict.InvalidRead, words.DriftImpossible.With())
 	case n > 0:
-		it.Set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "setting", "settings")))
+		it.Set(verdict.DriftDiffers, words.DriftChanged.With(words.Plural(n, "property", "properties")))
 		s.noteNewEnd(it, obs)
 	case r.PendingRollout != nil: // The read hides what the work has changed, such as a weight on a version that has failed.
 		it.Set(verdict.DriftOwesWork, words.DriftOwesWork.With(NameOfWork(r.PendingRollout.Kind)))
@@ -90,7 +90,7 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 		it.Also(words.DriftOwesWork.With(NameOfWork(r.PendingRollout.Kind)))
 	}
 	if b := count(it.Fields, diff.Blocked); b > 0 {
-		it.Also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
+		it.Also(words.SettingsBlocked.With(words.Plural(b, "property", "properties")))
 	}
 }
 

@@ -103,10 +103,10 @@ func (s *Subject) describeChanges(fields []diff.Field) words.Messages {
 	moved := s.tagsOutdated(s.Look.Obs)
 	var changes words.Messages
 	if known > 0 || (unknown == 0 && !moved) {
-		changes = append(changes, words.ChangesSettings.With(words.Plural(known, "setting", "settings")))
+		changes = append(changes, words.ChangesSettings.With(words.Plural(known, "property", "properties")))
 	}
 	if unknown > 0 {
-		changes = append(changes, words.KnownLater.With(words.Plural(unknown, "setting", "settings")))
+		changes = append(changes, words.KnownLater.With(words.Plural(unknown, "property", "properties")))
 	}
 	if moved {
 		changes = append(changes, s.whereFrom())
@@ -147,7 +147,7 @@ func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
 		it.Action = action.Noop
 		it.Explain(words.AsTemplateSays.With())
 		if b := count(it.Fields, diff.Blocked); b > 0 {
-			it.Also(words.SettingsBlocked.With(words.Plural(b, "setting", "settings")))
+			it.Also(words.SettingsBlocked.With(words.Plural(b, "property", "properties")))
 		}
 	}
 }

@@ -108,7 +108,7 @@ func (f *forecaster) modify(r *row, c cfn.Change) {
 	unsure := slices.Concat(r.Cause, r.MaybeReplace)
 	switch r.Action {
 	case action.Replace:
-		r.Act(action.Update, plan.GrantChange, words.ChangesSettings.With(words.Count(len(r.edits), "setting")))
+		r.Act(action.Update, plan.GrantChange, words.ChangesSettings.With(words.Plural(len(r.edits), "property", "properties")))
 	case action.Noop:
 		r.Act(action.Update, plan.GrantChange, words.ChangeSetLists.With(strings.Join(slices.Compact(slices.Clone(c.Scope)), ", ")))
 	}
