@@ -87,7 +87,8 @@ func (s *Subject) decideRollback(it *plan.Item) {
 	s.adaptToRollback(it)
 }
 
-// provenWithoutAnswer reports whether an object can be proven ours although its create got no answer: by its tags, or by those of its ends.
+// provenWithoutAnswer reports whether an object can be proven ours although its create got no response: by its own tags
+// or, for a link, by the tags of its ends.
 func (s *Subject) provenWithoutAnswer() bool {
 	schema := s.recordedSchema()
 	return schema.Taggable() || len(schema.Ends) > 0
@@ -108,7 +109,8 @@ func (s *Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool
 	return true
 }
 
-// canRestore reports whether the generation that was replaced can be current again, and blocks where it cannot.
+// canRestore reports whether the replaced generation can become current again. If not, it blocks the item or makes it
+// wait.
 func (s *Subject) canRestore(it *plan.Item) bool {
 	u := s.Undo
 	if fate := s.fate(); u.Old == nil && fate.Kind == state.Retained {

@@ -16,8 +16,8 @@ import (
 
 // A rollback to an earlier deploy decides as a deploy of that template would, with the further refusals in this file (S24).
 
-// GoBack makes the decisions those of a rollback that undoes these runs and returns to the deploy target. Call it before the first one.
-// withOthers is set if further stacks go back together with this one.
+// GoBack makes the decisions those of a rollback that undoes these runs and returns to the deploy target. Call it
+// before the first decision. withOthers is true if other stacks roll back together with this one.
 func (sh *Shared) GoBack(target string, undone []string, withOthers bool) {
 	sh.target = target
 	sh.withOthers = withOthers
@@ -32,8 +32,9 @@ func (sh *Shared) MadeByUndone(r *record.Record) bool {
 	return made != nil && slices.Contains(sh.undone, made.Maker())
 }
 
-// undoOf returns the Undo of a version that a rollback removes, without UsedBy.
-// With a target, the removal comes after the rest has gone back. If the target has the resource, another version must stand for it by then.
+// undoOf returns the Undo of a generation that a rollback removes, without UsedBy. In a rollback to a target, removals
+// come after everything else is rolled back. If the target has the resource, another generation must be current by
+// then.
 func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
 	if !sh.goesBack() {
 		return undoOf(execution, r, sh.records)
@@ -75,9 +76,10 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 	return drifted
 }
 
-// mayBeStrippedByUs reports whether our own unfinished calls may have removed settings that the record does not name as pending.
-// A delete does that first, as with a role's policies. So does the update to a template without properties. A refused update leaves
-// nothing pending either, but it cannot be mistaken for that where every template has a name or a required property.
+// mayBeStrippedByUs reports whether our own unfinished calls may have removed properties that the record does not list
+// as pending. A delete removes some first, such as a role's policies. So does an update to a template without
+// properties. A refused update also leaves nothing pending, but the two cannot be confused if the type has a name or a
+// required property.
 func (s *Subject) mayBeStrippedByUs() bool {
 	schema := s.Provider.Schema()
 	needsParams := schema.Name != nil || slices.ContainsFunc(schema.Params, func(f resource.Field) bool { return f.Required })
@@ -85,7 +87,8 @@ func (s *Subject) mayBeStrippedByUs() bool {
 	return s.Record.DeleteBegun() || dropsAll
 }
 
-// blockCreatesInRollback blocks what a rollback never does: it creates nothing but revisions, and takes nothing over.
+// blockCreatesInRollback blocks the actions that a rollback never takes: creating anything but a revision, and taking
+// an object over.
 func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	if !s.shared.goesBack() || !s.Wanted {
 		return
@@ -130,8 +133,8 @@ func (s *Subject) replacesTarget() bool {
 	return s.shared.MadeByUndone(s.Record) && s.Record.Made().Replaces > 0
 }
 
-// ChangedSince returns the fields that an item would write although their values are neither what was last deployed, nor what an
-// unfinished write was sending. Somebody may have set them to repair something.
+// ChangedSince returns the fields that an item would write although their current values are neither the last deployed
+// values nor those of an unfinished write. Somebody may have set them to fix a problem.
 func (s *Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 	r := s.Record
 	if r == nil || s.Look.Obs == nil || s.IsCustom() {
@@ -158,7 +161,8 @@ func (s *Subject) ChangedSince(it *plan.Item) (fields []diff.Field) {
 	return fields
 }
 
-// halfWritten reports whether a list is on its way from the deployed members to those of an unfinished write, and has no others.
+// halfWritten reports whether a write is unfinished, and a list has only members that were deployed or that the write
+// was sending.
 func (s *Subject) halfWritten(param string) bool {
 	read := s.Look.Obs.Params[param]
 	if read.Kind() != value.List || s.Record.Pending == nil {
@@ -168,8 +172,8 @@ func (s *Subject) halfWritten(param string) bool {
 	return !slices.ContainsFunc(read.Items(), func(member value.Value) bool { return !slices.ContainsFunc(ours, member.Equal) })
 }
 
-// notShowing lists the places in which the read differs from params, also the params that they do not set.
-// What others have added to a list does not count, since no write removes it (S26).
+// notShowing lists the paths at which the read differs from params, including params that were set outside the template
+// since. Members that others have added to a list are ignored, because no write removes them (S26).
 func (s *Subject) notShowing(params value.Map) (paths []value.Path) {
 	r := s.Record
 	in := diff.Input{Schema: s.Provider.Schema(), Desired: params, Recorded: params, Observed: s.Look.Obs, Sealer: s.Sealer}

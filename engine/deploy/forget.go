@@ -42,7 +42,8 @@ func Forget(ctx context.Context, env Env, r ForgetRequest) (Outcome, error) {
 	})
 }
 
-// forget drops what the request names, unless it has changed since.
+// forget drops the record or tombstones that the request specifies. It fails if the record has changed since the
+// request was made.
 func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) record.Step) (event.Item, error) {
 	item := event.Item{ID: r.ID, Gen: r.Gen, Action: action.Forget}
 	stepFor := func(what string) record.Step {
@@ -76,7 +77,7 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	return item, tx.DropRecord(&rec, nil, stepFor(what.String()))
 }
 
-// dropNote drops a tombstone, or the late request that it stands for.
+// dropNote drops a tombstone. For the tombstone of a late request, it removes that request from its record instead.
 func dropNote(tx record.Tx, t record.Tombstone, step record.Step) error {
 	if t.Why != record.WhyLate {
 		return tx.DropTombstone(t, step)

@@ -85,7 +85,7 @@ func (d *deployment) firstUnfinished() string {
 }
 
 // partialOutputs returns the outputs after an incomplete deploy. An output gets its new value if one of its sources has
-// changed, and otherwise keeps its stored value if it has one.
+// changed, and otherwise keeps its stored value if that is still valid.
 func (d *deployment) partialOutputs(outputs []plan.Output, unresolved []template.ResolvedOutput, unfinished string) []plan.Output {
 	previous := map[string]plan.Output{}
 	for _, o := range d.stored.list {

@@ -10,8 +10,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// UpdatedByEarlierTries names the resources whose earlier updates an automatic rollback of a request would undo too; see
-// release.EarlierWork.
+// UpdatedByEarlierTries returns the resources that earlier attempts at the same deploy have updated, and that an
+// automatic rollback of the request would also undo; see release.EarlierWork.
 func UpdatedByEarlierTries(ctx context.Context, env Env, r Request) ([]string, error) {
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
 	env.describePlan(ctx, &lock, &r)
@@ -30,8 +30,9 @@ func readEarlierWork(ctx context.Context, st record.Store, lock record.Lock) (wo
 	return work, nil
 }
 
-// withheld returns the resources that may only have moved, and whose removal a deploy has no approval for. That includes those of other
-// stacks for which it has a new one. Once the new one exists, nothing else would tell the next run of that doubt (S25).
+// withheld returns the resources that may only have been moved, and that the deploy has no approval to remove. That
+// includes resources of other stacks for which the deploy has a new counterpart. Once the counterpart exists, nothing
+// else would tell the next run that a move is suspected (S25).
 func (r *Request) withheld() (addresses []record.Address) {
 	if r.Plan.Verb != plan.VerbDeploy {
 		return nil
