@@ -73,9 +73,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	}
 	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
-	//seed:stale-snapshot
-	isStale := s.isStaleSnapshot(old)
-	return old.Type == s.Provider.Schema().Type && stays && !doubtful && !isStale
+	return old.Type == s.Provider.Schema().Type && stays && !doubtful && !s.isStaleSnapshot(old)
 }
 
 // withCurrent returns a copy of the subject in which a replaced generation is current again.
