@@ -139,7 +139,7 @@ func equalSettings(n int) detail {
 	if n == 0 {
 		return detail{}
 	}
-	return detail{level: ofSetting, tone: faint, text: words.Plural(n, "setting is", "settings are") + " equal", minor: true}
+	return detail{level: ofSetting, tone: faint, text: words.Plural(n, "property is", "properties are") + " equal", minor: true}
 }
 
 // uncompared is an unverified, blocked or invalid setting with its reason.

@@ -14,9 +14,9 @@ import (
 
 // ways say what becomes of a resource that is not simply imported.
 var ways = map[cfn.Way]string{
-	cfn.Swapped:     "a copy gives their rights while CloudFormation creates them again",
-	cfn.Overwritten: "CloudFormation writes them again as they are",
-	cfn.Recreated:   "their handlers get a second Create",
+	cfn.Swapped:     "a temporary copy grants their permissions while CloudFormation recreates them",
+	cfn.Overwritten: "CloudFormation overwrites them with the same properties",
+	cfn.Recreated:   "their handlers receive a second Create request",
 }
 
 // Export is the review of one stack's way to CloudFormation.
@@ -25,13 +25,13 @@ func (pg Page) Export(e *handover.Export) string {
 	stack := e.Member.ID.String()
 	if e.Cancels {
 		w.para(0, bold, "cancel the export of "+stack)
-		w.para(0, plain, "If this export has made a stack in CloudFormation, that will be deleted. "+
+		w.para(0, plain, "If this export has created a stack in CloudFormation, that stack will be deleted. "+
 			"No resource is deleted, and Reclaim keeps its records.")
 		return w.String()
 	}
 	w.para(0, bold, "export "+stack+" to CloudFormation")
 	if e.Resumes {
-		w.linef("An earlier run has begun this export.")
+		w.linef("An earlier run started this export.")
 	}
 	if e.Route == nil {
 		return w.String()
@@ -52,7 +52,7 @@ func (pg Page) Export(e *handover.Export) string {
 	w.obstacles(words.Count(len(e.Obstacles), "obstacle")+":", e.Obstacles, e.FlagPrefix)
 	w.blank()
 	if len(e.Obstacles) == 0 {
-		w.para(0, plain, words.Count(len(shown), "resource")+" to hand over, and no obstacle. Reclaim drops its records last.")
+		w.para(0, plain, words.Count(len(shown), "resource")+" to export, and no obstacle. Reclaim drops its records last.")
 	}
 	return w.String()
 }
@@ -65,7 +65,7 @@ func (w *page) ways(route *cfnexport.Route) {
 		}
 	}
 	for _, r := range lists.Filter(route.Resources, func(r cfnexport.Resource) bool { return r.Gap }) {
-		f.toned(warn, "gap:", "the rights of "+r.Name+" are missing for a moment, if IAM refuses its copy")
+		f.toned(warn, "gap:", "the permissions of "+r.Name+" are missing for a moment if IAM rejects the temporary copy")
 	}
 }
 

@@ -171,12 +171,12 @@ func (w *page) candidates(f *recovery.Finding) {
 	for _, c := range f.Candidates {
 		w.para(2, plain, words.Join(", ", fmt.Sprintf("number %d: %s", c.N, c.Physical), labelled("found by ", describe.FoundBy(&c)), created(c)))
 		if c.RuledOutBy != "" {
-			w.para(4, bad, "Not the one: "+c.RuledOutWhy)
+			w.para(4, bad, "Ruled out: "+c.RuledOutWhy)
 		}
 		w.details(w.fields(c.Fields, describe.FieldChanges(c.Fields))...)
 	}
 	for _, c := range f.Namesakes {
-		why := "neither its tags nor its settings fit your deploy"
+		why := "neither its tags nor its properties match your deploy"
 		if len(c.Owner) > 0 {
 			why = "its tags name another owner"
 		}

@@ -57,7 +57,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 		"outcome.golden": pg.Outcome(&deploy.Outcome{Execution: "e-77", Exit: 6, Exits: []int{6, 3},
 			Summary: "Stopped: the store could not be written.",
 			Items: []deploy.ItemResult{{ID: "A", Type: "Std::FS::File", Action: "create", Result: event.Done, Physical: "/tmp/a"},
-				{ID: "B", Type: "AWS::IAM::Role", Action: "create", Result: event.Uncertain, Reason: "CreateRole was sent, no answer recorded"},
+				{ID: "B", Type: "AWS::IAM::Role", Action: "create", Result: event.Uncertain, Reason: "CreateRole was sent, no response recorded"},
 				{ID: "C", Type: "Std::FS::File", Action: "noop", Result: event.Unchanged}},
 			Advice: command.Advice{Next: []string{"reclaim recover orders-prod"}}, Emergency: "/srv/.reclaim/emergency-e-77.json"}),
 		"record.golden": pg.Record(&record.Record{Stack: stack, ID: "OrdersRole", Type: "AWS::IAM::Role", Gen: 1, Rev: 4, Seq: 119,

@@ -44,10 +44,10 @@ func (w *page) importOfStack(im *handover.Import) {
 	w.facts(0, 10).add("template", strings.Join(im.Files, ", "))
 	switch {
 	case im.Finished:
-		w.linef("It is taken over already.")
+		w.linef("The stack is already imported.")
 	case im.Gone:
-		w.para(0, warn, "CloudFormation's stack is gone, or is being deleted. Unless an import has deleted it, its resources may have "+
-			"gone with it. Finishing the import checks them.")
+		w.para(0, warn, "CloudFormation's stack is gone, or is being deleted. Unless an import deleted the stack, its resources may have "+
+			"been deleted too. Reclaim checks them when you finish the import.")
 	case im.Plan != nil:
 		w.imported(im.Plan)
 	case im.Err == nil:
@@ -55,23 +55,25 @@ func (w *page) importOfStack(im *handover.Import) {
 	}
 	w.carriedGuards(im)
 	if len(im.Stranded) > 0 {
-		w.section(warn, "This stops only the last step, which deletes CloudFormation's stack:")
+		w.section(warn, "These problems block only the last step, which deletes CloudFormation's stack:")
 		for _, why := range im.Stranded {
 			w.para(2, plain, why.String())
 		}
 	}
 	if im.WayBack != nil && len(im.WayBack) == 0 {
-		w.section(plain, "The way back, by export --to-cloudformation, has no obstacle.")
+		w.section(plain, "A later export --to-cloudformation has no obstacle.")
 	}
-	w.obstacles("The way back, by export --to-cloudformation, has "+words.Count(len(im.WayBack), "obstacle")+
-		". That stops neither the import nor the end of a trial:", im.WayBack, im.FlagPrefix)
+	w.obstacles("A later export --to-cloudformation has "+words.Count(len(im.WayBack), "obstacle")+
+		". You can still import the stack, or end a trial:", im.WayBack, im.FlagPrefix)
 }
 
 // Trial explains the commands that are suggested after "import --keep-stack".
 func (pg Page) Trial() string {
 	w := pg.open()
-	w.para(0, plain, "This is a trial. CloudFormation has not let go, but deploy only with Reclaim while it lasts. Begin with the plan below. "+
-		"Later, either finish with the import, or end the trial with the destroy. While the trial lasts, that destroy only drops Reclaim's "+
+	w.para(0, plain, "This is a trial. CloudFormation still manages the stack, but deploy only with Reclaim during the trial. "+
+		"Start with the plan command below. "+
+		"Later, run the import command to finish, or the destroy command to end the trial. "+
+		"During the trial, destroy only removes Reclaim's "+
 		"records and tags. For a stack that is not on trial, a destroy deletes the resources.")
 	return "\n" + w.String()
 }
@@ -102,7 +104,7 @@ func (w *page) imported(p *plan.Plan) {
 		return
 	}
 	w.notes(p.Notes)
-	w.linef("%s to take over. A deploy would change nothing.", words.Count(len(p.Items), "resource"))
+	w.linef("%s to import. A deploy would change nothing.", words.Count(len(p.Items), "resource"))
 	if w.listOutside(outsideOf(review)) {
 		w.para(3, faint, "Neither the import nor a deploy undoes this.")
 	}
@@ -119,9 +121,9 @@ func (pg Page) Survey(s *plan.Survey) string {
 		f.add("newest", newest.ID+", created "+words.Stamp(newest.CreatedAt))
 	}
 	w.surveyed("Found by their tags:", s.Found)
-	w.surveyed("Tags cannot find these. Take over each one that is yours; until then a second one is blocked:", s.Untagged)
+	w.surveyed("These cannot be found by tags. Take over each one that is yours; until then, creating it is blocked:", s.Untagged)
 	w.surveyed("Not found. The next deploy creates them:", s.Missing)
-	w.surveyed("Custom resources cannot be found. A deploy sends no second Create until you allow it:", s.Custom)
+	w.surveyed("Custom resources cannot be found. A deploy sends no second Create request until you allow it:", s.Custom)
 	if len(s.Unnamed) > 0 {
 		w.section(warn, "Tagged for this stack, but not matched to this template. They are left alone:")
 		w.facts(2, 0).lines(plain, "", s.Unnamed)

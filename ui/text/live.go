@@ -147,7 +147,7 @@ func (r *liveRun) Emit(e event.Envelope) {
 			l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, sizeOfRun(ev), e.Execution))
 		}
 		if !ev.Waits.IsZero() {
-			l.paragraph(warn, "  ", words.Join(" ", "waiting", howLong(e.At, ev.Waits))+": a last request of the earlier run could still reach AWS")
+			l.paragraph(warn, "  ", words.Join(" ", "waiting", howLong(e.At, ev.Waits))+": a request from the earlier run could still reach AWS")
 		}
 	case event.Phase:
 		brief := l.page.Redraws && ev.Until.Sub(e.At) < heartbeat // the progress shows it

@@ -152,7 +152,7 @@ func (m *markdown) body(r review) {
 	m.rest(r)
 	foldedList(m, "The changes in detail", inDetail(r), func(e *describe.Entry) { m.details(r, e) })
 	unverified := r.Resources(hasUnverified)
-	foldedList(m, "Unverified settings of "+words.Count(len(unverified), "resource"), unverified, func(e *describe.Entry) {
+	foldedList(m, "Unverified properties of "+words.Count(len(unverified), "resource"), unverified, func(e *describe.Entry) {
 		for _, c := range describe.Unverified(e.Item().Fields) {
 			m.linef("- %s %s: %s", code(r.Qualified(e.Stack, e.Name)), code(string(c.Field.Path)), code(c.Why))
 		}

@@ -36,7 +36,7 @@ func TestMarkdownListsLossesFirst(t *testing.T) {
 		"#### BLOCKED (1)", "Stuck=s-1", "#### ORDINARY (2)", "Made", "1 → 2",
 		"<details>", "<code>--allow-delete Gone --allow-data-loss Gone</code>", "<code>fate of swap-1</code>",
 		"<code>--allow-replace Swap=delete-first</code>", "</details>",
-		"<summary>Unverified settings of 1 resource", "<code>Secret</code>: <code>write-only</code>",
+		"<summary>Unverified properties of 1 resource", "<code>Secret</code>: <code>write-only</code>",
 		"next: <code>reclaim deploy --plan ci.plan</code>", "<code>abababababab</code>"} {
 		i := strings.Index(got[at:], want)
 		if i < 0 {

@@ -23,13 +23,13 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 		case it.PolicyDelete == record.PolicyRetain:
 			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
 		case it.Order == plan.DeleteFirst || len(it.DeletesFirst) > 0:
-			kept = append(kept, it.ID+" (its old one is deleted first, so it stays with all that it uses)")
+			kept = append(kept, it.ID+" (the original is deleted first, so the replacement and its dependencies stay)")
 		case !known || !schema.DataBearing || slices.Contains(mayLose, it.ID):
 			deleted = append(deleted, it.ID)
 		case resource.IsCustom(it.Type) || (schema.Revision && undoesUpdates): // only the rollback's own plan can tell
 			deleted = append(deleted, it.ID+" (unless that loses data)")
 		case it.Asks(plan.GrantDataLoss):
-			kept = append(kept, it.ID+" (the new one may have "+schema.Data+")")
+			kept = append(kept, it.ID+" (the replacement may have "+schema.Data+")")
 		default:
 			kept = append(kept, it.ID+" (has "+schema.Data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
 		}
@@ -40,14 +40,14 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 		}
 	}
 	for _, id := range updatedEarlier {
-		undone = append(undone, id+" (an earlier try has updated it)")
+		undone = append(undone, id+" (updated by an earlier attempt)")
 	}
 	table := p.Names()
 	w := pg.open()
 	w.line(warn, "if a resource fails: rollback")
 	w.facts(2, 10).add("deleted", table.In(strings.Join(deleted, ", ")))
 	if tied := tiedToUpdates(p); len(tied) > 0 && !undoesUpdates {
-		w.facts(2, 10).add("may stay", strings.Join(table.OfEach(tied), ", ")+" (once an update has put one of them to use)")
+		w.facts(2, 10).add("may stay", strings.Join(table.OfEach(tied), ", ")+" (if an updated resource already uses one of them)")
 	}
 	w.facts(2, 10).add("kept", table.In(strings.Join(kept, ", ")))
 	w.facts(2, 10).add("undone", table.In(strings.Join(undone, ", ")))
@@ -90,9 +90,10 @@ func (pg Page) HowRollbacksWork(undoesUpdates bool) string {
 	w := pg.open()
 	updates := "Updates stay, unless you add --undo-updates."
 	if undoesUpdates {
-		updates = "It also undoes the updates of this run and of its earlier tries, unless that needs an approval of its own. " +
-			"It skips what another run has also changed since the last complete deploy."
+		updates = "It also undoes the updates of this run and of its earlier attempts, unless that needs a separate approval. " +
+			"It skips resources that another run has also changed since the last complete deploy."
 	}
-	w.para(2, plain, "A rollback deletes what this run has created, newest first, and goes back to replaced resources that nothing has left yet. "+updates)
+	w.para(2, plain, "A rollback deletes what this run has created, newest first. "+
+		"It returns to a replaced resource if no dependent has switched to the replacement yet. "+updates)
 	return w.String()
 }

@@ -23,7 +23,7 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 	}
 	f := w.facts(2, 7)
 	for _, o := range list {
-		w.line(bold, o.Label(), fmt.Sprintf("  version %d  %s  %s  %s", o.Gen, describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
+		w.line(bold, o.Label(), fmt.Sprintf("  generation %d  %s  %s  %s", o.Gen, describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
 		f.add("why", o.Names.In(o.Why))
 		f.add("since", words.Age(w.Now, o.Since))
 		f.add("name", o.Physical)

@@ -142,7 +142,7 @@ func (r review) approved(s *describe.Stack, it *plan.Item) bool {
 func (r review) consent() string {
 	for _, s := range r.Stacks {
 		if s.Plan.Any(func(it *plan.Item) bool { return r.approved(s, it) && !r.coveredByYes(s, it) }) {
-			return "--yes with the given approvals"
+			return "--yes with these approvals"
 		}
 	}
 	return "--yes alone"

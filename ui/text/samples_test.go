@@ -32,7 +32,7 @@ func samplePlan() *plan.Plan {
 				Desired: value.Map{"ScheduleExpression": value.Of("rate(5 minutes)"), "Password": value.Of("hunter2").AsSensitive(),
 					"RoleArn": value.Wait("OrdersRole.Arn")}},
 			{ID: "OrdersFn", Type: "AWS::Lambda::Function", Action: action.Update, Gen: 1, Physical: "orders-prod-OrdersFn-1d77ab02",
-				Why: words.Messages{words.ChangesSettings.With("2 settings")}, Needs: []plan.Grant{plan.GrantChange},
+				Why: words.Messages{words.ChangesSettings.With("2 properties")}, Needs: []plan.Grant{plan.GrantChange},
 				Calls: []string{"UpdateFunctionConfiguration"}, Fields: []diff.Field{
 					{Path: "Timeout", Verdict: diff.Differs, Desired: value.Of(30), Observed: value.Of(10)},
 					{Path: "Description", Verdict: diff.Differs, Desired: value.Of("orders intake"),
@@ -66,7 +66,7 @@ func sampleFinding() recovery.Finding {
 				Typed: "orders-prod-OrdersRole-7f3a9c21"},
 		},
 		Timeline: []recovery.Moment{{Seq: 118, At: noon.Add(-time.Hour), Text: "wrote down the create"},
-			{At: noon.Add(-59 * time.Minute), Text: "process killed; no answer recorded"}},
+			{At: noon.Add(-59 * time.Minute), Text: "process killed; no response recorded"}},
 		Lines: []recovery.Line{{Side: recovery.For, Text: "tag reclaim:nonce is 5f0e…a1", Source: "ListRoleTags", At: noon.Add(-4 * time.Second)},
 			{Side: recovery.For, Text: "absent before your request", Source: "GetRole", Seq: 118},
 			{Side: recovery.Neutral, Text: "created within 5 min of your request", Source: "GetRole", At: noon.Add(-4 * time.Second)}},

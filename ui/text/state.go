@@ -52,10 +52,10 @@ func (w *page) records(list []record.Record, unusable []record.BadRecord, table 
 	}
 }
 
-// Record shows all of one version of a resource.
+// Record shows all of one generation of a resource.
 func (pg Page) Record(r *record.Record, table *names.Table) string {
 	w := pg.open()
-	w.line(bold, fmt.Sprintf("%s  version %d", table.Of(r.ID), r.Gen))
+	w.line(bold, fmt.Sprintf("%s  generation %d", table.Of(r.ID), r.Gen))
 	f := w.facts(2, 16)
 	if table.Of(r.ID) != r.ID {
 		f.add("logical ID", r.ID)
@@ -74,8 +74,8 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 	f.add("made by", r.CreatedBy)
 	departure := func(d record.Departure) string { return fmt.Sprintf("%s (%s)", d.From.In(r.Stack.Name), d.Execution) }
 	f.add("moved from", words.Join(", ", lists.Map(r.MovedFrom, departure)...))
-	version := func(d record.Ref) string { return fmt.Sprintf("%s (version %d)", table.Of(d.ID), d.Gen) }
-	f.add("depends on", words.Join(", ", lists.Map(r.DependsOn, version)...))
+	dependency := func(d record.Ref) string { return fmt.Sprintf("%s (generation %d)", table.Of(d.ID), d.Gen) }
+	f.add("depends on", words.Join(", ", lists.Map(r.DependsOn, dependency)...))
 	f.add("on delete", r.DeletionPolicy)
 	f.add("on replace", r.UpdateReplacePolicy)
 	f.add("note", r.Note)
@@ -83,7 +83,7 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 	w.values("being written", r.Pending)
 	w.values("output", r.Output)
 	if c := r.InFlight; c != nil {
-		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no answer recorded", c.Call, words.Stamp(c.SentAt), c.Execution))
+		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no response recorded", c.Call, words.Stamp(c.SentAt), c.Execution))
 	}
 	if r.PendingRollout != nil {
 		f.toned(warn, "unfinished", describe.OwedWork(r.PendingRollout))
@@ -111,7 +111,7 @@ func (w *page) values(title string, values value.Map) {
 
 func answerTo(a record.Attempt) string {
 	if a.Outcome == verdict.Sent {
-		return "no answer is recorded"
+		return "no response is recorded"
 	}
 	return string(a.Outcome) + bracketed(a.Code)
 }
@@ -128,7 +128,7 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 	for _, flaw := range list {
 		about := flaw.Stack
 		if flaw.ID != "" {
-			about = words.Join("  ", fmt.Sprintf("%s version %d", flaw.ID, flaw.Gen), flaw.Stack)
+			about = words.Join("  ", fmt.Sprintf("%s generation %d", flaw.ID, flaw.Gen), flaw.Stack)
 		}
 		w.line(bad, fit(cmp.Or(flawWords[flaw.Kind], string(flaw.Kind)), 15), cmp.Or(about, flaw.Where))
 		w.para(2, plain, flaw.Text)
@@ -147,7 +147,7 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 // Forgets shows what is about to be forgotten.
 func (pg Page) Forgets(gone *repair.Forgetting) string {
 	w := pg.open()
-	w.line(bad, "forget", fmt.Sprintf("  %s  %s  version %d", gone.What, gone.Names.Of(gone.ID), gone.Gen))
+	w.line(bad, "forget", fmt.Sprintf("  %s  %s  generation %d", gone.What, gone.Names.Of(gone.ID), gone.Gen))
 	f := w.facts(2, 11)
 	f.add("stack", gone.Stack.String())
 	for _, fact := range gone.Facts {

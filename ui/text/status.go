@@ -96,7 +96,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 		f.add("import", "left to CloudFormation after a trial")
 	}
 	if s.Leaving {
-		f.toned(warn, "export", "unfinished: nothing else may change this stack")
+		f.toned(warn, "export", "unfinished: no other command can change this stack")
 	}
 	if s.HandedOver {
 		f.add("export", record.WhyHandedOver)
@@ -111,7 +111,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 		f.add("deleted", words.Count(s.Unconfirmed, "resource")+"; the next run checks that AWS has finished")
 	}
 	if s.Notes > 0 {
-		f.add("orphans", words.Count(s.Notes, "note"))
+		f.add("orphans", words.Count(s.Notes, "tombstone"))
 	}
 	for _, b := range s.Unreadable {
 		f.toned(bad, "unusable", b.Key+": "+b.Reason)

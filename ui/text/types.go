@@ -26,7 +26,7 @@ func (pg Page) Types(list []*resource.Schema, ofAll int) string {
 		w.linef("%s supported through AWS Cloud Control.", words.Plural(more, "more type is", "more types are"))
 		w.linef("types WORD finds those with WORD in their name: types bucket")
 	}
-	w.linef("types TYPE shows the properties of one. types --waits shows the waits.")
+	w.linef("types TYPE shows a type's properties. types --waits shows the waits.")
 	return w.String()
 }
 
@@ -59,7 +59,7 @@ func (pg Page) Type(s *resource.Schema) string {
 		f.addf("name", "%s is generated when it is not set, at most %d bytes", s.Name.Param, s.Name.Max)
 	}
 	f.add("tags", cmp.Or(tagStyle(s), "none"))
-	f.addf("delay", "a new one can take %s to show", s.Window)
+	f.addf("delay", "a new resource can take %s to become visible", s.Window)
 	if s.DataBearing {
 		data := s.Data + ": deleted only with --allow-data-loss"
 		if s.Revision {
@@ -118,7 +118,7 @@ func fieldTraits(f *resource.Field, top bool) string {
 		{f.Sensitive, "sensitive"},
 		{f.WriteOnly, "write-only"},
 		{f.Stays, "stays once it is set"},
-		{f.Set, "order does not count"},
+		{f.Set, "order does not matter"},
 		{f.Shared, "shared with others"},
 		{f.LocalPath, "local path"},
 		{f.ItemKey != "", "items by " + f.ItemKey},

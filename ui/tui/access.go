@@ -24,7 +24,7 @@ type accessScreen struct {
 // accessKey opens the sheet of all stacks under review.
 func (s *planScreen) accessKey() widget.Key {
 	changesAccess := slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return st.changesAccess })
-	return widget.Key{Names: "a", Word: "access", Help: "all that changes access", Do: func() { s.openAccess(s) }}.InFooterIf(changesAccess)
+	return widget.Key{Names: "a", Word: "access", Help: "all changes to access", Do: func() { s.openAccess(s) }}.InFooterIf(changesAccess)
 }
 
 func (m *model) openAccess(plans *planScreen) {
@@ -90,19 +90,19 @@ func (s *accessScreen) keys() widget.Keys {
 	l := current[*describe.AccessLine](&s.view)
 	var empty string
 	if l == nil {
-		empty = "The sheet is empty."
+		empty = "There are no access changes."
 	}
 	return widget.Keys{
 		{Names: "enter", Word: "go to the resource", Help: "go to the resource", Off: empty, Do: func() {
 			s.back()
 			s.plans.stackOf[l.Stack].goTo(l.Item)
 		}},
-		{Names: "y", Word: "copy as Markdown", Help: "copy the sheet as Markdown", Off: empty, Do: s.copyMarkdown},
+		{Names: "y", Word: "copy as Markdown", Help: "copy the list as Markdown", Off: empty, Do: s.copyMarkdown},
 		{Names: "esc a", Word: "back", Help: "back to the plan", Do: s.back},
 	}
 }
 
 func (s *accessScreen) copyMarkdown() {
 	s.do(tea.SetClipboard(text.AccessMarkdown(s.plans.whole, s.command)))
-	s.tell("Copied the sheet as Markdown.")
+	s.tell("Copied the access changes as Markdown.")
 }

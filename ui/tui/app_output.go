@@ -98,7 +98,7 @@ func (m *model) addAppFailure(d *widget.Detail) {
 		return
 	}
 	d.Facts = m.lastLines(slices.DeleteFunc(slices.Clone(lines), isLibraryFrame), errorLines)
-	offer(&d.Choices, "b", "build output", plain("shows all that the app printed"))
+	offer(&d.Choices, "b", "build output", plain("shows everything that the app printed"))
 }
 
 func isLibraryFrame(line string) bool {
@@ -106,7 +106,7 @@ func isLibraryFrame(line string) bool {
 	return isFrame && (strings.Contains(line, "node_modules") || strings.Contains(line, "node:internal"))
 }
 
-// appOutputKeys has the key that shows all that the app printed, if it printed anything.
+// appOutputKeys has the key that shows everything that the app printed, if it printed anything.
 func (m *model) appOutputKeys() widget.Keys {
 	app := m.appOutput.Load().read()
 	if len(app.lines) == 0 {

@@ -15,7 +15,7 @@ import (
 	"reclaim/ui/tui/theme"
 )
 
-const deployedMeanwhile = "Somebody deployed meanwhile. enter shows what changed."
+const deployedMeanwhile = "Somebody deployed after you planned. Press enter to see what changed."
 
 func (s *stackPlan) verb() string {
 	if s.plan.Verb == plan.VerbRollback {
@@ -53,7 +53,7 @@ func (s *planScreen) whyNoDeploy() string {
 		}
 	}
 	if s.whole.Size.Runnable() == 0 && len(sending) == 0 {
-		return "Nothing in this plan can run. r plans again."
+		return "Nothing in this plan can run. Press r to plan again."
 	}
 	for _, st := range sending {
 		if why := st.whyOutdated(); why != "" {
@@ -73,7 +73,7 @@ func (s *stackPlan) whyOutdated() string {
 	case s.since.Edited:
 		return s.shortPath(s.plan.Template.Path) + " was edited: r plans again."
 	case ran:
-		return "This plan has run already. r plans again."
+		return "This plan has already run. Press r to plan again."
 	}
 	return ""
 }
@@ -119,7 +119,7 @@ func (s *planScreen) whyNothingIsSent() string {
 			return "Nothing can be sent yet: " + st.nameOf(waiting[0]) + " waits for " + needed + ". Tick that too."
 		}
 	}
-	return "Nothing is ticked. space ticks a row, B all ordinary ones."
+	return "Nothing is ticked. Press space to tick a row, or B for all ordinary rows."
 }
 
 func stepsOf(stacks []*stackPlan) []*prepare.Step {

@@ -223,7 +223,7 @@ func (s *deployedScreen) keys() widget.Keys {
 	if r != nil {
 		link = describe.ConsoleLink(r.Record)
 	}
-	enter := widget.Key{Names: "enter", Word: "open", Help: "all about this resource", Do: func() { s.openResource(r) }}
+	enter := widget.Key{Names: "enter", Word: "open", Help: "details of this resource", Do: func() { s.openResource(r) }}
 	switch node := current[resourceNode](&s.view); {
 	case node.Parts != nil:
 		enter.Help = "open or close this construct"
@@ -235,7 +235,7 @@ func (s *deployedScreen) keys() widget.Keys {
 	return slices.Concat(widget.Keys{
 		enter,
 		{Names: "d", Word: "read AWS", Help: "read AWS, and mark drift", Off: s.waiting(), Do: s.check},
-		{Names: "]", Show: "[ ]", Word: "tabs", Help: "settings, uses, history", Do: turn(1)},
+		{Names: "]", Show: "[ ]", Word: "tabs", Help: "properties, uses, history", Do: turn(1)},
 		{Names: "[", Do: turn(-1)},
 		{Names: "P", Word: "plan", Help: "plan its template", Do: func() { s.openStackPlan(s.stack) }},
 		widget.Key{Names: "c", Word: "link", Help: "copy its console link", Do: func() { s.copyText(link) }}.

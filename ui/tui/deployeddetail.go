@@ -13,7 +13,7 @@ import (
 )
 
 // deployedTabs name the parts of a resource's detail, in the order of tabSections.
-var deployedTabs = []string{"settings", "uses", "history"}
+var deployedTabs = []string{"properties", "uses", "history"}
 
 // labelsWidth is the most room that a detail gives to its column of labels.
 const labelsWidth = 24

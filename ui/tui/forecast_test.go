@@ -21,7 +21,7 @@ func (w *world) forecast() *user {
 
 func TestAForecastIsThePlansScreenWithoutTicks(t *testing.T) {
 	inWorld(t, func(w *world) {
-		u := w.forecast().size(120, 35).sees("WOULD FAIL 1", "its name orders is fixed", "OPENS ACCESS 1", "DRIFT THAT STAYS 2", "No forecast knows").seesNo("[ ]", "[x]", "tick")
+		u := w.forecast().size(120, 35).sees("WOULD FAIL 1", "its name orders is fixed", "OPENS ACCESS 1", "DRIFT THAT STAYS 2", "A forecast cannot check").seesNo("[ ]", "[x]", "tick")
 		u.picture("forecast", wide)
 		u.size(120, 35).on("Jobs").sees("30 → 99").press("enter").sees("drift that stays").press("esc")
 		u.press("a").sees("sqs:*").press("enter").sees("OPENS ACCESS 1")

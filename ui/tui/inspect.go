@@ -204,7 +204,7 @@ func (s *inspectScreen) copies() []clip {
 
 func (s *inspectScreen) keys() widget.Keys {
 	p := s.selected()
-	enter := widget.Key{Names: "enter", Word: "evidence", Help: "all about this row", Do: s.zoom}
+	enter := widget.Key{Names: "enter", Word: "evidence", Help: "details of this row", Do: s.zoom}
 	if p.Stack != "" {
 		enter = widget.Key{Names: "enter", Word: "inspect", Help: "inspect this stack", Do: func() { s.openInspect(Inspect{Env: s.target.Env, Stack: p.Stack}) }}
 	}

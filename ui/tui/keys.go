@@ -135,7 +135,7 @@ func (m *model) placeKeys(s screen) widget.Keys {
 		recovery.InFooterIf(first),
 		stop.OffIf(len(m.runs) == 0, "No deploy of yours is running."),
 		history.InFooterIf(first),
-		watch.OffIf(st.Lock == nil && m.runOf(id) == nil, "Nobody is deploying "+id.Name+". h shows what ran."),
+		watch.OffIf(st.Lock == nil && m.runOf(id) == nil, "Nobody is deploying "+id.Name+". Press h for its history."),
 		orphans.InFooterIf(first),
 		{Names: "t", Help: "types for templates", Do: m.openTypes},
 	}

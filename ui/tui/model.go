@@ -197,7 +197,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 		f.Message = line(dim("same as: " + v.command))
 	}
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
-		urgent(warn("The team store cannot be reached. This is as of " + m.clock(c.AsOf) + ": " + c.Problem))
+		urgent(warn("The team store cannot be reached. Showing its state as of " + m.clock(c.AsOf) + ": " + c.Problem))
 	}
 	if v.err != nil && len(v.list.Rows()) == 0 {
 		f.Detail = m.errorDetail(v.err)

@@ -266,7 +266,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		d.Lead = nil
 		d.Lead.Say(theme.Warn, fmt.Sprintf("%s changed it at %s%s, after you planned. It will not run as it is.",
 			describe.Who(e.Owner), s.clock(e.Began), with))
-		d.Lead.Say(theme.Plain, "r plans your own template again. Your other ticks stay.")
+		d.Lead.Say(theme.Plain, "Press r to plan your own template again. Your other ticks stay.")
 		return d
 	}
 	if wait := s.selection.Waits[it]; wait.For != "" {
@@ -277,11 +277,11 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		if s.was[it] != "" {
 			why = "this is not the change that you ticked"
 		}
-		d.Lead = append(widget.Text{line(warn("Not ticked: " + why + ". space ticks it."))}, d.Lead...)
+		d.Lead = append(widget.Text{line(warn("Not ticked: " + why + ". Press space to tick it."))}, d.Lead...)
 	}
 	d.Choices = choiceText(s.waysOut(it))
 	if it.Reason == verdict.Uncertain {
-		offer(&d.Choices, "R", "recover", plain("finds out what became of it"))
+		offer(&d.Choices, "R", "recover", plain("checks in AWS what happened to it"))
 	}
 	return d
 }
@@ -289,7 +289,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 // whyWaits says why a ticked item would not be sent, and how to send it.
 func (r *review) whyWaits(it *plan.Item, wait plan.Wait) string {
 	if wait.For == r.heldBy {
-		return "Its stack comes after " + wait.For + ", which is not sent. To send it all the same, untick it and tick it again."
+		return "Its stack comes after " + wait.For + ", which is not sent. To send it anyway, untick it and tick it again."
 	}
 	why := r.names.In(r.plan.WhyHeld(it, wait.For).String())
 	if wait.LeftOut != wait.For {
@@ -339,7 +339,7 @@ func (s *planScreen) keys() widget.Keys {
 			s.refreshKey(s.refresh), s.editKey()}
 	}
 	if s.planSet == nil {
-		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. r retries.")}}
+		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. Press r to retry.")}}
 	}
 	return append(s.focused().rowKeys(), s.asOfKeys()...)
 }
@@ -354,7 +354,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		foldWord = "fold"
 	}
 	return slices.Concat(choiceKeys(s.rowChoices(), wait), widget.Keys{
-		{Names: "space", Word: "tick", Help: "tick or untick, and go on", Effect: widget.Chooses, Off: noTick, Do: s.toggle},
+		{Names: "space", Word: "tick", Help: "tick or untick, move down", Effect: widget.Chooses, Off: noTick, Do: s.toggle},
 		widget.Key{Names: "A", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.OffIf(s.ticked[it], "It is ticked."),
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},

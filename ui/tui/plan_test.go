@@ -213,7 +213,7 @@ func TestOnlyATickByHandSplitsAChange(t *testing.T) {
 		w.deploy("shop.yaml", shop("OldLogs", "one")...)
 		w.write("shop.yaml", shop("NewLogs", "two")...)
 		u := w.open("shop.yaml").press("T").sees("waits for Trace", "--only NewLogs --yes")
-		u.on("Access").press("space").on("Access").press("space").sees("Access now goes without Trace")
-		u.press("D").sees("SPLIT BY YOUR TICK 1 ~ Access goes without Worker").press("Y").sent("CreateLogGroup", retention, "PutParameter")
+		u.on("Access").press("space").on("Access").press("space").sees("Access is now sent without Trace")
+		u.press("D").sees("SPLIT BY YOUR TICK 1 ~ Access is sent without Worker").press("Y").sent("CreateLogGroup", retention, "PutParameter")
 	})
 }

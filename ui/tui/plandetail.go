@@ -160,7 +160,7 @@ func driftText(it *plan.Item, all bool) (out widget.Text) {
 
 func (s *stackPlan) relations(it *plan.Item) widget.Text {
 	var out widget.Text
-	out.Fact("follows", some(s.names.OfEach(it.CausedBy)))
+	out.Fact("caused by", some(s.names.OfEach(it.CausedBy)))
 	out.Fact("calls", describe.Calls(it))
 	leaves := it.Removal || it.Action == action.Delete || !s.plan.HasTemplate() // then the order is reversed
 	if leaves {
@@ -202,7 +202,7 @@ func (s *stackPlan) openItem(it *plan.Item) {
 		}
 		if p.raw {
 			now, next := versions(it)
-			d.Facts.Section("NOW", paragraphs(cmp.Or(now, "No setting changes.")))
+			d.Facts.Section("NOW", paragraphs(cmp.Or(now, "No property changes.")))
 			d.Facts.Section("NEW", paragraphs(next))
 		} else {
 			d.Facts = s.itemText(it, p.unfolded || it.Action == action.Noop)
@@ -233,10 +233,10 @@ func (s *stackPlan) itemText(it *plan.Item, all bool) widget.Text {
 			equal = valueText(s.recordOf(it).Params)
 		}
 		out.Section("AS THE TEMPLATE SAYS", equal)
-		out.Section("GIVEN BY AWS", valueText(s.recordOf(it).Output))
+		out.Section("RETURNED BY AWS", valueText(s.recordOf(it).Output))
 		out.Section("DEFAULTS", settings(it.Fields, func(f diff.Field) bool { return f.By == diff.ByCloud && !f.Outside && !matches(f) }, true))
 	} else if len(equal) > 0 {
-		out.Section("", widget.Text{line(dim("… " + words.Count(len(equal), "equal setting") + ": x shows them"))})
+		out.Section("", widget.Text{line(dim("… " + words.Plural(len(equal), "equal property", "equal properties") + ": x shows them"))})
 	}
 	out.Section("", s.relations(it))
 	if it.Action == action.Create {

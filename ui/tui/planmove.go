@@ -46,7 +46,7 @@ func (s *stackPlan) moveChoices(it *plan.Item) []choice {
 		another.do = func() { s.tickReplacing(both[old], both) }
 		choices = append(choices, another)
 	}
-	return append(choices, choice{number: 0, name: "later", effect: "leaves out all that belongs to this", do: func() { s.setTicks(both, false) }})
+	return append(choices, choice{number: 0, name: "later", effect: "leaves out all related changes", do: func() { s.setTicks(both, false) }})
 }
 
 func (s *stackPlan) replanMoving(value string) {

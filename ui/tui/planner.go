@@ -179,14 +179,14 @@ func (s *planScreen) askParameter(missing prepare.ParameterError) {
 type consentError struct{ question string }
 
 func (consentError) Error() string {
-	return "This template has macros that only CloudFormation can expand. D says what that takes, and asks."
+	return "This template has macros that only CloudFormation can expand. Press D to see what that involves, and to approve it."
 }
 
 func (s *planScreen) askConsent(consent consentError) {
 	q := &question{title: "Expand the macros?", verb: "allow", refusal: s.waiting, dangers: paragraphs(consent.question)}
 	q.yes = func() {
 		allow := func(context.Context) (struct{}, error) { return struct{}{}, s.app.Selector.AllowTransform() }
-		load(&s.view, "saving your consent", allow, func(struct{}) { s.refresh() })
+		load(&s.view, "saving your approval", allow, func(struct{}) { s.refresh() })
 	}
 	s.confirm(q)
 }

@@ -205,7 +205,7 @@ func (s *stackPlan) splitWarning() (out widget.Text) {
 	split := s.split()
 	var lines widget.Text
 	for _, it := range s.itemsWhere(func(it *plan.Item) bool { return split[it].For != "" }) {
-		entry(&lines, theme.Warn, s.outline.Entry(it).Sign, s.qualified(it), "goes without "+s.names.Of(split[it].For))
+		entry(&lines, theme.Warn, s.outline.Entry(it).Sign, s.qualified(it), "is sent without "+s.names.Of(split[it].For))
 	}
 	titled(&out, theme.Warn, "SPLIT BY YOUR TICK", len(split), lines)
 	return out

@@ -37,7 +37,7 @@ func (s *stackPlan) renameChoices(row *describe.Entry) (choices []choice) {
 		choice{number: len(choices) + 1, name: "not a rename", risky: true, do: func() { s.confirmParts(row, tickAll) },
 			effect: "removes " + row.Name + ", and creates the new " + row.Noun},
 		choice{number: 0, name: "later", do: func() { s.tickEntries(row.All(), false) },
-			effect: "leaves out all that belongs to this"})
+			effect: "leaves out all related changes"})
 }
 
 // answerRename plans again with the moves of a rename.

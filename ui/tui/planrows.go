@@ -94,7 +94,7 @@ func (s *planScreen) refusalRows() []widget.Row {
 func (s *planScreen) guardRows() []widget.Row {
 	rows := lists.Map(s.whole.Guards(), func(g describe.GuardRow) widget.Row {
 		text := s.whole.GuardText(g)
-		row := widget.Row{Key: text, Mark: "    ~", Name: "guard", Text: text, Data: capital(text) + ". That counts " + g.When() + "."}
+		row := widget.Row{Key: text, Mark: "    ~", Name: "guard", Text: text, Data: capital(text) + ". This takes effect " + g.When() + "."}
 		if g.Loosens {
 			row.Role = theme.Warn
 		}

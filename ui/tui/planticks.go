@@ -38,11 +38,11 @@ func (r *review) needsOwnTick(it *plan.Item) bool { return !r.startsTicked(it) }
 func (s *stackPlan) whyNoTick(it *plan.Item) string {
 	switch {
 	case s.stale[it.ID] != nil:
-		return "It changed after you planned. r plans again."
+		return "It changed after you planned. Press r to plan again."
 	case it.Action == action.Blocked:
 		return "Blocked: " + s.outline.Entry(it).Blocked + ". enter shows why."
 	case !it.CanRun():
-		return "Nothing to tick: this one does not change."
+		return "Nothing to tick: this resource does not change."
 	}
 	return ""
 }
@@ -91,12 +91,12 @@ func (s *stackPlan) splitIfHeld(it *plan.Item) {
 		s.ticksChanged()
 		return
 	}
-	s.tell(s.nameOf(it) + " now goes without " + s.names.Of(wait.LeftOut) + ".")
+	s.tell(s.nameOf(it) + " is now sent without " + s.names.Of(wait.LeftOut) + ".")
 }
 
 // askDeletes asks for their number before several deletes are ticked at once.
 func (s *stackPlan) askDeletes(deletes []*plan.Item, tick func()) {
-	s.askName("Tick "+words.Count(len(deletes), "delete"), "Deletes "+s.someOf(deletes)+". Losses of data are ticked one by one.",
+	s.askName("Tick "+words.Count(len(deletes), "delete"), "Deletes "+s.someOf(deletes)+". Deletes that lose data must be ticked one by one.",
 		strconv.Itoa(len(deletes)), tick)
 }
 
@@ -139,7 +139,7 @@ func (s *stackPlan) tickAll() {
 	case len(deletes) > 0 && !s.destroysStack() && (plainDelete(s.item()) || !s.plan.HasTemplate()):
 		s.askDeletes(deletes, func() { s.setTicks(deletes, true) })
 	case len(harmless) == 0:
-		s.tell("All ordinary rows are ticked. space ticks the others, one by one.")
+		s.tell("All ordinary rows are ticked. Press space to tick each of the others.")
 	default:
 		s.setTicks(harmless, true)
 	}
@@ -183,7 +183,7 @@ func (s *stackPlan) saveTicks() {
 		if err == nil {
 			return nil
 		}
-		return step(func() { s.tell("Your ticks count, but could not be saved: " + err.Error()) })
+		return step(func() { s.tell("Your ticks apply, but could not be saved: " + err.Error()) })
 	})
 }
 
@@ -269,8 +269,8 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 		s.setTicks([]*plan.Item{it}, on || s.ticked[it])
 	}
 	return []choice{
-		{number: 1, name: "only change", effect: "stops if a new one is needed", chosen: !s.mayReplace[it], do: func() { allow(false) }},
-		{number: 2, name: "may replace", effect: "asks for its name", risky: true, chosen: s.mayReplace[it], do: func() {
+		{number: 1, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
+		{number: 2, name: "may replace", effect: "you confirm by typing its name", risky: true, chosen: s.mayReplace[it], do: func() {
 			price := s.replacementCost(it)
 			if needsName(it) {
 				price += " " + cost(it)

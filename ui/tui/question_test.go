@@ -36,7 +36,7 @@ func TestAQuestionIsVoidOnceSomebodyElseDeploys(t *testing.T) {
 		w.write("theirs/shop.yaml", logs("MailLogs", 14), role("Mail", ""), logs("PayLogs", 90))
 		w.slow(5*time.Second, retention)
 		w.begin(w.Context(), "ops", "theirs/shop.yaml")
-		u.wait(2*time.Second).press("Y").sees("Not now", "Deploy shop?").wait(10 * time.Second).press("Y").sees("deployed meanwhile")
+		u.wait(2*time.Second).press("Y").sees("Not now", "Deploy shop?").wait(10 * time.Second).press("Y").sees("deployed after you planned")
 		u.press("esc").sees("0 of 3 ticked").refused("D").sent(retention)
 	})
 }
@@ -78,6 +78,6 @@ func TestARefusedKeySaysWhy(t *testing.T) {
 		w.small()
 		u := w.open("shop.yaml").press("U").refused("D").sees("Nothing is ticked")
 		u.on("MailLogs").press("space").refused("enter").sees("does not match")
-		u.press("esc").on("PayLogs").press("space D Y").finish().press("esc p").refused("D").sees("has run already")
+		u.press("esc").on("PayLogs").press("space D Y").finish().press("esc p").refused("D").sees("has already run")
 	})
 }

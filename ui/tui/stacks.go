@@ -22,7 +22,7 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-const demoStory = `This is a simulated cloud on your machine. A real deploy sent three creates to it, and was killed before any answer came back.
+const demoStory = `This is a simulated cloud on your machine. A real deploy sent three creates to it, and was killed before any response arrived.
 Meanwhile somebody copied the new API, and another team took the name of the log group.
 Your job: find out which resources are yours.
 `

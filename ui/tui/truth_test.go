@@ -208,7 +208,7 @@ func TestOnlyATickByHandSendsARowBeforeTheStackThatItComesAfter(t *testing.T) {
 			"data": {logs("dataOne", 1), logs("dataTwo", 7), role("data", "")}, "api": {logs("apiOne", 30), logs("apiTwo", 7), role("api", "")},
 		})
 		u := w.openApp().press("D").sees("apiOne waits for data:dataOne").asked(false)
-		u.on("apiOne").press("space").on("apiOne").press("space D").sees("goes without data:dataOne").press("Y").sent(retention)
+		u.on("apiOne").press("space").on("apiOne").press("space D").sees("is sent without data:dataOne").press("Y").sent(retention)
 	})
 }
 

@@ -17,7 +17,7 @@ func TestWhatCouldNotBeReadIsNeverUnchanged(t *testing.T) {
 
 		w.fault(awssim.Denied, "DescribeContinuousBackups", 100)
 		w.open("shop.yaml").sees("Nothing to change in what could be read", "NOT COMPARED 1", "DOES NOT CHANGE 1", denial)
-		w.open("").size(120, 40).press("d").sees("COULD NOT BE READ 1", "1 setting not compared").seesNo("no drift")
+		w.open("").size(120, 40).press("d").sees("COULD NOT BE READ 1", "1 property not compared").seesNo("no drift")
 
 		w.write("shop.yaml", orders, logs("Audit", 7), logs("Mail", 7))
 		u := w.open("shop.yaml").sees("1 resource does not change, 1 not compared", denial)

@@ -13,7 +13,7 @@ import (
 )
 
 // AccessCaveat goes with every sheet, also an empty one.
-const AccessCaveat = "These are the changes that Reclaim's rules know. Conditions are not evaluated, and access can get wider in other ways."
+const AccessCaveat = "These are the changes that Reclaim's rules detect. Conditions are not evaluated, and access can widen in other ways."
 
 // AccessSheet is all that a review changes about access, for every form in which a plan is shown.
 type AccessSheet struct {

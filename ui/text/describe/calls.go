@@ -14,7 +14,7 @@ func Calls(it *plan.Item) string {
 	for _, call := range it.ExpectedCalls() {
 		switch property, later := strings.CutPrefix(call, "later "); {
 		case later && len(calls) == 0:
-			call = "those that set its " + property
+			call = "calls to set its " + property
 		case later:
 			call = "then calls to set its " + property
 		}

@@ -148,8 +148,8 @@ func DeployedUses(r *stackinfo.Resource, table *names.Table) []Topic {
 	identity := Topic{Title: "IDENTITY"}
 	identity.add("type", r.Type)
 	identity.add("logical ID", r.ID)
-	identity.add("its ID", r.Physical)
-	identity.add("version", fmt.Sprint(r.Gen, ", ", RecordStatus(r.Record)))
+	identity.add("ID in AWS", r.Physical)
+	identity.add("generation", fmt.Sprint(r.Gen, ", ", RecordStatus(r.Record)))
 	identity.add("on delete", r.Record.DeletionPolicy)
 	identity.add("on replace", r.Record.UpdateReplacePolicy)
 	identity.add("console", ConsoleLink(r.Record))
@@ -163,7 +163,7 @@ func DeployedHistory(history []stackinfo.Touch, clock func(time.Time) string) []
 	for _, t := range history {
 		what := touched(t)
 		if several {
-			what = fmt.Sprintf("version %d: %s", t.Gen, what)
+			what = fmt.Sprintf("generation %d: %s", t.Gen, what)
 		}
 		s.add(clock(t.At), fmt.Sprintf("%s (%s %s, %s)", what, t.Verb, t.Run, Who(t.Owner)))
 	}

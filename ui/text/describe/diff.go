@@ -77,7 +77,7 @@ func (d *differ) change(c Change) {
 // invisible says what changes where both sides mean the same.
 func (c Change) invisible() string {
 	if isSeenByWitness(c.Field) {
-		return "not as the template says"
+		return "differs from the template"
 	}
 	if f := c.Field; f.Verdict == diff.Changed && value.Equal(f.Recorded, f.Desired) {
 		return "sent again, since an unfinished deploy may have changed it"

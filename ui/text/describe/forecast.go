@@ -21,7 +21,7 @@ import (
 const ForecastTitle = "forecast for CloudFormation"
 
 // ForecastCaveat closes every page of a forecast. It fits a narrow screen.
-const ForecastCaveat = "No forecast knows quotas, permissions, or all that a service refuses."
+const ForecastCaveat = "A forecast cannot check quotas, permissions or every rule of a service."
 
 // PlanSetOfReview describes the forecasts of some stacks. At least one must have been made.
 func PlanSetOfReview(v *handover.Review) PlanSet {
@@ -154,7 +154,7 @@ func forecastRow(it *plan.Item, change string) string {
 		change = ""
 	}
 	if it.Action == action.Replace && o.WouldFail() {
-		change = "needs a new one" + strings.TrimPrefix(change, "replaced")
+		change = "needs a replacement" + strings.TrimPrefix(change, "replaced")
 	}
 	repeatsName := it.Action == action.Create && o.Fails.Has(words.FailsNameTaken) && change == chosenName(it)
 	if repeatsName || change == o.Unchecked.Row() || change == it.Detail {

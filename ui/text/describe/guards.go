@@ -51,11 +51,11 @@ func (r *Review) GuardText(row GuardRow) string {
 func (row GuardRow) When() string {
 	switch {
 	case row.Loosens && row.alsoTightens:
-		return "at once for what it adds, and for the rest once a whole deploy has ended well"
+		return "immediately for additions, and after a full deploy succeeds for removals"
 	case row.Loosens:
-		return "once a whole deploy has ended well"
+		return "after a full deploy succeeds"
 	}
-	return "at once"
+	return "immediately"
 }
 
 func guardChange(c plan.GuardChange) (name, change string) {

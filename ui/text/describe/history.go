@@ -97,7 +97,7 @@ func Unfinished(e *record.Execution) string {
 func Gaps(e *record.Execution, past *stackinfo.Past) string {
 	var gaps []string
 	if past.Retold && len(past.Steps) > 0 {
-		gaps = append(gaps, "This machine has no recording of the run. The times are those of its writes to the journal.")
+		gaps = append(gaps, "This machine has no recording of the run. The times shown come from the run's journal.")
 	}
 	if past.Plan == nil && e.Plan != "" {
 		gaps = append(gaps, "The store no longer keeps its plan, which had the old and new values.")

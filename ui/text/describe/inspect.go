@@ -167,7 +167,7 @@ func ResourcePoint(r inspect.Resource) Point {
 	p.Table = sidesTable(r)
 	p.Diff = Lines(lists.Map(lists.Filter(r.Fields, needsDiff), func(f inspect.Field) Change { return DriftChange(f.Path, f.Before, f.Now) }), false)
 	if slices.ContainsFunc(r.Fields, func(f inspect.Field) bool { return f.Added }) {
-		p.Sentences = append(p.Sentences, "No resource of this stack declares what was added. One of another stack may.")
+		p.Sentences = append(p.Sentences, "No resource of this stack declares what was added. A resource of another stack may declare it.")
 	}
 	blocked := 0
 	for _, gap := range r.Gaps {
@@ -238,7 +238,7 @@ func importPoints(o *inspect.ImportOutlook, line string) []Point {
 		Sentences: lists.Map(slices.Concat(o.Obstacles, o.Needs), refusalText)}
 	if len(o.Obstacles) > 0 {
 		p.Sign = "!"
-		p.Text = "An import would not take this stack as it is. reclaim import would say:"
+		p.Text = "This stack cannot be imported as it is. reclaim import would report:"
 		p.Command = ""
 	}
 	return []Point{p}

@@ -20,11 +20,11 @@ func Loss(it *plan.Item) Text {
 	case it.LeavesData:
 		return Text{row, what}
 	case !slices.Contains(it.Needs, plan.GrantDataLoss):
-		return Text{row, deed(it) + " It loses " + what + ". Whoever still uses that gets an error."}
+		return Text{row, deed(it) + " It loses " + what + ". Any client that still uses it gets an error."}
 	case it.Action == action.Delete:
 		return Text{row, "Deletes " + subject(it) + " with " + what + ". This cannot be undone."}
 	case it.ReturnsTo > 0:
-		return Text{row, "Goes back to " + it.Physical + ", then deletes " + subject(it) + " with " + what + "."}
+		return Text{row, "Switches back to " + it.Physical + ", then deletes " + subject(it) + " with " + what + "."}
 	case it.Action == action.Replace && it.Order == plan.DeleteFirst:
 		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates " + newOne(it) + "."}
 	case it.Action == action.Replace:

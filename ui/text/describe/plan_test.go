@@ -146,7 +146,7 @@ func TestAPlanFromBeforeCodesKeepsItsFingerprintAndItsLoss(t *testing.T) {
 }
 
 func TestCallsExplainThoseThatDependOnAnUnknownValue(t *testing.T) {
-	if got := Calls(&plan.Item{Calls: []string{"later Environment"}}); got != "those that set its Environment" {
+	if got := Calls(&plan.Item{Calls: []string{"later Environment"}}); got != "calls to set its Environment" {
 		t.Errorf("got %q", got)
 	}
 	if got := Calls(&plan.Item{Calls: []string{"CreateRole", "later Policies"}}); got != "CreateRole, then calls to set its Policies" {

@@ -50,7 +50,7 @@ var secondCreates = map[resource.Class]string{resource.Named: "be refused", reso
 
 // SecondCreate says what repeating an unanswered create would do.
 func SecondCreate(c resource.Class) string {
-	return "a second create would " + cmp.Or(secondCreates[c], "make a duplicate")
+	return "a second create would " + cmp.Or(secondCreates[c], "create a duplicate")
 }
 
 // Answer is one numbered thing to do about a finding.
@@ -119,7 +119,7 @@ var orphanRows = map[recovery.OrphanKind]string{
 }
 
 var sightRows = map[verdict.Kind]string{
-	verdict.OrphanSeveral: "several fit",
+	verdict.OrphanSeveral: "several match",
 	verdict.OrphanClaimed: "used again",
 	verdict.OrphanAnother: "probably not yours",
 	verdict.NotVisible:    "not visible yet",
@@ -167,7 +167,7 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	case seen.Duplicate:
 		t.Row = "duplicate"
 	case deleted && seen.State == verdict.OrphanFound:
-		t.Row = "there after its delete"
+		t.Row = "exists after its delete"
 	case deleted && seen.State == verdict.NotVisible: // "deleted" still holds
 	case deleted && seen.State == verdict.OrphanClaimed && o.Superseded: // Its successor has the same name.
 	case o.Kind == recovery.OrphanDeleting && seen.State == verdict.NotVisible:

@@ -46,7 +46,7 @@ func equalEntry(same []*Entry) *Entry {
 	fold.Label = fold.Name
 	fold.Change = first.Change
 	if it.Action == action.Create {
-		fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), AccessRow(it, first.Stack.Names.Of)), "new, equal but for the name")
+		fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), AccessRow(it, first.Stack.Names.Of)), "new, identical except for the name")
 	}
 	return fold
 }

@@ -173,7 +173,7 @@ func (e *Entry) WhatFollows() string {
 		labels := slices.Compact(lists.Map(reached, func(c Change) string { return c.Label }))
 		settings := strings.Join(labels, "")
 		if len(labels) > 1 {
-			settings = words.Count(len(labels), "setting")
+			settings = words.Plural(len(labels), "property", "properties")
 		}
 		return effect{follower.Item().Type, settings, follower.Item().Intended()}
 	}

@@ -120,7 +120,7 @@ func Status(s record.Status) string { return cmp.Or(statuses[s], string(s)) }
 func OwedWork(f *record.PendingRollout) string {
 	name := words.Work(string(f.Kind))
 	if !f.Started() {
-		return name + ", which the next deploy begins"
+		return name + ", which the next deploy starts"
 	}
 	return fmt.Sprintf("%s, sent %s by %s", words.Join(" ", name, f.ID), words.Stamp(f.SentAt), f.Execution)
 }

@@ -109,11 +109,11 @@ func (u *Unread) addDenial(reason string) {
 // Any reports whether something could not be read.
 func (u Unread) Any() bool { return len(u.partly)+len(u.wholly) > 0 }
 
-// What is "2 settings of 1 resource (Orders): dynamodb:DescribeTimeToLive is denied". It is "" if all could be read.
+// What is "2 properties of 1 resource (Orders): dynamodb:DescribeTimeToLive is denied". It is "" if all could be read.
 func (u Unread) What() string {
 	var parts []string
 	if len(u.partly) > 0 {
-		parts = append(parts, words.Count(u.settings, "setting")+" of "+countAndName(u.partly))
+		parts = append(parts, words.Plural(u.settings, "property", "properties")+" of "+countAndName(u.partly))
 	}
 	if len(u.wholly) > 0 {
 		parts = append(parts, "all of "+countAndName(u.wholly))
@@ -147,7 +147,7 @@ func (u Unread) denials() string {
 func unreadRow(it *plan.DriftItem) string {
 	var u Unread
 	u.addDrift(it, it.ID)
-	return words.Join(": ", words.Count(u.settings, "setting")+" not compared", u.denials())
+	return words.Join(": ", words.Plural(u.settings, "property", "properties")+" not compared", u.denials())
 }
 
 // WhyUnread says in a few words why a blocked setting was not compared. Of a denial it has the action, and not AWS's whole answer.

@@ -21,10 +21,10 @@ func TestAFailedReadIsCountedAndNamesWhatIsDenied(t *testing.T) {
 	}
 	for want, it := range map[string]plan.DriftItem{
 		"": with(diff.Field{Verdict: diff.Unverified, Reason: "write-only"}),
-		"2 settings of 1 resource (Files): s3:GetBucketTagging is denied": with(named, named),
-		"1 setting of 1 resource (Files): GetBucketTagging is denied":     with(denied("You are not authorized to perform this operation.")),
-		"1 setting of 1 resource (Files)":                                 with(diff.Field{Verdict: diff.Invalid, Reason: "not a JSON document"}),
-		"all of 1 resource (Files)":                                       {ID: "Files", State: verdict.ReadFailed, Detail: "no answer"},
+		"2 properties of 1 resource (Files): s3:GetBucketTagging is denied": with(named, named),
+		"1 property of 1 resource (Files): GetBucketTagging is denied":      with(denied("You are not authorized to perform this operation.")),
+		"1 property of 1 resource (Files)":                                  with(diff.Field{Verdict: diff.Invalid, Reason: "not a JSON document"}),
+		"all of 1 resource (Files)":                                         {ID: "Files", State: verdict.ReadFailed, Detail: "no answer"},
 	} {
 		if got := UnreadOfDrift(&plan.Drift{Items: []plan.DriftItem{it}}).What(); got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -65,7 +65,7 @@ func (c Canvas) Short() bool { return c.Height < detailHeight && c.Width < TwoPa
 // Draw returns the terminal output for a frame.
 func (c Canvas) Draw(f Frame) string {
 	if c.TooSmall() {
-		text := fmt.Sprintf("Reclaim needs %d columns and %d rows; here are %d and %d.", minWidth, minHeight, c.Width, c.Height)
+		text := fmt.Sprintf("Reclaim needs %d columns and %d rows, but has %d and %d.", minWidth, minHeight, c.Width, c.Height)
 		return lipgloss.NewStyle().Width(c.Width).MaxHeight(c.Height).Render(text)
 	}
 	message := Text{f.Message}
