@@ -11,7 +11,7 @@ var (
 		"Checks AWS once more, then sends a new create request.")
 	FinishesTakeOver = defineRow("answer.finishes-take-over", "finish",
 		"Sets the missing tags, then applies the template's properties.")
-	KeepsAs    = defineRow("answer.keeps-as", "reclaim it", "Records %1 as the resource %2 of this stack.")
+	KeepsAs    = defineRow("answer.keeps-as", "reclaim it", "Records %1 as %2 in this stack.")
 	ReplacesIt = defineRow("answer.replaces-it", "replace it",
 		"Deletes %1, then creates the resource again as your deploy requested. This cannot be undone.")
 	NoReplaceSecrets = define("answer.no-replace-secrets",
@@ -38,13 +38,11 @@ var (
 	RiskOfOwner = define("answer.risk-of-owner",
 		"nothing now, but the resource's owner may undo your changes, and a rollback does not delete the resource")
 	TakesOverAs = defineRow("answer.takes-over-as", "take it over",
-		"%1 becomes the resource %2 of this stack, and gets your tags and properties. Whoever created it may undo "+
-			"those changes.")
+		"%1 becomes %2 in this stack, and gets your tags and properties. Its creator may undo that.")
 	DeletesIt = defineRow("answer.deletes-it", "delete it", "Deletes %1. This cannot be undone.")
 	WithData  = define("answer.with-data", "%1 with %2")
 	LetsGo    = defineRow("answer.lets-go", "let it go",
-		"Deletes nothing. If the resource exists, it stays in AWS and Reclaim stops managing it. A tombstone stays "+
-			"in the list of orphans.")
+		"Deletes nothing. Reclaim stops managing the resource, and keeps a tombstone in the list of orphans.")
 	NeedsSecrets = define("answer.needs-secrets",
 		"Needs the template and its parameters again, because secrets are not stored.")
 	TypesID = defineRow("answer.types-id", "type its ID",
@@ -52,5 +50,5 @@ var (
 	ChecksAgain    = defineRow("answer.checks-again", "check again", "Checks AWS again, without changing anything.")
 	StaysUncreated = defineRow("answer.stays-uncreated", "later", "Nothing happens. The next deploy tries again.")
 	StaysUncertain = defineRow("answer.stays-uncertain", "later",
-		"The create stays uncertain, and dependent resources have to wait.")
+		"The create stays uncertain. Its dependents have to wait.")
 )

@@ -5,7 +5,7 @@ var (
 	InspectRetry = define("inspect.retry",
 		"The rollback timed out or its credentials expired, so it may succeed if you continue it")
 	InspectRepair = define("inspect.repair",
-		"Repair the resources on which the rollback failed, then continue the rollback")
+		"Repair the resources that failed to roll back, then continue the rollback")
 	InspectSkip      = define("inspect.skip", "Or skip %1")
 	InspectSkipMarks = define("inspect.skip-marks",
 		"CloudFormation marks a skipped resource as complete, regardless of its state. Repair that resource before "+

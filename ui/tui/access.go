@@ -90,19 +90,19 @@ func (s *accessScreen) keys() widget.Keys {
 	l := current[*describe.AccessLine](&s.view)
 	var empty string
 	if l == nil {
-		empty = "There are no access changes."
+		empty = "No change of access was found."
 	}
 	return widget.Keys{
 		{Names: "enter", Word: "go to the resource", Help: "go to the resource", Off: empty, Do: func() {
 			s.back()
 			s.plans.stackOf[l.Stack].goTo(l.Item)
 		}},
-		{Names: "y", Word: "copy as Markdown", Help: "copy the list as Markdown", Off: empty, Do: s.copyMarkdown},
+		{Names: "y", Word: "copy as Markdown", Help: "copy the sheet as Markdown", Off: empty, Do: s.copyMarkdown},
 		{Names: "esc a", Word: "back", Help: "back to the plan", Do: s.back},
 	}
 }
 
 func (s *accessScreen) copyMarkdown() {
 	s.do(tea.SetClipboard(text.AccessMarkdown(s.plans.whole, s.command)))
-	s.tell("Copied the access changes as Markdown.")
+	s.tell("Copied the sheet as Markdown.")
 }

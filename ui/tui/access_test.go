@@ -12,7 +12,7 @@ func TestTheSheetOfAccessLeadsToEachResource(t *testing.T) {
 		w.release(library.Mixed)
 		u := w.open("").on(library.Stack).press("P").press("a").picture("access", [2]int{200, 50})
 		u.size(120, 35).sees("in tcp 5432 from EVERYONE", "guards", "on EVERYTHING", "on Reservations", "on Waitlist")
-		u.press("y").sees("Copied the access changes")
+		u.press("y").sees("Copied the sheet")
 		u.on("ChargeFine/ServiceRole").press("enter").sees(">[x] ~ ChargeFine's policy").sent()
 	})
 }

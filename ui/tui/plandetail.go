@@ -87,7 +87,7 @@ func (s *stackPlan) itemDetail(it *plan.Item) widget.Detail {
 	if it.Action == action.Noop {
 		d.Facts.Section("", valueText(s.recordOf(it).Output))
 		d.Facts.Section("OUTPUTS OF THE STACK", outputText(s.plan.Outputs))
-		d.Facts.Section("SETTINGS", valueText(s.recordOf(it).Params))
+		d.Facts.Section("PROPERTIES", valueText(s.recordOf(it).Params))
 	}
 	return d
 }

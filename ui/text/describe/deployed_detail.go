@@ -148,8 +148,8 @@ func DeployedUses(r *stackinfo.Resource, table *names.Table) []Topic {
 	identity := Topic{Title: "IDENTITY"}
 	identity.add("type", r.Type)
 	identity.add("logical ID", r.ID)
-	identity.add("ID in AWS", r.Physical)
-	identity.add("generation", fmt.Sprint(r.Gen, ", ", RecordStatus(r.Record)))
+	identity.add("its ID", r.Physical)
+	identity.add("version", fmt.Sprint(r.Gen, ", ", RecordStatus(r.Record)))
 	identity.add("on delete", r.Record.DeletionPolicy)
 	identity.add("on replace", r.Record.UpdateReplacePolicy)
 	identity.add("console", ConsoleLink(r.Record))
