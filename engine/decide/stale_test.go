@@ -43,7 +43,7 @@ func TestAStaleApprovalNamesTheChange(t *testing.T) { // S17
 		"a removed field": {plan.Item{Fields: []diff.Field{field("Path", value.Of("/"))}}, plan.Item{Fields: []diff.Field{field("Path", value.Value{})}},
 			[]string{`Path was "/", is not there`}},
 		"a secret is not shown": {plan.Item{Fields: []diff.Field{field("Key", secret("swordfish"))}},
-			plan.Item{Fields: []diff.Field{field("Key", secret("marlin"))}}, []string{"Key (sensitive) has another value now"}},
+			plan.Item{Fields: []diff.Field{field("Key", secret("marlin"))}}, []string{"Key (sensitive) now has a different value"}},
 		"another object": {plan.Item{Seen: seen(there("a"))}, plan.Item{Seen: seen(there("b"))},
 			[]string{"its identity was ID a, is ID b", "its marking was reclaim:nonce=n-a, is reclaim:nonce=n-b"}},
 		"a new object": {plan.Item{Action: action.Create}, plan.Item{Seen: seen(there("a"))},

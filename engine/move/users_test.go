@@ -228,7 +228,7 @@ func TestASecondTableBesideARetainedOneIsALoss(t *testing.T) {
 					w.wantNothingUnderYes(w.plan("api"))
 				}
 				w.deploy("api")
-				if notes := w.planAsOf(good).Plan.Notes; !strings.Contains(strings.Join(notes, " "), "To return to that") {
+				if notes := w.planAsOf(good).Plan.Notes; !strings.Contains(strings.Join(notes, " "), "To use that resource again") {
 					w.Errorf("going back does not name the first table: %v", notes)
 				}
 			})

@@ -6,7 +6,7 @@ var (
 		`%1, or "allow: {revisions: true}" in reclaim.yaml, approves deleting superseded revisions, such as old `+
 			"function versions")
 	NothingSent = define("approval.all-or-nothing",
-		"nothing was changed, because --all-or-nothing needs every change to be able to run: %1")
+		"nothing was sent, because --all-or-nothing needs every change to be able to run: %1")
 
 	IsThrowaway = define("throwaway.declared",
 		"%1 is a throwaway stack: destroy --throwaway deletes the resources that it created, and their data, without "+

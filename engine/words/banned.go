@@ -10,7 +10,7 @@ var (
 	banned = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`(?i)\b(nonces?|intents?|(un)?settle[ds]?|verdicts?|unproven|presumed|struck|` +
 			`foreign|abandon(s|ed)?|adopt(s|ed|ing|ion)?|desired|observed|noop|epochs?|seq|anew|ours|what nobody|` +
-			`\d+ differ|row \d+[a-z])\b`)
+			`mend(s|ed|ing)?|strangers?|rights|way back|\d+ differ|row \d+[a-z])\b`)
 	})
 	typedNames = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`--[a-z][a-z-]*|reclaim:[a-z]+|=[a-z-]+`)

@@ -5,7 +5,7 @@ var (
 	DriftRefused = define("drift.refused",
 		"AWS rejected the request to create this resource. The next deploy tries again.")
 	DriftUnfinished = define("drift.unfinished",
-		"It is uncertain whether this resource was created. Run reclaim recover first.")
+		"It is uncertain whether this resource was created. Recover the stack first.")
 	DriftNoID   = define("drift.no-id", "The store does not have this resource's physical ID.")
 	DriftUnread = define("drift.unread", "The resource could not be read: %1.")
 	DriftEarly  = define("drift.early", "AWS does not show the resource yet. Check again after %1.")

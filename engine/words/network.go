@@ -9,7 +9,7 @@ var (
 	NoTrace = defineRow("network.no-trace", "not created",
 		"The request has had enough time to complete, and two searches for its one-time tag found nothing.")
 	RetriesAndWatches = defineRow("network.retries-and-watches", "create it",
-		"Sends a new create request. If AWS does run the old request later, reclaim orphans --check finds the "+
+		"Sends a new create request. If AWS does run the old request later, a check of the orphans finds the "+
 			"duplicate.")
 )
 

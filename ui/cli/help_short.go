@@ -19,9 +19,9 @@ type shortHelp struct {
 // A commandList is a heading with the names of its commands.
 type commandList struct{ heading, names string }
 
-// shortHelps has the short help of each command that has one, by the command's path.
+// shortHelps has the short help of each command that has one, by the command's name. The root command has no name.
 var shortHelps = map[string]shortHelp{
-	"reclaim": {
+	"": {
 		intro: `Reclaim deploys CloudFormation, CDK and SAM templates without the CloudFormation
 service. Run it without a command to open the terminal UI.`,
 		examples: `  reclaim demo                try a recovery, without an AWS account
@@ -34,7 +34,7 @@ service. Run it without a command to open the terminal UI.`,
 		},
 		flags: "profile region json",
 	},
-	"reclaim deploy": {
+	"deploy": {
 		intro: `Shows the plan, asks for confirmation, and applies the plan. Without a terminal,
 pass --yes and --scope. --yes approves creates and updates. Deletes,
 replacements and data loss each need their own flag.`,
@@ -44,7 +44,7 @@ replacements and data loss each need their own flag.`,
 		flags: "parameters context stack yes scope allow-delete allow-replace allow-data-loss allow-revisions move " +
 			"on-failure resume profile region",
 	},
-	"reclaim plan": {
+	"plan": {
 		intro: `Compares a template or a CDK app with AWS, and shows what a deploy would change.
 A plan does not change any resource.`,
 		examples: `  reclaim plan orders.yaml --parameters Stage=prod
@@ -56,7 +56,7 @@ A plan does not change any resource.`,
 
 // helpText returns the help to print. The full help comes from cobra, and is empty unless the user asked for help.
 func helpText(c *cobra.Command, typed []string, full string, width int) string {
-	short, hasShort := shortHelps[c.CommandPath()]
+	short, hasShort := shortHelps[commandName(c)]
 	wantsShort := slices.Contains(typed, "-h") && !slices.Contains(typed, "--help")
 	if full != "" && hasShort && wantsShort {
 		return short.text(c, width)

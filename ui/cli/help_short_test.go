@@ -9,8 +9,8 @@ import (
 func TestAShortHelpFitsOneScreenAndListsWhatItNames(t *testing.T) {
 	for path, short := range shortHelps {
 		_, root := tree()
-		c, _, err := root.Find(strings.Fields(path)[1:])
-		if err != nil || c.CommandPath() != path {
+		c, _, err := root.Find(strings.Fields(path))
+		if err != nil || commandName(c) != path {
 			t.Fatalf("%s is not a command: %v", path, err)
 		}
 		help := helpText(c, []string{"-h"}, c.UsageString(), 80)

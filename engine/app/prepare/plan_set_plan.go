@@ -37,11 +37,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 
 // planInWaves plans all steps afresh, and puts them into the order that their plans need.
 func (pl *Planner) planInWaves(ctx context.Context, r *PlanSet) {
-	for _, step := range r.Steps {
-		step.Change = nil
-		step.postponedAt = -1
-	}
-	o := &ordering{todo: r.Steps}
+	o := newOrdering(r.Steps)
 	for len(o.todo) > 0 {
 		wave := o.nextWave(pl.StacksAtOnce())
 		earlier := plansOf(o.done)
@@ -75,8 +71,17 @@ func (pl *Planner) planStep(ctx context.Context, s *Step, earlier plan.Earlier, 
 	s.Deferred = LacksValue(s.Err) && (waitsToo || s.FollowsChanges())
 }
 
-// ordering finds the order of a rollout while its steps are planned.
+// ordering finds the order of a plan set while its steps are planned.
 type ordering struct{ done, todo []*Step }
+
+// newOrdering starts an ordering of the steps, and discards any plans that they already have.
+func newOrdering(steps []*Step) *ordering {
+	for _, step := range steps {
+		step.Change = nil
+		step.postponedAt = -1
+	}
+	return &ordering{todo: steps}
+}
 
 // nextWave returns steps that can be planned together. In a CDK app, those are all that need no unplanned stack.
 // The stacks of a reclaim.yaml show new imports only in their plans, so none overtakes a stack that has to wait.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -23,7 +24,7 @@ func planImports(s *Step, exporters []string, done []*Step) {
 		}
 		p.Basis.Answers = append(p.Basis.Answers, resource.Answered{Answer: resource.Answer{From: name}})
 	}
-	s.Change = &Change{Plan: p}
+	s.Change = &Change{Plan: p, Stack: &workspace.Stack{}}
 	s.Err = nil
 }
 
@@ -50,7 +51,7 @@ func TestThePlansOfAReclaimYAMLShowItsOrder(t *testing.T) {
 			for name := range strings.FieldsSeq(c.stacks) {
 				s.Members = append(s.Members, &Member{Path: name, Name: name, Needs: c.before[name]})
 			}
-			o := &ordering{todo: s.planSet().Steps}
+			o := newOrdering(s.planSet().Steps)
 			for range 4 * len(s.Members) { // An ordering that does not end leaves steps out.
 				wave := o.nextWave(width)
 				for _, step := range wave {

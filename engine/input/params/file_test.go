@@ -57,7 +57,7 @@ func TestMistakesInAFileAreExplainedWithoutItsValues(t *testing.T) { // S32
 		"A: swordfish\nA: 2":           "twice",
 		"A: swordfish\n---\nB: 2":      "second YAML document",
 		"A: &a [*a, swordfish]":        "aliases",
-		"Parameters: {}\nStage: prod":  "Stage is no key",
+		"Parameters: {}\nStage: prod":  "Stage is not a valid key",
 		"Parameters: {}\nTags: [a]":    "found list",
 		"Tags: {'aws:a': b}":           "reserved prefix",
 		"StackPolicy: {Statement: []}": "StackPolicy",

@@ -65,7 +65,7 @@ func TestMessagesForInvalidParameters(t *testing.T) {
 		"a bad default": {`Type: String, Default: c, AllowedValues: [a, b]`, "a",
 			`1:41: Parameters.P.Default: the default "c" is not one of the allowed values`},
 		"a list as default": {`Type: CommaDelimitedList, Default: [a]`, "a",
-			`Parameters.P.Default: Default takes text, found a list. Write the list as one comma-separated string`},
+			`Parameters.P.Default: Default takes a string, found a list. Write the list as one comma-separated string`},
 		"an SSM type in a list": {`Type: List<AWS::SSM::Parameter::Value<String>>`, "a",
 			`the parameter type "List<AWS::SSM::Parameter::Value<String>>" is not supported`},
 		"an unknown type": {`Type: Strin`, "a", `the parameter type "Strin" is not supported. Did you mean String?`},
@@ -75,7 +75,7 @@ func TestMessagesForInvalidParameters(t *testing.T) {
 		"a pattern with look-ahead":    {`Type: String, AllowedPattern: "(?!aws)[a-z]+"`, "awsome", `the value "awsome" does not match`},
 		"a bound that is not a number": {`Type: Number, MinValue: few`, "1", `MinValue must be a number, found "few"`},
 		"an invalid NoEcho":            {`Type: String, NoEcho: maybe`, "1", `NoEcho must be true or false, found "maybe"`},
-		"a computed default":           {`Type: String, Default: !Ref AWS::Region`, "1", `Default takes text, found !Ref`},
+		"a computed default":           {`Type: String, Default: !Ref AWS::Region`, "1", `Default takes a string, found !Ref`},
 		"allowed values without list":  {`Type: String, AllowedValues: a`, "a", `AllowedValues takes a list, found "a"`},
 	}
 	for name, tt := range tests {
