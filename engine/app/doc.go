@@ -14,7 +14,7 @@
 // Every plan, deploy, destroy and rollback takes the same road, on which one stack is an app of one:
 //
 //  1. [prepare.Selector.Select] finds the stacks that a command line names, and gives each its share of the flags.
-//  2. [prepare.Planner.Plan] makes their plans, a [prepare.Rollout].
+//  2. [prepare.Planner.Plan] makes their plans, a [prepare.PlanSet].
 //  3. [runner.Runner.Propose] says what the flags and reclaim.yaml approve of it. A UI may ask for more.
 //  4. [runner.Runner.Run] runs the approved part, stack by stack, and asks the [advise.Adviser] what comes next.
 //

@@ -40,7 +40,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteListsHashedWhole(&it)
 	s.noteRefusedCreate(&it)
 	s.noteSideEffects(&it)
-	s.bindToFacts(&it)
+	s.setInputHash(&it)
 	return it
 }
 
@@ -80,14 +80,14 @@ func (s *Subject) noteRefusedCreate(it *plan.Item) {
 	}
 }
 
-// bindToFacts stores the input hash and a summary of the read in the item, so that a run can tell whether the approval
+// setInputHash stores the input hash and a summary of the read in the item, so that a run can tell whether the approval
 // is still valid (S17).
-func (s *Subject) bindToFacts(it *plan.Item) {
+func (s *Subject) setInputHash(it *plan.Item) {
 	if f := it.Finding; f != nil && len(f.Looks) > 0 {
 		it.ReadAt = f.Looks[len(f.Looks)-1].At
 	}
 	look := withAssignedIDs(s.recordedSchema(), s.Look)
-	it.InputHash = facts(it, look)
+	it.InputHash = inputHash(it, look)
 	if it.Finding != nil {
 		return
 	}

@@ -148,7 +148,7 @@ func (t *task) withinPlan(it *plan.Item) bool {
 // sameFacts reports whether the inputs of a decision are the same as in the plan. It ignores the remarks of a shared
 // object, because an earlier task of this run may have started or stopped sharing the object (S81).
 func (t *task) sameFacts(it *plan.Item) bool {
-	if plan.SameFacts(t.planned, it, t.env.Sealer) {
+	if plan.SameInputs(t.planned, it, t.env.Sealer) {
 		return true
 	}
 	sharing := t.provider.Schema().Sharing

@@ -26,10 +26,10 @@ func (t *task) permitSideEffects(it *plan.Item) ending {
 // The plan is not enough, because nobody reads the plan of an automatic rollback.
 func (t *task) reportWhatRemains(it *plan.Item) {
 	for _, e := range it.SideEffects {
-		note := e.Fact().String()
+		note := e.Message().String()
 		if !e.Happens() && !slices.Contains(t.leftBehind, note) {
 			t.leftBehind = append(t.leftBehind, note)
-			t.warn(e.Fact())
+			t.warn(e.Message())
 		}
 	}
 }

@@ -24,8 +24,8 @@ const (
 // Happens reports whether the item's calls make the change.
 func (e SideEffect) Happens() bool { return e.Kind == Sent || e.Kind == SentAsRoutine }
 
-// Fact is what a plan says of the effect.
-func (e SideEffect) Fact() words.Message {
+// Message returns what a plan says about the effect.
+func (e SideEffect) Message() words.Message {
 	switch {
 	case e.Kind == NotSent:
 		return words.SideEffectNotSent.With(e.Text)

@@ -123,12 +123,12 @@ func ValueWords(v value.Value) string {
 // Manages reports whether something else moves a path, or a part of it.
 func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed, path) }
 
-// SameFacts reports whether a later decision rests on the facts of a planned one (S17).
+// SameInputs reports whether a later decision rests on the facts of a planned one (S17).
 //
 // A param is compared at other paths once its unknown parts are known: Policies[0] becomes Policies[PolicyName=jobs]. So there only the
 // paths that both decisions have must agree. And a policy is the same if it shows a principal as an ID now, since the deploy
 // itself may have deleted that role to replace it.
-func SameFacts(planned, now *Item, sealer value.Sealer) bool {
+func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	if planned.InputHash == now.InputHash {
 		return true
 	}

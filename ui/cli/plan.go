@@ -70,7 +70,7 @@ func (s *session) plan(ctx context.Context) error {
 	return s.presentPlans(ctx, sel, r)
 }
 
-// planAsking plans some stacks, and asks for what they lack. It returns the rollout even if some could not be planned.
+// planAsking plans some stacks, and asks for what they lack. It returns the plan set even if some could not be planned.
 func (s *session) planAsking(ctx context.Context, stacks *prepare.Selection) (*prepare.PlanSet, error) {
 	return asking(ctx, s, func() (*prepare.PlanSet, error) { return s.app.Planner.Plan(ctx, stacks) })
 }

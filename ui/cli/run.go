@@ -56,7 +56,7 @@ func (s *session) run(ctx context.Context, sel *selection, p *runner.Proposal, t
 	return nil, err
 }
 
-// A runReport prints the outcomes of stacks in the order of their rollout, whichever ends first.
+// A runReport prints the outcomes of stacks in the order of their plan set, whichever ends first.
 type runReport struct {
 	*session
 	sel        *selection

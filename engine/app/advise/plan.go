@@ -411,7 +411,7 @@ func (a *Adviser) onRecreating(ctx context.Context, p *plan.Plan) command.Sugges
 	return a.onProspect(ctx, prospectOf(inv, c, c.Plan), inv)
 }
 
-// ReplanCommand returns the command that plans a rollout again. It does no I/O.
+// ReplanCommand returns the command that plans a plan set again. It does no I/O.
 func (a *Adviser) ReplanCommand(r *prepare.PlanSet) string {
 	inv := a.planner.InvocationOfPlanSet(r)
 	if inv.Verb == command.Deploy { // The other verbs show their plans before they ask.

@@ -42,7 +42,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 	a.addImportersOfRenewed(ctx, advice, c)
 }
 
-// isAllBack reports whether no stack of a rollback has work left, once some have finished. The rollout may be nil.
+// isAllBack reports whether no stack of a rollback has work left, once some have finished. The plan set may be nil.
 func isAllBack(r *prepare.PlanSet, finished []*Attempt) bool {
 	return r == nil || !slices.ContainsFunc(r.Planned(), func(s *prepare.Step) bool {
 		isBack := slices.ContainsFunc(finished, func(at *Attempt) bool { return at.Part.Stack == s.PlannedStack() })

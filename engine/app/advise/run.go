@@ -29,7 +29,7 @@ type Attempt struct {
 	ending       deploy.Ending // of the run, or of its automatic rollback
 }
 
-// End keeps how a run has ended, and tells its rollout what is left.
+// End keeps how a run has ended, and tells its plan set what is left.
 func (at *Attempt) End(e deploy.Ending) {
 	at.ending = e
 	at.Change.PlanSet.NoteLeft(at.left())

@@ -159,7 +159,7 @@ func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepa
 	stacks = slices.Compact(slices.Sorted(slices.Values(stacks)))
 	inv = inv.As(command.Plan)
 	wider := inv
-	if c.PlanSet == nil { // The flags of a rollout name their stacks already.
+	if c.PlanSet == nil { // The flags of a plan set name their stacks already.
 		wider = qualified(inv, a.pathInApp(c, c.Plan.Stack.Name))
 	}
 	wider.Targets = slices.Concat(inv.Targets, stacks)

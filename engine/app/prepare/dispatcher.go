@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// A Dispatcher starts each step of a rollout as soon as all that it comes after have succeeded, and none after a failure.
+// A Dispatcher starts each step of a plan set as soon as all that it comes after have succeeded, and none after a failure.
 type Dispatcher struct {
 	steps  []*Step
 	after  map[*Step][]*Step // however indirectly, and only those among steps
@@ -41,7 +41,7 @@ const (
 	StepPutBack // It needs a new plan. Only the steps that come after it are held up.
 )
 
-// NewDispatcher takes some steps of a rollout, in its order. A step that is left out keeps none waiting.
+// NewDispatcher takes some steps of a plan set, in its order. A step that is left out keeps none waiting.
 func (pl *Planner) NewDispatcher(steps []*Step) *Dispatcher {
 	d := &Dispatcher{steps: steps, after: map[*Step][]*Step{}, states: map[*Step]StepState{}, width: pl.StacksAtOnce(),
 		pauses: make(chan pause), paused: map[*Step]pause{}}

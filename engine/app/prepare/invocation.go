@@ -19,7 +19,7 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// This file has the only ways from a target, a change or a rollout to the invocation that asks for it again. None has a secret (S32).
+// This file has the only ways from a target, a change or a plan set to the invocation that asks for it again. None has a secret (S32).
 
 // InvocationOfTarget repeats a request for one template, in the same folder.
 func (sl *Selector) InvocationOfTarget(t *Target, w *workspace.Stack, takeOver map[string]string) command.Invocation {

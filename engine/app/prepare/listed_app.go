@@ -22,7 +22,7 @@ import (
 // A reclaim.yaml is an app as a CDK app is. But it states neither what its stacks need nor which ones it once had, so the templates and
 // the store must tell.
 
-// withExporters selects the stacks of a rollout again, with the undeployed ones of their reclaim.yaml that have the values which they
+// withExporters selects the stacks of a plan set again, with the undeployed ones of their reclaim.yaml that have the values which they
 // lack. It returns nil if there are none. Only a plan can tell that a value is lacking, because CloudFormation may have it.
 func (pl *Planner) withExporters(ctx context.Context, r *PlanSet) (*Selection, error) {
 	file := r.Selection.Project
@@ -183,7 +183,7 @@ func (t *Target) appStacks() []string {
 	return nil
 }
 
-// unlistedStacks names the stacks that have left a reclaim.yaml, if a rollout has all that it lists.
+// unlistedStacks names the stacks that have left a reclaim.yaml, if a plan set has all that it lists.
 func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []words.Message) {
 	file := r.Selection.Project
 	isPlanned := func(name string) bool {

@@ -42,7 +42,7 @@ type PlanSet struct {
 }
 
 // Plan plans the selected stacks as their verb says, and saves the plans. Saved plans are only checked.
-// With an *UnplannedError it returns the rollout too, since the other stacks may have their plans.
+// With an *UnplannedError it returns the plan set too, since the other stacks may have their plans.
 // It adds to s the undeployed stacks of a reclaim.yaml whose exports the others need.
 func (pl *Planner) Plan(ctx context.Context, s *Selection) (*PlanSet, error) {
 	ctx = s.Sharing(ctx)
@@ -94,7 +94,7 @@ func (pl *Planner) open(ctx context.Context, inv command.Invocation, synthesized
 	return pl.Plan(ctx, s)
 }
 
-// Replan makes the plans of a rollout again, with more take-overs and moves. Without any, it is a refresh,
+// Replan makes the plans of a plan set again, with more take-overs and moves. Without any, it is a refresh,
 // which also runs their CDK app again.
 func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*PlanSet, error) {
 	inv := r.Selection.Asked
@@ -112,7 +112,7 @@ func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*
 	return Alone(c, inv), nil
 }
 
-// Alone makes a rollout of one change. Of the invocation, only the flags that approve and run it count.
+// Alone makes a plan set of one change. Of the invocation, only the flags that approve and run it count.
 func Alone(c *Change, inv command.Invocation) *PlanSet {
 	s := newSelection(inv, c.Plan.MadeAt)
 	s.selectRecorded(c.Plan.Stack)
@@ -122,7 +122,7 @@ func Alone(c *Change, inv command.Invocation) *PlanSet {
 	return r
 }
 
-// Qualify names a resource of a step as the flags of the rollout's invocation do.
+// Qualify names a resource of a step as the flags of the plan set's invocation do.
 func (r *PlanSet) Qualify(s *Step, id string) string {
 	if r.Selection.OfApp {
 		return plan.Qualified(s.Path, id)
@@ -179,7 +179,7 @@ func (r *PlanSet) MarkPending(s *Step) {
 	}
 }
 
-// NoteLeft does nothing for a nil rollout.
+// NoteLeft does nothing for a nil plan set.
 func (r *PlanSet) NoteLeft(left *plan.Plan) {
 	if r != nil {
 		r.left.Store(left.Stack, left)
@@ -296,7 +296,7 @@ func (pl *Planner) reopenAll(ctx context.Context, s *Selection) (*PlanSet, error
 	return r, nil
 }
 
-// replanSavedCommand makes the saved plans of a rollout again, and writes them to the same file.
+// replanSavedCommand makes the saved plans of a plan set again, and writes them to the same file.
 func (pl *Planner) replanSavedCommand(ctx context.Context, r *PlanSet) string {
 	inv := pl.stackInfo.InvocationOfDeploy(r.Steps[0].Saved)
 	if r.Selection.OfApp {
@@ -402,12 +402,12 @@ func (r *PlanSet) Selected() plan.Bundle {
 	return bundle
 }
 
-// Undoes reports whether a rollout, which may be nil, takes a run back.
+// Undoes reports whether a plan set, which may be nil, takes a run back.
 func (r *PlanSet) Undoes(run record.Execution) bool {
 	return r != nil && slices.ContainsFunc(r.Planned(), func(s *Step) bool { return release.IsUndoneBy(s.Change.Plan, run) })
 }
 
-// RunsWith reports whether another stack is in a change's rollout.
+// RunsWith reports whether another stack is in a change's plan set.
 func (c *Change) RunsWith(other record.StackID) bool {
 	isIt := func(s *Step) bool { return s.Name == other.Name }
 	return other != c.Plan.Stack && c.PlanSet != nil && slices.ContainsFunc(c.PlanSet.Steps, isIt)

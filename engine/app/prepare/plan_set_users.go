@@ -79,7 +79,7 @@ func (r *PlanSet) checkImporters() {
 	}
 }
 
-// IsRefused reports whether an importer keeps the whole rollout from starting, whatever is approved.
+// IsRefused reports whether an importer keeps the whole plan set from starting, whatever is approved.
 func (r *PlanSet) IsRefused() bool {
 	return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.LacksImporter() || s.Change.HasBlockedImporter() })
 }

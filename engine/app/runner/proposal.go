@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// A Proposal is a rollout as far as it is selected and approved. A UI may ask for more approvals, and then gives it to Run.
+// A Proposal is a plan set as far as it is selected and approved. A UI may ask for more approvals, and then gives it to Run.
 type Proposal struct {
 	PlanSet *prepare.PlanSet
 	Parts   []*Part
@@ -54,7 +54,7 @@ type Part struct {
 // Flags say how the part is carried out.
 func (p *Part) Flags() command.Run { return p.Request.Run }
 
-// Propose applies --only, the approving flags and reclaim.yaml to the plans of a rollout. It asks nothing.
+// Propose applies --only, the approving flags and reclaim.yaml to the plans of a plan set. It asks nothing.
 // It refuses at once what would stop a later stack, since by then an earlier one has changed.
 func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, error) {
 	if err := rn.checkAllPlanned(ctx, r); err != nil {

@@ -55,7 +55,7 @@ func (si *Reader) StalePlan(p *plan.Plan, why words.Message) error {
 	return workspace.BlockedBy(StalePlanError{words.SavedPlanStale.With(why, si.PlanCommand(p)), why})
 }
 
-// StalePlanError keeps the reason apart, so that a rollout can name another command.
+// StalePlanError keeps the reason apart, so that a plan set can name another command.
 type StalePlanError struct {
 	words.Message
 	Why words.Message

@@ -26,7 +26,7 @@ func Calls(it *plan.Item) string {
 	parts := []string{strings.Join(calls, ", ")}
 	for _, e := range it.SideEffects {
 		if e.Kind == plan.SentAsRoutine {
-			parts = append(parts, e.Fact().Row())
+			parts = append(parts, e.Message().Row())
 		}
 	}
 	return words.Join("; ", parts...)

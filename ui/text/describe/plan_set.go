@@ -27,7 +27,7 @@ type PlanSet struct {
 	changes map[string]*prepare.Change // by path; nil if only the plans are known
 }
 
-// PlanSetOf describes a rollout with the given parts of its plans.
+// PlanSetOf describes a plan set with the given parts of its plans.
 func PlanSetOf(r *prepare.PlanSet, shown plan.Bundle) PlanSet {
 	d := PlanSet{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
 	d.Dropped = r.Dropped
@@ -72,7 +72,7 @@ func (r *PlanSet) addRefusal(refusal error) {
 	}
 }
 
-// Alone is the rollout of one plan.
+// Alone is the plan set of one plan.
 func Alone(p *plan.Plan) PlanSet {
 	return PlanSet{Plans: plan.Bundle{{Path: p.Stack.Name, Plan: p}}}
 }

@@ -9,7 +9,7 @@ import (
 func sideEffects(it *plan.Item) (facts words.Messages) {
 	for _, e := range it.SideEffects {
 		if e.Kind != plan.SentAsRoutine {
-			facts = append(facts, e.Fact())
+			facts = append(facts, e.Message())
 		}
 	}
 	return facts

@@ -13,9 +13,9 @@ import (
 	"reclaim/engine/support/invariant"
 )
 
-// facts returns the finding's input hash, which covers existence, identity, ownership and the compared fields. A
+// inputHash returns the finding's input hash, which covers existence, identity, ownership and the compared fields. A
 // decision is void once this hash changes, so the hash must omit everything that changes with time alone (S17).
-func (q *inquiry) facts() string {
+func (q *inquiry) inputHash() string {
 	all := struct {
 		Answered bool
 		Kind     resource.Kind
@@ -23,7 +23,7 @@ func (q *inquiry) facts() string {
 		Nonce    string
 		Request  string
 		Outcomes []verdict.Outcome
-		Objects  []objectFacts
+		Objects  []objectInputs
 	}{Answered: q.Looked && q.LookErr == nil, Kind: resource.KindOf(q.LookErr), Wrong: q.Wrong, Nonce: q.intent.Nonce}
 	for _, r := range q.Requests {
 		all.Request += r.Name + " " + string(r.State) + "\n"
@@ -35,15 +35,15 @@ func (q *inquiry) facts() string {
 		}
 	}
 	for _, o := range q.found {
-		all.Objects = append(all.Objects, o.facts())
+		all.Objects = append(all.Objects, o.inputs())
 	}
 	text := invariant.Must(json.Marshal(all))
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:])
 }
 
-// objectFacts is hashed as JSON, so a change to its members voids stored decisions.
-type objectFacts struct {
+// objectInputs is hashed as JSON, so a change to its members voids stored decisions.
+type objectInputs struct {
 	Physical, UniqueID, Strike, Claim string
 	CreatedAt                         time.Time
 	Owner                             resource.Tags
@@ -52,8 +52,8 @@ type objectFacts struct {
 	Fields                            map[value.Path]string
 }
 
-func (o *object) facts() objectFacts {
-	f := objectFacts{Physical: o.physical, UniqueID: o.Identity.UniqueID, CreatedAt: o.Identity.CreatedAt.UTC(), Owner: o.Owner,
+func (o *object) inputs() objectInputs {
+	f := objectInputs{Physical: o.physical, UniqueID: o.Identity.UniqueID, CreatedAt: o.Identity.CreatedAt.UTC(), Owner: o.Owner,
 		Strike: string(o.ruledOutBy), Equal: o.equal, Fields: map[value.Path]string{}}
 	if o.claim != nil {
 		f.Claim = o.claim.Claim

@@ -15,9 +15,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// facts returns the input hash of a decision. It covers existence, identity and the compared fields, but no timestamps
+// inputHash returns the input hash of a decision. It covers existence, identity and the compared fields, but no timestamps
 // or counters (S17).
-func facts(it *plan.Item, l Look) string {
+func inputHash(it *plan.Item, l Look) string {
 	if it.Finding != nil {
 		return it.Finding.InputHash
 	}
