@@ -72,7 +72,8 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	s.command(w.status().Lock.Execution)
 	s.shows("let go, CheckoutLogs, nothing is deleted", "type yes")
 	s.command("yes")
-	text = s.shows("\nrun e-", "lock       none")
+	s.shows("\nrun e-", "lock       none")
+	text = s.must("capture-pane", "-p", "-J") // joins wrapped lines, because the terminal may wrap one just before its full stop
 	if on := strings.TrimSpace(s.must("display-message", "-p", "#{alternate_on}#{cursor_flag}")); on != "01" {
 		t.Errorf("alternate screen and cursor are %q, want 01", on)
 	}
@@ -225,15 +226,15 @@ func TestLineModeShowsEveryPage(t *testing.T) {
 	}
 }
 
-// S18: letting go leaves a note, which cannot be dropped while its resource exists.
-func TestLettingGoByLinesLeavesANote(t *testing.T) {
+// S18: letting go leaves a tombstone, which cannot be dropped while its resource exists.
+func TestLettingGoByLinesLeavesATombstone(t *testing.T) {
 	w := uncertain(t)
 	dir := w.dir
 	code, out := byLines(t, dir, "1", "2", "e", "r", "let-go", "yes", "q")
-	if code != 0 || !strings.Contains(out, "1 note") || !strings.Contains(out, "[GetApis") {
+	if code != 0 || !strings.Contains(out, "1 tombstone") || !strings.Contains(out, "[GetApis") {
 		t.Fatalf("exit %d\n%s", code, out)
 	}
-	// stack, orphans, check, the note, drop it
+	// stack, orphans, check, the tombstone, drop it
 	code, out = byLines(t, dir, "1", "3", "2", "1", "3", "b", "b", "q")
 	wants(t, "the orphans", out, "resolve Api", "1. reclaim")
 	if code != 0 || !strings.Contains(out, "forget Api") || w.status().Tombs != 1 {

@@ -51,7 +51,7 @@ func TestCtrlCDuringALiveRunDrainsIt(t *testing.T) {
 	s.shows("stopping")
 	w.untilDraining()
 	release()
-	s.shows("stopped: ")
+	s.shows("stopped; completed ")
 	w.drained()
 	s.press("C-c")
 	s.restored(0)

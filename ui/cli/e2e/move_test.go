@@ -12,7 +12,7 @@ func TestLineModeKeepsARenamedResource(t *testing.T) {
 	}
 	write(t, dir, "site.yaml", "Resources:\n  Home"+page)
 	_, out := byLines(t, dir, "1", "1", "1", "4", "3", "yes", "b", "q")
-	wants(t, "the move", out, "keep it: move Page=Home", "It was Page")
+	wants(t, "the move", out, "keep it: move Page=Home", "was Page, and is kept")
 	if code, plan, _ := person(t, dir, nil, "plan", file, "--detailed-exitcode"); code != 0 {
 		t.Errorf("exit %d: %s\nafter:\n%s", code, plan, out)
 	}

@@ -79,16 +79,16 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.shows("4 stacks")
 	asked := w.changes()
 	s.key("o", "0 of 6 answered", "checked")
-	s.key("2", "1 of 6") // the API that was let go
+	s.key("1", "1 of 6") // reclaims the API that was let go
 	s.press("Tab")
-	s.key("3", "2 of 6") // the file
+	s.key("3", "2 of 6") // deletes the file
 	s.press("Tab")
-	s.key("2", "3 of 6") // the unfinished API
+	s.key("1", "3 of 6") // reclaims the unfinished API
 	s.press("Tab")
 	s.key("1", "6 of 6")
 	w.exits(0, "orphans", "resolve", "notes", "B", "forget", "--yes") // makes our answer for it stale
 	s.confirms()
-	s.shows("5 of 6 done", ">! ")
+	s.shows("completed 5 of 6", ">! ")
 	w.wantsOrphans()
 	if w.changes() != asked || exists(w.path("sums")) || !exists(w.path("out/page.html")) {
 		t.Errorf("%d changing calls were sent, or the wrong file was deleted", w.changes()-asked)
@@ -110,7 +110,7 @@ func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	s.command("reclaim --region us-east-1")
 	s.shows("1 stack")
 	s.key("o", "cannot tell", "--region")
-	s.key("1", "1 of 1 answered")
+	s.key("2", "1 of 1 answered")
 	s.key("D", "No answer")
 	s.press("q")
 	s.shows("1 stack")
