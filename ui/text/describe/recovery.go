@@ -175,7 +175,11 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	case !seen.Unproven:
 		t.Row = cmp.Or(sightRows[seen.State], t.Row)
 	}
-	t.Full = words.Join(" ", seen.Summary, o.Why)
+	summary := seen.Summary
+	if summary != "" && !strings.HasSuffix(summary, ".") { // A failed check has an error as its summary.
+		summary += "."
+	}
+	t.Full = words.Join(" ", summary, o.Why)
 	return t
 }
 
