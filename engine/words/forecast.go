@@ -46,15 +46,15 @@ var (
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
 	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
 		"This resource cannot coexist with the old %1, and CloudFormation creates before it deletes. Either the "+
-			"create fails, or the cleanup deletes what both resources declare. Keep the old logical ID, or remove the "+
-			"old resource in a separate deploy.")
+			"create fails, or the cleanup deletes the one physical resource that both declare. Keep the old logical "+
+			"ID, or remove the old resource in a separate deploy.")
 	FailsTakenEarlier = defineRow("fails.taken-earlier", "%1 comes too early",
-		"%1 has the same %2, and its stack is deployed first. Either its create fails, or this stack then deletes "+
-			"what both resources declare. First deploy only this stack's change.")
+		"%1 has the same %2, and its stack is deployed first. Either creating %1 fails, or this stack's update "+
+			"then deletes the physical resource that both declare. First deploy only this stack's change.")
 	FailsListed = defineRow("fails.listed", "%1 loses it too",
-		"%1 declares the same thing in %2, and CloudFormation deletes last. Either the update fails, or the cleanup "+
-			"deletes what both resources declare. Keep this resource, or remove it in one deploy and add it to the list "+
-			"in the next.")
+		"%1 lists in its %2 the same entry that this resource declares, and CloudFormation deletes this resource "+
+			"last. Either the update fails, or that delete also removes the entry from %1. Keep this resource, or "+
+			"remove it in one deploy and add it to the list in the next.")
 	FailsGone = defineRow("fails.gone", "it is gone",
 		"%1 no longer exists, so it cannot be updated. Remove it in one deploy and add it in the next. Changing the "+
 			"logical ID is safe only if the new resource gets a different physical ID, as it does with a generated name.")
@@ -146,13 +146,14 @@ var (
 	ForecastUnknownType = defineRow("forecast.unknown-type", "not checked", "Reclaim does not know the type %1, so only the two templates were compared.")
 	ForecastRefused     = defineRow("forecast.refused", "not checked", "Only the two templates were compared: %1.")
 	ForecastNoOld       = defineRow("forecast.no-old", "not checked",
-		"The deployed template does not contain this resource's previous definition.")
+		"The deployed template does not contain this resource's previous definition, so Reclaim cannot tell what "+
+			"changes.")
 	ForecastNestedUnread = defineRow("forecast.nested-unread", "not checked",
 		"The nested stack's new template cannot be read, so any of its resources may change.")
 	ForecastNameUnread = defineRow("forecast.name-unread", "not checked",
 		"Could not check whether the resource's name is free: %1")
 	ForecastPartRefused = defineRow("forecast.part-refused", "not checked",
-		"Reclaim rejects this, and CloudFormation may reject it too: %1")
+		"Reclaim rejects this part of the template, and CloudFormation may reject it too: %1")
 	ForecastRuleOpen = defineRow("forecast.rule-open", "not checked",
 		"Reclaim cannot tell whether this rule is met. If it is not, the update fails.")
 	ForecastValueUnread = defineRow("forecast.value-unread", "a value is not read",
@@ -168,10 +169,10 @@ var (
 	ChangeSetOtherAction    = defineRow("change-set.other-action", "not checked", "The change set has the action %1, which the templates do not explain.")
 	ForecastExportMoves     = defineRow("forecast.export-moves", "moves to another stack",
 		"The export moves from the output %1 to %2. That fails if a stack imports it, or if the old stack still "+
-			"exports it by then.")
+			"exports it when the new stack is deployed.")
 	ForecastHalfUpdated = defineRow("forecast.half-updated", "rows may be wrong",
-		"CloudFormation may report the failed template as the deployed one, so the forecast may be wrong or miss "+
-			"changes, including data loss. For a reliable forecast, roll the stack back first.")
+		"CloudFormation may report the failed update's template as the deployed template, so the forecast may be "+
+			"wrong or miss changes, including data loss. For a reliable forecast, roll the stack back first.")
 	ForecastOtherStack = defineRow("forecast.other-stack", "did you mean %2?",
 		"CloudFormation has no stack %1, but it has %2. If you do mean a new stack, add --allow %1.")
 )
@@ -196,7 +197,8 @@ var (
 	ForecastHiddenMayOpen = defineRow("forecast.hidden-may-open", "not checked",
 		"A value that Reclaim cannot determine may make the resource public, or allow all actions of a service.")
 	ForecastHiddenOpens = defineRow("forecast.hidden-opens", "opens access",
-		"A hidden value makes the resource public, or allows all actions of a service.")
+		"A value that is not shown, such as a NoEcho parameter, makes the resource public, or allows all actions "+
+			"of a service.")
 	ForecastMayBeDeleted = defineRow("forecast.may-be-deleted", "may be deleted",
 		"Reclaim cannot evaluate the resource's new condition. If the condition is false, the update deletes the "+
 			"resource and its data.")
@@ -206,8 +208,8 @@ var (
 	ForecastGiveHidden = define("forecast.give-hidden",
 		"CloudFormation hides the parameter %1. For a complete forecast, pass its value with --parameters %1=….")
 	ForecastMayBeInPlace = define("forecast.may-be-in-place",
-		"CloudFormation's reference for %1 says which edits cause a replacement. If this edit does not, pass --allow "+
-			"%2.")
+		"Check in CloudFormation's documentation of %1 whether this edit causes a replacement. If it does not, "+
+			"pass --allow %2.")
 	ForecastSecretMayStay = define("forecast.secret-may-stay",
 		"The NoEcho value that you passed may equal the deployed value, which CloudFormation hides.")
 	ForecastEchoes = define("forecast.echoes",
@@ -238,8 +240,8 @@ var (
 		"DeletionPolicy does not apply to a replacement. To keep the old resource's data, set UpdateReplacePolicy: "+
 			"%1.")
 	ForecastDeletesNew = defineRow("forecast.deletes-new", "deletes the new %1",
-		"This resource is gone, but %1 has the same %2, which the cleanup uses to delete it. The update succeeds, "+
-			"and then deletes %1. First remove this resource in a separate deploy.")
+		"This resource is gone, but %1 has the same %2, and CloudFormation's cleanup deletes whichever resource "+
+			"has that value. The update succeeds, and then deletes %1. First remove this resource in a separate deploy.")
 	ForecastResolvedAgain = defineRow("forecast.resolved-again", "an SSM value differs",
 		"The value in SSM for %1 differs from the resource's value, and an update reads SSM again.")
 	ForecastMayResolveAgain = defineRow("forecast.may-resolve-again", "an SSM value differs",
@@ -280,7 +282,7 @@ var (
 // The notes and errors of a forecast.
 var (
 	ChangeSetLacks = define("change-set.lacks",
-		"the templates suggest %2 of %1, but the change set does not list that change")
+		"the templates suggest a change to %1 (%2), but the change set does not list that change")
 	ForecastRetags        = define("forecast.retags", "the stack's tags change, which also changes its resources' tags: %1")
 	ForecastProtects      = define("forecast.protects", "the stack gets termination protection")
 	ForecastOutputsChange = define("forecast.outputs-change", "outputs that are new or change: %1")
@@ -304,21 +306,21 @@ var (
 	ReviewNested       = define("review.nested", "%1 is a nested stack of %2. Review %2 instead, with its template")
 	ReviewLookupRole   = define("review.lookup-role", "The stack's CDK lookup role %1 cannot be assumed: %2")
 	ReviewBesideOrphan = defineRow("review.beside-orphan", "a trial left one",
-		"A trial of Reclaim created %1, as %2. CloudFormation does not know that resource, so it creates a "+
-			"duplicate, or fails if the name is fixed. To keep the existing resource, import the stack again, deploy "+
-			"with the suggested --take-over, and export the stack.")
+		"Reclaim created %1, as %2, during a trial (an unfinished import). CloudFormation does not know that "+
+			"resource, so it creates a duplicate, or fails if the name is fixed. To keep the existing resource, import "+
+			"the stack again, deploy with the suggested --take-over, and export the stack.")
 	ReviewAfterTrial = define("review.after-trial",
-		"Reclaim deployed to %1 during a trial, without CloudFormation. The trial's code and properties stay until a "+
-			"deploy changes them, and may show as drift.")
+		"Reclaim deployed to %1 during a trial (an unfinished import), without CloudFormation. The trial's code "+
+			"and properties stay until a deploy changes them, and may show as drift.")
 	ReviewRenamedOnTrial = define("review.renamed-on-trial",
-		"CloudFormation does not know about the renames made during a trial, so the template must use these logical "+
-			"IDs: %1")
+		"CloudFormation does not know about the renames made during a trial of Reclaim, so the template must use "+
+			"these logical IDs: %1")
 	ReviewOwnStack    = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
 	ChangeSetObsolete = define("change-set.obsolete",
 		"the stack has been updated since the change set %1 was created. Create a new change set")
 	ChangeSetExecuted = define("change-set.executed",
-		"the change set %1 has already been executed. Create a new change set, or see the stack's current state: "+
-			"reclaim inspect %2")
+		"the change set %1 has already been executed, or its execution has started. Create a new change set, or "+
+			"see the stack's current state: reclaim inspect %2")
 	ChangeSetUnusable = define("change-set.unusable",
-		"the change set %1 does not list any changes to review. Its status is %2")
+		"cannot review the change set %1, because CloudFormation has not created it successfully. Its status is %2")
 )

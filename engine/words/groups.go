@@ -14,7 +14,8 @@ var (
 		"The UpdatePolicy has both AutoScalingRollingUpdate and AutoScalingInstanceRefresh, and Reclaim can apply "+
 			"only one of them.")
 	SuccessorNotReady = defineRow("orphan.successor-not-ready", "still in service",
-		"The replacement has not become healthy, so this resource is kept. Finish that deploy, or roll it back.")
+		"The replacement has not become healthy, so this resource is kept. Finish the deploy that created the "+
+			"replacement, or roll it back.")
 	GroupSuspendsNothing = define("group.suspends-nothing",
 		"without SuspendProcesses, which an instance refresh does not need")
 	GroupToleratesNothing = define("group.tolerates-nothing",
@@ -33,8 +34,9 @@ var (
 	GroupSuspended = define("group.suspended",
 		"the group has suspended %1, which an instance refresh needs. Run aws autoscaling resume-processes, and "+
 			"deploy again")
-	GroupHealthy   = define("group.healthy", "%1 healthy of the %2 needed")
-	GroupInGrace   = define("group.in-grace", "%1, which must still be true after the grace period of %2 s")
+	GroupHealthy = define("group.healthy", "%1 healthy of the %2 needed")
+	GroupInGrace = define("group.in-grace",
+		"%1, but Reclaim counts the instances again after the health check grace period of %2 s")
 	GroupUnhealthy = define("group.unhealthy", "%1 after %2. The group's activity history says why")
 
 	RefreshRuns  = define("group.refresh-runs", "%1, %2 percent done")

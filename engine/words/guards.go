@@ -3,8 +3,8 @@ package words
 // What a template asks for, and Reclaim cannot carry out. A short form names what is given up.
 var (
 	NoSignals = defineRow("guard.no-signals", "the wait for signals",
-		"The %1 asks for signals, but signals go to CloudFormation, so Reclaim cannot confirm that the new resource "+
-			"started correctly.")
+		"The %1 asks for signals, but cfn-signal sends them only to CloudFormation, so Reclaim cannot confirm that "+
+			"the new resource started correctly.")
 	NoCreationKey = defineRow("guard.no-creation-key", "its CreationPolicy",
 		"Reclaim does not support the CreationPolicy key %1 on this resource type.")
 	NoUpdateKey = defineRow("guard.no-update-key", "its UpdatePolicy",
@@ -20,8 +20,8 @@ var (
 // What is said about them.
 var (
 	Unguarded = define("guard.unguarded",
-		"%1: %2 A deploy that this affects needs --allow-unguarded %1. Alternatively, keep the stack in "+
-			"CloudFormation, and preview its changes with reclaim review")
+		"%1: %2 A deploy that is affected by this limitation needs --allow-unguarded %1. Alternatively, keep the "+
+			"stack in CloudFormation, and preview its changes with reclaim review")
 	InitIsIdle = define("guard.init-is-idle",
 		"cfn-init cannot work without CloudFormation, so edits of AWS::CloudFormation::Init have no effect: %1")
 	ByUpdatePolicy = define("guard.by-update-policy", "others, as its UpdatePolicy allows")

@@ -3,14 +3,15 @@ package words
 // What became of an object that has no record at its address.
 var (
 	TakenBack = defineRow("history.taken-back", "takes back %1",
-		"%1 was retained, and a read confirms that it is still the same resource. The stack uses it again.")
+		"%1 was retained, and Reclaim has confirmed in AWS that it is still the same resource. The stack uses it "+
+			"again.")
 
 	KeptUnread = defineRow("history.kept-unread", "old one not checked",
 		"The earlier resource, %1, was retained and cannot be read: %2")
 	KeptButBlocked = defineRow("history.kept-but-blocked", "old one is blocked",
 		"The earlier resource, %1, was retained. %2")
 	KeptByPerson = defineRow("history.kept-by-person", "was let go",
-		"The earlier resource, %1, was let go, and it still exists.")
+		"The earlier resource, %1, was let go, so Reclaim no longer manages it, but it still exists.")
 	KeptByOtherStack = defineRow("history.kept-by-other-stack", "retained by %2",
 		"The earlier resource, %1, moved to stack %2 and was retained there.")
 	KeptUnproven = defineRow("history.kept-unproven", "retained; no proof",
@@ -23,7 +24,8 @@ var (
 	BackTakeOver    = define("history.back-take-over", "A deploy can take it over: %1")
 	BackStillExists = defineRow("history.back-still-exists", "old one was retained",
 		"The earlier resource, %1, was retained, and is no longer managed.")
-	BackMovedOn   = defineRow("history.back-moved-on", "moved to %1", "The earlier resource is now %1.")
+	BackMovedOn = defineRow("history.back-moved-on", "moved to %1",
+		"The earlier resource has been moved, and is now %1.")
 	BackMovedAway = defineRow("history.back-moved-away", "moved to %1",
 		"Run %2 moved this resource to %1. A rollback does not move resources between stacks. To move it back, "+
 			"deploy the earlier templates of both stacks with %3")
@@ -71,22 +73,24 @@ var (
 		"This resource stops using %1, which was retained and is no longer managed. The data in %1 (%2) is not "+
 			"copied.")
 	EarlierOneStays = define("data.earlier-one-stays",
-		"at that time, %1 referred to %2, which run %3 retained. This plan keeps the newer resource")
+		"in the release that you are returning to, %1 referred to %2, which run %3 retained. This plan keeps the "+
+			"newer resource")
 	UsersSwitch = defineRow("data.users-switch", "dependents switch to %1",
 		"Dependent resources switch to %1, which is a different resource. This resource's data (%2) is not copied.")
 	EmptyBeside = defineRow("data.empty-beside", "starts empty", "The data in the retained %1 (%2) is not copied.")
 	MayBeOrphan = define("data.may-be-orphan",
-		"This resource may be the same as %1, which an ended trial left as an orphan. If it really is a new "+
-			"resource, add --move none.")
+		"This resource may be the same as %1, which an ended trial left as an orphan (a resource that no stack "+
+			"manages). If it really is a new resource, add --move none.")
 	EarlierOneFits = define("data.earlier-one-fits",
 		"This logical ID used to refer to %1, which was retained and matches this template. To use that resource "+
 			"again: %2")
 	EarlierOne = define("data.earlier-one",
 		"%1 used to refer to %2, which run %3 retained. To use that resource again: %4")
 	LeftUnused = defineRow("data.left-unused", "left unused",
-		"This resource may only have moved. If it is removed from the stack, the app stops using its data (%1).")
+		"This resource may only have moved to another logical ID or stack. If it is removed from the stack, the "+
+			"app stops using its data (%1).")
 
 	RunAwaitsData = define("run.awaits-data",
-		"This resource would replace %1, which has data. Move %1, or approve the loss of its data")
+		"This resource would replace %1, which has data. Keep %1 with --move, or approve the loss of its data")
 	RunAwaitsBlocked = define("run.awaits-blocked", "This resource would replace %1, which has data and is blocked")
 )

@@ -37,10 +37,11 @@ var (
 	ImportCheckSecrets = define("import.check-secrets", "First check the NoEcho values that you passed.")
 	ImportAllowDrift   = define("import.allow-drift", "Undo any drift, or accept it with --allow-drift %1")
 	ImportAfterTrial   = define("import.after-trial",
-		"The updates of an ended trial are still in place. Accept them, and any drift, with --allow-drift %1")
+		"The resources still have the updates that Reclaim deployed during an earlier trial (an import that was "+
+			"not finished). Accept them, and any drift, with --allow-drift %1")
 	ImportUnfit = define("import.unfit",
-		"No flag accepts the difference in %1. Fix what the plan shows. Alternatively, remove that resource from the "+
-			"CloudFormation stack with Retain, and take it over after the import.")
+		"No flag accepts the difference in %1. Fix what the plan shows. Alternatively, remove that resource from "+
+			"the CloudFormation stack with DeletionPolicy: Retain, and take it over after the import.")
 	ImportOutput      = define("import.output", "the output %1 would not keep the value that it has in CloudFormation")
 	ImportPartMissing = define("import.part-missing",
 		"the Body of %2 declares %1, but the API does not have it. Deploy an edit of that Body with CloudFormation "+
@@ -60,8 +61,10 @@ var (
 	NamesakeUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has already deployed %1. The check needs the permission "+
 			"cloudformation:DescribeStacks")
-	ImportOtherStore = define("import.other-store", "%1 (%2) already belongs to store %3. Select that store with --store, "+
-		"or move its stacks into this store with reclaim store move. If it is lost, rebuild the records from the deployed template with %4, end the trial with %5, and import again")
+	ImportOtherStore = define("import.other-store",
+		"%1 (%2) already belongs to store %3. Select that store with --store, or move its stacks into this store "+
+			"with reclaim store move. If that store is lost, rebuild the records from the deployed template with %4, "+
+			"end the trial with %5, and import again")
 	LeftUnchecked = define("import.left-unchecked",
 		"%1 was returned to CloudFormation, and Reclaim cannot check whether CloudFormation still has the stack: %2. "+
 			"Try again with the permission cloudformation:DescribeStacks. If that stack is gone, or you want a second "+
@@ -95,7 +98,7 @@ var (
 
 	ImportMangledLogic = define("import.mangled-logic",
 		"%1 of %2 contains a ?, which CloudFormation returns instead of each non-ASCII character. That may be why "+
-			"the import is refused, so first restore any such character in that file.")
+			"the import is refused, so first restore any such character in %2.")
 	ImportMaybeMangled = define("import.maybe-mangled",
 		"%1 contains a ?, which CloudFormation returns instead of each non-ASCII character. If the ? stands for such "+
 			"a character, restore the character in %2, or the import's last step will be blocked.")
@@ -106,10 +109,11 @@ var (
 	LetGoMoved           = define("let-go.moved", "CloudFormation changed the resources of %1 after the import. Run the import again")
 	LetGoChangeSetFailed = define("let-go.change-set-failed",
 		"CloudFormation rejected the update that sets DeletionPolicy: Retain: %1")
-	LetGoWouldChange = define("let-go.would-change", "setting Retain would also change %1. Update the stack in CloudFormation first")
+	LetGoWouldChange = define("let-go.would-change",
+		"the update that sets DeletionPolicy: Retain would also change %1. Update the stack in CloudFormation first")
 	LetGoNotRetained = define("let-go.not-retained",
-		"stack %1 is %2 and some of its resources still lack Retain, so the stack was not deleted. Its events show "+
-			"why")
+		"stack %1 is %2 and some of its resources still lack DeletionPolicy: Retain, so the stack was not deleted. "+
+			"Its events show why")
 	LetGoNotDeleted = define("let-go.not-deleted", "CloudFormation did not delete stack %1: %2")
 	LetGoWaiting    = define("let-go.waiting", "waiting for CloudFormation")
 	LetGoStopped    = define("let-go.stopped",
@@ -119,9 +123,9 @@ var (
 	LetGoAgain   = define("let-go.again", "%1. To finish the import anyway, run the command again")
 	LetGoDone    = define("let-go.done", "the CloudFormation stack is deleted, and all of its resources still exist")
 	LetGoMangled = define("let-go.mangled",
-		"setting Retain would also change %1, probably because CloudFormation returns ? instead of each non-ASCII "+
-			"character. Restore those characters in the template that the import saved, and import again. If no "+
-			"character is missing, update the stack in CloudFormation first")
+		"the update that sets DeletionPolicy: Retain would also change %1, probably because CloudFormation returns "+
+			"? instead of each non-ASCII character. Restore those characters in the template that the import saved, "+
+			"and import again. If no character is missing, update the stack in CloudFormation first")
 )
 
 // While CloudFormation still has an imported stack.
@@ -132,8 +136,8 @@ var (
 			"deletion policies, parameters or guards, so repeat those in CloudFormation before you remove or replace "+
 			"anything. To delete the resources, finish the import first: %1")
 	TrialParameters = define("import.trial-parameters",
-		"An ended trial deployed different parameter values, which this import did not record. To keep those values, "+
-			"add --parameters %1")
+		"An earlier trial (an import that was not finished) deployed different parameter values, which this import "+
+			"did not record. To keep those values, add --parameters %1")
 	TrialKeepsParameters = define("import.trial-keeps-parameters", "%1  # keeps the values that the ended trial has deployed")
 	TrialNoRollback      = define("import.trial-no-rollback",
 		"the trial of %1 has ended, so its runs cannot be rolled back. The resources keep what was deployed. To undo "+
@@ -153,7 +157,8 @@ var (
 			"remove those stacks' imports of any value that the trial added or changed. Then destroy only these stacks: "+
 			"%1")
 	TrialHoldsMove = define("import.trial-holds-move",
-		"A resource cannot move out of a stack that is on trial, so finish the import first.")
+		"A resource cannot move out of a stack that is on trial (CloudFormation still manages it too), so finish "+
+			"the import first.")
 	TrialExportUsed = define("import.trial-export-used",
 		"stack %2 imports the export %1, and the CloudFormation stack does not have that value. Remove the import "+
 			"from the template of %2 and deploy it, or finish the import: %3")
@@ -171,8 +176,8 @@ var (
 	TrialLacksRecords = define("import.trial-lacks-records",
 		"The CloudFormation stack contains %1, which Reclaim has no record of. %2")
 	TrialExportStays = define("import.trial-export-stays",
-		"this plan changes or removes the export %1, but CloudFormation keeps supplying its own value to %2. Such a "+
-			"stack gets the new value only after you import it and deploy it with Reclaim")
+		"this plan changes or removes the export %1, but CloudFormation keeps supplying its own value to %2. A "+
+			"stack in CloudFormation gets the new value only after you import that stack and deploy it with Reclaim")
 	TrialExportsUnchecked = define("import.trial-exports-unchecked", "could not check whether stacks in CloudFormation import %1: %2")
 	TrialUnchecked        = define("import.trial-unchecked",
 		"could not check whether %1 was added to the CloudFormation stack after the import: %2")
@@ -180,16 +185,17 @@ var (
 	TrialRecordAgain = define("import.trial-record-again",
 		"To continue the trial, import again: %1. To end the trial, which deletes nothing: %2")
 	TrialForget = define("import.trial-forget",
-		"this stack is on trial, so a deploy needs the record of each imported resource. Finish the import before "+
-			"you forget a record: %1")
+		"this stack is on trial (its import is unfinished), so a deploy needs the record of each imported "+
+			"resource. Finish the import before you forget a record: %1")
 	TrialTakeOver = define("import.trial-take-over",
 		"--take-over %1 has no effect, because %1 is already recorded as %2. To take over another resource, finish "+
 			"the import first, and then plan with this flag again")
 	TrialWayBack = define("import.trial-way-back",
 		"to see what would prevent an export back to CloudFormation (for now, the list includes the trial itself): %1")
 	TrialRestart = define("import.trial-restart",
-		"An import cannot replace the records after a deploy or a rebuild, or if the CloudFormation stack was "+
-			"created again. End the trial, which deletes nothing: %1. Then import again: %2")
+		"Repeating the import cannot update Reclaim's records once you have deployed the stack or rebuilt its "+
+			"state, or if the CloudFormation stack was created again. End the trial, which deletes nothing: %1. Then "+
+			"import again: %2")
 	StaysInCloudFormation = defineRow("import.stays", "stays in CloudFormation",
 		"The resource stays, and CloudFormation continues to manage it.")
 	StaysRenamed = defineRow("import.stays-renamed", "stays; undo the rename",
@@ -204,8 +210,8 @@ var (
 		"A deploy added this resource after the import. It stays, and is listed as an orphan. If you deploy the same "+
 			"template with CloudFormation, CloudFormation creates a duplicate, or fails if the name is fixed.")
 	ImporterOnTrial = define("import.importer-on-trial",
-		"During a trial, you cannot remove or replace %1, or change the list of resources that it applies to. Leave "+
-			"that edit out of this release, or finish the import first: %2")
+		"During a trial (an unfinished import), you cannot remove or replace %1, or change the list of resources "+
+			"that it applies to. Leave that edit out of this release, or finish the import first: %2")
 	StillInCloudFormation = defineRow("import.still-there", "finish the import first",
 		"The CloudFormation stack may still depend on this resource, so it stays unchanged and keeps running. To "+
 			"remove or replace it, finish the import first: %1")

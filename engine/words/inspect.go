@@ -11,10 +11,11 @@ var (
 		"CloudFormation marks a skipped resource as complete, regardless of its state. Repair that resource before "+
 			"the next update")
 	InspectSkipRead = define("inspect.skip-read",
-		"The list contains the resources that failed during the rollback, according to the stack's events")
+		"The list of resources to skip contains the resources that failed during the rollback, according to the "+
+			"stack's events")
 	InspectSkipLater = define("inspect.skip-later",
-		"These resources are not listed, because they depend on a skipped resource: %1. You may need to skip them in "+
-			"a second attempt")
+		"These resources are not in the list to skip, because they depend on a skipped resource: %1. You may need "+
+			"to skip them in a second attempt")
 	InspectRollBack  = define("inspect.roll-back", "Deploy a corrected template with --disable-rollback (CDK: --no-rollback), or roll the stack back")
 	InspectNeverGood = define("inspect.never-stable", "This stack was never stable, so a rollback deletes its resources and may delete the stack")
 	InspectDelete    = define("inspect.delete", "Remove what blocks the delete, then delete the stack")
@@ -43,7 +44,8 @@ var (
 	InspectNoSettings = define("inspect.no-settings",
 		"The resource exists, but Reclaim cannot determine its properties from the template")
 	InspectCopyEdited = define("inspect.copy-edited",
-		"The resource's copies differ from each other. This copy does not match the template: %1")
+		"This resource stands for several physical resources, which differ from each other. This one does not "+
+			"match the template: %1")
 	InspectCannotTell = define("inspect.cannot-tell", "AWS does not return the properties that the update changed")
 	InspectMangled    = define("inspect.mangled", "CloudFormation returns ? instead of non-ASCII characters")
 	InspectWhichOne   = define("inspect.which-template",
@@ -74,7 +76,8 @@ var (
 	InspectOnlyCosts = define("inspect.only-costs",
 		"The resource has a generated name, so it blocks nothing, but it may cost money")
 	InspectNoProof = define("inspect.no-proof",
-		"Nothing proves that this is the same resource, and not a later resource with the same name")
+		"Nothing proves that this is the resource that the stack created, and not a later resource with the same "+
+			"name")
 	InspectOwnerUnknown = define("inspect.owner-unknown", "The resource may belong to another stack: %1")
 	InspectWaitsUntil   = define("inspect.waits-until", "CloudFormation waits for the handler's response until %1")
 	InspectHandler      = define("inspect.handler", "Its handler is %1")

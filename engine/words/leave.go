@@ -34,7 +34,7 @@ var (
 	LeaveTooMany = define("leave.too-many",
 		"The template has %1 resources, and a CloudFormation stack allows %2. Split the stack")
 	LeaveOverLimit = define("leave.over-limit",
-		"CloudFormation allows at most %1 %2, and there are %3. Reduce them, and deploy")
+		"CloudFormation allows at most %1 %2, and there are %3. Remove some, and deploy")
 	LeaveStackName = define("leave.stack-name",
 		"A CloudFormation stack name must start with a letter, and contain only letters, digits and hyphens. Rename "+
 			"the stack to %1 in reclaim.yaml, and deploy it with %2")
@@ -49,8 +49,9 @@ var (
 	LeaveUntried = define("leave.untried",
 		"The export has never been run on AWS. Begin with a stack that you can afford to lose")
 	LeaveDoubtCopy = define("leave.doubt-copy",
-		"that CloudFormation creates an inline policy while a temporary copy replaces it: %1")
-	LeaveDoubtCreate = define("leave.doubt-create", "that the handler accepts a second Create: %1")
+		"that CloudFormation creates an inline policy while a temporary copy provides its permissions: %1")
+	LeaveDoubtCreate = define("leave.doubt-create",
+		"that a custom resource's handler accepts a second Create: %1")
 	LeaveDoubtSecret = define("leave.doubt-secret",
 		"that an update does not change a secret's value; the export compares the secret's version to check: %1")
 	LeaveDoubtSAM = define("leave.doubt-sam", "that the first sam deploy changes nothing. It may update the locations of code")
@@ -64,7 +65,7 @@ var (
 	LeaveLocal          = define("leave.local", "%1 has only local files, which CloudFormation cannot manage")
 	LeaveNotDeployed    = define("leave.not-deployed", "%1 has no complete deploy whose template could be exported. Deploy it first")
 	LeaveProducerLocked = define("leave.producer-locked",
-		"The stack uses an output of %1, which must be exported first and is locked")
+		"The stack uses an output of %1, which must be exported first and is locked by another run")
 	LeaveNoSource = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy the stack first")
 	LeaveNamesake = define("leave.namesake",
 		"CloudFormation already has a stack named %1, and an export keeps the stack's name")
@@ -147,14 +148,15 @@ var (
 			"CloudFormation can reset them: %1")
 	LeaveProtection = define("leave.protection", "The CloudFormation stack gets termination protection.")
 	LeaveGuardsEnd  = define("leave.guards-end",
-		"These guards no longer apply after the export: %1. To replace them, set a stack policy or rollback triggers "+
-			"yourself.")
+		"These guards (protections set in reclaim.yaml) no longer apply after the export: %1. To replace them, set "+
+			"a stack policy or rollback triggers yourself.")
 	LeaveUsersStay = define("leave.users-stay",
 		"These stacks stay in Reclaim, so CloudFormation will not protect the exported outputs that they import: %1")
 
 	LeaveTrialOrphans = define("leave.trial-orphans",
-		"These orphans from an earlier trial are not exported: %1. If your template declares them, CloudFormation "+
-			"would create them again. Run a plan before the export to see how to manage them again.")
+		"These orphans from an earlier trial (resources that no stack manages) are not exported: %1. If your "+
+			"template declares them, CloudFormation would create them again. Run a plan before the export to see how "+
+			"to manage them again.")
 )
 
 // An export under way.
@@ -197,14 +199,16 @@ var (
 	LeaveEntriesPending = define("leave.entries-pending",
 		"These entries under moved: are not deployed yet: %1. CloudFormation does not read the entries, and gets the "+
 			"resources at their current logical IDs. Deploy the moves first, or undo them in the templates.")
-	LeaveUnchecked = define("leave.unchecked", "A check has failed: %1")
+	LeaveUnchecked = define("leave.unchecked",
+		"Reclaim could not check the template's SSM parameters: %1")
 	LeaveIfAnother = define("leave.if-another", "If this is a different resource, deploy with --move none")
 	LeaveNoDrift   = define("leave.no-drift",
 		"%1 was exported to CloudFormation, so Reclaim has no records to compare. To check the CloudFormation stack "+
 			"for drift: %2")
 	LeaveNoOutputs   = define("leave.no-outputs", "%1 was exported to CloudFormation, which now has its outputs. Next: %2")
 	LeaveHasExporter = define("leave.has-exporter",
-		"CloudFormation now manages %1. Deploy the exported output with CloudFormation, or import that stack again")
+		"CloudFormation now manages %1. Use CloudFormation to deploy the output that this stack needs, or import "+
+			"that stack again")
 	LeaveFinished = define("leave.finished",
 		"the export of %1 has finished, so the stack stays in CloudFormation. To import it again: %2")
 	LeaveTrialEnded    = define("leave.trial-ended", "the trial of %1 has ended, so only CloudFormation manages the stack")
@@ -227,7 +231,8 @@ var (
 		"the CloudFormation stack lacks a resource, an output or a tag that the export step %1 should have added")
 	LeaveNoCause  = define("leave.no-cause", "CloudFormation reports no reason")
 	LeaveReplaced = define("leave.replaced",
-		"CloudFormation has recorded %2 as %1, instead of %3. Both resources exist, because of the Retain policy")
+		"CloudFormation now uses the physical resource %2 for %1, instead of %3. Both resources exist, because of "+
+			"the Retain policy")
 	LeaveNoCopy = define("leave.no-copy",
 		"IAM rejected a temporary copy of %1: %2. To accept a short time without its permissions, add %3")
 	LeaveNotBack   = define("leave.not-back", "the policy %1 may be missing, and could not be restored: %2")

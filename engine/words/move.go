@@ -4,8 +4,9 @@ package words
 var (
 	MovedHere = defineRow("move.moved", "was %1",
 		"The resource was %1, and is kept. Reclaim moves its record and updates its tags.")
-	MovedAndReplaced = define("move.moved-and-replaced", "The resource was %1. The move alone would have kept it.")
-	MaybeRenamedTo   = defineRow("move.maybe-to", "renamed to %1?",
+	MovedAndReplaced = define("move.moved-and-replaced",
+		"The resource was %1. The move alone would have kept it, but another change requires a replacement.")
+	MaybeRenamedTo = defineRow("move.maybe-to", "renamed to %1?",
 		"%1 seems to be the same resource. To keep this resource as %1, deploy with %2")
 	MaybeRenamedFrom = defineRow("move.maybe-from", "renamed from %1?",
 		"%1 seems to be the same resource. To keep that resource, deploy with %2")
@@ -16,7 +17,7 @@ var (
 	IfNothingMoved  = define("move.if-nothing-moved", "%1  # only if nothing was renamed or moved")
 	WithheldEarlier = defineRow("move.withheld-earlier", "may have been renamed",
 		"Run %1 found that this resource may only have been renamed or moved, so a pattern cannot approve its "+
-			"removal.")
+			"removal. Approve it by its exact name.")
 	MoveInstead   = define("move.instead", "If that is a rename, keep the data instead: plan with %1")
 	MoveIfRenamed = define("move.if-renamed", "If %1 is this resource's new logical ID, keep the resource with %2")
 	KeepByMoving  = define("move.keep", "To keep it, deploy with %1")
@@ -26,8 +27,8 @@ var (
 		"Run %2 moved this resource to %1, so this deploy would create a duplicate. Is this checkout out of date? To "+
 			"move the resource back, deploy with %3. If this is a different resource, deploy with --move none")
 	MovedRevisionLacksEdit = defineRow("move.revision-lacks-edit", "lacks the edit",
-		"A published version cannot change, so its callers do not get the edit of %1. To publish that edit, exclude "+
-			"this version from the move.")
+		"A published version cannot change, so its callers do not get this deploy's edit of %1. To publish that "+
+			"edit, exclude this version from the move.")
 	MovesOut         = defineRow("move.moves-out", "moves to %1", "The resource is kept, and belongs to %1 from now on.")
 	EntryNotFollowed = defineRow("move.entry-not-followed", "%1 is not moved",
 		"The dependents of %1 would switch to %2, which is a different resource. An entry under moved: in "+
@@ -39,10 +40,12 @@ var (
 		"This resource would switch from %1 to %2. Run %3 moved %1 to another logical ID, so this template may be "+
 			"older than that move. To undo the move: %4. If you intend the switch, deploy with --move none")
 	PlanOlderThanMove = define("move.plan-older",
-		"the plan is stale: %1 has since been created and moved to %2. Make a new plan")
+		"the plan is stale: %1 was created and then moved to %2 after the plan was made. Make a new plan")
 	PublishedInstead = define("move.published-instead",
 		"%1 is published as a new version instead of being moved, because the old version may lack an edit")
-	MoveNotApplied = define("move.not-applied", "moved: in reclaim.yaml does not move %1, because the template still has it. To move it once: %2")
+	MoveNotApplied = define("move.not-applied",
+		"moved: in reclaim.yaml does not move %1, because the template still has that logical ID. To move the "+
+			"resource in this deploy only: %2")
 
 	MovedBackTo = defineRow("move.back-to", "was %1 before",
 		"This resource used to be %1, and the template uses that logical ID again. To keep the resource, deploy with "+
@@ -51,14 +54,16 @@ var (
 		"A trial renamed %1 to %2, and the import has recorded the resource as %1 again. If the template still calls "+
 			"it %2, deploy with %3. If not, add --move none.")
 	MovedBackFrom = defineRow("move.back-from", "is %1 now",
-		"This resource was moved to %1, which is no longer in the template. To keep that resource, deploy with %2")
+		"The resource that had this logical ID was moved to %1, which is no longer in the template. To keep that "+
+			"resource, deploy with %2")
 	RenamedIfTo = defineRow("move.if-to", "renamed to %1?",
 		"If this resource was renamed to %1, a move keeps it, unless another edit replaces it: %2")
 	RenamedIfFrom = defineRow("move.if-from", "renamed from %1?",
 		"If this resource is %1 under a new name, a move keeps the existing resource, unless another edit replaces "+
 			"it: %2")
 	TwinOnTrial = defineRow("move.twin-on-trial", "a duplicate",
-		"During the trial, the old resource stays in service. To have both resources, add --move none.")
+		"During the trial, the old resource stays in service, so this resource would be a duplicate. To have both "+
+			"resources, add --move none.")
 	NotMovedAtAll    = define("move.not-moved", "If this is a different resource, pass --move none.")
 	AsOfWithoutMoves = define("move.as-of-without-moves",
 		"To deploy this resource under its current logical ID, add --move none.")
@@ -75,8 +80,9 @@ var (
 			"resources with %3")
 
 	MoveNoStandingTarget = define("move.no-standing-target", "moved: in reclaim.yaml has %1, which moves nothing: the template has no resource %2%3")
-	EntryMissed          = define("move.entry-missed", "moved: in reclaim.yaml has %1, but nothing is deployed under the first name. Is it misspelt?")
-	EntryUnchecked       = defineRow("move.entry-unchecked", "move not checked",
+	EntryMissed          = define("move.entry-missed",
+		"moved: in reclaim.yaml has %1, but nothing is deployed under the entry's old name. Is it misspelt?")
+	EntryUnchecked = defineRow("move.entry-unchecked", "move not checked",
 		"moved: in reclaim.yaml has %1, but Reclaim cannot read a template for the stack %2 in this app, account and "+
 			"Region. Fix that stack, or remove the entry.")
 	MoreEntries  = define("move.more-entries", "moved: in reclaim.yaml has %1 more such entries")
@@ -115,7 +121,8 @@ var (
 			"delete a resource that is in use")
 	MoveStale = define("move.stale", "move %1: %2 has changed since the plan was made. Plan again")
 	MoveOpen  = define("move.open",
-		"the move %1 has not finished. A recovery finishes the move, or undoes it if it was not yet committed")
+		"the move %1 has not finished. A recovery finishes the move, or undoes it if it was not yet committed to "+
+			"the store")
 	MoveInterrupted = define("move.interrupted", "the move %1 has not finished. Next: %2")
 
 	RunMoved         = define("run.moved", "moved from %1 to %2")
@@ -123,5 +130,6 @@ var (
 	RunMoveBegun     = define("run.move-begun", "about to move from %1 to %2")
 	RunMoves         = define("run.moves", "%1")
 	RunMoveRecovered = define("run.move-recovered", "resolved an interrupted move during a recovery of %1")
-	RunMoveUndone    = define("run.move-undone", "the move from %1 to %2 was not yet committed, so it is undone")
+	RunMoveUndone    = define("run.move-undone",
+		"the move from %1 to %2 was not yet committed to the store, so it is undone")
 )
