@@ -3,33 +3,38 @@ package words
 // What became of an unanswered create in a network.
 var (
 	YoursByEnds = defineRow("network.yours-by-ends", "yours",
-		"Yours: it is attached only to your resources, did not exist before, and matches your deploy's request.")
+		"Yours: this resource is attached only to your resources, did not exist before, and matches your deploy's "+
+			"request.")
 	MayArrive = defineRow("network.may-arrive", "not visible yet",
 		"The resource was not found, but the create request may still be in transit.")
 	NoTrace = defineRow("network.no-trace", "not created",
-		"The request has had enough time to complete, and two searches for its one-time tag found nothing.")
+		"The create request has had enough time to complete, and two searches for its one-time tag "+
+			"(reclaim:nonce) found nothing.")
 	RetriesAndWatches = defineRow("network.retries-and-watches", "create it",
-		"Sends a new create request. If AWS does run the old request later, a check of the orphans finds the "+
-			"duplicate.")
+		"Sends a new create request. If AWS runs the old request later, Reclaim finds the duplicate when you "+
+			"check for orphans.")
 )
 
 // What is said of an object that several resources declare, such as a rule of a security group.
 var (
-	SharesWith   = define("network.shares-with", "%1 already declares the same thing, so the two resources share it.")
+	SharesWith = define("network.shares-with",
+		"%1 already declares the same thing in AWS, so the two template resources share one physical resource.")
 	GoesWithLast = define("network.goes-with-last",
-		"This resource is shared with %1, and is deleted once none of them declares it.")
+		"This resource is shared with %1, and is deleted only when no template resource declares it any more.")
 	OldGoesWithLast = define("network.old-goes-with-last",
-		"%1 is shared with %2, and is deleted once none of them declares it.")
+		"%1 is shared with %2, and is deleted only when no template resource declares it any more.")
 	StaysForHeirs = define("network.stays-for-heirs",
 		"Rules that move from this resource's list to %1 are not revoked, and stay in force.")
 	TakesIn = defineRow("network.takes-in", "takes in somebody's rule",
 		"The template now lists a rule that someone added outside Reclaim. The stack then owns that rule, and "+
 			"revokes it when you remove it from the list.")
 	BackRevokesTakenIn = define("network.back-revokes-taken-in",
-		"This revokes a rule that someone had added before the template listed it.")
-	RunLeaves     = define("network.leaves", "about to stop managing a resource that another stack also declares")
-	RunShares     = define("network.shares", "shares it with %1")
-	RunLeftToThem = define("network.left-to-them", "it stays for %1")
+		"The rollback revokes a rule that someone had added outside Reclaim before the template listed it.")
+	RunLeaves = define("network.leaves", "about to stop managing a resource that another stack also declares")
+	RunShares = define("network.shares",
+		"shares one physical resource with %1")
+	RunLeftToThem = define("network.left-to-them",
+		"the resource stays in AWS for %1")
 )
 
 // How a create ends that AWS has certainly refused with "exists".

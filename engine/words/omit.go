@@ -4,8 +4,10 @@ package words
 var (
 	Omits          = define("omit.planned", "omits %1 (now %2) from the update, so AWS may reset that value")
 	OmittedChanged = define("omit.changed", "AWS changed %1 from %2 to %3, after Reclaim omitted that property from the update")
-	OmitSuggested  = define("omit.suggested", "%1. AWS's error mentions %2, which the template does not set, but which Cloud Control "+
-		"sends back from the resource's current state. To update the resource without that, add this to reclaim.yaml: omit: {%3: [%2]}")
+	OmitSuggested  = define("omit.suggested",
+		"%1. AWS's error mentions %2, which the template does not set, but which Cloud Control sends back from "+
+			"the resource's current state. To leave that property out of the update, add this to reclaim.yaml: omit: "+
+			"{%3: [%2]}")
 	OmitNotUpdatable = define("omit.not-updatable", "%1. The update omitted %2, which may be the cause, so Reclaim does not propose a "+
 		"replacement. To plan one, remove that entry under omit: from reclaim.yaml")
 )

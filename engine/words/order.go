@@ -5,7 +5,8 @@ var (
 	MakesWay     = defineRow("order.makes-way", "deleted first", "This resource is deleted first, to make way for %1.")
 	AfterDeletes = define("order.after-deletes",
 		"This resource needs the %1 of %2, so %2 is deleted first. For a short time, neither exists.")
-	AfterRelease   = define("order.after-release", "This change waits until %2 no longer uses its %1.")
+	AfterRelease = define("order.after-release",
+		"This resource needs the same %1 as %2, so the change waits until %2 no longer uses it.")
 	DeletedForPart = define("order.deleted-for-part",
 		"%1 is deleted first, because the new resource needs its %2. For a short time, neither exists.")
 	DeletedWithParent = define("order.deleted-with-parent",
@@ -14,8 +15,8 @@ var (
 		"This resource needs the %1 of %2, which cannot be deleted first. Use another %1, or remove %2 in a separate "+
 			"deploy.")
 	StaysInTheWay = defineRow("order.stays-in-the-way", "%2 is still in use",
-		"This resource needs the %1 of %2, but %3 cannot exist without %2. Use another %1, or remove %3 in a "+
-			"separate deploy.")
+		"This resource needs the %1 of %2, which cannot be deleted first, because %3 cannot exist without %2. Use "+
+			"another %1, or remove %3 in a separate deploy.")
 	WayInCircle = defineRow("order.in-circle", "%2 has its %1",
 		"This resource needs the %1 of %2, but %2 must wait for this resource before it can change. Change the %1 of "+
 			"one of them in a separate deploy.")
@@ -27,7 +28,8 @@ var (
 			"new version in this deploy: change its logical ID, or in the CDK change the function's description")
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
 		"%1 was replaced and has not been deleted yet. It matches the template, so the stack uses it again.")
-	SuccessorGone = define("order.successor-gone", "Its replacement, %1, was deleted outside Reclaim.")
+	SuccessorGone = define("order.successor-gone",
+		"The resource that replaced this one, %1, was deleted outside Reclaim.")
 
 	RunOnlyServes      = define("run.only-serves", "This resource exists only for %1, which this deploy skips.")
 	RunHeldWith        = define("run.held-with", "This resource must change together with %1, which this deploy skips.")
@@ -36,8 +38,9 @@ var (
 	RunReplacedOnce    = define("run.replaced-once",
 		"The resource was replaced, and the new resource also differs from the template. %1 A run replaces a "+
 			"resource only once.")
-	RunReturned  = define("run.returned", "used again as generation %1")
+	RunReturned = define("run.returned",
+		"the stack uses this earlier resource again (generation %1)")
 	RunOldIsGone = define("run.old-is-gone",
-		"the old %1 IS DELETED, so its dependents have no such resource until a deploy succeeds")
+		"the old %1 IS DELETED, so resources that depend on it must do without it until a deploy succeeds")
 	RunExportInUse = define("run.export-in-use", "This change would remove an exported output: %1")
 )

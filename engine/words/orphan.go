@@ -7,48 +7,54 @@ var (
 	OrphanUncertain     = define("orphan.uncertain", "A deploy stopped while it was creating this resource.")
 	OrphanHalfTakenOver = define("orphan.half-taken-over", "A deploy stopped while it was taking over this resource.")
 	OrphanDeleteRefused = define("orphan.delete-refused", "AWS rejected the request to delete this resource.")
-	OrphanHalfDeleted   = define("orphan.half-deleted", "Deleting this resource was started, but never confirmed.")
-	OrphanReplaced      = define("orphan.replaced", "This resource was replaced, but has not been deleted.")
-	OrphanRolledBack    = define("orphan.rolled-back",
+	OrphanHalfDeleted   = define("orphan.half-deleted",
+		"Reclaim started to delete this resource, but never confirmed that it is gone.")
+	OrphanReplaced   = define("orphan.replaced", "This resource was replaced, but has not been deleted.")
+	OrphanRolledBack = define("orphan.rolled-back",
 		"A rollback returned to the previous resource, but this newer resource has not been deleted.")
 	OrphanLeft       = define("orphan.left", "The destroy %1 ended without deleting this resource.")
 	OrphanNotDeleted = define("orphan.not-deleted", "Someone asked to delete this resource, but the delete did not run.")
 	OrphanUnused     = define("orphan.unused", "The template no longer declares this resource (%1).")
-	OrphanDropped    = define("orphan.dropped", "Its record was dropped by %1: %2.")
-	OrphanRetained   = define("orphan.retained", "A Retain policy kept this resource when the stack removed or replaced it.")
-	OrphanNote       = define("orphan.note", "Note: %1")
-	OrphanUsedAgain  = define("orphan.used-again", "%1 exists, and is managed again as %2 of stack %3.")
-	OrphanCopy       = define("orphan.copy",
-		"%1 exists and has your tags. It is probably a copy, because %2 chose a different resource during recovery.")
+	OrphanDropped    = define("orphan.dropped",
+		"Reclaim no longer manages this resource. Its record was dropped by %1: %2.")
+	OrphanRetained  = define("orphan.retained", "A Retain policy kept this resource when the stack removed or replaced it.")
+	OrphanNote      = define("orphan.note", "Note: %1")
+	OrphanUsedAgain = define("orphan.used-again", "%1 exists, and is managed again as %2 of stack %3.")
+	OrphanCopy      = define("orphan.copy",
+		"%1 exists and has your tags. It is probably a duplicate, because %2 chose a different resource when "+
+			"recovering the interrupted create.")
 	OrphanFound    = define("orphan.found", "%1 exists, and it is yours.")
 	OrphanUnproven = define("orphan.unproven",
 		"%1 exists. It was retained, and nothing proves who owns it now. If it is yours, deploy with --take-over to "+
 			"manage it again. Otherwise, delete it manually and check again.")
 	OrphanSeveral = define("orphan.several",
-		"%1 resources have this one-time tag, and Reclaim cannot distinguish the copy from the original.")
+		"%1 resources have this resource's one-time tag (reclaim:nonce), and Reclaim cannot tell which of them is "+
+			"the original.")
 	OrphanUnsearchable = define("orphan.unsearchable",
-		"This resource has no name or one-time tag to search for. Look for it manually.")
+		"This resource has no name or one-time tag (reclaim:nonce) to search for. Look for it in AWS manually.")
 	OrphanEarly        = define("orphan.early", "The resource was not found. It could still appear until %1.")
 	OrphanDeletedEarly = define("orphan.deleted-early",
 		"The resource was deleted, and was not found. A check after %1 can confirm that it is gone.")
-	OrphanGone    = define("orphan.gone", "No resource has this name or one-time tag.")
+	OrphanGone = define("orphan.gone",
+		"No resource has this name or one-time tag (reclaim:nonce).")
 	OrphanPartial = define("orphan.partial-template",
 		"only a plan can list the resources of %1, which uses a macro or a template in S3. Run a plan, then omit "+
 			"--file")
 	OrphanUnplaced = define("orphan.unplaced",
-		"The resource may exist, but the tombstone has too little information to search for it. Search AWS for the "+
-			"one-time tag %1. If no resource has that tag, use state forget --note.")
+		"The resource may exist, but the store has too little information to search for it. Search AWS for the "+
+			"one-time tag %1. If no resource has that tag, remove this entry with state forget --note.")
 	OrphanLate = define("orphan.late",
-		"A request to create this resource got no response, and the stack continued with another resource.")
+		"A request to create this resource got no response, and the stack now uses another resource. If AWS ran "+
+			"that request late, a duplicate may exist.")
 	OrphanDuplicate = define("orphan.duplicate",
 		"%1 exists, and it is yours: AWS ran a request late, which created this duplicate.")
 	OrphanLateUnchecked = define("orphan.late-unchecked", "could not search for a duplicate of %1 of stack %2: %3")
 	OrphanGivenUp       = define("orphan.given-up",
-		"The create request got no response, and no resource was found. This tombstone lets Reclaim find the "+
-			"resource if AWS runs the request late.")
+		"The create request got no response, and no resource was found. Reclaim keeps this entry (a tombstone) to "+
+			"find the resource if AWS runs the request late.")
 	OrphanWatched = define("orphan.watched",
-		"The resource was deleted. One of its create requests got no response, so this tombstone lets Reclaim find a "+
-			"duplicate if AWS runs that request late.")
+		"The resource was deleted. One of its create requests got no response, so Reclaim keeps this entry (a "+
+			"tombstone) to find a duplicate if AWS runs that request late.")
 	OrphanDeleteSent = define("orphan.delete-sent",
 		"The delete request was sent, and the resource was not found. A check after %1 can confirm that it is gone.")
 	OrphanMaybeRenamed = define("orphan.maybe-renamed",
@@ -60,7 +66,8 @@ var (
 // Orphans that CloudFormation may have or use.
 var (
 	OrphanAddedInTrial = define("orphan.added-in-trial",
-		"This resource was added during a trial that has ended. The stack's other resources may still use it.")
+		"Reclaim added this resource during a trial (an unfinished import from CloudFormation) that has ended. "+
+			"The stack's other resources may still use it.")
 	OrphanInCloudFormation = define("orphan.in-cloudformation", "%1 exists, and CloudFormation manages it now, in %2.")
 	OrphanOwnerUnchecked   = define("orphan.owner-unchecked",
 		"CloudFormation may have imported this resource since. Checking that needs the permission "+
@@ -77,7 +84,8 @@ var (
 	NoteCheckedGone     = define("orphan.checked-gone", "checked: it is gone")
 	NoteCheckedStranger = define("orphan.checked-stranger", "checked: nothing proves that the resource with its name is yours")
 	NoteSuperseded      = define("orphan.superseded",
-		"cannot reclaim %1, because the stack now has another resource with that logical ID. Nothing was changed%2")
+		"cannot reclaim %1 (manage it again), because the stack now has another resource with that logical ID. "+
+			"Nothing was changed%2")
 	NoteAnswerRefused = define("orphan.answer-refused", "cannot %1 %2: %3. Nothing was changed%4")
 	AnswerNotOffered  = define("orphan.answer-not-offered", "that answer is not available for %1. Nothing was changed")
 	AnswerOvertaken   = define("orphan.answer-overtaken",

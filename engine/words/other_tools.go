@@ -29,10 +29,11 @@ var (
 	SettingWants     = define("settings.wants", "expected %1")
 
 	SettingsPassedOver = define("settings.passed-over",
-		"%1 sets %2, which was not used, because your other AWS settings point to %3, where the app belongs")
+		"%1 sets %2, which was not used, because your other AWS settings point to %3, which is the app's account "+
+			"and Region")
 	SettingsUnclear = define("settings.unclear",
-		"the app belongs to %1. With %2 from %3, calls would go to %4, and otherwise to %5. Choose with --profile "+
-			"and --region. Nothing was changed")
+		"the app belongs to %1. With %2 from %3, Reclaim would send its requests to %4, and with your other AWS "+
+			"settings to %5. Choose with --profile and --region. Nothing was changed")
 	SettingNeedsVariable = define("settings.needs-variable", "%1 sets %2, which Reclaim does not read. Set %3 to the same value, or remove the key")
 	SettingPlugin        = define("settings.plugin",
 		"%1 sets plugin, so cdk may use different credentials from Reclaim. Specify the account with --profile, "+

@@ -41,7 +41,7 @@ var (
 		"%1 was not used, because the store already has the stack %2 for this template. To use the file, add "+
 			"--config-env %3")
 	ConfigOtherStack = define("samconfig.other-stack",
-		"[%1] is for the stack %2, but without an argument this command selects %3. To select %2, specify its "+
-			"template: %4")
+		"the samconfig environment [%1] is for the stack %2, but without an argument this command selects %3. To "+
+			"select %2, specify its template: %4")
 	ConfigNoDefault = define("samconfig.no-default", "%1 was not used, because it has no default environment. Choose one with --config-env")
 )

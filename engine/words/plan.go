@@ -26,13 +26,14 @@ var (
 			"changed. If it is a separate stack, use another stack name. If it is the same stack: %4")
 	SourceQuestion = define("stack.source-question", "Stack %1 was last deployed from %2. Is this template the same stack?")
 	OlderCopy      = define("store.older-copy",
-		"this store is an older copy: it lacks %1 of %2, so it can only reclaim and take over resources. If you have "+
-			"a newer copy, restore that. Otherwise compare the plan with the event files, and take over existing "+
-			"resources with --take-over ID=PHYSICAL. To allow other changes, move these files elsewhere: %3")
+		"this store is an older copy: it lacks %1 of %2, so a deploy can only bring existing resources under "+
+			"management. If you have a newer copy, restore that. Otherwise compare the plan with the event files of "+
+			"the missing runs, and take over existing resources with --take-over ID=PHYSICAL. To allow other changes, "+
+			"move these files elsewhere: %3")
 	OlderCopyMoved = define("store.older-copy-moved",
-		"this store is an older copy, and after a move Reclaim could create duplicates. If you have a newer copy, "+
-			"restore that. Otherwise take over the resources that the missing runs created, then move their event files "+
-			"elsewhere: %1")
+		"this store is an older copy that lacks some runs, so Reclaim could create duplicates after you move the "+
+			"store. If you have a newer copy, restore that. Otherwise take over the resources that the missing runs "+
+			"created, then move their event files elsewhere: %1")
 	ParametersKept     = define("parameter.kept", "kept from the last deploy: %1")
 	ParametersImported = define("parameter.imported", "kept from CloudFormation's stack: %1")
 	ParametersLeft     = define("parameter.reset", "reset to the default; the last deploy had %1")

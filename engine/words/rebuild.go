@@ -11,14 +11,15 @@ var (
 		"several resources have the tags of %1: %2. Choose a store with --from ID, or remove the reclaim:* tags from "+
 			"the resources that you do not want")
 	RebuildOnTrial = define("rebuild.on-trial",
-		"the CloudFormation stack %1 also manages these resources, so the stack is rebuilt as a trial. Before you "+
-			"deploy it, end the trial with destroy, which deletes nothing, and import the stack again")
+		"the CloudFormation stack %1 also manages these resources, so the stack is rebuilt as a trial (an "+
+			"unfinished import). Before you deploy it, end the trial with destroy, which deletes nothing, and import "+
+			"the stack again")
 	RebuildNothing = define("rebuild.nothing",
 		"no resource in AWS has the tags of %1. Check --stack, --region and --profile")
 	RebuildStranger = define("rebuild.stranger",
 		"this store is not a copy of store %1. Specify a new folder with --store: %2")
 	RebuildCustom = defineRow("rebuild.custom", "may exist already",
-		"The store was rebuilt, so the handler may already have received a Create request.")
+		"The store was rebuilt, so this custom resource's handler may already have received a Create request.")
 	RebuildUnproven = defineRow("rebuild.unproven", "may exist already",
 		"The store was rebuilt, and this resource cannot be found by its tags. Creating it could produce a duplicate.")
 )
@@ -30,18 +31,21 @@ var (
 	LostSeveral     = define("lost.several", "These resources have the same properties: %1.")
 	LostTakeOver    = define("lost.take-over", "If the resource exists, take it over by its physical ID: %1")
 	LostOlderRecord = define("lost.older-record",
-		"The record refers to an older resource, %1. To take over the newer resource, first drop that record: %2")
+		"The store's record refers to an older resource, %1. To take over the newer resource, first drop that "+
+			"record: %2")
 	LostAllowCreate = define("lost.allow-create",
-		"If the resource does not exist, or a duplicate is harmless, drop its tombstone (%1).")
+		"If the resource does not exist, or a duplicate is harmless, allow the create by removing the tombstone, "+
+			"the marker that blocks it (%1).")
 	LostTakenBack = define("lost.taken-back",
-		"Records this ID with the template's properties, and sends no request. Fn::GetAtt on the resource fails "+
-			"until a property change sends an Update request.")
+		"Reclaim records this physical ID with the template's properties, and does not call the custom resource's "+
+			"handler. Fn::GetAtt on the resource fails until a property change sends an Update request.")
 	LostNoDelete = define("lost.no-delete",
 		"the custom resource %1 may exist without a record. Its handler receives no Delete request, even if this "+
 			"plan deletes the handler. To send a Delete request, first deploy a template that declares the resource, "+
 			"with %2")
 	LostNotDeleted = define("lost.not-deleted",
-		"%1 may exist without a record, so this plan does not delete it. To delete it, take it over first")
+		"%1 may exist in AWS without a record in the store, so this plan does not delete it. To delete it, take "+
+			"it over first")
 	OrphanRebuilt = define("orphan.rebuilt",
 		"This resource's record was lost with the old store, and the resource cannot be found by its tags. Run a "+
 			"plan to see how to take it over.")

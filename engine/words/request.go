@@ -19,7 +19,8 @@ var (
 		"%1 is a folder with no cdk.json or manifest.json: specify a template FILE in it")
 	NameFileOfStack = define("request.name-file-of-stack", "specify the template of stack %1. Instead of %1, write: %2")
 	NameStack       = define("request.name-stack", "specify a STACK: %1")
-	NameAllOrOne    = define("request.name-all-or-one", "with --yes, specify %1 for all its stacks, or a STACK: %2")
+	NameAllOrOne    = define("request.name-all-or-one",
+		"with --yes, specify %1 to deploy all of its stacks, or specify a STACK: %2")
 	NoKnownTemplate = define("request.no-known-template", "this stack has no known template. Next: %1")
 	BadStackName    = define("request.bad-stack-name",
 		"invalid stack name %1: use letters, digits, '.', '_' and '-'. Set the name with --stack")
@@ -47,8 +48,8 @@ var (
 		"--on-failure and --all-or-nothing are ignored, because you decide interactively")
 	FlagFitsNone   = define("flag.fits-none", "%1 %2 matches none of the stacks: %3")
 	FilePassesOver = define("flag.file-passes-over",
-		"%1 does not get %2 from %3, because that stack does not declare the file's other parameters. Split the "+
-			"file, or write STACK:%3")
+		"the stack %1 does not get the value of %2 from %3, because that stack does not declare the file's other "+
+			"parameters. Split the file, or write STACK:%3")
 	FlagFitsSeveral      = define("flag.fits-several", "%1 %2 matches several stacks: %3. Write STACK:%2")
 	OrderOfNoReplacement = define("flag.order-of-no-replacement",
 		"%1: only a replacement can specify an order, such as delete-first")
@@ -59,10 +60,11 @@ var (
 	OtherRegion    = define("flag.other-region", "%1 is in %2, but --region says %3. Omit --region")
 	AsOfTemplate   = define("flag.as-of-template", "--as-of takes no template: %1 is a run of stack %2, not of %3")
 	AsOfParameters = define("flag.as-of-parameters",
-		"--as-of uses that run's parameters. To change a parameter, pass its value with --parameters")
+		"--as-of uses the parameters of the run that you specify. To change a parameter, pass its value with "+
+			"--parameters")
 	AsOfPresent  = define("flag.as-of-present", "%1  # to continue with the current template")
 	AsOfSettings = define("flag.as-of-settings",
-		"--as-of uses that run's settings, and does not accept --tags or --config-env")
+		"--as-of uses the settings of the run that you specify, and does not accept --tags or --config-env")
 	ThrowawaySaved = define("flag.throwaway-saved", "--throwaway cannot change a saved plan. Next: %1")
 	FollowOffline  = define("flag.follow-offline", "--offline cannot watch a run on another machine")
 )
@@ -86,7 +88,8 @@ var (
 		"warning: the policy may not cover resources that you removed from the template, because the store cannot be "+
 			"read: %1")
 	RunUnwatchable = define("run.unwatchable", "other processes cannot watch this run: %1")
-	NotRecovered   = define("run.not-recovered", "nothing is recovered automatically: %1")
+	NotRecovered   = define("run.not-recovered",
+		"Reclaim does not recover interrupted operations automatically this time: %1")
 )
 
 // Credentials that may expire during a run.
@@ -113,7 +116,8 @@ var (
 		"--tags and --config-env cannot change a saved plan: pass them to the plan command")
 	ThrowawayOfApp = define("flag.throwaway-of-app",
 		"--throwaway does not accept an app. Pass a pattern for the stack names, such as 'pr-7-*'")
-	ThrowawayOfOther = define("flag.throwaway-of-other", "--throwaway specifies %1, not %2. Nothing was changed")
-	OnlyOfPattern    = define("flag.only-of-pattern", "--only needs a single stack, but --throwaway specifies a pattern")
-	ContextUnused    = define("flag.context-unused", "--context has no effect: %1 is in the store, so no CDK app was run")
+	ThrowawayOfOther = define("flag.throwaway-of-other",
+		"--throwaway specifies %1, but this command is for the stack %2. Nothing was changed")
+	OnlyOfPattern = define("flag.only-of-pattern", "--only needs a single stack, but --throwaway specifies a pattern")
+	ContextUnused = define("flag.context-unused", "--context has no effect: %1 is in the store, so no CDK app was run")
 )

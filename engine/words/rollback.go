@@ -11,10 +11,12 @@ var (
 	NewerOneExists = defineRow("rollback.newer-one-exists", "newer one exists",
 		"A later deploy replaced this resource. The next deploy deletes it.")
 	OldOneGone = defineRow("rollback.old-one-gone", "old one is gone",
-		"This resource replaced another one, which has been deleted. Deleting it would leave the stack with neither.")
+		"This resource replaced another one, which has been deleted. The rollback keeps this resource, because "+
+			"the stack would otherwise have neither.")
 	DeployEarlier = define("rollback.deploy-earlier", "To roll back, deploy the earlier template.")
 	OldOneGoing   = defineRow("rollback.old-one-going", "old one is going",
-		"This resource replaced another one, which is being deleted. Deleting it would leave the stack with neither.")
+		"This resource replaced another one, which is being deleted. The rollback keeps this resource, because "+
+			"the stack would otherwise have neither.")
 	DeployBoth = define("rollback.deploy-both",
 		"To roll back, deploy the newer template again, and then the earlier template.")
 	OldIDMissing = defineRow("rollback.old-idmissing", "ID is missing",
@@ -29,8 +31,9 @@ var (
 	RollbackOfRemoval = define("rollback.of-removal",
 		"%1 only deleted resources, and a rollback cannot restore them. To find a deploy instead: %2")
 	RollbackOfRollback = define("rollback.of-rollback", "%1 is itself a rollback, which can be resumed but not rolled back. Next: %2")
-	StaysTakenOver     = define("rollback.stays-taken-over", "%1: kept, because %2 took it over or reclaimed it and did not create it")
-	StaysOfOtherRun    = define("rollback.stays-of-other-run",
+	StaysTakenOver     = define("rollback.stays-taken-over",
+		"%1: kept, because %2 did not create it, and only started to manage an existing resource")
+	StaysOfOtherRun = define("rollback.stays-of-other-run",
 		"%1: kept, because %2 only started to create it, and another run may have created it")
 	StaysDeleted = define("rollback.stays-deleted", "%1: removed by %2, and not created again")
 	StaysChanged = define("rollback.stays-changed",
@@ -63,8 +66,8 @@ var (
 		"the rollback would restore an output of %1 that refers to %2, which has been deleted. Check out the app's "+
 			"earlier templates, and deploy them")
 	BackThirdValue = defineRow("back.third-value", "%1 was changed outside",
-		"%1 is %2, which is neither the old value nor a value that was deployed since. Someone may have applied a "+
-			"manual fix.")
+		"%1 is %2, which is neither the value that the rollback restores nor a value that was deployed since. "+
+			"Someone may have applied a manual fix.")
 	BackThirdContent = defineRow("back.third-content", "overwrites a hotfix",
 		"%1 has changed since the last deploy. Someone may have applied a hotfix.")
 	BackReadsSecrets = define("back.reads-secrets",
@@ -73,7 +76,7 @@ var (
 	BackOldOneGone = defineRow("back.old-one-gone", "old one is gone",
 		"The resource that this one replaced is gone, and a rollback does not create it again.")
 	BackWouldReplace = defineRow("back.would-replace", "needs a new one",
-		"Restoring its %1 needs a replacement, and a rollback does not replace this resource.")
+		"Restoring this resource's %1 needs a replacement, and a rollback does not replace this resource.")
 	BackIDTaken = defineRow("back.id-taken", "was moved to %1",
 		"The earlier resource was moved to %1, and a newer resource now has its logical ID. First deploy a template "+
 			"without the newer resource.")
@@ -92,7 +95,8 @@ var (
 		"A deploy can create the resource again, but does not restore its data: %1")
 	BackNotRetried = define("back.not-retried",
 		"The resource was not created. A rollback has begun, so the create is not retried.")
-	BackOnlyOrders       = define("back.only-orders", "no longer depends on resources that are rolled back")
+	BackOnlyOrders = define("back.only-orders",
+		"record only: removed its ordering dependencies on resources that the rollback deletes")
 	OutputsStayWithdrawn = define("back.outputs-withdrawn",
 		"the rollback leaves the stack without these outputs: %1. To restore them too: %2")
 	ReleaseStaysIn      = define("back.release-stays-in", "%1  # %2 still has the failed release")
@@ -112,7 +116,7 @@ var (
 var (
 	SourceLacks    = define("source.lacks", "the stored templates lack %1")
 	SourceOtherKey = define("source.other-key",
-		"the store's hash key is missing, or is not the key that encrypted its templates")
+		"the store's hash key is missing, or is not the key that encrypted the stored templates")
 	SourceNone     = define("source.none", "that run stored no templates")
 	SourcePruned   = define("source.pruned", "the store keeps only the templates of the last %1 complete deploys")
 	SourceUnusable = define("source.unusable", "cannot deploy %1 again, because %2. Next: %3")

@@ -14,14 +14,14 @@ var (
 	StopsWork = defineRow("follow.stops", "stops its rollout",
 		"An earlier run started %1. If that is still in progress, this run stops it first.")
 	OutwaitsWork = defineRow("follow.outwaits", "waits for a rollout",
-		"An earlier run probably started %1. Someone else may have started it instead, so this run waits for it to "+
+		"An earlier run probably started %1. Because someone else may have started it, this run waits for it to "+
 			"finish instead of stopping it.")
 	BackAtOnce = defineRow("follow.back-at-once", "goes back at once",
-		"The rollback takes effect at once, without %1, which would prolong an outage.")
+		"The rollback takes effect at once. It skips %1, which would prolong an outage.")
 	DropsWork = defineRow("follow.drops", "gives up its rollout",
 		"The deploy skips %1, which the template no longer asks for.")
 	ByEarlierPolicy = defineRow("follow.by-earlier-policy", "by an earlier policy",
-		"The UpdatePolicy of an earlier deploy requires that.")
+		"This step comes from the UpdatePolicy of an earlier deploy.")
 	WorkIsOwed = define("follow.owed", "An earlier run has not finished %1.")
 
 	CannotFollow = defineRow("follow.cannot", "its rollout",
@@ -62,7 +62,8 @@ var (
 		"%1 continues in AWS, but this run has stopped waiting: %2. The next deploy waits for it")
 	WorkStaysOwed = define("follow.stays-owed",
 		"%1 is still pending, but this run has stopped waiting: %2. The next deploy continues it")
-	WorkTimedOut  = define("follow.timed-out", "its --timeout of %1 has passed")
-	WorkLeftOpen  = define("follow.left-open", "%1. A deploy finishes it")
+	WorkTimedOut = define("follow.timed-out", "its --timeout of %1 has passed")
+	WorkLeftOpen = define("follow.left-open",
+		"%1. The next deploy finishes this rollout")
 	RollbackComes = define("follow.rollback-comes", "%1 has failed, and the deploy is rolled back.")
 )

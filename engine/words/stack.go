@@ -11,7 +11,8 @@ var (
 	NothingToDestroy = define("stack.nothing-to-destroy",
 		"there is nothing to destroy in this account and Region. Next: %1")
 	NotThrowaway = define("stack.not-throwaway",
-		"%1 was not declared throwaway, or has no throwaway resources left, so it is not destroyed")
+		"%1 was not declared throwaway (with --throwaway), or has no throwaway resources left, so it is not "+
+			"destroyed")
 	DeployedByOther = define("stack.deployed-by-other",
 		"no resource was deleted, because another store, %1, deployed %2. This store had only plans for that stack, "+
 			"which are now removed. If you have the other store, open it with --store. If it is lost, run state rebuild, "+

@@ -5,10 +5,11 @@ var (
 	Forbidden = defineRow("guard.forbidden", "forbidden by a guard", "The guard %1: %2 forbids this change.")
 	LiftFirst = define("guard.lift-first",
 		"Undo the edit, or remove the guard in reclaim.yaml. An empty list removes all of a key's guards.")
-	HoldsSources       = define("guard.holds-sources", "The changes that cause this change are also held back: %1.")
+	HoldsSources = define("guard.holds-sources",
+		"The deploy also holds back the changes that would cause this forbidden change: %1.")
 	SourceMayHaveMoved = define("guard.source-may-have-moved",
-		"Its %1 comes from %2. If a deploy has already changed %2, undoing the edit may produce yet another value, "+
-			"so remove the guard instead.")
+		"This resource's %1 comes from %2. If a deploy has already changed %2, undoing your edit may not restore "+
+			"the old value, so remove the guard instead.")
 	LiftAndDeploy   = define("guard.lift-and-deploy", "Remove the guard in reclaim.yaml, and deploy the stack first.")
 	RepairForbidden = define("guard.repair-forbidden",
 		"%1 was not changed. %2 To continue, remove that guard in reclaim.yaml and run this command again. An empty "+
@@ -108,6 +109,7 @@ var (
 	ImportHasAlarms = define("guard.import-has-alarms",
 		"A firing alarm fails a deploy, but the deploy is rolled back only with --on-failure rollback --undo-updates.")
 	LetGoPolicy = define("guard.let-go-policy",
-		"%1. The stack policy may have denied the change, and Reclaim does not modify stack policies. The store has "+
-			"a copy as guards, so you can allow all updates with aws cloudformation set-stack-policy, and import again")
+		"%1. The stack policy may have denied the change, and Reclaim does not modify stack policies. Reclaim has "+
+			"saved the policy's restrictions as its own guards, so you can allow all updates with aws cloudformation "+
+			"set-stack-policy, and import again")
 )

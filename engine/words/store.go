@@ -33,9 +33,12 @@ var (
 
 // Forgetting a record or a note, and what is lost with it.
 var (
-	ForgetWhichVersion  = define("forget.which-version", "%1 has %2 generations. Choose one with --gen: %3")
-	ForgetNoNote        = define("forget.no-note", "no tombstone of %1 in %2. Next: %3")
-	ForgetOnlyNote      = define("forget.only-note", "no record %1, only a tombstone. Next: %2")
+	ForgetWhichVersion = define("forget.which-version",
+		"%1 has %2 generations (one physical resource for each replacement). Choose one with --gen: %3")
+	ForgetNoNote = define("forget.no-note",
+		"no tombstone (marker of a dropped record) of %1 in %2. Next: %3")
+	ForgetOnlyNote = define("forget.only-note",
+		"no record %1, only a tombstone (the marker that a dropped record leaves). Next: %2")
 	ForgetNoRecord      = define("forget.no-record", "no record %1 in %2. Next: %3")
 	ForgetKeepsResource = define("forget.keeps-resource", "%1  # the resource stays in AWS, and is no longer listed")
 	OwnAfterLock        = define("lock.own-afterwards", "%1  # run this afterwards, to continue with your own command")
@@ -54,5 +57,7 @@ var (
 	ForgetsDependency = define("forget.dependency", "a dependency of %1")
 	ForgetsBlock      = define("forget.block",
 		"the block on creating it: if the resource exists, the next deploy may create a duplicate")
-	ForgetsTags = define("forget.tags", "its one-time tags: if the resource exists or appears later, nothing proves that it is yours")
+	ForgetsTags = define("forget.tags",
+		"its one-time tags (reclaim:nonce): if the resource exists or appears later, nothing proves that it is "+
+			"yours")
 )

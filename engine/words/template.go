@@ -48,8 +48,9 @@ var (
 	OutputSecret = define("lookup.output-secret",
 		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
 	ImportStale = define("export.import-stale",
-		"the %1 has changed or is gone. If you are deploying a saved plan, make a new plan. To return to an earlier "+
-			"deploy, check out the app's earlier templates, and deploy them together")
+		"the %1, which this stack reads, has changed or is gone since the deploy was planned. If you are "+
+			"deploying a saved plan, make a new plan. To return to an earlier deploy, check out the app's earlier "+
+			"templates, and deploy them together")
 )
 
 // Nested stacks, macros and local code.
@@ -79,7 +80,8 @@ var (
 	MacroFailed     = define("macro.failed", "CloudFormation could not expand the template: %1")
 	MacroNotPlanned = define("macro.not-planned", "the template, its code or its parameters changed after the plan was made. Plan again")
 	MacroExecuted   = define("macro.executed",
-		"its status is %1, so someone executed the change set. Check the stack, and delete it yourself")
+		"its status is %1 instead of REVIEW_IN_PROGRESS, so someone may have executed the change set. Check the "+
+			"stack, and delete it yourself")
 	MacroCleaned    = define("macro.cleaned-up", "deleted the temporary CloudFormation stack %1, which an interrupted plan left behind")
 	MacroNotCleaned = define("macro.not-cleaned-up", "could not delete the temporary CloudFormation stack %1: %2. The next plan tries again")
 

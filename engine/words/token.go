@@ -16,14 +16,14 @@ var (
 	SendsAgainBy = defineRow("sends-again-by", "send it again",
 		"Sends the same request again. This cannot create a duplicate.")
 	TokenOver = defineRow("token-over", "cannot tell",
-		"Nothing was found, and AWS no longer remembers the request. If you create the resource again, you may get a "+
-			"duplicate.")
+		"No resource was found, and AWS no longer remembers the create request. If you create the resource again, "+
+			"you may get a duplicate.")
 	TokenIdle = defineRow("token-idle", "needs its secrets",
-		"Nothing was found. The request contained a secret, which is not stored. To retry safely, deploy with the "+
-			"same parameters before %1.")
+		"No resource was found. The create request contained a secret, which is not stored. To retry safely, "+
+			"deploy with the same parameters before %1.")
 	TokenWaits = defineRow("token-waits", "cannot tell",
-		"Nothing was found, and a removal never repeats a create request. Until %1, deploy or recover can safely "+
-			"find out whether the resource exists.")
+		"No resource was found. Only repeating the create request can show whether it exists, and a command that "+
+			"removes resources never does that. Until %1, deploy or recover can safely repeat the request.")
 	TokenConflict = define("token-conflict",
 		"only an identical request is safe to retry, and this request differs from the first")
 
@@ -32,8 +32,8 @@ var (
 		"Yours, but only partly created: %1. It is recorded as %2. A deploy can finish creating it, or delete it and "+
 			"create it again.")
 	HalfMadeReview = defineRow("half-made-review", "maybe yours, half made",
-		"The create failed halfway: %1. A resource now exists, but without your deploy's one-time tag. Compare it "+
-			"with your request, then choose.")
+		"The create failed halfway: %1. A resource now exists, but without your deploy's one-time tag "+
+			"(reclaim:nonce). Compare it with your request, then decide whether it is yours.")
 	HalfMadeAgain = define("half-made-again", "To delete it and create it again instead: %1")
 
 	MaybeUnknown = define("maybe-unknown", "The resource may have to be replaced, because %1 is not known yet.")

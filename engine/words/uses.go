@@ -14,8 +14,9 @@ var (
 	ImporterUnselected = define("export.importer-unselected",
 		"only a deploy of the whole stack picks up the new value, so omit --only")
 	ImporterMoves = define("export.importer-moves",
-		"its resources move to %1. Release that move first, without changing the export")
-	ImporterStuck      = define("export.importer-cannot-go-back", "%1 cannot go back. "+deployEarlier)
+		"its resources move to %1. Deploy that move first, without changing the export")
+	ImporterStuck = define("export.importer-cannot-go-back",
+		"%1 cannot be rolled back. "+deployEarlier)
 	ImporterUnapproved = define("export.importer-unapproved", "%1 is blocked or not approved")
 	ImportUnticked     = define("export.source-unticked",
 		"%1 needs values from %2. Tick that change too, keep the resource if it was only renamed, or untick all of %1")
@@ -26,9 +27,9 @@ var (
 		"%3 must be deleted first, but stack %2 uses it through the %1, whose value would change. Use a free name or "+
 			"address range for %4, or remove the import from %2 and deploy that stack first")
 	ExportGoesBack = define("export.goes-back",
-		"stack %2 imports the export %1, which would change or go. "+deployEarlier+", or roll back: %3")
+		"stack %2 imports the export %1, which would change or be removed. "+deployEarlier+", or roll back: %3")
 	ExportNeedsTemplates = define("export.needs-earlier-templates",
-		"stack %2 imports the export %1, which would change or go. "+deployEarlier)
+		"stack %2 imports the export %1, which would change or be removed. "+deployEarlier)
 	ImportGoesBack = define("export.import-goes-back",
 		"the earlier deploy needs a value that stack %1 no longer exports. Roll that stack back first, and then repeat this command: %2")
 	BackToUnfinished = define("export.back-to-unfinished",
@@ -36,7 +37,7 @@ var (
 			"%2")
 	RetainedAfterwards = define("export.retained-afterwards", "%1 The resource is then retained instead of deleted.")
 	ExportStaysGone    = define("export.stays-gone",
-		"%1 cannot go back, so neither can the stacks that import it. %2 "+deployEarlier)
+		"%1 cannot be rolled back, so neither can the stacks that import it. %2 "+deployEarlier)
 	ExportCause     = define("export.cause", "the %1 changes or is removed because of %2, and stack %3 imports it")
 	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
 	WeakUserOutside = define("export.weak-user",
@@ -52,7 +53,8 @@ var (
 		"%2 is deleted before its replacement is created, and stack %1 still uses it from before the move. For a "+
 			"short time, the resource does not exist")
 	ImportKept = define("export.import-kept",
-		"stack %2 no longer exports this value of the %1. Only stacks that already imported the value keep it")
+		"this stack keeps the value of the %1 that it imported earlier, although stack %2 no longer exports that "+
+			"value")
 	UsedByOtherStack = defineRow("export.still-used", "%2 still uses it",
 		"This resource is kept, because stack %2 may still use it through the %1. Deploy %2 first, or roll %2 back "+
 			"if you are rolling back this stack.")

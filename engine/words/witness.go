@@ -11,11 +11,12 @@ var (
 		"%1 was published with the code that %2 runs now, and a published version cannot change. If that is not the "+
 			"template's code, publish a new version with your next release.")
 	WouldPublishOther = defineRow("witness.would-publish-other", "needs its release",
-		"Nothing was found. The resource to be published has changed since, so a retry would publish something "+
-			"different. Deploy that release again, or let this resource go if you have reverted the release.")
+		"No published version was found. The resource to be published has changed since the request, so a retry "+
+			"would publish something different. Deploy that release again. If you have reverted the release, let this "+
+			"resource go (stop managing it).")
 	AcceptedStays = define("witness.accepted-stays",
-		"%1 differs from the template, because a change made outside Reclaim was accepted. The template's value is "+
-			"sent when you next edit it.")
+		"%1 differs from the template, because a change made outside Reclaim was accepted. The template's value "+
+			"is sent when you next edit that property.")
 	NoCallForEdit = defineRow("blocked.no-call", "cannot be sent",
 		"The template changes %1, but no API call can apply that change to this resource. Undo the edit, or change "+
 			"the logical ID to replace the resource.")
