@@ -22,16 +22,19 @@ var (
 	NoReplaceDelete = define("answer.no-replace-delete",
 		"This resource cannot be replaced, because AWS has no API call that deletes it.")
 	NoReplaceSeveral = define("answer.no-replace-several",
-		"Several resources match, so none can be replaced. Reclaim one of them. The others are then listed as "+
-			"orphans.")
+		"Several resources match, so none can be replaced. Choose one to keep (reclaim). The others are then "+
+			"listed as orphans.")
 	RunReplaceInUse = define("run.replace-in-use",
-		"The resource is not replaced, because %1 uses it. Reclaim the resource instead.")
+		"Reclaim did not replace this resource, because %1 uses it. To keep the resource in this stack, answer "+
+			"reclaim instead.")
 	RunReplaceNotCurrent = define("run.replace-not-current",
-		"The resource is not replaced, because the stack uses another generation of it. Delete this one instead.")
+		"Reclaim did not replace this resource, because the stack now uses a different resource for the same "+
+			"logical ID. To remove the unused resource, answer delete instead.")
 	NeedsOtherName = define("answer.needs-other-name", "You must then change the resource's name in your template.")
-	ThenBlocked    = define("answer.then-blocked", "Nothing is sent while AWS returns an invalid value for %1.")
-	ThenCompared   = define("answer.then-compared", "The resource is then compared with your template.")
-	ThenUpdated    = defineRow("answer.then-updated", "and sets %1",
+	ThenBlocked    = define("answer.then-blocked",
+		"Reclaim does not update the resource while AWS returns an invalid value for %1.")
+	ThenCompared = define("answer.then-compared", "The resource is then compared with your template.")
+	ThenUpdated  = defineRow("answer.then-updated", "and sets %1",
 		"Then sets the properties that your deploy requested: %1.")
 	ThenLoses   = define("answer.then-loses", "The next deploy asks for approval before it deletes %1.")
 	ThenNothing = define("answer.then-nothing", "Nothing is sent.")

@@ -3,8 +3,8 @@ package words
 // Approvals by kind, and throwaway stacks.
 var (
 	AllowRevisions = define("approval.revisions",
-		`%1, or "allow: {revisions: true}" in reclaim.yaml, approves deleting superseded revisions, such as old `+
-			"function versions")
+		"to approve deleting superseded revisions, such as old function versions, add %1, or set \"allow: "+
+			"{revisions: true}\" in reclaim.yaml")
 	NothingSent = define("approval.all-or-nothing",
 		"nothing was sent, because --all-or-nothing needs every change to be able to run: %1")
 
@@ -12,8 +12,8 @@ var (
 		"%1 is a throwaway stack: destroy --throwaway deletes the resources that it created, and their data, without "+
 			"asking.")
 	ThrowawayTooLate = define("throwaway.too-late",
-		"%1 already has resources, and only a stack's first deploy can declare it throwaway. Omit --throwaway, or "+
-			"use another stack name")
+		"%1 already has resources, and only a stack's first deploy can declare it throwaway (ephemeral). Omit "+
+			"--throwaway, or use another stack name")
 	ThrowawayMisses = define("throwaway.misses",
 		"--throwaway %1 does not match %2, so that stack is not declared throwaway.")
 )
@@ -29,12 +29,14 @@ var (
 	WatchLeavesOut = define("approval.watch", "%1 must wait for an ordinary deploy, because watch approves only plain creates and updates")
 
 	ApprovalInVain = define("approval.in-vain",
-		"First resolve what blocks %1. Otherwise the deploy may delete resources for a release that cannot finish.")
+		"First resolve what blocks %1. Otherwise the deploy may delete resources, and then be unable to make the "+
+			"remaining changes.")
 	AfterUnblocking = define("approval.after-unblocking", "%1  # once you have resolved what blocks %2")
 
 	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
-	WholeNeedsMore  = define("approval.whole-more", "%1, and the approvals that its plan then needs")
+	WholeNeedsMore  = define("approval.whole-more",
+		"%1, and any approvals that the plan needs after the move")
 	WholeNeedsFlags = define("approval.whole-flags", "%1; to continue, add %2")
 	WholeDeferred   = define("approval.whole-deferred",
 		"%1 can be planned only after the stacks that it depends on are deployed. Deploy those stacks first, by name")
@@ -45,10 +47,11 @@ var (
 	ApprovalOrder     = define("approval.order", "--allow-replace %1=%2: expected ID or ID=%3")
 	DecideOnlyReclaim = define("approval.decide-choice",
 		"--decide %1: deploy accepts only the answer reclaim. Use the recover command for other answers")
-	DecideOtherObject = define("approval.decide-object", "--decide %1: the plan would reclaim %2, not %3")
-	ApprovalSpent     = define("approval.spent", "skipping the approval for %1, because no change is left for that resource")
-	OnlySkipsStacks   = define("approval.only-skips-stacks",
-		"--only excludes %1, and every change that new outputs of those stacks would cause")
+	DecideOtherObject = define("approval.decide-object",
+		"--decide %1: the resource that the plan would add to the stack (reclaim) is %2, not %3")
+	ApprovalSpent   = define("approval.spent", "skipping the approval for %1, because no change is left for that resource")
+	OnlySkipsStacks = define("approval.only-skips-stacks",
+		"--only excludes %1, and also any change in another stack that their new outputs would cause")
 	OnlySpent         = define("approval.only-spent", "--only %1: that resource has already been removed")
 	NeedlessIfBlocked = define("approval.needless-blocked", "%1 %2 has no effect while %2 is blocked")
 	NeedlessTakeOver  = define("approval.needless-take-over",

@@ -37,10 +37,12 @@ var (
 	NoBootstrap     = define("assembly.no-bootstrap",
 		"this account and Region are not bootstrapped for the CDK. Only stacks with assets need a bootstrap")
 	PlanIsAPreview = define("assembly.preview",
-		"some values come from the plan of %1, which is not deployed yet. Deploy that stack first, or plan again")
+		"this plan is only a preview: some values come from the plan of %1, which is not deployed yet. Deploy "+
+			"that stack first, or plan again")
 	PlanAwaits     = define("assembly.awaits", "some values come from %1, and are known once that is deployed")
 	ImportReshapes = define("assembly.import-reshapes",
-		"the plan is stale: with the values from %1, the template contains different resources. Plan again")
+		"the plan is stale: now that the values from %1 are known, the template yields a different set of "+
+			"resources. Plan again")
 	AppContextHidden = define("app.context-hidden",
 		"the context value %1 may be a secret, so it was not saved. Pass it again: --context %1=VALUE")
 	StacksUnplanned = define("assembly.unplanned", "these stacks could not be planned, so nothing can be deployed: %1")

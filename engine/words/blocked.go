@@ -6,8 +6,8 @@ var (
 		"%1 was replaced and is being deleted. To finish the delete, deploy the template that replaced it. This "+
 			"template can then create the resource again.")
 	OldOneInTheWay = defineRow("blocked.old-one-in-the-way", "old one still there",
-		"%1 was replaced and has not been deleted yet. To delete it, deploy the template that replaced it. To use it "+
-			"again: %2")
+		"%1 was replaced and has not been deleted yet. To delete it, deploy the template that replaced it. To use "+
+			"the old resource again: %2")
 	InStack = defineRow("blocked.in-stack", "in stack %3",
 		"%1 belongs to the resource %2 of stack %3. If you mean a different resource, use another name.")
 	MayBeRenamed = define("blocked.may-be-renamed",
@@ -18,8 +18,8 @@ var (
 	CreateUnchecked = defineRow("blocked.create-unchecked", "no response",
 		"Reclaim could not check the result of this resource's unfinished create. Plan again.")
 	IDMissing = defineRow("blocked.idmissing", "ID is missing",
-		"The store does not have this resource's physical ID, so nothing is created or deleted. To drop the record: "+
-			"%1")
+		"The store does not have this resource's physical ID, so Reclaim neither creates nor deletes this "+
+			"resource. To make Reclaim forget the resource, without changing AWS: %1")
 	NothingToTakeOver = defineRow("blocked.nothing-to-take-over", "not found",
 		"You asked to take over %1, which does not exist. Correct the ID, or omit --take-over to create the resource.")
 	ParentMissing = defineRow("blocked.parent-missing", "parent is missing",
@@ -29,7 +29,8 @@ var (
 		"%1 already exists, and nothing shows that it belongs to this stack.")
 	RetainedNamesake = define("blocked.retained-namesake",
 		"An earlier run retained a resource with that name, so this is probably the same resource.")
-	LetGoNamesake   = define("blocked.let-go-namesake", "A resource with that name was let go in an earlier recovery.")
+	LetGoNamesake = define("blocked.let-go-namesake",
+		"During an earlier recovery, you told Reclaim to stop managing (let go) a resource with that name.")
 	TakeOverWith    = define("blocked.take-over-with", "To take it over: %1")
 	OwnerUntaggable = define("blocked.owner-untaggable", "This resource type has no tags.")
 	OwnerUnreadable = define("blocked.owner-unreadable", "The resource's tags cannot be read.")
@@ -39,13 +40,15 @@ var (
 	OwnerTags        = define("blocked.owner-tags", "It is tagged %1.")
 	OwnerNone        = define("blocked.owner-none", "The resource has no Reclaim tags.")
 	UncertainRenamed = defineRow("blocked.uncertain-renamed", "uncertain, renamed",
-		"The template has changed %1, but the earlier create of %2 is still unresolved. To finish that create: %3. "+
-			"To stop tracking it: %4")
+		"The template has changed %1, but Reclaim does not know yet whether an earlier deploy created %2. To "+
+			"finish that create: %3. To stop tracking it: %4")
 	AnotherOneNow = defineRow("blocked.another-one-now", "another one now",
 		"Your resource is gone, and a different resource now has its name: yours had %1, and this one has %2.")
-	Retagged = defineRow("blocked.retagged", "in another store", "The resource now has the tags of another store, %1.")
-	TagGone  = defineRow("blocked.tag-gone", "its tag is gone",
-		"The resource no longer has your deploy's one-time tag, so nothing shows that it belongs to this stack.")
+	Retagged = defineRow("blocked.retagged", "in another store",
+		"The resource's tags now say that it is managed from another state store, %1.")
+	TagGone = defineRow("blocked.tag-gone", "its tag is gone",
+		"The resource no longer has the one-time tag (reclaim:nonce) that your deploy set, so nothing shows that "+
+			"it belongs to this stack.")
 	ReadDenied = defineRow("blocked.read-denied", "may not read it",
 		"You do not have permission to read this resource: %1. Grant the permission, then plan again. reclaim policy "+
 			"prints all the permissions that a deploy needs.")
@@ -69,7 +72,7 @@ var (
 		"Could not check whether the new name is free: %1.")
 	ChooseAnotherName = define("blocked.choose-another-name", "Choose another name.")
 	LetGoBefore       = defineRow("blocked.let-go-before", "you let it go before",
-		"%1 used to belong to this stack, but was let go.")
+		"%1 used to belong to this stack, but was let go: Reclaim was told to stop managing it.")
 	NameOfEarlierOne = defineRow("blocked.name-of-earlier-one", "had that name before",
 		"This logical ID used to refer to %1, which was retained. Choose another name, or use the retained resource "+
 			"again with %2")
@@ -82,12 +85,13 @@ var (
 	WaitsForReplacement = defineRow("blocked.waits-for-replacement", "waits for %1",
 		"%1 must be replaced first. Plan again after this deploy.")
 	NowInList = defineRow("blocked.now-in-list", "in a list of %2",
-		"%2 now lists %1 in its property %3, so deleting this resource would remove that entry. To leave the entry "+
-			"to %2: %4")
+		"%2 now lists %1 in its property %3, so deleting this resource would remove that entry. To keep the entry "+
+			"and let %2 manage it: %4")
 	AlsoInList = defineRow("blocked.also-in-list", "in a list of %4",
 		"%1 is declared as the resource %2, and also in the property %3 of %4. Remove one of the two declarations.")
 	Renamed     = defineRow("blocked.renamed", "renamed", "The template renames %3 to %2. Both refer to %1.")
-	RenamedFrom = defineRow("blocked.renamed-from", "renamed from %2", "%1 is still recorded as %2.")
+	RenamedFrom = defineRow("blocked.renamed-from", "renamed from %2",
+		"The resource %1 is still recorded under its old logical ID, %2.")
 	KeepRenamed = define("blocked.keep-renamed",
 		"To keep the resource, undo the rename, or run %1 and then deploy with %2")
 	RemoveRenamed = define("blocked.remove-renamed", "To remove the resource, first deploy without %1.")

@@ -13,33 +13,37 @@ var (
 	ReclaimedThenDeleted = define("change.reclaimed-then-deleted",
 		"The resource will be recorded in the store, and then deleted.")
 	NothingToDelete = defineRow("change.nothing-to-delete", "nothing to delete",
-		"The resource was not found. Reclaim drops its record, and keeps a tombstone in the list of orphans.")
+		"The resource was not found. Reclaim drops its record, and keeps a tombstone (a reminder that it may "+
+			"exist) in the list of orphans.")
 	NeverCreated = defineRow("change.never-created", "nothing to delete",
 		"AWS rejected the resource's create request. Reclaim only drops its record.")
 	TakeOverDropped = defineRow("change.take-over-dropped", "stays, unmanaged",
-		"Taking over this resource never finished. The resource stays in AWS, and Reclaim drops its record.")
+		"An earlier deploy did not finish taking over this resource. The resource stays in AWS, and Reclaim stops "+
+			"tracking it.")
 	EarlierCreateRefused = define("change.earlier-create-refused",
 		"AWS rejected an earlier create request, which created nothing.")
 	ReplacementDropped = define("change.replacement-dropped",
-		"AWS rejected the replacement, so the old resource stays in use.")
+		"AWS rejected the replacement in an earlier deploy, so the old resource stays in use.")
 	AssignedID   = define("change.assigned-id", "AWS assigns the resource's ID.")
 	AssignedIDOf = defineRow("change.assigned-idof", "%1",
 		"AWS assigns the resource's ID. Until then, Reclaim identifies it by %1.")
 	TwinByName = defineRow("change.twin-by-name", "a duplicate",
 		"%1 has the same name, and is not in the store. This deploy creates a duplicate.")
 	TwinLetGo = defineRow("change.twin-let-go", "a duplicate",
-		"%1 was let go in an earlier recovery. This deploy creates a new, empty resource.")
+		"%1 was let go in an earlier recovery, so Reclaim no longer manages it. This deploy creates a new, empty "+
+			"resource.")
 	TwinRetained = defineRow("change.twin-retained", "a duplicate",
 		"An earlier run retained %1. This deploy creates a new, empty resource.")
 	TwinBySettings = defineRow("change.twin-by-settings", "a duplicate",
 		"%1 has the same properties, and is not in the store. This deploy creates a duplicate.")
 	AlsoInCloudFormation = define("change.also-in-cloudformation",
-		"The resource also has the tags of the CloudFormation stack %1. If that stack still manages the resource, do "+
-			"not reclaim it.")
+		"The resource also has the tags of the CloudFormation stack %1. If that stack still manages the resource, "+
+			"do not reclaim it, or two tools will manage it.")
 	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",
 		"The resource exists and has this stack's tags, but is not in the store. Reclaiming it adds it to the store.")
-	RecordedOneGone = define("change.recorded-one-gone", "The recorded resource, %1, is gone.")
-	TakenOver       = defineRow("change.taken-over", "to take over",
+	RecordedOneGone = define("change.recorded-one-gone",
+		"The resource that this stack last deployed, %1, is gone.")
+	TakenOver = defineRow("change.taken-over", "to take over",
 		"Once you approve, this stack manages the existing resource.")
 	DeletedOutside = defineRow("change.deleted-outside", "deleted since, drift",
 		"The resource was deleted outside Reclaim. The deploy creates it again.")
@@ -52,7 +56,7 @@ var (
 		"Reclaim has no proof that this resource is yours, and someone else has changed its %1.")
 	AsTemplateSays = defineRow("change.as-template-says", "does not change", "The resource matches the template.")
 	FinishesOnly   = defineRow("change.finishes-only", "nothing is sent",
-		"Completes the resource's record. Nothing needs to be sent to AWS.")
+		"Reclaim only marks the resource as deployed in the store. Nothing needs to be sent to AWS.")
 	RetainEnds = defineRow("change.retain-ends", "no longer retained", "The resource will no longer be retained: %1.")
 	NotedOnly  = defineRow("change.noted-only", "only its record: %1",
 		"Nothing is sent to AWS. Only the resource's record changes: %1.")

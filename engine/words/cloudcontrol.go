@@ -24,7 +24,8 @@ var (
 			"snapshots")
 	SnapshotNotWhole = define("snapshot-not-whole", "the snapshot %1 is not available yet, so nothing was deleted: %2")
 	NotAsRecorded    = define("not-as-recorded",
-		"the resource does not have this stack's tags and differs from its record, so nothing was deleted")
+		"the resource does not have this stack's tags and differs from what Reclaim deployed, so nothing was "+
+			"deleted")
 	DataWithoutConsent = define("data-without-consent",
 		"deleting the resource destroys %1, which was not approved, so nothing was deleted")
 )

@@ -3,7 +3,8 @@ package words
 // Why an approval does not count for an effect.
 var (
 	RunOtherEffect = define("run.other-effect",
-		"The change turns out to need %1, for an effect that the plan did not show. Plan again to see that effect.")
+		"The change turns out to have an effect that the plan did not show, and that needs the approval %1. Plan "+
+			"again to see that effect.")
 	RunOtherEffectReplaces = define("run.other-effect-replaces",
 		"The change turns out to need a replacement, but %1 approved only the update that the plan showed. First "+
 			"deploy only the edit that needs that approval, and then deploy the rest.")
@@ -14,15 +15,16 @@ var (
 // Why an automatic rollback skips a step.
 var (
 	BackChangedEarlier = define("back.changed-earlier",
-		"An earlier run has changed this resource since the last complete deploy, and an automatic rollback undoes "+
-			"only the run that failed.")
+		"This resource is not rolled back. An earlier run has changed it since the last complete deploy, and an "+
+			"automatic rollback undoes only the run that failed.")
 	BackInUse = define("back.in-use",
 		"The new resource is in use, and may already have data or other dependents, so an automatic rollback does "+
 			"not switch away from it.")
 	BackStaysWith = defineRow("back.stays-with", "stays with %1",
 		"This resource is tied to the new %1, which stays in use.")
 	BackNotListed = define("back.not-listed",
-		"The plan did not list this resource among those that a failure would delete.")
+		"The automatic rollback keeps this resource, because the plan did not list it among those that a failure "+
+			"would delete.")
 )
 
 // ThrowawayUnread warns that nothing will prove whose data a custom resource works on.

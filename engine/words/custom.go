@@ -23,8 +23,8 @@ var (
 		"The handler may return a new physical ID, which would replace the resource.")
 	CustomCannotPlan = defineRow("custom-cannot-plan", "cannot be read", "Cannot prepare the request for the handler: %1.")
 	CustomNoSecrets  = define("custom-no-secrets",
-		"cannot read the custom resource's secret values from %1: %2. Reading them needs that S3 object and this "+
-			"store's key file")
+		"cannot read the custom resource's secret values from %1: %2. To read them, Reclaim needs both that S3 "+
+			"object and this store's key file")
 )
 
 // Requests that are under way.
@@ -46,20 +46,22 @@ var (
 	CustomLogFailed  = define("custom-log-failed", "cannot read the handler's log: %1")
 	CustomNotCleaned = define("custom-not-cleaned", "cannot delete a file that is no longer needed: %1")
 	CustomOldStays   = define("custom-old-stays",
-		"The handler replaced %1. Reclaim sends no Delete request for it until you run the command again with %2 "+
-			"added.")
+		"The handler replaced %1 with a new physical resource. Reclaim sends no Delete request for the old "+
+			"resource until you run the command again with %2 added.")
 	CustomStillUsed = define("custom-still-used",
-		"%1 now manages the same physical resource, so Reclaim only drops this record.")
+		"%1 now manages the same physical resource, so Reclaim sends no Delete request, and only drops this "+
+			"resource's record.")
 	CustomPlanAgain = define("custom-plan-again", "The resource changed since the plan. Run the same command again.")
 	CustomGivenUp   = define("custom-given-up", "Reclaim stopped waiting for the %1, which got no response.")
 )
 
 // Requests that a run left open.
 var (
-	CustomNotChecked = define("custom-not-checked", "The store has no response to the %1, and AWS was not checked.")
-	CustomUnknown    = define("custom-unknown", "Cannot check whether the handler responded to the %1: %2")
-	CustomAnswered   = defineRow("custom-answered", "answered %2", "The handler responded to the %1 with %2.")
-	CustomRunning    = defineRow("custom-running", "no response yet",
+	CustomNotChecked = define("custom-not-checked",
+		"No response to the %1 is recorded, and Reclaim has not checked AWS for one.")
+	CustomUnknown  = define("custom-unknown", "Cannot check whether the handler responded to the %1: %2")
+	CustomAnswered = defineRow("custom-answered", "answered %2", "The handler responded to the %1 with %2.")
+	CustomRunning  = defineRow("custom-running", "no response yet",
 		"The handler has not responded to the %1 yet. It has until %2.")
 	CustomMaybeSent = defineRow("custom-maybe-sent", "perhaps not sent",
 		"The %1 may not have reached the handler. Wait until %2, or retry now with the same request ID.")

@@ -29,9 +29,11 @@ var (
 	StillHeld = define("release.still-held",
 		"The resource is deleted. AWS is still releasing %1, which can take 20 minutes.")
 	HeldTooLong = define("release.too-long",
-		"AWS has not released %1 in time. If that blocks a delete, remove it manually")
+		"AWS has not released %1 in time after this resource was deleted. If that blocks another delete, remove "+
+			"it manually")
 	HeldNotVisible = define("release.not-visible",
-		"The resource is deleted, but Reclaim cannot check whether AWS has released what it used: %1")
+		"The resource is deleted, but Reclaim cannot check whether AWS has released what it used, such as network "+
+			"interfaces: %1")
 )
 
 // What a change destroys. These are parts of a sentence.

@@ -41,21 +41,26 @@ var (
 	RunRecordChanged      = define("run.record-changed", "The resource's record changed during the run. Plan again.")
 	RunChangedMeanwhile   = define("run.changed-meanwhile", "The resource has changed since it was read (%1). Check again.")
 	RunUnplannedAfterWait = define("run.unplanned-after-wait",
-		"After the wait, the resource needs a change that the plan did not show. %1 Plan again.")
-	RunOtherTakenOver = define("run.other-taken-over", "This is not the resource that was taken over. %1 Plan again.")
-	RunPlanOutdated   = define("run.plan-outdated",
+		"Reclaim waited for this resource, and then found that it needs a change that the plan did not show. %1 "+
+			"Plan again.")
+	RunOtherTakenOver = define("run.other-taken-over",
+		"The resource that is now in AWS is not the one that this run took over. %1 Plan again.")
+	RunPlanOutdated = define("run.plan-outdated",
 		"The resource changed after you planned%1. Nothing was sent. Plan again.")
 	RunUnplannedReplace = define("run.unplanned-replace",
 		"The plan did not show that this resource must be replaced. %1 Plan again.")
 	RunFieldChanged       = define("run.field-changed", "%1 changed after you planned. Plan again.")
 	RunFieldChangedUnseen = define("run.field-changed-unseen",
 		"%1 was changed outside Reclaim, and the plan could not read it. Plan again.")
-	RunDecisionVoid  = define("run.decision-void", `Your answer "%1" no longer applies%2. %3 Check again, then decide.`)
-	RunFindingMoved  = define("run.finding-moved", `the result was "%1" and is "%2"`)
-	RunRevisionMoved = define("run.revision-moved", "the record went from revision %1 to %2")
-	RunReadMoved     = define("run.read-moved", `%1 said "%2" and now says "%3"`)
-	RunObjectMoved   = define("run.object-moved", "its ID or one of its properties changed")
-	RunMore          = define("run.more", "and %1 more")
+	RunDecisionVoid = define("run.decision-void", `Your answer "%1" no longer applies%2. %3 Check again, then decide.`)
+	RunFindingMoved = define("run.finding-moved",
+		"the check of this resource said \"%1\" when you answered, and now says \"%2\"")
+	RunRevisionMoved = define("run.revision-moved",
+		"the resource's record in the store has changed, from revision %1 to %2")
+	RunReadMoved   = define("run.read-moved", `%1 said "%2" and now says "%3"`)
+	RunObjectMoved = define("run.object-moved",
+		"the resource's ID or one of its properties changed")
+	RunMore = define("run.more", "and %1 more")
 )
 
 // Creates and updates.
@@ -72,7 +77,8 @@ var (
 			"version: %1")
 
 	RunNeverVisible = define("run.never-visible",
-		"AWS accepted the request to create %1, but does not show the resource. Reclaim keeps its record. Plan again.")
+		"AWS accepted the request to create %1, but does not show the resource. Reclaim keeps tracking the "+
+			"resource. Plan again.")
 	RunReadBeforeCreate = define("run.read-before-create", "The read before the create failed: %1")
 	RunNameTaken        = define("run.name-taken",
 		"%1 already exists, and nothing shows that it belongs to this stack. Nothing was sent. Choose another name, "+
@@ -81,8 +87,10 @@ var (
 		"The resource's record does not contain the request that was sent. To stop tracking the resource: %1")
 	RunTooManyTries      = define("run.too-many-tries", "Stopped after %1 attempts. %2")
 	RunRetryNeedsSecrets = define("run.retry-needs-secrets",
-		"A retry needs secrets, which are not stored. Run a deploy from the template.")
-	RunAppeared          = define("run.appeared", "%1 just appeared with this resource's tags. Nothing was sent. Check again: %2")
+		"Reclaim cannot send the request again, because it contained secrets, which are not stored. Run a deploy "+
+			"from the template.")
+	RunAppeared = define("run.appeared",
+		"%1 just appeared in AWS with this resource's tags, so Reclaim sent no create request. Check again: %2")
 	RunNameShared        = define("run.name-shared", "%1. Rename one of them.")
 	RunNoID              = define("run.no-id", "AWS reported success without an ID")
 	RunCreateNotRecorded = define("run.create-not-recorded",
@@ -112,17 +120,21 @@ var (
 	RunDeleteUnconfirmed = define("run.delete-unconfirmed", "The delete was sent, but could not be confirmed: %1")
 	RunDeleteSlow        = define("run.delete-slow",
 		"AWS accepted the delete, but the resource still exists. The next run checks again.")
-	RunNothingToDelete = define("run.nothing-to-delete", "There is no resource that Reclaim is allowed to delete.")
-	RunRecordGone      = define("run.record-gone", "The resource's record is already gone.")
+	RunNothingToDelete = define("run.nothing-to-delete",
+		"Reclaim deleted nothing, because it found no resource that it can identify as yours.")
+	RunRecordGone = define("run.record-gone", "The resource's record is already gone.")
 )
 
 // Waits.
 var (
 	RunNotVisible   = define("run.not-visible", "AWS does not show the resource yet.")
 	RunUntilGone    = define("run.until-gone", "AWS is deleting it.")
-	RunDeadRunsCall = define("run.dead-runs-call", "The last request of an earlier run could still reach AWS.")
-	RunOldNotGone   = define("run.old-not-gone",
-		"Generation %1 of this resource had the same name, and may not be gone yet.")
+	RunDeadRunsCall = define("run.dead-runs-call",
+		"An earlier run got no response to its last request. Reclaim waits until that request can no longer reach "+
+			"AWS.")
+	RunOldNotGone = define("run.old-not-gone",
+		"An earlier resource for this logical ID (generation %1) had the same name. Reclaim waits, because that "+
+			"resource may not be gone yet.")
 )
 
 // Recovery.
@@ -132,9 +144,10 @@ var (
 	RunLeftAlone        = define("run.left-alone", "The resource is not changed. %1")
 	RunChooseOne        = define("run.choose-one", "Specify which resource you mean: --decide %1=CHOICE:PHYSICAL")
 	RunLeftForPlan      = define("run.left-for-plan", "The resource is kept. The next plan shows the remaining changes. %1")
-	RunLetGo            = define("run.let-go", "Reclaim no longer manages the resource, and keeps a tombstone for it.")
-	RunForgotten        = define("run.forgotten", "The record is dropped. Nothing in AWS was changed.")
-	RunRestored         = define("run.restored", "The resource is managed as %1 again.")
+	RunLetGo            = define("run.let-go",
+		"Reclaim no longer manages the resource, and keeps a tombstone for it: an entry in the list of orphans.")
+	RunForgotten = define("run.forgotten", "The record is dropped. Nothing in AWS was changed.")
+	RunRestored  = define("run.restored", "The resource is managed as %1 again.")
 )
 
 // Details of steps in the journal.
@@ -151,21 +164,29 @@ var (
 	RunReclaimedToDelete = define("run.reclaimed-to-delete", "added to the store so that it can be deleted")
 	RunTakingOver        = define("run.taking-over", "taking over")
 	RunTakenOver         = define("run.taken-over", "taken over")
-	RunReplaced          = define("run.replaced", "replaced by generation %1 because of %2")
-	RunVacated           = define("run.vacated", "gone; generation %1 replaces it")
-	RunDeletedFirst      = define("run.deleted-first", "deleted to make room for generation %1")
-	RunBackTo            = define("run.back-to", "nothing was created; generation %1 is current again")
-	RunCurrentAgain      = define("run.current-again", "current again: generation %1 is rolled back")
-	RunRolledBack        = define("run.rolled-back", "rolled back: generation %1 is current again")
-	RunNoteRestored      = define("run.note-restored", "%1 restored its record from the tombstone")
-	RunForgottenBy       = define("run.forgotten-by", "%1 by %2: %3")
-	RunUnusableRecord    = define("run.unusable-record", "unusable record %1")
-	RunForgottenNote     = define("run.forgotten-note", "tombstone (%1)")
-	RunForgottenRecord   = define("run.forgotten-record", "record (%1; %2)")
-	RunUniqueID          = define("run.unique-id", "unique ID %1")
-	RunOneTimeTag        = define("run.one-time-tag", "one-time tag %1")
-	RunNoTrail           = define("run.no-trail", "no key and no one-time tag")
-	RunLostCreate        = define("run.lost-create", "%1 %2 one-time tag %3")
+	RunReplaced          = define("run.replaced",
+		"replaced by a new resource (generation %1) because of %2")
+	RunVacated = define("run.vacated",
+		"gone; a new resource (generation %1) replaces it")
+	RunDeletedFirst = define("run.deleted-first",
+		"deleted to make room for its replacement (generation %1)")
+	RunBackTo = define("run.back-to",
+		"nothing was created; the old resource (generation %1) is current again")
+	RunCurrentAgain = define("run.current-again",
+		"current again: its replacement (generation %1) is rolled back")
+	RunRolledBack = define("run.rolled-back",
+		"rolled back: the old resource (generation %1) is current again")
+	RunNoteRestored = define("run.note-restored",
+		"%1 restored the resource's dropped record from its tombstone")
+	RunForgottenBy     = define("run.forgotten-by", "%1 by %2: %3")
+	RunUnusableRecord  = define("run.unusable-record", "unusable record %1")
+	RunForgottenNote   = define("run.forgotten-note", "tombstone (%1)")
+	RunForgottenRecord = define("run.forgotten-record", "record (%1; %2)")
+	RunUniqueID        = define("run.unique-id", "unique ID %1")
+	RunOneTimeTag      = define("run.one-time-tag", "one-time tag %1")
+	RunNoTrail         = define("run.no-trail",
+		"no identifier and no one-time tag to find it by")
+	RunLostCreate = define("run.lost-create", "%1 %2 one-time tag %3")
 )
 
 // The run as a whole.

@@ -19,9 +19,11 @@ var (
 	DriftImpossible  = define("drift.impossible", "AWS returned an invalid value. Reclaim does not treat that as drift.")
 	DriftChanged     = define("drift.changed", "%1 changed since the last deploy.")
 	DriftLeadsTo     = define("drift.leads-to", "It now points to %1.")
-	DriftHalfUpdated = define("drift.half-updated", "An interrupted update may be the cause.")
-	DriftOwesWork    = define("drift.owes-work",
-		"No run has finished %1, so two releases may be in service. Run a plan to see what is left to do.")
+	DriftHalfUpdated = define("drift.half-updated",
+		"An interrupted update may have caused this difference.")
+	DriftOwesWork = define("drift.owes-work",
+		"No run has finished %1, so both the old and the new release of your app may be in service. Run a plan to "+
+			"see what is left to do.")
 	DriftTwin = define("drift.twin",
 		"CloudFormation also has a stack named %1, so the resources may be duplicated. Stop whatever deploys that "+
 			"CloudFormation stack, such as a pipeline. To see its resources: %2")
@@ -40,21 +42,24 @@ var (
 	DriftNotAccepted  = define("echo.not-accepted",
 		"not accepted: the template sets the properties that changed in %1, so the next deploy undoes the changes. "+
 			"To keep a value, write it into the template, or list it under ignore: in reclaim.yaml")
-	AcceptNeedsKey = define("echo.accept-needs-key", "the store's hash key is missing, so no value can be accepted. Nothing was changed")
+	AcceptNeedsKey = define("echo.accept-needs-key",
+		"cannot accept the drift, because the key with which the store hashes values is missing. Nothing was "+
+			"changed")
 )
 
 // Values that move without an edit of the template.
 var (
 	ManagedByOthers = define("managed.others", "others (ignore in reclaim.yaml)")
 	ManagedThrough  = define("managed.through", "%1 (%2)")
-	ItsHandover     = define("managed.its-handover", "what its UpdatePolicy leaves to others")
-	ItsConstruct    = define("managed.its-construct", "its construct path")
-	MayFollow       = defineRow("managed.may-follow", "may follow %1", "This resource is updated only if the deploy changes %1.")
-	MayFollowAnew   = defineRow("managed.may-follow-anew", "may be replaced",
+	ItsHandover     = define("managed.its-handover",
+		"which properties its UpdatePolicy leaves to another service")
+	ItsConstruct  = define("managed.its-construct", "its construct path")
+	MayFollow     = defineRow("managed.may-follow", "may follow %1", "This resource is updated only if the deploy changes %1.")
+	MayFollowAnew = defineRow("managed.may-follow-anew", "may be replaced",
 		"This resource changes only if the deploy changes %1.")
 	KeptAsDeployed = define("managed.kept-as-deployed",
-		"Its %1 keeps the deployed value. A reference now returns a different identifier for the same resource, "+
-			"which does not require a replacement.")
+		"Its %1 keeps the deployed value. A reference in that property now returns a different identifier, but "+
+			"still points to the same resource, so no replacement is needed.")
 	ReadAgain    = define("managed.read-again", "attributes read again")
 	NotReadAgain = define("managed.not-read-again", "the attributes of %1 have changed, and could not be read again: %2")
 )

@@ -2,26 +2,32 @@ package words
 
 // The signs for and against an object being yours.
 var (
-	SignLateReport    = define("evidence.sign-late-report", "run %1 reported that it created %2, but could not record that")
-	SignOldID         = define("evidence.sign-old-id", "it has the ID of the old resource, which was replaced")
-	SignSameID        = define("evidence.sign-same-id", "it has the ID that AWS returned to your deploy")
-	SignUntaggable    = define("evidence.sign-untaggable", "this resource type has no tags that could prove ownership")
-	SignTagsUnread    = define("evidence.sign-tags-unread", "its tags could not be read")
-	SignNoTag         = define("evidence.sign-no-tag", "it has no one-time tag")
-	SignSameTag       = define("evidence.sign-same-tag", "its one-time tag %1 matches your deploy's request")
-	SignEarlierTag    = define("evidence.sign-earlier-tag", "its one-time tag %1 matches one of your earlier requests")
-	SignLetGoTag      = define("evidence.sign-let-go-tag", "its one-time tag %1 matches a resource that you let go")
-	SignOtherTag      = define("evidence.sign-other-tag", "its one-time tag %1 matches none of your requests")
-	SignParentStore   = define("evidence.sign-parent-store", "tagged by store %1, from which this store was copied")
-	SignOtherStore    = define("evidence.sign-other-store", "tagged by another store, %1")
-	SignTaggedFor     = define("evidence.sign-tagged-for", "tagged as %1 of stack %2")
-	SignNoStackTags   = define("evidence.sign-no-stack-tags", "it has no tags that identify a stack and a logical ID")
-	SignOtherTool     = define("evidence.sign-other-tool", "tagged %1 by another tool")
-	SignExtraTags     = define("evidence.sign-extra-tags", "tagged %1, which your deploy did not send")
-	SignThereBefore   = define("evidence.sign-there-before", "it existed before your deploy")
-	SignNotListed     = define("evidence.sign-not-listed", "the check before your deploy did not list it")
+	SignLateReport = define("evidence.sign-late-report",
+		"run %1 reported that it created %2, but could not save that result in the store")
+	SignOldID      = define("evidence.sign-old-id", "it has the ID of the old resource, which was replaced")
+	SignSameID     = define("evidence.sign-same-id", "it has the ID that AWS returned to your deploy")
+	SignUntaggable = define("evidence.sign-untaggable", "this resource type has no tags that could prove ownership")
+	SignTagsUnread = define("evidence.sign-tags-unread", "its tags could not be read")
+	SignNoTag      = define("evidence.sign-no-tag", "it has no one-time tag")
+	SignSameTag    = define("evidence.sign-same-tag", "its one-time tag %1 matches your deploy's request")
+	SignEarlierTag = define("evidence.sign-earlier-tag",
+		"its one-time tag (reclaim:nonce), %1, matches an earlier create request for this resource")
+	SignLetGoTag = define("evidence.sign-let-go-tag",
+		"its one-time tag (reclaim:nonce), %1, matches a resource that you stopped managing (let go)")
+	SignOtherTag = define("evidence.sign-other-tag",
+		"its one-time tag (reclaim:nonce), %1, matches none of the create requests recorded for this resource")
+	SignParentStore = define("evidence.sign-parent-store", "tagged by store %1, from which this store was copied")
+	SignOtherStore  = define("evidence.sign-other-store", "tagged by another store, %1")
+	SignTaggedFor   = define("evidence.sign-tagged-for", "tagged as %1 of stack %2")
+	SignNoStackTags = define("evidence.sign-no-stack-tags", "it has no tags that identify a stack and a logical ID")
+	SignOtherTool   = define("evidence.sign-other-tool", "tagged %1 by another tool")
+	SignExtraTags   = define("evidence.sign-extra-tags", "tagged %1, which your deploy did not send")
+	SignThereBefore = define("evidence.sign-there-before", "it existed before your deploy")
+	SignNotListed   = define("evidence.sign-not-listed",
+		"it was not among the resources that Reclaim listed before your deploy")
 	SignAbsentBefore  = define("evidence.sign-absent-before", "it did not exist before your deploy")
-	SignNoCheckBefore = define("evidence.sign-no-check-before", "no check before your deploy is recorded")
+	SignNoCheckBefore = define("evidence.sign-no-check-before",
+		"the store does not say whether it existed before your deploy")
 	SignClaimed       = define("evidence.sign-claimed", "it belongs to %1 of stack %2")
 	SignRivals        = define("evidence.sign-rivals", "it also matches %1")
 	SignUnclaimed     = define("evidence.sign-unclaimed", "it is not recorded under another logical ID")
@@ -39,7 +45,8 @@ var (
 	SignRead          = define("evidence.sign-read", "%1")
 	SignEarly         = define("evidence.sign-early", "AWS can take %1 to show a new resource: %2 left")
 	SignNoRequest     = define("evidence.sign-no-request", "no request is recorded")
-	SignNotSent       = define("evidence.sign-not-sent", "the request is not recorded as sent")
+	SignNotSent       = define("evidence.sign-not-sent",
+		"the store does not show that the create request was sent")
 	SignRefused       = define("evidence.sign-refused", "request %1 was rejected%2: nothing was created")
 	SignExists        = define("evidence.sign-exists", "request %1 was rejected%2: the resource already exists")
 	SignConfirmed     = define("evidence.sign-confirmed", "request %1 succeeded")

@@ -17,20 +17,23 @@ var (
 	FieldPrincipalID = define("field.principal-id",
 		"AWS shows a principal as an ID, which Reclaim could not match to a name")
 	FieldPrincipalGone = define("field.principal-gone", "a principal no longer resolves: AWS shows the ID of a deleted role")
-	FieldNoKey         = define("field.no-key", "sensitive, and the store's hash key is missing")
-	FieldHashOnly      = define("field.hash-only",
+	FieldNoKey         = define("field.no-key",
+		"sensitive, and cannot be compared, because the store's hash key is missing")
+	FieldHashOnly = define("field.hash-only",
 		"sensitive: only its hash is stored, and AWS may format the value differently")
 	FieldAlias     = define("field.alias", "the template has a key alias, and AWS returns the key behind the alias")
 	FieldReference = define("field.reference",
 		"the value comes from a secret, which Reclaim does not read for comparisons")
-	FieldUnkeyed           = define("field.unkeyed", "sensitive, and its hash was made without a key")
+	FieldUnkeyed = define("field.unkeyed",
+		"sensitive, and not compared, because its stored hash was made without the store's key")
 	FieldNotSet            = define("field.not-set", "the template does not set it")
 	FieldExtra             = define("field.extra", "not in the template")
 	FieldUnknown           = define("field.unknown", "the type has no such property")
 	FieldProven            = define("field.proven", "confirmed by %1")
 	FieldStoredDifferently = define("field.stored-differently", "AWS stored it differently")
 	FieldAssumed           = define("field.assumed",
-		"AWS shows a similar value, and no deploy has shown yet how AWS stores the template's value")
+		"AWS shows a similar value, which may only be AWS's formatting of the template's value; no deploy has "+
+			"confirmed that yet")
 	FieldLate            = define("field.late", "AWS still shows the value from before the last deploy")
 	FieldNotApplied      = define("field.not-applied", "the last deploy sent this value, but AWS did not apply it")
 	FieldDisproven       = define("field.disproven", "%1 has changed since the last deploy")

@@ -51,12 +51,14 @@ var (
 		"Probably yours: it did not exist before your deploy, and it exactly matches your deploy's request. There is "+
 			"no proof, because this resource type has no tags.")
 	TooEarly = defineRow("finding.too-early", "too early to say",
-		"One matching resource exists, but AWS may not be showing a second match yet.")
+		"One matching resource exists. It is too early to say that it is yours, because a second match may not be "+
+			"visible in AWS yet.")
 	SeveralEqual = defineRow("finding.several-equal", "%1 candidates",
 		"%1 resources exactly match your deploy's request, and this resource type has no tags. Choose your resource. "+
 			"Reclaim does not change the others.")
 	OneForSeveral = defineRow("finding.one-for-several", "one for %1",
-		"One resource exists in AWS, and it matches %1 resources in the template. Choose which of them it belongs to.")
+		"One resource exists in AWS, and it matches %1 resources in the template. Choose the logical ID that it "+
+			"belongs to.")
 	Overwrote = defineRow("finding.overwrote", "was there before",
 		"Your deploy overwrote a resource that already existed. The resource's previous properties may be lost.")
 	MaybeYours = defineRow("finding.maybe-yours", "maybe yours",
