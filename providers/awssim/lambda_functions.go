@@ -3,6 +3,7 @@ package awssim
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 )
@@ -221,6 +222,9 @@ func (s *Server) createFunction(c *call) (any, *failure) {
 	if f := fn.set(in); f != nil {
 		return nil, f
 	}
+	if f := s.checkNewLayers(c, fn.Layers, nil); f != nil {
+		return nil, f
+	}
 	if f := s.fetchCode(c, in.Code); f != nil {
 		return nil, f
 	}
@@ -282,6 +286,18 @@ func (s *Server) checkFunctionRole(c *call, arn string) *failure {
 	return nil
 }
 
+// checkNewLayers refuses a layer version of the caller's account that does not exist, unless the function has it already.
+// The simulator does not know the layers that other accounts share.
+func (s *Server) checkNewLayers(c *call, layers, attached []string) *failure {
+	for _, arn := range layers {
+		isOwn := strings.Contains(arn, ":"+c.account+":layer:")
+		if isOwn && !slices.Contains(attached, arn) && s.resource(c, "AWS::Lambda::LayerVersion", arn) == nil {
+			return badFunction("Layer version %s does not exist.", arn)
+		}
+	}
+	return nil
+}
+
 func (s *Server) getFunction(c *call, fn *Function) (any, *failure) {
 	out := map[string]any{"Configuration": fn.show(c.now), "Code": fn.showCode()}
 	if len(fn.Tags) > 0 {
@@ -330,6 +346,9 @@ func (s *Server) updateFunctionConfiguration(c *call, fn *Function) (any, *failu
 	}
 	changed := *fn
 	if f := changed.set(in); f != nil {
+		return nil, f
+	}
+	if f := s.checkNewLayers(c, changed.Layers, fn.Layers); f != nil {
 		return nil, f
 	}
 	if in.Role != nil {

@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -123,5 +124,15 @@ func TestAFunctionOutlivesTheServer(t *testing.T) {
 	}
 	if f := again.State().Functions[0]; f.Tags["a"] != "1" || f.CodeSha256 != *out.CodeSha256 || f.Handler != "index.handler" {
 		t.Errorf("read back %+v", f)
+	}
+}
+
+func TestAFunctionCannotBeGivenALayerVersionThatDoesNotExist(t *testing.T) {
+	_, url := newCloud(t, Config{Scale: claimScale})
+	k := newClients(t, url, plainKey, region)
+	const missing = "arn:aws:lambda:eu-west-1:123456789012:layer:tools:1"
+	_, err := k.function(func(in *lambda.CreateFunctionInput) { in.Layers = []string{missing} })
+	if err == nil || !strings.Contains(err.Error(), missing+" does not exist") {
+		t.Errorf("the create returned %v", err)
 	}
 }

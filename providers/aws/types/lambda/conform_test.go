@@ -67,8 +67,8 @@ func inlineCase(b *providertest.Backend, first, second value.Value) providertest
 				"FileSystemConfigs": value.ListOf(object(map[string]any{
 					"Arn": "arn:aws:elasticfilesystem:eu-west-1:111122223333:access-point/fsap-01", "LocalMountPath": "/mnt/books",
 					"S3FilesConfig": map[string]any{"DirectS3Read": "ENABLED"}})),
-				"Layers": value.Of([]string{"arn:aws:lambda:eu-west-1:111122223333:layer:json:4",
-					"arn:aws:lambda:eu-west-1:111122223333:layer:dates:2"}),
+				"Layers": value.Of([]string{"arn:aws:lambda:eu-west-1:444455556666:layer:json:4",
+					"arn:aws:lambda:eu-west-1:444455556666:layer:dates:2"}),
 				"LoggingConfig": object(map[string]any{"LogFormat": "JSON", "ApplicationLogLevel": "DEBUG",
 					"SystemLogLevel": "WARN", "LogGroup": "/ledger/app"}),
 				"TracingConfig":                object(map[string]any{"Mode": "Active"}),
@@ -100,7 +100,7 @@ func inlineCase(b *providertest.Backend, first, second value.Value) providertest
 			"FileSystemConfigs": value.ListOf(object(map[string]any{
 				"Arn": "arn:aws:elasticfilesystem:eu-west-1:111122223333:access-point/fsap-02", "LocalMountPath": "/mnt/books",
 				"S3FilesConfig": map[string]any{"DirectS3Read": "DISABLED"}})),
-			"Layers": value.Of([]string{"arn:aws:lambda:eu-west-1:111122223333:layer:dates:2"}),
+			"Layers": value.Of([]string{"arn:aws:lambda:eu-west-1:444455556666:layer:dates:2"}),
 			"LoggingConfig": object(map[string]any{"LogFormat": "JSON", "ApplicationLogLevel": "ERROR",
 				"SystemLogLevel": "WARN", "LogGroup": "/ledger/app"}),
 			"TracingConfig":                object(map[string]any{"Mode": "PassThrough"}),
