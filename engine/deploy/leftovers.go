@@ -60,7 +60,9 @@ func leftToReplicas(items []ItemResult) int {
 	return len(lists.Filter(items, func(it ItemResult) bool { return it.Replicated }))
 }
 
-// servedRoute returns the plan's warning that a stage keeps serving the route which an item deletes, or "". The result repeats it.
-func servedRoute(it *plan.Item) string {
-	return words.Messages(lists.Filter(it.Why, func(m words.Message) bool { return m.Code == words.RouteStaysServed })).String()
+// snapshotWarnings returns the plan's warnings that an alias or stage keeps serving what an item changes or deletes.
+// The run repeats them once the item is done.
+func snapshotWarnings(it *plan.Item) words.Messages {
+	codes := []words.Code{words.RouteStaysServed, words.RevisionStaysBehind, words.StageStaysBehind}
+	return lists.Filter(it.Why, func(m words.Message) bool { return slices.Contains(codes, m.Code) })
 }

@@ -289,7 +289,9 @@ func (t *task) end(e ending) ItemResult {
 	}
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
 	if e.result == event.Done {
-		reason = words.Join("; ", reason, servedRoute(t.planned))
+		warnings := snapshotWarnings(t.planned)
+		t.warn(warnings...)
+		reason = words.Join("; ", reason, warnings.String())
 	}
 	if t.wasDenied(e) {
 		reason = words.Join("; ", reason, words.SeePolicy.With().String())

@@ -17,4 +17,13 @@ var (
 	RouteStaysServed = define("revision.route-stays-served",
 		"The route %1 is deleted from the API, but a stage keeps serving it, because the deployment %2 is created before the delete. "+
 			"To stop serving the route, deploy again with a new logical ID for the deployment.")
+	StageStaysBehind = define("revision.stage-stays-behind",
+		"MAY BREAK: a stage keeps serving the deployment %1, which still refers to the old %2. The API is updated, but a deployment "+
+			"never changes, so those routes fail once that resource is deleted. Deploy with a new logical ID for the deployment. "+
+			"In the CDK, call api.latestDeployment.addToLogicalId with a new value.")
+	BackParameterNeedsWriter = define("back.parameter-needs-writer",
+		"the rollback would restore a value of the %1 that refers to %3, which stack %2 has deleted. "+
+			"Roll back %2 first, which creates that revision again, and then roll back this stack: %4")
+	BackParameterDeleted = define("back.parameter-deleted",
+		"the rollback would restore a value of the %1 that refers to %3, which stack %2 has deleted. "+deployEarlier)
 )
