@@ -25,10 +25,10 @@ func (e Earlier) parameter(sc resource.Scope, name string) (resource.Answer, boo
 	return resource.Answer{}, false
 }
 
-// WrittenParameter returns the value that the plan's deploy writes to an SSM parameter, which may be unknown or a hash.
-// It is absent if the deploy leaves the value alone.
+// WrittenParameter returns the value that the plan's run writes to an SSM parameter, which may be unknown or a hash.
+// It is absent if the run leaves the value alone.
 func (p *Plan) WrittenParameter(sc resource.Scope, name string) value.Value {
-	if p.Verb != VerbDeploy || p.Stack.Scope != sc {
+	if p.Verb == VerbDestroy || p.Stack.Scope != sc {
 		return value.Value{}
 	}
 	for i := range p.Items {

@@ -135,6 +135,9 @@ func makeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	if err := RecheckImports(ctx, env, p); err != nil {
 		return nil, err
 	}
+	if err := checkSendsNoDeleted(ctx, env, p); err != nil {
+		return nil, err
+	}
 	p.Verb = plan.VerbRollback
 	p.RolledBackRun = way.Run
 	p.Undone = undone

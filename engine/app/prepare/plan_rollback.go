@@ -146,6 +146,9 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 		basis, err = planner.WithRecreatedImports(ctx, pl.PlanEnv(w), w.ID, basis)
 	}
 	if err == nil {
+		basis, err = planner.WithRecreatedParameters(ctx, pl.PlanEnv(w), w.ID, basis)
+	}
+	if err == nil {
 		err = pl.BindStored(ctx, w, s, basis)
 	}
 	if err != nil {

@@ -206,7 +206,11 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	pl.GiveSecrets(w, s, Secrets{})
 	maps.Copy(s.Params.Values, given)
 	s.Params.Given = r.Parameters
-	if err := pl.BindStored(ctx, w, s, s.basisAsOf()); err != nil {
+	basis, err := planner.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, s.basisAsOf())
+	if err != nil {
+		return nil, err
+	}
+	if err := pl.BindStored(ctx, w, s, basis); err != nil {
 		return nil, err
 	}
 	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)

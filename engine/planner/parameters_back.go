@@ -1,0 +1,186 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner/movecheck"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// Going back uses the SSM values that the earlier deploy read. Unlike an import, such a value does not keep its resource from being
+// deleted, so it may name a layer's version that no longer exists (S24).
+
+// A deadValue is an earlier value of an SSM parameter that names an object which the parameter's stack has since deleted.
+type deadValue struct {
+	resource.Answered
+	writer   record.StackID
+	deleted  *plan.Item        // the item that gave up the object
+	run      *record.Execution // the first run whose plan had that item
+	isUndone bool              // a rollback has undone that run, or is planned to
+}
+
+// WithRecreatedParameters returns an earlier deploy's basis with the new value of each SSM parameter whose deleted revision the
+// writer's rollback has recreated, or is going to recreate.
+func WithRecreatedParameters(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
+	dead, err := findDeadValues(ctx, env, stack, basis)
+	if err != nil {
+		return basis, err
+	}
+	basis.Answers = slices.Clone(basis.Answers)
+	for _, d := range lists.Filter(dead, func(d deadValue) bool { return d.isUndone }) {
+		now, err := answer(ctx, env, stack, []resource.Lookup{d.Lookup})
+		if err != nil {
+			return basis, err
+		}
+		isRecreated, err := namesRecreated(ctx, env, d.writer, now[d.Lookup].Value)
+		if err != nil {
+			return basis, err
+		}
+		if isRecreated {
+			basis.Answers[slices.IndexFunc(basis.Answers, d.isLookupOf)].Answer = now[d.Lookup]
+		}
+	}
+	return basis, nil
+}
+
+// WithoutDeadParameters returns an earlier deploy's basis without the SSM values that name a deleted object, so that a new deploy of
+// the same source reads those parameters again.
+func WithoutDeadParameters(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
+	dead, err := findDeadValues(ctx, env, stack, basis)
+	for _, d := range dead {
+		basis.Answers = slices.DeleteFunc(slices.Clone(basis.Answers), d.isLookupOf)
+	}
+	return basis, err
+}
+
+// checkSendsNoDeleted refuses a rollback that would send a dead value. A resource that still has the value may keep it.
+func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	dead, err := findDeadValues(ctx, env, p.Stack, p.Basis)
+	for _, d := range dead {
+		if !p.Any(d.isSentBy) {
+			continue
+		}
+		provider, isKnown := env.Cloud.Provider(d.deleted.Type)
+		if isKnown && provider.Schema().Revision && d.run.Verb == record.VerbDeploy {
+			first := movecheck.RollbackLine(env.Flags, d.run.ID)
+			return words.BackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
+		}
+		return words.BackParameterDeleted.With(d.Lookup, d.writer.Name, d.deleted.ID).AsRefusal()
+	}
+	return err
+}
+
+func (d deadValue) isLookupOf(a resource.Answered) bool { return a.Lookup == d.Lookup }
+
+func (d deadValue) isSentBy(it *plan.Item) bool {
+	name := givenUp(d.deleted)
+	adds := func(f diff.Field) bool { return f.Changes() && state.HasName(f.Desired, name) }
+	isInCreate := createsObject(it) && state.HasName(value.OfMap(it.Desired), name)
+	return it.CanRun() && (isInCreate || slices.ContainsFunc(it.Fields, adds))
+}
+
+// findDeadValues returns the dead values among the SSM values of a basis.
+func findDeadValues(ctx context.Context, env decide.Env, reader record.StackID, basis record.Basis) (dead []deadValue, _ error) {
+	read := lists.Filter(basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupParameter && a.Value.IsScalar() })
+	if len(read) == 0 {
+		return nil, nil
+	}
+	err := env.Store.Read(ctx, func(v record.View) error {
+		stacks, err := v.Stacks()
+		if err != nil {
+			return err
+		}
+		for _, writer := range lists.Filter(stacks, func(s record.StackID) bool { return s.Scope == reader.Scope && s != reader }) {
+			records, err := record.UsableRecords(v, writer)
+			if err != nil {
+				return err
+			}
+			for _, old := range lists.Filter(read, func(a resource.Answered) bool { return hasRewritten(records, a) }) {
+				d, err := findDelete(v, writer, old, env.Earlier)
+				if err != nil {
+					return err
+				}
+				hasItsName := func(r record.Record) bool { return r.Type == d.deleted.Type && r.Physical == givenUp(d.deleted) }
+				if d != nil && !slices.ContainsFunc(records, hasItsName) {
+					dead = append(dead, *d)
+				}
+			}
+		}
+		return nil
+	})
+	return dead, err
+}
+
+// hasRewritten reports whether one of the records is an SSM parameter that no longer has an earlier value.
+func hasRewritten(records []record.Record, old resource.Answered) bool {
+	return slices.ContainsFunc(records, func(r record.Record) bool {
+		return r.Type == resource.ParameterType && r.Physical == old.Name && !value.Equal(r.Params[resource.ParameterValue], old.Value)
+	})
+}
+
+// findDelete searches a stack's history for the delete of an object that a value names. It returns nil if there is none.
+// The journal proves the delete, and the run's plan has the object's physical ID.
+func findDelete(v record.View, writer record.StackID, old resource.Answered, earlier plan.Earlier) (*deadValue, error) {
+	runs, err := v.Executions(writer)
+	if err != nil {
+		return nil, err
+	}
+	steps, err := v.Steps(writer, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	deletes := lists.Filter(steps, record.Step.Deletes)
+	for i := range runs {
+		p := optional.Value(plan.Load(v, runs[i].Plan)) // A plan that is pruned or unreadable shows nothing.
+		if p == nil || runs[i].Refused {
+			continue
+		}
+		since := runIDs(runs[i:])
+		gone := lists.Where(p.Items, func(it *plan.Item) bool {
+			deletesIt := func(s record.Step) bool { return isDeleteOf(it, s) && slices.Contains(since, s.Execution) }
+			return state.HasName(old.Value, givenUp(it)) && slices.ContainsFunc(deletes, deletesIt)
+		})
+		if len(gone) > 0 {
+			return &deadValue{Answered: old, writer: writer, deleted: gone[0], run: &runs[i], isUndone: isUndone(runs, i, earlier)}, nil
+		}
+	}
+	return nil, nil
+}
+
+// givenUp returns the physical ID of the object that an item replaces or deletes, or "".
+func givenUp(it *plan.Item) string {
+	switch it.Action {
+	case action.Replace:
+		return it.Old
+	case action.Delete:
+		return it.Physical
+	}
+	return ""
+}
+
+// isDeleteOf reports whether a step that deletes concerns the object that an item gives up. A replacement has the new generation.
+func isDeleteOf(it *plan.Item, s record.Step) bool {
+	if it.Action == action.Replace {
+		return s.ID == it.ID && s.Gen < it.Gen
+	}
+	return s.ID == it.ID && s.Gen == it.Gen
+}
+
+// isUndone reports whether a later or a planned rollback returns to a deploy before runs[i].
+func isUndone(runs []record.Execution, i int, earlier plan.Earlier) bool {
+	before := runIDs(runs[:i])
+	hasUndone := func(e record.Execution) bool { return e.Verb == record.VerbRollback && slices.Contains(before, e.Basis.AsOf) }
+	willUndo := func(p *plan.Plan) bool { return slices.Contains(p.Undone, runs[i].ID) }
+	return slices.ContainsFunc(runs[i+1:], hasUndone) || slices.ContainsFunc(earlier, willUndo)
+}
