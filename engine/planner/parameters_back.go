@@ -180,7 +180,9 @@ func isDeleteOf(it *plan.Item, s record.Step) bool {
 // isUndone reports whether a later or a planned rollback returns to a deploy before runs[i].
 func isUndone(runs []record.Execution, i int, earlier plan.Earlier) bool {
 	before := runIDs(runs[:i])
-	hasUndone := func(e record.Execution) bool { return e.Verb == record.VerbRollback && slices.Contains(before, e.Basis.AsOf) }
+	hasUndone := func(e record.Execution) bool {
+		return e.Verb == record.VerbRollback && slices.Contains(before, e.Basis.AsOf)
+	}
 	willUndo := func(p *plan.Plan) bool { return slices.Contains(p.Undone, runs[i].ID) }
 	return slices.ContainsFunc(runs[i+1:], hasUndone) || slices.ContainsFunc(earlier, willUndo)
 }
