@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
@@ -110,14 +111,28 @@ func (t *task) keepSnapshot(refused *record.Record, newest string) bool {
 }
 
 // explainSameRevision returns the message for a create that was refused because an equal revision exists. It suggests
-// taking over the newest revision if the stack has no record of it, and otherwise a move. Any other revision has older
-// content.
+// taking over the newest revision if the stack has no record of it, and a move if its logical ID leaves the template.
+// Any other revision has older content.
 func (t *task) explainSameRevision(rec *record.Record, newest string) words.Message {
 	isNewest := func(r *record.Record) bool { return r.Physical == newest }
-	if newest == "" || t.records.Any(isNewest) {
-		return words.RunSameRevision.With()
+	if newest == "" {
+		return words.RunSameRevisionOnly.With()
 	}
-	return words.RunSameRevisionUnrecorded.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, newest))
+	holders := t.records.Find(isNewest)
+	if len(holders) == 0 {
+		return words.RunSameRevisionUnrecorded.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, newest))
+	}
+	if !t.leavesTemplate(holders[0].ID) {
+		return words.RunSameRevisionOnly.With()
+	}
+	pair := plan.Qualified(t.stack.Name, holders[0].ID) + "=" + plan.Qualified(t.stack.Name, rec.ID)
+	return words.RunSameRevision.With(command.Shell("--move", pair))
+}
+
+// leavesTemplate reports whether the run's plan removes every generation of a resource, so that a move can take it.
+func (t *task) leavesTemplate(id string) bool {
+	isWanted := func(it *plan.Item) bool { return it.ID == id && !it.Removal }
+	return t.deployment != nil && !t.deployment.req.Plan.Any(isWanted)
 }
 
 // findExisting returns the existing object that made the service refuse a create, or nil if no read shows it. It waits

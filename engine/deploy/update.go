@@ -52,12 +52,16 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		rec.DependsOn = union(rec.DependsOn, s.Refs) // Until the update ends, the object may use both the old and the new dependencies.
 	}
 	t.owe(s, u.work)
+	editedAt := rec.EditedAt()
 	if end := t.runCalls(ctx, rec, u.calls); end != proceed {
 		return suggestOmit(s, end)
 	}
 	u.Promised = promisedBy(u.calls)
 	if len(u.calls) > 0 {
 		rec.TouchedAt = t.now().UTC() // The visibility delay counts from the answer (S12).
+	}
+	if u.writesOnlyTags(t.provider.Schema()) {
+		rec.Retag = record.Retag{At: rec.TouchedAt, EditedAt: editedAt}
 	}
 	if end := t.afterWrite(ctx, rec, u.work); end != proceed {
 		return end
@@ -84,6 +88,12 @@ type preparedUpdate struct {
 	written  []string  // the top-level params that the calls change
 	withheld []string  // those that they cannot change, because a call would carry a blocked one (S30)
 	resolved value.Map // the template's params with their secrets
+}
+
+// writesOnlyTags reports whether the update has calls, and they send nothing but tags.
+func (u preparedUpdate) writesOnlyTags(schema *resource.Schema) bool {
+	isOther := func(param string) bool { return param != schema.TagParam }
+	return len(u.calls) > 0 && !slices.ContainsFunc(union(u.written, resource.ParamsOf(u.calls)), isOther)
 }
 
 // prepareUpdate works out the calls of an update. It reads the secrets that they need, but sends nothing.

@@ -70,7 +70,11 @@ var (
 		"The unfinished create of %1 may have left an identical resource. Resolve that create first: %2")
 	RunSameRevision = define("run.same-revision",
 		"Lambda does not publish a new version of an unchanged function. Edit the function, or keep its existing "+
-			"version with --move.")
+			"version: %1")
+
+	RunSameRevisionOnly = define("run.same-revision-only",
+		"Lambda does not publish a new version of an unchanged function. Edit the function, or revert the change to "+
+			"its version.")
 
 	RunSameRevisionUnrecorded = define("run.same-revision-unrecorded",
 		"Lambda does not publish a new version of an unchanged function. Edit the function, or take over its newest "+
@@ -200,6 +204,7 @@ var (
 	RunOutputsTooLarge = define("run.outputs-too-large",
 		"The outputs take %1 bytes, which exceeds the limit of %2, so they are not stored.")
 	RunDeletesLeft     = define("run.deletes-left", "no create is uncertain, but the delete of %1 is not finished")
+	RunUpdatesLeft     = define("run.updates-left", "no create is uncertain; the next deploy finishes the update of %1")
 	RunNothingToDo     = define("run.nothing-to-do", "nothing to do")
 	RunStoppedEarly    = define("run.stopped-early", "%1; stopped early: %2")
 	RunEmergencyFailed = define("run.emergency-failed", "%1; the emergency file could not be written either: %2; not recorded: %3")

@@ -158,6 +158,9 @@ func (s *scanner) record(r *Record) {
 	if s.has("lasting") {
 		unmarshal(s, &r.Lasting)
 	}
+	if s.has("retag") {
+		unmarshal(s, &r.Retag)
+	}
 	if s.has("custom") {
 		unmarshal(s, &r.Custom)
 	}

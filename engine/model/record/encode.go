@@ -94,6 +94,10 @@ func (p *printer) record(r *Record) {
 		p.name("lasting")
 		p.marshal(r.Lasting)
 	}
+	if r.Retag != (Retag{}) {
+		p.name("retag")
+		p.marshal(r.Retag)
+	}
 	if r.Custom != nil {
 		p.name("custom")
 		p.marshal(r.Custom)

@@ -79,6 +79,12 @@ type Lasting struct {
 	Text string `json:"text"`
 }
 
+// Retag describes an update that wrote only tags. It holds only until the next changing call moves Record.TouchedAt.
+type Retag struct {
+	At       time.Time `json:"at"`                // Record.TouchedAt after that update
+	EditedAt time.Time `json:"editedAt,omitzero"` // Record.EditedAt before that update
+}
+
 // Ref is a dependency.
 type Ref struct {
 	ID  string `json:"id"`
@@ -164,12 +170,22 @@ type Record struct {
 	TagsBehind bool `json:"tagsBehind,omitempty"`
 	// Lasting is the latest side effect of the resource's calls that no rollback undoes.
 	Lasting Lasting `json:"lasting,omitzero"`
+	// Retag is the latest update that wrote only tags, as the update after a move does.
+	Retag Retag `json:"retag,omitzero"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
 	// PendingRollout is work that must succeed before the last write counts as deployed, or nil.
 	PendingRollout *PendingRollout `json:"follow,omitempty"`
 	// RolledOut is of the latest such work that has begun under an UpdatePolicy, or nil.
 	RolledOut *RolledOut `json:"rolledOut,omitempty"`
+}
+
+// EditedAt returns the time of the last call that may have changed more than the resource's tags.
+func (r *Record) EditedAt() time.Time {
+	if r.Retag.At.Equal(r.TouchedAt) {
+		return r.Retag.EditedAt
+	}
+	return r.TouchedAt
 }
 
 // DeleteBegun reports whether a delete may have been sent, and was not refused.

@@ -124,7 +124,7 @@ func (in *Input) unchangedSubject(own ends, old *record.Record, create *plan.Ite
 		if subject == nil || !state.Mentions(of, subject) || !in.changesOnlyTags(own[subject.Address()]) {
 			continue
 		}
-		if subject.TouchedAt.Before(in.currentAt(old)) || in.wasRefusedAsSame(create.ID, subject) {
+		if subject.EditedAt().Before(in.currentAt(old)) || in.wasRefusedAsSame(create.ID, subject) {
 			return subject
 		}
 	}
@@ -171,10 +171,10 @@ func (in *Input) changesOnlyTags(it *plan.Item) bool {
 	return !slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return (f.Changes() || f.Edited) && f.Path.Top() != tags })
 }
 
-// wasRefusedAsSame reports whether the service has refused a create as a second revision, and its resource was not written since.
+// wasRefusedAsSame reports whether the service has refused a create as a second revision, and its resource was not edited since.
 // A deploy that was rolled back counts too. Otherwise a pipeline that rolls back would repeat the same create forever.
 func (in *Input) wasRefusedAsSame(id string, subject *record.Record) bool {
-	isRefusal := func(p record.Problem) bool { return p.ID == id && p.SameRevision && !subject.TouchedAt.After(p.At) }
+	isRefusal := func(p record.Problem) bool { return p.ID == id && p.SameRevision && !subject.EditedAt().After(p.At) }
 	return slices.ContainsFunc(in.Runs, func(run record.Execution) bool { return slices.ContainsFunc(run.Problems, isRefusal) })
 }
 
