@@ -93,8 +93,8 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	if len(s.failedOutputs) > 0 {
 		o.failOutputs(s.failedOutputs)
 	}
-	if ids := s.unfinishedDeletes(); s.lock.Verb == record.VerbRecover && len(items)+len(o.Exits) == 0 && len(ids) > 0 {
-		o.Summary = words.RunDeletesLeft.With(words.Some(ids, 5)).String()
+	if s.lock.Verb == record.VerbRecover && len(items)+len(o.Exits) == 0 {
+		o.Summary = s.idleRecoverySummary()
 	}
 	return s.conclude(ctx, o, counts)
 }
@@ -111,8 +111,19 @@ func (o *Outcome) failOutputs(names []string) {
 // HasLooseEnds reports whether a release is live, but has left a resource to delete or an output unresolved.
 func (o *Outcome) HasLooseEnds() bool { return len(o.LeftToDelete)+len(o.FailedOutputs) > 0 }
 
-func (s *activeRun) unfinishedDeletes() (ids []string) {
-	for _, r := range s.records.Find(func(r *record.Record) bool { return r.Status == record.Deleting }) {
+// idleRecoverySummary is the summary of a recovery that found no uncertain create. It names what other commands must finish.
+func (s *activeRun) idleRecoverySummary() string {
+	if ids := s.idsWithStatus(record.Deleting); len(ids) > 0 {
+		return words.RunDeletesLeft.With(words.Some(ids, 5)).String()
+	}
+	if ids := s.idsWithStatus(record.Updating); len(ids) > 0 {
+		return words.RunUpdatesLeft.With(words.Some(ids, 5)).String()
+	}
+	return summary(nil, s.halt.draining())
+}
+
+func (s *activeRun) idsWithStatus(status record.Status) (ids []string) {
+	for _, r := range s.records.Find(func(r *record.Record) bool { return r.Status == status }) {
 		ids = append(ids, r.ID)
 	}
 	slices.Sort(ids)
