@@ -1,8 +1,11 @@
 package describe
 
 import (
+	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -20,6 +23,9 @@ func Calls(it *plan.Item) string {
 		}
 		calls = append(calls, call)
 	}
+	if pending := unknownProperties(it); len(calls) > 0 && len(pending) > 0 {
+		calls = append(calls, "and any calls to set its "+strings.Join(pending, " and "))
+	}
 	if len(calls) == 0 && len(it.Calls) > 0 {
 		calls = []string{"none, as long as the rule is shared"}
 	}
@@ -30,4 +36,20 @@ func Calls(it *plan.Item) string {
 		}
 	}
 	return words.Join("; ", parts...)
+}
+
+// unknownProperties returns the properties that an update may write although its planned calls leave them out, because
+// their values are known only during the deploy.
+func unknownProperties(it *plan.Item) (properties []string) {
+	if it.Action != action.Update {
+		return nil
+	}
+	for _, f := range it.Fields {
+		property := f.Path.Top()
+		isListed := slices.Contains(properties, property) || slices.Contains(it.Calls, "later "+property)
+		if f.Verdict == diff.Unknown && !f.Immutable && !isListed {
+			properties = append(properties, property)
+		}
+	}
+	return properties
 }

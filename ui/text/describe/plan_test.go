@@ -152,4 +152,9 @@ func TestCallsExplainThoseThatDependOnAnUnknownValue(t *testing.T) {
 	if got := Calls(&plan.Item{Calls: []string{"CreateRole", "later Policies"}}); got != "CreateRole, then calls to set its Policies" {
 		t.Error(got)
 	}
+	update := &plan.Item{Action: action.Update, Calls: []string{"UpdateFunctionCode (Code)"},
+		Fields: []diff.Field{{Path: "Code", Verdict: diff.Changed}, {Path: "Layers", Verdict: diff.Unknown}}}
+	if got := Calls(update); got != "UpdateFunctionCode (Code), and any calls to set its Layers" {
+		t.Error(got)
+	}
 }
