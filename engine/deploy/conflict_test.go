@@ -102,6 +102,30 @@ func TestOtherRefusalsOfAReplacementDeleteNothingFirst(t *testing.T) {
 	}
 }
 
+// S10: the handler has met its own new object, which the search lists but cannot read.
+func TestAConflictIsNotRecordedAfterAnIncompleteSearch(t *testing.T) {
+	reachedCreate := false
+	for allowedReads := range 5 {
+		w := newWorld(t)
+		wantDone(t, w.deploy(namedQuery("a", "one")))
+		w.elapse()
+		sent := len(w.sim.Log())
+		w.sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.HalfMadeUnnamed, Code: "AlreadyExists"})
+		w.sim.AddFault(awssim.Fault{Operation: "GetResource", Kind: awssim.Denied, Skip: allowedReads, Times: -1})
+		o := w.deploy(namedQuery("a", "two"))
+		if len(w.changing(sent)) == 0 {
+			continue
+		}
+		reachedCreate = true
+		if rec := w.records()["It"]; rec.Gen != 2 {
+			t.Errorf("after %d reads, the new object has no record: %s", allowedReads, problems(o))
+		}
+	}
+	if !reachedCreate {
+		t.Error("no deploy sent the create")
+	}
+}
+
 // S14: the function's role is new, but no role can make a retired runtime acceptable.
 func TestARetiredRuntimeIsNotRetried(t *testing.T) {
 	w := newWorld(t)

@@ -47,8 +47,9 @@ func (t *task) settleConflict(ctx context.Context, s *decide.Subject, rec *recor
 	return t.recordConflict(ctx, s, rec, old, refusal)
 }
 
-// findsOnlyOld reports whether a search after the visibility delay finds nothing but the old object. Under a token, "exists" alone
-// does not prove that nothing was created, because a handler may have repeated its request and met its own object (S10).
+// findsOnlyOld reports whether a complete search after the visibility delay finds nothing but the old object.
+// Under a token, "exists" alone does not prove that nothing was created, because a handler may have repeated its
+// request and met its own object (S10).
 func (t *task) findsOnlyOld(ctx context.Context, rec *record.Record) bool {
 	if end := t.sleepUntil(ctx, windowEnd(rec, t.provider.Schema()), words.RunNotVisible.With()); end.ended() {
 		return false
@@ -61,7 +62,8 @@ func (t *task) findsOnlyOld(ctx context.Context, rec *record.Record) bool {
 		return false
 	}
 	found := recovery.Judge(evidence).Verdict
-	return found == verdict.Unreadable || found == verdict.Deleting
+	foundNothingNew := found == verdict.Unreadable || found == verdict.Deleting
+	return foundNothingNew && evidence.SearchedAll()
 }
 
 // recordConflict drops the record of the refused create, and makes the old generation current again in the same transaction.

@@ -49,10 +49,10 @@ func (e *Evidence) has(key resource.Key) bool {
 	return slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool { return c.Key.Equal(key) })
 }
 
-// searchedAll reports whether the searches have read every object that could be ours. Otherwise an empty result proves
+// SearchedAll reports whether the searches have read every object that could be ours. Otherwise an empty result proves
 // nothing. A listed object that could not be read is ignored if another record claims it, or if another read has
 // returned it.
-func (e *Evidence) searchedAll() bool {
+func (e *Evidence) SearchedAll() bool {
 	unexplained := func(key resource.Key) bool {
 		_, claimed := e.Claims[e.Schema.Physical(key)]
 		return !claimed && !e.has(key)

@@ -184,7 +184,7 @@ func (q *inquiry) atKey() bool {
 // second equal rule. A retry is then as safe as a retry at a known key: if the first attempt runs late, one of the two
 // fails, and the one-time tag finds the other.
 func (q *inquiry) refusesSecond() bool {
-	findable := q.schema.Taggable() && q.searchedAll()
+	findable := q.schema.Taggable() && q.SearchedAll()
 	exclusive := q.schema.RefusesRepeat || q.schema.Contested(q.intent.Params, q.intent.Params) != ""
 	return q.intent.Token == "" && findable && exclusive
 }
@@ -194,7 +194,7 @@ func (q *inquiry) refusesSecond() bool {
 // handler may have left an object before it set the tags.
 func (q *inquiry) leftNoTrace() bool {
 	unanswered := q.intent.Unanswered() && q.intent.Request() == ""
-	searchedTwice := q.Searches >= 2 && q.searchedAll()
+	searchedTwice := q.Searches >= 2 && q.SearchedAll()
 	return q.schema.HarmlessTwin && unanswered && searchedTwice
 }
 
@@ -211,7 +211,7 @@ func (q *inquiry) existsUnexplained() bool {
 func (q *inquiry) presumable(o *object) bool {
 	// An acknowledged write is at its key, however the service has spelled it (S9).
 	fits := o.equal || (q.atKey() && q.acknowledged())
-	isNew := q.absentBefore() && q.searchedAll()
+	isNew := q.absentBefore() && q.SearchedAll()
 	mayHaveRun := q.acknowledged() || q.maybeSent()
 	if q.schema.Taggable() {
 		return false

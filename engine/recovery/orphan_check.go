@@ -264,5 +264,5 @@ func searchable(e *Evidence) bool {
 	placed := !s.Unlisted && !slices.ContainsFunc(slices.Concat(s.Key, s.Natural, s.Parent), unknown)
 	hasNonces := s.Taggable() && len(e.Record.Nonces()) > 0
 	byNonce := placed && hasNonces && !s.KeyByParams()
-	return s.Complete(e.Record.Key) || (byNonce && e.searchedAll())
+	return s.Complete(e.Record.Key) || (byNonce && e.SearchedAll())
 }

@@ -90,7 +90,7 @@ func (q *inquiry) refusalLeftNothing() bool {
 	if refusal == "" || (refusal == resource.RefusedMidway && q.endedRecently()) {
 		return false
 	}
-	return q.readSucceeded() && q.searchedAll() && !slices.ContainsFunc(q.Candidates, q.mayBeLeftover)
+	return q.readSucceeded() && q.SearchedAll() && !slices.ContainsFunc(q.Candidates, q.mayBeLeftover)
 }
 
 // mayBeLeftover reports whether a failed create may have created the candidate. Params are not compared, because a
