@@ -56,7 +56,16 @@ func (c *chooser) partsOf(rename names.Rename, s *namedStack, m Match) (parts []
 			}
 		}
 	}
-	return parts
+	return withoutRivals(parts)
+}
+
+// withoutRivals drops the moves that share a source or a target with another move. Paths are compared without their
+// hashes, so two parts can map to one path, as Data20240101 and Data20250101 do. The user must then choose.
+func withoutRivals(moves []record.Move) []record.Move {
+	return lists.Filter(moves, func(m record.Move) bool {
+		sharesEnd := func(other record.Move) bool { return other.From == m.From || other.To == m.To }
+		return len(lists.Filter(moves, sharesEnd)) == 1
+	})
 }
 
 // isFree reports whether a move can be added without a conflict with the records or with a chosen move.
