@@ -74,6 +74,11 @@ func (rp *Repair) Decision(f *recovery.Finding, o recovery.Option) record.Decisi
 
 // Recover saves the request's decisions and applies them. It sets r.Parallel itself.
 func (rp *Repair) Recover(ctx context.Context, r deploy.RecoverRequest, ctl prepare.Control) (runner.Result, error) {
+	// Finishing a create writes properties, so a recovery must not run without the paths that reclaim.yaml excludes.
+	file, err := rp.Project()
+	if err != nil && file.MayLimitWrites() {
+		return runner.Result{}, err
+	}
 	w, err := rp.Connect(ctx, r.Stack)
 	if err != nil {
 		return runner.Result{}, err

@@ -46,13 +46,15 @@ func (ws *Workspace) findProject() (project.File, error) {
 
 // ProjectForRemoval is Project for a destroy or a repair, which work from the store and need no template.
 // If the file has errors, it warns and returns an empty file. But it fails if the file may have a guard against the
-// removal, unless the user has passed --ignore-protection.
+// removal or may choose the credentials, unless a flag overrides that setting.
 func (ws *Workspace) ProjectForRemoval() (project.File, error) {
 	file, err := ws.Project()
 	if err == nil {
 		return file, nil
 	}
-	if file.MayForbidRemoval() && !ws.Asked.IgnoreProtection {
+	maySkipGuard := file.MayForbidRemoval() && !ws.Asked.IgnoreProtection
+	mayUseOtherCredentials := file.MayChooseCredentials() && ws.Role == "" && ws.Profile == ""
+	if maySkipGuard || mayUseOtherCredentials {
 		return file, err
 	}
 	firstProblem, _, _ := strings.Cut(err.Error(), "\n")

@@ -13,6 +13,8 @@ import (
 var (
 	storeText        = lazy.Regexp(`(?i)\bstore["']?\s*:|(s3|file)://`)
 	guardText        = lazy.Regexp(`(?i)\bprotect|\bnever\b`)
+	credentialsText  = lazy.Regexp(`(?i)\b(role|profile)["']?\s*:\s*[^\s\[]`) // a list belongs to a resource named Role
+	pathsText        = lazy.Regexp(`(?i)\b(ignore|omit)\b`)
 	allOrNothingText = lazy.Regexp(allOrNothingKey)
 )
 
@@ -21,6 +23,12 @@ func (f File) MayNameStore() bool { return f.mayContain(storeText()) }
 
 // MayForbidRemoval reports whether a file with errors could be meant to have protect: or never:.
 func (f File) MayForbidRemoval() bool { return f.mayContain(guardText()) }
+
+// MayChooseCredentials reports whether a file with errors could be meant to have role: or profile:.
+func (f File) MayChooseCredentials() bool { return f.mayContain(credentialsText()) }
+
+// MayLimitWrites reports whether a file with errors could be meant to have ignore: or omit:.
+func (f File) MayLimitWrites() bool { return f.mayContain(pathsText()) }
 
 // MayBeAllOrNothing reports whether a file with errors could be meant to have all-or-nothing:.
 func (f File) MayBeAllOrNothing() bool { return f.mayContain(allOrNothingText()) }
