@@ -72,7 +72,7 @@ var (
 	RolloutLeftOut     = define("alarm.rollout-left-out",
 		"%1 was not stopped, because --only excludes it. A rollback or a full deploy stops it.")
 
-	AlarmFires       = define("alarm.fires", "The alarm %1 is firing (%2).")
+	AlarmFires       = define("alarm.fires", "The alarm %1 fires (%2).")
 	AlarmMissing     = define("alarm.missing", "There is no alarm %1 in %2.")
 	AlarmFitsNothing = define("alarm.fits-nothing",
 		"alarms: %1 in reclaim.yaml matches no alarm in %2, so every deploy with changes fails")

@@ -156,7 +156,7 @@ func (m *model) wayKeys() widget.Keys {
 		widget.Key{Names: "esc", Word: "back", Help: "one step back", Do: m.back}.OffIf(first, "This is the first screen. q quits."),
 		widget.Key{Names: "q", Word: "quit", Help: "back, or quit", Do: m.quit}.InFooterIf(first),
 		{Names: ":", Word: "commands", Help: "commands, stacks and rows", Do: m.openPalette},
-		{Names: "m", Help: "mouse wheel on or off", Do: m.toggleMouse},
+		{Names: "m", Help: "mouse on or off", Do: m.toggleMouse},
 		{Names: "?", Word: "help", Help: "help", Do: m.openHelp},
 	}
 }

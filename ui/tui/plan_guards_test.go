@@ -29,6 +29,6 @@ func TestARunShowsTheWatchOfItsAlarms(t *testing.T) {
 		w.write("shop.yaml", "Logs: {Type: AWS::Logs::LogGroup}")
 		u := w.open("shop.yaml").press("D Y").wait(time.Minute).sees("alarm-watch", "watching errors")
 		w.byHand("SetAlarmState", map[string]any{"AlarmName": "errors", "StateValue": "ALARM", "StateReason": "too many"}, nil)
-		u.finish().sees("The alarm errors is firing").fitsEverySize()
+		u.finish().sees("The alarm errors fires").fitsEverySize()
 	})
 }
