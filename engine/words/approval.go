@@ -35,8 +35,7 @@ var (
 
 	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
-	WholeNeedsMore  = define("approval.whole-more",
-		"%1, and any approvals that the plan needs after the move")
+	WholeNeedsMore  = define("approval.whole-more", "%1. With the move, the plan may need more approvals")
 	WholeNeedsFlags = define("approval.whole-flags", "%1; to continue, add %2")
 	WholeDeferred   = define("approval.whole-deferred",
 		"%1 can be planned only after the stacks that it depends on are deployed. Deploy those stacks first, by name")

@@ -54,7 +54,7 @@ var (
 		"%1 was changed outside Reclaim, and the plan could not read it. Plan again.")
 	RunDecisionVoid = define("run.decision-void", `Your answer "%1" no longer applies%2. %3 Check again, then decide.`)
 	RunFindingMoved = define("run.finding-moved",
-		"the check of this resource said \"%1\" when you answered, and now says \"%2\"")
+		`when you chose how to recover this resource, Reclaim's finding was "%1", and it is now "%2"`)
 	RunRevisionMoved = define("run.revision-moved",
 		"the resource's record in the store has changed, from revision %1 to %2")
 	RunReadMoved   = define("run.read-moved", `%1 said "%2" and now says "%3"`)

@@ -123,9 +123,10 @@ var (
 	LetGoAgain   = define("let-go.again", "%1. To finish the import anyway, run the command again")
 	LetGoDone    = define("let-go.done", "the CloudFormation stack is deleted, and all of its resources still exist")
 	LetGoMangled = define("let-go.mangled",
-		"the update that sets DeletionPolicy: Retain would also change %1, probably because CloudFormation returns "+
-			"? instead of each non-ASCII character. Restore those characters in the template that the import saved, "+
-			"and import again. If no character is missing, update the stack in CloudFormation first")
+		"setting DeletionPolicy: Retain in the CloudFormation stack would also change %1. The likely cause is that "+
+			"CloudFormation returns templates with a question mark instead of each non-ASCII character. Restore those "+
+			"characters in the template that the import saved, and import again. If no character is missing, first "+
+			"deploy your template with CloudFormation")
 )
 
 // While CloudFormation still has an imported stack.

@@ -180,9 +180,9 @@ var (
 		"The resource has the tags of the CloudFormation stack %1 instead of Reclaim's tags, as it would after an "+
 			"export. Is this store an older copy?")
 	LeaveOlderStore = define("leave.older-store",
-		"%1 no longer has this store's tags, and CloudFormation has the stack %2, so nothing is deleted. If this "+
-			"store is a copy from before an export, use the current store. Otherwise, drop the record of each resource "+
-			"that CloudFormation manages, including resources without tags. For example: %3")
+		"nothing was changed, because the CloudFormation stack %2 seems to manage %1 now: this store's tags are "+
+			"gone. If this store is a copy from before an export, use the current store. Otherwise, drop the record of "+
+			"each resource that CloudFormation manages, including resources without tags. For example: %3")
 	LeaveOwnerUnchecked = define("leave.owner-unchecked",
 		"the tags of %1 refer to the CloudFormation stack %2 instead of this store, and Reclaim cannot check whether "+
 			"that stack exists: %3. Try again once cloudformation:DescribeStacks works")
@@ -211,7 +211,8 @@ var (
 			"that stack again")
 	LeaveFinished = define("leave.finished",
 		"the export of %1 has finished, so the stack stays in CloudFormation. To import it again: %2")
-	LeaveTrialEnded    = define("leave.trial-ended", "the trial of %1 has ended, so only CloudFormation manages the stack")
+	LeaveTrialEnded = define("leave.trial-ended",
+		"the trial import of %1 was ended with destroy, so only CloudFormation manages the stack")
 	LeaveCancelInstead = define("leave.cancel-instead", "%1  # instead, to keep the stack in Reclaim")
 	LeaveAlready       = define("leave.already", "%1 has already been exported to CloudFormation")
 	LeaveSince         = define("leave.since",

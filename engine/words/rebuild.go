@@ -3,8 +3,9 @@ package words
 // Rebuilding a lost store.
 var (
 	RebuildRecorded = define("rebuild.recorded",
-		"this store already has records of %1. To add missing resources, deploy with the --take-over flags that plan "+
-			"prints. To rebuild the stack in a new store, specify a folder with --store")
+		"cannot rebuild %1, because this store already has records of that stack. To add missing resources, run a "+
+			"plan, and then deploy with the --take-over flags that it prints. To rebuild the stack in a new store, "+
+			"specify a folder with --store")
 	RebuildAdvised = define("rebuild.advised", "If that store is lost, run state rebuild.")
 	RebuildUnread  = define("rebuild.unread", "could not search for %1, so nothing was rebuilt: %2")
 	RebuildSeveral = define("rebuild.several",

@@ -18,7 +18,8 @@ var (
 		"This resource replaced another one, which is being deleted. The rollback keeps this resource, because "+
 			"the stack would otherwise have neither.")
 	DeployBoth = define("rollback.deploy-both",
-		"To roll back, deploy the newer template again, and then the earlier template.")
+		"Rolling back takes two deploys: first finish the replacement by deploying the newer template again, and "+
+			"then deploy the earlier template.")
 	OldIDMissing = defineRow("rollback.old-idmissing", "ID is missing",
 		"The store does not have the ID of the resource that this one replaced.")
 	NeedsOldOne      = define("rollback.needs-old-one", "The rollback needs the old resource, %1.")
@@ -78,8 +79,8 @@ var (
 	BackWouldReplace = defineRow("back.would-replace", "needs a new one",
 		"Restoring this resource's %1 needs a replacement, and a rollback does not replace this resource.")
 	BackIDTaken = defineRow("back.id-taken", "was moved to %1",
-		"The earlier resource was moved to %1, and a newer resource now has its logical ID. First deploy a template "+
-			"without the newer resource.")
+		"The rollback cannot move %1 back to this logical ID, because a newer resource now uses the ID. First deploy "+
+			"a template without the newer resource.")
 	BackMoveUnfinished = defineRow("back.move-unfinished", "was moved to %1",
 		"This resource was moved to %1, and cannot move back while its create or delete is unfinished. Recover or "+
 			"deploy the stack first.")

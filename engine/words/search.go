@@ -16,7 +16,7 @@ var (
 	SeveralTagged = defineRow("search.several", "%1 candidates",
 		"%1 resources have this resource's tags: %2. Choose yours with --take-over %3=PHYSICAL")
 	NewerTagged = defineRow("search.newer", "the store may be old",
-		"%1 has this resource's tags, but the store records %2, so the store may be an older copy. To manage %1 "+
-			"instead, forget the record and plan again: %3. To create a new resource, remove the reclaim:* tags from "+
-			"%1")
+		"In AWS, %1 is tagged as this resource, but the store records %2, so the store may be an older copy. To "+
+			"create a new resource, remove the reclaim:* tags from %1. To manage %1 instead, forget the record with this "+
+			"command, and then plan again: %3")
 )

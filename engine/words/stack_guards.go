@@ -22,8 +22,8 @@ var (
 			"reclaim.yaml, or remove the guard.")
 	TakesGuardedChild = define("guard.takes-child", "Deleting this resource would also delete %1.")
 	GuardsStayBehind  = defineRow("guard.stays-behind", "would leave its guards",
-		"The move is treated as renaming the stack %1 to %2, which lacks these guards: %3. List them under %2 in "+
-			"reclaim.yaml, or remove them in a deploy of %1 before the move.")
+		"This move in effect renames the stack %1 to %2, and would lose these guards: %3. Add them under %2 in "+
+			"reclaim.yaml. To drop them instead, remove them from %1 and deploy %1 before the move.")
 	DestroyAnyway  = define("guard.destroy-anyway", "To delete it anyway, add --ignore-protection.")
 	StillForbidden = defineRow("guard.still-forbidden", "its removed guard",
 		"You removed the guard %1: %2 from reclaim.yaml, but it stays in force until a deploy of the whole stack "+

@@ -8,7 +8,7 @@ var (
 	KeptInPlace = defineRow("template.kept-in-place", "needs an upgrade",
 		"Changing %1 needs a replacement, but the UpdatePolicy asks for an in-place upgrade. Upgrade the resource in "+
 			"AWS, then deploy again.")
-	LikelyMistake  = define("template.likely-mistake", "%1 deploys, but will not work: %2. %3")
+	LikelyMistake  = define("template.likely-mistake", "%1 will deploy, but probably will not work as intended: %2. %3")
 	MayBeRefused   = define("template.may-be-refused", "%1 may fail to deploy: %2. %3")
 	KeyTwice       = define("template.key-twice", "the key %1 appears twice, at lines %3 and %2: the last value is used")
 	RuleNotChecked = define("template.rule-not-checked",

@@ -39,7 +39,7 @@ var (
 	ExportStaysGone    = define("export.stays-gone",
 		"%1 cannot be rolled back, so neither can the stacks that import it. %2 "+deployEarlier)
 	ExportCause     = define("export.cause", "the %1 changes or is removed because of %2, and stack %3 imports it")
-	EditOfOutputs   = define("export.edit-of-outputs", "the edit of the outputs")
+	EditOfOutputs   = define("export.edit-of-outputs", "a change to this stack's Outputs")
 	WeakUserOutside = define("export.weak-user",
 		"stack %2 reads the %1, which changes or is removed. That stack is not in this deploy, and keeps the old "+
 			"value until you deploy it")
