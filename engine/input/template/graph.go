@@ -48,6 +48,8 @@ type Binding struct {
 	Tags       map[string]string // for every taggable resource
 	Assets     []asset.Asset
 	MayBeEmpty bool // a template without resources is no mistake
+	// Constructs has the paths that a CDK assembly lists, by resource ID. They apply where the template has no path.
+	Constructs map[string]string
 }
 
 // Notice warns of a template feature that is not carried out.
@@ -103,9 +105,10 @@ type Resource struct {
 	// DeletionPolicy and UpdateReplacePolicy are as written: "", Delete, Retain, Snapshot or (deletion) RetainExceptOnCreate.
 	DeletionPolicy, UpdateReplacePolicy string
 
-	declared *declared
-	bound    *bound
-	constant value.Map // its params, if no facts can change them
+	construct string
+	declared  *declared
+	bound     *bound
+	constant  value.Map // its params, if no facts can change them
 
 	creationPolicy, updatePolicy value.Map // evaluated without facts; see guards.go
 }
