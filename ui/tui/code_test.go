@@ -63,7 +63,7 @@ func TestTheEditorOpensTheLineOfTheCDKApp(t *testing.T) {
 		w.write("lib/shop.ts")
 		const manifest = `{"version": "36.0.0", "artifacts": {"Shop": {"type": "aws:cloudformation:stack",
 			"environment": "aws://unknown-account/unknown-region", "properties": {"templateFile": "Shop.yaml"},
-			"metadata": {"/Shop/PayLogs": [{"type": "aws:cdk:logicalId", "data": "PayLogs"}, {"type": "aws:cdk:creationStack",
+			"metadata": {"/Shop/Pay": [{"type": "aws:cdk:logicalId", "data": "PayLogs"}, {"type": "aws:cdk:creationStack",
 			"data": ["...in aws-cdk-lib...", "new Logs (%[1]s/node_modules/logs/index.js:3:1)", "new Shop (%[1]s/lib/shop.ts:28:17)"]}]}}}}`
 		w.must(os.WriteFile("out/manifest.json", fmt.Appendf(nil, manifest, w.dir), 0o600))
 		u := w.openWith(new(command.PlanOf("out", "")))

@@ -193,7 +193,6 @@ func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 	}
 	if t.CDK != nil {
 		in.Assets = t.CDK.Assets
-		in.Constructs = t.CDK.Constructs
 		in.MayBeEmpty = true
 	} else {
 		in.Reading = sl.noteReading

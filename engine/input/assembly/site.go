@@ -19,7 +19,7 @@ var frameSite = lazy.Regexp(`(?:^|[ (])(?:file://)?(/[^()]+):(\d+):\d+\)?$`)
 
 // SiteOf returns the innermost call in the app's own files that has made a resource. It is zero if that file is not on this machine.
 func (s *Stack) SiteOf(logicalID string) Site {
-	for _, frame := range s.traces[s.Constructs[logicalID]] {
+	for _, frame := range s.traces[s.constructs[logicalID]] {
 		text, _ := frame.(string)
 		found := frameSite().FindStringSubmatch(text)
 		if found == nil || strings.Contains(found[1], "/node_modules/") {

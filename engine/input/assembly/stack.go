@@ -29,11 +29,8 @@ type Stack struct {
 	Annotations     []words.Message // the app's own warnings and remarks
 	Assembly        *Assembly
 
-	// Constructs has the path of each resource, by logical ID. An ID in a nested stack has a prefix: Network/Vpc.
-	Constructs map[string]string
-
 	errors     []error
-	logicalIDs map[string]string // by construct, also of the resources in nested stacks
+	constructs map[string]string // by logical ID
 	traces     map[string][]any  // by construct: the calls that have made it, the innermost first
 }
 
@@ -41,7 +38,7 @@ func newStack(dir, id string, art artifact) (*Stack, error) {
 	p := art.Properties
 	s := &Stack{Name: cmp.Or(p.StackName, id), Template: filepath.Join(dir, p.TemplateFile),
 		Parameters: p.Parameters, Tags: p.Tags, Protected: p.TerminationProtection, LookupRole: p.LookupRole.Arn,
-		logicalIDs: map[string]string{}, traces: map[string][]any{}}
+		constructs: map[string]string{}, traces: map[string][]any{}}
 	s.Path = strings.TrimSuffix(cmp.Or(art.DisplayName, id), " ("+s.Name+")")
 	account, region, _ := strings.Cut(strings.TrimPrefix(art.Environment, "aws://"), "/")
 	s.Account = strings.TrimPrefix(account, "unknown-account")
@@ -50,15 +47,13 @@ func newStack(dir, id string, art artifact) (*Stack, error) {
 		s.Notes = append(s.Notes, words.AssemblyTopics.With(s.Path))
 	}
 	s.readMetadata(art.Metadata)
-	if art.AdditionalMetadataFile != "" {
-		var more metadata
-		if err := readJSON(filepath.Join(dir, art.AdditionalMetadataFile), &more); err != nil {
-			return s, err
-		}
-		s.readMetadata(more)
+	if art.AdditionalMetadataFile == "" {
+		return s, nil
 	}
-	s.Constructs = constructsByID(s.logicalIDs)
-	return s, nil
+	var more metadata
+	err := readJSON(filepath.Join(dir, art.AdditionalMetadataFile), &more)
+	s.readMetadata(more)
+	return s, err
 }
 
 func (s *Stack) readMetadata(m metadata) {
@@ -74,9 +69,9 @@ func (s *Stack) readMetadata(m metadata) {
 			case "aws:cdk:info":
 				s.Annotations = append(s.Annotations, words.AssemblyNote.With(path, oneLine(entry.Data)))
 			case "aws:cdk:logicalId":
-				s.logicalIDs[path] = fmt.Sprint(entry.Data)
+				s.constructs[fmt.Sprint(entry.Data)] = construct
 			case "aws:cdk:creationStack":
-				s.traces[path], _ = entry.Data.([]any)
+				s.traces[construct], _ = entry.Data.([]any)
 			case "aws:cdk:asset":
 				legacy = true
 			}

@@ -266,7 +266,6 @@ func (b *binder) graph(g *Graph) {
 			continue
 		}
 		r := &Resource{ID: d.id, Type: d.typ, Schema: b.schemas[d.typ], Line: int(d.line), Col: int(d.col),
-			construct:      b.constructOf(d),
 			DeletionPolicy: d.deletionPolicy, UpdateReplacePolicy: d.updateReplacePolicy, declared: d, bound: b.bound}
 		e := b.under(d.condition)
 		e.needs = b.explicit(d)

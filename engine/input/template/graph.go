@@ -48,8 +48,6 @@ type Binding struct {
 	Tags       map[string]string // for every taggable resource
 	Assets     []asset.Asset
 	MayBeEmpty bool // a template without resources is no mistake
-	// Constructs has the paths that a CDK assembly lists, by resource ID. They apply where the template has no path.
-	Constructs map[string]string
 }
 
 // Notice warns of a template feature that is not carried out.
@@ -105,10 +103,9 @@ type Resource struct {
 	// DeletionPolicy and UpdateReplacePolicy are as written: "", Delete, Retain, Snapshot or (deletion) RetainExceptOnCreate.
 	DeletionPolicy, UpdateReplacePolicy string
 
-	construct string
-	declared  *declared
-	bound     *bound
-	constant  value.Map // its params, if no facts can change them
+	declared *declared
+	bound    *bound
+	constant value.Map // its params, if no facts can change them
 
 	creationPolicy, updatePolicy value.Map // evaluated without facts; see guards.go
 }

@@ -29,7 +29,6 @@ type Source struct {
 	Uploads    []upload          `json:"uploads,omitempty"`
 	Tags       map[string]string `json:"tags,omitempty"`
 	MayBeEmpty bool              `json:"mayBeEmpty,omitempty"`
-	Constructs map[string]string `json:"constructs,omitempty"` // only the paths that the templates lack
 }
 
 type sourceFile struct {
@@ -65,7 +64,7 @@ func (g *Graph) Source(sealer value.Sealer) *Source {
 		return g.stored
 	}
 	s := &Source{Templates: map[string]sourceFile{}, Includes: map[string]string{}, Code: g.read.code, Tags: g.read.tags,
-		MayBeEmpty: g.read.mayBeEmpty, Constructs: g.read.constructs}
+		MayBeEmpty: g.read.mayBeEmpty}
 	secrets := g.secretTexts()
 	for prefix, f := range g.read.templates {
 		path := f.path
@@ -105,7 +104,6 @@ func (s *Source) Parse(path string) (*Template, error) {
 func (s *Source) apply(in *Binding) {
 	in.Tags = s.Tags
 	in.MayBeEmpty = s.MayBeEmpty
-	in.Constructs = s.Constructs
 	in.Assets = nil
 	for _, u := range s.Uploads {
 		in.Assets = append(in.Assets, u.asset())
@@ -169,7 +167,6 @@ type reading struct {
 	templates, includes map[string]readFile
 	code                map[string]string
 	tags                map[string]string
-	constructs          map[string]string
 	mayBeEmpty          bool
 }
 
@@ -183,8 +180,7 @@ type readFile struct {
 }
 
 func newReading() *reading {
-	return &reading{templates: map[string]readFile{}, includes: map[string]readFile{}, code: map[string]string{},
-		constructs: map[string]string{}}
+	return &reading{templates: map[string]readFile{}, includes: map[string]readFile{}, code: map[string]string{}}
 }
 
 // expansionOf returns a template's expansion as a file. Call it before the tree is compiled.

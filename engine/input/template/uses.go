@@ -73,22 +73,8 @@ func (g *Graph) Precedes(earlier, later string) bool {
 	return false
 }
 
-// Construct returns the resource's path in its CDK app, such as Prod/Api/Service. It is "" if that is unknown.
-func (r *Resource) Construct() string { return r.construct }
-
-// constructOf returns a resource's path from its template, or else from its assembly. Templates have no paths if the
-// app ran without the CDK's command line, or with --no-path-metadata. The assembly's paths are kept for the Source.
-func (b *binder) constructOf(d *declared) string {
-	if path := d.construct(); path != "" {
-		return path
-	}
-	id := b.prefix + d.id
-	path, isListed := b.Constructs[id]
-	if isListed {
-		b.read.constructs[id] = path
-	}
-	return path
-}
+// Construct returns the resource's path in its CDK app, such as Prod/Api/Service. It is "" if the template does not say.
+func (r *Resource) Construct() string { return r.declared.construct() }
 
 func (d *declared) construct() string {
 	if path := d.node.get("Metadata").get("aws:cdk:path"); path != nil && path.isText() {
