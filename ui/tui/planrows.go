@@ -69,11 +69,17 @@ func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
 
 // rows returns the list of the whole app. refreshPlanRow keeps them up to date with the ticks.
 func (s *planScreen) rows() []widget.Row {
-	notes := lists.Map(s.whole.NotesOf(describe.News), func(note describe.Note) widget.Row {
-		text := s.noteText(note)
-		return widget.Row{Key: text, Mark: "    i", Name: "note", Wraps: true, Text: text, Data: text}
-	})
+	notes := lists.Map(s.whole.NotesOf(describe.News), s.noteRow)
 	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
+}
+
+// noteRow lets a warning take all the lines that it needs, because its reason and its remedy come last.
+func (s *planScreen) noteRow(note describe.Note) widget.Row {
+	text := s.noteText(note)
+	if note.Warns {
+		return widget.Row{Key: text, Role: theme.Warn, Mark: "    !", Name: "warning", Wraps: true, Tall: true, Text: text, Data: text}
+	}
+	return widget.Row{Key: text, Mark: "    i", Name: "note", Wraps: true, Text: text, Data: text}
 }
 
 const refusalsTitle = "NOTHING CAN BE SENT"

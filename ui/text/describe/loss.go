@@ -77,6 +77,9 @@ func lost(it *plan.Item) (row, what string) {
 				f.Args = slices.Concat([]string{strings.ToUpper(all)}, f.Args[1:])
 			}
 		}
+		if f.Code == words.LosesByUpdate && endsInClause(f.String()) {
+			short = "deletes " + f.String()
+		}
 		rows = append(rows, short)
 		parts = append(parts, f.String())
 	}
@@ -85,4 +88,9 @@ func lost(it *plan.Item) (row, what string) {
 		between = " "
 	}
 	return strings.Join(lists.Unique(rows), ", "), strings.Join(parts, between)
+}
+
+// endsInClause reports whether the name of some data ends in a relative clause, after which "lost" would be misread.
+func endsInClause(data string) bool {
+	return strings.Contains(data, " that ") || strings.Contains(data, " whose ")
 }

@@ -171,3 +171,33 @@ func TestWhatIsNoNewsTakesOneLine(t *testing.T) {
 		t.Errorf("the news are %+v", news)
 	}
 }
+
+func TestWarningsLeadTheNotesAndAMissingBootstrapIsQuiet(t *testing.T) {
+	for _, warning := range []words.Message{
+		words.RevisionStaysBehind.With("Version", "Loans", "Fn"),
+		words.StageStaysBehind.With("Deployment", "Fn"),
+		words.RouteStaysServed.With("Method", "Deployment"),
+	} {
+		notes := []string{words.NoBootstrap.With().String(), "a second one exists", warning.String()}
+		r := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Notes: notes}))
+		if news := r.NotesOf(News); len(news) != 2 || news[0].Text != notes[2] || !news[0].Warns || news[1].Warns {
+			t.Errorf("the news are %+v", news)
+		}
+		if quiet := r.NotesOf(Explains); len(quiet) != 1 || quiet[0].Text != notes[0] || !quiet[0].Minor {
+			t.Errorf("the quiet notes are %+v", quiet)
+		}
+	}
+}
+
+func TestALossThatEndsInAClauseBeginsWithItsVerb(t *testing.T) {
+	for data, want := range map[string]string{
+		"objects that the new lifecycle rules expire": "deletes objects that the new lifecycle rules expire",
+		"items whose time to live has passed":         "deletes items whose time to live has passed",
+		"older log events":                            "older log events lost",
+	} {
+		it := plan.Item{Action: action.Update, Loss: data, Lost: words.Messages{words.LosesByUpdate.With(data)}}
+		if got := Loss(&it).Row; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -24,6 +24,8 @@ type Note struct {
 	Text  string
 	// Minor is set if a page for a terminal only counts it, even in a first plan.
 	Minor bool
+	// Warns is set if it says that the deploy may break something, or leaves a deleted route in service.
+	Warns bool
 
 	short string   // of one that repeats; "" if it is only counted
 	paths []string // of the stacks that have it
@@ -44,6 +46,7 @@ var quietNotes = []struct {
 	{words.WatchesAfter, Explains, ""},
 	{words.ForecastNoDrift, Explains, ""},
 	{words.AssetsToUpload, Explains, ""},
+	{words.NoBootstrap, Explains, ""},
 	{words.AssetsCollectable, Repeats, ""},
 	{words.NoRefresh, Repeats, "did not check for drift"},
 	{words.IsThrowaway, Repeats, "a throwaway stack"},
@@ -51,6 +54,12 @@ var quietNotes = []struct {
 	{words.AssemblyTopics, Repeats, ""},
 	{words.AssemblyNewer, Repeats, ""},
 }
+
+// The codes of the notes that are Minor, and of those that warn.
+var (
+	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
+	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed}
+)
 
 func (r *Review) newNote(s *Stack, text string) Note {
 	note := Note{Stack: s, Text: s.Names.In(text), paths: []string{s.Path}}
@@ -60,7 +69,9 @@ func (r *Review) newNote(s *Stack, text string) Note {
 			note.short = quiet.short
 		}
 	}
-	note.Minor = words.AssetsToUpload.IsSentence(text) || words.AssemblyWarning.IsSentence(text)
+	isItsCode := func(code words.Code) bool { return code.IsSentence(text) }
+	note.Minor = slices.ContainsFunc(minorNotes, isItsCode)
+	note.Warns = slices.ContainsFunc(warningNotes, isItsCode)
 	// A first plan repeats nothing yet, and before a destroy it matters again that a stack is throwaway.
 	isRelease := r.Size.Edits > 0 || r.Size.Resources == 0
 	if note.Kind == Repeats && !isRelease {
@@ -69,7 +80,7 @@ func (r *Review) newNote(s *Stack, text string) Note {
 	return note
 }
 
-// notes begin with the stacks that have no plan. A note that several plans have comes once.
+// notes begin with the warnings, and then the stacks that have no plan. A note that several plans have comes once.
 func (r *Review) notes() (notes []Note) {
 	if len(r.Failed) > 0 {
 		notes = append(notes, Note{Text: words.StacksUnplanned.With(strings.Join(r.Failed, ", ")).String()})
@@ -90,7 +101,9 @@ func (r *Review) notes() (notes []Note) {
 		}
 	}
 	r.foldTrialNotes(notes)
-	return notes
+	warnings := lists.Filter(notes, func(n Note) bool { return n.Warns })
+	others := lists.Filter(notes, func(n Note) bool { return !n.Warns })
+	return slices.Concat(warnings, others)
 }
 
 // foldTrialNotes only names the stacks on trial, unless all notes are asked for. Except in a release, the first keeps its long note.

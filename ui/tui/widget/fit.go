@@ -1,7 +1,7 @@
 package widget
 
 const (
-	tallestRow  = 3  // the most lines that a row takes
+	tallestRow  = 3  // the most lines that a row takes, unless it is marked Tall
 	wrappedText = 28 // the narrowest column in which a wrapped text is easier to read than a shortened name
 )
 
@@ -26,6 +26,7 @@ func (l *List) fit(width, room int) fit {
 }
 
 // wrap hands the spare lines to the rows whose text is too long, first to those that are marked Wraps.
+// Rows that are marked Tall get the lines that remain.
 func (l *List) wrap(c columns, width, room int) fit {
 	f := fit{columns: c, spare: room - len(l.visible)}
 	if f.spare <= 0 {
@@ -34,8 +35,12 @@ func (l *List) wrap(c columns, width, room int) fit {
 	}
 	needs := make([]int, len(l.visible))
 	lacking := 0
-	for at := range l.visible {
-		needs[at] = len(l.draw(at, c, width, tallestRow+1))
+	for at, i := range l.visible {
+		tallest := tallestRow
+		if l.rows[i].Tall {
+			tallest = room
+		}
+		needs[at] = len(l.draw(at, c, width, tallest+1))
 		lacking += needs[at] - 1
 	}
 	f.extra = map[int]int{}
@@ -48,6 +53,14 @@ func (l *List) wrap(c columns, width, room int) fit {
 					lacking--
 				}
 			}
+		}
+	}
+	for at, i := range l.visible {
+		if l.rows[i].Tall {
+			more := min(needs[at]-1-f.extra[at], f.spare)
+			f.extra[at] += more
+			f.spare -= more
+			lacking -= more
 		}
 	}
 	f.cutText = lacking > 0

@@ -87,6 +87,16 @@ func TestRiskyRowsGetSpareLinesFirst(t *testing.T) {
 	}
 }
 
+func TestATallRowIsCutOnlyIfTheListHasNoRoom(t *testing.T) {
+	l := listOf(Row{Key: "a", Name: "a", Text: strings.Repeat("word ", 40) + "end", Wraps: true, Tall: true}, Row{Key: "b", Name: "b"})
+	if lines, _ := l.view(40, 20, false); !strings.HasSuffix(lines[len(lines)-2].String(), "end") {
+		t.Errorf("with room, got %v", lines)
+	}
+	if lines, _ := l.view(40, 5, false); len(lines) != 5 || !strings.HasSuffix(lines[3].String(), "…") {
+		t.Errorf("without room, got %v", lines)
+	}
+}
+
 func TestALongListUsesTheLinesThatItsDetailLeavesEmpty(t *testing.T) {
 	var rows []Row
 	for i := range 30 {
