@@ -162,6 +162,8 @@ func rollbackFailed(execution string, why error) Outcome {
 	o := Outcome{Items: []ItemResult{}, Exit: ExitError, Summary: words.RunRollbackFailed.With(execution, why).String()}
 	if _, held := errors.AsType[*record.LockedError](why); held {
 		o.Exit = ExitLocked
+	} else if words.IsRefusal(why) { // The failed release stays in service, as after a skipped step.
+		o.Exit = ExitBlocked
 	}
 	o.Exits = []int{o.Exit}
 	return o

@@ -30,6 +30,15 @@ type deadValue struct {
 	isUndone bool              // a rollback has undone that run, or is planned to
 }
 
+// WriterAheadError refuses a rollback until the stack that writes one of its SSM parameters has been rolled back.
+type WriterAheadError struct {
+	words.Message
+	Run string // the writer's run to roll back
+}
+
+// Unwrap returns the message.
+func (e WriterAheadError) Unwrap() error { return e.Message }
+
 // WithRecreatedParameters returns an earlier deploy's basis with the new value of each SSM parameter whose deleted revision the
 // writer's rollback has recreated, or is going to recreate.
 func WithRecreatedParameters(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
@@ -74,7 +83,8 @@ func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) erro
 		provider, isKnown := env.Cloud.Provider(d.deleted.Type)
 		if isKnown && provider.Schema().Revision && d.run.Verb == record.VerbDeploy {
 			first := movecheck.RollbackLine(env.Flags, d.run.ID)
-			return words.BackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
+			refusal := words.BackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
+			return WriterAheadError{Message: refusal, Run: d.run.ID}
 		}
 		return words.BackParameterDeleted.With(d.Lookup, d.writer.Name, d.deleted.ID).AsRefusal()
 	}

@@ -2,6 +2,7 @@ package advise
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"reclaim/engine/app/prepare"
@@ -51,7 +52,10 @@ func mayHaveUpdated(it deploy.ItemResult) bool {
 // onOwnRollback offers no rollback that would be refused or empty, or could never finish. A deploy of its target may get there.
 func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back command.Invocation) command.Suggestions {
 	p, err := a.planner.PreviewRollback(ctx, c, back.Targets[0], back.UndoUpdates)
+	writer, needsWriter := errors.AsType[planner.WriterAheadError](err)
 	switch {
+	case needsWriter:
+		return a.onWriterFirst(ctx, writer.Run, c.Plan.Stack, back)
 	case words.IsRefusal(err):
 		return nil
 	case err != nil: // The command itself says what it lacks.
@@ -62,6 +66,21 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 		return a.onRecreating(ctx, p)
 	}
 	return command.Suggestions{back.Suggest()}
+}
+
+// onWriterFirst offers the rollback of the run that has deleted the revision which a reader's earlier SSM value names, and then the
+// reader's own rollback. It offers nothing if the writer cannot be rolled back.
+func (a *Adviser) onWriterFirst(ctx context.Context, run string, reader record.StackID, back command.Invocation) command.Suggestions {
+	r, err := a.planner.PlanWholeRollback(ctx, run, nil)
+	if err != nil || !r.GetsBack() {
+		return nil
+	}
+	advice := command.Suggestions{a.allowing(stackinfo.Undoing(run), r.Selected().Merged())}
+	takesReaderAlong := slices.ContainsFunc(r.Steps, func(s *prepare.Step) bool { return s.ID == reader })
+	if !takesReaderAlong { // Its plan cannot be made yet, but it will give up the failed release's revisions.
+		advice.Add(command.Suggestion{Invocation: &back, Approvals: plan.RevisionsFlag})
+	}
+	return advice
 }
 
 // followedExporter returns the first stack of the deploy whose changed exports this one has yet to follow, or nil.
