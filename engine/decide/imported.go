@@ -13,9 +13,12 @@ import (
 
 // endsTrial reports whether this is a destroy of a stack that CloudFormation still has. Such a destroy only drops the records (S50).
 func (s *Subject) endsTrial() bool {
-	stack := s.shared.atStart
-	destroys := !s.Wanted && s.shared.graph == nil && s.Undo == nil && len(stack.Removes) == 0
-	return destroys && stack.InCloudFormation() && s.Record != nil
+	return s.destroysStack() && s.shared.atStart.InCloudFormation() && s.Record != nil
+}
+
+// destroysStack reports whether the decision belongs to a destroy.
+func (s *Subject) destroysStack() bool {
+	return !s.Wanted && s.shared.graph == nil && s.Undo == nil && len(s.shared.atStart.Removes) == 0
 }
 
 // inCloudFormation reports whether CloudFormation's stack still has the recorded object.

@@ -56,8 +56,11 @@ type change struct {
 }
 
 // outdates reports whether a tombstone still lists the dropped record's object as retained, as happens after a
-// take-over.
-func (c change) outdates(note record.Tombstone) bool { return recovery.TakenOverBy(&note, c.rec) }
+// take-over, or lists a version that AWS has deleted with that object.
+func (c change) outdates(note record.Tombstone) bool {
+	isItsVersion := note.Why == record.WhyRetained && state.IsVersionOf(note.Type, note.Key, c.rec)
+	return isItsVersion || recovery.TakenOverBy(&note, c.rec)
+}
 
 // outdatedNotes returns the tombstones that still list a deleted object as retained. It searches only if the change
 // finishes a delete, because searching for each retained resource too would take quadratic time.

@@ -34,6 +34,9 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		tomb := t.tombstone(rec, record.WhyNotFound, f.Summary)
 		return t.dropRecord(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
 	}
+	if it.IsRetainedUntilParentGoes() { // The parent's delete may yet fail, so the tombstone stays until that delete drops it.
+		return t.dropRecord(ctx, rec, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Done, with...)
+	}
 	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {
 		return t.dropRecord(ctx, rec, t.tombstone(rec, whyNoLongerOurs, it.Detail), it.Detail, event.Done, with...)
 	}

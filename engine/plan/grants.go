@@ -74,7 +74,7 @@ func (g Grants) CoversAny(p *Plan) bool { return p.Any(g.Covers) }
 // OnlyLetsGo reports whether a destroy or rollback would drop its retained resources although none of its deletes is approved.
 func (p *Plan) OnlyLetsGo(approved []*Item) bool {
 	deletes := func(it *Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
-	retains := func(it *Item) bool { return it.Action == action.Retain }
+	retains := func(it *Item) bool { return it.Action == action.Retain || it.IsRetainedUntilParentGoes() }
 	noDeleteApproved := p.Any(deletes) && !slices.ContainsFunc(approved, deletes)
 	return !p.HasTemplate() && p.Any(retains) && noDeleteApproved
 }

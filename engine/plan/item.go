@@ -185,6 +185,12 @@ func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 // DropsOnlyRecord reports whether the item removes a record whose object is gone, or was never made.
 func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(i.Calls) == 0 }
 
+// IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its parent.
+func (i *Item) IsRetainedUntilParentGoes() bool {
+	isRetained := i.PolicyDelete == record.PolicyRetain || i.PolicyDelete == record.PolicyRetainOnCreate
+	return isRetained && i.Why.Has(words.GoesWithParent)
+}
+
 // ExpectedCalls returns the calls that a run sends if nothing changes before it.
 func (i *Item) ExpectedCalls() []string {
 	if i.CallsIfShared != nil {

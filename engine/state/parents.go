@@ -3,6 +3,7 @@ package state
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -83,6 +84,21 @@ func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id 
 	}
 	slices.Sort(out)
 	return slices.Compact(out)
+}
+
+// IsVersionOf reports whether a key is the ARN of a parent followed by a version number. AWS deletes such a version with its parent.
+func IsVersionOf(typ string, key resource.Key, parent *record.Record) bool {
+	arn := parent.Output.Text("Arn")
+	if arn == "" || Service(typ) != Service(parent.Type) {
+		return false
+	}
+	for _, part := range key {
+		qualifier, isQualified := strings.CutPrefix(part, arn+":")
+		if _, err := strconv.Atoi(qualifier); isQualified && err == nil {
+			return true
+		}
+	}
+	return false
 }
 
 // isRecorded reports whether any stack has the object. If one has taken a retained object over, its record counts and not the note.

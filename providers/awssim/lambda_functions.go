@@ -386,6 +386,11 @@ func (s *Server) deleteFunction(c *call, fn *Function) (any, *failure) {
 		return nil, conflict("The operation cannot be performed at this time. The function is currently in the following state: %s", state)
 	}
 	s.state.Functions = without(s.state.Functions, fn)
+	for _, version := range s.resources(c, versionType) {
+		if belongsTo(version, fn.Name) {
+			s.state.Resources = without(s.state.Resources, version)
+		}
+	}
 	s.leaveInterfaces(c, fn)
 	return nil, nil
 }
