@@ -40,9 +40,8 @@ func (s *Server) adminHandler() http.Handler {
 	})
 	mux.HandleFunc("GET /_sim/state", func(w http.ResponseWriter, r *http.Request) {
 		state := s.State()
-		// A group has a fleet only once a call has looked at it, so two clouds with the same stacks would differ by what was read.
 		for _, r := range state.Resources {
-			r.Fleet = nil
+			r.dropHistory()
 		}
 		writeAdmin(w, http.StatusOK, state)
 	})

@@ -31,6 +31,17 @@ type Resource struct {
 	Refusal *failure `json:"refusal,omitempty"` // Cloud Control lists the object, but answers every other call with this
 }
 
+// dropHistory removes the members that depend on earlier calls instead of the object's properties, so that two clouds with
+// the same stacks compare equal. A group has a fleet only once a call has read it, a version keeps the configuration
+// that its function had when the version was published, and a search domain remembers its last change.
+func (r *Resource) dropHistory() {
+	r.Fleet = nil
+	r.Frozen = nil
+	if r.Type == searchDomainType {
+		r.Parts = nil
+	}
+}
+
 // properties is plain JSON whose numbers keep their spelling, also in the state file.
 type properties map[string]any
 
