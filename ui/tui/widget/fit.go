@@ -25,7 +25,26 @@ func (l *List) fit(width, room int) fit {
 	return l.wrap(shared, width, room)
 }
 
-// wrap hands the spare lines to the rows whose text is too long, first to those that are marked Wraps.
+// A linePriority says which rows get spare lines first.
+type linePriority int
+
+const (
+	forTall linePriority = iota
+	forWrapping
+	forOthers
+)
+
+func (r *Row) linePriority() linePriority {
+	switch {
+	case r.Tall:
+		return forTall
+	case r.Wraps:
+		return forWrapping
+	}
+	return forOthers
+}
+
+// wrap hands the spare lines to the rows whose text is too long, in the order of their priorities.
 // Rows that are marked Tall get the lines that remain.
 func (l *List) wrap(c columns, width, room int) fit {
 	f := fit{columns: c, spare: room - len(l.visible)}
@@ -44,10 +63,10 @@ func (l *List) wrap(c columns, width, room int) fit {
 		lacking += needs[at] - 1
 	}
 	f.extra = map[int]int{}
-	for _, wraps := range []bool{true, false} {
+	for _, priority := range []linePriority{forTall, forWrapping, forOthers} {
 		for line := 2; line <= tallestRow; line++ {
 			for at, i := range l.visible {
-				if f.spare > 0 && l.rows[i].Wraps == wraps && needs[at] >= line {
+				if f.spare > 0 && l.rows[i].linePriority() == priority && needs[at] >= line {
 					f.extra[at]++
 					f.spare--
 					lacking--

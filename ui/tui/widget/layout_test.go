@@ -97,6 +97,14 @@ func TestATallRowIsCutOnlyIfTheListHasNoRoom(t *testing.T) {
 	}
 }
 
+func TestATallRowGetsSpareLinesBeforeOtherRows(t *testing.T) {
+	l := listOf(Row{Key: "a", Name: "a", Text: strings.Repeat("loss ", 40), Wraps: true},
+		Row{Key: "b", Name: "b", Text: strings.Repeat("warning ", 40), Wraps: true, Tall: true})
+	if lines, _ := l.view(40, 4, false); len(lines) != 4 || !strings.Contains(lines[1].String(), "warning") {
+		t.Errorf("got %v", lines)
+	}
+}
+
 func TestALongListUsesTheLinesThatItsDetailLeavesEmpty(t *testing.T) {
 	var rows []Row
 	for i := range 30 {

@@ -18,7 +18,7 @@ type Row struct {
 	Text       string
 	Lead       string // begins the text while the list has no room for its headings
 	Wraps      bool   // the text gets spare lines before the texts of other rows do
-	Tall       bool   // the text also gets the lines that all other rows leave, so it is cut only if the list has no room
+	Tall       bool   // the text gets spare lines first, and then the lines that all other rows leave, so it is cut only if the list has no room
 	Note       string // in a column after the text: a heading's hint, or a row's answer
 	Aside      Aside  // at the right edge
 
