@@ -78,7 +78,9 @@ func (b provider) Read(ctx context.Context, key resource.Key) (*resource.Observa
 		for _, o := range x.cloud.objects {
 			if v := o.seen(x.clock.now); v != nil && o.typ == b.schema.Type && o.key().Equal(key) {
 				obs := x.cloud.observe(o, v)
-				if obs.Failed && resource.NeedOf(ctx).Brief && b.p.lastCall != "delete" {
+				need := resource.NeedOf(ctx)
+				isPoll := need.Brief || need.UntilReady
+				if obs.Failed && isPoll && b.p.lastCall != "delete" {
 					if b.p.sawFailed++; b.p.sawFailed > 1 {
 						x.broken("S41: the run waits for %s, which has failed", o.id)
 					}
