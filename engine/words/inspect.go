@@ -11,8 +11,8 @@ var (
 		"CloudFormation marks a skipped resource as complete, regardless of its state. Repair that resource before "+
 			"the next update")
 	InspectSkipRead = define("inspect.skip-read",
-		"The list of resources to skip contains the resources that failed during the rollback, according to the "+
-			"stack's events")
+		"Reclaim chose the resources to skip from the stack's events: they are the resources that failed during the "+
+			"rollback")
 	InspectSkipLater = define("inspect.skip-later",
 		"These resources are not in the list to skip, because they depend on a skipped resource: %1. You may need "+
 			"to skip them in a second attempt")
@@ -26,7 +26,7 @@ var (
 	InspectRetain     = define("inspect.retain", "Or delete %1 without %2")
 	InspectRetained   = define("inspect.retain-leaves", "No stack will manage these resources any more: %1")
 	InspectRetainDeep = define("inspect.retain-nested",
-		"This command applies to the nested stack. Delete %1 again afterwards")
+		"This command deletes only the nested stack. Delete %1 again afterwards")
 	InspectProtected = define("inspect.protected", "Turn the stack's termination protection off first")
 	InspectByHand    = define("inspect.answer-by-hand",
 		"Wait for the handler, or send the response yourself to the ResponseURL from its log: "+
@@ -44,13 +44,15 @@ var (
 	InspectNoSettings = define("inspect.no-settings",
 		"The resource exists, but Reclaim cannot determine its properties from the template")
 	InspectCopyEdited = define("inspect.copy-edited",
-		"This resource stands for several physical resources, which differ from each other. This one does not "+
+		"AWS keeps a separate copy of this resource for each resource that it is attached to. This copy does not "+
 			"match the template: %1")
-	InspectCannotTell = define("inspect.cannot-tell", "AWS does not return the properties that the update changed")
-	InspectMangled    = define("inspect.mangled", "CloudFormation returns ? instead of non-ASCII characters")
-	InspectWhichOne   = define("inspect.which-template",
-		"The resource is compared with CloudFormation's template, which is assumed to be the template from before "+
-			"the update")
+	InspectCannotTell = define("inspect.cannot-tell",
+		"AWS does not return the properties that the update changed, so Reclaim cannot tell whether they have their "+
+			"old or their new values")
+	InspectMangled  = define("inspect.mangled", "CloudFormation returns ? instead of non-ASCII characters")
+	InspectWhichOne = define("inspect.which-template",
+		"Reclaim compares the resource with the template that CloudFormation returns, and assumes that this is the "+
+			"template from before the update")
 	InspectSkipSafe = define("inspect.skip-safe",
 		"The resource already has its previous properties, so you can skip it without repairing anything")
 	InspectSkipUnsure = define("inspect.skip-unsure",
@@ -68,16 +70,15 @@ var (
 		"The resource is gone, so it should no longer block deleting the stack")
 	InspectExportUsed = define("inspect.export-used", "The export %1 prevents deleting the stack, because %2 imports it")
 	InspectInTheWay   = define("inspect.in-the-way",
-		"%1 has the name that the template specifies, and does not come from this stack. The next create will fail "+
-			"too")
+		"%1 already has the name that the template specifies, but this stack did not create it. The next attempt to "+
+			"create the resource will fail too")
 	InspectCollides = define("inspect.collides",
 		`The template specifies the resource's name, so the next create fails with "already exists". Delete the `+
 			"resource, or import it with a change set that has --import-existing-resources")
 	InspectOnlyCosts = define("inspect.only-costs",
 		"The resource has a generated name, so it blocks nothing, but it may cost money")
 	InspectNoProof = define("inspect.no-proof",
-		"Nothing proves that this is the resource that the stack created, and not a later resource with the same "+
-			"name")
+		"Reclaim cannot prove that the stack created this resource. It could be a newer resource with the same name")
 	InspectOwnerUnknown = define("inspect.owner-unknown", "The resource may belong to another stack: %1")
 	InspectWaitsUntil   = define("inspect.waits-until", "CloudFormation waits for the handler's response until %1")
 	InspectHandler      = define("inspect.handler", "Its handler is %1")
@@ -90,9 +91,10 @@ var (
 
 // Notes on the reading itself.
 var (
-	InspectOnlyReads     = define("inspect.only-reads", "Reclaim refused this call, because this command is read-only")
-	InspectPartUnread    = define("inspect.part-unread", "Not read: %1 (%2)")
-	InspectUnbound       = define("inspect.unbound", "Reclaim cannot evaluate all of the template of %1, and compares only the rest: %2")
+	InspectOnlyReads  = define("inspect.only-reads", "Reclaim refused this call, because this command is read-only")
+	InspectPartUnread = define("inspect.part-unread", "Not read: %1 (%2)")
+	InspectUnbound    = define("inspect.unbound",
+		"Reclaim cannot evaluate part of the template of %1, so it does not compare that part with AWS: %2")
 	InspectImportUnbound = define("inspect.import-unbound",
 		"Reclaim does not support part of the template of %1; see the notes")
 	InspectOlderUnread = define("inspect.older-unread",
@@ -100,8 +102,9 @@ var (
 	InspectShowsRoot = define("inspect.shows-root", "%1 is a nested stack, so this report shows its root stack")
 	InspectNoCause   = define("inspect.no-cause",
 		"The cause of %1 is unknown, because neither the stack nor the events that were read contain a reason")
-	InspectMoving       = define("inspect.moving", "The stack changed while Reclaim was reading it. Inspect it again")
-	InspectImportAttr   = define("inspect.import-attribute", "an import may ask for the attributes of %1")
+	InspectMoving     = define("inspect.moving", "The stack changed while Reclaim was reading it. Inspect it again")
+	InspectImportAttr = define("inspect.import-attribute",
+		"an import may ask you for the Fn::GetAtt values of the custom resource %1")
 	InspectImportUnsure = define("inspect.import-unread",
 		"some resources could not be read, and an import must find every resource")
 )

@@ -16,8 +16,8 @@ var (
 		"IAM's size limit leaves no room for a temporary copy of this policy, so the %1 would lack these permissions "+
 			"until CloudFormation creates the policy again")
 	LeaveRefers = define("leave.refers",
-		"This resource refers to %1, which CloudFormation can create only after the import. Pass that value as a "+
-			"parameter")
+		"This resource refers to %1, which CloudFormation can create only after it has imported this resource. "+
+			"Replace the reference with a parameter that has the same value")
 	LeaveStackID = define("leave.stack-id",
 		"%1 is built from AWS::StackId, which will change, and that change would replace the resource. Write the "+
 			"current value into the template instead")
@@ -28,8 +28,8 @@ var (
 		"The template uses AWS::LanguageExtensions or AWS::Include, which CloudFormation cannot expand during an "+
 			"import. Replace them with their expanded result")
 	LeaveSecretText = define("leave.secret-text",
-		"The template contains a secret as plain text, and the store keeps only its hash. Use a dynamic reference, "+
-			"or a NoEcho parameter without a default")
+		"The template contains a secret as plain text. The store keeps only the secret's hash, so Reclaim cannot "+
+			"send the template to CloudFormation. Use a dynamic reference, or a NoEcho parameter without a default")
 	LeaveNothing = define("leave.nothing", "The stack has no resource that CloudFormation could import")
 	LeaveTooMany = define("leave.too-many",
 		"The template has %1 resources, and a CloudFormation stack allows %2. Split the stack")
@@ -49,29 +49,30 @@ var (
 	LeaveUntried = define("leave.untried",
 		"The export has never been run on AWS. Begin with a stack that you can afford to lose")
 	LeaveDoubtCopy = define("leave.doubt-copy",
-		"that CloudFormation creates an inline policy while a temporary copy provides its permissions: %1")
+		"that CloudFormation can create these inline policies again while temporary copies provide their permissions: %1")
 	LeaveDoubtCreate = define("leave.doubt-create",
-		"that a custom resource's handler accepts a second Create: %1")
+		"that the handlers of these custom resources accept a second Create request: %1")
 	LeaveDoubtSecret = define("leave.doubt-secret",
-		"that an update does not change a secret's value; the export compares the secret's version to check: %1")
+		"that CloudFormation keeps the values of these secrets (the export checks their versions afterwards): %1")
 	LeaveDoubtSAM = define("leave.doubt-sam", "that the first sam deploy changes nothing. It may update the locations of code")
 )
 
 // What keeps a deployed stack from going there now.
 var (
 	LeaveWhichExport = define("leave.which-export",
-		"export needs --to-cloudformation, and moves a stack to CloudFormation. To write the store as JSON instead: "+
-			"%1")
+		"export needs --to-cloudformation, because this command moves a stack to CloudFormation. To write the store "+
+			"as JSON instead: %1")
 	LeaveLocal          = define("leave.local", "%1 has only local files, which CloudFormation cannot manage")
 	LeaveNotDeployed    = define("leave.not-deployed", "%1 has no complete deploy whose template could be exported. Deploy it first")
 	LeaveProducerLocked = define("leave.producer-locked",
-		"The stack uses an output of %1, which must be exported first and is locked by another run")
+		"The stack uses an output of %1, so %1 must be exported first. Another run has locked %1, so try again when "+
+			"that run has ended")
 	LeaveNoSource = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy the stack first")
 	LeaveNamesake = define("leave.namesake",
-		"CloudFormation already has a stack named %1, and an export keeps the stack's name")
+		"CloudFormation already has a stack named %1, so the export cannot create a stack with that name")
 	LeaveOnTrial = define("leave.on-trial",
-		"CloudFormation still manages this stack. To export it, finish the import first: %1. To end the trial "+
-			"instead, which deletes nothing: %2")
+		"CloudFormation still manages this stack, because its import is unfinished. To export the stack, finish the "+
+			"import first: %1. To end the trial instead, which leaves the stack to CloudFormation and deletes nothing: %2")
 	LeaveInspected = define("leave.inspected",
 		"the export of %1 is unfinished, so do not update, delete or create that stack yourself. Its resources still "+
 			"exist. To see how to continue or cancel the export: %2")
@@ -80,17 +81,19 @@ var (
 	LeaveUnreviewed = define("leave.unreviewed",
 		"This review uses the template of run %1. These resources are not in that template, so they are not "+
 			"reviewed: %2")
-	LeaveUnfinished = define("leave.unfinished-record", "A run left this resource unfinished. Deploy the stack first")
-	LeaveDiffers    = define("leave.differs",
+	LeaveUnfinished = define("leave.unfinished-record",
+		"A run did not finish creating, updating or deleting this resource. Deploy the stack first")
+	LeaveDiffers = define("leave.differs",
 		"This resource differs from the last complete deploy: %1. CloudFormation would not notice the difference, so "+
 			"deploy the stack first")
 	LeaveExportUnfinished = define("leave.export-unfinished",
 		"An incomplete deploy has added or changed the export %1. Deploy the stack first")
 	LeaveExportOutdated = define("leave.export-outdated",
-		"The export %1 would get a different value, and stack %2 imports it. Deploy both stacks together first")
+		"The exported output %1 would get a different value in CloudFormation, and stack %2 imports it. Deploy both "+
+			"stacks together first")
 	LeaveNoSSM = define("leave.no-ssm",
-		"CloudFormation reads the parameter %1 even if nothing uses it, and SSM has no %2. Create the SSM parameter, "+
-			"or remove the template parameter")
+		"CloudFormation resolves the template parameter %1 even if nothing uses it, and the SSM parameter %2 does "+
+			"not exist. Create the SSM parameter, or remove the template parameter")
 	LeaveNoBootstrap = define("leave.no-bootstrap",
 		"CloudFormation accepts a CDK template only in an account and Region that are bootstrapped for the CDK. Run "+
 			"cdk bootstrap")
@@ -111,20 +114,21 @@ var (
 	LeaveProducer = define("leave.producer",
 		"The stack uses an output of %1, and CloudFormation cannot read Reclaim's outputs. Export %1 first")
 	LeaveExportChanges = define("leave.export-changes",
-		"Stack %2 imports the export %1, which is built from %3, and that ID can change. Write the output's current "+
-			"value into the template instead, and deploy")
+		"Stack %2 imports the export %1, which is built from %3. The value of %3 can change when the stack moves to "+
+			"CloudFormation. Write the output's current value into the template instead, and deploy")
 	LeaveImportGone = define("leave.import-gone",
 		"The stack's last deploy uses the %1, which CloudFormation would not find. Deploy a template without that "+
 			"value first")
 	LeaveTrialValue = define("leave.trial-value",
-		"The stack uses the %1 with the value from the trial of %2, and CloudFormation does not have that value. "+
-			"Remove it from the template and deploy. Alternatively, finish the import of %2, and then export both "+
-			"stacks. To finish the import: %3")
+		"The stack uses the %1, whose current value exists only in Reclaim, because the import of %2 is unfinished. "+
+			"Remove the reference from the template and deploy. Alternatively, finish the import of %2, and then export "+
+			"both stacks. To finish the import: %3")
 	LeaveOverwrite = define("leave.overwrite",
 		"CloudFormation updates the resources that it imports, which can undo these values that were set outside the "+
 			"template: %1. To keep the values, write them into the template and deploy")
-	LeaveUnread   = define("leave.unread", "The resource cannot be read: %1")
-	LeaveGone     = define("leave.gone", "The resource is gone, or is not the one that was deployed")
+	LeaveUnread = define("leave.unread", "The resource cannot be read: %1")
+	LeaveGone   = define("leave.gone",
+		"The resource is gone, or a different resource now has its name or ID")
 	LeaveNoRecord = define("leave.no-record", "The resource is not deployed")
 	LeaveNoID     = define("leave.no-id", "AWS does not return the resource's %1, which CloudFormation needs to import it")
 	LeaveRefused  = define("leave.refused", "%1 cannot be exported, because it has %2. Nothing was changed")
@@ -148,15 +152,16 @@ var (
 			"CloudFormation can reset them: %1")
 	LeaveProtection = define("leave.protection", "The CloudFormation stack gets termination protection.")
 	LeaveGuardsEnd  = define("leave.guards-end",
-		"These guards (protections set in reclaim.yaml) no longer apply after the export: %1. To replace them, set "+
-			"a stack policy or rollback triggers yourself.")
+		"These guards (protections set in reclaim.yaml) no longer apply after the export: %1. For similar protection "+
+			"in CloudFormation, set a stack policy or rollback triggers yourself.")
 	LeaveUsersStay = define("leave.users-stay",
-		"These stacks stay in Reclaim, so CloudFormation will not protect the exported outputs that they import: %1")
+		"These stacks stay in Reclaim, so CloudFormation will not stop you from changing or removing the outputs "+
+			"that they import: %1")
 
 	LeaveTrialOrphans = define("leave.trial-orphans",
-		"These orphans from an earlier trial (resources that no stack manages) are not exported: %1. If your "+
-			"template declares them, CloudFormation would create them again. Run a plan before the export to see how "+
-			"to manage them again.")
+		"These resources remain from an earlier trial import. No stack manages them, so they are not exported: %1. "+
+			"If your template declares them, CloudFormation would create them again. Run a plan before the export to see "+
+			"how to manage them again.")
 )
 
 // An export under way.
@@ -173,16 +178,16 @@ var (
 		"Run %2 moved this resource to %1, which CloudFormation now manages, so this deploy would create a "+
 			"duplicate. Is this template out of date? To move the resource back, import %3 first.")
 	LeaveEntrySource = defineRow("leave.entry-source", "%2 was exported",
-		"The entry %1 under moved: would move this resource from %2, which CloudFormation now manages, so this "+
-			"deploy would create a duplicate. To move the resource, import %2 first. To create a new resource, remove "+
-			"the entry.")
+		"The entry %1 under moved: in reclaim.yaml would move this resource from %2. CloudFormation now manages %2, "+
+			"so this deploy would create a duplicate. To move the resource, import %2 first. To create a new resource, "+
+			"remove the entry.")
 	LeaveTagsOfExport = defineRow("leave.tags-of-export", "in CloudFormation",
-		"The resource has the tags of the CloudFormation stack %1 instead of Reclaim's tags, as it would after an "+
-			"export. Is this store an older copy?")
+		"The resource has the tags of the CloudFormation stack %1 instead of Reclaim's tags, so it may have been "+
+			"exported. Check whether this store is a copy from before that export.")
 	LeaveOlderStore = define("leave.older-store",
-		"nothing was changed, because the CloudFormation stack %2 seems to manage %1 now: this store's tags are "+
-			"gone. If this store is a copy from before an export, use the current store. Otherwise, drop the record of "+
-			"each resource that CloudFormation manages, including resources without tags. For example: %3")
+		"nothing was changed, because the CloudFormation stack %2 seems to manage %1 now: Reclaim's tags for this "+
+			"store are gone. If this store is a copy from before an export, use the current store. Otherwise, make "+
+			"Reclaim forget each resource that CloudFormation manages, including resources without tags. For example: %3")
 	LeaveOwnerUnchecked = define("leave.owner-unchecked",
 		"the tags of %1 refer to the CloudFormation stack %2 instead of this store, and Reclaim cannot check whether "+
 			"that stack exists: %3. Try again once cloudformation:DescribeStacks works")
@@ -191,14 +196,15 @@ var (
 		"The stack keeps these tags, which may be missing from your source files: %1. Pass them to your next "+
 			"CloudFormation deploy. A deploy that specifies only other tags removes them.")
 	LeaveCancelImported = define("leave.cancel-imported",
-		"CloudFormation cannot delete the stack while %2 imports its output %1. Finish this export, or first import "+
-			"those stacks into Reclaim: %3")
+		"Cancelling the export deletes the CloudFormation stack, which is not possible while %2 imports its output "+
+			"%1. Finish this export, or first import those stacks into Reclaim: %3")
 	LeaveCancelBeside = define("leave.cancel-beside",
-		"This export did not create the CloudFormation stack. To leave that stack unchanged and continue with "+
-			"Reclaim: %1")
+		"The CloudFormation stack with this name was not created by this export. To cancel the export and leave that "+
+			"stack unchanged: %1")
 	LeaveEntriesPending = define("leave.entries-pending",
-		"These entries under moved: are not deployed yet: %1. CloudFormation does not read the entries, and gets the "+
-			"resources at their current logical IDs. Deploy the moves first, or undo them in the templates.")
+		"These entries under moved: in reclaim.yaml are not deployed yet: %1. CloudFormation does not read "+
+			"reclaim.yaml, so it receives the resources under their old logical IDs. Deploy the moves first, or undo "+
+			"them in the templates.")
 	LeaveUnchecked = define("leave.unchecked",
 		"Reclaim could not check the template's SSM parameters: %1")
 	LeaveIfAnother = define("leave.if-another", "If this is a different resource, deploy with --move none")
@@ -207,8 +213,8 @@ var (
 			"for drift: %2")
 	LeaveNoOutputs   = define("leave.no-outputs", "%1 was exported to CloudFormation, which now has its outputs. Next: %2")
 	LeaveHasExporter = define("leave.has-exporter",
-		"CloudFormation now manages %1. Use CloudFormation to deploy the output that this stack needs, or import "+
-			"that stack again")
+		"CloudFormation now manages %1. Use CloudFormation to deploy the output that this stack needs, or import %1 "+
+			"into Reclaim again")
 	LeaveFinished = define("leave.finished",
 		"the export of %1 has finished, so the stack stays in CloudFormation. To import it again: %2")
 	LeaveTrialEnded = define("leave.trial-ended",
@@ -216,11 +222,12 @@ var (
 	LeaveCancelInstead = define("leave.cancel-instead", "%1  # instead, to keep the stack in Reclaim")
 	LeaveAlready       = define("leave.already", "%1 has already been exported to CloudFormation")
 	LeaveSince         = define("leave.since",
-		"the stack was exported to CloudFormation after run %1, so you cannot return to that run")
+		"the stack was exported to CloudFormation after run %1, so you cannot roll back to that run or deploy it again")
 	LeaveSincePlan = define("leave.since-plan", "%1 was exported to CloudFormation after this plan was made. Plan again")
 	LeaveTooLate   = define("leave.too-late",
 		"CloudFormation already manages all of %1, and Reclaim has dropped its records. To complete the export: %2")
-	LeaveStale   = define("leave.stale", "another run has worked on %1 since the review. Nothing was changed. Run the command again")
+	LeaveStale = define("leave.stale",
+		"another run has worked on %1 since this export was planned. Nothing was changed. Run the command again")
 	LeaveNotOurs = define("leave.stranger",
 		"CloudFormation has a stack named %1 that this export did not create. That stack was not changed")
 	LeaveUnstable  = define("leave.unstable", "the CloudFormation stack is %1, and does not accept a change set")
@@ -235,11 +242,12 @@ var (
 		"CloudFormation now uses the physical resource %2 for %1, instead of %3. Both resources exist, because of "+
 			"the Retain policy")
 	LeaveNoCopy = define("leave.no-copy",
-		"IAM rejected a temporary copy of %1: %2. To accept a short time without its permissions, add %3")
+		"IAM rejected a temporary copy of %1: %2. To export without the copy, add %3 and accept that the policy's "+
+			"permissions are missing for a short time")
 	LeaveNotBack   = define("leave.not-back", "the policy %1 may be missing, and could not be restored: %2")
 	LeaveNewSecret = define("leave.new-secret",
-		"the secret %1 has a new value. The previous value has the version %2. If the previous value is in use, "+
-			"restore it, and then continue")
+		"the secret %1 has a new value since the export began. The previous value has the version %2. If anything "+
+			"still uses the previous value, restore it before you continue the export")
 	LeaveChanged      = define("leave.changed", "these properties of %1 changed during the export: %2")
 	LeaveNotReread    = define("leave.not-reread", "could not check whether the properties of %1 are unchanged: %2")
 	LeaveSecretUnread = define("leave.secret-unread", "could not check whether the secret %1 keeps its value: %2")
@@ -254,12 +262,14 @@ var (
 	LeaveTagsLack   = define("leave.tags-lack", "could not restore Reclaim's tags on %1: %2")
 	LeaveTagsFixed  = define("leave.tags-fixed", "its tags cannot be changed")
 	LeaveUnrecorded = define("leave.unrecorded",
-		"the CloudFormation stack contains %1, which Reclaim has no record of. Finish the export, or first remove "+
-			"that resource from the stack")
+		"the CloudFormation stack contains %1, which Reclaim has no record of, so no stack would manage that "+
+			"resource if you cancelled the export. Finish the export, or first remove the resource from the "+
+			"CloudFormation stack")
 	// LeaveStays is stored in a tombstone, and a resumed export compares it. Rewording it would store the tombstone twice.
 	LeaveStays      = define("leave.stays", "CloudFormation has made %2 for %1. No stack has it, so it is an orphan")
 	LeaveFirstStays = define("leave.first-stays",
-		"The handler of %1 returned the new ID %2 to CloudFormation. No stack manages %3 any more, so it is an orphan")
+		"The handler of %1 returned the new ID %2 to CloudFormation. No stack manages the previous resource, %3, any "+
+			"more, so it is an orphan")
 	LeaveWaitsIAM  = define("leave.waits-for-iam", "waiting for the IAM policies to propagate")
 	LeaveStopped   = define("leave.stopped", "stopped before the export finished. Run the same command again")
 	LeaveDone      = define("leave.done", "CloudFormation now manages every resource, and Reclaim no longer does")

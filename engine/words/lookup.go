@@ -13,7 +13,8 @@ var (
 		"stack %2 imports the export %1, which this deploy would remove. Remove the import from the template of %2, "+
 			"and deploy both stacks together, without --only. If %2 is no longer in the app, destroy it first")
 	ExportMovesByRename = define("export.moves-by-rename",
-		"the value of the export %1 would change, and stack %2 imports it. If %3 was only renamed, keep it with %4")
+		"the value of the export %1 would change, and stack %2 imports it. If %3 was only renamed, keep that "+
+			"resource with %4")
 	ExportMoves = define("export.moves",
 		"stack %2 imports the export %1, whose value would change. Deploy both stacks together, without --only, or "+
 			"export the new value under another name. If %2 is no longer in the app, destroy it first")

@@ -8,11 +8,11 @@ var (
 	MayArrive = defineRow("network.may-arrive", "not visible yet",
 		"The resource was not found, but the create request may still be in transit.")
 	NoTrace = defineRow("network.no-trace", "not created",
-		"The create request has had enough time to complete, and two searches for its one-time tag "+
-			"(reclaim:nonce) found nothing.")
+		"The create request has had enough time to complete, and two searches found no resource with the one-time "+
+			"tag (reclaim:nonce) that identifies the request.")
 	RetriesAndWatches = defineRow("network.retries-and-watches", "create it",
-		"Sends a new create request. If AWS runs the old request later, Reclaim finds the duplicate when you "+
-			"check for orphans.")
+		"Sends a new create request. If AWS still runs the first request later, Reclaim reports the duplicate when "+
+			"you check for orphans.")
 )
 
 // What is said of an object that several resources declare, such as a rule of a security group.
@@ -34,7 +34,7 @@ var (
 	RunShares = define("network.shares",
 		"shares one physical resource with %1")
 	RunLeftToThem = define("network.left-to-them",
-		"the resource stays in AWS for %1")
+		"the resource stays in AWS, because it is also declared by %1")
 )
 
 // How a create ends that AWS has certainly refused with "exists".
@@ -61,5 +61,6 @@ var (
 		"%1 is retained and uses this resource, so AWS rejects the delete. Retain this resource too, or delete %1 "+
 			"first.")
 	LeftApart = defineRow("network.left-apart", "update not finished",
-		"An unfinished update removed this resource. The deploy creates it again.")
+		"An earlier update removed this resource in order to reconnect it, but did not finish. This deploy creates "+
+			"the resource again.")
 )

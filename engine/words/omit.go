@@ -8,8 +8,9 @@ var (
 		"%1. AWS's error mentions %2, which the template does not set, but which Cloud Control sends back from "+
 			"the resource's current state. To leave that property out of the update, add this to reclaim.yaml: omit: "+
 			"{%3: [%2]}")
-	OmitNotUpdatable = define("omit.not-updatable", "%1. The update omitted %2, which may be the cause, so Reclaim does not propose a "+
-		"replacement. To plan one, remove that entry under omit: from reclaim.yaml")
+	OmitNotUpdatable = define("omit.not-updatable",
+		"%1. The update omitted %2, which may have caused this error, so Reclaim does not propose a replacement. To "+
+			"plan a replacement, remove that entry under omit: from reclaim.yaml")
 )
 
 // Changes that a service accepts and then does not carry out.

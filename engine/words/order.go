@@ -4,22 +4,23 @@ package words
 var (
 	MakesWay     = defineRow("order.makes-way", "deleted first", "This resource is deleted first, to make way for %1.")
 	AfterDeletes = define("order.after-deletes",
-		"This resource needs the %1 of %2, so %2 is deleted first. For a short time, neither exists.")
+		"This resource needs the same %1 as %2, so %2 is deleted first. For a short time, neither resource exists.")
 	AfterRelease = define("order.after-release",
 		"This resource needs the same %1 as %2, so the change waits until %2 no longer uses it.")
 	DeletedForPart = define("order.deleted-for-part",
-		"%1 is deleted first, because the new resource needs its %2. For a short time, neither exists.")
+		"%1 is deleted first, because the new resource needs the same %2. For a short time, neither resource exists.")
 	DeletedWithParent = define("order.deleted-with-parent",
-		"%1 is deleted first, to make way for %2. It is created again once %2 is ready.")
+		"%1 is deleted first, because it depends on a resource that must be deleted to make way for %2. It is "+
+			"created again once %2 is ready.")
 	CannotMakeWay = defineRow("order.cannot-make-way", "%2 has its %1",
-		"This resource needs the %1 of %2, which cannot be deleted first. Use another %1, or remove %2 in a separate "+
-			"deploy.")
+		"This resource needs the same %1 as %2, but %2 cannot be deleted first. Use another %1, or remove %2 in a "+
+			"separate deploy.")
 	StaysInTheWay = defineRow("order.stays-in-the-way", "%2 is still in use",
-		"This resource needs the %1 of %2, which cannot be deleted first, because %3 cannot exist without %2. Use "+
-			"another %1, or remove %3 in a separate deploy.")
+		"This resource needs the same %1 as %2. Reclaim cannot delete %2 first, because %3 cannot exist without %2. "+
+			"Use another %1, or remove %3 in a separate deploy.")
 	WayInCircle = defineRow("order.in-circle", "%2 has its %1",
-		"This resource needs the %1 of %2, but %2 must wait for this resource before it can change. Change the %1 of "+
-			"one of them in a separate deploy.")
+		"This resource needs the %1 that %2 has now, but %2 cannot change until this resource has changed. First "+
+			"change the %1 of one of the two resources in a separate deploy.")
 	ChangeTogether = define("order.change-together",
 		"%1 change together, because they all stop using the same resource. If one change cannot run, none runs. "+
 			"--only separates them, which can leave the others broken")
@@ -31,7 +32,8 @@ var (
 	SuccessorGone = define("order.successor-gone",
 		"The resource that replaced this one, %1, was deleted outside Reclaim.")
 
-	RunOnlyServes      = define("run.only-serves", "This resource exists only for %1, which this deploy skips.")
+	RunOnlyServes = define("run.only-serves",
+		"Only %1 needs this resource, and this deploy skips %1.")
 	RunHeldWith        = define("run.held-with", "This resource must change together with %1, which this deploy skips.")
 	RunDeletesComeLast = define("run.deletes-come-last", "Deletes run last, and %1 has not been updated yet.")
 	RunWayNotFree      = define("run.way-not-free", "This change waits for the delete of %1.")
@@ -39,8 +41,8 @@ var (
 		"The resource was replaced, and the new resource also differs from the template. %1 A run replaces a "+
 			"resource only once.")
 	RunReturned = define("run.returned",
-		"the stack uses this earlier resource again (generation %1)")
+		"the stack uses this earlier resource again, now recorded as generation %1")
 	RunOldIsGone = define("run.old-is-gone",
-		"the old %1 IS DELETED, so resources that depend on it must do without it until a deploy succeeds")
+		"the old %1 IS DELETED, so the resources that depend on it may not work until a deploy succeeds")
 	RunExportInUse = define("run.export-in-use", "This change would remove an exported output: %1")
 )

@@ -12,7 +12,8 @@ var (
 	OrphanReplaced   = define("orphan.replaced", "This resource was replaced, but has not been deleted.")
 	OrphanRolledBack = define("orphan.rolled-back",
 		"A rollback returned to the previous resource, but this newer resource has not been deleted.")
-	OrphanLeft       = define("orphan.left", "The destroy %1 ended without deleting this resource.")
+	OrphanLeft = define("orphan.left",
+		"The destroy run %1 ended without deleting this resource.")
 	OrphanNotDeleted = define("orphan.not-deleted", "Someone asked to delete this resource, but the delete did not run.")
 	OrphanUnused     = define("orphan.unused", "The template no longer declares this resource (%1).")
 	OrphanDropped    = define("orphan.dropped",
@@ -21,28 +22,30 @@ var (
 	OrphanNote      = define("orphan.note", "Note: %1")
 	OrphanUsedAgain = define("orphan.used-again", "%1 exists, and is managed again as %2 of stack %3.")
 	OrphanCopy      = define("orphan.copy",
-		"%1 exists and has your tags. It is probably a duplicate, because %2 chose a different resource when "+
-			"recovering the interrupted create.")
+		"%1 exists and has this stack's tags. It is probably a duplicate: a create was interrupted, and %2 chose to "+
+			"keep a different resource during the recovery.")
 	OrphanFound    = define("orphan.found", "%1 exists, and it is yours.")
 	OrphanUnproven = define("orphan.unproven",
 		"%1 exists. It was retained, and nothing proves who owns it now. If it is yours, deploy with --take-over to "+
 			"manage it again. Otherwise, delete it manually and check again.")
 	OrphanSeveral = define("orphan.several",
-		"%1 resources have this resource's one-time tag (reclaim:nonce), and Reclaim cannot tell which of them is "+
-			"the original.")
+		"%1 resources have the one-time tag (reclaim:nonce) that should identify only this resource, so Reclaim "+
+			"cannot tell which of them is the original.")
 	OrphanUnsearchable = define("orphan.unsearchable",
-		"This resource has no name or one-time tag (reclaim:nonce) to search for. Look for it in AWS manually.")
+		"Reclaim cannot search for this resource, because it has neither a name nor a one-time tag (reclaim:nonce) "+
+			"that identifies it. Look for it in AWS manually.")
 	OrphanEarly        = define("orphan.early", "The resource was not found. It could still appear until %1.")
 	OrphanDeletedEarly = define("orphan.deleted-early",
-		"The resource was deleted, and was not found. A check after %1 can confirm that it is gone.")
+		"The resource was deleted, and AWS does not show it. Check again after %1 to confirm that it is gone.")
 	OrphanGone = define("orphan.gone",
-		"No resource has this name or one-time tag (reclaim:nonce).")
+		"No resource in AWS has this resource's name, or the one-time tag (reclaim:nonce) that identifies it.")
 	OrphanPartial = define("orphan.partial-template",
-		"only a plan can list the resources of %1, which uses a macro or a template in S3. Run a plan, then omit "+
-			"--file")
+		"%1 uses a macro or a template in S3, so only a plan can list its resources. Run a plan, then repeat this "+
+			"command without --file")
 	OrphanUnplaced = define("orphan.unplaced",
 		"The resource may exist, but the store has too little information to search for it. Search AWS for the "+
-			"one-time tag %1. If no resource has that tag, remove this entry with state forget --note.")
+			"one-time tag (reclaim:nonce) with the value %1. If no resource has that tag, remove this entry with state "+
+			"forget --note.")
 	OrphanLate = define("orphan.late",
 		"A request to create this resource got no response, and the stack now uses another resource. If AWS ran "+
 			"that request late, a duplicate may exist.")
@@ -56,9 +59,9 @@ var (
 		"The resource was deleted. One of its create requests got no response, so Reclaim keeps this entry (a "+
 			"tombstone) to find a duplicate if AWS runs that request late.")
 	OrphanDeleteSent = define("orphan.delete-sent",
-		"The delete request was sent, and the resource was not found. A check after %1 can confirm that it is gone.")
+		"The delete request was sent, and AWS does not show the resource. Check again after %1 to confirm that it is gone.")
 	OrphanMaybeRenamed = define("orphan.maybe-renamed",
-		"only a plan can tell whether %2 was renamed to %1. Run a plan, then omit --file")
+		"only a plan can tell whether %2 was renamed to %1. Run a plan, then repeat this command without --file")
 	OrphanSecret = define("orphan.secret-needed",
 		"a condition may depend on the NoEcho parameter %1. Pass its value with --parameters")
 )
@@ -70,13 +73,13 @@ var (
 			"The stack's other resources may still use it.")
 	OrphanInCloudFormation = define("orphan.in-cloudformation", "%1 exists, and CloudFormation manages it now, in %2.")
 	OrphanOwnerUnchecked   = define("orphan.owner-unchecked",
-		"CloudFormation may have imported this resource since. Checking that needs the permission "+
+		"CloudFormation may have imported this resource in the meantime. To check, Reclaim needs the permission "+
 			"cloudformation:DescribeStackResources.")
 	OrphanStackUnchecked = define("orphan.stack-unchecked",
 		"CloudFormation may manage this resource in the stack %1, which could not be read.")
 	NoteStackLeft = define("orphan.stack-left",
-		"cannot reclaim %1, because CloudFormation now manages its stack. Nothing was changed. Import the stack "+
-			"first: %2")
+		"cannot reclaim %1 (manage it again), because CloudFormation now manages its stack. Nothing was changed. "+
+			"Import the stack first: %2")
 )
 
 // Answers about orphans and unfinished work that cannot be applied.

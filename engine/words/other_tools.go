@@ -12,8 +12,8 @@ var (
 // The parameter files of CodePipeline and Git sync.
 var (
 	FileStackPolicy = define("parameter.stack-policy",
-		"the file has a StackPolicy. List the operations that it denies under never: for the stack in reclaim.yaml, "+
-			"and remove StackPolicy from the file")
+		"the file has a StackPolicy, which Reclaim does not read. In reclaim.yaml, add the operations that the "+
+			"policy denies to the stack's never: list. Then remove StackPolicy from the file")
 	FileUnknownKey = define("parameter.file-key",
 		"%1 is not a valid key in a CodePipeline or Git sync file. Move it under the parameters, or remove it")
 	FileOtherTemplate = define("parameter.other-template",
@@ -29,15 +29,15 @@ var (
 	SettingWants     = define("settings.wants", "expected %1")
 
 	SettingsPassedOver = define("settings.passed-over",
-		"%1 sets %2, which was not used, because your other AWS settings point to %3, which is the app's account "+
-			"and Region")
+		"%1 sets %2, which was not used. Your other AWS settings were used instead, because they point to the app's "+
+			"account and Region, %3")
 	SettingsUnclear = define("settings.unclear",
-		"the app belongs to %1. With %2 from %3, Reclaim would send its requests to %4, and with your other AWS "+
-			"settings to %5. Choose with --profile and --region. Nothing was changed")
+		"Reclaim cannot tell which AWS settings to use. The app belongs to %1. The setting %2 in %3 points to %4, "+
+			"but your other AWS settings point to %5. Choose with --profile and --region. Nothing was changed")
 	SettingNeedsVariable = define("settings.needs-variable", "%1 sets %2, which Reclaim does not read. Set %3 to the same value, or remove the key")
 	SettingPlugin        = define("settings.plugin",
-		"%1 sets plugin, so cdk may use different credentials from Reclaim. Specify the account with --profile, "+
-			"--role-arn, or scope: in reclaim.yaml")
+		"%1 sets plugin. Reclaim does not load CDK plugins, so it may use different credentials from cdk. Specify "+
+			"the account with --profile, --role-arn, or scope: in reclaim.yaml")
 	SettingUserBuild = define("settings.user-build",
 		"%1 sets build, which is allowed only in an app's own cdk.json. Move the key there")
 

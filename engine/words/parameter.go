@@ -32,8 +32,8 @@ var (
 		"the template has no parameter for %2 of the values under parameter_overrides in %1. Check their names and "+
 			"quotes. The values are not shown, because they may be part of a secret")
 	ConfigSignsNothing = define("samconfig.signs-nothing",
-		"warning: signing_profiles in %1 lists %2, which matches no resource, so that entry does not block unsigned "+
-			"code")
+		"warning: signing_profiles in %1 lists %2, which matches no resource. If that name is misspelt, Reclaim "+
+			"deploys the resource's code unsigned")
 	ConfigIgnored    = define("samconfig.ignored", "%1 sets %2, which Reclaim does not support")
 	ConfigStackNamed = define("samconfig.stack-named",
 		"%1 was not used, because you specified the stack's name in another way. To use the file, add --config-env %2")

@@ -22,18 +22,18 @@ var (
 		"stack %1 was last deployed from %2; if this template is meant to be a separate stack, use another stack name")
 	InRepository = define("stack.in-repository", "%1 in the repository %2")
 	NameNeeded   = define("stack.name-needed",
-		"stack %1 was last deployed from %2, and nothing but the name shows that %3 is the same stack. Nothing was "+
-			"changed. If it is a separate stack, use another stack name. If it is the same stack: %4")
+		"stack %1 was last deployed from %2, but this command uses %3, which may be a different stack with the same "+
+			"name. Nothing was changed. If it is a separate stack, use another stack name. If it is the same stack: %4")
 	SourceQuestion = define("stack.source-question", "Stack %1 was last deployed from %2. Is this template the same stack?")
 	OlderCopy      = define("store.older-copy",
-		"this store is an older copy: it lacks %1 of %2, so a deploy can only bring existing resources under "+
-			"management. If you have a newer copy, restore that. Otherwise compare the plan with the event files of "+
-			"the missing runs, and take over existing resources with --take-over ID=PHYSICAL. To allow other changes, "+
-			"move these files elsewhere: %3")
+		"this store is an older copy: it lacks %1 of %2, so it may not know all of your resources. If you have a "+
+			"newer copy, restore that copy. Otherwise compare the plan with the event files (logs) of the missing runs, "+
+			"and take over existing resources with --take-over ID=PHYSICAL. A deploy can make no other change until you "+
+			"move those files away: %3")
 	OlderCopyMoved = define("store.older-copy-moved",
 		"this store is an older copy that lacks some runs, so Reclaim could create duplicates after you move the "+
-			"store. If you have a newer copy, restore that. Otherwise take over the resources that the missing runs "+
-			"created, then move their event files elsewhere: %1")
+			"store. If you have a newer copy, restore that copy. Otherwise take over the resources that the missing runs "+
+			"created. Then move the event files (logs) of those runs to another folder: %1")
 	ParametersKept     = define("parameter.kept", "kept from the last deploy: %1")
 	ParametersImported = define("parameter.imported", "kept from CloudFormation's stack: %1")
 	ParametersLeft     = define("parameter.reset", "reset to the default; the last deploy had %1")
@@ -62,7 +62,8 @@ var (
 	PlanOfOtherVerb  = define("plan.other-verb", "plan %1 is for a %2. Next: %3")
 	PlanOfOtherStore = define("plan.other-store",
 		"the plan was made with another store (ID %1; %2 has ID %3). Select that store with --store, or plan again")
-	PlanOfOtherScope  = define("plan.other-scope", "the plan is for %1, but calls go to %2. %3")
+	PlanOfOtherScope = define("plan.other-scope",
+		"the plan is for %1, but this command targets %2. %3")
 	PlanSecretDiffers = define("plan.secret-differs",
 		"parameter %1 (NoEcho) differs from the value in the plan. Plans do not store secrets, so pass it again with "+
 			"--parameters %2")

@@ -18,7 +18,8 @@ var (
 	RebuildNothing = define("rebuild.nothing",
 		"no resource in AWS has the tags of %1. Check --stack, --region and --profile")
 	RebuildStranger = define("rebuild.stranger",
-		"this store is not a copy of store %1. Specify a new folder with --store: %2")
+		"the resources belong to store %1, and this store is not a copy of that store. Specify a new folder with "+
+			"--store: %2")
 	RebuildCustom = defineRow("rebuild.custom", "may exist already",
 		"The store was rebuilt, so this custom resource's handler may already have received a Create request.")
 	RebuildUnproven = defineRow("rebuild.unproven", "may exist already",
@@ -28,18 +29,19 @@ var (
 // Resources whose records a rebuilt or restored store lacks.
 var (
 	RestoreLater = defineRow("restore.later", "may exist already",
-		"The store was restored to a time before a run created this resource. Continuing could create a duplicate.")
+		"A run created this resource, but the store was restored to a time before that run. Creating the resource "+
+			"again could produce a duplicate.")
 	LostSeveral     = define("lost.several", "These resources have the same properties: %1.")
 	LostTakeOver    = define("lost.take-over", "If the resource exists, take it over by its physical ID: %1")
 	LostOlderRecord = define("lost.older-record",
 		"The store's record refers to an older resource, %1. To take over the newer resource, first drop that "+
 			"record: %2")
 	LostAllowCreate = define("lost.allow-create",
-		"If the resource does not exist, or a duplicate is harmless, allow the create by removing the tombstone, "+
-			"the marker that blocks it (%1).")
+		"A marker in the store (a tombstone) blocks the create. If the resource does not exist, or a duplicate is "+
+			"harmless, remove the marker (%1).")
 	LostTakenBack = define("lost.taken-back",
 		"Reclaim records this physical ID with the template's properties, and does not call the custom resource's "+
-			"handler. Fn::GetAtt on the resource fails until a property change sends an Update request.")
+			"handler. Fn::GetAtt on the resource fails until you change a property, which sends the handler an Update request.")
 	LostNoDelete = define("lost.no-delete",
 		"the custom resource %1 may exist without a record. Its handler receives no Delete request, even if this "+
 			"plan deletes the handler. To send a Delete request, first deploy a template that declares the resource, "+

@@ -7,21 +7,21 @@ var (
 	RollbackNoProof = defineRow("rollback.no-proof", "no proof",
 		"Reclaim has no proof that this resource is yours, so a rollback keeps it. A destroy can delete it, with a "+
 			"separate approval.")
-	StillUsed      = defineRow("rollback.still-used", "still used by %1", "%1 is kept, and uses this resource.")
+	StillUsed = defineRow("rollback.still-used", "still used by %1",
+		"This resource is kept, because it is used by %1, which the rollback does not remove.")
 	NewerOneExists = defineRow("rollback.newer-one-exists", "newer one exists",
-		"A later deploy replaced this resource. The next deploy deletes it.")
+		"A later deploy replaced this resource, so the rollback leaves it alone. The next deploy deletes it.")
 	OldOneGone = defineRow("rollback.old-one-gone", "old one is gone",
-		"This resource replaced another one, which has been deleted. The rollback keeps this resource, because "+
-			"the stack would otherwise have neither.")
+		"The resource that this one replaced is gone, so the rollback cannot switch back to it, and keeps this resource.")
 	DeployEarlier = define("rollback.deploy-earlier", "To roll back, deploy the earlier template.")
 	OldOneGoing   = defineRow("rollback.old-one-going", "old one is going",
-		"This resource replaced another one, which is being deleted. The rollback keeps this resource, because "+
-			"the stack would otherwise have neither.")
+		"The resource that this one replaced is being deleted, so the rollback cannot switch back to it, and keeps "+
+			"this resource.")
 	DeployBoth = define("rollback.deploy-both",
 		"Rolling back takes two deploys: first finish the replacement by deploying the newer template again, and "+
 			"then deploy the earlier template.")
 	OldIDMissing = defineRow("rollback.old-idmissing", "ID is missing",
-		"The store does not have the ID of the resource that this one replaced.")
+		"The store does not have the ID of the resource that this one replaced, so the rollback cannot switch back to it.")
 	NeedsOldOne      = define("rollback.needs-old-one", "The rollback needs the old resource, %1.")
 	OldOneNotVisible = defineRow("rollback.old-one-not-visible", "not visible yet",
 		"AWS does not show the old resource, %1, yet.")
@@ -30,13 +30,15 @@ var (
 	RollbackNoRun     = define("rollback.no-run", "no run %1 of %2. Next: %3")
 	RollbackOfDestroy = define("rollback.of-destroy", "%1 is a destroy, which can be resumed but not rolled back. Next: %2")
 	RollbackOfRemoval = define("rollback.of-removal",
-		"%1 only deleted resources, and a rollback cannot restore them. To find a deploy instead: %2")
+		"%1 only deleted resources, and a rollback cannot restore them. To find an earlier deploy in the stack's "+
+			"history: %2")
 	RollbackOfRollback = define("rollback.of-rollback", "%1 is itself a rollback, which can be resumed but not rolled back. Next: %2")
 	StaysTakenOver     = define("rollback.stays-taken-over",
 		"%1: kept, because %2 did not create it, and only started to manage an existing resource")
 	StaysOfOtherRun = define("rollback.stays-of-other-run",
 		"%1: kept, because %2 only started to create it, and another run may have created it")
-	StaysDeleted = define("rollback.stays-deleted", "%1: removed by %2, and not created again")
+	StaysDeleted = define("rollback.stays-deleted",
+		"%1: removed by %2. The rollback does not create it again")
 	StaysChanged = define("rollback.stays-changed",
 		"%1: changed in place by %2. This rollback does not restore old values; to restore them, deploy the earlier "+
 			"template")
@@ -48,8 +50,8 @@ var (
 	BackUndoesMore    = define("back.undoes-more", "this also undoes %1")
 	BackNotCreated    = define("back.not-created", "%1: kept, because the runs that are being undone did not create it")
 	BackReplacedStays = define("back.replaced-stays",
-		"%1: a replaced resource is kept until the next deploy, because nothing shows that the runs that are being "+
-			"undone created it")
+		"%1: the old resource from a replacement is kept, because nothing shows that the runs being undone created "+
+			"it. The next deploy removes it")
 	BackNoSource = define("back.no-source",
 		"the stack cannot be rolled back to %1, because %2. This rollback only deletes what %3 created")
 	BackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")
@@ -61,16 +63,16 @@ var (
 			"rollback would deploy the ? literally. To restore the original text, deploy your own copy of the earlier "+
 			"template.")
 	BackToDriftedImport = define("back.to-drifted-import",
-		"The resource was imported with drift, so this rollback applies the values of CloudFormation's template "+
-			"instead of the values that the resource had then. To restore those values, deploy a template that has them.")
+		"The resource had drifted when it was imported. This rollback applies the values in CloudFormation's "+
+			"template, not the drifted values. To restore the drifted values, deploy a template that has them.")
 	BackOutputDeleted = define("back.output-deleted",
 		"the rollback would restore an output of %1 that refers to %2, which has been deleted. Check out the app's "+
 			"earlier templates, and deploy them")
 	BackThirdValue = defineRow("back.third-value", "%1 was changed outside",
-		"%1 is %2, which is neither the value that the rollback restores nor a value that was deployed since. "+
-			"Someone may have applied a manual fix.")
+		"%1 is %2, a value that none of the runs being undone deployed. Someone may have applied a manual fix, which "+
+			"the rollback would overwrite.")
 	BackThirdContent = defineRow("back.third-content", "overwrites a hotfix",
-		"%1 has changed since the last deploy. Someone may have applied a hotfix.")
+		"%1 has changed since the last deploy. Someone may have applied a hotfix, which the rollback would overwrite.")
 	BackReadsSecrets = define("back.reads-secrets",
 		"References to secrets resolve to their current values, so the rollback does not undo a rotation.")
 	BackGone       = defineRow("back.gone", "was deleted", "This resource was deleted, and a rollback does not create it again.")
@@ -85,7 +87,7 @@ var (
 		"This resource was moved to %1, and cannot move back while its create or delete is unfinished. Recover or "+
 			"deploy the stack first.")
 	BackOldOneGoing = defineRow("back.old-one-going", "old one is going",
-		"The resource that this one replaced is being deleted.")
+		"The resource that this one replaced is being deleted, so the rollback cannot switch back to it.")
 	BackAwaitsOldOne = define("back.awaits-old-one",
 		"This resource is kept until the stack has switched back to the resource that it replaced.")
 	BackKeepsNewOne = define("back.keeps-new-one",
@@ -103,8 +105,8 @@ var (
 	ReleaseStaysIn      = define("back.release-stays-in", "%1  # %2 still has the failed release")
 	ImportDidNotReturn  = define("back.import-did-not-return", "%1  # %2 still imports a value that was not restored")
 	ReleaseCannotGoBack = define("back.release-cannot-go-back",
-		"the failed release stays in %1, where a rollback would not succeed. To restore the previous release, check "+
-			"out the app's earlier templates, and plan them with their parameters")
+		"a rollback of %1 would not succeed, so the failed release stays deployed there. To restore the previous "+
+			"release, check out the app's earlier templates, and plan them with their parameters")
 	ReleaseNeedsTemplates = define("back.release-needs-templates",
 		"%1  # %2 still has the failed release. To restore the previous release instead, check out the earlier "+
 			"templates, and plan them with their parameters")
@@ -117,7 +119,7 @@ var (
 var (
 	SourceLacks    = define("source.lacks", "the stored templates lack %1")
 	SourceOtherKey = define("source.other-key",
-		"the store's hash key is missing, or is not the key that encrypted the stored templates")
+		"the store's hash key, which encrypts the stored templates, is missing or is a different key")
 	SourceNone     = define("source.none", "that run stored no templates")
 	SourcePruned   = define("source.pruned", "the store keeps only the templates of the last %1 complete deploys")
 	SourceUnusable = define("source.unusable", "cannot deploy %1 again, because %2. Next: %3")
