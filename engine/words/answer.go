@@ -11,7 +11,7 @@ var (
 		"Checks AWS once more, then sends a new create request.")
 	FinishesTakeOver = defineRow("answer.finishes-take-over", "finish",
 		"Sets the missing tags, then applies the template's properties.")
-	KeepsAs    = defineRow("answer.keeps-as", "reclaim it", "Records %1 as %2 in this stack.")
+	KeepsAs    = defineRow("answer.keeps-as", "reclaim it", "Adds %1 to this stack as %2.")
 	ReplacesIt = defineRow("answer.replaces-it", "replace it",
 		"Deletes %1, then creates the resource again as your deploy requested. This cannot be undone.")
 	NoReplaceSecrets = define("answer.no-replace-secrets",
@@ -22,8 +22,8 @@ var (
 	NoReplaceDelete = define("answer.no-replace-delete",
 		"This resource cannot be replaced, because AWS has no API call that deletes it.")
 	NoReplaceSeveral = define("answer.no-replace-several",
-		"Several resources match, so none can be replaced. Choose one to keep (reclaim). The others are then "+
-			"listed as orphans.")
+		"Several resources match, so none can be replaced. Choose the resource to keep, with the answer reclaim. "+
+			"The other resources are then listed as orphans (resources that no stack manages).")
 	RunReplaceInUse = define("run.replace-in-use",
 		"Reclaim did not replace this resource, because %1 uses it. To keep the resource in this stack, answer "+
 			"reclaim instead.")
@@ -41,17 +41,19 @@ var (
 	RiskOfOwner = define("answer.risk-of-owner",
 		"nothing now, but the resource's owner may undo your changes, and a rollback does not delete the resource")
 	TakesOverAs = defineRow("answer.takes-over-as", "take it over",
-		"%1 becomes %2 in this stack, and gets your tags and properties. Its creator may undo that.")
+		"Adds %1 to this stack as %2, and applies your tags and properties. Whoever created the resource may undo "+
+			"those changes.")
 	DeletesIt = defineRow("answer.deletes-it", "delete it", "Deletes %1. This cannot be undone.")
 	WithData  = define("answer.with-data", "%1 with %2")
 	LetsGo    = defineRow("answer.lets-go", "let it go",
-		"Deletes nothing. Reclaim stops managing the resource, and keeps a tombstone in the list of orphans.")
+		"Deletes nothing. Reclaim stops managing the resource, and lists it as an orphan (a resource that no stack "+
+			"manages).")
 	NeedsSecrets = define("answer.needs-secrets",
-		"Needs the template and its parameters again, because secrets are not stored.")
+		"Reclaim needs the template and its parameters again, because it does not store the secrets in the request.")
 	TypesID = defineRow("answer.types-id", "type its ID",
 		"If you know which resource your deploy created, type its ID. Reclaim checks that resource before using it.")
 	ChecksAgain    = defineRow("answer.checks-again", "check again", "Checks AWS again, without changing anything.")
 	StaysUncreated = defineRow("answer.stays-uncreated", "later", "Nothing happens. The next deploy tries again.")
 	StaysUncertain = defineRow("answer.stays-uncertain", "later",
-		"The create stays uncertain. Its dependents have to wait.")
+		"It remains unknown whether the resource was created. Resources that depend on it have to wait.")
 )

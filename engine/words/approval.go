@@ -6,7 +6,7 @@ var (
 		"to approve deleting superseded revisions, such as old function versions, add %1, or set \"allow: "+
 			"{revisions: true}\" in reclaim.yaml")
 	NothingSent = define("approval.all-or-nothing",
-		"nothing was sent, because --all-or-nothing needs every change to be able to run: %1")
+		"nothing was sent, because --all-or-nothing deploys only if every change can run: %1")
 
 	IsThrowaway = define("throwaway.declared",
 		"%1 is a throwaway stack: destroy --throwaway deletes the resources that it created, and their data, without "+
@@ -35,7 +35,7 @@ var (
 
 	WholeBlocked    = define("approval.whole-blocked", "%1 blocked (%2)")
 	WholeUnapproved = define("approval.whole-unapproved", "%1 not approved")
-	WholeNeedsMore  = define("approval.whole-more", "%1. With the move, the plan may need more approvals")
+	WholeNeedsMore  = define("approval.whole-more", "%1. After you add --move, the plan may need more approvals")
 	WholeNeedsFlags = define("approval.whole-flags", "%1; to continue, add %2")
 	WholeDeferred   = define("approval.whole-deferred",
 		"%1 can be planned only after the stacks that it depends on are deployed. Deploy those stacks first, by name")
@@ -47,17 +47,17 @@ var (
 	DecideOnlyReclaim = define("approval.decide-choice",
 		"--decide %1: deploy accepts only the answer reclaim. Use the recover command for other answers")
 	DecideOtherObject = define("approval.decide-object",
-		"--decide %1: the resource that the plan would add to the stack (reclaim) is %2, not %3")
+		"--decide %1: you specified %3, but the resource that the plan would add to the stack is %2")
 	ApprovalSpent   = define("approval.spent", "skipping the approval for %1, because no change is left for that resource")
 	OnlySkipsStacks = define("approval.only-skips-stacks",
-		"--only excludes %1, and also any change in another stack that their new outputs would cause")
+		"--only skips %1. If their outputs would change, the resulting changes in other stacks are skipped too")
 	OnlySpent         = define("approval.only-spent", "--only %1: that resource has already been removed")
 	NeedlessIfBlocked = define("approval.needless-blocked", "%1 %2 has no effect while %2 is blocked")
 	NeedlessTakeOver  = define("approval.needless-take-over",
-		"--take-over %1 has no effect, because %1 is already recorded as %2. To take over another resource, first "+
-			"drop this record: %3")
+		"--take-over %1 has no effect, because %1 already refers to %2. To take over a different resource, first "+
+			"make Reclaim forget the current resource: %3")
 	Needless            = define("approval.needless", "%1 %2 has no effect: this plan does not %3")
 	NeedlessDeleteFirst = define("approval.needless-order",
-		"--allow-replace %1=delete-first allows deleting first but does not force it, and this plan creates the new "+
-			"%1 first. To delete the old resource first: %2")
+		"--allow-replace %1=delete-first permits deleting the old resource first, but does not force that order. "+
+			"This plan creates the new %1 first. To delete the old resource first: %2")
 )

@@ -29,7 +29,7 @@ var (
 	DeployFirst     = define("assembly.deploy-first", "Deploy %1 first")
 	SeveralStacks   = define("assembly.several", "the app has several stacks. Choose one: %1")
 	AssemblyMoved   = define("assembly.other-stack", "%1 is no longer the template of the CDK stack %2. Run plan in the app's folder")
-	AppMissing      = define("app.missing", "%1 has no \"app\". Add the command that runs your CDK app")
+	AppMissing      = define("app.missing", "%1 has no \"app\" key. Set that key to the command that runs your CDK app")
 	AppFailed       = define("app.failed", "the command \"%1\" in cdk.json failed: %2")
 	AppWroteNothing = define("app.no-output", "\"%1\" wrote no assembly to %2. Check that the app calls synth")
 	AppLookupEmpty  = define("app.lookup-empty", "the lookup %1 found nothing")
@@ -85,9 +85,10 @@ var (
 	AssetLinkLoop     = define("asset.link-loop", "%1 is a symbolic link to a folder that contains the link")
 	AssetTooManyFiles = define("asset.too-many-files",
 		"%1 has more than %2, including those behind symbolic links. Specify a folder that contains only the code")
-	AssetOutside   = define("asset.outside-assembly", "%1 uploads %2, which is outside its cloud assembly")
-	AssetNotAFile  = define("asset.not-a-file", "%1 is not a regular file")
-	AssetLeftOut   = define("asset.left-out", "saved plans, traces and event files are excluded from the code in %1: %2")
+	AssetOutside  = define("asset.outside-assembly", "%1 uploads %2, which is outside the app's cloud assembly (cdk.out)")
+	AssetNotAFile = define("asset.not-a-file", "%1 is not a regular file")
+	AssetLeftOut  = define("asset.left-out",
+		"the code that is uploaded from %1 excludes Reclaim's saved plans, traces and event files: %2")
 	AssetsToUpload = define("asset.to-upload", "the deploy first uploads %1 to %2")
 	AssetUploading = define("asset.uploading", "uploading %1")
 	AssetBuilding  = define("asset.building", "building and pushing the image %1")

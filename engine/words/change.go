@@ -6,17 +6,18 @@ var (
 		"The resource stays in AWS because of its %1. Reclaim no longer manages it.")
 	NotVisibleYet = defineRow("change.not-visible-yet", "not visible yet", "AWS does not show the resource yet.")
 	GoneAlready   = defineRow("change.gone-already", "gone already",
-		"The resource is already gone. Reclaim only drops its record.")
-	LeftAlone            = define("change.left-alone", "The resource is not changed. Reclaim only drops its record.")
+		"The resource is already gone. Reclaim only stops tracking it.")
+	LeftAlone            = define("change.left-alone", "The resource is not changed. Reclaim only stops tracking it.")
 	WillBeDeleted        = define("change.will-be-deleted", "The resource will be deleted.")
 	OldOneDeleted        = defineRow("change.old-one-deleted", "old one", "This is the old resource from a replacement.")
 	ReclaimedThenDeleted = define("change.reclaimed-then-deleted",
-		"The resource will be recorded in the store, and then deleted.")
+		"Reclaim will add the resource to the stack, and then delete it.")
 	NothingToDelete = defineRow("change.nothing-to-delete", "nothing to delete",
-		"The resource was not found. Reclaim drops its record, and keeps a tombstone (a reminder that it may "+
-			"exist) in the list of orphans.")
+		"The resource was not found. Reclaim stops tracking it, but keeps an entry in the list of orphans in case "+
+			"the resource does exist.")
 	NeverCreated = defineRow("change.never-created", "nothing to delete",
-		"AWS rejected the resource's create request. Reclaim only drops its record.")
+		"AWS rejected the resource's create request, so there is nothing to delete. Reclaim only stops tracking "+
+			"the resource.")
 	TakeOverDropped = defineRow("change.take-over-dropped", "stays, unmanaged",
 		"An earlier deploy did not finish taking over this resource. The resource stays in AWS, and Reclaim stops "+
 			"tracking it.")
@@ -28,19 +29,19 @@ var (
 	AssignedIDOf = defineRow("change.assigned-idof", "%1",
 		"AWS assigns the resource's ID. Until then, Reclaim identifies it by %1.")
 	TwinByName = defineRow("change.twin-by-name", "a duplicate",
-		"%1 has the same name, and is not in the store. This deploy creates a duplicate.")
+		"%1 has the same name, but this stack does not manage it. This deploy creates a duplicate.")
 	TwinLetGo = defineRow("change.twin-let-go", "a duplicate",
-		"%1 was let go in an earlier recovery, so Reclaim no longer manages it. This deploy creates a new, empty "+
-			"resource.")
+		"During an earlier recovery, Reclaim was told to stop managing %1. This deploy creates a new, empty resource.")
 	TwinRetained = defineRow("change.twin-retained", "a duplicate",
 		"An earlier run retained %1. This deploy creates a new, empty resource.")
 	TwinBySettings = defineRow("change.twin-by-settings", "a duplicate",
-		"%1 has the same properties, and is not in the store. This deploy creates a duplicate.")
+		"%1 has the same properties, but this stack does not manage it. This deploy creates a duplicate.")
 	AlsoInCloudFormation = define("change.also-in-cloudformation",
 		"The resource also has the tags of the CloudFormation stack %1. If that stack still manages the resource, "+
 			"do not reclaim it, or two tools will manage it.")
 	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",
-		"The resource exists and has this stack's tags, but is not in the store. Reclaiming it adds it to the store.")
+		"The resource exists and has this stack's tags, but is missing from Reclaim's store. If you reclaim the "+
+			"resource, this stack manages it.")
 	RecordedOneGone = define("change.recorded-one-gone",
 		"The resource that this stack last deployed, %1, is gone.")
 	TakenOver = defineRow("change.taken-over", "to take over",
@@ -59,7 +60,7 @@ var (
 		"Reclaim only marks the resource as deployed in the store. Nothing needs to be sent to AWS.")
 	RetainEnds = defineRow("change.retain-ends", "no longer retained", "The resource will no longer be retained: %1.")
 	NotedOnly  = defineRow("change.noted-only", "only its record: %1",
-		"Nothing is sent to AWS. Only the resource's record changes: %1.")
+		"Nothing is sent to AWS. Only Reclaim's store is updated: %1.")
 	ItsDependencies = define("change.its-dependencies", "its dependencies")
 	SettingsBlocked = define("change.settings-blocked", "%1 could not be read.")
 	OutsideNotKept  = define("change.outside-not-kept", "These values were set outside the template, and will be lost: %1.")
@@ -78,7 +79,7 @@ var (
 var (
 	BackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
 		"%1 was replaced and has not been deleted yet. To use it again, run %2, then deploy the earlier template. "+
-			"That leaves %3 unmanaged, so delete it manually afterwards.")
+			"Reclaim then no longer manages the replacement, %3, so delete that resource manually.")
 	OldOneWaits = defineRow("replace.old-one-waits", "old one stays",
 		"This is the old resource from a replacement. It is kept while the new resource is blocked.")
 	PolicyChanges   = define("replace.policy-changes", "%1 from %2 to %3")

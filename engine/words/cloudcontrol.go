@@ -3,7 +3,8 @@ package words
 // Asynchronous requests to AWS Cloud Control.
 var (
 	StillRunning = define("still-running", "AWS is still processing request %1; the next run checks its result")
-	RequestLost  = define("request-not-known", "AWS no longer knows request %1; check whether the resource exists")
+	RequestLost  = define("request-not-known",
+		"AWS no longer has the status of request %1, so its result is unknown. Check whether the resource exists")
 	NoRequest    = define("no-request", "the response contains no request ID")
 	NoIdentifier = define("no-identifier", "the request succeeded, but AWS did not return the resource's identifier")
 	GoneSince    = define("gone-since",
@@ -27,5 +28,5 @@ var (
 		"the resource does not have this stack's tags and differs from what Reclaim deployed, so nothing was "+
 			"deleted")
 	DataWithoutConsent = define("data-without-consent",
-		"deleting the resource destroys %1, which was not approved, so nothing was deleted")
+		"deleting the resource destroys %1. That data loss was not approved, so nothing was deleted")
 )

@@ -3,11 +3,12 @@ package words
 // Why an approval does not count for an effect.
 var (
 	RunOtherEffect = define("run.other-effect",
-		"The change turns out to have an effect that the plan did not show, and that needs the approval %1. Plan "+
-			"again to see that effect.")
+		"This change turns out to have an effect that the plan did not show, so your approval %1 does not cover "+
+			"it. Plan again to review that effect.")
 	RunOtherEffectReplaces = define("run.other-effect-replaces",
-		"The change turns out to need a replacement, but %1 approved only the update that the plan showed. First "+
-			"deploy only the edit that needs that approval, and then deploy the rest.")
+		"AWS cannot make this change in place, so the resource must be replaced, but %1 approved only the update "+
+			"that the plan showed. First deploy only the edit that needs that approval. Then deploy the remaining "+
+			"edits.")
 	ApprovalOutdated = define("approval.outdated",
 		"%1 approved a different change from the one in the new plan, so that approval no longer applies")
 )
@@ -21,10 +22,10 @@ var (
 		"The new resource is in use, and may already have data or other dependents, so an automatic rollback does "+
 			"not switch away from it.")
 	BackStaysWith = defineRow("back.stays-with", "stays with %1",
-		"This resource is tied to the new %1, which stays in use.")
+		"This resource is not rolled back, because the new %1 stays in use and may need it.")
 	BackNotListed = define("back.not-listed",
-		"The automatic rollback keeps this resource, because the plan did not list it among those that a failure "+
-			"would delete.")
+		"The automatic rollback does not delete this resource, because the plan that you approved did not say that "+
+			"a rollback would delete it.")
 )
 
 // ThrowawayUnread warns that nothing will prove whose data a custom resource works on.

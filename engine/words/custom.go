@@ -3,14 +3,15 @@ package words
 // Custom resources in templates and plans.
 var (
 	CustomNoAttribute = define("custom-no-attribute", "the handler of %1 returned no attribute %2")
-	CustomNoDrift     = define("custom-no-drift", "Custom resources cannot be read, so these were not checked: %1.")
-	CustomUnreadable  = define("custom-unreadable",
+	CustomNoDrift     = define("custom-no-drift",
+		"Custom resources cannot be read, so these were not checked for drift: %1.")
+	CustomUnreadable = define("custom-unreadable",
 		"Reclaim cannot read a custom resource, because only its handler knows its state.")
-	CustomCalls      = define("custom-calls", "Sends %1 to the custom resource's handler.")
+	CustomCalls      = define("custom-calls", "Sends the %1 request to the custom resource's handler.")
 	CustomNative     = define("custom-native", "Reclaim does this work itself, without invoking the handler function.")
 	CustomSame       = define("custom-same", "No property changed, so the handler is not called.")
 	CustomRecordOnly = defineRow("custom-record-only", "record only",
-		"Only the record changes. The handler is not called.")
+		"Only Reclaim's store is updated. The handler is not called.")
 	CustomIfChanged = defineRow("custom-if-changed", "updated if %1 changes",
 		"The handler receives an Update request only if the deploy changes %1.")
 	CustomFixed = defineRow("custom-fixed", "%1 cannot change",
@@ -23,15 +24,15 @@ var (
 		"The handler may return a new physical ID, which would replace the resource.")
 	CustomCannotPlan = defineRow("custom-cannot-plan", "cannot be read", "Cannot prepare the request for the handler: %1.")
 	CustomNoSecrets  = define("custom-no-secrets",
-		"cannot read the custom resource's secret values from %1: %2. To read them, Reclaim needs both that S3 "+
-			"object and this store's key file")
+		"cannot read the custom resource's secret values from %1: %2. Reclaim needs both that S3 object and the "+
+			"state store's key file to read the values")
 )
 
 // Requests that are under way.
 var (
 	CustomWaiting     = define("custom-waiting", "waiting for the handler to respond to the %1")
 	CustomUnconfirmed = define("custom-unconfirmed",
-		"waiting for a response, but the handler may not have received the %1. To retry, stop and run: %2")
+		"waiting for a response, but the handler may not have received the %1. To retry, stop this command and run: %2")
 	CustomPolicyDelay = define("custom-policy-delay", "waiting for the handler's new permissions to take effect")
 	CustomStopped     = define("custom-stopped",
 		"Stopped before the handler responded to the %1. Run the same command again to keep waiting.")
@@ -49,8 +50,8 @@ var (
 		"The handler replaced %1 with a new physical resource. Reclaim sends no Delete request for the old "+
 			"resource until you run the command again with %2 added.")
 	CustomStillUsed = define("custom-still-used",
-		"%1 now manages the same physical resource, so Reclaim sends no Delete request, and only drops this "+
-			"resource's record.")
+		"%1 now manages the same physical resource, so Reclaim sends no Delete request, and only stops tracking "+
+			"this logical ID.")
 	CustomPlanAgain = define("custom-plan-again", "The resource changed since the plan. Run the same command again.")
 	CustomGivenUp   = define("custom-given-up", "Reclaim stopped waiting for the %1, which got no response.")
 )
@@ -87,7 +88,8 @@ var (
 		"You enter the physical ID that the handler should have returned. Reclaim cannot check that ID.")
 	CustomThenSuccess = defineRow("custom-then-success", "count it as done",
 		"Treats the request as SUCCESS, with this physical ID and no new attributes.")
-	CustomThenDelete = defineRow("custom-then-delete", "delete it", "Sends a Delete with this physical ID.")
+	CustomThenDelete = defineRow("custom-then-delete", "delete it",
+		"Sends the handler a Delete request with this physical ID.")
 	CustomThenFailed = defineRow("custom-then-failed", "count it as failed",
 		"Treats the request as FAILED. The next deploy sends a new Update request.")
 	CustomThenForget = defineRow("custom-then-forget", "let it go",

@@ -4,19 +4,20 @@ package words
 var (
 	MembersInTheWay = define("delete.members-in-the-way",
 		"the resource cannot be deleted while it has attachments that this stack did not add (%1), so nothing is "+
-			"sent. Remove them, or keep the resource with a Retain policy")
+			"sent. Remove those attachments, or keep the resource with a Retain policy")
 	CameBack = define("delete.came-back",
-		"deleted, but another resource now has the same name; that resource is not changed, and is listed as an "+
-			"orphan")
+		"deleted, but another resource now has the same name. Reclaim does not change that resource, and lists it "+
+			"as an orphan")
 	NameTakenAgain = define("delete.name-taken-again", "another resource with that name appeared right after the delete")
 	LeftToExpire   = define("delete.left-to-expire",
-		"AWS cannot delete the resource while it is unconfirmed; it expires automatically, and is listed as an orphan")
+		"AWS cannot delete the resource while it is waiting for confirmation. The resource expires automatically, "+
+			"and Reclaim lists it as an orphan")
 )
 
 // Why something that left the template stays in AWS.
 var (
 	GoesWithParent = defineRow("goes-with-parent", "goes with its parent",
-		"AWS deletes this resource only together with its parent. Reclaim only drops its record.")
+		"AWS deletes this resource only together with its parent. Reclaim only stops tracking it.")
 	RemovalIgnored = define("removal-ignored",
 		"AWS keeps the current value of %1, which the template no longer sets; to change it, set a value in the "+
 			"template")
@@ -29,8 +30,8 @@ var (
 	StillHeld = define("release.still-held",
 		"The resource is deleted. AWS is still releasing %1, which can take 20 minutes.")
 	HeldTooLong = define("release.too-long",
-		"AWS has not released %1 in time after this resource was deleted. If that blocks another delete, remove "+
-			"it manually")
+		"This resource is deleted, but AWS has still not released %1, and Reclaim has stopped waiting. If another "+
+			"delete fails as a result, remove what is left manually")
 	HeldNotVisible = define("release.not-visible",
 		"The resource is deleted, but Reclaim cannot check whether AWS has released what it used, such as network "+
 			"interfaces: %1")

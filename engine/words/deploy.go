@@ -38,7 +38,8 @@ var (
 
 // What changed after the plan or the decision.
 var (
-	RunRecordChanged      = define("run.record-changed", "The resource's record changed during the run. Plan again.")
+	RunRecordChanged = define("run.record-changed",
+		"The resource's entry in Reclaim's store changed during the run. Plan again.")
 	RunChangedMeanwhile   = define("run.changed-meanwhile", "The resource has changed since it was read (%1). Check again.")
 	RunUnplannedAfterWait = define("run.unplanned-after-wait",
 		"Reclaim waited for this resource, and then found that it needs a change that the plan did not show. %1 "+
@@ -51,7 +52,8 @@ var (
 		"The plan did not show that this resource must be replaced. %1 Plan again.")
 	RunFieldChanged       = define("run.field-changed", "%1 changed after you planned. Plan again.")
 	RunFieldChangedUnseen = define("run.field-changed-unseen",
-		"%1 was changed outside Reclaim, and the plan could not read it. Plan again.")
+		"%1 was changed outside Reclaim. The plan did not show that change, because it could not read the "+
+			"property. Plan again.")
 	RunDecisionVoid = define("run.decision-void", `Your answer "%1" no longer applies%2. %3 Check again, then decide.`)
 	RunFindingMoved = define("run.finding-moved",
 		`when you chose how to recover this resource, Reclaim's finding was "%1", and it is now "%2"`)
@@ -67,7 +69,8 @@ var (
 var (
 	RunStillRunning = define("run.still-running", "%1 Run the command again to keep waiting.")
 	RunEqualSibling = define("run.equal-sibling",
-		"The unfinished create of %1 may have left an identical resource. Resolve that create first: %2")
+		"An unfinished create of %1 may have left a resource with the same properties, and Reclaim could not tell "+
+			"the two apart. Resolve that create first: %2")
 	RunSameRevision = define("run.same-revision",
 		"Lambda does not publish a new version of an unchanged function. Edit the function, or keep its existing "+
 			"version: %1")
@@ -83,12 +86,14 @@ var (
 	RunNeverVisible = define("run.never-visible",
 		"AWS accepted the request to create %1, but does not show the resource. Reclaim keeps tracking the "+
 			"resource. Plan again.")
-	RunReadBeforeCreate = define("run.read-before-create", "The read before the create failed: %1")
-	RunNameTaken        = define("run.name-taken",
+	RunReadBeforeCreate = define("run.read-before-create",
+		"The resource was not created, because Reclaim could not check whether it already exists: %1")
+	RunNameTaken = define("run.name-taken",
 		"%1 already exists, and nothing shows that it belongs to this stack. Nothing was sent. Choose another name, "+
 			"or plan again to take it over.")
 	RunNoRequest = define("run.no-request",
-		"The resource's record does not contain the request that was sent. To stop tracking the resource: %1")
+		"Reclaim cannot retry the create, because the store does not have the original request. To stop tracking "+
+			"the resource: %1")
 	RunTooManyTries      = define("run.too-many-tries", "Stopped after %1 attempts. %2")
 	RunRetryNeedsSecrets = define("run.retry-needs-secrets",
 		"Reclaim cannot send the request again, because it contained secrets, which are not stored. Run a deploy "+
@@ -101,14 +106,15 @@ var (
 		"The resource was created, but Reclaim could not record that in the store: %1")
 	RunNotTagged          = define("run.not-tagged", "Reclaim cannot set its ownership tags on the resource: %1")
 	RunFinishNeedsSecrets = define("run.finish-needs-secrets",
-		"The resource is kept. Finishing its create needs secrets, which are not stored. Run a deploy from the "+
-			"template.")
+		"The resource stays in the stack, but its remaining properties need secrets, which Reclaim does not store. "+
+			"To finish the resource, run a deploy from the template.")
 	RunUnanswered = define("run.unanswered",
-		"%1. AWS may have run the request. A retry checks the resource first, and then continues.")
-	RunNeverReady       = define("run.never-ready", "The resource was not ready in time (%1). A retry continues to wait.")
+		"%1. AWS may have run the request. If you retry, Reclaim first checks the resource, and then continues.")
+	RunNeverReady = define("run.never-ready",
+		"The resource was not ready in time (%1). If you retry, Reclaim continues to wait.")
 	RunUnknownSuccessor = define("run.unknown-successor",
-		"%1 has this resource's tags but is not in the store, so this store may be an old copy. Nothing was sent. "+
-			"Restore the newer store, or remove the tag %2 from %1.")
+		"%1 has this resource's tags but is not in Reclaim's store, so the store may be an outdated copy. Nothing "+
+			"was sent. Restore the newer store, or remove the tag %2 from %1.")
 	RunSendTooLate = define("run.send-too-late",
 		"the request was not sent, because the process stalled for %1 and another run may have taken the lock")
 	RunSecretUnread = define("run.secret-unread",
@@ -126,7 +132,7 @@ var (
 		"AWS accepted the delete, but the resource still exists. The next run checks again.")
 	RunNothingToDelete = define("run.nothing-to-delete",
 		"Reclaim deleted nothing, because it found no resource that it can identify as yours.")
-	RunRecordGone = define("run.record-gone", "The resource's record is already gone.")
+	RunRecordGone = define("run.record-gone", "The resource has already been removed from the stack.")
 )
 
 // Waits.
@@ -149,8 +155,8 @@ var (
 	RunChooseOne        = define("run.choose-one", "Specify which resource you mean: --decide %1=CHOICE:PHYSICAL")
 	RunLeftForPlan      = define("run.left-for-plan", "The resource is kept. The next plan shows the remaining changes. %1")
 	RunLetGo            = define("run.let-go",
-		"Reclaim no longer manages the resource, and keeps a tombstone for it: an entry in the list of orphans.")
-	RunForgotten = define("run.forgotten", "The record is dropped. Nothing in AWS was changed.")
+		"Reclaim no longer manages the resource, and lists it as an orphan (a resource that no stack manages).")
+	RunForgotten = define("run.forgotten", "Reclaim no longer tracks the resource. Nothing in AWS was changed.")
 	RunRestored  = define("run.restored", "The resource is managed as %1 again.")
 )
 
@@ -181,7 +187,7 @@ var (
 	RunRolledBack = define("run.rolled-back",
 		"rolled back: the old resource (generation %1) is current again")
 	RunNoteRestored = define("run.note-restored",
-		"%1 restored the resource's dropped record from its tombstone")
+		"%1 made Reclaim manage the resource again")
 	RunForgottenBy     = define("run.forgotten-by", "%1 by %2: %3")
 	RunUnusableRecord  = define("run.unusable-record", "unusable record %1")
 	RunForgottenNote   = define("run.forgotten-note", "tombstone (%1)")
@@ -189,7 +195,7 @@ var (
 	RunUniqueID        = define("run.unique-id", "unique ID %1")
 	RunOneTimeTag      = define("run.one-time-tag", "one-time tag %1")
 	RunNoTrail         = define("run.no-trail",
-		"no identifier and no one-time tag to find it by")
+		"no identifier or reclaim:nonce tag to find the resource by")
 	RunLostCreate = define("run.lost-create", "%1 %2 one-time tag %3")
 )
 
@@ -203,14 +209,16 @@ var (
 	RunOutputsFailed   = define("run.outputs-failed", "An output cannot be resolved: %1")
 	RunOutputsTooLarge = define("run.outputs-too-large",
 		"The outputs take %1 bytes, which exceeds the limit of %2, so they are not stored.")
-	RunDeletesLeft     = define("run.deletes-left", "no create is uncertain, but the delete of %1 is not finished")
-	RunUpdatesLeft     = define("run.updates-left", "no create is uncertain; the next deploy finishes the update of %1")
+	RunDeletesLeft     = define("run.deletes-left", "no create needs recovery, but the delete of %1 is not finished")
+	RunUpdatesLeft     = define("run.updates-left", "no create needs recovery; the next deploy finishes the update of %1")
 	RunNothingToDo     = define("run.nothing-to-do", "nothing to do")
 	RunStoppedEarly    = define("run.stopped-early", "%1; stopped early: %2")
-	RunEmergencyFailed = define("run.emergency-failed", "%1; the emergency file could not be written either: %2; not recorded: %3")
-	RunStillLocked     = define("run.still-locked", "%1; the lock could not be released: %2")
-	RunNotRolledBack   = define("run.not-rolled-back", "%1; the deploy was not rolled back")
-	RunRollbackFailed  = define("run.rollback-failed", "%1 was not rolled back: %2")
+	RunEmergencyFailed = define("run.emergency-failed",
+		"%1; the results that the store did not save could not be written to an emergency file either: %2; not "+
+			"recorded: %3")
+	RunStillLocked    = define("run.still-locked", "%1; the lock could not be released: %2")
+	RunNotRolledBack  = define("run.not-rolled-back", "%1; the deploy was not rolled back")
+	RunRollbackFailed = define("run.rollback-failed", "%1 was not rolled back: %2")
 )
 
 // Retries, and failures that a retry cannot fix.

@@ -5,7 +5,7 @@ var (
 	DriftRefused = define("drift.refused",
 		"AWS rejected the request to create this resource. The next deploy tries again.")
 	DriftUnfinished = define("drift.unfinished",
-		"It is uncertain whether this resource was created. Recover the stack first.")
+		"Reclaim does not know whether an earlier deploy created this resource. To find out, use the recover command.")
 	DriftNoID   = define("drift.no-id", "The store does not have this resource's physical ID.")
 	DriftUnread = define("drift.unread", "The resource could not be read: %1.")
 	DriftEarly  = define("drift.early", "AWS does not show the resource yet. Check again after %1.")
@@ -43,8 +43,8 @@ var (
 		"not accepted: the template sets the properties that changed in %1, so the next deploy undoes the changes. "+
 			"To keep a value, write it into the template, or list it under ignore: in reclaim.yaml")
 	AcceptNeedsKey = define("echo.accept-needs-key",
-		"cannot accept the drift, because the key with which the store hashes values is missing. Nothing was "+
-			"changed")
+		"cannot accept the drift, because the store's key is missing, and Reclaim needs that key to hash the "+
+			"accepted values. Nothing was changed")
 )
 
 // Values that move without an edit of the template.
@@ -58,8 +58,8 @@ var (
 	MayFollowAnew = defineRow("managed.may-follow-anew", "may be replaced",
 		"This resource changes only if the deploy changes %1.")
 	KeptAsDeployed = define("managed.kept-as-deployed",
-		"Its %1 keeps the deployed value. A reference in that property now returns a different identifier, but "+
-			"still points to the same resource, so no replacement is needed.")
+		"Its %1 keeps the deployed value. An earlier version of Reclaim resolved a reference in that property to a "+
+			"different identifier of the same resource, so no replacement is needed.")
 	ReadAgain    = define("managed.read-again", "attributes read again")
 	NotReadAgain = define("managed.not-read-again", "the attributes of %1 have changed, and could not be read again: %2")
 )

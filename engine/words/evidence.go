@@ -8,7 +8,7 @@ var (
 	SignSameID     = define("evidence.sign-same-id", "it has the ID that AWS returned to your deploy")
 	SignUntaggable = define("evidence.sign-untaggable", "this resource type has no tags that could prove ownership")
 	SignTagsUnread = define("evidence.sign-tags-unread", "its tags could not be read")
-	SignNoTag      = define("evidence.sign-no-tag", "it has no one-time tag")
+	SignNoTag      = define("evidence.sign-no-tag", "it has no one-time tag (reclaim:nonce)")
 	SignSameTag    = define("evidence.sign-same-tag", "its one-time tag %1 matches your deploy's request")
 	SignEarlierTag = define("evidence.sign-earlier-tag",
 		"its one-time tag (reclaim:nonce), %1, matches an earlier create request for this resource")
@@ -43,7 +43,7 @@ var (
 	SignNotChecked    = define("evidence.sign-not-checked", "not checked yet")
 	SignNoAnswer      = define("evidence.sign-no-answer", "no response: %1")
 	SignRead          = define("evidence.sign-read", "%1")
-	SignEarly         = define("evidence.sign-early", "AWS can take %1 to show a new resource: %2 left")
+	SignEarly         = define("evidence.sign-early", "AWS can take %1 to show a new resource (%2 left)")
 	SignNoRequest     = define("evidence.sign-no-request", "no request is recorded")
 	SignNotSent       = define("evidence.sign-not-sent",
 		"the store does not show that the create request was sent")
@@ -59,7 +59,7 @@ var (
 var (
 	TimelineAnswered   = define("timeline.answered", "request %1: %2%3")
 	TimelineUnanswered = define("timeline.unanswered", "request %1: no response recorded")
-	TimelineEarlier    = define("timeline.earlier", "an earlier create with the one-time tag %1, given up after %2")
+	TimelineEarlier    = define("timeline.earlier", "an earlier create with the one-time tag %1 was given up after %2")
 	TimelineConfirmed  = define("timeline.confirmed", "confirmed as %1")
 	TimelinePrepared   = define("timeline.prepared", "saved the request with the one-time tag %1")
 	TimelineFree       = define("timeline.free", "found no such resource; saved the request with the one-time tag %1")

@@ -11,7 +11,7 @@ var (
 	FieldStays      = define("field.stays",
 		"the template no longer sets this property, and AWS cannot remove it; to change it, set a value")
 	FieldOnce = define("field.once",
-		"the template no longer sets this property; AWS does not return it, so Reclaim resets it once")
+		"the template no longer sets this property; AWS never shows its value, so Reclaim resets it without comparing")
 	FieldLater       = define("field.later", "set outside the template after the last deploy")
 	FieldHidden      = define("field.hidden", "AWS hides it")
 	FieldPrincipalID = define("field.principal-id",
@@ -39,7 +39,7 @@ var (
 	FieldDisproven       = define("field.disproven", "%1 has changed since the last deploy")
 	FieldDerived         = define("field.derived", "AWS derives it from %1")
 	FieldAcceptedEarlier = define("field.accepted-earlier",
-		"a change made outside Reclaim was accepted; the template's value is sent when you next edit it")
+		"a change made outside Reclaim was accepted; it stays until you next edit this property in the template")
 	FieldVanished      = define("field.vanished", "a value that AWS had filled in was removed outside Reclaim")
 	FieldAccepted      = define("field.accepted", "set outside the template, and accepted")
 	FieldManaged       = define("field.managed", "managed by %1")
@@ -57,7 +57,7 @@ var (
 	FieldNotPolicy      = define("field.not-policy", "not a policy document")
 	FieldNotBoolean     = define("field.not-boolean", "not a boolean")
 	FieldNotJSON        = define("field.not-json", "not a JSON document")
-	FieldWrongKind      = define("field.wrong-kind", "not %1 but %2")
+	FieldWrongKind      = define("field.wrong-kind", "expected %1, found %2")
 	FieldNotAllowed     = define("field.not-allowed", "not %1")
 	FieldPattern        = define("field.pattern", "does not match %1")
 	FieldNotInteger     = define("field.not-integer", "not an integer")

@@ -11,8 +11,9 @@ var (
 	IsOldOne        = define("finding.is-old-one", "%1 is the old resource, which was replaced.")
 	ExistedBefore   = defineRow("finding.existed-before", "not yours", "%1 existed before your deploy.")
 	OlderThanDeploy = defineRow("finding.older-than-deploy", "not yours", "%1 was created %2 before your deploy.")
-	OthersLeftAlone = define("finding.others-left-alone", "Reclaim found %1 of the same kind, and does not change those.")
-	TypeUnknown     = defineRow("finding.type-unknown", "type not known",
+	OthersLeftAlone = define("finding.others-left-alone",
+		"Reclaim also found %1 of the same kind, and changes only your resource.")
+	TypeUnknown = defineRow("finding.type-unknown", "type not known",
 		"This version of Reclaim does not know the type %1. Use the version that deployed it.")
 	NotChecked = defineRow("finding.not-checked", "not checked yet",
 		"AWS has not been checked yet. This information comes from the store.")
@@ -36,17 +37,19 @@ var (
 		"The old resource %1 was retained, as its template specifies, and still has this name. Choose another name.")
 	OldOneBeingDeleted = defineRow("finding.old-one-being-deleted", "old one is going", "The old %1 is still being deleted.")
 	OldOneOverdue      = defineRow("finding.old-one-overdue", "old one still there",
-		"The old resource %1 should be gone by now. You can send the delete again.")
-	YoursByTag     = defineRow("finding.yours-by-tag", "yours", "Yours: it carries the one-time tag of your deploy.")
+		"The old resource %1 was being deleted, but still exists. You can send the delete again.")
+	YoursByTag = defineRow("finding.yours-by-tag", "yours",
+		"Yours: it carries the one-time tag (reclaim:nonce) that your deploy sent.")
 	YoursByID      = defineRow("finding.yours-by-id", "yours", "Yours: it has the ID that AWS returned to your deploy.")
 	SeveralWithTag = defineRow("finding.several-with-tag", "%1 candidates",
-		"%1 resources have your deploy's one-time tag, so someone copied the tag. Choose your resource. Reclaim does "+
-			"not change the others.")
+		"%1 resources have the one-time tag (reclaim:nonce) that your deploy sent for a single resource, so "+
+			"someone copied the tag. Choose your resource. Reclaim does not change the others.")
 	YoursFromBefore = defineRow("finding.yours-from-before", "yours, from before",
-		"The resource has your stack's tags, but from another deploy. Review its properties before you reclaim it.")
+		"The resource has your stack's tags, but a different deploy created it. Review its properties before you "+
+			"add it to the stack (reclaim it).")
 	SeveralFromBefore = defineRow("finding.several-from-before", "%1 candidates",
-		"%1 resources have your stack's tags, but from other deploys. Choose your resource. Reclaim does not change "+
-			"the others.")
+		"%1 resources have your stack's tags, but other deploys created them. Choose your resource. Reclaim does "+
+			"not change the others.")
 	ProbablyYours = defineRow("finding.probably-yours", "probably yours",
 		"Probably yours: it did not exist before your deploy, and it exactly matches your deploy's request. There is "+
 			"no proof, because this resource type has no tags.")
@@ -64,14 +67,14 @@ var (
 	MaybeYours = defineRow("finding.maybe-yours", "maybe yours",
 		"%1 exists, but nothing proves that your deploy created it. Compare it with your request, then choose.")
 	ProbablyNotYours = defineRow("finding.probably-not-yours", "probably not yours",
-		"Probably not yours: %1 exists, without the one-time tag of your deploy.")
+		"Probably not yours: %1 exists, but lacks the one-time tag (reclaim:nonce) that your deploy sent.")
 	AllRefused = defineRow("finding.all-refused", "not created",
 		"AWS rejected every create request, and the resource does not exist.")
 	ExistsNotFound = defineRow("finding.exists-not-found", "exists, not found",
 		"AWS says that the resource already exists (%1), but a read does not find it. Check the upper and lower case "+
 			"in its name, then check again.")
 	NothingYet = defineRow("finding.nothing-yet", "not visible yet",
-		"The resource was not found. AWS can take %1 to show a new resource.")
+		"The resource was not found, but may still appear: AWS can take %1 to show a new resource.")
 	DeletedSince = defineRow("finding.deleted-since", "deleted since",
 		"The resource was created, and has since been deleted. The next deploy creates it again.")
 	NotCreated = defineRow("finding.not-created", "not created",

@@ -1,6 +1,7 @@
 package words
 
-const bringBack = "Remove %1 and its uses in one deploy, and add them in the next. That this fails is not confirmed for every type."
+const bringBack = "Remove %1 and its references in one deploy, and add them back in the next. This failure " +
+	"has not been confirmed for every resource type."
 
 // Why CloudFormation would refuse an update.
 var (
@@ -25,8 +26,8 @@ var (
 	FailsNameInUse = defineRow("fails.name-in-use", "%2 has that name",
 		"%2 keeps the name %1 until this update is over. Choose another name, or free the name in a separate deploy.")
 	FailsGoneNamed = defineRow("fails.gone-named", "it is gone",
-		"%1 no longer exists, so it cannot be updated. Remove it in one deploy and add it in the next, or change "+
-			"both its logical ID and a property that identifies it (%2). If you change only the logical ID, "+
+		"%1 no longer exists, so CloudFormation cannot update it. Remove the resource in one deploy and add it in "+
+			"the next, or change both its logical ID and its %2. If you change only the logical ID, "+
 			"CloudFormation's cleanup deletes the new resource.")
 	FailsBlocked = defineRow("fails.blocked", "its delete is blocked",
 		"CloudFormation deletes the old resource first, but %1.")
@@ -46,15 +47,16 @@ var (
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
 	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
 		"This resource cannot coexist with the old %1, and CloudFormation creates before it deletes. Either the "+
-			"create fails, or the cleanup deletes the one physical resource that both declare. Keep the old logical "+
-			"ID, or remove the old resource in a separate deploy.")
+			"create fails, or both logical IDs refer to one physical resource, which the cleanup then deletes. "+
+			"Keep the old logical ID, or remove the old resource in a separate deploy.")
 	FailsTakenEarlier = defineRow("fails.taken-earlier", "%1 comes too early",
-		"%1 has the same %2, and its stack is deployed first. Either creating %1 fails, or this stack's update "+
-			"then deletes the physical resource that both declare. First deploy only this stack's change.")
+		"%1 has the same %2 as this resource, and is in a stack that is deployed first. Either creating %1 fails, "+
+			"or both refer to one physical resource, which this stack's update then deletes. Deploy this stack's "+
+			"change on its own first.")
 	FailsListed = defineRow("fails.listed", "%1 loses it too",
-		"%1 lists in its %2 the same entry that this resource declares, and CloudFormation deletes this resource "+
-			"last. Either the update fails, or that delete also removes the entry from %1. Keep this resource, or "+
-			"remove it in one deploy and add it to the list in the next.")
+		"The %2 property of %1 lists the same entry that this resource declares, and CloudFormation deletes this "+
+			"resource last. Either the update fails, or that delete also removes the entry from %1. Keep this "+
+			"resource, or remove it in one deploy and add the entry to %2 in the next.")
 	FailsGone = defineRow("fails.gone", "it is gone",
 		"%1 no longer exists, so it cannot be updated. Remove it in one deploy and add it in the next. Changing the "+
 			"logical ID is safe only if the new resource gets a different physical ID, as it does with a generated name.")
@@ -64,17 +66,17 @@ var (
 	FailsNoAttribute = defineRow("fails.no-attribute", "%1 has no %2",
 		"This resource needs the attribute %2 of %1, which exists only if %3 is set.")
 	FailsTakesTwin = defineRow("fails.takes-twin", "%1 loses it too",
-		"This change removes something that %1 also declares. The update may succeed, but both resources then lose "+
-			"it. Edit %1 in the next deploy to restore it.")
+		"This change removes something that %1 also declares. The update may succeed, but %1 then loses that item "+
+			"too. To restore the item, edit %1 in the next deploy.")
 	FailsExportGoes = defineRow("fails.export-goes", "goes, but %1 imports it",
 		"An export cannot be removed while a stack imports it. First deploy %1 without the import (CDK: with "+
-			"--exclusively). If that deploy needs a new export of this stack, keep the old export and its resource for "+
-			"one more deploy of both stacks instead (CDK: exportValue). If you only moved or renamed the resource, keep "+
+			"--exclusively). If %1 needs a new export of this stack first, deploy both stacks once while keeping "+
+			"the old export and its resource (CDK: exportValue). If you only moved or renamed the resource, keep "+
 			"its logical ID (CDK: overrideLogicalId).")
 	FailsExportChanges = defineRow("fails.export-changes", "changes; %1 imports it",
 		"An export cannot change while a stack imports it. Export the new value under another name, and keep this "+
-			"export until %1 uses the new name. If the export's resource is replaced, add the new resource beside the "+
-			"old resource instead.")
+			"export until %1 uses the new name. If the value changes because a resource is replaced, keep that "+
+			"resource, and add the new resource under another logical ID.")
 	FailsExportTaken = defineRow("fails.export-taken", "%1 exports that name",
 		"The stack %1 already exports %2, and export names must be unique in a Region. Choose another name, or first "+
 			"deploy %1 without that export.")
@@ -137,8 +139,9 @@ var (
 		"This resource depends on %1, whose condition is false. CloudFormation may reject that. Remove the "+
 			"DependsOn, or use the same condition for both resources.")
 	ForecastSameVersion = defineRow("forecast.same-version", "publishing may FAIL",
-		"The code and configuration of %1 do not change. If %2 already has them, Lambda does not publish a new "+
-			"version, and the update fails. Also edit the function, for example its Description.")
+		"The code and configuration of %1 do not change. If they are the same as in the version %2, Lambda does "+
+			"not publish a new version, and the update fails. To avoid that, also edit the function, for example "+
+			"its Description.")
 )
 
 // Why a change was not checked.
@@ -166,10 +169,12 @@ var (
 	ForecastImportersUnread = defineRow("forecast.importers-unread", "not checked",
 		"If a stack imports %1, the update fails. Reclaim could not check that: %2.")
 	ForecastExportMayChange = defineRow("forecast.export-may-change", "may change; imported", "%1 may change. If it does, the update fails, because %2 imports it.")
-	ChangeSetOtherAction    = defineRow("change-set.other-action", "not checked", "The change set has the action %1, which the templates do not explain.")
-	ForecastExportMoves     = defineRow("forecast.export-moves", "moves to another stack",
-		"The export moves from the output %1 to %2. That fails if a stack imports it, or if the old stack still "+
-			"exports it when the new stack is deployed.")
+	ChangeSetOtherAction    = defineRow("change-set.other-action", "not checked",
+		"The change set lists the action %1 for this resource, but Reclaim finds no cause for that action in the "+
+			"templates.")
+	ForecastExportMoves = defineRow("forecast.export-moves", "moves to another stack",
+		"The export moves from the output %1 to %2. The update fails if a stack imports the export, or if the old "+
+			"stack still has the export when the new stack is deployed.")
 	ForecastHalfUpdated = defineRow("forecast.half-updated", "rows may be wrong",
 		"CloudFormation may report the failed update's template as the deployed template, so the forecast may be "+
 			"wrong or miss changes, including data loss. For a reliable forecast, roll the stack back first.")
@@ -211,14 +216,16 @@ var (
 		"Check in CloudFormation's documentation of %1 whether this edit causes a replacement. If it does not, "+
 			"pass --allow %2.")
 	ForecastSecretMayStay = define("forecast.secret-may-stay",
-		"The NoEcho value that you passed may equal the deployed value, which CloudFormation hides.")
+		"The resource may not change: the NoEcho value that you passed may equal the deployed value, which "+
+			"CloudFormation hides.")
 	ForecastEchoes = define("forecast.echoes",
 		"CloudFormation will show the parameter's value to everyone who can describe the stack.")
 	ForecastUnprotects = define("forecast.unprotects",
 		"cdk deploy turns termination protection off, because the app does not set terminationProtection to true.")
 	ForecastNestedUnkept = define("forecast.nested-unkept", "If this nested stack is removed later, CloudFormation deletes it with its resources.")
-	ForecastLosesLater   = define("forecast.loses-later", "If this edit does succeed, it loses data: %1.")
-	ForecastHasPolicy    = defineRow("forecast.has-policy", "may FAIL or overwrite",
+	ForecastLosesLater   = define("forecast.loses-later",
+		"If you fix the failure and this edit succeeds, it loses data: %1.")
+	ForecastHasPolicy = defineRow("forecast.has-policy", "may FAIL or overwrite",
 		"%1 already has a policy that this stack does not declare. The update either fails or overwrites that "+
 			"policy. Copy the statements that you need into the template, and delete the existing policy.")
 	ForecastUnlisted = defineRow("forecast.unlisted", "its %1 may FAIL",
@@ -230,7 +237,8 @@ var (
 	ForecastOldRetained = define("forecast.old-retained",
 		"%1 stays in AWS because of the UpdateReplacePolicy. CloudFormation stops managing it.")
 	ForecastLeftBehind = defineRow("forecast.left-behind", "will be left behind",
-		"CloudFormation tries to delete %2, fails, and stops managing it. %3 If you do want it deleted: %1.")
+		"CloudFormation tries to delete %2, fails, and stops managing it. %3 If you do want the resource deleted, "+
+			"first resolve this: %1.")
 	ForecastKeepRemoved  = define("forecast.keep-removed", "To keep it safely, deploy DeletionPolicy: Retain before you remove it.")
 	ForecastKeepReplaced = define("forecast.keep-replaced", "To keep it safely, set UpdateReplacePolicy: Retain.")
 	ForecastLatePolicy   = define("forecast.late-policy",
@@ -240,13 +248,14 @@ var (
 		"DeletionPolicy does not apply to a replacement. To keep the old resource's data, set UpdateReplacePolicy: "+
 			"%1.")
 	ForecastDeletesNew = defineRow("forecast.deletes-new", "deletes the new %1",
-		"This resource is gone, but %1 has the same %2, and CloudFormation's cleanup deletes whichever resource "+
-			"has that value. The update succeeds, and then deletes %1. First remove this resource in a separate deploy.")
+		"This resource is gone, but %1 has the same %2, so CloudFormation's cleanup mistakes %1 for this resource. "+
+			"The update succeeds, and then deletes %1. First remove this resource in a separate deploy.")
 	ForecastResolvedAgain = defineRow("forecast.resolved-again", "an SSM value differs",
-		"The value in SSM for %1 differs from the resource's value, and an update reads SSM again.")
+		"The value in SSM for %1 differs from the resource's value. An update reads SSM again, and applies the new "+
+			"value.")
 	ForecastMayResolveAgain = defineRow("forecast.may-resolve-again", "an SSM value differs",
 		"The value in SSM for %1 differs from the resource's value. You have not edited this resource, but any "+
-			"update of the stack may read SSM again.")
+			"update of the stack may read SSM again and apply the new value.")
 	ForecastUncompared = defineRow("forecast.uncompared", "an SSM value may differ",
 		"An update reads %1 from SSM again, and Reclaim cannot check whether the resource already has that value.")
 	ForecastStaysGone = define("forecast.stays-gone",
@@ -258,7 +267,7 @@ var (
 			"create-stack-refactor).")
 	ForecastRenamedFrom = defineRow("forecast.renamed-from", "in place of %1",
 		"This resource seems to be %1 under a new logical ID. An update creates a new resource, unless you first "+
-			"rename the old one with a stack refactor.")
+			"rename %1 with a stack refactor.")
 	ForecastMayStayBehind = defineRow("forecast.may-stay-behind", "its data is not in %1",
 		"%1 seems to replace this resource. This resource's data (%2) is not copied.")
 	ForecastStartsWithout = defineRow("forecast.starts-without", "lacks the data of %1",
@@ -306,15 +315,16 @@ var (
 	ReviewNested       = define("review.nested", "%1 is a nested stack of %2. Review %2 instead, with its template")
 	ReviewLookupRole   = define("review.lookup-role", "The stack's CDK lookup role %1 cannot be assumed: %2")
 	ReviewBesideOrphan = defineRow("review.beside-orphan", "a trial left one",
-		"Reclaim created %1, as %2, during a trial (an unfinished import). CloudFormation does not know that "+
-			"resource, so it creates a duplicate, or fails if the name is fixed. To keep the existing resource, import "+
-			"the stack again, deploy with the suggested --take-over, and export the stack.")
+		"Reclaim created %2 for %1 during an import that was not finished. CloudFormation does not know that "+
+			"resource, so it creates a duplicate, or fails if the name is fixed. To keep the existing resource, "+
+			"import the stack into Reclaim again, deploy with the suggested --take-over, and export the stack to "+
+			"CloudFormation.")
 	ReviewAfterTrial = define("review.after-trial",
-		"Reclaim deployed to %1 during a trial (an unfinished import), without CloudFormation. The trial's code "+
-			"and properties stay until a deploy changes them, and may show as drift.")
+		"Reclaim updated %1 during an import that was not finished, and CloudFormation does not know about those "+
+			"updates. The updated code and properties stay until a deploy changes them, and may show as drift.")
 	ReviewRenamedOnTrial = define("review.renamed-on-trial",
-		"CloudFormation does not know about the renames made during a trial of Reclaim, so the template must use "+
-			"these logical IDs: %1")
+		"CloudFormation does not know about the renames that Reclaim made during an unfinished import, so the "+
+			"template must use these logical IDs: %1")
 	ReviewOwnStack    = define("review.own-stack", "CloudFormation has no stack %1, but Reclaim manages one. To see what a deploy would change: %2")
 	ChangeSetObsolete = define("change-set.obsolete",
 		"the stack has been updated since the change set %1 was created. Create a new change set")

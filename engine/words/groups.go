@@ -3,13 +3,14 @@ package words
 // What a plan says of an Auto Scaling group's policies. A short form names what is given up.
 var (
 	GroupSettingUnknown = defineRow("group.setting-unknown", "its rollout",
-		"Reclaim does not support %1, so it cannot apply that policy.")
+		"Reclaim does not support %1, so it cannot apply the policy that contains this setting.")
 	GroupSettingBad = defineRow("group.setting-bad", "its rollout",
-		"%1 must be %2, but is %3, so Reclaim cannot apply that policy.")
+		"%1 must be %2, but is %3, so Reclaim cannot apply the policy that contains this setting.")
 	GroupSettingSecret = defineRow("group.setting-secret", "its rollout",
-		"%1 comes from a secret, which Reclaim never stores, so Reclaim cannot apply that policy.")
+		"%1 comes from a secret, which Reclaim never stores, so Reclaim cannot apply the policy that contains this "+
+			"setting.")
 	GroupNeedsSetting = defineRow("group.needs-setting", "its rollout",
-		"%1 needs %2, so Reclaim cannot apply that policy.")
+		"%1 needs %2, which is not set, so Reclaim cannot apply the group's UpdatePolicy.")
 	GroupTwoPolicies = defineRow("group.two-policies", "its rollout",
 		"The UpdatePolicy has both AutoScalingRollingUpdate and AutoScalingInstanceRefresh, and Reclaim can apply "+
 			"only one of them.")

@@ -36,4 +36,5 @@ var (
 )
 
 // HintPolicyKeys follows PolicyNoMap.
-const HintPolicyKeys = "Write its keys below it. To keep a resource, use DeletionPolicy or UpdateReplacePolicy"
+const HintPolicyKeys = "Write the policy's settings as keys below it. To keep a resource, use DeletionPolicy or " +
+	"UpdateReplacePolicy"

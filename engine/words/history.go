@@ -11,15 +11,15 @@ var (
 	KeptButBlocked = defineRow("history.kept-but-blocked", "old one is blocked",
 		"The earlier resource, %1, was retained. %2")
 	KeptByPerson = defineRow("history.kept-by-person", "was let go",
-		"The earlier resource, %1, was let go, so Reclaim no longer manages it, but it still exists.")
+		"The earlier resource, %1, still exists, but Reclaim was told to stop managing it.")
 	KeptByOtherStack = defineRow("history.kept-by-other-stack", "retained by %2",
 		"The earlier resource, %1, moved to stack %2 and was retained there.")
 	KeptUnproven = defineRow("history.kept-unproven", "retained; no proof",
 		"The earlier resource, %1, was retained. Nothing proves that the resource with that name is still the same "+
 			"one, or that it is still yours.")
 	FateUnknown = defineRow("history.cannot-tell", "may have moved",
-		"The resource has moved, and a stack that may now contain it cannot be read or has an unfinished move. To "+
-			"find that stack: %1")
+		"The resource was moved, and Reclaim cannot tell which stack has it now, because a stack cannot be read or "+
+			"has an unfinished move. To find that stack: %1")
 
 	BackTakeOver    = define("history.back-take-over", "A deploy can take it over: %1")
 	BackStillExists = defineRow("history.back-still-exists", "old one was retained",
@@ -35,7 +35,7 @@ var (
 	StaysRetained  = define("history.stays-retained",
 		"%1: retained by %2, and no longer managed. A rollback with --undo-updates manages it again")
 
-	RunTakenBack = define("run.taken-back", "retained, and taken back")
+	RunTakenBack = define("run.taken-back", "the retained resource is managed again")
 )
 
 // Data that the app stops using, whether or not it is deleted.
@@ -56,7 +56,7 @@ var (
 		"Dependent resources stop using this resource, and %1 is new and empty. This resource's data (%2) is not "+
 			"copied. If this is a rename, deploy with %3")
 	MoreRetained = define("data.more-retained",
-		"Earlier runs also retained %1, which may be the resource that has the data.")
+		"Earlier runs also retained %1. Your data may be there instead.")
 	LeavesFormerStack = defineRow("data.leaves-former-stack", "leaves a former stack",
 		"This resource stops using %1, whose stack is no longer in the app. The data in %1 (%2) is not copied.")
 	OfFormerStack  = define("data.of-former-stack", "%1 (its stack is no longer in the app; a --move would keep it in use)")
@@ -73,14 +73,14 @@ var (
 		"This resource stops using %1, which was retained and is no longer managed. The data in %1 (%2) is not "+
 			"copied.")
 	EarlierOneStays = define("data.earlier-one-stays",
-		"in the release that you are returning to, %1 referred to %2, which run %3 retained. This plan keeps the "+
-			"newer resource")
+		"in the release that you are returning to, %1 referred to %2, which run %3 retained. This plan keeps using "+
+			"the newer resource, and does not switch back to %2")
 	UsersSwitch = defineRow("data.users-switch", "dependents switch to %1",
 		"Dependent resources switch to %1, which is a different resource. This resource's data (%2) is not copied.")
 	EmptyBeside = defineRow("data.empty-beside", "starts empty", "The data in the retained %1 (%2) is not copied.")
 	MayBeOrphan = define("data.may-be-orphan",
-		"This resource may be the same as %1, which an ended trial left as an orphan (a resource that no stack "+
-			"manages). If it really is a new resource, add --move none.")
+		"This resource may be the same as %1, which Reclaim created during an import that was not finished, and "+
+			"which no stack manages now. If this really is a new resource, add --move none.")
 	EarlierOneFits = define("data.earlier-one-fits",
 		"This logical ID used to refer to %1, which was retained and matches this template. To use that resource "+
 			"again: %2")
@@ -91,6 +91,8 @@ var (
 			"app stops using its data (%1).")
 
 	RunAwaitsData = define("run.awaits-data",
-		"This resource would replace %1, which has data. Keep %1 with --move, or approve the loss of its data")
-	RunAwaitsBlocked = define("run.awaits-blocked", "This resource would replace %1, which has data and is blocked")
+		"This resource would replace %1, which has data. If you only renamed or moved %1, keep it with --move. "+
+			"Otherwise approve the loss of its data")
+	RunAwaitsBlocked = define("run.awaits-blocked",
+		"This resource is not deployed, because it would replace %1, which has data and is blocked")
 )
