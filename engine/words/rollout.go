@@ -12,22 +12,24 @@ var (
 	ResumesWork = defineRow("follow.resumes", "waits for its rollout",
 		"An earlier run started %1. This run waits for it to finish.")
 	StopsWork = defineRow("follow.stops", "stops its rollout",
-		"An earlier run started %1. If that is still in progress, this run stops it first.")
+		"An earlier run started %1. If that rollout is still in progress, this run stops it first.")
 	OutwaitsWork = defineRow("follow.outwaits", "waits for a rollout",
-		"An earlier run probably started %1. Because someone else may have started it, this run waits for it to "+
-			"finish instead of stopping it.")
+		"Reclaim cannot be sure whether an earlier run or someone else started %1. This run therefore waits for it "+
+			"to finish instead of stopping it.")
 	BackAtOnce = defineRow("follow.back-at-once", "goes back at once",
-		"The rollback takes effect at once. It skips %1, which would prolong an outage.")
+		"The rollback takes effect at once. It skips %1, because waiting would prolong an outage.")
 	DropsWork = defineRow("follow.drops", "gives up its rollout",
 		"The deploy skips %1, which the template no longer asks for.")
 	ByEarlierPolicy = defineRow("follow.by-earlier-policy", "by an earlier policy",
-		"This step comes from the UpdatePolicy of an earlier deploy.")
+		"This rollout follows the UpdatePolicy of an earlier deploy, because it finishes or undoes the rollout of "+
+			"that deploy.")
 	WorkIsOwed = define("follow.owed", "An earlier run has not finished %1.")
 
 	CannotFollow = defineRow("follow.cannot", "its rollout",
 		"Reclaim cannot apply the resource's update or creation policy: %1.")
 	PolicyInCircle = defineRow("follow.policy-in-circle", "its rollout",
-		"The resource's policy refers to %1, which depends on this resource, so Reclaim cannot run %2.")
+		"Reclaim cannot run %2, because of a circular dependency: the resource's update or creation policy refers to "+
+			"%1, which depends on this resource.")
 )
 
 // The kinds of work, as part of a sentence.
@@ -54,7 +56,8 @@ var (
 	WorkBusy     = define("follow.busy", "another rollout must finish first: %1")
 
 	WorkFailed = define("follow.failed",
-		"%1 has failed: %2. The next deploy starts it again, unless you revert the template or remove the policy")
+		"%1 has failed: %2. The next deploy starts it again, unless you revert the template or remove the resource's "+
+			"update or creation policy")
 	WorkCancelled  = define("follow.cancelled", "%1 was cancelled: %2. %3")
 	WorkNotStarted = define("follow.not-started", "%1 was not started: %2")
 	WorkNotStopped = define("follow.not-stopped", "%1 could not be stopped, and continues in AWS: %2")
@@ -65,5 +68,5 @@ var (
 	WorkTimedOut = define("follow.timed-out", "its --timeout of %1 has passed")
 	WorkLeftOpen = define("follow.left-open",
 		"%1. The next deploy finishes this rollout")
-	RollbackComes = define("follow.rollback-comes", "%1 has failed, and the deploy is rolled back.")
+	RollbackComes = define("follow.rollback-comes", "%1 has failed, so the deploy is being rolled back.")
 )

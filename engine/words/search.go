@@ -4,7 +4,7 @@ package words
 var (
 	CheckLeftUnread   = define("check.left-unread", "%1; %2 could not be read")
 	CheckPartial      = define("check.partial", "%1; incomplete: %2")
-	SearchingLeftover = define("searching-leftover", "%1; checking that the request created nothing")
+	SearchingLeftover = define("searching-leftover", "%1; checking that the failed request did not create a resource")
 	CreateEndedWith   = define("create-ended-with", "The create ended with: %1")
 )
 
@@ -14,9 +14,10 @@ var (
 		"could not search AWS for resources of this stack that are missing from the store. If the store is an older "+
 			"copy, the deploy may create duplicates. The search needs tag:GetResources and iam:ListRoles: %1")
 	SeveralTagged = defineRow("search.several", "%1 candidates",
-		"%1 resources have this resource's tags: %2. Choose yours with --take-over %3=PHYSICAL")
+		"%1 resources in AWS are tagged as this resource: %2. Choose the one that the stack should manage with "+
+			"--take-over %3=PHYSICAL")
 	NewerTagged = defineRow("search.newer", "the store may be old",
 		"In AWS, %1 is tagged as this resource, but the store records %2, so the store may be an older copy. To "+
-			"create a new resource, remove the reclaim:* tags from %1. To manage %1 instead, forget the record with this "+
-			"command, and then plan again: %3")
+			"create a new resource, remove the reclaim:* tags from %1. To manage %1 instead, remove %2 from the store "+
+			"with this command, and then plan again: %3")
 )

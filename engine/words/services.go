@@ -8,7 +8,7 @@ var (
 			"Enabled: true")
 	ExpiryTooSoon = define("service.expiry-too-soon",
 		"%1. DynamoDB allows one such change per hour, so deploy again later")
-	SeePolicy     = define("service.see-policy", "reclaim policy prints the permissions that a deploy needs")
+	SeePolicy     = define("service.see-policy", "to list the permissions that a deploy needs, run reclaim policy")
 	ServiceStatus = define("service.status", "AWS says: %1")
 	AwaitsRecord  = define("service.awaits-dns-record",
 		"AWS issues the certificate only after the DNS of each domain has a CNAME validation record. Add any missing "+
@@ -20,6 +20,6 @@ var (
 		"unless the domain is in this account's Route 53, AWS waits until you add its DNS records. The Amplify "+
 			"console and aws amplify get-domain-association list the records")
 	ReplicasRemain = define("service.replicas-remain",
-		"AWS keeps this version for some hours after its last use by Lambda@Edge. It stays in the store, and a later "+
-			"deploy deletes it")
+		"AWS does not allow deleting this version until some hours after Lambda"+deployEarlier+"Edge last "+
+			"used it. Reclaim keeps tracking the version, and a later deploy deletes it")
 )

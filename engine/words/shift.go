@@ -8,14 +8,15 @@ var (
 		"The template sets weights in RoutingConfig, which CodeDeploy would overwrite. Reclaim therefore updates the "+
 			"alias directly, without hooks or alarms.")
 	NoShiftSetting = defineRow("shift.bad-setting", "the gradual shift",
-		"CodeDeployLambdaAliasUpdate %1, so all traffic moves at once, without hooks or alarms.")
+		"The update policy CodeDeployLambdaAliasUpdate %1, so all traffic moves at once, without hooks or alarms.")
 	NoShiftLeft = defineRow("shift.already-there", "the gradual shift",
-		"The alias already points to version %1, although no traffic shift to that version has succeeded. Roll back, "+
-			"release another version, or accept this version.")
+		"The alias already points to version %1, although no traffic shift to that version has succeeded, so no "+
+			"traffic is left to shift. Roll back, deploy another version, or approve keeping this version without a "+
+			"shift.")
 
 	ShiftLacks      = define("shift.lacks", "has no string value for %1")
 	ShiftUnknownKey = define("shift.unknown-key", "has the key %1, which Reclaim does not know")
-	ShiftSecret     = define("shift.secret", "would require storing the secret in %1")
+	ShiftSecret     = define("shift.secret", "has a secret in %1, which Reclaim cannot store")
 )
 
 // How a shift is set up, and how it stands.

@@ -2,10 +2,10 @@ package words
 
 // What a resource's calls change beside the resource.
 var (
-	SideEffect        = defineRow("side-effect.sent", "also %1", "It also %1.")
-	SideEffectLasting = defineRow("side-effect.lasting", "also %1", "It also %1. A rollback does not undo that.")
+	SideEffect        = defineRow("side-effect.sent", "also %1", "This change also %1.")
+	SideEffectLasting = defineRow("side-effect.lasting", "also %1", "This change also %1. A rollback does not undo that.")
 	SideEffectNotSent = defineRow("side-effect.not-sent", "%1",
-		"This change %1. No stack in this store manages that resource, so Reclaim does not change it.")
+		"This change %1. No stack in this store manages that other resource, so Reclaim does not modify it.")
 	SideEffectNotUndone = defineRow("side-effect.not-undone", "not all is undone", "%1")
 	SideEffectUnplanned = define("side-effect.unplanned",
 		"the change now also %1, which the plan did not show; plan again")
@@ -26,9 +26,11 @@ var (
 		"The log group stays, and keeps the retention that the deploy set.")
 	DeletesLogGroup  = define("side-effect.deletes-log-group", "deletes the log group")
 	CreatesOwnBucket = define("side-effect.creates-own-bucket",
-		"creates Reclaim's bucket for %1 if it is missing, and that bucket is kept")
+		"creates the S3 bucket in which Reclaim receives %1, if that bucket is missing (the bucket is kept "+
+			"afterwards)")
 	PointsStage = define("side-effect.points-stage",
 		"points the stage %1 to this deployment, and creates the stage if it is missing")
-	StageNotPointed = define("side-effect.stage-not-pointed", "The stage %1 is not pointed back to an earlier deployment.")
-	DeletesStage    = define("side-effect.deletes-stage", "deletes the stage %1 if the stage still points to this deployment")
+	StageNotPointed = define("side-effect.stage-not-pointed",
+		"The rollback does not switch the stage %1 back to its earlier deployment.")
+	DeletesStage = define("side-effect.deletes-stage", "deletes the stage %1 if the stage still points to this deployment")
 )

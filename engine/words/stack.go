@@ -11,16 +11,17 @@ var (
 	NothingToDestroy = define("stack.nothing-to-destroy",
 		"there is nothing to destroy in this account and Region. Next: %1")
 	NotThrowaway = define("stack.not-throwaway",
-		"%1 was not declared throwaway (with --throwaway), or has no throwaway resources left, so it is not "+
-			"destroyed")
+		"%1 is not destroyed. Either it was not deployed with --throwaway, or none of the resources deployed with "+
+			"that flag are left")
 	DeployedByOther = define("stack.deployed-by-other",
-		"no resource was deleted, because another store, %1, deployed %2. This store had only plans for that stack, "+
-			"which are now removed. If you have the other store, open it with --store. If it is lost, run state rebuild, "+
-			"then destroy again")
+		"no resource was deleted, because %2 was deployed from another store, %1. This store had only plans for that "+
+			"stack, which are now removed. If you have the other store, pass it to --store. If that store is lost, run "+
+			"reclaim state rebuild, and then destroy again")
 	NoOutputsYet  = define("stack.no-outputs-yet", "%1 has no outputs: no deploy has finished yet. Next: %2")
 	NoOutputsLeft = define("stack.no-outputs-left", "%1 has no outputs: it has no resources left. Next: %2")
-	StackIsNoRun  = define("stack.is-no-run", "%1 is a stack, so specify one of its runs. Next: %2")
-	NoSuchRun     = define("stack.no-such-run", "no run %1 in this store. Next: %2")
+	StackIsNoRun  = define("stack.is-no-run",
+		"%1 is a stack, but this command needs the ID of a run, such as a deploy. Next: %2")
+	NoSuchRun = define("stack.no-such-run", "no run %1 in this store. Next: %2")
 )
 
 // Stacks that are elsewhere, or share a name or a template.
@@ -31,7 +32,8 @@ var (
 	NamesakesInRegions  = define("stack.namesakes-in-regions",
 		"several stacks are named %1. Choose with --region, or specify one: %2")
 	NewOfSameFile = define("stack.new-of-same-file",
-		"%1 is a new stack with its own resources; if you mean %2, specify it with --stack")
+		"%1 is a new stack, and gets its own resources. If you mean %2, which uses the same template, specify it "+
+			"with --stack")
 	NewNamesake       = define("stack.new-namesake", "%1 is a new stack; if you mean %2, %3")
 	ReachByRegion     = define("stack.reach-by-region", "choose it with --region or --profile")
 	ReachByEndpoint   = define("stack.reach-by-endpoint", "choose it with --region, --profile or AWS_ENDPOINT_URL")
@@ -45,10 +47,10 @@ var (
 	LockRunning     = define("lock.running", "running")
 	LockDead        = define("lock.dead", "dead")
 	LockMaybeDead   = define("lock.maybe-dead", "possibly dead: this machine cannot check whether it is still running")
-	LockLastWrite   = define("lock.last-write", "It last wrote at %1.")
-	LockJob         = define("lock.job", "See its job (%1).")
+	LockLastWrite   = define("lock.last-write", "That process last wrote to the store at %1.")
+	LockJob         = define("lock.job", "See its CI job (%1).")
 	LockNext        = define("lock.next", "Next: %1")
-	LockNextIfEnded = define("lock.next-if-ended", "Next, once you know that it has ended: %1")
+	LockNextIfEnded = define("lock.next-if-ended", "Next, once you know that the process has ended: %1")
 	LockUnreadable  = define("lock.unreadable", "the lock of %1 cannot be read: %2")
 )
 

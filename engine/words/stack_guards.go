@@ -2,47 +2,59 @@ package words
 
 // What a stack's own guards forbid.
 var (
-	Forbidden = defineRow("guard.forbidden", "forbidden by a guard", "The guard %1: %2 forbids this change.")
+	Forbidden = defineRow("guard.forbidden", "forbidden by a guard",
+		"The entry %2 in the stack's %1 list forbids this change.")
 	LiftFirst = define("guard.lift-first",
-		"Undo the edit, or remove the guard in reclaim.yaml. An empty list removes all of a key's guards.")
+		"Undo your edit, or remove that entry from the list in reclaim.yaml. If it is the only entry, write an empty "+
+			"list ([]).")
 	HoldsSources = define("guard.holds-sources",
-		"The deploy also holds back the changes that would cause this forbidden change: %1.")
+		"The deploy also skips the changes to %1, because they would cause this forbidden change.")
 	SourceMayHaveMoved = define("guard.source-may-have-moved",
-		"This resource's %1 comes from %2. If a deploy has already changed %2, undoing your edit may not restore "+
-			"the old value, so remove the guard instead.")
-	LiftAndDeploy   = define("guard.lift-and-deploy", "Remove the guard in reclaim.yaml, and deploy the stack first.")
+		"This resource's %1 comes from %2. If a deploy has already changed %2, undoing your edit may not restore the "+
+			"old value. In that case, remove the entry from reclaim.yaml instead.")
+	LiftAndDeploy = define("guard.lift-and-deploy",
+		"First remove that entry from the list in reclaim.yaml, and deploy the stack.")
 	RepairForbidden = define("guard.repair-forbidden",
-		"%1 was not changed. %2 To continue, remove that guard in reclaim.yaml and run this command again. An empty "+
-			"list removes all of a key's guards")
+		"%1 was not changed. %2 To continue, remove that entry from the list in reclaim.yaml, and run this command "+
+			"again. If it is the only entry, write an empty list ([])")
 	MoveEscapesGuard = defineRow("guard.move-escapes", "would leave its guard",
-		"After the move, the guard %1: %2 would no longer cover this resource. List %3 under that key for stack %4, "+
-			"or remove the guard first.")
+		"After the move, the entry %2 in the %1 list would no longer protect this resource. In reclaim.yaml, add %3 "+
+			"to that list for stack %4, or remove the entry first.")
 	PathEscapesGuard = defineRow("guard.path-escapes", "would leave its guard",
-		"The guard %1: %2 would not cover this resource's new construct path. List %3 under that key in "+
-			"reclaim.yaml, or remove the guard.")
+		"The resource's construct path changes, so the entry %2 in the %1 list would no longer protect it. In "+
+			"reclaim.yaml, add %3 to that list, or remove the entry.")
 	TakesGuardedChild = define("guard.takes-child", "Deleting this resource would also delete %1.")
 	GuardsStayBehind  = defineRow("guard.stays-behind", "would leave its guards",
-		"This move in effect renames the stack %1 to %2, and would lose these guards: %3. Add them under %2 in "+
-			"reclaim.yaml. To drop them instead, remove them from %1 and deploy %1 before the move.")
+		"This move in effect renames the stack %1 to %2, and %2 lacks these protection settings: %3. Add them under "+
+			"%2 in reclaim.yaml. To drop them instead, remove them from %1 and deploy %1 before the move.")
 	DestroyAnyway  = define("guard.destroy-anyway", "To delete it anyway, add --ignore-protection.")
 	StillForbidden = defineRow("guard.still-forbidden", "its removed guard",
-		"You removed the guard %1: %2 from reclaim.yaml, but it stays in force until a deploy of the whole stack "+
-			"succeeds.")
+		"You removed %2 from the %1 list in reclaim.yaml, but that protection stays in force until a deploy of the "+
+			"whole stack succeeds.")
 	MoveForbidden       = define("guard.move-forbidden", "the move %1 is treated as a delete. %2 Nothing was changed")
-	GuardIsNew          = define("guard.is-new", "%1 has a guard under %2 that was added after this plan was made")
+	GuardIsNew          = define("guard.is-new", "after this plan was made, a protection setting (%2) was added to stack %1")
 	PlanAgainForGuard   = define("guard.plan-again", "%1. Nothing was changed; plan again")
 	GuardFilePassedOver = define("guard.file-passed-over",
-		"%1 has guards for %2, but Reclaim does not use that file from this folder. Run Reclaim in that file's folder")
-	GuardFileUnreadable = define("guard.file-unreadable", "warning: %1 has errors and was not used, but may have guards for %2. Run Reclaim in its folder")
-	GuardFileUnused     = define("guard.file-unused", "warning: %1 has guards for %2, and was not used. Run Reclaim in its folder")
-	GuardFitsNothing    = define("guard.fits-nothing", "%1: %2 in reclaim.yaml matches no resource, so it protects nothing")
-	MoveNeedsLift       = define("guard.move-needs-lift",
-		"A rename or a move is treated as a delete, so you must also remove the never.delete guard first.")
-	RunAwaitsGuarded = define("guard.awaits-guarded", "This resource would replace %1, which a guard protects")
+		"%1 has protection settings for stack %2, but Reclaim does not use that file when you run it from this "+
+			"folder. Run Reclaim in that file's folder")
+	GuardFileUnreadable = define("guard.file-unreadable",
+		"warning: %1 has errors and was not used, but may have protection settings for stack %2. To see the errors, "+
+			"run Reclaim in that file's folder")
+	GuardFileUnused = define("guard.file-unused",
+		"warning: %1 has protection settings for stack %2, but was not used. To apply them, run Reclaim in that "+
+			"file's folder")
+	GuardFitsNothing = define("guard.fits-nothing", "%1: %2 in reclaim.yaml matches no resource, so it protects nothing")
+	MoveNeedsLift    = define("guard.move-needs-lift",
+		"The never.delete list in reclaim.yaml also forbids a rename or a move, so you must first remove the entry "+
+			"that protects this resource.")
+	RunAwaitsGuarded = define("guard.awaits-guarded",
+		"This resource would replace %1, which is protected by the stack's never lists in reclaim.yaml")
 	GuardsFitNoStack = define("guard.fit-no-stack",
-		"warning: reclaim.yaml has guards for %1, which matches no stack of this app, so they protect nothing here")
+		"warning: reclaim.yaml has protection settings for %1, which matches no stack of this app, so they protect "+
+			"nothing here")
 	GuardsMeantForStack = define("guard.meant-for-stack",
-		"warning: reclaim.yaml has guards for %1, which matches no stack, so they protect nothing. Did you mean %2?")
+		"warning: reclaim.yaml has protection settings for %1, which matches no stack, so they protect nothing. Did "+
+			"you mean %2?")
 	GuardFitsNoType = define("guard.fits-no-type",
 		"warning: %1: %2 in reclaim.yaml matches no resource type, so it protects nothing in %3")
 	GuardFitsNoNested = define("guard.fits-no-nested",
@@ -65,12 +77,14 @@ var (
 		"The deploy fails if one of these alarms fires, until %2 after its last create or update: %1. To ignore an "+
 			"alarm that is already firing, pass it to --allow-unguarded")
 	WatchOwed = define("alarm.watch-owed",
-		"Run %1 did not finish monitoring its alarms successfully, so the next deploy monitors them again")
+		"Run %1 ended without confirming that none of the stack's alarms fires, so the next deploy monitors the "+
+			"alarms again")
 	Watching = define("alarm.watching", "watching %1")
 
 	RolloutsNotStopped = define("alarm.rollouts-not-stopped", "The rollouts of %1 could not be stopped: %2.")
 	RolloutLeftOut     = define("alarm.rollout-left-out",
-		"%1 was not stopped, because --only excludes it. A rollback or a full deploy stops it.")
+		"%1 was not stopped, because --only excludes its resource. A rollback or a deploy of the whole stack stops "+
+			"it.")
 
 	AlarmFires       = define("alarm.fires", "The alarm %1 fires (%2).")
 	AlarmMissing     = define("alarm.missing", "There is no alarm %1 in %2.")
@@ -81,8 +95,8 @@ var (
 	AlarmTimeIdle = define("alarm.time-idle",
 		"alarm-time in reclaim.yaml has no effect without alarms. List the alarms to monitor under alarms")
 	AlarmLeaves = define("alarm.leaves",
-		"alarms: %1 is being renamed or removed. Correct the list in reclaim.yaml, because a missing alarm makes "+
-			"later deploys fail")
+		"the alarm %1 is being renamed or removed, but reclaim.yaml still lists it under alarms. Correct that list, "+
+			"because a missing alarm makes later deploys fail")
 	AlarmsUnread     = define("alarm.unread", "The alarms cannot be read: %1.")
 	AlarmBeforeStart = define("alarm.before-start",
 		"The deploy did not start. To deploy anyway, pass the alarm's name to --allow-unguarded.")
@@ -100,16 +114,18 @@ var (
 // What an import says about the guards of CloudFormation's stack.
 var (
 	ImportPolicyUnread = define("guard.import-policy-unread",
-		"the stack policy of %1 cannot be read (%2), and would be lost with the CloudFormation stack. The "+
-			"CloudFormation stack is kept until you add %3")
+		"the stack policy of %1 cannot be read (%2), so Reclaim cannot copy its restrictions. Deleting the "+
+			"CloudFormation stack would lose them, so the import keeps that stack until you add %3")
 	ImportHasPolicy = define("guard.import-has-policy",
-		"The stack policy is converted to never: guards. The guards list the current resources, so they do not cover "+
-			"resources that you add later. Lists in reclaim.yaml replace these guards. A policy that denies all updates "+
-			"can block the import's last step.")
+		"Reclaim converts the stack policy to never lists, which forbid updating, replacing or deleting the listed "+
+			"resources. The lists name today's resources, and do not cover resources that you add later. If you write "+
+			"never lists in reclaim.yaml, they replace the converted lists. A stack policy that denies all updates can "+
+			"block the import's last step.")
 	ImportHasAlarms = define("guard.import-has-alarms",
-		"A firing alarm fails a deploy, but the deploy is rolled back only with --on-failure rollback --undo-updates.")
+		"A firing alarm fails a deploy. Unlike CloudFormation, Reclaim then rolls back only if you pass --on-failure "+
+			"rollback --undo-updates.")
 	LetGoPolicy = define("guard.let-go-policy",
-		"%1. The stack policy may have denied the change, and Reclaim does not modify stack policies. Reclaim has "+
-			"saved the policy's restrictions as its own guards, so you can allow all updates with aws cloudformation "+
-			"set-stack-policy, and import again")
+		"%1. The stack policy may have denied the change, and Reclaim does not modify stack policies. Allow all "+
+			"updates with aws cloudformation set-stack-policy, and import again. Reclaim has saved the policy's "+
+			"restrictions, and enforces them in its own deploys")
 )

@@ -6,8 +6,8 @@ var (
 		"the AllowedPattern of %1 is not checked, because it uses regular expression syntax that Reclaim does not "+
 			"support")
 	KeptInPlace = defineRow("template.kept-in-place", "needs an upgrade",
-		"Changing %1 needs a replacement, but the UpdatePolicy asks for an in-place upgrade. Upgrade the resource in "+
-			"AWS, then deploy again.")
+		"Reclaim can change %1 only by replacing the resource, but the UpdatePolicy asks for an in-place upgrade. "+
+			"Upgrade the resource yourself in AWS, then deploy again.")
 	LikelyMistake  = define("template.likely-mistake", "%1 will deploy, but probably will not work as intended: %2. %3")
 	MayBeRefused   = define("template.may-be-refused", "%1 may fail to deploy: %2. %3")
 	KeyTwice       = define("template.key-twice", "the key %1 appears twice, at lines %3 and %2: the last value is used")
@@ -39,14 +39,17 @@ var (
 	LateParameter = define("template.late-ssm-reference",
 		"{{resolve:ssm:…}} is read before the deploy, so its name cannot come from the resource %1")
 	SecureNotHere = define("template.ssm-secure-not-here", "{{resolve:ssm-secure:…}} is not allowed in %1 of %2")
-	SecretAsName  = define("template.secret-as-name", "%1 identifies the resource and is stored, so it cannot be a secret")
-	NoEchoAsName  = define("template.no-echo-as-name",
+	SecretAsName  = define("template.secret-as-name",
+		"%1 cannot be a secret, because it identifies the resource, and Reclaim stores it in plain text")
+	NoEchoAsName = define("template.no-echo-as-name",
 		"%1 is identified by its %2, so a secret or NoEcho value in that property cannot stay secret. Reclaim "+
-			"deploys such a resource only if it already exists. Remove NoEcho, or use another name")
+			"therefore refuses to create the resource, although it still deploys one that already exists. Remove NoEcho, "+
+			"or use another name")
 	SecretInLookup = define("template.secret-in-lookup",
 		"%1 cannot take a NoEcho value, because Reclaim stores the name that the function looks up")
 	OutputSecret = define("lookup.output-secret",
-		"the %1 contains a secret, and the store keeps only its hash. Pass the value as a parameter")
+		"the %1 cannot be read, because it contains a secret and the store keeps only its hash. Pass the value as a "+
+			"parameter")
 	ImportStale = define("export.import-stale",
 		"the %1, which this stack reads, has changed or is gone since the deploy was planned. If you are "+
 			"deploying a saved plan, make a new plan. To return to an earlier deploy, check out the app's earlier "+
@@ -88,6 +91,7 @@ var (
 	OpenAPIPart = define("openapi.unsupported", "%1 is not supported in the Body of an HTTP API")
 
 	CodeUnreadable = define("code.unreadable", "cannot package %1: %2")
-	CodeNotBuilt   = define("code.not-built", "%1 has a BuildMethod, but Reclaim uploads code as it is. "+
-		"Run sam build and deploy .aws-sam/build/template.yaml")
+	CodeNotBuilt   = define("code.not-built",
+		"%1 has a BuildMethod, but Reclaim uploads the code without building it. Run sam build and deploy "+
+			".aws-sam/build/template.yaml")
 )

@@ -3,37 +3,39 @@ package words
 // What becomes of creates that go out under a token, and of those that AWS gives up on half way.
 var (
 	RequestRunning = defineRow("request-running", "still being created",
-		"AWS is still creating the resource (request %1). Reclaim sends nothing until that finishes.")
+		"AWS is still creating the resource (request %1). Reclaim waits for that request to finish.")
 	RequestMade      = define("request-made", "AWS says that request %1 created %2")
-	RequestMadeIt    = defineRow("request-made-it", "yours", "Yours: AWS says that your request created it.")
+	RequestMadeIt    = defineRow("request-made-it", "yours", "The resource is yours: AWS says that your request created it.")
 	RequestFailed    = define("request-failed", "AWS says that request %1 failed: %2")
 	RequestWorks     = define("request-works", "AWS is still processing request %1")
-	RequestForgotten = define("request-forgotten", "AWS no longer knows request %1")
+	RequestForgotten = define("request-forgotten", "AWS no longer has the result of request %1")
 
 	SendsAgain = defineRow("sends-again", "safe to retry",
-		"The resource may or may not exist. Until %1, it is safe to send the same request again, because AWS never "+
-			"runs that request twice.")
+		"The resource may or may not exist. Until %1, it is safe to send the same request again, because AWS "+
+			"recognizes the repeat and creates no duplicate.")
 	SendsAgainBy = defineRow("sends-again-by", "send it again",
 		"Sends the same request again. This cannot create a duplicate.")
 	TokenOver = defineRow("token-over", "cannot tell",
 		"No resource was found, and AWS no longer remembers the create request. If you create the resource again, "+
 			"you may get a duplicate.")
 	TokenIdle = defineRow("token-idle", "needs its secrets",
-		"No resource was found. The create request contained a secret, which is not stored. To retry safely, "+
-			"deploy with the same parameters before %1.")
+		"No resource was found, but it may exist. Reclaim cannot repeat the create request on its own, because the "+
+			"request contained a secret, which is not stored. To retry safely, deploy with the same parameters before %1.")
 	TokenWaits = defineRow("token-waits", "cannot tell",
-		"No resource was found. Only repeating the create request can show whether it exists, and a command that "+
-			"removes resources never does that. Until %1, deploy or recover can safely repeat the request.")
+		"No resource was found, but it may exist. Only repeating the create request can tell, and Reclaim never "+
+			"repeats a create while it is removing the resource. Until %1, deploy or recover can safely repeat the "+
+			"request.")
 	TokenConflict = define("token-conflict",
-		"only an identical request is safe to retry, and this request differs from the first")
+		"the create was not retried, because the request would differ from the first request and could create a "+
+			"duplicate")
 
 	HalfMade     = defineRow("half-made", "half made", "The resource is only partly created: %1.")
 	HalfMadeKept = defineRow("half-made-kept", "yours, half made",
-		"Yours, but only partly created: %1. It is recorded as %2. A deploy can finish creating it, or delete it and "+
-			"create it again.")
+		"The resource is yours, but is only partly created: %1. Reclaim tracks it as %2. A deploy can finish "+
+			"creating it, or delete it and create it again.")
 	HalfMadeReview = defineRow("half-made-review", "maybe yours, half made",
-		"The create failed halfway: %1. A resource now exists, but without your deploy's one-time tag "+
-			"(reclaim:nonce). Compare it with your request, then decide whether it is yours.")
+		"The create failed halfway: %1. A resource now exists, but it lacks the reclaim:nonce tag that would prove "+
+			"that your deploy created it. Compare the resource with your template, then decide whether it is yours.")
 	HalfMadeAgain = define("half-made-again", "To delete it and create it again instead: %1")
 
 	MaybeUnknown = define("maybe-unknown", "The resource may have to be replaced, because %1 is not known yet.")

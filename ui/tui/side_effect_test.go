@@ -9,6 +9,6 @@ func TestARowSaysWhatElseItsCallsChange(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", group)
 		w.write("shop.yaml", group, rule)
-		w.open("shop.yaml").size(200, 50).on("Mail").sees("; also revokes the default rule", "It also revokes the default rule")
+		w.open("shop.yaml").size(200, 50).on("Mail").sees("; also revokes the default rule", "This change also revokes the default rule")
 	})
 }
