@@ -73,7 +73,8 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	}
 	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
-	return old.Type == s.Provider.Schema().Type && stays && !doubtful && !s.isStaleSnapshot(old)
+	isUsable := old.Type == s.Provider.Schema().Type && stays && !doubtful
+	return isUsable && !s.isStaleSnapshot(old)
 }
 
 // withCurrent returns a copy of the subject in which a replaced generation is current again.

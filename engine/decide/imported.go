@@ -18,7 +18,9 @@ func (s *Subject) endsTrial() bool {
 
 // destroysStack reports whether the decision belongs to a destroy.
 func (s *Subject) destroysStack() bool {
-	return !s.Wanted && s.shared.graph == nil && s.Undo == nil && len(s.shared.atStart.Removes) == 0
+	hasTemplate := s.Wanted || s.shared.graph != nil
+	removesOnlySome := s.Undo != nil || len(s.shared.atStart.Removes) > 0
+	return !hasTemplate && !removesOnlySome
 }
 
 // inCloudFormation reports whether CloudFormation's stack still has the recorded object.

@@ -30,7 +30,8 @@ func (env Env) askedByPlan(schema *resource.Schema, r *record.Record, desired va
 			return true
 		}
 		isInEcho := r.Echo != nil && r.Echo.Shown[name].IsSet()
-		return desired[name].IsSet() || r.Params[name].IsSet() || r.Pending[name].IsSet() || isInEcho
+		isRecorded := r.Params[name].IsSet() || r.Pending[name].IsSet() || isInEcho
+		return desired[name].IsSet() || isRecorded
 	}
 }
 

@@ -194,8 +194,12 @@ func (s *Subject) blockIfRetyped(it *plan.Item, sameClaim bool) bool {
 
 // mustReplace reports whether the object that was read cannot be updated in place.
 func (s *Subject) mustReplace() bool {
+	changesType := s.oldProvider != nil
+	if changesType || s.remake || s.outdatedBy() != "" {
+		return true
+	}
 	obs := s.Look.Obs
-	return s.oldProvider != nil || s.remake || s.outdatedBy() != "" || len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
+	return len(s.replacementCauses(s.compare(obs).Fields, obs)) > 0
 }
 
 // maybeReplacing lists the changed fields for which only the service knows whether they need a replacement.

@@ -69,7 +69,8 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 		// Leaving a stranger's version of a launch template alone would hand it to every group that follows the latest one.
 		spreads := schema.Witness.Covers(f.Path) && schema.HasOutput(schema.Witness.Name)
 		isUnedited := !f.Edited && value.Equal(f.Desired, f.Recorded)
-		if f.Verdict == diff.Differs && isUnedited && !spreads && !s.isPublished(f.Path) {
+		hasDrifted := f.Verdict == diff.Differs && isUnedited
+		if hasDrifted && !spreads && !s.isPublished(f.Path) {
 			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String()})
 		}
 	}

@@ -38,7 +38,9 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		cause = append(cause, s.foreseenCauses(res.Fields)...)
 	}
 	isOutdated := it.Action == "" && s.outdatedBy() != ""
-	if len(cause) > 0 || s.remake || s.earlier != nil || isOutdated {
+	needsNewObject := len(cause) > 0 || s.remake || isOutdated
+	returnsToEarlier := s.earlier != nil
+	if needsNewObject || returnsToEarlier {
 		s.planReplace(it, cause)
 		return
 	}

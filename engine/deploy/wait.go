@@ -124,7 +124,8 @@ func (t *task) releaseBeforeEcho(ctx context.Context, s *decide.Subject, u *prep
 	output := s.Look.Obs.Output
 	hasFinalOutputs := hasAllOutputs(schema, output) && !outputsMove(schema)
 	needsRead := schema.Serial.ReadBack || u.work.Next != nil
-	if t.release == nil || !isNew || !hasFinalOutputs || needsRead {
+	isUsable := isNew && hasFinalOutputs && !needsRead
+	if t.release == nil || !isUsable {
 		return proceed
 	}
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunAccepted.With().String()); end.ended() {

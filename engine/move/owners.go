@@ -103,7 +103,10 @@ func (d *detector) ownersOf(old, new record.Address) (o owners, ok bool) {
 	o = owners{tree: t, from: names.Parent(t.recorded.Path(old.ID)), to: names.Parent(t.declared.Path(new.ID))}
 	o.old = t.removed[o.from]
 	o.new = t.added[o.to]
-	return o, o.old != nil && o.new != nil && KeepsItsObject(o.new.Schema) && !d.holdsData(o.old.Address())
+	if o.old == nil || o.new == nil {
+		return o, false
+	}
+	return o, KeepsItsObject(o.new.Schema) && !d.holdsData(o.old.Address())
 }
 
 // mayBeOne reports whether the new owner can be the old one under another name.

@@ -63,14 +63,17 @@ func (c *chooser) partsOf(rename names.Rename, s *namedStack, m Match) (parts []
 // hashes, so two parts can map to one path, as Data20240101 and Data20250101 do. The user must then choose.
 func withoutRivals(moves []record.Move) []record.Move {
 	return lists.Filter(moves, func(m record.Move) bool {
-		sharesEnd := func(other record.Move) bool { return other.From == m.From || other.To == m.To }
-		return len(lists.Filter(moves, sharesEnd)) == 1
+		return len(sharingAnEnd(moves, m)) == 1
 	})
+}
+
+// sharingAnEnd returns the moves that have the same source or the same target as m.
+func sharingAnEnd(moves []record.Move, m record.Move) []record.Move {
+	return lists.Filter(moves, func(other record.Move) bool { return other.From == m.From || other.To == m.To })
 }
 
 // isFree reports whether a move can be added without a conflict with the records or with a chosen move.
 func (c *chooser) isFree(m record.Move) bool {
-	sharesEnd := func(other record.Move) bool { return other.From == m.From || other.To == m.To }
 	isSettled := !slices.ContainsFunc(c.records[m.From], Unfinished)
-	return isSettled && c.records[m.To] == nil && !slices.ContainsFunc(c.moves, sharesEnd)
+	return isSettled && c.records[m.To] == nil && len(sharingAnEnd(c.moves, m)) == 0
 }

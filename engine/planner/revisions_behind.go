@@ -55,7 +55,8 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 // because it can create its own stage.
 func (m *maker) isServingSnapshot(it *plan.Item) bool {
 	keepsObject := !it.Removal && (it.Action == action.Noop || it.Action == action.Update)
-	return keepsObject && m.schemaOf(it.Type).Captures && (m.referenced[it.ID] || m.isDeployment(it))
+	mayGetTraffic := m.referenced[it.ID] || m.isDeployment(it)
+	return keepsObject && m.schemaOf(it.Type).Captures && mayGetTraffic
 }
 
 func (m *maker) isDeployment(it *plan.Item) bool { return m.schemaOf(it.Type).Copies.Route != "" }

@@ -284,7 +284,8 @@ func moveValues(plans ...*plan.Plan) (values []string) {
 func partsOfRenames(p *plan.Plan) map[record.Move]bool {
 	table := p.Names()
 	ofConstructs := lists.Filter(p.Suggestions(), func(s plan.Suggestion) bool {
-		return s.Certain && !s.BetweenStacks() && table.Construct(s.From.ID) != "" && table.Construct(s.To.ID) != ""
+		hasConstructs := table.Construct(s.From.ID) != "" && table.Construct(s.To.ID) != ""
+		return s.Certain && !s.BetweenStacks() && hasConstructs
 	})
 	parts := map[record.Move]bool{}
 	for _, whole := range ofConstructs {

@@ -13,7 +13,9 @@ import (
 // It returns nil if the read fails, because the delete checks again and reports that error.
 func whyNotEmpty(ctx context.Context, w *workspace.Stack, o *Orphan) words.Messages {
 	provider, isSupported := w.Cloud.Provider(o.Type)
-	if o.Tombstone == nil || o.Seen.Object == nil || !isSupported || !provider.Schema().Obstacles {
+	isLiveTombstone := o.Tombstone != nil && o.Seen.Object != nil
+	mayHaveContents := isSupported && provider.Schema().Obstacles
+	if !isLiveTombstone || !mayHaveContents {
 		return nil
 	}
 	ctx = resource.Needing(ctx, resource.Need{Obstacles: true, Param: func(string) bool { return false }})

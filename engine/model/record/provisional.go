@@ -28,7 +28,8 @@ func (e *Execution) finishesRelease() bool {
 // madeAllChanges reports whether a run is a deploy that finished all its creates and updates.
 // The counts decide for a run of an earlier release, which did not store ChangesLeft.
 func (e *Execution) madeAllChanges() bool {
-	if e.Verb != VerbDeploy || e.Ended.IsZero() || e.Refused || e.ChangesLeft {
+	ranToItsEnd := !e.Ended.IsZero() && !e.Refused
+	if e.Verb != VerbDeploy || !ranToItsEnd || e.ChangesLeft {
 		return false
 	}
 	wasOnlyBlocked := e.Counts["blocked"] > 0 && e.Counts["failed"]+e.Counts["uncertain"] == 0

@@ -102,7 +102,10 @@ func (in *Input) ConfirmTentative(items []plan.Item) []record.Move {
 	return lists.Filter(in.Moves.Tentative, func(m record.Move) bool {
 		old := in.State.Peek(m.From.ID)
 		create := own[m.To]
-		return old != nil && create != nil && in.schemaOf(create.Type).OnePerEdit && in.isSameRevision(own, old, create)
+		if old == nil || create == nil {
+			return false
+		}
+		return in.schemaOf(create.Type).OnePerEdit && in.isSameRevision(own, old, create)
 	})
 }
 

@@ -20,7 +20,8 @@ const autoDeleteImages = "aws-cdk:auto-delete-images"
 // deletesImages reports whether a repository's images are deleted with it: its template allows that, or a throwaway stack created it.
 func deletesImages(d resource.Delete, observed value.Map) bool {
 	isTagged := func(params value.Map) bool { return wire.Tags(params["Tags"])[autoDeleteImages] == "true" }
-	return d.Throwaway || d.Recorded["EmptyOnDelete"].IsTrue() || (isTagged(d.Recorded) && isTagged(observed))
+	hasCDKTag := isTagged(d.Recorded) && isTagged(observed)
+	return d.Throwaway || d.Recorded["EmptyOnDelete"].IsTrue() || hasCDKTag
 }
 
 // withImages forces the delete of a repository whose images may be deleted.
