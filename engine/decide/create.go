@@ -197,7 +197,7 @@ func (s *Subject) decideUncertain(it *plan.Item) {
 	}
 }
 
-// changedSinceIntent returns what the template has changed since an unresolved create: "type", "key" or "" (S7).
+// changedSinceIntent returns what the template has changed since an unresolved create: "type", "identifier" or "" (S7).
 func (s *Subject) changedSinceIntent() string {
 	r := s.Record
 	schema := s.Provider.Schema()
@@ -207,7 +207,7 @@ func (s *Subject) changedSinceIntent() string {
 	key, known := schema.KeyOf(s.Desired, s.Look.Machine)
 	sentToKey := r.Intent != nil && len(r.Intent.Key) > 0
 	if known && sentToKey && !key.Equal(r.Intent.Key) {
-		return "key"
+		return "identifier"
 	}
 	return ""
 }

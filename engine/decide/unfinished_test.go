@@ -55,7 +55,7 @@ func unfinished() map[string]decision {
 		"without a verdict nothing is done": {of: recorded(named, judged(""), func(s *Subject) { s.Finding = nil }),
 			action: action.Blocked, reason: verdict.ReadFailed, says: words.CreateUnchecked.With()},
 		"S7: a new name waits for the old create": {of: recorded(named, judged(verdict.NotCreated), desired("Name", "orders-2")),
-			action: action.Blocked, reason: verdict.Uncertain, says: words.UncertainRenamed.With("key", "orders")},
+			action: action.Blocked, reason: verdict.Uncertain, says: words.UncertainRenamed.With("identifier", "orders")},
 		"S7: a new type waits for the old create": {of: recorded(named, judged(verdict.NotCreated),
 			func(s *Subject) { s.Provider = fakes.Provider{Type: withData} }),
 			action: action.Blocked, reason: verdict.Uncertain, says: words.UncertainRenamed.With("type")},

@@ -225,7 +225,7 @@ func TestAPlanShowsWhatReclaimDoesInPlaceOfTheCDKsHandlers(t *testing.T) {
 	t.Run("another handler of such a type only needs the bucket for answers", func(t *testing.T) {
 		w := newCustomWorld(t)
 		p := w.plan(w.graph(stack(handlerNamed("Own"), "  Thing: {Type: Custom::LogRetention, Properties: {ServiceToken: !GetAtt Own.Arn}}\n")))
-		want := []plan.SideEffect{{Kind: plan.SentAsRoutine, Text: words.CreatesOwnBucket.With("answers").String()}}
+		want := []plan.SideEffect{{Kind: plan.SentAsRoutine, Text: words.CreatesOwnBucket.With("custom resource responses").String()}}
 		if !p.Any(func(it *plan.Item) bool { return slices.Equal(it.SideEffects, want) }) {
 			t.Errorf("no item has only the side effects %v", want)
 		}

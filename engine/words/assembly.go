@@ -39,7 +39,7 @@ var (
 	PlanIsAPreview = define("assembly.preview",
 		"this plan is only a preview: some values come from the plan of %1, which is not deployed yet. Deploy "+
 			"that stack first, or plan again")
-	PlanAwaits     = define("assembly.awaits", "some values come from %1, and are known once that is deployed")
+	PlanAwaits     = define("assembly.awaits", "some values in this plan are not known until %1 is deployed")
 	ImportReshapes = define("assembly.import-reshapes",
 		"the plan is stale: now that the values from %1 are known, the template yields a different set of "+
 			"resources. Plan again")

@@ -1,29 +1,57 @@
 package words
 
-// formerSentences has the wording with which earlier releases stored these messages as a plan's notes. A saved plan keeps its
-// notes as text, so [Code.IsSentence] must still recognize that wording. Add the old sentence here when you reword a message
+// formerSentences has the wordings with which earlier releases stored these messages as a plan's notes. A saved plan keeps its
+// notes as text, so [Code.IsSentence] must still recognize those wordings. Add the old sentence here when you reword a message
 // that IsSentence is called on.
-var formerSentences = map[Code]string{
-	AssetsCollectable: "cdk gc knows only CloudFormation's stacks, so it would delete assets that are in use " +
-		"here. Do not run it in this account and region, or bootstrap this app with a qualifier and toolkit stack " +
-		"of its own.",
-	ChangeTogether: "%1 change together, since they leave the same resource. If one cannot run, none " +
-		"does; --only splits them, which can leave the rest broken",
-	ImportLettingGo: "The import is unfinished, and CloudFormation may have deleted this stack or an " +
-		"importer already. To finish it: %1",
-	ImportUnfinished: "Until the import is finished, CloudFormation still manages this stack too. To finish " +
-		"it: %1. Only until then, a destroy deletes nothing and leaves the stack to CloudFormation: %2",
-	IsThrowaway: "%1 is a throwaway stack: destroy --throwaway deletes what it has created, with the " +
-		"data, and asks nothing.",
-	LeaveAlready: "%1 has been handed to CloudFormation already",
-	NoRefresh: "This plan did not check for drift: it read only what the template edited, and what " +
-		"depends on that.",
-	TrialEnds: "CloudFormation still manages this stack, so this only drops Reclaim's records, and " +
-		"deletes nothing. The resources keep their updates. If the trial has changed deletion policies, " +
-		"parameters or guards, CloudFormation does not have those changes. Make them there before you remove or " +
-		"replace anything. To delete the resources, finish the import first: %1",
-	Watches: "The deploy fails if one of these alarms fires: %1. --allow-unguarded passes one that " +
-		"fires already",
-	WatchesAfter: "The deploy fails if one of these alarms fires, until %2 after its last create or " +
-		"update: %1. --allow-unguarded passes one that fires already",
+var formerSentences = map[Code][]string{
+	AssetsCollectable: {
+		"cdk gc knows only CloudFormation's stacks, so it would delete assets that are in use " +
+			"here. Do not run it in this account and region, or bootstrap this app with a qualifier and toolkit stack " +
+			"of its own.",
+	},
+	ChangeTogether: {
+		"%1 change together, since they leave the same resource. If one cannot run, none " +
+			"does; --only splits them, which can leave the rest broken",
+		"%1 change together, because they all stop using the same resource. If one change cannot run, none runs. " +
+			"--only separates them, which can leave the others broken",
+	},
+	ForecastNoDrift: {"could not check %1 for drift. reclaim inspect %2 says why"},
+	ImportLettingGo: {
+		"The import is unfinished, and CloudFormation may have deleted this stack or an " +
+			"importer already. To finish it: %1",
+	},
+	ImportUnfinished: {
+		"Until the import is finished, CloudFormation still manages this stack too. To finish " +
+			"it: %1. Only until then, a destroy deletes nothing and leaves the stack to CloudFormation: %2",
+	},
+	IsThrowaway: {
+		"%1 is a throwaway stack: destroy --throwaway deletes what it has created, with the " +
+			"data, and asks nothing.",
+	},
+	LeaveAlready: {"%1 has been handed to CloudFormation already"},
+	NoRefresh: {
+		"This plan did not check for drift: it read only what the template edited, and what " +
+			"depends on that.",
+	},
+	ParametersImported: {"kept from CloudFormation's stack: %1"},
+	ParametersKept:     {"kept from the last deploy: %1"},
+	PlanAwaits:         {"some values come from %1, and are known once that is deployed"},
+	TrialEnds: {
+		"CloudFormation still manages this stack, so this only drops Reclaim's records, and " +
+			"deletes nothing. The resources keep their updates. If the trial has changed deletion policies, " +
+			"parameters or guards, CloudFormation does not have those changes. Make them there before you remove or " +
+			"replace anything. To delete the resources, finish the import first: %1",
+		"CloudFormation still manages this stack, so this destroy only drops Reclaim's records, and deletes " +
+			"nothing. The resources keep the updates made during the trial. CloudFormation does not know about changes " +
+			"to deletion policies, parameters or guards, so repeat those in CloudFormation before you remove or " +
+			"replace anything. To delete the resources, finish the import first: %1",
+	},
+	Watches: {
+		"The deploy fails if one of these alarms fires: %1. --allow-unguarded passes one that " +
+			"fires already",
+	},
+	WatchesAfter: {
+		"The deploy fails if one of these alarms fires, until %2 after its last create or " +
+			"update: %1. --allow-unguarded passes one that fires already",
+	},
 }

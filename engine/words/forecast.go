@@ -307,7 +307,7 @@ var (
 	ForecastSimilarStacks = define("forecast.similar-stacks", "stacks with a similar name: %1")
 	ForecastRestUnchecked = define("forecast.rest-unchecked", "a part of the template was not checked: %1")
 	ForecastNotAnswered   = define("forecast.not-answered", "could not read the %1, so resources that use it may change")
-	ForecastNoDrift       = define("forecast.no-drift", "could not check %1 for drift. reclaim inspect %2 says why")
+	ForecastNoDrift       = define("forecast.no-drift", "could not check %1 for drift. To see why, run reclaim inspect %2")
 
 	ReviewMacros = define("review.macros",
 		"%1 uses macros, such as SAM, and this read-only command cannot expand them. Create a change set, as sam "+

@@ -140,10 +140,11 @@ var (
 // While CloudFormation still has an imported stack.
 var (
 	TrialEnds = define("import.trial-ends",
-		"CloudFormation still manages this stack, so this destroy only drops Reclaim's records, and deletes nothing. "+
-			"The resources keep the updates made during the trial. CloudFormation does not know about changes to "+
-			"deletion policies, parameters or guards, so repeat those in CloudFormation before you remove or replace "+
-			"anything. To delete the resources, finish the import first: %1")
+		"CloudFormation still manages this stack, so this destroy deletes nothing: Reclaim only stops tracking the "+
+			"resources. The resources keep the updates that Reclaim has made. If you changed deletion policies, "+
+			"parameters, termination protection, the stack policy or rollback triggers in Reclaim, repeat those "+
+			"changes in CloudFormation before you remove or replace anything. To delete the resources, finish the "+
+			"import first: %1")
 	TrialParameters = define("import.trial-parameters",
 		"An earlier trial (an import that was not finished) deployed different parameter values, which this import "+
 			"did not record. To keep those values, add --parameters %1")

@@ -22,8 +22,9 @@ var (
 		"This resource needs the %1 that %2 has now, but %2 cannot change until this resource has changed. First "+
 			"change the %1 of one of the two resources in a separate deploy.")
 	ChangeTogether = define("order.change-together",
-		"%1 change together, because they all stop using the same resource. If one change cannot run, none runs. "+
-			"--only separates them, which can leave the others broken")
+		"%1 change together, because they all stop using the same resource. If one of these changes cannot run, "+
+			"Reclaim runs none of them. You can run some of the changes with --only, but that may break the other "+
+			"resources")
 	RevisionStaysBehind = define("order.revision-stays-behind",
 		"MAY BREAK: %1 may still need the old %2. %3 is updated, but a published version never changes. Publish a "+
 			"new version in this deploy: change its logical ID, or in the CDK change the function's description")

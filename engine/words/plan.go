@@ -34,8 +34,8 @@ var (
 		"this store is an older copy that lacks some runs, so Reclaim could create duplicates after you move the "+
 			"store. If you have a newer copy, restore that copy. Otherwise take over the resources that the missing runs "+
 			"created. Then move the event files (logs) of those runs to another folder: %1")
-	ParametersKept     = define("parameter.kept", "kept from the last deploy: %1")
-	ParametersImported = define("parameter.imported", "kept from CloudFormation's stack: %1")
+	ParametersKept     = define("parameter.kept", "parameter values kept from the last deploy: %1")
+	ParametersImported = define("parameter.imported", "parameter values kept from the CloudFormation stack: %1")
 	ParametersLeft     = define("parameter.reset", "reset to the default; the last deploy had %1")
 	SecretNeeded       = define("parameter.secret-needed",
 		"the last deploy set the NoEcho parameter %1, and the store keeps no secrets. Pass it again with "+

@@ -2,6 +2,7 @@ package words
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -10,11 +11,8 @@ var argument = regexp.MustCompile(`%[1-9]`)
 // IsSentence reports whether a text is the code's current or former sentence, with any arguments. It identifies messages that
 // are stored as text, such as a plan's notes.
 func (c Code) IsSentence(text string) bool {
-	if matchesSentence(sentences[c], text) {
-		return true
-	}
-	former, wasReworded := formerSentences[c]
-	return wasReworded && matchesSentence(former, text)
+	matchesText := func(sentence string) bool { return matchesSentence(sentence, text) }
+	return matchesText(sentences[c]) || slices.ContainsFunc(formerSentences[c], matchesText)
 }
 
 func matchesSentence(sentence, text string) bool {

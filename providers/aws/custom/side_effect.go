@@ -32,7 +32,7 @@ func answerBucketEffects() []resource.SideEffect {
 	if os.Getenv(bucketVariable) != "" {
 		return nil
 	}
-	return createsBucket("answers")
+	return createsBucket("custom resource responses")
 }
 
 func createsBucket(purpose string) []resource.SideEffect {
