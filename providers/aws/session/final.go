@@ -13,12 +13,13 @@ var (
 	finalText = lazy.Regexp(`(?i)\bquota\b|limit ?exceeded|maximum number of|already exists|` +
 		`validation errors? detected|model validation failed`)
 	// invalidContent matches a mistake inside a document, an expression or an archive. A policy that names a new principal is
-	// refused with the same codes, but as "Invalid principal", which no pattern here may match.
+	// refused with the same codes, but as "Invalid principal", or by ECR as "failed to satisfy constraint: 'Principal
+	// not found'". No pattern here may match those.
 	invalidContent = lazy.Regexp(`(?i)syntax errors? in policy|policy failed legacy parsing|invalid json|must be valid json|` +
 		`missing required field|has prohibited field|policy has (an )?invalid (action|resource|condition)|` +
 		`action does not apply to any resource|must be in ARN format|must be prefaced by a vendor|statement IDs \(SID\)|` +
 		`policy statement must contain|policy document (must be version|should not specify)|may only specify STS|` +
-		`runtime parameter of \S+ is (no longer|not) supported|failed to satisfy constraint|` +
+		`runtime parameter of \S+ is (no longer|not) supported|failed to satisfy constraint: Member|` +
 		`unzipped size must be smaller|could not unzip uploaded file|contains reserved keys|` +
 		`invalid state machine definition|(event pattern|ScheduleExpression) is not valid|XML you provided was not well-formed`)
 	deniedAction = lazy.Regexp(`not authorized to perform: [\w-]+:(\w+)`)
