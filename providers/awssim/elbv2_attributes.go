@@ -9,6 +9,8 @@ const (
 	// maxAttributes is the limit of one ModifyLoadBalancerAttributes request in the API model.
 	maxAttributes     = 20
 	tooManyAttributes = "Value at 'attributes' failed to satisfy constraint: Member must have length less than or equal to 20"
+	// accessLogBucket cannot be set to "", even while the logs are off. Source: iann0036/former2#55.
+	accessLogBucket = "access_logs.s3.bucket"
 )
 
 func attributeOperations() []operation {
@@ -29,6 +31,9 @@ func modifyAttributes(noun string) operation {
 		sent := tagPairs(c.params["Attributes"])
 		if r.Type == loadBalancerType && len(sent) > maxAttributes {
 			return nil, invalid(c.service, tooManyAttributes)
+		}
+		if sent[accessLogBucket] == "" {
+			return nil, invalid(c.service, "The value of '%s' cannot be empty", accessLogBucket)
 		}
 		all := tagList(merged(tagPairs(r.Model[noun+"Attributes"]), sent), "Key", "Value")
 		r.Model[noun+"Attributes"] = all

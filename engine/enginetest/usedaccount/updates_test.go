@@ -161,6 +161,12 @@ var updates = map[string]update{
 		before: `LoadBalancerAttributes: [{Key: deletion_protection.enabled, Value: "true"}]`,
 		want:   map[string]string{"LoadBalancerAttributes": `"deletion_protection.enabled","Value":"false"`},
 	},
+	"a load balancer's access logs are removed": {
+		typ: "ElasticLoadBalancingV2::LoadBalancer", others: threeSubnets, properties: `Subnets: [!Ref A, !Ref B], %s`,
+		before: `LoadBalancerAttributes: [{Key: access_logs.s3.enabled, Value: "true"}, {Key: access_logs.s3.bucket, Value: logs}]`,
+		after:  `LoadBalancerAttributes: [{Key: deletion_protection.enabled, Value: "false"}]`,
+		want:   map[string]string{"LoadBalancerAttributes": `"access_logs.s3.enabled","Value":"false"`},
+	},
 	"a load balancer gets a subnet and an attribute": {
 		typ: "ElasticLoadBalancingV2::LoadBalancer", others: threeSubnets, properties: `%s`,
 		before: `Subnets: [!Ref A, !Ref B]`,

@@ -96,7 +96,8 @@ func (u attributeUpdate) defaultOf(key string, live value.Map) (text string, kno
 	if key == crossZone && live.Text("Type") == "application" { // An Application Load Balancer cannot turn it off.
 		return "true", true
 	}
-	emptyByDefault := []string{".bucket", ".prefix", ".header_name", ".header_value"}
+	// A log's bucket is empty by default too, but the API rejects that value. The bucket is unused once the log is off.
+	emptyByDefault := []string{".prefix", ".header_name", ".header_value"}
 	if slices.ContainsFunc(emptyByDefault, func(suffix string) bool { return strings.HasSuffix(key, suffix) }) {
 		return "", true
 	}
