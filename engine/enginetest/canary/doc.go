@@ -1,3 +1,4 @@
-// Package canary has only tests: of aliases that shift their traffic through CodeDeploy, and of other work that follows a write.
-// They run the real application against the simulated cloud, with the templates in testdata/canary. Package crashtest kills such deploys.
+// Package canary tests aliases that shift their traffic through CodeDeploy, and other rollouts that follow a write. It
+// contains only tests. They run the real application against the simulated cloud, with the templates in
+// testdata/canary. Package crashtest kills such deploys.
 package canary

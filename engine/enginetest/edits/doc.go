@@ -1,5 +1,6 @@
-// Package edits deploys one edit of a template after another, and checks that each arrives. It runs the real application, store and
-// providers against the simulated cloud, on a simulated clock. It has only tests. These flags of go test run a part:
+// Package edits deploys a series of edits to a template, and checks that each edit reaches the cloud. It runs the real
+// application, store and providers against the simulated cloud, on a simulated clock. It contains only tests. These
+// flags of go test select what runs:
 //
 //	-run Random -rapid.seed 7 -rapid.checks 1000   other stories, and more of them; `make explore` does that
 //	-run Random -kinds 'Queue|Alarm'               stories about some kinds of resources
@@ -11,61 +12,79 @@
 //
 // # Stories
 //
-// A story is a list of templates, which are deployed in turn. Then the stack is destroyed. From one template to the next, properties
-// are set, changed or dropped, resources are added, referred to, removed or renamed, exports come and go, or an earlier template
-// comes back. The catalog has the types and their values. To cover another type, add it there.
+// A story is a list of templates, which are deployed in turn. Then the stack is destroyed. From one template to the
+// next, properties are set, changed or removed; resources are added, referenced, removed or renamed; exported outputs
+// are added or removed; or an earlier template is restored. catalog_test.go lists the types and their values. To cover
+// another type, add it there.
 //
-// In half of the steps the user keeps what was renamed, with --move. Now and then all resources move to another stack, in a deploy
-// that is killed. One story in eight has a team store.
+// In half of the steps, the simulated user passes --move to keep the renamed resources. Occasionally all resources move
+// to another stack, in a deploy that is killed. One story in eight uses a team store.
 //
-// A third of the deploys meet a mishap: a kill, a refused or unanswered call, a write that is ignored, reads that lag, an approval that
-// is not given, or a stranger's change. The user then recovers, and either repeats the command or goes on to the next edit.
+// A third of the deploys meet a mishap: a kill, a call that is rejected or gets no response, a write that is ignored,
+// reads that lag, a withheld approval, or a change made outside Reclaim. The user then recovers, and either repeats the
+// command or continues with the next edit.
 //
-// A sixth of the deploys are then rolled back. Most of those were stopped first. Half of the rollbacks are stopped too, and repeated.
+// A sixth of the deploys are then rolled back. Most of those deploys were stopped by a mishap first. Half of the
+// rollbacks are stopped too, and then repeated.
 //
 // # Stories of releases
 //
-// Half of the stories are about opaque values, which no read shows as they were sent: code inline, in S3, in a folder or as an image, with
-// a version and an alias; a layer's content; a state machine's definition; an API's body; secrets and passwords; user data, and the launch
-// template that a group follows. The catalog has each form of them, and a test fails for a write-only property that it lacks.
+// Half of the stories are about opaque values, which no read returns as they were sent:
 //
-// A step releases another value or form, changes a setting beside it, takes the last edit back, or edits nothing. Before it, somebody may
-// change such a value by hand, or rotate a secret, also back. Most deploys meet a mishap that leaves a write applied: a kill, a lost
-// answer, a denial after the code was sent, or a handler that fails after its work. The last deploy meets none.
+//   - code that is inline, in S3, in a folder or in an image, with a version and an alias
+//   - a layer's content, a state machine's definition, and an API's body
+//   - secrets and passwords
+//   - user data, and the launch template that an Auto Scaling group uses
+//
+// The catalog has each form of these values, and a test fails if the catalog lacks a write-only property.
+//
+// A step releases another value or form, changes another property of the same resource, reverts the last edit, or edits
+// nothing. Before the step, somebody may change an opaque value by hand (a hotfix) or rotate a secret, possibly to an
+// earlier value. Most deploys meet a mishap after a write has been applied: a kill, a lost response, a denial after the
+// code was sent, or a handler that fails after doing its work. The last deploy meets no mishap.
 //
 // # Stories of aliases and stages
 //
-// A quarter of the stories are about a function or a state machine with a version and an alias, or a REST API with a deployment and a
-// stage. The version or deployment is a snapshot. Each release gives it a new logical ID as in the CDK, does that and retains the old
-// one as in SAM, or replaces it under one ID. Most releases are stopped, and are followed by a fix that changes only configuration,
-// by a revert or by a rollback.
+// A quarter of the stories are about a function or a state machine with a version and an alias, or a REST API with a
+// deployment and a stage. The version or deployment is called a snapshot. Each release publishes a snapshot in one of
+// three ways: under a new logical ID, as in the CDK; under a new logical ID while the old snapshot is retained, as in
+// SAM; or as a replacement under the same ID. Most releases are stopped, and are followed by a fix that changes only
+// configuration, by a revert or by a rollback.
 //
 // # Checks
 //
-//   - The plan is blocked, or deletes first, only if a new object needs a value that an old one has. It replaces only what an edit
-//     of an immutable property calls for.
-//   - One run with the plan's approvals succeeds. After a mishap, the same approvals do, unless the recovery has retried
-//     a create that the template has since changed or dropped.
-//   - Then the next plan is empty, there is no drift, and retained objects still exist.
-//   - The cloud and the outputs are those of a fresh deploy of the same template, apart from assigned IDs and generated names.
-//   - Each alias and stage serves what it serves after a fresh deploy, apart from the routes that a result has listed. Only a snapshot
-//     of a finished release may lag behind. Deleting the snapshot of an unfinished release is no data loss.
-//   - A run that stops early has deleted nothing, unless all its creates and updates were done. No export names what it deleted.
-//   - While a resource is held back, no other moves away from an object that both were to leave.
-//   - A stranger's change is drift. A deploy undoes it if the template sets the property, and otherwise leaves it and goes on showing it.
-//   - A hotfix is drift, and a deploy undoes it. Only one that no read shows may stay, until the template edits that value.
-//   - A resource that a deploy has written has the present value of a rotated secret.
-//   - A rollback creates only revisions, and deletes nothing that the earlier deploy had. It is blocked only if another object is gone
-//     or in doubt, or if it would need a secret or another new object. Afterwards the cloud is that of the earlier deploy, apart from
-//     the resources that its plan has named, and those with a hotfix. Each alias and stage serves what it served then.
-//   - The destroy leaves only what is retained.
+//   - The plan is blocked, or deletes before it creates, only if a new object needs a unique value that an old object
+//     has. The plan replaces a resource only if an edit of an immutable property requires that.
+//   - One run with the approvals that the plan asks for succeeds. After a mishap, the same approvals are enough, unless
+//     the recovery has retried a create that the template has since changed or removed.
+//   - After that run, the next plan is empty, there is no drift, and retained objects still exist.
+//   - The cloud and the outputs match a fresh deploy of the same template, apart from assigned IDs and generated names.
+//   - Each alias and stage serves the same content as after a fresh deploy, apart from the routes that a run has warned
+//     about. Only a snapshot of a finished release may be out of date. Deleting the snapshot of an unfinished release
+//     is not treated as data loss.
+//   - A run that stops early has deleted nothing, unless all its creates and updates were done. No exported output
+//     refers to an object that the run deleted.
+//   - While a resource is held back by a withheld approval, no other resource stops using an object that both were to
+//     stop using.
+//   - A change made outside Reclaim is drift. A deploy undoes the change if the template sets the property. Otherwise
+//     the change remains, and is still reported as drift.
+//   - A hotfix is drift, and a deploy undoes it. Only a hotfix that no read shows may remain, until the template edits
+//     that value.
+//   - A resource that a deploy has written has the current value of a rotated secret.
+//   - A rollback creates only revisions, and deletes nothing that the earlier deploy had. It is blocked only if another
+//     object is gone or in doubt, or if it would need a secret or a new object that is not a revision.
+//   - After a rollback, the cloud matches the earlier deploy, apart from the resources that the rollback's plan
+//     reported and the resources with a hotfix. Each alias and stage serves what it served after the earlier deploy.
+//   - The destroy leaves only retained objects.
 //
-// A failure prints the simplest story that fails in the same way, with each plan, changing call and result.
+// A failure prints the simplest story that fails in the same way, with each plan, mutating call and result.
 //
 // # What it leaves out
 //
-//   - Properties that AWS keeps when they are dropped, the order of lists, and the description of a rule that is shared.
-//   - Whatever a fresh deploy gets wrong too, and whatever the simulated cloud does otherwise than AWS.
-//   - An HTTP API's Body, which becomes resources of its own, and a hotfix that only changes the KMS key of a function's archive.
-//   - Other parameters than NoEcho ones, and nested stacks, which have their own tests.
+//   - Properties that AWS keeps when they are removed from the template, the order of lists, and the description of a
+//     shared rule.
+//   - Anything that a fresh deploy also gets wrong, and anything in which the simulated cloud differs from AWS.
+//   - An HTTP API's Body, which is expanded into separate resources, and a hotfix that only changes the KMS key of a
+//     function's archive.
+//   - Parameters without NoEcho, and nested stacks, which have their own tests.
 package edits

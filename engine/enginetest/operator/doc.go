@@ -1,5 +1,6 @@
-// Package operator is a user of the program. It gives the real commands, in process, on the simulated cloud and a simulated clock,
-// and knows only what they print as JSON. It has only tests. These flags of go test run a part:
+// Package operator simulates a user of the program, called the operator. The operator runs the real commands in
+// process, on the simulated cloud and a simulated clock, and knows only what the commands print as JSON. The package
+// contains only tests. These flags of go test select what runs:
 //
 //	-seed 7 -stories 1000   other stories, and more of them; `make explore` does that
 //	-seed 7 -stories 1 -v   one story, with all its commands
@@ -8,73 +9,92 @@
 //
 // # The world
 //
-// The app has three stacks, as a CDK assembly or in a reclaim.yaml, with or without standing approvals, in a local or a team store.
-// Half of the assemblies give their stacks names that differ from their paths.
-// It has tables that are retained and not, a layer with its revisions, and a secret. Topics stand for their users: each has the name of
-// its table in a setting, by a reference, an import or another stack's output. A table gets a marked row as soon as it has a user.
-// The account also has strangers' objects, and a second app may share the store. The first commit may forbid to replace or
-// delete a table. All later ones lift that, so the advice must lead past a guard that is lifted and still stored.
+// The app has three stacks, defined in a CDK assembly or in a reclaim.yaml, with or without standing approvals, in a
+// local or a team store. In half of the assemblies, the stacks' names differ from their paths.
 //
-// One project in three also has a service: a function with uploaded code, a version and an alias, and an SSM parameter that one
-// stack writes and another one reads.
+// The app has tables, some of them retained, a layer with its revisions, and a secret. Topics stand in for the
+// resources that depend on them. Each topic has its table's name in a property, through a reference, an imported value
+// or another stack's output. A table gets a marker row as soon as it has a dependent.
+//
+// The account also has objects that the app does not own, and a second app may share the store. The app's first commit
+// may have a guard that forbids replacing or deleting a table. All later commits remove the guard, so the suggested
+// commands must get past a guard that is removed from the source but still stored.
+//
+// One project in three also has a service: a function with uploaded code, a version and an alias, and an SSM parameter
+// that one stack writes and another stack reads.
 //
 // # Stories
 //
-// A story is a first deploy and two to four steps. Most steps commit edits: a resource is changed, replaced, renamed, moved to another
-// stack, added, removed or given up for an empty one, or an earlier commit comes back. So exports are dropped, and get other
-// names and values.
+// A story is a first deploy and two to four steps. Most steps commit edits: a resource is changed, replaced, renamed,
+// moved to another stack, added, removed or abandoned for a new, empty resource, or an earlier commit is restored. As a
+// result, exported outputs are removed, renamed and changed.
 //
-// Then the operator deploys the app, one stack or one resource, or only plans a branch, or saves a plan for later. Other steps roll back,
-// deploy --as-of, give a --move too late, delete by hand, or deploy a preview or the second app. A command may be killed, or have a call
-// or its deletes refused. story_test.go has the odds.
+// Then the operator deploys the app, one stack or one resource, or only plans a branch, or saves a plan for later.
+// Other steps roll back, deploy with --as-of, pass a --move too late, delete an object by hand, or deploy a preview or
+// the second app. A command may be killed, or AWS may reject one of its calls or its deletes. story_test.go has the
+// probabilities.
 //
-// Some deploys are a pipeline's, which is run again after a stop, whatever that has suggested.
+// Some deploys are run by a pipeline. If such a deploy stops, the pipeline repeats the same command and ignores the
+// suggestions.
 //
-// A project with a service gets one or two more steps. Most are releases with the commands and flags of the documented pipelines,
-// during which AWS may also refuse uploads. The others deploy an output that cannot be resolved.
+// A project with a service gets one or two more steps. Most are releases with the commands and flags of the documented
+// pipelines, during which AWS may also reject uploads. The other steps deploy an output that cannot be resolved.
 //
-// Some stories export the app to CloudFormation, take it on trial, try a release there and finish the import. No hand-over may create
-// or delete an object, or leave other records. The later steps then work on imported resources.
+// Some stories export the app to CloudFormation, import it again as a trial, try a release during the trial, and finish
+// the import. Neither the export nor the import may create or delete an object, or leave different records. The later
+// steps then work on imported resources.
 //
 // # The operator
 //
-// It gives its own command with the moves that it means, a careful operator as a plan and a hasty one with --yes alone. After each stop it
-// runs the first suggested command, and adds only --yes and --scope.
-// After a kill, and after some stops of a pipeline, it asks status.
-// It declines a command that announces a loss, or names a move, that its edits did not mean. Once in a step
-// it may then say what has moved, and that nothing else has.
+// The operator starts with its own command, including the moves that it intends. A careful operator plans first, and a
+// hasty operator deploys with only --yes. Whenever a command stops, the operator runs the first suggested command, and
+// adds only --yes and --scope. After a kill, and after some stops of a pipeline, the operator runs status.
+//
+// The operator declines a command that announces a loss, or contains a move, that its edits did not intend. Once per
+// step, the operator may then state which resources have moved, and that no others have.
 //
 // # Checks
 //
 // After each command, witness_test.go checks the cloud:
 //
-//   - Every user has the table with its marked row, unless the operator gave that table up by name.
-//   - Nothing is deleted while a user has it, unless that is a weak one in a stack that the plan does not have.
-//   - Going back to an earlier deploy makes no empty table while the one of that deploy exists.
-//   - Nothing was deleted or changed that the plan had not shown, and no data went without an approval of that very loss.
-//   - The objects of strangers and of the other app are as they were.
+//   - Every dependent uses the table that has its marker row, unless the operator gave up that table by name.
+//   - No object is deleted while a dependent uses it. The exception is a dependent that reads a plain output instead of
+//     an export, in a stack that is not part of the plan.
+//   - Returning to an earlier deploy creates no empty table while that deploy's table still exists.
+//   - Nothing was deleted or changed that the plan had not shown, and no data was lost without an approval of that
+//     specific loss.
+//   - The objects that the app does not own, including those of the second app, are unchanged.
 //
 // plans_test.go compares each plan with what has really happened:
 //
-//   - No existing object is called deleted.
-//   - A move that was asked for does not lapse, and going back reverses a rename.
+//   - No existing object is reported as deleted.
+//   - A requested move is not dropped, and returning to an earlier deploy reverses a rename.
 //
 // advice_test.go checks the suggested commands:
 //
-//   - They end within five steps in an empty plan of all that was asked for. They may end in a sentence only if the story needs a person.
-//   - None is malformed, drops a flag that makes a run safer, or loses data without saying so. No way back is wholly blocked
-//     without saying how to go on. With that it is a detour, and -v counts those.
-//   - The JSON has those of the last event, and the same as the text of every fifth command, if that has changed nothing.
+//   - Within five steps, they lead to an empty plan for everything that the operator asked for. They may end in an
+//     explanation without a command only if the story needs a person's decision.
+//   - No command is malformed, drops a flag that makes a run safer, or loses data without saying so.
+//   - A suggested return to an earlier deploy is never completely blocked without saying how to continue. If it is
+//     blocked and says how to continue, it is a detour, and -v counts the detours.
+//   - The JSON result suggests the same commands as the last event. It also suggests the same commands as the text
+//     output, which is checked for every fifth command if that command changed nothing.
 //
 // results_test.go compares what a deploy of the app reports with what it has done:
 //
-//   - If a stack with changes never started, history and status show the release as unfinished. After a success, status does not.
-//   - After a success, the alias serves the deployed code. An unchanged function keeps its version without a question.
+//   - If a stack with changes never started, history and status show the release as unfinished. After a success, status
+//     does not.
+//   - After a success, the alias serves the deployed code. An unchanged function keeps its version without a prompt.
 //   - A bad output fails the deploy, and leaves the resources and the other outputs in place.
 //
-// Some steps have a check of their own. An ordinary release gets through, the plan of a branch changes nothing that orphans or status
-// shows, and a preview leaves only what is retained. A job that runs again deletes nothing that it has withheld, and its rollback
-// undoes the updates of both tries. No command prints the secret.
+// Some steps have their own checks:
+//
+//   - An ordinary release succeeds.
+//   - Planning a branch changes nothing that the orphans or status command shows.
+//   - A preview leaves only retained objects.
+//   - A repeated pipeline job deletes nothing that it has withheld, and its rollback undoes the updates of both
+//     attempts.
+//   - No command prints the secret.
 //
 // A failure prints the simplest story that fails in the same way.
 package operator

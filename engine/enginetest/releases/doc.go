@@ -1,20 +1,24 @@
-// Package releases checks that this version goes on where each earlier release left off. It has only tests.
+// Package releases checks that this version of Reclaim can continue from what each earlier release stored. It contains
+// only tests.
 //
-// Each folder of testdata/releases has what one release stored: a local store, a team store, saved plans, and the simulated cloud
-// that goes with them. Its folder app has the same for an app with moves, a retained table and a throwaway stack. The script
-// testdata/releases/pin makes both. Never make them again to get a test to pass: users have these files.
+// Each folder in testdata/releases holds what one release stored: a local store, a team store, saved plans, and the
+// matching state of the simulated cloud. Never regenerate these files to make a test pass, because users have such
+// files. The script testdata/releases/pin generates them. A release's folder can have these subfolders:
 //
-// Its folder typical has the stacks of testdata/stacks/typical, and two with values that are recorded differently today, as far as the
-// release had their types. The script testdata/releases/pin-typical makes that one. The first release, 64306b7, has only this folder.
+//   - app has the same files for an app with moves, a retained table and a throwaway (ephemeral) stack. The script pin
+//     generates it.
+//   - typical has the stacks of testdata/stacks/typical, and two stacks with values that are recorded differently
+//     today. It omits stacks whose types the release did not support. The script testdata/releases/pin-typical
+//     generates it. The first release, 64306b7, has only this subfolder.
+//   - underway has a guarded stack, a stack in a trial import, a finished and a killed export to CloudFormation, an app
+//     whose release failed, and the export of that store. The script pin generates it.
+//   - lost-code, in release 9a74cc00, has functions whose records refer to code that never reached AWS. This is the
+//     only case in which an upgrade plans a change. The script pin generates it.
+//   - failed-release has a deploy that published a function's version and then failed at the alias.
+//   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
-// Its folder underway has a guarded stack, a trial, a finished export to CloudFormation and a killed one, the failed release of an app,
-// and the export of that store. The folder lost-code of 9a74cc00 has functions whose records name code that never arrived. They are the
-// one case in which an upgrade plans a change. The script pin makes these too.
+// testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.
+// The script pin in that folder generates them.
 //
-// Its folder failed-release has a release that published a function's version and then failed at the alias. Its folder moved has a
-// stack that was imported from CloudFormation before its store was moved.
-//
-// testdata/networks has networks that releases made through Cloud Control, whose types are native now. Its script pin makes them.
-//
-// Package store has a store and a plan of the first release, which had no team stores and no Cloud Control.
+// Package store has a store and a plan from the first release, which had no team stores and no Cloud Control.
 package releases

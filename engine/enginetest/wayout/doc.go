@@ -1,3 +1,3 @@
-// Package wayout has only tests: of exports to CloudFormation. They run the real application against the simulated cloud.
-// Package crashtest kills exports.
+// Package wayout tests exports to CloudFormation. It contains only tests, which run the real application against the
+// simulated cloud. Package crashtest kills exports.
 package wayout
