@@ -43,13 +43,9 @@ type alarmWatch struct {
 func (r *Request) needsWatch() bool { return len(r.Plan.Watch.Alarms) > 0 && r.part().HasChanges() }
 
 // owesWatch reports whether a plan has alarms, and an earlier deploy, other than run, has not passed its alarm watch.
-func owesWatch(v record.View, p *plan.Plan, run string) (bool, error) {
-	if len(p.Watch.Alarms) == 0 {
-		return false, nil
-	}
-	runs, err := v.Executions(p.Stack)
+func owesWatch(runs []record.Execution, p *plan.Plan, run string) bool {
 	earlier := lists.Filter(runs, func(e record.Execution) bool { return e.ID != run })
-	return record.Unwatched(earlier) != nil, err
+	return len(p.Watch.Alarms) > 0 && record.Unwatched(earlier) != nil
 }
 
 // watching calls changes, which runs the creates and updates. If the run needs an alarm watch, it polls the alarms

@@ -26,7 +26,7 @@ func (w *world) importRequest() deploy.Request {
 	parsed, err := template.Parse("b.yaml", []byte(stack(setting("Copy", "!ImportValue jobs"))))
 	must(w.t, err)
 	binding := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
-	g, err := planner.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, nil)
+	g, err := planner.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, w.executions(), nil)
 	must(w.t, err)
 	return approved(w.plan(g), g)
 }

@@ -133,8 +133,9 @@ func checkGuardsBeforeLock(ctx context.Context, env Env, r *Request, moves []rec
 // checkGuardsUnderLock calls CheckGuards under the lock, when no other run can add a guard. It also reports whether an
 // earlier deploy's alarm watch is still pending.
 func checkGuardsUnderLock(ctx context.Context, env Env, p *plan.Plan, lock record.Lock) (owed bool, _ error) {
-	err := env.Store.Read(ctx, func(v record.View) (err error) {
-		owed, err = owesWatch(v, p, lock.Execution)
+	err := env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(p.Stack)
+		owed = owesWatch(runs, p, lock.Execution)
 		return cmp.Or(err, CheckGuards(v, p))
 	})
 	if words.IsRefusal(err) {

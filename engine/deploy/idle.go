@@ -14,20 +14,19 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // NeedsRun reports whether a plan without changes must run anyway: to store guards, outputs, construct paths or a new
 // source, to watch alarms again, to record that an orphan is in the template again, or to confirm earlier
 // deletes (S21).
-func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
+func NeedsRun(v record.View, runs []record.Execution, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
 	if p.Verb == plan.VerbDeploy && p.TightensGuards() {
 		return true, nil
 	}
 	// The earlier release is in service, even if this plan's changes are all blocked or not selected.
-	if owed, err := owesWatch(v, p, ""); owed || err != nil {
-		return true, err
+	if owesWatch(runs, p, "") {
+		return true, nil
 	}
 	if !p.IsLive() {
 		return false, nil
@@ -36,7 +35,7 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 		return true, nil
 	}
 	if p.Verb == plan.VerbRollback {
-		return endsRollback(v, p)
+		return endsRollback(runs, p), nil
 	}
 	notes, err := v.Tombstones(p.Stack)
 	if err != nil || slices.ContainsFunc(notes, func(t record.Tombstone) bool { return Confirmable(cloud, &t, now) }) {
@@ -45,24 +44,22 @@ func NeedsRun(v record.View, cloud resource.Cloud, p *plan.Plan, now time.Time) 
 	if needed, err := needsRelabel(v, cloud, p); needed || err != nil {
 		return true, err
 	}
-	runs, err := v.Executions(p.Stack)
-	if err != nil || wantsDropped(v, p) || hasNewSource(runs, p) {
+	if wanted, err := wantsDropped(v, runs, p); wanted || err != nil {
 		return true, err
 	}
-	return p.OutputsDiffer(v)
+	if hasNewSource(runs, p) {
+		return true, nil
+	}
+	return p.OutputsDiffer(v, runs)
 }
 
 // HasUnstoredTemplate reports whether a deploy without changes must run to store its templates, because an export to
 // CloudFormation and a rollback use those of the last complete deploy. For example, another stack's deploy may have
 // moved a resource out of this stack.
-func HasUnstoredTemplate(v record.View, p *plan.Plan, g *template.Graph, sealer value.Sealer) (bool, error) {
+func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g *template.Graph, sealer value.Sealer) (bool, error) {
 	canStore := g != nil && sealer.HasKey()
 	if !p.IsComplete() || !canStore {
 		return false, nil
-	}
-	runs, err := v.Executions(p.Stack)
-	if err != nil {
-		return false, err
 	}
 	last := record.CompleteBefore(runs, len(runs))
 	if last < 0 {
@@ -92,26 +89,22 @@ func hasNewSource(runs []record.Execution, p *plan.Plan) bool {
 }
 
 // wantsDropped reports whether a plan has a resource that the last deploy left as an orphan.
-func wantsDropped(v record.View, p *plan.Plan) bool {
-	deployed := optional.Value(plan.LastDeployed(v, p.Stack)) // an unreadable plan makes no orphan
+func wantsDropped(v record.View, runs []record.Execution, p *plan.Plan) (bool, error) {
+	deployed, err := plan.LastDeployed(v, runs)
 	if deployed == nil {
-		return false
+		return false, err
 	}
 	dropped := deployed.Dropped()
-	return p.Any(func(it *plan.Item) bool { return dropped[it.ID] && !it.Removal })
+	return p.Any(func(it *plan.Item) bool { return dropped[it.ID] && !it.Removal }), nil
 }
 
 // endsRollback reports whether a rollback without changes must still store its target's outputs and parameters.
-func endsRollback(v record.View, p *plan.Plan) (bool, error) {
+func endsRollback(runs []record.Execution, p *plan.Plan) bool {
 	if !p.HasTemplate() {
-		return false, nil
-	}
-	runs, err := v.Executions(p.Stack)
-	if err != nil {
-		return false, err
+		return false
 	}
 	last := runs[len(runs)-1]
-	return last.Of == "" || !last.Complete() || last.Basis.AsOf != p.Basis.AsOf, nil
+	return last.Of == "" || !last.Complete() || last.Basis.AsOf != p.Basis.AsOf
 }
 
 // NoChanges returns the outcome of a plan in which nothing can run.

@@ -29,7 +29,7 @@ func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
 			parsed, err := template.Parse(file, text)
 			must(t, err)
 			g, err := planner.Bind(t.Context(), w.planEnv(), parsed,
-				template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}, w.stack, nil)
+				template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}, w.stack, nil, nil)
 			must(t, err)
 			p := w.plan(g)
 			w.exits(0, w.run(approved(p, g)))

@@ -13,14 +13,13 @@ type Deployed struct {
 	Items []Item
 }
 
-// LastDeployed returns nil if the stack has no such run, or the store no longer has its plan.
-func LastDeployed(v record.View, id record.StackID) (*Deployed, error) {
-	runs, err := v.Executions(id)
+// LastDeployed returns nil if a stack's runs include no such deploy, or the store no longer has a usable plan of it.
+func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 	run := record.LastWholeDeploy(runs)
-	if err != nil || run == nil {
-		return nil, err
+	if run == nil {
+		return nil, nil
 	}
-	p, err := Load(v, run.Plan)
+	p, err := LoadUsable(v, run.Plan)
 	if err != nil || p == nil {
 		return nil, err
 	}
@@ -31,7 +30,7 @@ func LastDeployed(v record.View, id record.StackID) (*Deployed, error) {
 		if later.Refused || !hasTemplate {
 			continue
 		}
-		p, err := Load(v, later.Plan)
+		p, err := LoadUsable(v, later.Plan)
 		if err != nil || p == nil { // it may have wanted anything
 			return nil, err
 		}

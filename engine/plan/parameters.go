@@ -46,11 +46,10 @@ func LastParameters(v record.View, runs []record.Execution) (value.Map, error) {
 }
 
 // LastBasis returns the basis of the run whose parameters a stack has, with its LastParameters.
-func LastBasis(v record.View, stack record.StackID) (record.Basis, error) {
-	runs, err := v.Executions(stack)
+func LastBasis(v record.View, runs []record.Execution) (record.Basis, error) {
 	last := record.LastWithParameters(runs)
-	if err != nil || last == nil {
-		return record.Basis{}, err
+	if last == nil {
+		return record.Basis{}, nil
 	}
 	set, err := LastParameters(v, runs)
 	return record.Basis{Parameters: set, Encrypted: last.Basis.Encrypted}, err

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/optional"
 )
 
 // Load returns nil if the store does not have the plan.
@@ -16,6 +17,28 @@ func Load(v record.View, fingerprint string) (*Plan, error) {
 		return nil, err
 	}
 	return Decode(b)
+}
+
+// LoadUsable is Load for the plan of an earlier run, and also returns nil if that plan is damaged or has an unknown
+// format. Such a plan never becomes readable, so it is treated as pruned. Any other failure of the store is returned.
+func LoadUsable(v record.View, fingerprint string) (*Plan, error) {
+	if fingerprint == "" {
+		return nil, nil
+	}
+	b, ok, err := v.Plan(fingerprint)
+	if err != nil || !ok {
+		return nil, record.SkipDamaged(err)
+	}
+	return optional.Value(Decode(b)), nil
+}
+
+// LastUsable is Last with the tolerance of LoadUsable.
+func LastUsable(v record.View, id record.StackID) (*Plan, error) {
+	fingerprint, err := v.LastPlan(id)
+	if err != nil {
+		return nil, record.SkipDamaged(err)
+	}
+	return LoadUsable(v, fingerprint)
 }
 
 // Last returns a stack's newest saved plan, or nil.

@@ -14,25 +14,23 @@ import (
 
 // OutputsDiffer reports whether a plan without changes must still run: a deploy to store new outputs or parameters, or a destroy to end
 // a stack that has no resources.
-func (p *Plan) OutputsDiffer(v record.View) (bool, error) {
+func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, error) {
 	if p.Verb == VerbDestroy && len(p.Items) == 0 && len(p.Removes) == 0 {
-		runs, err := v.Executions(p.Stack)
-		return record.DeployedLast(runs), err
+		return record.DeployedLast(runs), nil
 	}
 	if !p.outputsAreFinal() {
 		return false, nil
 	}
-	runs, err := v.Executions(p.Stack)
 	if last := record.LastDeploy(runs); last != nil && basisDiffers(last.Basis, p.Basis) {
-		return true, err
+		return true, nil
 	}
 	for i := len(runs) - 1; i >= 0 && runs[i].Outputs == nil; i-- {
 		if len(runs[i].StaleOutputs) > 0 { // An equal text may have marked an output as stale that is still valid.
-			return true, err
+			return true, nil
 		}
 	}
-	if differ := p.OnlyOutputsChange(runs); differ || err != nil || len(p.Template.Parameters) == 0 {
-		return differ, err
+	if differ := p.OnlyOutputsChange(runs); differ || len(p.Template.Parameters) == 0 {
+		return differ, nil
 	}
 	last, err := LastParameters(v, runs)
 	// A changed secret shows in the resource that uses it. An earlier release stored some of them in the clear.

@@ -23,7 +23,7 @@ func Settle(ctx context.Context, env decide.Env, t *template.Template, in templa
 	}
 	settled := *p
 	settled.Basis.Answers = slices.DeleteFunc(slices.Clone(p.Basis.Answers), func(a resource.Answered) bool { return a.Value.HasUnknown() })
-	g, err := Bind(ctx, env, t, in, p.Stack, &settled.Basis)
+	g, err := bindTo(ctx, env, t, in, p.Stack, settled.Basis)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -18,10 +18,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// Bind builds a stack's graph and answers the template's lookups. The stack ID and zones stay as in the last run. planned is the basis of
-// a saved plan, or nil for a new plan.
+// Bind builds a stack's graph and answers the template's lookups. The stack ID and zones stay as in the last of
+// the stack's runs. planned is the basis of a saved plan, or nil for a new plan.
 func Bind(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, stack record.StackID,
-	planned *record.Basis) (*template.Graph, error) {
+	runs []record.Execution, planned *record.Basis) (*template.Graph, error) {
 	if stack.Scope.IsLocal() {
 		g, err := t.Bind(in)
 		if err == nil && len(g.Lookups) > 0 {
@@ -29,10 +29,13 @@ func Bind(ctx context.Context, env decide.Env, t *template.Template, in template
 		}
 		return g, err
 	}
-	basis, err := basisOf(ctx, env, stack, planned)
-	if err != nil {
-		return nil, err
-	}
+	env.Store = record.WithRuns(env.Store, stack, runs)
+	return bindTo(ctx, env, t, in, stack, basisOf(stack, runs, planned))
+}
+
+// bindTo builds a graph with the stack ID and the answers of a basis, and answers the remaining lookups.
+func bindTo(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, stack record.StackID,
+	basis record.Basis) (*template.Graph, error) {
 	in.StackID = basis.StackID
 	in.Answers = map[resource.Lookup]resource.Answer{}
 	for _, a := range basis.Answers {
@@ -148,28 +151,17 @@ func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.An
 }
 
 // basisOf returns the stack ID and the answers that a run must reuse.
-func basisOf(ctx context.Context, env decide.Env, stack record.StackID, planned *record.Basis) (record.Basis, error) {
+func basisOf(stack record.StackID, runs []record.Execution, planned *record.Basis) record.Basis {
 	if planned != nil && planned.StackID != "" {
-		return *planned, nil
+		return *planned
 	}
-	var out record.Basis
-	err := env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(stack)
-		out.StackID = record.StackIDOf(runs)
-		for _, a := range record.Used(runs) {
-			if a.Kind == resource.LookupZones || a.Kind == resource.LookupNestedID {
-				out.Answers = append(out.Answers, a)
-			}
-		}
-		return err
-	})
-	if err != nil {
-		return out, fmt.Errorf("read the last runs of %s: %w", stack, err)
+	isKept := func(a resource.Answered) bool {
+		return a.Kind == resource.LookupZones || a.Kind == resource.LookupNestedID
 	}
-	if out.StackID == "" {
-		out.StackID = newStackID(stack)
+	return record.Basis{
+		StackID: cmp.Or(record.StackIDOf(runs), newStackID(stack)),
+		Answers: lists.Filter(record.Used(runs), isKept),
 	}
-	return out, nil
 }
 
 // newStackID includes a UUID like CloudFormation's, because templates cut names out of it.

@@ -321,7 +321,7 @@ func (m *maker) templateRef() plan.TemplateRef {
 	return ref
 }
 
-// newMaker reads a stack's records. g is nil where there is no template.
+// newMaker reads a stack's records and runs. g is nil where there is no template.
 func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *template.Graph) (*maker, error) {
 	records, err := state.Read(ctx, env.Store, stack, env.Now())
 	if err != nil {
@@ -330,6 +330,11 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 	if len(records.Moving) > 0 {
 		return nil, words.MoveInterrupted.With(records.Moving[0], env.Flags.Line("recover", stack.String())).AsRefusal()
 	}
+	runs, err := records.Runs()
+	if err != nil {
+		return nil, fmt.Errorf("read the runs of %s: %w", stack, err)
+	}
+	env.Store = record.WithRuns(env.Store, stack, runs)
 	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}, unmoved: env.Store}
 	m.use(records)
 	m.guards, err = m.readGuards(records)

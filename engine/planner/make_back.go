@@ -24,6 +24,7 @@ import (
 // WayBack says where the rollback of a run leads.
 type WayBack struct {
 	Run    string
+	Runs   []record.Execution // all of the stack
 	Target *record.Execution  // the last complete deploy before it; nil if there is none
 	Undone []record.Execution // all runs after Target
 	// Requested is set if a person or a script asks for the rollback. Only then does it recreate revisions (S24).
@@ -58,7 +59,7 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 	if err := CheckNotHandedOver(all[i:]); err != nil {
 		return WayBack{}, err
 	}
-	way := WayBack{Run: execution, run: &all[i], since: runIDs(all[i:])}
+	way := WayBack{Run: execution, Runs: all, run: &all[i], since: runIDs(all[i:])}
 	if at := record.CompleteBefore(all, i); at >= 0 {
 		way.Target = &all[at]
 		way.Undone = all[at+1:]

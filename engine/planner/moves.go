@@ -92,11 +92,7 @@ func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]mov
 
 // readPast fills in a stack's runs, and what only a typed move, an export or an ended trial needs.
 func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
-	if s.ID == m.stack {
-		s.Runs, err = m.state.Runs()
-	} else {
-		s.Runs, err = v.Executions(s.ID)
-	}
+	s.Runs, err = v.Executions(s.ID)
 	hadTrial := slices.ContainsFunc(s.Runs, func(e record.Execution) bool { return e.Verb == record.VerbDestroy && record.EndsTrial(s.Runs, e.ID) })
 	needsMore := m.moveIsTyped() || record.CustodyOf(s.Runs).Holder == record.HandedOver || hadTrial
 	if err != nil || !needsMore {

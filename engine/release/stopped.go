@@ -28,11 +28,7 @@ func lastAsked(v record.View, runs []record.Execution) *record.Execution {
 // CompletesEarlierRequest reports whether a plan without changes finishes a deploy or destroy that was left unfinished. The plan must
 // then be stored as an empty run. Otherwise status would repeat the old request forever, and a later rollback would go back past
 // this release.
-func CompletesEarlierRequest(v record.View, p *plan.Plan) (bool, error) {
-	runs, err := v.Executions(p.Stack)
-	if err != nil {
-		return false, err
-	}
+func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Plan) (bool, error) {
 	last := lastAsked(v, runs)
 	if p.DestroysStack() && p.Unchanged() {
 		return last != nil && last.Verb == record.VerbDestroy && last.HasStoppedShort(), nil

@@ -50,12 +50,7 @@ func (s *Stack) SucceedsImported(r *record.Record) bool {
 }
 
 // openImports returns the stack's imports with their objects, if CloudFormation has not let go since the last one.
-func openImports(v record.View, stack record.StackID, records []record.Record) (map[string][]record.ImportedObject, error) {
-	runs, err := v.Executions(stack)
-	mayBeImported := slices.ContainsFunc(records, func(r record.Record) bool { return r.Origin == record.ByAdopt })
-	if err != nil && mayBeImported { // A damaged run must not keep any other stack from being repaired.
-		return nil, err
-	}
+func openImports(runs []record.Execution) map[string][]record.ImportedObject {
 	imports := map[string][]record.ImportedObject{}
 	for _, run := range runs {
 		switch {
@@ -65,5 +60,5 @@ func openImports(v record.View, stack record.StackID, records []record.Record) (
 			clear(imports)
 		}
 	}
-	return imports, nil
+	return imports
 }

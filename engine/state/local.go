@@ -13,17 +13,18 @@ import (
 // A local file belongs to one checkout on one machine. Another checkout writes its own copy and deletes nothing (S58).
 
 // templateDirs returns the folder of each run's template, if the stack has local files.
-func templateDirs(v record.View, stack record.StackID, records []record.Record) (map[string]string, error) {
-	if !slices.ContainsFunc(records, func(r record.Record) bool { return r.Key.Machine() != "" }) {
-		return nil, nil
+func templateDirs(runs []record.Execution, records []record.Record) map[string]string {
+	if !slices.ContainsFunc(records, isLocalFile) {
+		return nil
 	}
-	runs, err := v.Executions(stack)
 	dirs := make(map[string]string, len(runs))
 	for _, run := range runs {
 		dirs[run.ID] = filepath.Dir(run.Template)
 	}
-	return dirs, err
+	return dirs
 }
+
+func isLocalFile(r record.Record) bool { return r.Key.Machine() != "" }
 
 // OnAnotherMachine reports whether a record is of a local file that another machine wrote.
 func OnAnotherMachine(r *record.Record, machine string) bool {

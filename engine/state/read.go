@@ -52,15 +52,14 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	if locked {
 		s.Lock = &lock
 	}
-	s.openImports, err = openImports(v, id, records)
-	if err != nil {
+	runs, err := v.Executions(id)
+	canDoWithout := errors.Is(err, record.ErrDamaged) && !slices.ContainsFunc(records, needsRuns)
+	if err != nil && !canDoWithout { // A damaged run must not keep the stack from being repaired.
 		return nil, err
 	}
-	s.runs, s.runsErr = v.Executions(id)
-	if err := record.SkipDamaged(s.runsErr); err != nil {
-		return nil, err
-	}
-	runs := s.runs
+	s.runs, s.runsErr = runs, err
+	s.openImports = openImports(runs)
+	s.templateDirs = templateDirs(runs, records)
 	if s.InCloudFormation() {
 		s.TrialRebuilt = record.TrialRebuilt(runs)
 		s.TrialImporters = record.TrialImporters(v, id)
@@ -72,12 +71,15 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	s.Leaving = custody.Export()
 	s.HandedOver = custody.Holder == record.HandedOver
 	s.LeftToCloudFormation = custody.IsLeftToCloudFormation()
-	s.templateDirs, err = templateDirs(v, id, records)
-	if err != nil || id.Scope.IsLocal() {
-		return s, err
+	if id.Scope.IsLocal() {
+		return s, nil
 	}
 	return s, s.readOthers(v)
 }
+
+// needsRuns reports whether a record may be of an unfinished import, or is of a local file. Only the runs tell which
+// objects CloudFormation still has, and which folder a file's template was in.
+func needsRuns(r record.Record) bool { return r.Origin == record.ByAdopt || isLocalFile(r) }
 
 // ReadOthers returns a stack that has only what Read tells of the other stacks, with every commit that they have made so far.
 func ReadOthers(ctx context.Context, st record.Store, id record.StackID) (*Stack, error) {

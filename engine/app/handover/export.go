@@ -180,7 +180,7 @@ func (ho *Handover) secretsOfExport(ctx context.Context, id record.StackID) []st
 	if err != nil || last < 0 {
 		return nil
 	}
-	s, err := ho.planner.LoadStored(ctx, w, &runs[last])
+	s, err := ho.planner.LoadStored(ctx, w, runs, &runs[last])
 	if err != nil {
 		return nil
 	}
@@ -194,7 +194,7 @@ func (ho *Handover) recallSentTemplate(ctx context.Context, e *Export, runs []re
 	if i < 0 {
 		return
 	}
-	s, err := ho.planner.LoadStored(ctx, e.opened, &runs[i])
+	s, err := ho.planner.LoadStored(ctx, e.opened, runs, &runs[i])
 	if err != nil {
 		return
 	}

@@ -134,7 +134,7 @@ func (v *exportSurvey) exportedRun() int {
 func (v *exportSurvey) bind(ctx context.Context) error {
 	w := v.opened
 	run := &v.runs[v.exportedRun()]
-	s, err := v.planner.LoadStored(ctx, w, run)
+	s, err := v.planner.LoadStored(ctx, w, v.runs, run)
 	if lacking, ok := errors.AsType[prepare.NoSourceError](err); ok {
 		return words.LeaveNoSource.With(run.ID, lacking).AsRefusal()
 	}

@@ -235,7 +235,11 @@ func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 	source := planner.Source{BesideStore: ho.selector.SourceOf(ctx, w, fileutil.Absolute(t.File)).BesideStore}
 	im.survey.Files = im.Files
 	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.Params.Values)), Tags: t.StoredTags()}
-	im.survey.Graph, err = planner.Bind(ctx, ho.PlanEnv(w), t.Template, ho.selector.Binding(t, w.ID.Scope), w.ID, t.Basis)
+	runs, err := ho.Runs(ctx, w.ID)
+	if err != nil {
+		return err
+	}
+	im.survey.Graph, err = planner.Bind(ctx, ho.PlanEnv(w), t.Template, ho.selector.Binding(t, w.ID.Scope), w.ID, runs, t.Basis)
 	return err
 }
 

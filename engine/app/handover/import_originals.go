@@ -38,7 +38,7 @@ func (ho *Handover) importedTemplates(ctx context.Context, im *Import) (template
 	if len(imports) == 0 {
 		return nil
 	}
-	s, err := ho.planner.LoadStored(ctx, im.opened, imports[len(imports)-1])
+	s, err := ho.planner.LoadStored(ctx, im.opened, runs, imports[len(imports)-1])
 	if err != nil { // Most templates have lost nothing, and the files may do for the others.
 		return nil
 	}

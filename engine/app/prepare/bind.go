@@ -153,7 +153,10 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 	}
 	for _, id := range namesakes {
 		candidate := *t
-		_, storeErr := sl.KeepParameters(ctx, id, &candidate)
+		runs, storeErr := sl.Runs(ctx, id)
+		if storeErr == nil {
+			_, storeErr = sl.KeepParameters(ctx, id, runs, &candidate)
+		}
 		if record.SkipDamaged(storeErr) != nil {
 			return nil, storeErr
 		}
@@ -225,7 +228,7 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 		sl.warnOfNamesake(ctx, w.ID)
 	}
 	sl.warnOfSameFile(ctx, w.ID, t)
-	last, err := sl.KeepParameters(ctx, w.ID, t)
+	last, err := sl.KeepParameters(ctx, w.ID, t.runs, t)
 	if err := cmp.Or(err, t.Params.CheckSecrets(t.Template.Parameters(), last, w.Sealer)); err != nil {
 		return err
 	}
@@ -237,7 +240,7 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 	}
 	in := sl.Binding(t, w.ID.Scope)
 	in.Expand = sl.expand(ctx, w, t)
-	w.Graph, err = planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, t.Basis)
+	w.Graph, err = planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, t.runs, t.Basis)
 	if err != nil && len(t.Params.Kept) > 0 {
 		sl.Tell(words.ParametersKept.With(workspace.ShortList(t.Params.Kept)))
 	}

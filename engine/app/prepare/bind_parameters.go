@@ -19,12 +19,12 @@ import (
 )
 
 // KeepParameters gives omitted parameters the values of a stack's last deploy, and returns that deploy's parameters.
-func (sl *Selector) KeepParameters(ctx context.Context, id record.StackID, t *Target) (value.Map, error) {
+func (sl *Selector) KeepParameters(ctx context.Context, id record.StackID, runs []record.Execution, t *Target) (value.Map, error) {
 	declared := t.Template.Parameters()
 	if !slices.ContainsFunc(declared, t.Params.MayKeep) {
 		return nil, nil
 	}
-	basis, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, id) })
+	basis, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, runs) })
 	if err != nil {
 		return nil, err
 	}

@@ -86,7 +86,7 @@ type Change struct {
 	Impacts  []planner.Impact // on other stacks
 	// storedOutputs are those that the stack had when it was planned. They are nil for a saved plan.
 	storedOutputs []record.Output
-	runs          []record.Execution // that the stack had when a saved plan was reopened
+	runs          []record.Execution // that the stack had when the plan's template was bound
 	Release       *record.Release    // that of its selection
 	// movedAtStart are the answers of a saved plan that had already changed when the command began. The deploy uses the saved values.
 	movedAtStart []resource.Answered
@@ -102,6 +102,12 @@ type Change struct {
 	LacksBucket   bool               // for its assets
 	// PlanWith plans a variation of the same, and saves nothing. It is nil for a saved plan.
 	PlanWith func(context.Context, Variation) (*plan.Plan, error)
+}
+
+// findImpacts notes what the change's plan does to the other stacks.
+func (c *Change) findImpacts(ctx context.Context) (err error) {
+	c.Impacts, err = planner.Impacts(ctx, record.WithRuns(c.Stack.Store, c.Stack.ID, c.runs), c.Plan)
+	return err
 }
 
 // A Variation is what a suggested command would plan otherwise than the one that was typed.

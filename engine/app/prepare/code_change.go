@@ -23,13 +23,12 @@ type CodeHistory struct {
 	change *Change
 }
 
-// CodeHistory reads the store, and asks git.
+// CodeHistory asks git for the commits since the deploy that sent the live code.
 func (pl *Planner) CodeHistory(ctx context.Context, c *Change) CodeHistory {
 	h := CodeHistory{change: c}
-	runs := optional.Value(pl.Runs(ctx, c.Plan.Stack)) // A plan file can be read without its store.
-	last := record.LastWholeDeploy(runs)
+	last := record.LastWholeDeploy(c.runs)
 	isFromCheckout := c.Stack != nil && c.Plan.Basis.AsOf == ""
-	commitHasLiveCode := last != nil && !last.Basis.Git.Dirty && isLastToSendCode(last, runs)
+	commitHasLiveCode := last != nil && !last.Basis.Git.Dirty && isLastToSendCode(last, c.runs)
 	if !isFromCheckout || !commitHasLiveCode {
 		return h
 	}

@@ -89,7 +89,8 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 	if !succeeds {
 		return nil, err
 	}
-	basis, parameterErr := plan.LastBasis(v, old)
+	runs, runErr := v.Executions(old)
+	basis, parameterErr := plan.LastBasis(v, runs)
 	records, recordErr := record.UsableRecords(v, old)
 	isUsed, useErr := s.Uses(v, old)
 	return &Renaming{
@@ -99,7 +100,7 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 		hasData:    pl.hasAppData(records),
 		ids:        lists.Map(records, func(r record.Record) string { return r.ID }),
 		Parameters: params.Readable(basis.Parameters),
-	}, cmp.Or(parameterErr, recordErr, useErr)
+	}, cmp.Or(runErr, parameterErr, recordErr, useErr)
 }
 
 func (pl *Planner) hasAppData(records []record.Record) bool {

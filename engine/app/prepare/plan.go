@@ -197,7 +197,7 @@ func (pl *Planner) addCloudFormationOptions(o *planner.Options, w *workspace.Sta
 
 // makePlan gives a change its plan.
 func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []string, o planner.Options) error {
-	w := c.Stack
+	c.runs = t.runs
 	c.OnlySaved = t.deploysOnlySaved()
 	c.PlanWith = func(ctx context.Context, v Variation) (*plan.Plan, error) {
 		o := o
@@ -229,7 +229,7 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 		err = pl.selector.checkPlanLacksNoGuard(c.Plan)
 	}
 	if err == nil {
-		c.Impacts, err = planner.Impacts(ctx, w.Store, c.Plan)
+		err = c.findImpacts(ctx)
 	}
 	if err != nil {
 		return err
@@ -240,14 +240,18 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 }
 
 // stackAfter returns a change's stack with the imports that some other plans would leave.
-func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earlier) (_ *workspace.Stack, err error) {
+func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earlier) (*workspace.Stack, error) {
 	isFromOtherStack := func(a resource.Answered) bool { return a.IsFromStack() || a.IsPredicted() }
 	if len(earlier) == 0 || !slices.ContainsFunc(c.Plan.Basis.Answers, isFromOtherStack) {
 		return c.Stack, nil
 	}
+	runs, err := pl.Runs(ctx, c.Stack.ID) // The change may have run since it was planned.
+	if err != nil {
+		return nil, err
+	}
 	w := *c.Stack
 	w.Earlier = earlier
-	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(&w), c.Target.Template, pl.bindingAgain(ctx, c), w.ID, nil)
+	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(&w), c.Target.Template, pl.bindingAgain(ctx, c), w.ID, runs, nil)
 	return &w, err
 }
 
@@ -370,7 +374,11 @@ func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, e
 			}
 			return stackinfo.AsItRan(p, status.Template), err
 		}
-		basis, err := plan.LastBasis(v, id)
+		runs, err := v.Executions(id)
+		if err != nil {
+			return nil, err
+		}
+		basis, err := plan.LastBasis(v, runs)
 		set := basis.Parameters
 		return &plan.Plan{Stack: id, Verb: plan.VerbDeploy, Basis: basis,
 			Template: plan.TemplateRef{Path: status.Template, Parameters: set, Kept: set.Keys()}}, err

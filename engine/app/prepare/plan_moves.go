@@ -155,7 +155,7 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 	var err error
 	t.runs, err = pl.Runs(ctx, stack)
 	if err == nil {
-		_, err = pl.selector.KeepParameters(ctx, stack, t)
+		_, err = pl.selector.KeepParameters(ctx, stack, t.runs, t)
 	}
 	if err != nil {
 		n.storeErr = cmp.Or(n.storeErr, record.SkipDamaged(err))
@@ -171,7 +171,7 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 		}
 		in.Expand = pl.selector.expand(ctx, &workspace.Stack{ID: stack, Store: w.Store, Cloud: w.Cloud, Sealer: sealer}, t)
 	}
-	g, err := planner.Bind(ctx, pl.PlanEnv(w), t.Template, in, stack, nil)
+	g, err := planner.Bind(ctx, pl.PlanEnv(w), t.Template, in, stack, t.runs, nil)
 	if err != nil { // it may import what this stack is about to export
 		g, err = t.Template.Bind(in)
 	}

@@ -128,7 +128,7 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 
 // planBack plans the way back to an earlier deploy's stored source.
 func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner.WayBack, known Secrets) (*Change, error) {
-	s, err := pl.LoadStored(ctx, w, way.Target)
+	s, err := pl.LoadStored(ctx, w, way.Runs, way.Target)
 	if err != nil {
 		return nil, err
 	}
@@ -160,9 +160,8 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	c := &Change{Plan: p, Stack: w, stored: s, params: s.Params.Values}
-	c.Impacts, err = planner.Impacts(ctx, w.Store, p)
-	return c, err
+	c := &Change{Plan: p, Stack: w, stored: s, runs: way.Runs, params: s.Params.Values}
+	return c, c.findImpacts(ctx)
 }
 
 // RollbackAfter returns what plans the automatic rollback of a change's run, if that fails.

@@ -89,7 +89,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 	c.runs = t.runs
 	c.storedOutputs = record.LastOutputs(t.runs)
 	if err == nil {
-		c.Impacts, err = planner.Impacts(ctx, w.Store, p)
+		err = c.findImpacts(ctx)
 	}
 	return c, err
 }

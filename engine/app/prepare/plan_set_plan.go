@@ -29,7 +29,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	for _, step := range r.Steps {
 		pl.hintAtLeftExporters(ctx, s.Project, step)
 	}
-	pl.tieToImporters(ctx, r.Planned())
+	tieToImporters(r.Planned())
 	r.adopt()
 	r.checkImporters()
 	return r

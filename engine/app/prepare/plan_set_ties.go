@@ -1,7 +1,6 @@
 package prepare
 
 import (
-	"context"
 	"slices"
 
 	"reclaim/engine/model/record"
@@ -57,12 +56,11 @@ func (s *Step) locks() []string {
 }
 
 // tieToImporters makes each step wait for the earlier ones whose deployed stacks import from it.
-func (pl *Planner) tieToImporters(ctx context.Context, steps []*Step) {
-	for i, importer := range steps[:max(len(steps)-1, 0)] {
-		runs, err := pl.Runs(ctx, importer.PlannedStack())
-		used := record.Used(runs)
+func tieToImporters(steps []*Step) {
+	for i, importer := range steps {
+		used := record.Used(importer.Change.runs)
 		for _, later := range steps[i+1:] {
-			if err != nil || importsFrom(used, later.Name) { // if the store cannot tell, keep the order
+			if importsFrom(used, later.Name) {
 				later.tie(importer)
 			}
 		}

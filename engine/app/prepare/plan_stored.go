@@ -46,12 +46,12 @@ type Secrets struct {
 	inMemory map[string]string
 }
 
-// LoadStored reads a run's source and parameters.
-func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, run *record.Execution) (*StoredTarget, error) {
+// LoadStored reads the source and parameters of one of a stack's runs.
+func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []record.Execution, run *record.Execution) (*StoredTarget, error) {
 	if run.Basis.Source == "" {
 		return nil, NoSourceError{words.SourceNone.With()}
 	}
-	s := &StoredTarget{Run: run, Target: Target{File: run.Template, Name: w.ID.Name, region: w.ID.Scope.Region}}
+	s := &StoredTarget{Run: run, Target: Target{File: run.Template, Name: w.ID.Name, region: w.ID.Scope.Region, runs: runs}}
 	var packed []byte
 	err := w.Store.Read(ctx, func(v record.View) (err error) {
 		if p := optional.Value(plan.Load(v, run.Plan)); p != nil { // without it, the path stays that of the machine that deployed
@@ -129,9 +129,9 @@ func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *Stored
 		return err
 	}
 	in := pl.storedBinding(w, s)
-	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, &basis)
+	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
 	if pl.selector.fetchSchemas(ctx, &s.Target, pl.Types.Outdated(err)) { // this machine has never seen one of the types
-		w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, &basis)
+		w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
 	}
 	if err == nil {
 		pl.ShowToTracer(ctx, w)
@@ -270,14 +270,13 @@ func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *
 	if err := planner.CheckNotHandedOver(runs[at:]); err != nil {
 		return nil, nil, err
 	}
-	s, err := pl.LoadStored(ctx, w, &runs[at])
+	s, err := pl.LoadStored(ctx, w, runs, &runs[at])
 	if lacking, ok := errors.AsType[NoSourceError](err); ok {
 		err = words.SourceUnusable.With(id, lacking, pl.Line("history", pl.ShortName(ctx, stack)))
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	s.runs = runs
 	return w, s, nil
 }
 

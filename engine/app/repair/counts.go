@@ -34,7 +34,8 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 		deploys := last != nil && last.Verb == plan.VerbDeploy
 		runs, runErr := workspace.RunsOf(v, id)
 		records, _, recordErr := v.Records(id)
-		orphans, orphanErr := rp.StoredOrphans(v, id, rp.namedByDeploy(v, id, records))
+		deployed, deployErr := rp.namedByDeploy(v, id, records)
+		orphans, orphanErr := rp.StoredOrphans(v, id, deployed)
 		if last != nil {
 			c.countPlan(last, deploys && stackinfo.RunOf(runs, last) == nil)
 		}
@@ -46,7 +47,7 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 			c.Missing = countMissing(last, records)
 		}
 		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool { return o.Kind == recovery.OrphanUnfinished }))
-		return c, cmp.Or(runErr, recordErr, orphanErr)
+		return c, cmp.Or(runErr, recordErr, deployErr, orphanErr)
 	})
 }
 

@@ -26,7 +26,6 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -117,10 +116,11 @@ func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
 			records, _, recordErr := v.Records(id)
-			found, err := rp.StoredOrphans(v, id, cmp.Or(wanted, rp.namedByDeploy(v, id, records)))
+			deployed, deployErr := rp.namedByDeploy(v, id, records)
+			found, err := rp.StoredOrphans(v, id, cmp.Or(wanted, deployed))
 			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, rp.Types.Lookup)
 			late, lateErr := recovery.LateRequests(v, id, rp.Types.Lookup)
-			if err := cmp.Or(err, noteErr, lateErr, recordErr); err != nil {
+			if err := cmp.Or(err, noteErr, lateErr, recordErr, deployErr); err != nil {
 				return nil, err
 			}
 			generations := map[string][]*record.Record{}
@@ -159,10 +159,14 @@ func (q *OrphanQuery) matches(o *recovery.Orphan, now time.Time) bool {
 }
 
 // namedByDeploy returns the resources that the deployed template wants, or nil if that is not known.
-func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []record.Record) *recovery.Named {
-	deployed := optional.Value(plan.LastDeployed(v, id))
+func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []record.Record) (*recovery.Named, error) {
+	runs, err := v.Executions(id)
+	if err != nil {
+		return nil, err
+	}
+	deployed, err := plan.LastDeployed(v, runs)
 	if deployed == nil {
-		return nil
+		return nil, err
 	}
 	run := deployed.Run
 	source := words.OrphanByDeploy.With(run.ID, filepath.Base(run.Template), words.Age(rp.Now(), run.Began))
@@ -174,7 +178,7 @@ func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []reco
 			named.IDs[records[i].ID] = true
 		}
 	}
-	return named
+	return named, nil
 }
 
 // namedByItems returns the logical IDs and the objects that a template's items stand for.
@@ -229,7 +233,11 @@ func (rp *Repair) namedByFile(ctx context.Context, id record.StackID, q OrphanQu
 	if err := rp.selector.LoadTemplate(t); err != nil {
 		return nil, nil, t.Relabel(err)
 	}
-	last, lastErr := rp.selector.KeepParameters(ctx, id, t)
+	runs, err := rp.Runs(ctx, id)
+	if err != nil {
+		return nil, nil, err
+	}
+	last, lastErr := rp.selector.KeepParameters(ctx, id, runs, t)
 	g, err := t.Template.Bind(rp.selector.Binding(t, id.Scope))
 	if err := cmp.Or(lastErr, err); err != nil {
 		return nil, nil, t.Relabel(err)

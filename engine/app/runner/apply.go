@@ -42,14 +42,18 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	grants := plan.GrantsOf(approved.approvals)
 	if !part.HasChanges() {
 		needed, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (bool, error) {
-			needed, err := deploy.NeedsRun(v, w.Cloud, c.Plan, rn.Now())
+			runs, err := v.Executions(c.Plan.Stack)
+			if err != nil {
+				return false, err
+			}
+			needed, err := deploy.NeedsRun(v, runs, w.Cloud, c.Plan, rn.Now())
 			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
 				return needed, err
 			}
-			if completes, err := release.CompletesEarlierRequest(v, c.Plan); completes || err != nil {
+			if completes, err := release.CompletesEarlierRequest(v, runs, c.Plan); completes || err != nil {
 				return true, err
 			}
-			return deploy.HasUnstoredTemplate(v, c.Plan, w.Graph, w.Sealer)
+			return deploy.HasUnstoredTemplate(v, runs, c.Plan, w.Graph, w.Sealer)
 		})
 		// An output may contain an awaited import. And a pending stack without a run would make its release look unfinished.
 		isExpected := awaitsImports || approved.Change.Release.IsPending(c.Plan.Stack)

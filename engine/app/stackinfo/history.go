@@ -140,7 +140,13 @@ func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, erro
 
 // OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
 func (si *Reader) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
-	return workspace.Read(ctx, si.Workspace, p.OutputsDiffer)
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
+		runs, err := v.Executions(p.Stack)
+		if err != nil {
+			return false, err
+		}
+		return p.OutputsDiffer(v, runs)
+	})
 }
 
 // ChangesOnlyOutputs reports whether a plan changes no resource, but an output or an export.
