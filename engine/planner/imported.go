@@ -92,8 +92,11 @@ func (m *maker) checkMovesOutOfImports(ctx context.Context) error {
 				return fmt.Errorf("read the history of %s: %w", from, err)
 			}
 			if record.CustodyOf(runs).IsOnTrial() {
-				finish := decide.ImportCommand(m.env.Flags, from, record.TrialImporters(v, from)...)
-				return MoveOnTrialError{From: move.From, Finish: finish}
+				importers, err := record.TrialImporters(v, from)
+				if err != nil {
+					return err
+				}
+				return MoveOnTrialError{From: move.From, Finish: decide.ImportCommand(m.env.Flags, from, importers...)}
 			}
 		}
 		return nil

@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,7 +10,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -26,7 +26,9 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		ofTrial = leftByTrial(runs)
 		mayLosePolicies := !m.stack.Scope.IsLocal() // No local type has any, and unpacking a large source is slow.
 		if mayLosePolicies && last != nil && last.Basis.Source != "" {
-			source = optional.Value(v.Source(m.stack, last.Basis.Source)) // Only a note depends on it, so a damaged one must stop no plan.
+			var sourceErr error
+			source, sourceErr = v.Source(m.stack, last.Basis.Source)
+			err = cmp.Or(err, record.SkipDamaged(sourceErr)) // Only a note depends on it, so a damaged one must stop no plan.
 		}
 		if err == nil && len(p.Template.Parameters) > 0 {
 			previous, err = plan.LastParameters(v, runs)

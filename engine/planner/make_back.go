@@ -17,7 +17,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -259,8 +258,11 @@ func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subje
 func (m *maker) plannedEarlier(ctx context.Context, id string, match func(*plan.Plan, *plan.Item) bool) (found bool) {
 	m.fail(m.env.Store.Read(ctx, func(v record.View) error {
 		for _, run := range m.back.Undone {
-			p := optional.Value(plan.Load(v, run.Plan)) // A plan that is pruned or unreadable explains nothing.
-			if p == nil {
+			p, err := plan.LoadUsable(v, run.Plan)
+			if err != nil {
+				return err
+			}
+			if p == nil { // A plan that is pruned or damaged explains nothing.
 				continue
 			}
 			found = found || p.Any(func(it *plan.Item) bool { return it.ID == id && match(p, it) })

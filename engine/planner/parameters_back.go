@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -152,8 +151,11 @@ func findDelete(v record.View, writer record.StackID, old resource.Answered, ear
 	}
 	deletes := lists.Filter(steps, record.Step.Deletes)
 	for i := range runs {
-		p := optional.Value(plan.Load(v, runs[i].Plan)) // A plan that is pruned or unreadable shows nothing.
-		if p == nil || runs[i].Refused {
+		p, err := plan.LoadUsable(v, runs[i].Plan)
+		if err != nil {
+			return nil, err
+		}
+		if p == nil || runs[i].Refused { // A plan that is pruned or damaged shows nothing.
 			continue
 		}
 		since := runIDs(runs[i:])

@@ -6,26 +6,34 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 )
 
 // Handovers are the notes of the objects that stacks have left to CloudFormation.
 type Handovers []record.Tombstone
 
-// ReadHandovers returns the tombstones of all objects that were left to CloudFormation, in any stack. It skips what
-// cannot be read.
-func ReadHandovers(v record.View) (all Handovers) {
-	ids := optional.Value(v.Stacks())
+// ReadHandovers returns the tombstones of all objects that were left to CloudFormation, in any stack. It skips damaged
+// entries.
+func ReadHandovers(v record.View) (all Handovers, _ error) {
+	ids, err := v.Stacks()
+	if err := record.SkipDamaged(err); err != nil {
+		return nil, err
+	}
 	for _, id := range ids {
-		runs := optional.Value(v.Executions(id))
+		runs, err := v.Executions(id)
+		if err := record.SkipDamaged(err); err != nil {
+			return nil, err
+		}
 		wasInCloudFormation := slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Verb == record.VerbExport || e.BeginsTrial() })
 		if !wasInCloudFormation {
 			continue
 		}
-		notes := optional.Value(v.Tombstones(id))
+		notes, err := v.Tombstones(id)
+		if err := record.SkipDamaged(err); err != nil {
+			return nil, err
+		}
 		all = append(all, lists.Filter(notes, func(t record.Tombstone) bool { return t.Why == record.WhyHandedOver })...)
 	}
-	return all
+	return all, nil
 }
 
 // ExporterOf returns the name of the stack that left the object at key to CloudFormation after a tombstone was written,

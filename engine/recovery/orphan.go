@@ -147,22 +147,36 @@ func TakenOverBy(t *record.Tombstone, r *record.Record) bool {
 	return isManaged && onlyRetained(t)
 }
 
-// TakenOver returns a function that reports whether a tombstone's object is now managed by a record of any stack, or
-// has since been exported to CloudFormation. That function accepts a nil tombstone.
-func TakenOver(v record.View, lookup func(typ string) (*resource.Schema, bool)) func(*record.Tombstone) bool {
-	handovers := sync.OnceValue(func() Handovers { return ReadHandovers(v) })
-	return func(t *record.Tombstone) bool {
+// WithoutTakenOver drops the entries of a list whose object is now managed by a record of any stack, or has since been
+// exported to CloudFormation. tombstoneOf returns an entry's tombstone, or nil.
+func WithoutTakenOver[T any](v record.View, lookup func(typ string) (*resource.Schema, bool), list []T,
+	tombstoneOf func(*T) *record.Tombstone) (rest []T, _ error) {
+	readHandovers := sync.OnceValues(func() (Handovers, error) { return ReadHandovers(v) })
+	isTakenOver := func(t *record.Tombstone) (bool, error) {
 		if t == nil || !onlyRetained(t) {
-			return false
+			return false, nil
 		}
 		schema, known := lookup(t.Type)
 		if !known {
-			return false
+			return false, nil
 		}
-		claimant, claimed, err := v.Claimant(schema.Claim(t.Stack.Scope, t.Key))
-		hasNewOwner := err == nil && claimed && TakenOverBy(t, &claimant) // With an unreadable claim, the note stays listed.
-		return hasNewOwner || handovers().ExporterOf(t, t.Key) != ""
+		claimant, claimed, claimErr := v.Claimant(schema.Claim(t.Stack.Scope, t.Key))
+		if claimErr == nil && claimed && TakenOverBy(t, &claimant) {
+			return true, nil
+		}
+		handovers, err := readHandovers()
+		return handovers.ExporterOf(t, t.Key) != "", cmp.Or(err, record.SkipDamaged(claimErr))
 	}
+	for i := range list {
+		takenOver, err := isTakenOver(tombstoneOf(&list[i]))
+		if err != nil {
+			return nil, err
+		}
+		if !takenOver {
+			rest = append(rest, list[i])
+		}
+	}
+	return rest, nil
 }
 
 // withoutRepeats keeps only the newest tombstone of an object that was retained, taken over, and then retained again or exported.

@@ -31,7 +31,7 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 		if last == nil || areTogether(last, stopped) || !last.Began.After(stopped.Began) {
 			continue
 		}
-		for _, newer := range GivenAtDeploy(v, stack) {
+		for _, newer := range optional.Value(GivenAtDeploy(v, stack)) {
 			newer = plan.Qualified(path, newer)
 			values = append(lists.Filter(values, func(value string) bool { return command.NameOf(value) != command.NameOf(newer) }), newer)
 		}
@@ -40,17 +40,17 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 }
 
 // GivenAtDeploy returns the values of --parameters with which a stack was last deployed. Going back takes those of its target.
-func GivenAtDeploy(v record.View, stack record.StackID) []string {
-	runs := optional.Value(v.Executions(stack))
+func GivenAtDeploy(v record.View, stack record.StackID) ([]string, error) {
+	runs, err := v.Executions(stack)
 	last := record.LastWithParameters(runs)
-	if last == nil {
-		return nil
+	if last == nil || err != nil {
+		return nil, err
 	}
-	p := optional.Value(plan.Load(v, OriginOf(last, runs).Plan)) // the store keeps only the newest plans
-	if p == nil {
-		return nil
+	p, err := plan.LoadUsable(v, OriginOf(last, runs).Plan)
+	if p == nil { // the store keeps only the newest plans
+		return nil, err
 	}
-	return p.Template.Given
+	return p.Template.Given, nil
 }
 
 // OriginOf returns a run, or the one that it has gone back to: a rollback or --as-of copies the settings of its source.

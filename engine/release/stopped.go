@@ -7,33 +7,52 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
-	"reclaim/engine/support/optional"
+	"reclaim/engine/support/lists"
 )
 
 // The request of a deploy that has stopped, as a status repeats it.
 
 // lastAsked returns the last run that was asked to change a stack, or nil. An automatic rollback does not count, and neither does one that
 // leaves the stack behind its exporters, since the deploy is still to be finished.
-func lastAsked(v record.View, runs []record.Execution) *record.Execution {
+func lastAsked(v record.View, runs []record.Execution) (*record.Execution, error) {
 	for i, r := range slices.Backward(runs) {
 		wasAsked := r.Plan != "" || r.Request != nil // A move between stacks has the request of its deploy, but no plan.
-		leavesDeployOpen := r.Of != "" && (isAutomatic(&r, runs) || hasOutdatedImport(v, r.Stack))
-		if wasAsked && !leavesDeployOpen {
-			return &runs[i]
+		isRollback := r.Of != ""
+		if !wasAsked || (isRollback && isAutomatic(&r, runs)) {
+			continue
+		}
+		if !isRollback {
+			return &runs[i], nil
+		}
+		outdated, err := outdatedImports(v, r.Stack)
+		if err != nil {
+			return nil, err
+		}
+		if len(outdated) == 0 {
+			return &runs[i], nil
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // CompletesEarlierRequest reports whether a plan without changes finishes a deploy or destroy that was left unfinished. The plan must
 // then be stored as an empty run. Otherwise status would repeat the old request forever, and a later rollback would go back past
 // this release.
 func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Plan) (bool, error) {
-	last := lastAsked(v, runs)
+	last, err := lastAsked(v, runs)
+	if err != nil {
+		return false, err
+	}
 	if p.DestroysStack() && p.Unchanged() {
 		return last != nil && last.Verb == record.VerbDestroy && last.HasStoppedShort(), nil
 	}
-	return p.IsComplete() && (completesDeploy(p, last) || endsPending(v, p, runs)), nil
+	if !p.IsComplete() {
+		return false, nil
+	}
+	if completesDeploy(p, last) {
+		return true, nil
+	}
+	return endsPending(v, p, runs)
 }
 
 // completesDeploy reports whether a complete plan follows a deploy that has stopped, or was limited to some resources.
@@ -46,9 +65,10 @@ func completesDeploy(p *plan.Plan, last *record.Execution) bool {
 	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0)
 }
 
-func hasOutdatedImport(v record.View, stack record.StackID) bool {
-	uses := optional.Value(state.UsesBy(v, stack))
-	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) })
+// outdatedImports returns a stack's imports of values that are no longer exported. It skips damaged entries.
+func outdatedImports(v record.View, stack record.StackID) (state.Uses, error) {
+	uses, err := state.UsesBy(v, stack)
+	return lists.Filter(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) }), record.SkipDamaged(err)
 }
 
 func isStoppedDeploy(run *record.Execution) bool {
@@ -57,34 +77,60 @@ func isStoppedDeploy(run *record.Execution) bool {
 
 // StoppedInApp returns a run of the newest request that is unfinished for a stack, or nil. That is its own stopped deploy, or a deploy
 // or destroy of the app that has stopped in another stack since.
-func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution) {
-	own := cmp.Or(lastAsked(v, runs), &record.Execution{})
-	if IsOfDeploy(own) && isUnfinished(v, own) {
-		newest = own
+func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution, _ error) {
+	own, err := lastAsked(v, runs)
+	if err != nil {
+		return nil, err
 	}
-	uses := optional.Value(state.UsesBy(v, stack))
+	own = cmp.Or(own, &record.Execution{})
+	if IsOfDeploy(own) {
+		unfinished, err := isUnfinished(v, own)
+		if err != nil {
+			return nil, err
+		}
+		if unfinished {
+			newest = own
+		}
+	}
+	outdated, err := outdatedImports(v, stack)
+	if err != nil {
+		return nil, err
+	}
 	for _, name := range appStacks {
-		theirs := optional.Value(v.Executions(record.StackID{Name: name, Scope: stack.Scope}))
-		last := lastAsked(v, theirs)
+		last, err := lastAskedOf(v, record.StackID{Name: name, Scope: stack.Scope})
+		if err != nil {
+			return nil, err
+		}
 		if last == nil || last.Of != "" || !IsOfSeveral(last) {
 			continue
 		}
 		isNewerRequest := newest == nil || (!areTogether(last, newest) && last.Began.After(newest.Began))
-		if !isNewerRequest {
-			continue
-		}
 		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && areTogether(last, own)
 		wasLeftBehind := last.Began.After(own.Began) && selects(last, stack)
-		if (isTogether || wasLeftBehind) && isUnfinished(v, last) {
-			newest = last
+		concernsStack := isTogether || wasLeftBehind
+		if !isNewerRequest || !concernsStack {
+			continue
+		}
+		unfinished, err := isUnfinished(v, last)
+		if err != nil {
+			return nil, err
 		}
 		// The runs of earlier versions mark no stack as pending. There, an importer on an old value shows a stop between two stacks.
-		isOutdated := func(u state.Use) bool { return u.IsOutdatedImportFrom(last.Stack) }
-		if wasLeftBehind && IsOfDeploy(last) && slices.ContainsFunc(uses, isOutdated) {
+		isOnOldValue := slices.ContainsFunc(outdated, func(u state.Use) bool { return u.Of == last.Stack })
+		if unfinished || (wasLeftBehind && IsOfDeploy(last) && isOnOldValue) {
 			newest = last
 		}
 	}
-	return newest
+	return newest, nil
+}
+
+// lastAskedOf is lastAsked for a stack whose runs are not read yet. It skips damaged runs.
+func lastAskedOf(v record.View, stack record.StackID) (*record.Execution, error) {
+	runs, err := v.Executions(stack)
+	if err := record.SkipDamaged(err); err != nil {
+		return nil, err
+	}
+	return lastAsked(v, runs)
 }
 
 // StacksOfApp goes by a stack's last deploy, or by its plan if it has had none.

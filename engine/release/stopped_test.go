@@ -27,7 +27,10 @@ func TestAStackRepeatsTheRequestThatStoppedInItsApp(t *testing.T) {
 		"an earlier version's part": {[]record.Execution{deployed("db2", "shop-db", 1, nil, naming("out", "shop-db"))}, ""},
 	} {
 		h := inOrder(append([]record.Execution{deployed("db1", "shop-db", 0, first), deployed("web1", "shop-web", 0, first)}, c.later...)...)
-		stopped := StoppedInApp(h, stack("shop-web"), h.of("shop-web"), appStacks)
+		stopped, err := StoppedInApp(h, stack("shop-web"), h.of("shop-web"), appStacks)
+		if err != nil {
+			t.Fatal(err)
+		}
 		if got := cmp.Or(stopped, &record.Execution{}).ID; got != c.want {
 			t.Errorf("%s: got %q, want %q", why, got, c.want)
 		}

@@ -10,31 +10,35 @@ import (
 )
 
 // MayRollBack is false if the rollback of one of a stack's runs would run, and leave out what has moved to another stack since.
-// One that would only be refused is a detour, since its refusal says how to go on.
+// One that would only be refused is a detour, since its refusal says how to go on. It is also false if the store cannot tell.
 func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, run string) bool {
 	runs = withoutRolledBack(runs)
 	ids := lists.Map(runs, func(e record.Execution) string { return e.ID })
 	target := record.CompleteBefore(runs, slices.Index(ids, run))
-	return !hasGivenAway(v, stack, ids[target+1:])
+	givenAway, err := hasGivenAway(v, stack, ids[target+1:])
+	return !givenAway && err == nil
 }
 
 // hasGivenAway reports whether another stack has an object that a stack had before some of its runs.
-func hasGivenAway(v record.View, stack record.StackID, runs []string) bool {
+func hasGivenAway(v record.View, stack record.StackID, runs []string) (bool, error) {
 	isByRuns := func(d record.Departure) bool { return d.From.Stack == stack.Name && slices.Contains(runs, d.Execution) }
 	wasGiven := func(r record.Record) bool {
 		return slices.ContainsFunc(r.MovedFrom, isByRuns) && !slices.Contains(runs, r.CreatedBy)
 	}
-	stacks := optional.Value(v.Stacks())
+	stacks, err := v.Stacks()
 	for _, other := range stacks {
 		if other.Scope != stack.Scope || other == stack {
 			continue
 		}
-		records := optional.Value(record.UsableRecords(v, other))
+		records, err := record.UsableRecords(v, other)
+		if err != nil {
+			return false, err
+		}
 		if slices.ContainsFunc(records, wasGiven) {
-			return true
+			return true, nil
 		}
 	}
-	return false
+	return false, err
 }
 
 // IsBehindARollback reports whether a stack imports a value that its exporter has not got back by rolling back.

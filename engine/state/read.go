@@ -61,10 +61,9 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	s.openImports = openImports(runs)
 	s.templateDirs = templateDirs(runs, records)
 	if s.InCloudFormation() {
-		s.TrialRebuilt = record.TrialRebuilt(runs)
-		s.TrialImporters = record.TrialImporters(v, id)
-		s.TrialObstacles = TrialObstacles(v, id)
-		s.LettingGo = record.LettingGo(v, id)
+		if err := s.readTrial(v); err != nil {
+			return nil, err
+		}
 	}
 	s.unreleased = record.UnreleasedRuns(runs)
 	custody := record.CustodyOf(runs)
@@ -75,6 +74,21 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 		return s, nil
 	}
 	return s, s.readOthers(v)
+}
+
+// readTrial reads what it takes to end the trial of a stack that CloudFormation still has.
+func (s *Stack) readTrial(v record.View) (err error) {
+	s.TrialRebuilt = record.TrialRebuilt(s.runs)
+	s.TrialImporters, err = record.TrialImporters(v, s.ID)
+	if err != nil {
+		return err
+	}
+	s.TrialObstacles, err = TrialObstacles(v, s.ID)
+	if err != nil {
+		return err
+	}
+	s.LettingGo, err = record.LettingGo(v, s.ID)
+	return err
 }
 
 // needsRuns reports whether a record may be of an unfinished import, or is of a local file. Only the runs tell which

@@ -5,22 +5,28 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // TrialObstacles names the imports that keep some stacks, and their importers on trial, from ending their trials. Each stack takes
 // a destroy of its own, so without this check the refusal of a later one would leave the app half in CloudFormation.
-// It serves only advice, so it passes over what cannot be read.
-func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messages) {
+// It skips damaged entries.
+func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messages, _ error) {
 	ending := slices.Clone(ids)
 	for _, id := range ids {
-		for _, name := range record.TrialImporters(v, id) {
+		importers, err := record.TrialImporters(v, id)
+		if err != nil {
+			return nil, err
+		}
+		for _, name := range importers {
 			ending = append(ending, record.StackID{Name: name, Scope: id.Scope})
 		}
 	}
 	for _, id := range lists.Unique(ending) {
-		uses := optional.Value(UsesOf(v, id))
+		uses, err := UsesOf(v, id)
+		if err := record.SkipDamaged(err); err != nil {
+			return nil, err
+		}
 		exports := map[string][]string{} // by importer
 		for _, u := range uses {
 			endsWithTrial := u.Of == id && u.Standing != Ended && !u.IsWeak() && !u.OutlastsTrial
@@ -32,5 +38,5 @@ func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messa
 			obstacles = append(obstacles, words.TrialHeld.With(words.Some(lists.Unique(exports[importer]), 3), importer, id.Name))
 		}
 	}
-	return obstacles
+	return obstacles, nil
 }

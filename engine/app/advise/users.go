@@ -177,7 +177,7 @@ func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepa
 
 // givenAgain repeats the --parameters of a stack that keeps none by itself, because reclaim.yaml lists some for it.
 func (a *Adviser) givenAgain(ctx context.Context, stack record.StackID) []string {
-	given := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]string, error) { return release.GivenAtDeploy(v, stack), nil }))
+	given := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]string, error) { return release.GivenAtDeploy(v, stack) }))
 	return lists.Map(given, func(value string) string { return plan.Qualified(stack.Name, value) })
 }
 

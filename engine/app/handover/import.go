@@ -178,7 +178,9 @@ func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 		return im.askForAttributes(err)
 	}
 	p := im.survey.Plan
-	ho.noteOrphansBeside(ctx, p)
+	if err := ho.noteOrphansBeside(ctx, p); err != nil {
+		return err
+	}
 	table := p.Names()
 	for _, name := range im.flags.AllowDrift {
 		id, err := table.Resolve(name, nil)

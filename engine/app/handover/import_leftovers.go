@@ -55,19 +55,19 @@ func lastIDIn(stack string, note *record.Tombstone) string {
 }
 
 // leftByTrial returns a stack's trial orphans for its forecast.
-func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []forecast.Leftover) {
-	orphans := optional.Value(ho.trialOrphans(ctx, id)) // A review needs no store.
+func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []forecast.Leftover, _ error) {
+	orphans, err := ho.trialOrphans(ctx, id)
 	for _, o := range orphans {
 		if schema, known := ho.Types.Lookup(o.Type); known {
 			left = append(left, forecast.Leftover{ID: o.ID, Type: o.Type, Physical: schema.Physical(o.Tombstone.Key)})
 		}
 	}
-	return left
+	return left, record.SkipDamaged(err)
 }
 
 // noteOrphansBeside adds a note to an import's plan for each resource that is another object than a trial's orphan with its ID.
-func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) {
-	orphans := optional.Value(ho.trialOrphans(ctx, p.Stack)) // A dry run needs no store.
+func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) error {
+	orphans, err := ho.trialOrphans(ctx, p.Stack)
 	for _, o := range orphans {
 		schema, known := ho.Types.Lookup(o.Type)
 		isAnother := func(it *plan.Item) bool {
@@ -78,6 +78,7 @@ func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) {
 			p.Note(words.ImportBesideOrphan.With(p.Names().Of(o.ID), schema.Physical(o.Tombstone.Key)))
 		}
 	}
+	return workspace.SkipNoStore(err) // A dry run needs no store.
 }
 
 // noteTrialUpdates tells a forecast what ended trials have deployed. No read would show that of a function's code.

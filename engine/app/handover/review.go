@@ -110,11 +110,27 @@ func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare
 		return err
 	}
 	step.Path = cmp.Or(step.Path, step.stack.Name())
-	step.stack.LeftByTrial = ho.leftByTrial(ctx, record.StackID{Name: step.stack.Name(), Scope: step.stack.Scope()})
-	if !step.stack.Exists() && r.ChangeSet == "" && len(optional.Value(ho.StacksNamed(ctx, t.Name))) > 0 {
-		return words.ReviewOwnStack.With(t.Name, ho.planInsteadOfReview(ctx, r, step))
+	if err := ho.consultStore(ctx, r, step); err != nil {
+		return err
 	}
 	return cmp.Or(listed.CheckScope(step.stack.Scope()), m.CheckScope(step.stack.Scope()))
+}
+
+// consultStore gives a forecast what ended trials have left, and refuses a stack that only Reclaim has. A review needs
+// no store, and its role may have no access to one, so consultStore does nothing if the store cannot be opened.
+func (ho *Handover) consultStore(ctx context.Context, r ReviewRequest, step *ReviewStep) (err error) {
+	if optional.Value(ho.Store()) == nil {
+		return nil
+	}
+	step.stack.LeftByTrial, err = ho.leftByTrial(ctx, record.StackID{Name: step.stack.Name(), Scope: step.stack.Scope()})
+	if err != nil || step.stack.Exists() || r.ChangeSet != "" {
+		return err
+	}
+	own, err := ho.StacksNamed(ctx, step.target.Name)
+	if len(own) > 0 {
+		return words.ReviewOwnStack.With(step.target.Name, ho.planInsteadOfReview(ctx, r, step))
+	}
+	return err
 }
 
 // throughLookupRole reaches a CDK stack in another account as cdk diff does. For any other it returns the cloud as it is.

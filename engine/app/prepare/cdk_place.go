@@ -293,7 +293,7 @@ func (sl *Selector) offlineRegion(ctx context.Context, s *assembly.Settings) str
 	if sl.Region != "" || s.Region == "" {
 		return shell
 	}
-	deployed := optional.Value(sl.stacksOfApp(ctx, s.OutputDir(), nil))
+	deployed := optional.Value(sl.stacksOfApp(ctx, s.OutputDir(), nil)) // An offline check must work without the store.
 	regions := lists.Map(deployed, func(id record.StackID) string { return id.Scope.Region })
 	if len(regions) > 0 && !slices.Contains(regions, s.Region) {
 		return shell

@@ -33,7 +33,11 @@ func (pl *Planner) withExporters(ctx context.Context, r *PlanSet) (*Selection, e
 	var brought []string
 	for _, s := range lists.Filter(r.Steps, func(s *Step) bool { return LacksValue(s.Err) }) {
 		importer := cmp.Or(s.Name, s.Request.Target)
-		undeployed, behind := pl.lackingExporters(ctx, file, s)
+		lacked, err := pl.lackedOutputs(ctx, file, s)
+		if err != nil {
+			return nil, err
+		}
+		undeployed, behind := lackingExporters(lacked)
 		s.Err = errors.Join(s.Err, pl.checkExportersAsked(inv, importer, behind))
 		for _, exporter := range undeployed {
 			if !slices.Contains(inv.Targets, exporter) && !slices.Contains(brought, exporter) {
@@ -67,8 +71,8 @@ func namesListedStacks(inv command.Invocation, file project.File) bool {
 }
 
 // lackingExporters returns the listed stacks that would give a step its values, but are not deployed, or not with that output.
-func (pl *Planner) lackingExporters(ctx context.Context, file project.File, s *Step) (undeployed, behind []string) {
-	for _, lack := range pl.lackedOutputs(ctx, file, s) {
+func lackingExporters(lacked []lackedOutput) (undeployed, behind []string) {
+	for _, lack := range lacked {
 		use := state.Use{Lookup: lack.lookup}
 		_, hasOutput := use.In(record.LastOutputs(lack.runs))
 		switch {
@@ -88,7 +92,7 @@ func (pl *Planner) hintAtLeftExporters(ctx context.Context, file project.File, s
 	if !hasProblems {
 		return
 	}
-	for _, lack := range pl.lackedOutputs(ctx, file, s) {
+	for _, lack := range optional.Value(pl.lackedOutputs(ctx, file, s)) {
 		for i := range problems {
 			if problems[i].Lookup == lack.lookup && record.CustodyOf(lack.runs).IsLeftToCloudFormation() {
 				problems[i].Hint = words.LeaveHasExporter.With(lack.exporter.Name).String()
@@ -111,14 +115,14 @@ func mayLack(err error, q resource.Lookup) bool {
 }
 
 // lackedOutputs passes over a lookup that several stacks would answer, since those are environments, and a guess could deploy the wrong one.
-func (pl *Planner) lackedOutputs(ctx context.Context, file project.File, s *Step) (lacked []lackedOutput) {
+func (pl *Planner) lackedOutputs(ctx context.Context, file project.File, s *Step) (lacked []lackedOutput, _ error) {
 	importer := cmp.Or(s.Name, s.Request.Target)
 	if !LacksValue(s.Err) || file.Stacks[importer].Name == "" {
-		return nil
+		return nil, nil
 	}
 	_, own, err := pl.Locate(ctx, importer, "", pl.Types.AnyCloudType())
-	if err != nil { // the plan reports it
-		return nil
+	if err != nil {
+		return nil, err
 	}
 	var lookups []resource.Lookup
 	offers := map[resource.Lookup][]string{}
@@ -140,11 +144,12 @@ func (pl *Planner) lackedOutputs(ctx context.Context, file project.File, s *Step
 		}
 		exporter := record.StackID{Name: offers[q][0], Scope: own.Scope}
 		runs, err := pl.Runs(ctx, exporter)
-		if err == nil { // "state check" reports what cannot be read
-			lacked = append(lacked, lackedOutput{lookup: q, exporter: exporter, runs: runs})
+		if err != nil {
+			return nil, err
 		}
+		lacked = append(lacked, lackedOutput{lookup: q, exporter: exporter, runs: runs})
 	}
-	return lacked
+	return lacked, nil
 }
 
 // bindLoosely binds a template without its lookups, and with the parameters that the file gives. It returns nil for a broken one.
@@ -204,7 +209,7 @@ func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []word
 // IsUnlisted is IsDroppedFrom for a reclaim.yaml.
 func (sl *Selector) IsUnlisted(ctx context.Context, id record.StackID) bool {
 	return optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) {
-		_, isObsolete := sl.stackInfo.HasLeftList(ctx, v, id)
-		return isObsolete, nil
+		_, isObsolete, err := sl.stackInfo.HasLeftList(ctx, v, id)
+		return isObsolete, err
 	}))
 }

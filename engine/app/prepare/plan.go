@@ -370,7 +370,7 @@ func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, e
 		}
 		if p, err := plan.Load(v, status.Fingerprint); p != nil || err != nil {
 			if p != nil && p.Basis.AsOf != "" {
-				p.Template.Given = release.GivenAtDeploy(v, id)
+				p.Template.Given, err = release.GivenAtDeploy(v, id)
 			}
 			return stackinfo.AsItRan(p, status.Template), err
 		}

@@ -53,8 +53,12 @@ func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []re
 	}
 	s := &StoredTarget{Run: run, Target: Target{File: run.Template, Name: w.ID.Name, region: w.ID.Scope.Region, runs: runs}}
 	var packed []byte
-	err := w.Store.Read(ctx, func(v record.View) (err error) {
-		if p := optional.Value(plan.Load(v, run.Plan)); p != nil { // without it, the path stays that of the machine that deployed
+	err := w.Store.Read(ctx, func(v record.View) error {
+		p, err := plan.LoadUsable(v, run.Plan)
+		if err != nil {
+			return err
+		}
+		if p != nil { // without it, the path stays that of the machine that deployed
 			here := pl.stackInfo.InThisCheckout(p).Template
 			s.File = here.Path
 			s.app = here.App

@@ -133,8 +133,12 @@ func (sl *Selector) findTarget(ctx context.Context, r Request, file project.File
 	}
 	listed, err := file.Pick(r.Target, r.Stack)
 	if err == nil && listed.Name == "" {
-		if stack, ok := sl.recordedTarget(ctx, r.Target); ok {
-			return t, sl.resolveRecorded(ctx, t, r, stack)
+		stack, storeErr := sl.recordedTarget(ctx, r.Target)
+		if storeErr != nil {
+			return nil, storeErr
+		}
+		if stack != nil {
+			return t, sl.resolveRecorded(ctx, t, r, *stack)
 		}
 		err = t.resolveFile(r, file)
 		listed = file.Stacks[t.Name]
@@ -159,7 +163,11 @@ func (sl *Selector) withTarget(ctx context.Context, r Request, file project.File
 		sole, stack, soleErr := sl.soleTarget(ctx, nil)
 		if soleErr == nil && (stack == "" || stack == r.Stack) { // a typo must not make a second stack
 			r.Target = sole
-		} else if _, ok := sl.recordedTarget(ctx, r.Stack); ok {
+			return r, nil
+		}
+		var recorded *stackinfo.Status
+		recorded, err = sl.recordedTarget(ctx, r.Stack)
+		if recorded != nil {
 			r.Target = r.Stack
 		}
 	}
@@ -237,15 +245,24 @@ func (sl *Selector) soleTarget(ctx context.Context, listed []string) (file, stac
 }
 
 // recordedTarget returns the stack that an argument names, if it names no file and the stack's template is known.
-func (sl *Selector) recordedTarget(ctx context.Context, arg string) (stack stackinfo.Status, ok bool) {
+// Otherwise it returns nil.
+func (sl *Selector) recordedTarget(ctx context.Context, arg string) (*stackinfo.Status, error) {
 	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
-		return stack, false
+		return nil, nil
+	}
+	namesakes, err := sl.StacksNamed(ctx, arg)
+	if len(namesakes) == 0 {
+		return nil, err
 	}
 	id, err := sl.FindStack(ctx, arg)
-	if err == nil {
-		stack, err = sl.stackInfo.Status(ctx, id)
+	if err != nil {
+		return nil, err
 	}
-	return stack, err == nil && stack.Replan != nil
+	stack, err := sl.stackInfo.Status(ctx, id)
+	if err != nil || stack.Replan == nil {
+		return nil, err
+	}
+	return &stack, nil
 }
 
 // resolveRecorded points t at the template of a stack's last deploy.

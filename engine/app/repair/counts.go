@@ -30,7 +30,7 @@ type Counts struct {
 // Counts reads only the store.
 func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (c Counts, _ error) {
-		last := rp.stackInfo.CurrentPlanIn(v, id)
+		last, planErr := rp.stackInfo.CurrentPlanIn(v, id)
 		deploys := last != nil && last.Verb == plan.VerbDeploy
 		runs, runErr := workspace.RunsOf(v, id)
 		records, _, recordErr := v.Records(id)
@@ -47,7 +47,7 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 			c.Missing = countMissing(last, records)
 		}
 		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool { return o.Kind == recovery.OrphanUnfinished }))
-		return c, cmp.Or(runErr, recordErr, deployErr, orphanErr)
+		return c, cmp.Or(planErr, runErr, recordErr, deployErr, orphanErr)
 	})
 }
 

@@ -107,8 +107,10 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 // StoredOrphans is recovery.Orphans without what another stack has taken over.
 func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recovery.Named) ([]recovery.Orphan, error) {
 	found, err := recovery.Orphans(v, id, named, rp.IsAlive)
-	isTakenOver := recovery.TakenOver(v, rp.Types.Lookup)
-	return slices.DeleteFunc(found, func(o recovery.Orphan) bool { return isTakenOver(o.Tombstone) }), err
+	if err != nil {
+		return nil, err
+	}
+	return recovery.WithoutTakenOver(v, rp.Types.Lookup, found, func(o *recovery.Orphan) *record.Tombstone { return o.Tombstone })
 }
 
 // orphansOf includes unconfirmed deletes and late requests.

@@ -136,7 +136,8 @@ func (rp *Repair) lastOwnerInCloudFormation(ctx context.Context, w *workspace.St
 // exporterOf names the stack that has handed an orphan's object to CloudFormation since, or is "". Not every type gets that one's tags.
 func (rp *Repair) exporterOf(ctx context.Context, o *Orphan) (string, error) {
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (string, error) {
-		return recovery.ReadHandovers(v).ExporterOf(o.Tombstone, o.Seen.Object.Key), nil
+		handovers, err := recovery.ReadHandovers(v)
+		return handovers.ExporterOf(o.Tombstone, o.Seen.Object.Key), err
 	})
 }
 

@@ -25,13 +25,23 @@ import (
 
 // withoutSpentApprovals drops the approvals of what is gone. A typo stays an error, except for a throwaway stack, whose deploy may
 // have ended early. This can only approve less.
-func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) command.Invocation {
+func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) (command.Invocation, error) {
+	var readErr error
 	present := sync.OnceValue(p.Names)
-	removed := sync.OnceValue(func() *names.Table { return optional.Value(rn.stackInfo.RemovedNames(ctx, p.Stack)) })
+	removed := sync.OnceValue(func() *names.Table {
+		table, err := rn.stackInfo.RemovedNames(ctx, p.Stack)
+		readErr = cmp.Or(readErr, err)
+		return table
+	})
 	inv.Unguarded = lists.Filter(inv.Unguarded, func(typed string) bool {
 		_, rest := prepare.SplitAlarms(p, []string{typed})
 		isUnknown := len(rest) > 0 && !isPattern(typed) && present().Lookup(typed) == nil
-		return !isUnknown || !optional.Value(rn.selector.HasOrHadAlarm(ctx, p.Stack.Name, typed))
+		if !isUnknown {
+			return true
+		}
+		isAlarm, err := rn.selector.HasOrHadAlarm(ctx, p.Stack.Name, typed)
+		readErr = cmp.Or(readErr, err)
+		return !isAlarm
 	})
 	var spent []string
 	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
@@ -53,32 +63,38 @@ func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv c
 			return false
 		})
 	}
-	return inv
+	return inv, readErr
 }
 
 // withoutSpentSelection takes what an earlier run has removed out of --only.
-func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []string) []string {
+func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []string) ([]string, error) {
 	if len(only) == 0 {
-		return nil
+		return nil, nil
 	}
 	_, unknown := p.WithDependencies(only)
-	removed := sync.OnceValue(func() *names.Table { return optional.Value(rn.stackInfo.RemovedNames(ctx, p.Stack)) })
+	if len(unknown) == 0 {
+		return only, nil
+	}
+	removed, err := rn.stackInfo.RemovedNames(ctx, p.Stack)
+	if err != nil {
+		return nil, err
+	}
 	return lists.Filter(only, func(id string) bool {
-		spent := slices.Contains(unknown, id) && prepare.Knows(removed(), id)
+		spent := slices.Contains(unknown, id) && prepare.Knows(removed, id)
 		if spent {
 			rn.Tell(words.OnlySpent.With(id))
 		}
 		return !spent
-	})
+	}), nil
 }
 
 // deletedSince returns the deletes of a saved plan whose records are gone.
-func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) map[record.Ref]bool {
+func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) (map[record.Ref]bool, error) {
 	deletes := lists.Where(p.Items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Delete })
 	if len(deletes) == 0 || len(p.Moves) > 0 { // Before a move, a record is still under its old ID.
-		return nil
+		return nil, nil
 	}
-	return optional.Value(workspace.Read(ctx, rn.Workspace, func(v record.View) (map[record.Ref]bool, error) {
+	return workspace.Read(ctx, rn.Workspace, func(v record.View) (map[record.Ref]bool, error) {
 		gone := map[record.Ref]bool{}
 		for _, it := range deletes {
 			_, found, err := v.Record(p.Stack, it.ID, it.Gen)
@@ -90,7 +106,7 @@ func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) map[record.Ref
 			}
 		}
 		return gone, nil
-	}))
+	})
 }
 
 // toApprove is the plan without the deletes that have happened. Nobody is asked about those, and that does not approve them.

@@ -72,7 +72,10 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 		}
 		isSaved := step.Change.Asked.Verb == ""
 		if isSaved && part.Plan.Verb == plan.VerbDeploy {
-			part.deleted = rn.deletedSince(ctx, part.Plan)
+			part.deleted, err = rn.deletedSince(ctx, part.Plan)
+			if err != nil {
+				return nil, err
+			}
 		}
 		part.UpdatedEarlier, err = rn.updatedEarlier(ctx, part)
 		if err != nil {
@@ -110,14 +113,17 @@ func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, c
 		return nil, consent{}, err
 	}
 	inv := step.Request.Invocation
-	part := &Part{Step: step, only: rn.withoutSpentSelection(ctx, whole, inv.Only)}
+	only, err := rn.withoutSpentSelection(ctx, whole, inv.Only)
+	if err != nil {
+		return nil, consent{}, err
+	}
+	part := &Part{Step: step, only: only}
 	if len(inv.Only) > 0 && len(part.only) == 0 {
 		part.Spent = true
 		part.Plan = whole.Filter(func(*plan.Item) bool { return false })
 		part.Plan.Outputs = nil
 		return part, consent{}, nil
 	}
-	var err error
 	part.Plan, err = whole.Select(part.only)
 	if err != nil {
 		return nil, consent{}, err
@@ -125,7 +131,11 @@ func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, c
 	if inv.Verb == command.Watch {
 		return part, consent{given: rn.watchGrants(part.Plan)}, nil
 	}
-	c, err := rn.consentTo(part.Plan, rn.withoutSpentApprovals(ctx, whole, inv))
+	inv, err = rn.withoutSpentApprovals(ctx, whole, inv)
+	if err != nil {
+		return nil, consent{}, err
+	}
+	c, err := rn.consentTo(part.Plan, inv)
 	part.AllowDataLoss = c.losses
 	part.alarms = c.alarms
 	if step.Reviewed != nil && err == nil {

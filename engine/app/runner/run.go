@@ -18,7 +18,6 @@ import (
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -302,7 +301,7 @@ func (rn *Runner) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (*
 		return nil, err
 	}
 	last, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (*plan.Plan, error) {
-		return optional.Value(plan.Last(v, id)), nil // A plan that cannot be decoded is removed too.
+		return plan.LastUsable(v, id) // A plan that cannot be decoded is removed too.
 	})
 	if err != nil {
 		return nil, err

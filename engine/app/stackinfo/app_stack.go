@@ -79,8 +79,11 @@ func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackI
 		return false, err
 	}
 	last := record.LastDeploy(runs)
-	if !s.HasLeft(ctx, last) || last.Basis.Throwaway || s.hasOtherContext(v, last) {
+	if !s.HasLeft(ctx, last) || last.Basis.Throwaway {
 		return false, nil
+	}
+	if differs, err := s.hasOtherContext(v, last); differs || err != nil {
+		return false, err
 	}
 	own, err := record.UsableRecords(v, record.StackID{Name: s.Name, Scope: old.Scope})
 	if err != nil || len(own) > 0 {
@@ -105,49 +108,64 @@ func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackI
 // mayNeed reports whether this stack may be another stack's successor, or wants one of its resources back.
 // It answers yes if the store cannot tell, so that no destroy is suggested.
 func (s AppStack) mayNeed(ctx context.Context, v record.View, old record.StackID) bool {
-	succeeds, err := s.Succeeds(ctx, v, old)
-	return succeeds || err != nil || s.wantsBack(v, old)
+	if succeeds, err := s.Succeeds(ctx, v, old); succeeds || err != nil {
+		return true
+	}
+	wants, err := s.wantsBack(v, old)
+	return wants || err != nil
 }
 
 // hasOtherContext reports whether a deploy ran the app with other context values than this one.
-func (s AppStack) hasOtherContext(v record.View, deploy *record.Execution) bool {
-	p := optional.Value(plan.Load(v, deploy.Plan))
-	return p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context)
+func (s AppStack) hasOtherContext(v record.View, deploy *record.Execution) (bool, error) {
+	p, err := plan.LoadUsable(v, deploy.Plan)
+	return p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context), err
 }
 
 // isOtherEnvironment reports whether another stack seems to belong to another environment of the app, as production does for a preview.
 // It was then deployed with none of the app's present stacks, and with another context or without being throwaway as they are.
-func (s AppStack) isOtherEnvironment(v record.View, other record.StackID) bool {
-	runs := optional.Value(v.Executions(other))
+func (s AppStack) isOtherEnvironment(v record.View, other record.StackID) (bool, error) {
+	runs, err := v.Executions(other)
 	theirs := record.LastDeploy(runs)
-	if theirs == nil || slices.ContainsFunc(theirs.Basis.AppStacks, s.IsListed) {
-		return false
+	if err != nil || theirs == nil || slices.ContainsFunc(theirs.Basis.AppStacks, s.IsListed) {
+		return false, err
 	}
-	runs = optional.Value(v.Executions(record.StackID{Name: s.Name, Scope: other.Scope}))
+	if differs, err := s.hasOtherContext(v, theirs); differs || err != nil {
+		return differs, err
+	}
+	runs, err = v.Executions(record.StackID{Name: s.Name, Scope: other.Scope})
 	ours := record.LastDeploy(runs)
-	return s.hasOtherContext(v, theirs) || (ours != nil && ours.Basis.Throwaway != theirs.Basis.Throwaway)
+	return ours != nil && ours.Basis.Throwaway != theirs.Basis.Throwaway, err
 }
 
 // wantsBack reports whether another stack has a resource that moved there from this one, and that this one's template has again.
-func (s AppStack) wantsBack(v record.View, old record.StackID) bool {
-	theirs := optional.Value(record.UsableRecords(v, old))
+func (s AppStack) wantsBack(v record.View, old record.StackID) (bool, error) {
+	theirs, err := record.UsableRecords(v, old)
+	var movedOut []string
 	for i := range theirs {
-		for _, was := range lists.Filter(theirs[i].MovedFrom, func(d record.Departure) bool { return d.From.Stack == s.Name }) {
-			own := optional.Value(record.UsableRecords(v, record.StackID{Name: s.Name, Scope: old.Scope}))
-			recorded := slices.ContainsFunc(own, func(r record.Record) bool { return r.ID == was.From.ID })
-			if declared := optional.Value(template.ParseFile(s.File)); !recorded && declared != nil && declared.Line(was.From.ID) > 0 {
-				return true
+		for _, was := range theirs[i].MovedFrom {
+			if was.From.Stack == s.Name {
+				movedOut = append(movedOut, was.From.ID)
 			}
 		}
 	}
-	return false
+	if len(movedOut) == 0 || err != nil {
+		return false, err
+	}
+	own, err := record.UsableRecords(v, record.StackID{Name: s.Name, Scope: old.Scope})
+	declared := optional.Value(template.ParseFile(s.File)) // A template that cannot be parsed cannot be deployed either.
+	return slices.ContainsFunc(movedOut, func(id string) bool {
+		isRecorded := slices.ContainsFunc(own, func(r record.Record) bool { return r.ID == id })
+		return !isRecorded && declared != nil && declared.Line(id) > 0
+	}), err
 }
 
 // StillNeeded reports whether a stack that is not in an assembly seems to be in use all the same. No destroy is suggested then.
+// It also answers yes if the store cannot tell.
 func StillNeeded(ctx context.Context, v record.View, old record.StackID, all *assembly.Assembly) bool {
 	return all != nil && slices.ContainsFunc(all.Stacks, func(s *assembly.Stack) bool {
 		own := StackOfAssembly(s)
-		return own.isOtherEnvironment(v, old) || own.mayNeed(ctx, v, old)
+		isOther, err := own.isOtherEnvironment(v, old)
+		return isOther || err != nil || own.mayNeed(ctx, v, old)
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
-	"reclaim/engine/support/optional"
 )
 
 // A Release is one command in the history of an app, with what it set out to change.
@@ -39,22 +38,32 @@ func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Rele
 		}
 		releases := make([]Release, len(entries))
 		for i, entry := range entries {
-			releases[i] = releaseOf(v, entry, locks)
+			releases[i], err = releaseOf(v, entry, locks)
+			if err != nil {
+				return nil, err
+			}
 		}
 		return releases, nil
 	})
 }
 
-func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) Release {
-	r := Release{Entry: entry, Missing: entry.NeverStarted(v)}
+func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Release, error) {
+	missing, err := entry.NeverStarted(v)
+	if err != nil {
+		return Release{}, err
+	}
+	r := Release{Entry: entry, Missing: missing}
 	for _, run := range entry.Runs {
 		if i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run.ID }); i >= 0 {
 			r.Lock = locks[i]
 		}
-		p := optional.Value(plan.Load(v, run.Plan))
+		p, err := plan.LoadUsable(v, run.Plan)
+		if err != nil {
+			return Release{}, err
+		}
 		if p != nil && run.Verb == entry.Runs[0].Verb {
 			r.Plans = append(r.Plans, plan.Entry{Path: run.Stack.Name, Plan: p})
 		}
 	}
-	return r
+	return r, nil
 }

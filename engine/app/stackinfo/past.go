@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
-	"reclaim/engine/support/optional"
 )
 
 // Past is all that is known of one run.
@@ -31,7 +30,10 @@ func (si *Reader) Past(ctx context.Context, run record.Execution) (Past, error) 
 		if err != nil {
 			return past, err
 		}
-		past.Plan = optional.Value(plan.Load(v, run.Plan))
+		past.Plan, err = plan.LoadUsable(v, run.Plan)
+		if err != nil {
+			return past, err
+		}
 		past.Events = written
 		past.Retold = !coversRun(written, run)
 		if past.Retold {

@@ -9,31 +9,36 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
-	"reclaim/engine/support/optional"
 )
 
 // CurrentPlan returns the plan that tells how a stack stands, or nil. That is its last plan, unless this is of a branch or of
 // another template, and never ran. Then it is the plan that ran last.
 func (si *Reader) CurrentPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return si.CurrentPlanIn(v, id), nil })
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return si.CurrentPlanIn(v, id) })
 }
 
-// CurrentPlanIn is CurrentPlan within a view. It leaves what cannot be read for "state check" to report.
-func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) *plan.Plan {
-	last := optional.Value(plan.Last(v, id))
-	runs := optional.Value(v.Executions(id))
+// CurrentPlanIn is CurrentPlan within a view. It leaves damaged entries for "state check" to report.
+func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) (*plan.Plan, error) {
+	last, err := plan.LastUsable(v, id)
+	if err != nil {
+		return nil, err
+	}
+	runs, err := v.Executions(id)
+	if err := record.SkipDamaged(err); err != nil {
+		return nil, err
+	}
 	if last != nil && si.isOfThisCheckout(last, record.LastWithParameters(runs)) {
-		return last
+		return last, nil
 	}
 	for _, run := range slices.Backward(runs) {
 		if run.Refused {
 			continue
 		}
-		if p := optional.Value(plan.Load(v, run.Plan)); p != nil {
-			return p
+		if p, err := plan.LoadUsable(v, run.Plan); p != nil || err != nil {
+			return p, err
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // isOfThisCheckout reports whether a plan is of the stack's own template, as that file is here and now. deployed may be nil.

@@ -15,15 +15,15 @@ import (
 
 // HasLeftList reports whether a stack was deployed or planned as one of the reclaim.yaml, and is no longer listed. isObsolete is set if
 // it has resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
-func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool) {
-	file := optional.Value(si.Project())
+func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool, _ error) {
+	file := optional.Value(si.Project()) // A broken file lists no stacks, and must not stop a status.
 	if len(file.Stacks) == 0 || file.Stacks[id.Name].Name != "" {
-		return false, false
+		return false, false, nil
 	}
-	last := lastDeployedOrPlanned(v, id)
+	last, err := lastDeployedOrPlanned(v, id)
 	wasListed := last != nil && last.Basis.CDK.Stack == "" && slices.Contains(last.Basis.AppStacks, id.Name)
 	if !wasListed {
-		return false, false
+		return false, false, err
 	}
 	isNeeded := false
 	for _, name := range file.Names() {
@@ -33,35 +33,39 @@ func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.Stac
 		hasLeft = hasLeft || isSameApp
 		isNeeded = isNeeded || s.mayNeed(ctx, v, id)
 	}
-	records := optional.Value(record.UsableRecords(v, id))
-	return hasLeft, hasLeft && len(records) > 0 && !isNeeded
+	records, err := record.UsableRecords(v, id)
+	return hasLeft, hasLeft && len(records) > 0 && !isNeeded, record.SkipDamaged(err)
 }
 
 // lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack that never ran, its last plan stands in.
-func lastDeployedOrPlanned(v record.View, id record.StackID) *record.Execution {
-	runs := optional.Value(v.Executions(id))
+func lastDeployedOrPlanned(v record.View, id record.StackID) (*record.Execution, error) {
+	runs, err := v.Executions(id)
+	if err := record.SkipDamaged(err); err != nil {
+		return nil, err
+	}
 	if len(runs) > 0 {
-		return record.LastDeploy(runs)
+		return record.LastDeploy(runs), nil
 	}
-	p := optional.Value(plan.Last(v, id))
+	p, err := plan.LastUsable(v, id)
 	if p == nil {
-		return nil
+		return nil, err
 	}
-	return &record.Execution{Stack: id, Template: p.Template.Path, Basis: p.Basis}
+	return &record.Execution{Stack: id, Template: p.Template.Path, Basis: p.Basis}, nil
 }
 
 // markUnlisted is markRemoved for a stack that has left a reclaim.yaml.
-func (si *Reader) markUnlisted(v record.View, s *Status) {
-	hasLeft, isObsolete := si.HasLeftList(context.Background(), v, s.ID)
+func (si *Reader) markUnlisted(v record.View, s *Status) error {
+	hasLeft, isObsolete, err := si.HasLeftList(context.Background(), v, s.ID)
 	s.Removed = s.Removed || hasLeft
 	s.Unlisted = hasLeft
 	if isObsolete {
 		s.destroy = new(command.Words(command.Destroy, workspace.ShortName(v, s.ID)))
 	}
+	return err
 }
 
 // markRemoved offers a destroy in place of a plan, if the stack has left its CDK app.
-func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assembly.Cache) {
+func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assembly.Cache) (err error) {
 	for _, r := range runs {
 		if r.Template == s.Template && r.Plan != "" {
 			s.Removed = r.Basis.CDK.Stack != "" && apps.Removed(r.Template, r.Basis.CDK.Stack)
@@ -69,23 +73,30 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 	}
 	if dir, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
 		s.Replan = new(command.PlanOf(fileutil.Relative(dir), "")) // A plan that names the stack would not find it.
-		s.Removed = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
+		s.Removed, err = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
 	}
 	if s.Removed && len(s.Counts) > 0 && !StillNeeded(context.Background(), v, s.ID, apps[assembly.Root(s.Template)]) {
 		s.destroy = new(command.Words(command.Destroy, workspace.ShortName(v, s.ID))) // only a guess, so it never lifts termination protection
 	}
+	return err
 }
 
 // deployedWithout reports whether the newest deploy from the assembly in a folder was of an app that lacked a stack.
-func deployedWithout(v record.View, stack, dir string) bool {
+func deployedWithout(v record.View, stack, dir string) (bool, error) {
 	newest := &record.Execution{}
-	ids := optional.Value(v.Stacks())
+	ids, err := v.Stacks()
+	if err := record.SkipDamaged(err); err != nil {
+		return false, err
+	}
 	for _, id := range ids {
-		runs := optional.Value(v.Executions(id))
+		runs, err := v.Executions(id)
+		if err := record.SkipDamaged(err); err != nil {
+			return false, err
+		}
 		last := record.LastWithParameters(runs)
 		if last != nil && assembly.Root(last.Template) == dir && last.Began.After(newest.Began) {
 			newest = last
 		}
 	}
-	return len(newest.Basis.AppStacks) > 0 && !slices.Contains(newest.Basis.AppStacks, stack)
+	return len(newest.Basis.AppStacks) > 0 && !slices.Contains(newest.Basis.AppStacks, stack), nil
 }

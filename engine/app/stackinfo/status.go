@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
@@ -158,9 +157,8 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 	notes, noteErr := v.Tombstones(id)
 	moving := record.Moving(notes)
 	_, unconfirmed := record.SplitTombstones(notes)
-	notes = recovery.OrphanNotes(notes, records)
-	isTakenOver := recovery.TakenOver(v, si.Types.Lookup)
-	notes = slices.DeleteFunc(notes, func(t record.Tombstone) bool { return isTakenOver(&t) })
+	notes, ownerErr := recovery.WithoutTakenOver(v, si.Types.Lookup, recovery.OrphanNotes(notes, records),
+		func(t *record.Tombstone) *record.Tombstone { return t })
 	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
 	s.mayHaveOrphans = slices.ContainsFunc(notes, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
 	for i := range records {
@@ -181,7 +179,7 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting) > 0 {
 		s.Names = record.Names(records)
 	}
-	if err := cmp.Or(recordErr, lockErr, noteErr, si.addLastRun(v, &s, apps)); err != nil {
+	if err := cmp.Or(recordErr, lockErr, noteErr, ownerErr, si.addLastRun(v, &s, apps)); err != nil {
 		return s, err
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
@@ -243,7 +241,12 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	}
 	custody := record.CustodyOf(runs)
 	s.HalfImported = custody.IsOnTrial()
-	s.LettingGo = s.HalfImported && record.LettingGo(v, s.ID)
+	if s.HalfImported {
+		s.LettingGo, err = record.LettingGo(v, s.ID)
+		if err != nil {
+			return err
+		}
+	}
 	if s.HalfImported && s.Resume == nil {
 		si.addRestOfImport(v, s, runs)
 	}
@@ -260,24 +263,31 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	}
 	var onlyPlan *plan.Plan
 	if record.LastDeploy(runs) == nil || s.Template == "" {
-		onlyPlan = optional.Value(plan.Last(v, s.ID))
+		onlyPlan, err = plan.LastUsable(v, s.ID)
+		if err != nil {
+			return err
+		}
 	}
 	s.Replan = si.replanning(v, s, onlyPlan)
-	si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan))
+	if err := si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan)); err != nil {
+		return err
+	}
 	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
 	s.mayRollBack = s.failedRelease != "" && release.MayRollBack(v, s.ID, runs, s.failedRelease)
-	s.givenUp = record.DestroyedLast(runs) && !si.plannedSince(v, s.ID, s.Last.Ended)
-	s.Destroyed = s.givenUp && s.leavesNothing()
-	s.TrialEnded = custody.Holder == record.TrialEnded && !si.plannedSince(v, s.ID, s.Last.Ended)
-	s.markRemoved(v, runs, apps)
-	si.markUnlisted(v, s)
-	return nil
+	if err := si.markEnded(v, s, runs); err != nil {
+		return err
+	}
+	if err := s.markRemoved(v, runs, apps); err != nil {
+		return err
+	}
+	return si.markUnlisted(v, s)
 }
 
 // addRestOfImport resumes an import only if it has stopped. A trial may last for many releases, and finishing it deletes
 // CloudFormation's stack, so that must not pass for the way to go on with another run.
 func (si *Reader) addRestOfImport(v record.View, s *Status, runs []record.Execution) {
-	finish := si.InRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, record.TrialImporters(v, s.ID)...))
+	importers := optional.Value(record.TrialImporters(v, s.ID))
+	finish := si.InRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, importers...))
 	stopped := stoppedImport(runs)
 	ofImporter := stoppedImportOfImporter(v, s.ID)
 	switch {
@@ -309,7 +319,7 @@ func stoppedImport(runs []record.Execution) *record.Execution {
 
 // stoppedImportOfImporter is stoppedImport for the stacks on trial that import from one.
 func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution {
-	for _, name := range record.TrialImporters(v, id) {
+	for _, name := range optional.Value(record.TrialImporters(v, id)) {
 		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: id.Scope}))
 		if stopped := stoppedImport(runs); stopped != nil {
 			return stopped
@@ -330,16 +340,17 @@ func basisAfterRollback(v record.View, runs []record.Execution) *record.Executio
 }
 
 // addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
-func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) {
-	stopped := release.StoppedInApp(v, s.ID, runs, appStacks)
+func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) error {
+	stopped, err := release.StoppedInApp(v, s.ID, runs, appStacks)
 	switch {
 	case stopped == nil:
 	case release.IsOfDeploy(stopped):
 		s.Retry = si.retryOf(v, stopped)
-		s.Pending = release.StillPending(v, stopped)
+		s.Pending, err = release.StillPending(v, stopped)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}
+	return err
 }
 
 func (s *Status) leavesNothing() bool {
@@ -347,10 +358,22 @@ func (s *Status) leavesNothing() bool {
 	return s.Lock == nil && !hasRecords && s.Notes == 0
 }
 
-// plannedSince reports whether a deploy of the stack was planned after a time.
-func (si *Reader) plannedSince(v record.View, id record.StackID, at time.Time) bool {
-	p := si.CurrentPlanIn(v, id)
-	return p != nil && p.Verb == plan.VerbDeploy && p.MadeAt.After(at)
+// markEnded notes that the last run has destroyed the stack or ended its trial, unless a deploy was planned since.
+func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) error {
+	wasDestroyed := record.DestroyedLast(runs)
+	trialHasEnded := record.CustodyOf(runs).Holder == record.TrialEnded
+	if !wasDestroyed && !trialHasEnded {
+		return nil
+	}
+	p, err := si.CurrentPlanIn(v, s.ID)
+	plannedSince := p != nil && p.Verb == plan.VerbDeploy && p.MadeAt.After(s.Last.Ended)
+	if plannedSince || err != nil {
+		return err
+	}
+	s.givenUp = wasDestroyed
+	s.Destroyed = wasDestroyed && s.leavesNothing()
+	s.TrialEnded = trialHasEnded
+	return nil
 }
 
 // addRest notes what the last run of a plan has left to resume.

@@ -20,17 +20,17 @@ func (si *Reader) HalfImported(ctx context.Context, id record.StackID) (bool, er
 
 // TrialImporters is record.TrialImporters.
 func (si *Reader) TrialImporters(ctx context.Context, id record.StackID) ([]string, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) { return record.TrialImporters(v, id), nil })
+	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) { return record.TrialImporters(v, id) })
 }
 
-// TrialObstacles is state.TrialObstacles.
+// TrialObstacles is state.TrialObstacles, for advice.
 func (si *Reader) TrialObstacles(ctx context.Context, ids ...record.StackID) words.Messages {
-	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (words.Messages, error) { return state.TrialObstacles(v, ids...), nil }))
+	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (words.Messages, error) { return state.TrialObstacles(v, ids...) }))
 }
 
-// LettingGo is record.LettingGo.
+// LettingGo is record.LettingGo, to choose the wording of a message.
 func (si *Reader) LettingGo(ctx context.Context, id record.StackID) bool {
-	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) { return record.LettingGo(v, id), nil }))
+	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) { return record.LettingGo(v, id) }))
 }
 
 // FinishImportCommand ends a stack's trial by finishing its import, together with those of its importers.

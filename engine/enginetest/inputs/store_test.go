@@ -60,6 +60,19 @@ var scenarios = map[string]scenario{
 		isNewStack: true,
 		exit:       4,
 	},
+	"plan of a stack that only the store names": {
+		files:   map[string]string{"reclaim.yaml": "moved: []"},
+		command: "plan web",
+	},
+	"plan that needs an undeployed stack": {
+		files: map[string]string{
+			"more.yaml":    "Resources: {More: {Type: AWS::Logs::LogGroup}}\nOutputs: {More: {Value: !Ref More, Export: {Name: more}}}",
+			"web.yaml":     strings.Replace(webStack, "!ImportValue orders", "!ImportValue more", 1),
+			"reclaim.yaml": strings.Replace(bothStacks, "{data:", "{more: {template: more.yaml}, data:", 1),
+		},
+		command:    "plan web",
+		isNewStack: true,
+	},
 	"destroy": {command: "destroy web --ignore-protection --allow-delete Access --allow-data-loss Access" + unattended},
 }
 

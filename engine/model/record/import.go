@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 )
 
 // ImportedStack is a CloudFormation stack whose resources an import records.
@@ -64,14 +63,25 @@ func StepStackGone(name string) string { return "import:" + name + ":gone" }
 
 // LettingGo reports whether an unfinished import may have deleted CloudFormation's stack, or has found it deleted. The stack of an importer
 // counts too, since its trial would have to end first. Only finishing the import is then sure to work.
-// It serves only advice, so it passes over what cannot be read.
-func LettingGo(v View, id StackID) bool {
-	names := append(TrialImporters(v, id), id.Name)
-	return slices.ContainsFunc(names, func(name string) bool { return stackMayBeGone(v, StackID{Name: name, Scope: id.Scope}) })
+// It skips damaged entries.
+func LettingGo(v View, id StackID) (bool, error) {
+	importers, err := TrialImporters(v, id)
+	if err != nil {
+		return false, err
+	}
+	for _, name := range append(importers, id.Name) {
+		if gone, err := stackMayBeGone(v, StackID{Name: name, Scope: id.Scope}); gone || err != nil {
+			return gone, err
+		}
+	}
+	return false, nil
 }
 
-func stackMayBeGone(v View, id StackID) bool {
-	runs := optional.Value(v.Executions(id))
+func stackMayBeGone(v View, id StackID) (bool, error) {
+	runs, err := v.Executions(id)
+	if err := SkipDamaged(err); err != nil {
+		return false, err
+	}
 	var attempts []string
 	for _, e := range runs {
 		switch {
@@ -82,11 +92,12 @@ func stackMayBeGone(v View, id StackID) bool {
 		}
 	}
 	if len(attempts) == 0 {
-		return false
+		return false, nil
 	}
-	steps := optional.Value(v.Steps(id, 0, 0))
+	steps, err := v.Steps(id, 0, 0)
 	signs := []string{StepCall(id.Name, CallDeleteStack, "before"), StepStackGone(id.Name)}
-	return slices.ContainsFunc(steps, func(s Step) bool { return slices.Contains(signs, s.Name) && slices.Contains(attempts, s.Execution) })
+	isSign := func(s Step) bool { return slices.Contains(signs, s.Name) && slices.Contains(attempts, s.Execution) }
+	return slices.ContainsFunc(steps, isSign), SkipDamaged(err)
 }
 
 // LastTrialWithDeploy returns the first run and the last deploy of the newest ended trial that had one.
@@ -160,12 +171,18 @@ func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.compl
 
 // TrialImporters names the stacks that import a stack's exports or read its outputs, however indirectly, and that are on trial too.
 // Each comes before those that it imports from. Their imports must finish first, and their trials may use what only its own has added.
-// No resource is lost if one is missing, so it passes over what cannot be read.
-func TrialImporters(v View, id StackID) (names []string) {
+// No resource is lost if one is missing, so it skips damaged entries.
+func TrialImporters(v View, id StackID) ([]string, error) {
 	importers := map[string][]string{} // by exporter
-	ids := optional.Value(v.Stacks())
+	ids, err := v.Stacks()
+	if err := SkipDamaged(err); err != nil {
+		return nil, err
+	}
 	for _, other := range ids {
-		runs := optional.Value(v.Executions(other))
+		runs, err := v.Executions(other)
+		if err := SkipDamaged(err); err != nil {
+			return nil, err
+		}
 		if other.Scope != id.Scope || !CustodyOf(runs).IsOnTrial() {
 			continue
 		}
@@ -177,7 +194,7 @@ func TrialImporters(v View, id StackID) (names []string) {
 		}
 	}
 	order := lists.Postorder([]string{id.Name}, func(name string) []string { return importers[name] })
-	return order[:len(order)-1]
+	return order[:len(order)-1], nil
 }
 
 // ImportArgs are the arguments that import a stack or finish its import, together with those of the stacks that import from it.
