@@ -87,6 +87,14 @@ func (s *Subject) pinFoundName() {
 	}
 }
 
+// containsNewName reports whether a text contains a name that the plan has generated for a new dependency.
+func (s *Subject) containsNewName(text string) bool {
+	return slices.ContainsFunc(s.absentDeps, func(id string) bool {
+		name := s.planned(id).Name
+		return name != "" && strings.Contains(text, name)
+	})
+}
+
 // TakeFoundName gives s the name of the object that was found for it. A new name would call for a replacement.
 func (s *Subject) TakeFoundName() {
 	if obs := s.Look.Object(); obs != nil && s.Generated && s.Record == nil {

@@ -252,8 +252,9 @@ func (s *Subject) conceal() {
 	s.Look.Obs = &obs
 }
 
-// keyToRead returns the key to read: the record's, the one typed for an adoption, or the template's. It is nil if unknown or newly
-// generated.
+// keyToRead returns the key to read: the record's, the one typed for an adoption, or the template's. It is nil if unknown.
+// A plan also reads no key with a name that it has just generated, such as that of a new role's inline policy, because
+// nothing can be there yet. The run reads it before the create (S5).
 func keyToRead(s *Subject) (resource.Key, error) {
 	schema := s.Provider.Schema()
 	if s.Record != nil {
@@ -266,7 +267,8 @@ func keyToRead(s *Subject) (resource.Key, error) {
 		return nil, nil
 	}
 	key, ok := schema.KeyOf(s.Desired, s.Look.Machine)
-	if !ok {
+	isNew := !s.sendsNext() && schema.AllObjectsHave(key, s.containsNewName)
+	if !ok || isNew {
 		return nil, nil
 	}
 	return key, nil

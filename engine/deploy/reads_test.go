@@ -3,6 +3,7 @@ package deploy_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -122,5 +123,33 @@ func TestAnInterruptedTakeoverWaitIsNotSkipped(t *testing.T) {
 	w.clock.skew = 0 // the interrupted sleep did not pass
 	if wantDone(t, w.destroy()); w.clock.skew < 30*time.Second {
 		t.Errorf("the next run waited %s", w.clock.skew)
+	}
+}
+
+// S5
+func TestAPlanReadsNoKeyThatContainsANewlyGeneratedName(t *testing.T) {
+	const (
+		role = "  Role: {Type: AWS::IAM::Role, Properties: {AssumeRolePolicyDocument: {Statement: " +
+			"[{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]}%s}}\n"
+		policy = "  Policy: {Type: AWS::IAM::Policy, Properties: {PolicyName: data, PolicyDocument: {Statement: " +
+			"[{Effect: Allow, Action: s3:GetObject, Resource: '*'}]}, %s}}\n"
+	)
+	for name, c := range map[string]struct {
+		roleName, holders string
+		reads             bool
+	}{
+		"only a new role":         {holders: "Roles: [!Ref Role]"},
+		"a role with a name":      {holders: "Roles: [!Ref Role]", roleName: ", RoleName: shop", reads: true},
+		"a new and another role":  {holders: "Roles: [!Ref Role, admins]", reads: true},
+		"a new role and one user": {holders: "Roles: [!Ref Role], Users: [alice]", reads: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, quickCloud)
+			text := stack(fmt.Sprintf(role, c.roleName) + fmt.Sprintf(policy, c.holders))
+			calls := w.during(func() { w.plan(w.graph(text)) })
+			if slices.Contains(calls, "GetRolePolicy") != c.reads {
+				t.Errorf("the plan sent %v, want GetRolePolicy: %t", calls, c.reads)
+			}
+		})
 	}
 }

@@ -56,6 +56,21 @@ func (s *Schema) CountMembers(key Key) (n int) {
 	return n
 }
 
+// AllObjectsHave reports whether each object that a key addresses has a matching part in its address. A key with members
+// addresses one object for each member.
+func (s *Schema) AllObjectsHave(key Key, match func(part string) bool) bool {
+	var members []string
+	for part, text := range key {
+		switch {
+		case s.listsMembers(part):
+			members = append(members, strings.Fields(text)...)
+		case match(text):
+			return true
+		}
+	}
+	return len(members) > 0 && !slices.ContainsFunc(members, func(name string) bool { return !match(name) })
+}
+
 func (s *Schema) listsMembers(part string) bool {
 	return s.Param(part) != nil && s.Param(part).Mode == MemberParam
 }
