@@ -30,6 +30,8 @@ type update struct {
 	outside map[string]any
 	// want has a part of the text that each path of the stored resource must have after the edit.
 	want map[string]string
+	// gone has the paths that the stored resource must no longer have after the edit.
+	gone []string
 }
 
 const (
@@ -244,6 +246,18 @@ var updates = map[string]update{
 		outside: map[string]any{"Code": "a hotfix"},
 		want:    map[string]string{"Code": "one.js"},
 	},
+	"a resolver goes from mapping templates in S3 to JavaScript": {
+		typ: "AppSync::Resolver", properties: resolver + `%s`,
+		before: `RequestMappingTemplateS3Location: "s3://code/request.vtl", ResponseMappingTemplateS3Location: "s3://code/response.vtl"`,
+		after:  `CodeS3Location: "s3://code/one.js", Runtime: {Name: APPSYNC_JS, RuntimeVersion: 1.0.0}`,
+		want:   map[string]string{"Code": "one.js"},
+		gone:   []string{"RequestMappingTemplate", "ResponseMappingTemplate"},
+	},
+	"a resolver goes from JavaScript in S3 to a direct Lambda resolver": {
+		typ: "AppSync::Resolver", properties: resolver + `%s`,
+		before: `CodeS3Location: "s3://code/one.js", Runtime: {Name: APPSYNC_JS, RuntimeVersion: 1.0.0}`,
+		gone:   []string{"Code", "Runtime"},
+	},
 	"an AppSync function gets one new mapping template from S3": {
 		typ: "AppSync::FunctionConfiguration", before: "one", after: "two",
 		properties: `ApiId: api, Name: orders, DataSourceName: table, RequestMappingTemplateS3Location: "s3://code/%s.vtl",
@@ -339,6 +353,11 @@ func (u update) check(a *account, withOutsideChange bool) {
 		isAboutOutsideChange := !withOutsideChange && strings.Contains(a.asJSON(u.outside), part)
 		if got := models.Text(a.ours(u.typ).Model, path); !isAboutOutsideChange && !strings.Contains(got, part) {
 			a.Errorf("%s is %s, want %s in it", path, got, part)
+		}
+	}
+	for _, path := range u.gone {
+		if got := models.Get(a.ours(u.typ).Model, path); got != nil {
+			a.Errorf("%s is still %v", path, got)
 		}
 	}
 }

@@ -142,7 +142,7 @@ func TestRulesForUpdatesAreOfWhatThereIs(t *testing.T) {
 				paths = append(paths, typ+"/"+path)
 				return value.Value{}
 			}
-			rule.when(states{read: note, patched: note, deployed: note})
+			rule.when(states{read: note, patched: note, deployed: note, desired: note})
 		}
 	}
 	for _, path := range paths {

@@ -29,6 +29,7 @@ type states struct {
 	read     model // before the update
 	patched  model // after the steps so far
 	deployed model // what the last deploy declared
+	desired  model // what the object should have now
 }
 
 // model returns the value at a path of names joined by "/".
@@ -119,11 +120,12 @@ var exclusions = map[string][]exclusion{
 	"AWS::StepFunctions::StateMachine": {{"DefinitionString", beside("Definition", "DefinitionS3Location")}},
 }
 
-// resolverSources removes the old text beside a new location of it. Nobody has reported which of the two would win.
+// resolverSources removes the text that a read returns for an S3 location. Beside a new location, nobody has reported
+// which of the two would win. After the template has dropped the location, the text would keep the old code running.
 var resolverSources = []exclusion{
-	{"Code", beside("CodeS3Location")},
-	{"RequestMappingTemplate", beside("RequestMappingTemplateS3Location")},
-	{"ResponseMappingTemplate", beside("ResponseMappingTemplateS3Location")},
+	{"Code", sentOrDropped("CodeS3Location")},
+	{"RequestMappingTemplate", sentOrDropped("RequestMappingTemplateS3Location")},
+	{"ResponseMappingTemplate", sentOrDropped("ResponseMappingTemplateS3Location")},
 }
 
 var dropsTLS = allOf(changed("Protocol"), not(where("Protocol", "HTTPS", "TLS")))
@@ -183,6 +185,14 @@ func beside(paths ...string) condition {
 	}
 }
 
+// sentOrDropped holds if the update sends a write-only property, or if the template no longer declares that property.
+func sentOrDropped(path string) condition {
+	return func(s states) bool {
+		isDropped := !wire.Empty(s.deployed(path)) && wire.Empty(s.desired(path))
+		return beside(path)(s) || isDropped
+	}
+}
+
 // where holds if the path has one of the texts. "" stands for no value.
 func where(path string, texts ...string) condition {
 	return func(s states) bool { return slices.Contains(texts, s.patched(path).Reveal()) }
@@ -215,6 +225,7 @@ func (b *patch) dropExcluded() {
 		read:     func(path string) value.Value { return at(b.c.Observed.Params, path) },
 		patched:  func(path string) value.Value { return b.model.At(pathOf(path)) },
 		deployed: func(path string) value.Value { return at(b.c.Recorded, path) },
+		desired:  func(path string) value.Value { return at(b.c.Desired, path) },
 	}
 	for _, e := range exclusions[b.p.schema.Type] {
 		path := pathOf(e.path)
