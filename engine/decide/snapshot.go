@@ -70,7 +70,8 @@ func changesCopy(it *plan.Item, copies resource.Copies) bool {
 	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && copies.Includes(f.Path) })
 }
 
-// wasWrittenSince reports whether a changing call was sent to a resource after a snapshot was taken. taken is nil if that time is unknown.
+// wasWrittenSince reports whether a resource was written after a snapshot was taken. A write of only tags does not count, because no
+// snapshot copies tags. taken is nil if the snapshot's time is unknown.
 func (s *Subject) wasWrittenSince(id string, taken *record.Attempt) bool {
 	source := s.shared.records.Peek(id)
 	if source == nil || taken == nil {
@@ -81,8 +82,8 @@ func (s *Subject) wasWrittenSince(id string, taken *record.Attempt) bool {
 	}
 	// An earlier run may have had another machine's clock, so a write of this run counts whatever the times say.
 	before := s.shared.atStart.Peek(id)
-	writtenByThisRun := before == nil || !before.TouchedAt.Equal(source.TouchedAt)
-	return writtenByThisRun || source.TouchedAt.After(taken.SentAt)
+	writtenByThisRun := before == nil || !before.EditedAt().Equal(source.EditedAt())
+	return writtenByThisRun || source.EditedAt().After(taken.SentAt)
 }
 
 // outdatedBy returns the logical ID of the resource whose change requires a new snapshot instead of the subject's, or
