@@ -94,6 +94,6 @@ func mayBeBroad(c exposure.Change) bool {
 	case c.Kind == exposure.Attachment:
 		return slices.ContainsFunc(c.Resources, isSecret)
 	}
-	mayBeForEveryone := c.Condition == "" && slices.ContainsFunc(c.Principals, isSecret)
+	mayBeForEveryone := !c.LimitsCallers() && slices.ContainsFunc(c.Principals, isSecret)
 	return mayBeForEveryone || slices.ContainsFunc(c.Actions, isSecret)
 }

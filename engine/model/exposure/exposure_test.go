@@ -100,6 +100,41 @@ func TestPolicies(t *testing.T) {
 	})
 }
 
+func TestEveryPrincipalIsBroadUnlessAConditionLimitsTheCallers(t *testing.T) {
+	for condition, isBroad := range map[string]bool{
+		`{"StringEquals":{"aws:PrincipalOrgID":"o-1"}}`:                                  false,
+		`{"StringEquals":{"AWS:SourceVpce":["vpce-1","vpce-2"]}}`:                        false,
+		`{"StringEquals":{"aws:SourceAccount":{"$sensitive":"h1"}}}`:                     false,
+		`{"ArnLike":{"aws:SourceArn":"arn:aws:sns:*:123456789012:*"}}`:                   false,
+		`{"ArnLike":{"aws:SourceArn":"arn:aws:s3:::logs"}}`:                              false,
+		`{"ArnLike":{"aws:SourceArn":"arn:x:table/t-1/*"}}`:                              false,
+		`{"StringLike":{"aws:userid":"AROA1:*"}}`:                                        false,
+		`{"ForAnyValue:StringLike":{"aws:PrincipalOrgPaths":"o-1/*"}}`:                   false,
+		`{"IpAddress":{"aws:SourceIp":["203.0.113.0/24","2001:db8::/32"]}}`:              false,
+		`{"Bool":{"elasticfilesystem:AccessedViaMountTarget":true}}`:                     false,
+		`{"Bool":{"aws:SecureTransport":true},"StringEquals":{"aws:SourceVpc":"vpc-1"}}`: false,
+
+		`{"Bool":{"aws:SecureTransport":true}}`:                         true,
+		`{"StringLike":{"aws:Referer":"https://example.com/*"}}`:        true,
+		`{"StringNotEquals":{"aws:SourceAccount":"123456789012"}}`:      true,
+		`{"StringEqualsIfExists":{"aws:SourceVpce":"vpce-1"}}`:          true,
+		`{"ForAllValues:StringLike":{"aws:PrincipalOrgPaths":"o-1/*"}}`: true,
+		`{"Null":{"aws:SourceArn":false}}`:                              true,
+		`{"StringLike":{"aws:SourceVpc":["vpc-1","vpc-*"]}}`:            true,
+		`{"ArnLike":{"aws:SourceArn":"arn:aws:s3:::logs-*"}}`:           true,
+		`{"ArnLike":{"aws:SourceArn":"arn:aws:sns:*"}}`:                 true,
+		`{"ArnLike":{"aws:PrincipalArn":"arn:aws:iam::*:role/Admin"}}`:  true,
+		`{"IpAddress":{"aws:SourceIp":["203.0.113.0/24","0.0.0.0/1"]}}`: true,
+		`{"IpAddress":{"aws:SourceIp":"::/0"}}`:                         true,
+	} {
+		document := `{"P":{"Statement":{"Effect":"Allow","Action":"a:b","Principal":"*","Condition":` + condition + `}}}`
+		r := Resource{ID: "R", New: params(t, document), Aliases: Aliases{"arn:x:table/t-1": "T"}}
+		if got := Compare([]Rule{Policy{Path: "P"}}, r); len(got) != 1 || got[0].Broad != isBroad {
+			t.Errorf("if %s: got %+v, want broad to be %t", condition, got, isBroad)
+		}
+	}
+}
+
 func TestAPolicyIsAboutEachOfItsHolders(t *testing.T) {
 	const document = `"P":{"Statement":{"Effect":"Allow","Action":"a:b","Resource":"*"}}`
 	r := Resource{ID: "R", Old: params(t, `{"Roles":["a"],`+document+`}`), New: params(t, `{"Roles":["a","b"],`+document+`}`)}
@@ -110,9 +145,11 @@ func TestAPolicyIsAboutEachOfItsHolders(t *testing.T) {
 }
 
 func TestGrants(t *testing.T) {
-	check(t, Grant{Holder: "F", Action: "A", Principal: "P", Conditions: []string{"S"}}, map[string]edit{
-		"for a source":    {"", `{"F":"f","A":"run","P":"*","S":"t-1"}`, []string{"wider * run S = ${T}"}},
-		"the source goes": {`{"F":"f","A":"run","P":"*","S":"s"}`, `{"F":"f","A":"run","P":"*"}`, []string{"wider ! * run", "same - * run S = s"}},
+	check(t, Grant{Holder: "F", Action: "A", Principal: "P", Conditions: []string{"SourceArn", "AuthType"}}, map[string]edit{
+		"for a source":   {"", `{"F":"f","A":"run","P":"*","SourceArn":"t-1"}`, []string{"wider * run SourceArn = ${T}"}},
+		"for any caller": {"", `{"F":"f","A":"run","P":"*","AuthType":"NONE"}`, []string{"wider ! * run AuthType = NONE"}},
+		"the source goes": {`{"F":"f","A":"run","P":"*","SourceArn":"s"}`, `{"F":"f","A":"run","P":"*"}`,
+			[]string{"wider ! * run", "same - * run SourceArn = s"}},
 	})
 }
 

@@ -93,7 +93,8 @@ func (s statement) part(principal, resource string, actions []string, removed, c
 	if resource != "" {
 		c.Resources = []string{resource}
 	}
-	toAnyone := (principal == "*" || strings.HasPrefix(principal, except)) && len(s.conditions) == 0
+	anyPrincipal := principal == "*" || strings.HasPrefix(principal, except)
+	toAnyone := anyPrincipal && !c.LimitsCallers()
 	anyAction := s.ofIdentity() && slices.ContainsFunc(actions, allActions)
 	allowsMore := c.Effect == Wider && !s.deny
 	c.Broad = allowsMore && (toAnyone || anyAction)
