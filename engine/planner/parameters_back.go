@@ -80,7 +80,7 @@ func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) erro
 			continue
 		}
 		provider, isKnown := env.Cloud.Provider(d.deleted.Type)
-		if isKnown && provider.Schema().Revision && d.run.Verb == record.VerbDeploy {
+		if isKnown && d.isRecreatedByRollback(provider.Schema()) {
 			first := movecheck.RollbackLine(env.Flags, d.run.ID)
 			refusal := words.BackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
 			return WriterAheadError{Message: refusal, Run: d.run.ID}
@@ -99,36 +99,69 @@ func (d deadValue) isSentBy(it *plan.Item) bool {
 	return it.CanRun() && (isInCreate || slices.ContainsFunc(it.Fields, adds))
 }
 
-// findDeadValues returns the dead values among the SSM values of a basis.
+// WritersAhead returns the deploys of other stacks that must be rolled back before a reader can return to the SSM values of a basis.
+// canReturn is false if one of those values names a deleted object that no rollback recreates, or if the store cannot tell.
+func WritersAhead(v record.View, schemas func(typ string) (*resource.Schema, bool), reader record.StackID, basis record.Basis,
+) (runs []*record.Execution, canReturn bool) {
+	dead, err := deadValuesIn(v, reader, basis, nil)
+	if err != nil {
+		return nil, false
+	}
+	for _, d := range lists.Filter(dead, func(d deadValue) bool { return !d.isUndone }) {
+		schema, isKnown := schemas(d.deleted.Type)
+		if !isKnown || !d.isRecreatedByRollback(schema) {
+			return nil, false
+		}
+		runs = append(runs, d.run)
+	}
+	return runs, true
+}
+
+// isRecreatedByRollback reports whether a rollback of the writer recreates the deleted object, whose type has the given schema.
+func (d deadValue) isRecreatedByRollback(schema *resource.Schema) bool {
+	return schema.Revision && d.run.Verb == record.VerbDeploy
+}
+
+// findDeadValues is deadValuesIn for a plan.
 func findDeadValues(ctx context.Context, env decide.Env, reader record.StackID, basis record.Basis) (dead []deadValue, _ error) {
-	read := lists.Filter(basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupParameter && a.Value.IsScalar() })
-	if len(read) == 0 {
+	if !slices.ContainsFunc(basis.Answers, isParameterValue) {
 		return nil, nil
 	}
-	err := env.Store.Read(ctx, func(v record.View) error {
-		stacks, err := v.Stacks()
-		if err != nil {
-			return err
-		}
-		for _, writer := range lists.Filter(stacks, func(s record.StackID) bool { return s.Scope == reader.Scope && s != reader }) {
-			records, err := record.UsableRecords(v, writer)
-			if err != nil {
-				return err
-			}
-			for _, old := range lists.Filter(read, func(a resource.Answered) bool { return hasRewritten(records, a) }) {
-				d, err := findDelete(v, writer, old, env.Earlier)
-				if err != nil {
-					return err
-				}
-				hasItsName := func(r record.Record) bool { return r.Type == d.deleted.Type && r.Physical == givenUp(d.deleted) }
-				if d != nil && !slices.ContainsFunc(records, hasItsName) {
-					dead = append(dead, *d)
-				}
-			}
-		}
-		return nil
+	err := env.Store.Read(ctx, func(v record.View) (err error) {
+		dead, err = deadValuesIn(v, reader, basis, env.Earlier)
+		return err
 	})
 	return dead, err
+}
+
+func isParameterValue(a resource.Answered) bool {
+	return a.Kind == resource.LookupParameter && a.Value.IsScalar()
+}
+
+// deadValuesIn returns the dead values among the SSM values of a basis.
+func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earlier plan.Earlier) (dead []deadValue, _ error) {
+	read := lists.Filter(basis.Answers, isParameterValue)
+	stacks, err := v.Stacks()
+	if err != nil {
+		return nil, err
+	}
+	for _, writer := range lists.Filter(stacks, func(s record.StackID) bool { return s.Scope == reader.Scope && s != reader }) {
+		records, err := record.UsableRecords(v, writer)
+		if err != nil {
+			return nil, err
+		}
+		for _, old := range lists.Filter(read, func(a resource.Answered) bool { return hasRewritten(records, a) }) {
+			d, err := findDelete(v, writer, old, earlier)
+			if err != nil {
+				return nil, err
+			}
+			hasItsName := func(r record.Record) bool { return r.Type == d.deleted.Type && r.Physical == givenUp(d.deleted) }
+			if d != nil && !slices.ContainsFunc(records, hasItsName) {
+				dead = append(dead, *d)
+			}
+		}
+	}
+	return dead, nil
 }
 
 // hasRewritten reports whether one of the records is an SSM parameter that no longer has an earlier value.

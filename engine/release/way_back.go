@@ -3,6 +3,7 @@ package release
 import (
 	"slices"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -17,6 +18,25 @@ func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, r
 	target := record.CompleteBefore(runs, slices.Index(ids, run))
 	givenAway, err := hasGivenAway(v, stack, ids[target+1:])
 	return !givenAway && err == nil
+}
+
+// MissedRollback returns a stack's last deploy if that deploy has failed, and its changes are still in service although it asked for
+// an automatic rollback. Otherwise it returns nil. A rollback that is refused stores no run.
+func MissedRollback(v record.View, runs []record.Execution) *record.Execution {
+	runs = lists.Filter(runs, func(e record.Execution) bool { return ranPlan(&e) && !e.Refused })
+	if len(runs) == 0 {
+		return nil
+	}
+	last := &runs[len(runs)-1]
+	hasFailed := last.Verb == record.VerbDeploy && !last.Complete() && last.Counts[string(event.Failed)] > 0
+	if !hasFailed || !IsOfDeploy(last) || !last.Request.RollsBack() {
+		return nil
+	}
+	changedAny := last.Counts[string(event.Done)] > 0 || optional.Value(EarlierWorkOf(v, last)).ChangedAny
+	if !changedAny {
+		return nil
+	}
+	return last
 }
 
 // hasGivenAway reports whether another stack has an object that a stack had before some of its runs.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/diff"
 	"reclaim/engine/plan"
@@ -18,7 +17,7 @@ import (
 
 // allowing is a command with the approvals that a plan needs, and with what those give up.
 func (a *Adviser) allowing(inv command.Invocation, p *plan.Plan) command.Suggestion {
-	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: words.Join(", ", stackinfo.LostData(p), prepare.LostGuards(p))}
+	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p)}
 }
 
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.

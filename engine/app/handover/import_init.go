@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
@@ -35,7 +35,7 @@ func (ho *Handover) checkInit(im *Import, stacks []*cfn.Stack, allowed []string)
 	typed := func(it *plan.Item) string { return table.Typed(it.ID) }
 	if users := lists.Where(p.Items, (*plan.Item).CanRun); len(users) > 0 {
 		im.consent = []string{strings.Join(lists.Map(users, func(it *plan.Item) string { return im.qualify(typed(it)) }), ",")}
-		im.consentLoses = prepare.LostGuards(p)
+		im.consentLoses = stackinfo.LostGuards(p)
 	}
 	if lacking := given.Lacking(p, plan.GrantUnguarded); len(lacking) > 0 {
 		flags := command.Shell(command.Each(plan.GrantUnguarded.Flag(), im.consent)...)

@@ -172,13 +172,3 @@ func (sl *Selector) AddIgnoringProtection(advice *command.Suggestions, inv comma
 	guarded := lists.Map(lists.Where(p.Items, (*plan.Item).Forbidden), func(it *plan.Item) string { return table.Typed(it.ID) })
 	advice.Add(inv.Suggest().Losing(workspace.ShortList(slices.Compact(guarded)) + " (" + string(record.NeverDelete) + ")"))
 }
-
-// LostGuards names what a plan goes without once --allow-unguarded consents, or is "".
-func LostGuards(p *plan.Plan) string {
-	unguarded := lists.Where(p.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantUnguarded) })
-	if len(unguarded) == 0 {
-		return ""
-	}
-	table := p.Names()
-	return workspace.ShortList(lists.Map(unguarded, func(it *plan.Item) string { return table.Typed(it.ID) + " (" + it.GivesUp() + ")" }))
-}

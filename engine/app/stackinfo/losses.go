@@ -5,11 +5,25 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
+
+// Losses names the data and the guards that a plan gives up once it has all its approvals, or is "".
+func Losses(p *plan.Plan) string { return words.Join(", ", LostData(p), LostGuards(p)) }
+
+// LostGuards names what a plan goes without once --allow-unguarded consents, or is "".
+func LostGuards(p *plan.Plan) string {
+	unguarded := lists.Where(p.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantUnguarded) })
+	if len(unguarded) == 0 {
+		return ""
+	}
+	table := p.Names()
+	return workspace.ShortList(lists.Map(unguarded, func(it *plan.Item) string { return table.Typed(it.ID) + " (" + it.GivesUp() + ")" }))
+}
 
 // LostData names the data that a plan deletes or leaves behind, or is "".
 func LostData(p *plan.Plan) string {

@@ -69,6 +69,7 @@ type Status struct {
 	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
 	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
 	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
+	missedRollback command.Suggestions // undo a failed deploy whose automatic rollback did not run
 	recreating     *command.Suggestion // deploys the target of a rollback that is blocked because a resource is gone
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
@@ -274,6 +275,9 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	}
 	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
 	s.mayRollBack = s.failedRelease != "" && release.MayRollBack(v, s.ID, runs, s.failedRelease)
+	if !s.mayRollBack {
+		s.missedRollback = si.missedRollback(v, s.ID, runs)
+	}
 	if err := si.markEnded(v, s, runs); err != nil {
 		return err
 	}

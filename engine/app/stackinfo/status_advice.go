@@ -86,6 +86,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		advice.Add(*s.destroy)
 	case s.HasStoppedDeploy():
 		advice.Add(s.Retry.As(command.Plan).Suggest())
+		advice.Add(s.missedRollback...)
 		si.addUndoingFailedRelease(&advice, name, s)
 	case s.givenUp && s.mayHaveOrphans:
 		advice.Add(command.Words("orphans", "--stack", name))
@@ -136,6 +137,7 @@ func (si *Reader) retryOf(v record.View, last *record.Execution) *command.Invoca
 }
 
 // Resumption returns the command that resumes a run, with the data that it would leave behind without asking. It is nil for a deploy.
+// The command for a rollback has the approvals that its remaining steps need.
 func (si *Reader) Resumption(v record.View, run *record.Execution, stack string) *command.Suggestion {
 	args := run.ResumeArgs(stack)
 	if args == nil {
@@ -145,7 +147,13 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	if run.Request != nil { // It is the destroy of an app.
 		resume = si.invocationOfRun(v, run).Suggest()
 	}
-	if p := optional.Value(plan.Load(v, run.Plan)); p != nil { // the store keeps only the newest plans
+	switch p := optional.Value(plan.Load(v, run.Plan)); {
+	case p == nil: // The store keeps only the newest plans.
+	case p.Verb == plan.VerbRollback:
+		rest := restOfRollback(v, p)
+		resume.Approvals = plan.Grants{}.MissingFlags(rest)
+		resume.Loses = Losses(rest)
+	default:
 		resume.Loses = LostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
 	}
 	return &resume
