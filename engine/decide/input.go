@@ -10,6 +10,7 @@
 package decide
 
 import (
+	"context"
 	"sync"
 	"time"
 
@@ -22,6 +23,7 @@ import (
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // Env is what making a plan needs from outside.
@@ -31,6 +33,10 @@ type Env struct {
 	Sealer   value.Sealer
 	Now      func() time.Time
 	Parallel int // concurrent reads; 0 means DefaultParallel
+	// Sleep pauses between two reads of an object. It returns early with the context's error.
+	Sleep func(ctx context.Context, d time.Duration) error
+	// Tell says why a plan is waiting. It may be nil.
+	Tell func(words.Message)
 	// Flags are added to commands in messages.
 	Flags   command.Flags
 	Earlier plan.Earlier

@@ -1,10 +1,13 @@
 package deploy_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -96,4 +99,33 @@ func TestDriftDoesNotVouchForAValueThatWasJustSetBack(t *testing.T) {
 	want(verdict.NotVisible)
 	w.elapse()
 	want(verdict.DriftDiffers)
+}
+
+// S29
+func TestAPlanTellsAStaleReadFromARevertedChange(t *testing.T) {
+	const group = "  Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: shop, RetentionInDays: %d}}\n"
+	for want, catchesUp := range map[action.Kind]bool{action.Noop: true, action.Update: false} {
+		w := newWorld(t)
+		show := func(days int) {
+			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "shop", "retentionInDays": days})
+		}
+		released := stack(fmt.Sprintf(group, 7))
+		wantDone(t, w.deploy(stack(fmt.Sprintf(group, 3))))
+		wantDone(t, w.deploy(released))
+		show(3)
+		pauses := 0
+		env := w.planEnv()
+		env.Sleep = func(ctx context.Context, d time.Duration) error {
+			pauses++
+			if catchesUp {
+				show(7)
+			}
+			return w.clock.Sleep(ctx, d)
+		}
+		p, err := planner.Make(t.Context(), env, w.graph(released), w.stack, planner.Options{})
+		must(t, err)
+		if got := p.Items[0].Action; got != want || (pauses == 1) != catchesUp {
+			t.Errorf("got %s after %d pauses, want %s", got, pauses, want)
+		}
+	}
 }

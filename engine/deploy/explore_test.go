@@ -213,7 +213,7 @@ func (x *explorer) ours(verb func(deploy.Env)) {
 }
 
 func (x *explorer) planning(e deploy.Env) decide.Env {
-	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: x.clock.Now}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: x.clock.Now, Sleep: x.clock.Sleep}
 }
 
 // deployAll deploys the approved items; nil approves all.

@@ -51,7 +51,8 @@ type Env struct {
 }
 
 func (e Env) forPlan() decide.Env {
-	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Flags: e.Flags, Ignored: e.Ignored, Omitted: e.Omitted}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: e.Clock.Now, Sleep: e.Clock.Sleep, Flags: e.Flags,
+		Ignored: e.Ignored, Omitted: e.Omitted}
 }
 
 // newLock returns the lock that a new run asks for.

@@ -107,7 +107,7 @@ func (w *world) recoverFromKill() {
 
 // to deploys text, or destroys where it is "".
 func (w *world) to(e deploy.Env, text string) deploy.Outcome {
-	pe := decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now}
+	pe := decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now, Sleep: w.clock.Sleep}
 	r := deploy.Request{Parallel: 1}
 	var err error
 	if text == "" {

@@ -191,7 +191,7 @@ func (w *world) env() deploy.Env {
 
 func (w *world) planEnv() decide.Env {
 	e := w.env()
-	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now, Sleep: w.clock.Sleep}
 }
 
 // graph binds template text.

@@ -92,7 +92,7 @@ func (m *maker) observe(ctx context.Context, r *template.Resource) (*decide.Subj
 }
 
 func (m *maker) observeInput(ctx context.Context, in decide.Input) (*decide.Subject, error) {
-	s, err := decide.Observe(ctx, in)
+	s, err := decide.ObserveConclusively(ctx, in)
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
@@ -244,7 +243,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		v.Notes = append(v.Notes, words.LeaveNotCompared.With(inspect).String())
 		return nil
 	}
-	p, err := v.planWithoutLateReads(ctx)
+	p, err := v.planExported(ctx)
 	if err != nil {
 		return fmt.Errorf("plan %s: %w", w.ID, err)
 	}
@@ -290,29 +289,14 @@ func (v *exportSurvey) halfRolledBack(ctx context.Context) (string, error) {
 	return status.Unfinished.Of, nil
 }
 
-// lateReadPause is the time between two plans while a read shows what a recent write has replaced.
-const lateReadPause = 2 * time.Second
-
-// planWithoutLateReads plans the exported deploy again. A value from before a recent write plans no change and proves nothing, so this
-// waits until the read has caught up, or counts as drift.
-func (v *exportSurvey) planWithoutLateReads(ctx context.Context) (*plan.Plan, error) {
+// planExported plans the exported deploy again.
+func (v *exportSurvey) planExported(ctx context.Context) (*plan.Plan, error) {
 	w := v.opened
 	o := v.source.Options(w)
 	o.Exporting = true
-	isLate := func(it *plan.Item) bool {
-		return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Code == words.FieldLate })
-	}
 	env := v.PlanEnv(w)
 	env.ReadsAllParams = true // The export names all values that were set outside Reclaim.
-	for {
-		p, err := planner.Make(ctx, env, w.Graph, w.ID, o)
-		if err != nil || !p.Any(isLate) {
-			return p, err
-		}
-		if err := v.Clock.Sleep(ctx, lateReadPause); err != nil {
-			return nil, err
-		}
-	}
+	return planner.Make(ctx, env, w.Graph, w.ID, o)
 }
 
 // whatDiffers names the properties that an item would change. Its advice is to deploy, which undoes a change by hand.

@@ -93,6 +93,8 @@ func (ws *Workspace) DestroysThrowaway() bool {
 // Now returns the local time.
 func (ws *Workspace) Now() time.Time { return ws.Clock.Now() }
 
+func (ws *Workspace) sleep(ctx context.Context, d time.Duration) error { return ws.Clock.Sleep(ctx, d) }
+
 // Who returns USER@HOST, as the journal records it.
 func (ws *Workspace) Who() string {
 	o := ws.Owner()

@@ -286,7 +286,7 @@ func (p *process) lastReadOfNonce(o *object, nonce string) int {
 }
 
 func (x *run) planEnv(p *process) decide.Env {
-	return decide.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Parallel: 1}
+	return decide.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Sleep: p.Sleep, Parallel: 1}
 }
 
 // endOfTime lets the checks see times as they are stored.

@@ -1,0 +1,42 @@
+package decide
+
+import (
+	"context"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/support/pace"
+	"reclaim/engine/words"
+)
+
+// ObserveConclusively is Observe for a plan. Within the visibility delay, a value from before the last write may be a stale read, or
+// somebody may have restored that value. If the plan would otherwise call the resource unchanged, the object is read again until the
+// written value shows or the delay is over (S29). A resource that changes anyway needs no such wait, because its run reads it again.
+func ObserveConclusively(ctx context.Context, in Input) (*Subject, error) {
+	env := in.subject.shared.env
+	for n := 0; ; n++ {
+		s, err := Observe(ctx, in)
+		if err != nil {
+			return s, err
+		}
+		late := s.lateParams()
+		if len(late) == 0 || Decide(s).Action != action.Noop {
+			return s, nil
+		}
+		if n == 0 && env.Tell != nil {
+			env.Tell(words.PlanAwaitsRead.With(s.ID, strings.Join(late, ", "), words.Clock(s.visibleFrom())))
+		}
+		if err := env.Sleep(ctx, min(pace.Pause(n), s.visibleFrom().Sub(s.Now))); err != nil {
+			return s, err
+		}
+		in.subject.prefetched = nil
+	}
+}
+
+// lateParams returns the params whose read may be from before the record's last write.
+func (s *Subject) lateParams() []string {
+	if !s.wantsRecordedObject() || s.IsCustom() || !s.inWindow() {
+		return nil
+	}
+	return s.compare(s.Look.Obs).Late
+}
