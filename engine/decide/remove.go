@@ -45,8 +45,6 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	}
 	obs := s.Look.Obs
 	switch {
-	case state.Keeps(policy) && s.isVersionOfDestroyed():
-		it.Act(action.Delete, plan.GrantChange, words.GoesWithParent.With())
 	case state.Keeps(policy):
 		if s.replaced() {
 			it.Act(action.Retain, plan.GrantChange, words.Retained.With("UpdateReplacePolicy"))
@@ -77,18 +75,6 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	default:
 		s.planDelete(it, obs)
 	}
-}
-
-// isVersionOfDestroyed reports whether the record's object is a version of something that this destroy deletes, such as a function.
-// AWS then deletes the version too, whatever its policy says.
-func (s *Subject) isVersionOfDestroyed() bool {
-	if !s.destroysStack() || s.replaced() || !s.Provider.Schema().Revision {
-		return false
-	}
-	return slices.ContainsFunc(s.shared.atStart.Records(), func(parent record.Record) bool {
-		isRetained := state.Keeps(parent.DeletionPolicy) || (parent.Status == record.Retired && state.Keeps(parent.UpdateReplacePolicy))
-		return !isRetained && state.IsVersionOf(s.Record.Type, s.Record.Key, &parent)
-	})
 }
 
 // removeStranger handles a record whose key now leads to an object that is not known to be ours. That object is never deleted.

@@ -111,7 +111,7 @@ func (t *task) guardsOfStep(it *plan.Item) []record.GuardKey {
 	before, now := t.atStart.Peek(it.ID), t.record()
 	isOldObject := before != nil && now != nil && before.Gen == now.Gen && !before.Uncertain() && before.Status != record.Acknowledged
 	switch {
-	case it.Action == action.Retain, it.IsRetainedUntilParentGoes(), it.Action == action.Delete && !it.DropsOnlyRecord():
+	case it.Action == action.Retain, it.Action == action.Delete && !it.DropsOnlyRecord():
 		return []record.GuardKey{record.NeverDelete, record.NeverReplace} // A removal has only the guards of one of these.
 	case it.Action == action.Replace:
 		return []record.GuardKey{record.NeverReplace}

@@ -78,9 +78,11 @@ func (j *journal) dropOutdatedNotes(tx record.Tx, c change, step record.Step) er
 	if len(j.outdatedNotes(c)) == 0 {
 		return nil
 	}
-	step.Name = record.StepConfirmed(c.rec.ID) // A history must not take this for the drop of a second record.
 	notes, err := tx.Tombstones(c.rec.Stack)
 	for _, note := range lists.Filter(notes, c.outdates) {
+		step.ID = note.ID
+		step.Gen = note.Gen
+		step.Name = record.StepConfirmed(note.ID) // A history must not take this for the drop of a second record.
 		err = cmp.Or(err, tx.DropTombstone(note, step))
 	}
 	return err

@@ -132,6 +132,8 @@ func (t *task) withinPlan(it *plan.Item) bool {
 		return true
 	case it.Action == action.Delete && len(it.Calls) == 0:
 		return p.Action == action.Delete
+	case it.Action == action.Retain && p.IsRetainedUntilParentGoes(): // The parent's delete does the rest.
+		return true
 	case t.movesRefusedCreate(it):
 		return true
 	case it.ReturnsTo != p.ReturnsTo, it.TakesBack != p.TakesBack, plan.HotfixedSince(p, it):

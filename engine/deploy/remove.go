@@ -34,15 +34,15 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		tomb := t.tombstone(rec, record.WhyNotFound, f.Summary)
 		return t.dropRecord(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
 	}
-	if it.IsRetainedUntilParentGoes() { // The parent's delete may yet fail, so the tombstone stays until that delete drops it.
-		return t.dropRecord(ctx, rec, t.stayingTombstone(s, record.WhyRetained, it.Detail), it.Detail, event.Done, with...)
-	}
 	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {
 		return t.dropRecord(ctx, rec, t.tombstone(rec, whyNoLongerOurs, it.Detail), it.Detail, event.Done, with...)
 	}
 	if len(it.Calls) == 0 {
 		if end := t.awaitRelease(ctx, rec); end.ended() {
 			return end
+		}
+		if s.Look.Obs == nil { // The object is gone, so the drop must also remove the tombstones of its retained versions.
+			rec.Status = record.Deleting
 		}
 		return t.dropRecord(ctx, rec, t.lateCreateTombstone(rec), it.Detail, event.Done, with...)
 	}
@@ -119,6 +119,7 @@ func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		note = t.noteAfterTrial(ctx, s.Record)
 		t.untagAfterTrial(ctx, s.Record)
 	}
+	t.mayGoWithParent = note != nil && note.Why == record.WhyRetained && t.hasRecordedParent(s.Record)
 	return t.dropRecord(ctx, s.Record, note, it.Detail, event.Kept, t.restoreChange(s)...)
 }
 

@@ -156,6 +156,8 @@ type ItemResult struct {
 	SameRevision bool `json:"-"`
 	// Replicated is set if the delete of a superseded revision is left for a later run, because AWS still has replicas of it.
 	Replicated bool `json:"-"`
+
+	awaitsParent bool // the result is not reported yet; see settleRetainedVersions
 }
 
 // Outcome is the result of a run.

@@ -201,6 +201,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.awaitUsers(ctx)
 	d.changesLeft = d.req.Plan.Verb == plan.VerbDeploy && (!d.live || d.others.behind != "")
 	d.runNodes(ctx, d.cleanupNodes())
+	d.settleRetainedVersions()
 	at := map[string]int{}
 	for i := range d.req.Plan.Items {
 		at[d.req.Plan.Items[i].ID] = i

@@ -93,6 +93,8 @@ type deleting struct {
 	expiring   bool // it was refused as resource.Expiring
 	replicated bool // it is left for a later run; see leaveRevision
 	keyReused  bool // the read after it found another object at the key
+
+	mayGoWithParent bool // it has retained a version whose parent the run may yet delete; see settleRetainedVersions
 }
 
 // progress is what any task carries from one round to the next.
@@ -312,10 +314,16 @@ func (t *task) end(e ending) ItemResult {
 		r.Action = cmp.Or(t.firstAction, t.planned.Action)
 	case t.planned.Action == action.Update && t.firstAction == action.Replace: // The plan could not tell yet.
 		r.Action = action.Replace
+	case t.firstAction == action.Retain && t.planned.IsRetainedUntilParentGoes():
+		r.Action = action.Retain
 	}
 	if rec := t.peek(); rec != nil && rec.Physical != "" {
 		r.Physical = rec.Physical
 		r.Gen = rec.Gen
+	}
+	if t.mayGoWithParent && r.Result == event.Kept {
+		r.awaitsParent = true
+		return r
 	}
 	return t.settle(r, t.acted)
 }

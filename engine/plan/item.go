@@ -187,7 +187,10 @@ func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(
 
 // IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its parent.
 func (i *Item) IsRetainedUntilParentGoes() bool {
-	isRetained := i.PolicyDelete == record.PolicyRetain || i.PolicyDelete == record.PolicyRetainOnCreate
+	retains := func(policy string) bool {
+		return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
+	}
+	isRetained := retains(i.PolicyDelete) || retains(i.PolicyReplace)
 	return isRetained && i.Why.Has(words.GoesWithParent)
 }
 

@@ -298,7 +298,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	if err := m.reviewExports(ctx, p); err != nil {
 		return nil, err
 	}
-	return finish(p)
+	return m.finish(p)
 }
 
 // resolveOutputs returns the outputs that the plan leads to. An output that fails refuses the plan, unless the template is that of an
@@ -422,8 +422,9 @@ func (m *maker) label(it *plan.Item) {
 
 func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway() }
 
-// finish gives a complete plan its fingerprint.
-func finish(p *plan.Plan) (*plan.Plan, error) {
+// finish completes a plan whose items are final, and gives the plan its fingerprint.
+func (m *maker) finish(p *plan.Plan) (*plan.Plan, error) {
+	m.showVersionsOfDeleted(p)
 	var err error
 	p.Fingerprint, err = plan.Fingerprint(p)
 	return p, err

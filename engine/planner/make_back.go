@@ -145,7 +145,7 @@ func makeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
 	}
-	return finish(p)
+	return m.finish(p)
 }
 
 // assumeRestored lets the plan go by the records as they will be once the replaced versions are current again.

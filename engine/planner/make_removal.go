@@ -59,11 +59,11 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	p.Removes = only
 	if m.state.HandedOver && len(items) == 0 { // Its guards and exports are CloudFormation's, and this plan ends none of them.
 		p.Note(words.LeaveAlready.With(stack.Name))
-		return finish(p)
+		return m.finish(p)
 	}
 	if m.state.LeftToCloudFormation && len(items) == 0 {
 		p.Note(words.LeaveTrialEnded.With(stack.Name))
-		return finish(p)
+		return m.finish(p)
 	}
 	m.noteGuards(p)
 	m.noteInCloudFormation(p)
@@ -76,7 +76,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 			return nil, err
 		}
 	}
-	return finish(p)
+	return m.finish(p)
 }
 
 // keepInService blocks the delete of an orphan whose successor has not become healthy (S79).

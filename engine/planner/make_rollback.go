@@ -142,7 +142,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		return nil, fmt.Errorf("read what earlier attempts have changed in %s: %w", stack, err)
 	}
 	m.noteWhatStays(p, way, steps, earlier.Updated)
-	return finish(p)
+	return m.finish(p)
 }
 
 // A lastingChange is something that a run did to a resource, and that removing its creates does not undo.

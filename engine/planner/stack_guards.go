@@ -145,7 +145,7 @@ func (m *maker) expectsReplacement(it *plan.Item) bool {
 
 // guardOfStep returns the key that can forbid what an item does, or "".
 func (m *maker) guardOfStep(it *plan.Item) record.GuardKey {
-	removesObject := it.Action == action.Retain || it.IsRetainedUntilParentGoes() || (it.Action == action.Delete && !it.DropsOnlyRecord())
+	removesObject := it.Action == action.Retain || (it.Action == action.Delete && !it.DropsOnlyRecord())
 	switch {
 	case it.Removal && removesObject:
 		return m.guardOfRemoval(it)

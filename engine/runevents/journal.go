@@ -141,11 +141,19 @@ func itemsOfPlan(p *plan.Plan, only []string) (items []event.Item) {
 	for i := range p.Items {
 		it := &p.Items[i]
 		if it.Action != action.Noop && (len(only) == 0 || selected[it.ID]) {
-			items = append(items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Physical: it.Physical,
+			items = append(items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: ownAction(it), Physical: it.Physical,
 				Name: table.IfOther(it.ID), After: it.RunsAfter()})
 		}
 	}
 	return items
+}
+
+// ownAction returns what an item's own steps do. Those of a retained version only retain it; see noteDeleteWithParent.
+func ownAction(it *plan.Item) action.Kind {
+	if it.IsRetainedUntilParentGoes() {
+		return action.Retain
+	}
+	return it.Action
 }
 
 func (j *journal) task(ref record.Ref) *journalTask {
@@ -157,7 +165,11 @@ func (j *journal) task(ref record.Ref) *journalTask {
 
 // step reports a new phase of its task. If the record is still as this step wrote it, its status also tells whether the task is done.
 func (j *journal) step(v record.View, s record.Step) {
-	if s.Execution != j.run.ID || !concernsTask(s) {
+	if s.Execution != j.run.ID {
+		return
+	}
+	if !concernsTask(s) {
+		j.noteDeleteWithParent(s)
 		return
 	}
 	t := j.task(record.Ref{ID: s.ID, Gen: s.Gen})
@@ -196,6 +208,15 @@ func (j *journal) step(v record.View, s record.Step) {
 	t.open = r.Status != record.Created
 	if !t.open {
 		j.settle(t, s.At, event.Settled{Result: event.Done, Physical: r.Physical})
+	}
+}
+
+// noteDeleteWithParent settles a retained version as deleted, if the step confirms that AWS has deleted the version with its parent.
+func (j *journal) noteDeleteWithParent(s record.Step) {
+	t := j.tasks[record.Ref{ID: s.ID, Gen: s.Gen}]
+	if t != nil && t.action == action.Retain && s.Name == record.StepConfirmed(s.ID) {
+		t.action = action.Delete
+		j.settle(t, s.At, event.Settled{Result: event.Done})
 	}
 }
 

@@ -1,0 +1,50 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// showVersionsOfDeleted shows a retained version as deleted if the plan deletes its parent, such as its function. AWS then deletes the
+// version too, whatever its policy says. This changes only what the plan shows, so it comes after all rules that treat the version as
+// retained, and adds no approval.
+func (m *maker) showVersionsOfDeleted(p *plan.Plan) {
+	remover := p.Remover()
+	losesParent := func(version *record.Record) bool {
+		return version != nil && slices.ContainsFunc(m.state.Records(), func(parent record.Record) bool {
+			return state.IsVersionOf(version.Type, version.Key, &parent) && m.leavesNoObject(remover(parent.Ref()))
+		})
+	}
+	for i := range p.Items {
+		it := &p.Items[i]
+		provider, isKnown := m.env.Cloud.Provider(it.Type)
+		if !isKnown || !provider.Schema().Revision {
+			continue
+		}
+		retainsIt := it.Action == action.Retain && it.Finding == nil && it.Why.Has(words.Retained)
+		retainsOld := it.Action == action.Replace && !m.deletesObject(it)
+		switch {
+		case retainsIt && losesParent(m.state.Generation(it.Ref())):
+			it.Action = action.Delete
+			it.Explain(words.GoesWithParent.With())
+		case retainsOld && losesParent(m.state.Peek(it.ID)):
+			it.OldFate = words.OldGoesWithParent.With(it.Old).String()
+		}
+	}
+}
+
+// leavesNoObject reports whether the object that an item removes or replaces is gone after the item. The item may be nil.
+func (m *maker) leavesNoObject(it *plan.Item) bool {
+	if it == nil {
+		return false
+	}
+	if it.Removal {
+		return it.Action == action.Delete || it.Action == action.Wait
+	}
+	return m.deletesObject(it)
+}
