@@ -15,8 +15,8 @@ var (
 			"that flag are left")
 	DeployedByOther = define("stack.deployed-by-other",
 		"no resource was deleted, because %2 was deployed from another store, %1. This store had only plans for that "+
-			"stack, which are now removed. If you have the other store, pass it to --store. If that store is lost, run "+
-			"reclaim state rebuild, and then destroy again")
+			"stack, which are now removed. If you have the other store, pass it to --store. If that store is lost, use "+
+			"the state rebuild command, and then destroy again")
 	NoOutputsYet  = define("stack.no-outputs-yet", "%1 has no outputs: no deploy has finished yet. Next: %2")
 	NoOutputsLeft = define("stack.no-outputs-left", "%1 has no outputs: it has no resources left. Next: %2")
 	StackIsNoRun  = define("stack.is-no-run",

@@ -182,7 +182,7 @@ func TestMessagesForInvalidTemplates(t *testing.T) {
 
 		"an unknown property": {prop(`{LogGroupNam: a}`),
 			`1:57: Resources.L.Properties.LogGroupNam: AWS::Logs::LogGroup has no property "LogGroupNam". Did you mean LogGroupName?`},
-		"an output as property": {prop(`{Arn: a}`), `1:57: Resources.L.Properties.Arn: AWS::Logs::LogGroup has no property "Arn". AWS assigns it`},
+		"an output as property": {prop(`{Arn: a}`), `1:57: Resources.L.Properties.Arn: AWS::Logs::LogGroup has no property "Arn". AWS assigns this attribute`},
 		"an unsupported property": {prop(`{DataProtectionPolicy: {}}`),
 			`1:57: Resources.L.Properties.DataProtectionPolicy: the property DataProtectionPolicy of AWS::Logs::LogGroup ` +
 				`is not supported: it is a document of its own`},
