@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -46,7 +47,8 @@ func meansFile(arg string) bool {
 	return isFile || strings.ContainsAny(arg, "./")
 }
 
-// unknownCommand refuses any argument, since cobra has already matched the subcommands.
+// unknownCommand refuses an argument that cobra has not matched with a subcommand. The root accepts a file, and the folder of a CDK app
+// unless its name resembles a command.
 func unknownCommand(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
@@ -55,10 +57,18 @@ func unknownCommand(c *cobra.Command, args []string) error {
 		return nil
 	}
 	typed := strings.TrimSpace(commandName(c) + " " + args[0])
+	advice := template.DidYouMean(args[0], subcommands(c))
 	if hint := hintFor(commandHints, typed); hint != "" {
-		return fmt.Errorf("unknown command %q. %s", typed, hint)
+		advice = ". " + hint
 	}
-	return fmt.Errorf("unknown command %q%s", typed, cmp.Or(template.DidYouMean(args[0], subcommands(c)), ". See: "+c.CommandPath()+" --help"))
+	isApp := !c.HasParent() && assembly.IsApp(args[0])
+	switch {
+	case isApp && advice == "":
+		return nil
+	case isApp: // Opening the folder would run the app's code, although the user may have meant a command.
+		return fmt.Errorf("unknown command %q%s\n  To open the CDK app in that folder, write ./%s", typed, advice, typed)
+	}
+	return fmt.Errorf("unknown command %q%s", typed, cmp.Or(advice, ". See: "+c.CommandPath()+" --help"))
 }
 
 // unknownFlag adds a suggestion to the parser's error.
