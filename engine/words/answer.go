@@ -41,8 +41,7 @@ var (
 	RiskOfOwner = define("answer.risk-of-owner",
 		"nothing now, but the resource's owner may undo your changes, and a rollback does not delete the resource")
 	TakesOverAs = defineRow("answer.takes-over-as", "take it over",
-		"Adds %1 to this stack as %2, and applies your tags and properties. Whoever created the resource may undo "+
-			"those changes.")
+		"Adds %1 to this stack as %2, with your tags and properties. Its creator may undo those changes.")
 	DeletesIt = defineRow("answer.deletes-it", "delete it", "Deletes %1. This cannot be undone.")
 	WithData  = define("answer.with-data", "%1 with %2")
 	LetsGo    = defineRow("answer.lets-go", "let it go",
@@ -54,6 +53,5 @@ var (
 		"If you know which resource your deploy created, type its ID. Reclaim checks that resource before using it.")
 	ChecksAgain    = defineRow("answer.checks-again", "check again", "Checks AWS again, without changing anything.")
 	StaysUncreated = defineRow("answer.stays-uncreated", "later", "Nothing happens. The next deploy tries again.")
-	StaysUncertain = defineRow("answer.stays-uncertain", "later",
-		"It remains unknown whether the resource was created. Resources that depend on it have to wait.")
+	StaysUncertain = defineRow("answer.stays-uncertain", "later", "You decide later. Dependent resources have to wait.")
 )
