@@ -21,7 +21,7 @@ import (
 // A renewal is a resource of an earlier stack whose new object takes the place of another, or whose outputs wait for its update.
 type renewal struct {
 	at       record.Address
-	oldName  string
+	oldID    string   // the physical ID of the old object
 	newTexts []string // one of them is the new object's name, if that is known
 }
 
@@ -36,9 +36,9 @@ func renewalsOf(earlier plan.Earlier) (all []renewal) {
 			at := record.Address{Stack: p.Stack.Name, ID: it.ID}
 			switch {
 			case it.BringsNew() && formerObject(p, it) != "":
-				all = append(all, renewal{at: at, oldName: state.OwnName(formerObject(p, it)), newTexts: newTexts(it)})
+				all = append(all, renewal{at: at, oldID: formerObject(p, it), newTexts: newTexts(it)})
 			case it.Action == action.Update && slices.Contains(awaited, it.ID):
-				all = append(all, renewal{at: at, oldName: state.OwnName(it.Physical)})
+				all = append(all, renewal{at: at, oldID: it.Physical})
 			}
 		}
 	}
@@ -77,13 +77,21 @@ func newImportMask(renewals []renewal, before, now []resource.Answered) importMa
 		text, _ := a.Value.Str()
 		i := slices.IndexFunc(renewals, func(r renewal) bool {
 			if hasValue(before, a.Value) {
-				return state.HasName(a.Value, r.oldName)
+				return state.HasName(a.Value, state.OwnName(r.oldID))
 			}
 			return slices.Contains(r.newTexts, state.OwnName(text))
 		})
+		// The ARN of an alias also has the name of its function, so the whole ID counts before a name.
+		if exact := slices.IndexFunc(renewals, func(r renewal) bool { return r.oldID == text }); exact >= 0 {
+			i = exact
+		}
 		if i >= 0 && text != "" {
 			marks[text] = renewals[i].mark()
 			texts = append(texts, text)
+		}
+		if name := qualifiedName(text); i >= 0 && name != "" {
+			marks[name] = renewals[i].mark()
+			texts = append(texts, name)
 		}
 	}
 	slices.SortFunc(texts, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // or jobs would be found in jobs-2
@@ -92,6 +100,17 @@ func newImportMask(renewals []renewal, before, now []resource.Answered) importMa
 		pairs = append(pairs, text, marks[text])
 	}
 	return importMask{renewals, strings.NewReplacer(pairs...)}
+}
+
+// qualifiedName returns NAME:QUALIFIER for an ARN that ends so, such as that of an alias, and otherwise "".
+// A record may have that short form instead of the imported ARN.
+func qualifiedName(arn string) string {
+	const beforeName = 6 // arn:PARTITION:SERVICE:REGION:ACCOUNT:TYPE
+	fields := strings.Split(arn, ":")
+	if fields[0] != "arn" || len(fields) != beforeName+2 {
+		return ""
+	}
+	return strings.Join(fields[beforeName:], ":")
 }
 
 func (k importMask) apply(params value.Map) value.Map {

@@ -125,13 +125,18 @@ func hasValue(answers []resource.Answered, v value.Value) bool {
 
 // importsLeftBy is leftBy for the objects of other stacks. Each goes by its own name, which its ARN and its URL have in common.
 func importsLeftBy(it *plan.Item, outdated []resource.Answered) (left []record.Ref) {
-	for _, a := range outdated {
-		dropsIt := func(f diff.Field) bool { return f.Changes() && state.HasName(f.Recorded, a.Value.Reveal()) }
-		if !it.Removal && slices.ContainsFunc(it.Fields, dropsIt) {
-			left = append(left, record.Ref{ID: plan.Qualified(a.From, state.OwnName(a.Value.Reveal()))})
-		}
+	for _, a := range importsDroppedBy(it, outdated) {
+		left = append(left, record.Ref{ID: plan.Qualified(a.From, state.OwnName(a.Value.Reveal()))})
 	}
 	return lists.Unique(left)
+}
+
+// importsDroppedBy returns the outdated imports that an item's changed fields had.
+func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.Answered {
+	return lists.Filter(outdated, func(a resource.Answered) bool {
+		dropsIt := func(f diff.Field) bool { return f.Changes() && state.HasName(f.Recorded, a.Value.Reveal()) }
+		return !it.Removal && slices.ContainsFunc(it.Fields, dropsIt)
+	})
 }
 
 // noteGroups names the groups of which one member may be left out while another could run.

@@ -5,7 +5,9 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -32,10 +34,11 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 			if change == nil || change.Intended() != action.Update {
 				continue
 			}
-			left := slices.Concat(m.leftBy(change), importsLeftBy(change, outdated))
+			own := lists.Map(m.leftBy(change), func(ref record.Ref) string { return ref.ID })
+			left := slices.Concat(own, lists.Map(importsDroppedBy(change, outdated), m.nameOfImport))
 			if len(left) > 0 {
 				leavers = append(leavers, change)
-				names = append(names, lists.Map(left, func(ref record.Ref) string { return ref.ID })...)
+				names = append(names, left...)
 			}
 		}
 		if len(leavers) == 0 {
@@ -49,6 +52,21 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 		leavers[0].Also(warning) // The result of that item repeats the warning.
 		p.Note(warning)
 	}
+}
+
+// nameOfImport names the resource behind an outdated import as its own stack does: Data:Jobs. If no plan of this deploy tells which
+// resource that is, the object's name in AWS stands in.
+func (m *maker) nameOfImport(a resource.Answered) string {
+	imported := a.Value.Reveal()
+	for _, p := range lists.Filter(m.env.Earlier, func(p *plan.Plan) bool { return p.Stack.Name == a.From }) {
+		leaving := lists.Where(p.Items, func(it *plan.Item) bool { return it.Removal || it.Old != "" })
+		sameID := lists.Filter(leaving, func(it *plan.Item) bool { return it.ExistingID() == imported })
+		sameName := lists.Filter(leaving, func(it *plan.Item) bool { return state.OwnName(it.ExistingID()) == state.OwnName(imported) })
+		if found := lists.Or(sameID, sameName); len(found) == 1 {
+			return plan.Qualified(a.From, p.Names().Of(found[0].ID))
+		}
+	}
+	return plan.Qualified(a.From, state.OwnName(imported))
 }
 
 // isServingSnapshot reports whether an item keeps a snapshot that may receive traffic. Nothing needs to refer to an API's deployment,
