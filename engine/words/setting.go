@@ -16,6 +16,7 @@ var labels = map[string]string{
 	"Environment":                      "env",
 	"GlobalSecondaryIndexes":           "index",
 	"KeySchema":                        "key",
+	"LifecycleConfiguration":           "lifecycle",
 	"LocalSecondaryIndexes":            "local index",
 	"ManagedPolicyArns":                "managed policy",
 	"MemorySize":                       "memory",

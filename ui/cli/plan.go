@@ -166,8 +166,7 @@ func (s *session) reviewOf(ctx context.Context, plans describe.PlanSet) *describ
 // inOwnNames lets a review for a terminal name the app's files, commits and constructs. --all has the whole keys and ARNs instead.
 func (s *session) inOwnNames(ctx context.Context, r *describe.Review) {
 	if s.isBrief() && !s.opt.all && !s.opt.markdown {
-		r.NameCode(ctx, s.app)
-		r.NameObjects()
+		r.UseOwnNames(ctx, s.app)
 	}
 }
 

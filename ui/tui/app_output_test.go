@@ -42,3 +42,13 @@ func TestAResultShowsTheUsersOutputsWithWholeURLs(t *testing.T) {
 		u.press("y").sees("ExportsOutputRefPay")
 	})
 }
+
+func TestAPlanSaysWhichKeyShowsTheWarningsOfItsApp(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.cdkApp("", logs("Pay", 7))
+		const manifest = `{"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "shop.yaml"},
+			"metadata": {"/Shop/Pay": [{"type": "aws:cdk:warning", "data": "the runtime is old"}]}}}}`
+		w.must(os.WriteFile("src/manifest.json", []byte(manifest), 0o600))
+		w.open(".").sees("1 CDK warning", "press G to read").seesNo("the runtime is old").press("G").sees("the runtime is old")
+	})
+}

@@ -70,7 +70,7 @@ func TestATickOfAnAppBelongsToItsStack(t *testing.T) {
 func TestAnImporterIsNotSentWithoutItsExporter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
-		w.openApp().on("Logs").press("space").on("Events").press("space D").settle().sees("api needs values from data.").press("Y").sent()
+		w.openApp().on("Logs").press("space").on("Events").press("space D").settle().sees("api needs values from a change that is not ticked: data.").press("Y").sent()
 	})
 }
 
@@ -102,7 +102,7 @@ func TestARefusalThatNoTickLiftsIsOnTheFirstScreen(t *testing.T) {
 func TestAnImporterIsNotSentWithoutTheResourceThatItImports(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
-		w.openApp().on("Events").press("space D").settle().sees("api needs values from data:Events").press("Y").sent()
+		w.openApp().on("Events").press("space D").settle().sees("api needs values from a change that is not ticked: data:Events").press("Y").sent()
 	})
 }
 
@@ -135,7 +135,7 @@ func TestAnImporterIsNotOfferedWithoutTheExportThatItAsksFor(t *testing.T) {
 		w.edit("data.yaml", "Topic}", "Topic, Properties: {DisplayName: news}}")
 		w.edit("data.yaml", "Outputs: {", "Outputs: {Tier: {Value: web, Export: {Name: tier}}, ")
 		w.edit("api.yaml", "Tags: [", "Tags: [{Key: tier, Value: !ImportValue tier}, ")
-		w.openApp().on("Events").press("space D").settle().sees("api needs values from data")
+		w.openApp().on("Events").press("space D").settle().sees("api needs values from a change that is not ticked: data")
 	})
 }
 

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"os/exec"
@@ -69,5 +70,40 @@ func TestTheEditorOpensTheLineOfTheCDKApp(t *testing.T) {
 		u := w.openWith(new(command.PlanOf("out", "")))
 		u.on("PayLogs").sees("lib/shop.ts:28").press("e").edited("+28", "lib/shop.ts")
 		u.on("CartLogs").press("e").edited("+3", "out/Shop.yaml")
+	})
+}
+
+// packagedFunction has its code in S3, as a function of a CDK app does.
+func packagedFunction(memory int) []string {
+	return []string{role("Pay", ""), fmt.Sprintf("Pay: {Type: AWS::Lambda::Function, Properties: "+
+		"{Runtime: python3.12, Handler: pay.run, Role: !GetAtt PayRole.Arn, Code: src, MemorySize: %d}}", memory)}
+}
+
+func TestCodeThatWasNotEditedIsNotShownAsARisk(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("src/pay.py")
+		w.deploy("shop.yaml", packagedFunction(128)...)
+		w.write("shop.yaml", packagedFunction(512)...)
+		u := w.open("shop.yaml").sees("memory 128 → 512", "The code was not edited").seesNo("?1", "UNVERIFIED")
+		u.press("enter").sees("UNVERIFIED")
+	})
+}
+
+func TestNewCodeDoesNotNameTheOutputOfABundler(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		old, err := filepath.Glob(filepath.Join(root, "testdata/library/out/first/asset.71967241*"))
+		w.must(err)
+		w.release(library.NewCode)
+		kept := filepath.Join(library.Assembly, filepath.Base(old[0]))
+		w.must(os.CopyFS(kept, os.DirFS(old[0])))
+		w.write(filepath.Join(kept, "index.js.map"))
+		w.openLibrary().sees("index.js")
+		file := filepath.Join(library.Assembly, library.Stack+".template.json")
+		template, err := os.ReadFile(file)
+		w.must(err)
+		const path = `"aws:cdk:path"`
+		w.must(os.WriteFile(file, bytes.ReplaceAll(template, []byte(path), []byte(`"aws:asset:is-bundled": true, `+path)), 0o600))
+		w.openLibrary().sees("new code").seesNo("index.js")
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"reclaim/engine/diff"
@@ -46,7 +47,7 @@ func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 	above, _ := sentences(it)
 	role := roleOf(describe.ClassOf(it)) // for the first sentence, which says what happens
 	for _, sentence := range above {
-		out.Say(role, s.names.In(sentence))
+		out.Say(role, s.names.In(describe.WithShortID(it, sentence)))
 		role = theme.Plain
 	}
 	return out
@@ -69,7 +70,7 @@ func sentences(it *plan.Item) (above, below []string) {
 // explanation is what follows an item's diff.
 func (s *stackPlan) explanation(it *plan.Item) widget.Text {
 	_, below := sentences(it)
-	return paragraphs(s.names.In(strings.Join(below, "\n")))
+	return paragraphs(s.names.In(describe.WithShortID(it, strings.Join(below, "\n"))))
 }
 
 // itemDetail describes a resource of the plan.
@@ -101,7 +102,12 @@ func uncomparedText(it *plan.Item) (out widget.Text) {
 		}
 	}
 	add(warn("! BLOCKED"), describe.BlockedFields(it.Fields), describe.WhyUnread)
-	add(info("? UNVERIFIED"), describe.Unverified(it.Fields), func(c describe.Change) string { return c.Why })
+	unverified := describe.Unverified(it.Fields)
+	hasSameCode := slices.ContainsFunc(unverified, describe.Change.IsUneditedCode)
+	add(info("? UNVERIFIED"), slices.DeleteFunc(unverified, describe.Change.IsUneditedCode), func(c describe.Change) string { return c.Why })
+	if hasSameCode {
+		out.Say(theme.Dim, "The code was not edited since the last deploy.")
+	}
 	return out
 }
 

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
 )
 
 // planner makes or reads the plans of some stacks.
@@ -100,8 +101,7 @@ func (s *planScreen) replan(makePlans planner) {
 		}
 		<-saved
 		plans := reviewed{planSet: r, whole: describe.NewReview(describe.PlanSetOf(r, r.Selected()))}
-		plans.whole.NameCode(ctx, s.app)
-		plans.whole.NameObjects()
+		plans.whole.UseOwnNames(ctx, s.app)
 		for i, step := range r.Planned() {
 			own, err := readReview(ctx, s.app, step.Change, plans.whole.Stacks[i])
 			if err != nil {
@@ -149,6 +149,9 @@ func (s *planScreen) show(plans reviewed) {
 		s.command = s.app.Adviser.ReplanCommand(r)
 	}
 	s.arrange()
+	if len(old) == 0 && s.list.Current().Tall { // A warning says all in its row, but an edit needs the detail pane.
+		s.list.Seek(1, func(r *widget.Row) bool { return !r.Tall })
+	}
 	moved := !slices.Equal(movesOf(old), movesOf(s.stacks))
 	for _, st := range s.stacks {
 		if i := slices.IndexFunc(old, func(o *stackPlan) bool { return o.stack == st.stack }); i >= 0 {

@@ -82,7 +82,7 @@ func (s *stackPlan) editDetail(row *describe.Entry) widget.Detail {
 		d.Title = words.Join("   ", row.Name, row.Noun)
 	}
 	for _, part := range row.Entries {
-		d.Lead.Say(theme.Bad, part.Stack.Names.In(describe.Loss(part.Item()).Full))
+		d.Lead.Say(theme.Bad, part.Stack.Names.In(describe.WithShortID(part.Item(), describe.Loss(part.Item()).Full)))
 	}
 	if len(row.Renames) > 0 {
 		d.Lead = append(widget.Text{line(plain("Unless you confirm a rename, the plan is this (→ lists it):"))}, d.Lead...)

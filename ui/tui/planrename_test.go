@@ -12,7 +12,7 @@ import (
 // cdkID returns the logical ID that the CDK makes from a construct's path.
 func cdkID(path string) string {
 	sum := md5.Sum([]byte(path + "/Resource"))
-	return fmt.Sprintf("%s%X", strings.ReplaceAll(path, "/", ""), sum[:4])
+	return fmt.Sprintf("%s%X", strings.NewReplacer("/", "", "-", "").Replace(path), sum[:4])
 }
 
 func cdkResource(path, typ, properties string) string {

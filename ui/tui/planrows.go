@@ -69,15 +69,17 @@ func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
 
 // rows returns the list of the whole app. refreshPlanRow keeps them up to date with the ticks.
 func (s *planScreen) rows() []widget.Row {
-	notes := lists.Map(s.whole.NotesOf(describe.News), s.noteRow)
-	return slices.Concat(s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
+	news := s.whole.NotesOf(describe.News)
+	warnings := lists.Map(lists.Filter(news, func(n describe.Note) bool { return n.Warns }), s.noteRow)
+	notes := lists.Map(lists.Filter(news, func(n describe.Note) bool { return !n.Warns }), s.noteRow)
+	return slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
 }
 
-// noteRow lets a warning take all the lines that it needs, because its reason and its remedy come last.
+// noteRow lets a warning take the whole width and all the lines that it needs, because its reason and its remedy come last.
 func (s *planScreen) noteRow(note describe.Note) widget.Row {
 	text := s.noteText(note)
 	if note.Warns {
-		return widget.Row{Key: text, Role: theme.Warn, Mark: "    !", Name: "warning", Wraps: true, Tall: true, Text: text, Data: text}
+		return widget.Row{Key: text, Role: theme.Warn, Mark: "    !", Wraps: true, Tall: true, Text: text, Data: text}
 	}
 	return widget.Row{Key: text, Mark: "    i", Name: "note", Wraps: true, Text: text, Data: text}
 }
@@ -234,7 +236,11 @@ func (s *planScreen) restRows() []widget.Row {
 	if text == "" {
 		return nil
 	}
-	return []widget.Row{{Key: "rest", Role: theme.Dim, Mark: "    =", Text: text, Data: &restRow{}}}
+	row := widget.Row{Key: "rest", Role: theme.Dim, Mark: "    =", Text: text, Data: &restRow{}}
+	if slices.ContainsFunc(s.quietNotes(), describe.Note.IsAppWarning) {
+		row.Aside = widget.Aside{Role: theme.Dim, Full: "press G to read", Short: "press G"}
+	}
+	return []widget.Row{row}
 }
 
 func (s *planScreen) quietNotes() []describe.Note {
@@ -243,13 +249,17 @@ func (s *planScreen) quietNotes() []describe.Note {
 
 func (s *planScreen) restDetail() widget.Detail {
 	d := widget.Detail{Title: "The rest"}
+	notes := s.quietNotes()
+	for _, warning := range lists.Filter(notes, describe.Note.IsAppWarning) {
+		d.Lead.Say(theme.Plain, s.noteText(warning))
+	}
 	if s.whole.Size.Idle() > 0 && !s.listing.unchanged {
 		d.Lead.Say(theme.Plain, "x lists the resources that do not change.")
 	}
 	for _, line := range s.whole.Parameters() {
 		d.Facts.Fact("parameters", line)
 	}
-	for _, note := range s.quietNotes() {
+	for _, note := range slices.DeleteFunc(notes, describe.Note.IsAppWarning) {
 		d.Facts.Fact("note", s.noteText(note))
 	}
 	return d
@@ -315,7 +325,7 @@ func (s *planScreen) aside(e *describe.Entry) widget.Aside {
 		remark.Full = words.Join(", ", "last plan: "+was, remark.Full)
 		remark.Row = words.Join(" ", "changed", remark.Row)
 	}
-	aside := widget.Aside{Role: theme.Dim, Full: words.Join("  ", remark.Full, e.Unchecked().Row), Short: words.Join(" ", remark.Row, e.Unchecked().Row)}
+	aside := widget.Aside{Role: theme.Dim, Full: words.Join("  ", remark.Full, e.Marks()), Short: words.Join(" ", remark.Row, e.Marks())}
 	if e.Blocked != "" || e.Unreadable > 0 {
 		aside.Role = theme.Warn
 	}

@@ -11,7 +11,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// tally says how the rows of a review stand, in the unit of its title.
+// tally says how the rows of a review stand.
 type tally struct {
 	all, ticked int
 	needYou     int // blocked, or not ticked until the user does that
@@ -44,7 +44,7 @@ func (s *planScreen) counted() *tally {
 	return s.tally
 }
 
-// units are what the title of a review counts: its rows if it counts edits, or else their resources.
+// units are what a tally counts: the rows of a review that has edits, or else their resources.
 type units struct {
 	count int
 	of    map[*plan.Item]*describe.Entry

@@ -242,12 +242,13 @@ func TestThePlanOfTheRestFollowsARecoveryThatLeavesSomethingForLater(t *testing.
 }
 
 func TestThePlanSaysWhatARecoveryHasLetGo(t *testing.T) {
+	const letGo = "to stop managing"
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("").press("enter").on("TrailLogs").press("1").on("Orders").press("2 D Y").finish()
-		u.press("D").on("TrailLogs").press("enter").sees("let go").seesNo("retained")
-		u.press("esc").on("Orders").press("enter").sees("let go")
+		u.press("D").on("TrailLogs").press("enter").sees(letGo).seesNo("retained")
+		u.press("esc").on("Orders").press("enter").sees(letGo)
 	})
 }
 

@@ -83,6 +83,12 @@ func (d *declared) construct() string {
 	return ""
 }
 
+// IsBundled reports whether the CDK has built the resource's asset with a bundler, instead of copying a folder.
+func (r *Resource) IsBundled() bool {
+	bundled := r.declared.node.get("Metadata").get("aws:asset:is-bundled")
+	return bundled != nil && bundled.text == "true"
+}
+
 // Fillers returns the resources that fill in an attribute of another one (see resource.Output).
 func (g *Graph) Fillers(id, attr string) []string {
 	output := g.byID[id].Schema.Output(attr)

@@ -166,6 +166,8 @@ type Schema struct {
 	Auxiliary bool `json:"-"`
 	// LogsTo has the params that say where the object writes its logs, with dots between the levels.
 	LogsTo []string `json:"-"`
+	// Trigger is set if the object passes events or requests on to a target.
+	Trigger Trigger `json:"-"`
 
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`

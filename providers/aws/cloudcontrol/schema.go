@@ -15,6 +15,7 @@ import (
 	"reclaim/providers/aws/managedprops"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/revision"
+	"reclaim/providers/aws/trigger"
 	"reclaim/providers/aws/snapshot"
 	"reclaim/providers/aws/updatepolicy"
 )
@@ -125,6 +126,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.FreedLate = slices.Contains(freedLate, t.Name)
 	revision.Describe(s)
 	auxiliary.Describe(s)
+	trigger.Describe(s)
 	snapshot.Describe(s)
 	return s
 }

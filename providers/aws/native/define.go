@@ -10,6 +10,7 @@ import (
 	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/revision"
+	"reclaim/providers/aws/trigger"
 	"reclaim/providers/aws/session"
 )
 
@@ -46,6 +47,7 @@ func Define(name string, service api.Service, schema func() *resource.Schema, op
 		s.PermissionDelay = exposed.PermissionDelay(s.Type)
 		revision.Describe(s)
 		auxiliary.Describe(s)
+		trigger.Describe(s)
 		return s
 	})
 	Types[name] = Definition{service, shared, func(c *api.Client) resource.Provider { return open(c, shared()) }}

@@ -103,6 +103,13 @@ func Unverified(fields []diff.Field) []Change {
 	})
 }
 
+// IsUneditedCode reports whether an unverified setting is code that the template has as the last deploy sent it. AWS never returns
+// code, so this holds for every function. Code that somebody has replaced shows in its hash, and is a change instead.
+func (c Change) IsUneditedCode() bool {
+	f := c.Field
+	return isContent(f.Path) && f.Code != words.FieldAcceptedEarlier && IsSet(f.Recorded) && value.Equal(f.Recorded, f.Desired)
+}
+
 // BlockedFields lists the settings that may not be read, or that came back with an impossible value.
 func BlockedFields(fields []diff.Field) []Change {
 	return changesWhere(fields, func(f *diff.Field) bool { return isUnread(*f) })

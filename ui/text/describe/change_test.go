@@ -18,3 +18,11 @@ func TestADiffAgainstTheRecordSaysSo(t *testing.T) {
 		t.Errorf("with a record: %q", why)
 	}
 }
+
+func TestTheRowOfANewLifecycleRuleSaysWhatItDoes(t *testing.T) {
+	rule := value.OfMap(value.Map{"ExpirationInDays": value.Of(30), "Prefix": value.Of("tmp/")})
+	f := diff.Field{Path: "LifecycleConfiguration", Verdict: diff.Differs, Desired: value.OfMap(value.Map{"Rules": value.ListOf(rule)})}
+	if got, want := ChangeOf(&f).Row, "+ lifecycle (expiration in days 30, prefix tmp/)"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}

@@ -28,9 +28,8 @@ type codeNews struct {
 	history prepare.CodeHistory
 }
 
-// NameCode lets the rows of new code say which files or commits it has. That depends on the machine, so a log and a pull request go
-// without it.
-func (r *Review) NameCode(ctx context.Context, a *app.App) {
+// nameCode lets the rows of new code say which files or commits it has.
+func (r *Review) nameCode(ctx context.Context, a *app.App) {
 	histories := map[*Stack]prepare.CodeHistory{}
 	compared := map[[2]string][]asset.FileChange{}
 	for _, row := range r.Edits() {
@@ -49,10 +48,24 @@ func (r *Review) NameCode(ctx context.Context, a *app.App) {
 			if _, known := compared[pair]; !known && len(compared) < mostCompared {
 				compared[pair] = news.history.Files(ctx, oldKey, newKey)
 			}
-			news.files = compared[pair]
+			if !isBundle(change, e.Item().ID, compared[pair]) {
+				news.files = compared[pair]
+			}
 			e.setCode(&e.changes[i], news, row)
 		}
 	}
+}
+
+// bundleFiles are what the CDK's bundlers for Node.js and Go make of a function's sources.
+var bundleFiles = []string{"index.js", "index.mjs", "index.js.map", "index.mjs.map", "bootstrap"}
+
+// isBundle reports whether some of a resource's changed files are a bundler's output, whose names say nothing about the edit.
+func isBundle(c *prepare.Change, id string, files []asset.FileChange) bool {
+	if !slices.ContainsFunc(files, func(f asset.FileChange) bool { return slices.Contains(bundleFiles, f.Name) }) {
+		return false
+	}
+	declared := c.Stack.Graph.Resource(id) // Files are only known for a change with a template.
+	return declared != nil && declared.IsBundled()
 }
 
 // setCode rewords a change of the entry, also in the row that it is a part of.
@@ -117,7 +130,7 @@ func (n *codeNews) fileList(most int) string {
 	return words.Join(", ", words.Some(own, most), dependencies)
 }
 
-// Diff is Lines for the changes of an entry's first resource, in the words of NameCode and NameObjects. It leaves out
+// Diff is Lines for the changes of an entry's first resource, in the words of nameCode and nameObjects. It leaves out
 // the S3 keys of new code, which are hashes.
 func (e *Entry) Diff() []Line {
 	first := e.Resources()[0]

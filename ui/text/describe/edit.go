@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/delta"
 )
 
@@ -99,6 +100,14 @@ func (e edit) single() edit {
 		e = e.members()[0]
 	}
 	return e
+}
+
+// leaves returns the innermost parts of an edit.
+func (e edit) leaves() []edit {
+	if !e.hasMembers() {
+		return []edit{e}
+	}
+	return slices.Concat(lists.Map(e.members(), edit.leaves)...)
 }
 
 // place returns the steps that say where the edit is. The position of a statement, a rule or a plain list item says nothing.

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lazy"
 )
 
@@ -15,9 +16,9 @@ type ownObject struct{ name, account string }
 // reference is an ARN, or one that a row has shortened to its type and name.
 var reference = lazy.Regexp(`(arn:aws[a-z-]*:|…[a-zA-Z]+[/:])[^\s,;"]+`)
 
-// NameObjects lets rows and diffs call the objects of a CDK app as the app does: Receipts/* for the ARN of its bucket. A row that loses
-// or takes over something keeps the real names. So do a log and a pull request, which go without this.
-func (r *Review) NameObjects() {
+// nameObjects lets rows and diffs call the objects of a CDK app as the app does: Receipts/* for the ARN of its bucket. A row that loses
+// or takes over something keeps the real names.
+func (r *Review) nameObjects() {
 	own := objectNames{}
 	for _, s := range r.Stacks {
 		s.objects = own
@@ -73,4 +74,16 @@ func (o objectNames) inLines(lines []Line) []Line {
 		}
 	}
 	return lines
+}
+
+// idStart is the start of a queue's URL or of an ARN, up to the object's name.
+var idStart = lazy.Regexp(`^(https://[^/]+/\d{12}/|arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]*:\d{12}:([a-zA-Z]+[/:])?)`)
+
+// WithShortID puts the name of an item's object in place of its URL or ARN, which would take a line of a narrow pane each time.
+func WithShortID(it *plan.Item, sentence string) string {
+	id := it.ExistingID()
+	if strings.Contains(sentence, "--") { // A suggested command needs the whole ID.
+		return sentence
+	}
+	return strings.ReplaceAll(sentence, id, idStart().ReplaceAllString(id, ""))
 }

@@ -1,10 +1,12 @@
 package describe
 
 import (
+	"context"
 	"slices"
 	"strconv"
 	"strings"
 
+	"reclaim/engine/app"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
@@ -34,13 +36,13 @@ type Stack struct {
 	earlier []*Stack // of the review
 	find    func(id string, gen int) *plan.Item
 	entries map[*plan.Item]*Entry
-	objects objectNames // see NameObjects; may be nil
+	objects objectNames // see nameObjects; may be nil
 }
 
 // Section is the part of a review under one heading.
 type Section struct {
 	Class   Class
-	Count   int // in the unit that the review's Size leads with, so that the headings add up to the title
+	Count   int // see Size.Of
 	Entries []*Entry
 }
 
@@ -69,6 +71,14 @@ func NewReview(of PlanSet) *Review {
 	r.Notes = r.notes()
 	r.Unread = r.unread()
 	return r
+}
+
+// UseOwnNames rewords the rows for a terminal, with the app's own files, commits and constructs. Some of that depends on the machine
+// and on the store, so a log and a pull request go without it.
+func (r *Review) UseOwnNames(ctx context.Context, a *app.App) {
+	r.nameCode(ctx, a)
+	r.nameObjects()
+	r.nameTriggers(ctx, a)
 }
 
 // nameMoveTargets puts names in place of the logical IDs that resources get in other stacks. Only those stacks know the names.

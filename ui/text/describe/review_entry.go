@@ -40,6 +40,7 @@ type Entry struct {
 	Blocked    string   // why the resource is blocked
 	Causes     []string // the names of what it follows from, unless it is folded under that
 	Unverified int      // settings that no read can confirm
+	SameCode   int      // those of them that are only unedited code
 	Unreadable int      // settings that may not be read
 
 	Entries   []*Entry // of a fold
@@ -51,7 +52,7 @@ type Entry struct {
 	Recreated bool
 
 	changes []Change
-	code    *codeNews // see NameCode; may be nil
+	code    *codeNews // see nameCode; may be nil
 	tags    string    // see tagEdit
 	broad   bool      // it opens something to everyone, or allows all actions of a service
 }
@@ -62,6 +63,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		return e
 	}
 	changes := rowChanges(it)
+	unverified := Unverified(it.Fields)
 	e := &Entry{
 		Key:        s.Path + " " + it.ID + "/" + strconv.Itoa(it.Gen) + "/" + strconv.FormatBool(it.Removal),
 		Class:      classOf(it, changes),
@@ -72,7 +74,8 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		Noun:       Noun(it.Type),
 		Change:     row(it, changes, s.Names),
 		Causes:     lists.Map(it.CausedBy, s.Names.Of),
-		Unverified: len(Unverified(it.Fields)),
+		Unverified: len(unverified),
+		SameCode:   len(lists.Filter(unverified, Change.IsUneditedCode)),
 		Unreadable: len(BlockedFields(it.Fields)),
 		changes:    changes,
 		tags:       tagEdit(changes),
@@ -196,13 +199,13 @@ func (e *Entry) SaysEveryChange() bool {
 // isReadable is false for an ID in AWS that tells a person nothing: a long one, or one that is made of several.
 func isReadable(id string) bool { return isShort(id) && !strings.Contains(id, "|") }
 
-// Remark says what stands beside an entry's change: its Status, and what is Unchecked.
+// Remark says what stands beside an entry's change: its Status, and how many settings cannot be compared.
 func (e *Entry) Remark(waitsFor func(*Entry) string) string {
-	return words.Join(", ", e.Status(waitsFor).Full, e.Unchecked().Full)
+	return words.Join(", ", e.Status(waitsFor).Full, uncheckedCounts(e.Unreadable, e.Unverified).Full)
 }
 
-// Unchecked counts the settings that cannot be compared. Its Row is "!1 ?2".
-func (e *Entry) Unchecked() Text { return uncheckedCounts(e.Unreadable, e.Unverified) }
+// Marks counts the settings that cannot be compared: "!1 ?2". It leaves out unedited code, or every function would have a mark.
+func (e *Entry) Marks() string { return uncheckedCounts(e.Unreadable, e.Unverified-e.SameCode).Row }
 
 // Status says what keeps an entry from running, or what it follows from. Its Row is for where room is short.
 // waitsFor returns the ID that holds a resource back, or "".

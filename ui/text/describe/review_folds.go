@@ -32,6 +32,7 @@ func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
 		fold.Class = min(fold.Class, e.Class)
 		fold.Items = append(fold.Items, e.Items...)
 		fold.Unverified += e.Unverified
+		fold.SameCode += e.SameCode
 		fold.Unreadable += e.Unreadable
 		fold.broad = fold.broad || e.broad
 		fold.Followers = append(fold.Followers, e.Followers...)

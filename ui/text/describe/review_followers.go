@@ -78,6 +78,8 @@ func (f following) causesOf(e *Entry) (ids []string) {
 		return it.CausedBy
 	case it.Removal && it.Superseded:
 		return e.Stack.revised(it)
+	case onlyRecordsDependencies(it):
+		return e.Stack.changedDependencies(it)
 	case !e.isPlainChange() || !f.tags[e.tags]:
 		return nil
 	}
@@ -86,6 +88,27 @@ func (f following) causesOf(e *Entry) (ids []string) {
 			return nil
 		}
 		ids = append(ids, c.Field.Follows...)
+	}
+	return ids
+}
+
+// onlyRecordsDependencies reports whether all that happens to a resource is that its record gets other dependencies.
+func onlyRecordsDependencies(it *plan.Item) bool {
+	return it.Action == action.Update && it.Detail == words.NotedOnly.With(words.ItsDependencies.With()).String()
+}
+
+// changedDependencies returns the IDs of an item's dependencies that come or go. For example, the CDK makes a function depend on its
+// role's policy, which comes with the first grant and goes with the last.
+func (s *Stack) changedDependencies(it *plan.Item) (ids []string) {
+	for _, id := range it.DependsOn {
+		if used := s.find(id, 0); used != nil && used.Intended() == action.Create {
+			ids = append(ids, id)
+		}
+	}
+	for _, removal := range lists.Where(s.Plan.Items, func(other *plan.Item) bool { return other.Removal }) {
+		if slices.Contains(removal.DependsOn, it.ID) { // A removal lists its dependents.
+			ids = append(ids, removal.ID)
+		}
 	}
 	return ids
 }

@@ -31,6 +31,9 @@ type Note struct {
 	paths []string // of the stacks that have it
 }
 
+// IsAppWarning reports whether the note is a warning of the CDK app about one of its constructs.
+func (n Note) IsAppWarning() bool { return words.AssemblyWarning.IsSentence(n.Text) }
+
 // quietNotes are the notes that are no news. Plans store their notes as sentences, so they are known by those.
 var quietNotes = []struct {
 	code  words.Code
@@ -138,7 +141,7 @@ func (r *Review) Sentence(n Note) string {
 	if keepsParameters && len(n.paths) < len(r.Stacks) { // The others may keep other values.
 		return words.Some(n.paths, 4) + ": " + n.Text
 	}
-	namesItsPlace := words.AssemblyWarning.IsSentence(n.Text) || words.LeaveAlready.IsSentence(n.Text)
+	namesItsPlace := n.IsAppWarning() || words.LeaveAlready.IsSentence(n.Text)
 	if n.Stack == nil || !r.Several() || namesItsPlace {
 		return n.Text
 	}
@@ -155,7 +158,7 @@ func (r *Review) Rest(notes []Note) string {
 	var warnings, others int
 	for _, n := range notes {
 		switch {
-		case words.AssemblyWarning.IsSentence(n.Text):
+		case n.IsAppWarning():
 			warnings++
 		case n.short == "":
 			others++

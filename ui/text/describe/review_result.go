@@ -28,7 +28,7 @@ type StackItem struct {
 // Tally returns what the review counts.
 func (r *Review) Tally() Tally {
 	itemOf := func(e *Entry) StackItem { return StackItem{e.Stack.Path, e.Item()} }
-	edits := lists.Map(r.Edits(), func(e *Entry) []StackItem { return lists.Map(e.All(), itemOf) })
+	edits := lists.Map(byEdit(r.Edits()), func(edit []*Entry) []StackItem { return lists.Map(edit, itemOf) })
 	return Tally{app: r.App, verb: r.Verb(), size: r.Size, edits: edits}
 }
 

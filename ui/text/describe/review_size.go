@@ -1,7 +1,9 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
@@ -11,7 +13,7 @@ import (
 
 // Size is the one count of a review. Its title, its question and the result of its run all say it.
 type Size struct {
-	Edits     int // rows; 0 where nothing was edited: in a first deploy, a destroy or a rollback
+	Edits     int // see byEdit; 0 where nothing was edited: in a first deploy, a destroy or a rollback
 	Resources int // that change or are blocked
 	Blocked   int
 	Unchanged int
@@ -34,9 +36,40 @@ func (r *Review) sizeOf(edits []*Entry) (size Size) {
 	}
 	size.allNew = creates > 0 && creates == size.Resources && size.Idle() == 0
 	if size.Resources > 0 && (r.Verb() == plan.VerbDeploy || r.IsForecast()) && !size.allNew {
-		size.Edits = len(edits)
+		size.Edits = len(byEdit(edits))
 	}
 	return size
+}
+
+// byEdit returns the resources of each edit. A resource that only follows an edit belongs to it, even if its risk gives it its own row.
+func byEdit(rows []*Entry) [][]*Entry {
+	rowOf := map[*Entry]*Entry{}
+	for _, row := range lists.Filter(rows, func(row *Entry) bool { return row.Item().Action != action.Noop }) {
+		for _, e := range row.All() {
+			rowOf[e] = row
+		}
+	}
+	editOf := func(row *Entry) *Entry {
+		for seen := map[*Entry]bool{}; !seen[row]; {
+			seen[row] = true
+			row = cmp.Or(rowOf[row.firstCause()], row)
+		}
+		return row
+	}
+	return lists.Map(lists.GroupBy(rows, editOf), func(same []*Entry) []*Entry { return slices.Concat(lists.Map(same, (*Entry).All)...) })
+}
+
+// firstCause returns a resource for whose sake alone a row changes, or nil if the row is an edit.
+func (e *Entry) firstCause() *Entry {
+	if len(e.Causes) == 0 {
+		return nil
+	}
+	for _, id := range e.Item().CausedBy {
+		if cause := e.Stack.cause(id); cause != nil && changes(cause) {
+			return e.Stack.Entry(cause)
+		}
+	}
+	return cmp.Or(e.Stack.causesAcross(e.Item())...)
 }
 
 func isNotCompared(it *plan.Item) bool { return !changes(it) && HasUnread(it) }
@@ -47,7 +80,7 @@ func (s Size) Idle() int { return s.Unchanged + s.NotCompared }
 // Runnable is how many resources can change once they are approved.
 func (s Size) Runnable() int { return s.Resources - s.Blocked }
 
-// Of counts rows in the unit that the size leads with: as edits, or else by their resources.
+// Of counts rows: each as one in a review that has edits, and otherwise by their resources.
 func (s Size) Of(rows []*Entry) (n int) {
 	if s.Edits > 0 {
 		return len(rows)
@@ -63,7 +96,7 @@ func (s Size) String() string { return s.part(s.Edits, s.Resources) }
 
 // Part is Size for some of the resources: "5 of 6 edits, 10 of 14 resources". An edit counts if any of its resources does.
 func (r *Review) Part(among func(*Entry) bool) string {
-	return partOf(r.Size, lists.Map(r.Edits(), (*Entry).All), among)
+	return partOf(r.Size, byEdit(r.Edits()), among)
 }
 
 func partOf[T any](whole Size, rows [][]T, among func(T) bool) string {

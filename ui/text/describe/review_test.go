@@ -122,3 +122,30 @@ func TestARowUnderAnotherHeadingStillOpensAccess(t *testing.T) {
 		}
 	}
 }
+
+func TestARowThatOnlyFollowsAnEditIsNotCountedAsOne(t *testing.T) {
+	replaced := edited("B", "A")
+	replaced.Action = action.Replace
+	replaced.Needs = []plan.Grant{plan.GrantReplace}
+	r := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{edited("A"), replaced, edited("C", "NotSelected")}}))
+	if got, want := r.Size.String(), "2 edits, 3 resources"; got != want || len(r.Edits()) != 3 {
+		t.Errorf("%q in %d rows, want %q in 3", got, len(r.Edits()), want)
+	}
+	if got, want := r.Part(func(e *Entry) bool { return e.Name != "C" }), "1 of 2 edits, 2 of 3 resources"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestAChangeOfDependenciesAloneIsFoldedUnderWhatComesOrGoes(t *testing.T) {
+	function := plan.Item{ID: "Fn", DependsOn: []string{"Policy"}}
+	function.Act(action.Update, plan.GrantChange, words.NotedOnly.With(words.ItsDependencies.With()))
+	for want, policy := range map[string]plan.Item{
+		"ORDINARY: Policy (Fn)": {ID: "Policy", Action: action.Create},
+		"DELETES OR REPLACES: Policy (Fn)": {ID: "Policy", Action: action.Delete, Removal: true, DependsOn: []string{"Fn"},
+			Needs: []plan.Grant{plan.GrantDelete}},
+	} {
+		if got := outline(policy, function); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}

@@ -134,7 +134,7 @@ func (g gaps) statementSummary(statement delta.Node) string {
 	for _, member := range statement.Members() {
 		if whole && member.Name == "Action" {
 			actions := lists.Map(termsOf("", member), func(t term) string { return g.brief(t.Value()) })
-			return Line{Op: statement.Op}.Sign() + " " + denies(statement.Value()) + actionsInBrief(actions)
+			return Line{Op: statement.Op}.Sign() + " " + denies(statement.Value()) + actionsByKind(actions)
 		}
 		changed = append(changed, termsOf("", member)...)
 	}

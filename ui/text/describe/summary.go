@@ -69,6 +69,7 @@ func (c Change) editSummary(e edit) string {
 	text := c.gaps.brief(e.Value())
 	isCode := delta.IsCode(e.Old, e.New)
 	needsNoValue := e.hasMembers() || isCode || strings.HasSuffix(label, " "+text) // it is too long, or the label has it
+	isNameless := e.last().Field == "" && (isField || e.last().Bracketed)          // so its label does not tell what it does
 	switch {
 	case e.isStatement():
 		return label + " " + c.gaps.statementSummary(e.Node)
@@ -85,10 +86,31 @@ func (c Change) editSummary(e edit) string {
 		return label + ": " + words.Count(max(added+changed, gone+changed, 1), "line")
 	case e.Op == delta.Changed || e.Op == delta.Follows || len(e.place()) < len(e.steps):
 		return label + " " + c.gaps.movement(e.Node)
+	case e.Op == delta.Added && e.hasMembers() && isNameless:
+		return words.Join(" ", "+", label, c.contents(e))
 	case e.Op == delta.Gone || needsNoValue:
 		return Line{Op: e.Op}.Sign() + " " + label
 	}
 	return "+ " + label + "=" + withoutMiddle(withShortHashes(text), shortValue)
+}
+
+// mostContents is how many values something new may have for its row to name them.
+const mostContents = 4
+
+// contents lists the values of something new, if they are few and short: "(expiration in days 30, prefix tmp/)". Otherwise it is "".
+func (c Change) contents(e edit) string {
+	values := e.leaves()
+	isLong := func(leaf edit) bool { return !isShort(c.gaps.brief(leaf.Value())) || len(leaf.Members()) > 0 }
+	if len(values) == 0 || len(values) > mostContents || slices.ContainsFunc(values, isLong) {
+		return ""
+	}
+	texts := lists.Map(values, func(leaf edit) string {
+		if leaf.last().Bracketed {
+			return c.gaps.brief(leaf.Value())
+		}
+		return rowLabel(leaf.steps[len(leaf.steps)-1:]) + " " + c.gaps.brief(leaf.Value())
+	})
+	return "(" + strings.Join(texts, ", ") + ")"
 }
 
 // labelOf names an edit in a row. Inside a document, the end of its path does: "CoolOff.Seconds".

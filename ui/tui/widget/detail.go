@@ -21,9 +21,9 @@ func (d Detail) All() Text {
 	return out
 }
 
-// needs is the height of what must not be cut.
-func (d Detail) needs(width int) int {
-	return len(d.Lead.Wrap(width)) + len(d.Choices.Wrap(width)) + min(len(d.Facts), 3)
+// needs is the height of what must not be cut, with some lines of facts.
+func (d Detail) needs(width, facts int) int {
+	return len(d.Lead.Wrap(width)) + len(d.Choices.Wrap(width)) + min(len(d.Facts), facts)
 }
 
 // height is the number of lines that the whole detail takes, up to most.

@@ -1,5 +1,7 @@
 package widget
 
+import "math"
+
 const (
 	tallestRow  = 3  // the most lines that a row takes, unless it is marked Tall
 	wrappedText = 28 // the narrowest column in which a wrapped text is easier to read than a shortened name
@@ -84,6 +86,14 @@ func (l *List) wrap(c columns, width, room int) fit {
 	}
 	f.cutText = lacking > 0
 	return f
+}
+
+// furtherTallLines counts the lines that the visible rows which are marked Tall need beyond their first.
+func (l *List) furtherTallLines(width int) (n int) {
+	for _, at := range l.tall {
+		n += len(l.draw(at, l.columns.share(width), width, math.MaxInt)) - 1
+	}
+	return n
 }
 
 // gaps counts the headings that have rows above them.

@@ -84,6 +84,9 @@ func (c Canvas) sideBySide(block string, width int, pane string, height int) str
 	return strings.Join(lines, "\n")
 }
 
+// leastFacts is how many lines of facts a detail below the list keeps, unless a tall row needs them.
+const leastFacts = 3
+
 // stacked draws the detail below the list.
 func (c Canvas) stacked(f Frame, height int) string {
 	share := height * 3 / 5
@@ -92,7 +95,9 @@ func (c Canvas) stacked(f Frame, height int) string {
 	}
 	width := c.lineWidth(f, c.Width)
 	share = max(share, height-titleLines-f.List.roomForDetail(f.Detail, width))
-	most := min(share, height-titleLines-f.Detail.needs(width))
+	tall := f.List.furtherTallLines(c.Width)
+	facts := max(leastFacts-tall, 1) // The last line says how to see the rest.
+	most := min(share+tall, height-titleLines-f.Detail.needs(width, facts))
 	rows := min(max(f.List.lines(c.Width, most, c.airy()), 1), max(most, 3)) + 1
 	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f, f.Detail, c.Width, height-rows)
 }

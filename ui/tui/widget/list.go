@@ -23,6 +23,7 @@ type List struct {
 	at, top  int   // indexes into visible
 	moved    bool  // until then the cursor stays on the first row
 	headings []int // indexes into visible
+	tall     []int // the same for the rows that are marked Tall
 	folds    int
 	columns  columns // of the visible rows
 	full     int     // the number of visible rows, with their headings

@@ -33,6 +33,7 @@ func (l *List) layOut() {
 	l.visible = l.visible[:0]
 	l.drawn = nil
 	l.headings = l.headings[:0]
+	l.tall = l.tall[:0]
 	l.folds = 0
 	l.topColumns = columns{}
 	var nested columns
@@ -46,6 +47,9 @@ func (l *List) layOut() {
 		if l.rows[i].isHeading() {
 			l.headings = append(l.headings, len(l.visible)-1)
 			continue
+		}
+		if l.rows[i].Tall {
+			l.tall = append(l.tall, len(l.visible)-1)
 		}
 		measured := &l.topColumns
 		if l.rows[i].Depth > 0 {

@@ -1,0 +1,26 @@
+// Package trigger says which types pass events or requests on to a target, so that a plan can show what stops when one is deleted.
+//
+// The source is AWS's resource schemas.
+package trigger
+
+import "reclaim/engine/model/resource"
+
+const (
+	invokes    = "invokes"
+	deliversTo = "delivers to"
+)
+
+var byType = map[string]resource.Trigger{
+	"AWS::ApiGateway::Method":         {Verb: invokes, Target: "Integration.Uri"},
+	"AWS::ApiGatewayV2::Integration":  {Verb: invokes, Target: "IntegrationUri", IsRelay: true},
+	"AWS::ApiGatewayV2::Route":        {Verb: invokes, Target: "Target"},
+	"AWS::Events::Rule":               {Source: "ScheduleExpression", Verb: invokes, Target: "Targets.Arn"},
+	"AWS::Lambda::EventSourceMapping": {Source: "EventSourceArn", Verb: invokes, Target: "FunctionName"},
+	"AWS::Logs::SubscriptionFilter":   {Source: "LogGroupName", Verb: deliversTo, Target: "DestinationArn"},
+	"AWS::Pipes::Pipe":                {Source: "Source", Verb: deliversTo, Target: "Target"},
+	"AWS::SNS::Subscription":          {Source: "TopicArn", Verb: deliversTo, Target: "Endpoint"},
+	"AWS::Scheduler::Schedule":        {Source: "ScheduleExpression", Verb: invokes, Target: "Target.Arn"},
+}
+
+// Describe marks the schema of a trigger.
+func Describe(s *resource.Schema) { s.Trigger = byType[s.Type] }
