@@ -1,10 +1,13 @@
 package workspace
 
 import (
+	"errors"
+	"slices"
 	"strings"
 	"sync"
 
 	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
 	"reclaim/engine/words"
 )
 
@@ -54,12 +57,27 @@ func (ws *Workspace) ProjectForRemoval() (project.File, error) {
 	}
 	maySkipGuard := file.MayForbidRemoval() && !ws.Asked.IgnoreProtection
 	mayUseOtherCredentials := file.MayChooseCredentials() && ws.Role == "" && ws.Profile == ""
-	if maySkipGuard || mayUseOtherCredentials {
+	if maySkipGuard {
 		return file, err
+	}
+	if mayUseOtherCredentials {
+		return file, withFurtherProblem(err, words.ProjectMayChooseCredentials.With(project.FileName))
 	}
 	firstProblem, _, _ := strings.Cut(err.Error(), "\n")
 	ws.TellOnce(words.ProjectSkipped.With(project.FileName, firstProblem))
 	return project.File{}, nil
+}
+
+// withFurtherProblem adds a message to the error of a file. The UIs print only the entries of a list of problems, so the
+// message becomes the last entry, at the position of the first.
+func withFurtherProblem(err error, m words.Message) error {
+	problems, _ := errors.AsType[template.Problems](err)
+	if len(problems) == 0 {
+		return errors.Join(err, m)
+	}
+	first := problems[0]
+	further := template.Problem{File: first.File, Line: first.Line, Col: first.Col, Code: m.Code, Text: m.String()}
+	return append(slices.Clip(problems), further)
 }
 
 // OtherProject returns the reclaim.yaml that is nearest to a folder, unless that is the file in use.
