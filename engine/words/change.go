@@ -68,8 +68,10 @@ var (
 		"A deploy generates different names from those shown, unless you pass --plan %1.")
 	ReplacedNext = define("change.replaced-next",
 		"Its %1 cannot be changed in place. The next plan replaces the resource, and asks for a separate approval.")
-	Immutable      = define("change.immutable", "Its %1 cannot be changed in place, so the resource must be replaced.")
-	DeletedAfter   = define("change.deleted-after", "%1 is deleted once the new resource exists and is in use.")
+	Immutable         = define("change.immutable", "Its %1 cannot be changed in place, so the resource must be replaced.")
+	DeletedAfter      = define("change.deleted-after", "%1 is deleted once the new resource exists and is in use.")
+	OldGoesWithParent = define("change.old-goes-with-parent",
+		"AWS deletes %1 together with its parent resource, although its UpdateReplacePolicy retains it.")
 	OldOneKept     = define("change.old-one-kept", "%1 is retained because of its UpdateReplacePolicy.")
 	DeletedForName = define("change.deleted-for-name",
 		"%1 is deleted first, because the new resource needs its name. For a short time, neither exists.")

@@ -33,8 +33,11 @@ var (
 
 // What the read after a write has shown.
 var (
-	AwaitsEcho = define("echo.awaited", "Waiting until AWS shows the new value of %1.")
-	ReadIsLate = define("echo.late", "AWS may still show the value of %1 from before the last deploy.")
+	AwaitsEcho     = define("echo.awaited", "Waiting until AWS shows the new value of %1.")
+	ReadIsLate     = define("echo.late", "AWS may still show the value of %1 from before the last deploy.")
+	PlanAwaitsRead = define("echo.plan-awaits-read",
+		"%1: AWS shows the value of %2 from before the last deploy. Either the read is outdated, or someone has "+
+			"reverted the change. Reclaim keeps checking until %3 at the latest.")
 	NotApplied = define("echo.not-applied",
 		"AWS accepted the change to %1, but still shows the old value. The next plan includes the change again.")
 	StoredDifferently = define("echo.stored-differently", "AWS stored %1 differently: the template has %2, and in AWS it is %3.")
