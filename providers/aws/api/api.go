@@ -39,8 +39,8 @@ type Service struct {
 	Messages map[string]resource.Kind
 	// Region says where a request goes, by its members; nil or "" for the session's region.
 	Region func(members value.Map) string
-	// Ceilings are for a service that must not even be tried at full speed.
-	Ceilings session.Ceilings
+	// Quotas are for a service whose operations share a rate limit, or that must not even be tried at full speed.
+	Quotas session.Quotas
 }
 
 // Client calls one service.
@@ -119,7 +119,7 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 	}
 	attempts := retry.NewAttemptMiddleware(retryer, smithyhttp.RequestCloner)
 	var answer value.Map
-	paced := session.Attempt{Service: c.ID, Region: region, Operation: r.Operation, Ceilings: c.Ceilings}
+	paced := session.Attempt{Service: c.ID, Region: region, Operation: r.Operation, Quotas: c.Quotas}
 	attempt := func(ctx context.Context, in middleware.FinalizeInput) (middleware.FinalizeOutput, middleware.Metadata, error) {
 		err := c.Session.Paced(ctx, paced, func() (err error) {
 			began := time.Now()

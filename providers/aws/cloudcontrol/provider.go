@@ -28,12 +28,9 @@ var (
 	_ resource.Bodied    = (*provider)(nil)
 )
 
-// ceilings stay below Cloud Control's unpublished limits: about 25 reads a second per account, and far fewer changes.
+// quotas stay below Cloud Control's unpublished limits: about 25 reads a second per account, and far fewer changes.
 // Waiting for a throttle is not enough here, since a handler that is throttled fails a request that was accepted.
-var ceilings = session.Ceilings{
-	Reads:   pace.Ceiling{PerSecond: 20, Burst: 20},
-	Changes: pace.Ceiling{PerSecond: 5, Burst: 10},
-}
+var quotas = session.ReadAndChangeQuotas(pace.Ceiling{PerSecond: 20, Burst: 20}, pace.Ceiling{PerSecond: 5, Burst: 10})
 
 // Provider returns the provider for a schema.
 func Provider(s *session.Session, schema *resource.Schema) resource.Provider {
@@ -42,11 +39,11 @@ func Provider(s *session.Session, schema *resource.Schema) resource.Provider {
 		panic("cloudcontrol: the registry has no " + schema.Type)
 	}
 	service := api.Service{
-		ID:       "CloudControl",
-		Host:     "cloudcontrolapi",
-		Speaks:   api.JSON("1.0", "CloudApiService"),
-		Codes:    codes(),
-		Ceilings: ceilings,
+		ID:     "CloudControl",
+		Host:   "cloudcontrolapi",
+		Speaks: api.JSON("1.0", "CloudApiService"),
+		Codes:  codes(),
+		Quotas: quotas,
 	}
 	p := &provider{schema: schema, facts: facts, session: s, client: api.Open(s, service)}
 	if schema.Normalize != nil {

@@ -15,8 +15,8 @@ import (
 	"reclaim/providers/aws/managedprops"
 	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/revision"
-	"reclaim/providers/aws/trigger"
 	"reclaim/providers/aws/snapshot"
+	"reclaim/providers/aws/trigger"
 	"reclaim/providers/aws/updatepolicy"
 )
 

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -16,13 +17,10 @@ import (
 // SimLimitsHeader is how a simulated cloud says that it has AWS's rate limits, so that calls to it are paced as those to AWS are.
 const SimLimitsHeader = "X-Reclaim-Sim-Limits"
 
-// Ceilings are the rates that the calls to a service never exceed on AWS. Most services need none, since a throttle slows their lane.
-type Ceilings struct{ Reads, Changes pace.Ceiling }
-
 // An Attempt is one try of a call, as its lane sees it.
 type Attempt struct {
 	Service, Region, Operation string
-	Ceilings                   Ceilings
+	Quotas                     Quotas // may be nil
 }
 
 // Paced runs send when it is the attempt's turn in the lane of its service, and tells the lane how the service answered.
@@ -43,20 +41,15 @@ func (s *Session) Paced(ctx context.Context, a Attempt, send func() error) error
 	return err
 }
 
-// lane gives each operation a lane of its own, because most services count each apart. Only a ceiling is for several together.
+// lane returns the lane of an attempt's quota. An operation without a quota gets its own lane, because most services
+// count each operation separately.
 func (s *Session) lane(a Attempt) *pace.Lane {
-	group := "changes"
-	ceiling := a.Ceilings.Changes
-	if reads(a.Operation) {
-		group = "reads"
-		ceiling = a.Ceilings.Reads
+	var quota Quota
+	if a.Quotas != nil && s.rateLimited.Load() {
+		quota = a.Quotas(a.Operation)
 	}
-	route := pace.Route{Service: a.Service, Region: a.Region, Calls: group}
-	if ceiling == (pace.Ceiling{}) || !s.rateLimited.Load() {
-		route.Calls = a.Operation
-		ceiling = pace.Ceiling{}
-	}
-	return s.pace.Lane(route, ceiling)
+	route := pace.Route{Service: a.Service, Region: a.Region, Calls: cmp.Or(quota.Name, a.Operation)}
+	return s.pace.Lane(route, quota.Ceiling)
 }
 
 // admitted sends a request only while fewer than --parallel are under way. A request is under way until its response is closed.

@@ -121,7 +121,7 @@ func TestAThrottleSlowsOnlyItsServiceAndRegion(t *testing.T) {
 func TestACeilingAppliesOnlyWhereThereAreRateLimits(t *testing.T) {
 	env(t, map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9"})
 	service := logsService
-	service.Ceilings.Reads = pace.Ceiling{PerSecond: 1, Burst: 1}
+	service.Quotas = session.ReadAndChangeQuotas(pace.Ceiling{PerSecond: 1, Burst: 1}, pace.Ceiling{})
 	for likeAWS, want := range map[bool]time.Duration{false: callTime, true: 4*time.Second + callTime} {
 		synctest.Test(t, func(t *testing.T) {
 			sim, err := awssim.New(awssim.Config{Latency: callTime, LikeAWS: likeAWS})

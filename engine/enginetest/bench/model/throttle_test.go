@@ -32,3 +32,34 @@ func TestAStackBeyondARateLimit(t *testing.T) {
 		w.report("no change ÷ its reads at the limit", took, least(1), 1.3)
 	})
 }
+
+func functions(n int) string {
+	var template strings.Builder
+	template.WriteString(`Resources:
+  Role:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument:
+        Statement: [{Effect: Allow, Action: sts:AssumeRole, Principal: {Service: lambda.amazonaws.com}}]
+`)
+	const properties = `{Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.handler, Code: {ZipFile: pass}}`
+	for i := range n {
+		fmt.Fprintf(&template, "  Function%d: {Type: AWS::Lambda::Function, Properties: %s}\n", i, properties)
+	}
+	return template.String()
+}
+
+// Lambda counts nearly all of its operations against one limit, so slowing each operation down on its own wastes time.
+func TestOperationsThatShareARateLimit(t *testing.T) {
+	const (
+		count       = 30
+		readsOfEach = 3  // beside GetFunction, which has its own limit
+		perSecond   = 15 // and as many may go at once
+	)
+	least := time.Duration(count*readsOfEach-perSecond) * time.Second / perSecond
+	inWorld(t, func(w *world) {
+		w.deploy(functions(count), false)
+		_, took := w.deploy(functions(count), false)
+		w.report("no change ÷ its reads at the limit", took, least, 1.1)
+	})
+}

@@ -9,12 +9,14 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/session"
 )
 
 var lambda = api.Service{
 	ID:     "Lambda",
 	Host:   "lambda",
 	Speaks: api.RESTJSON,
+	Quotas: session.LambdaQuotas,
 	Codes: map[string]resource.Kind{
 		"ResourceNotFoundException": resource.NotFound,
 		"ResourceInUseException":    resource.Busy,

@@ -18,6 +18,7 @@ var service = api.Service{
 	ID:     "Lambda",
 	Host:   "lambda",
 	Speaks: api.RESTJSON,
+	Quotas: session.LambdaQuotas,
 	Codes: map[string]resource.Kind{
 		"ResourceConflictException":   resource.Busy,
 		"ResourceInUseException":      resource.Busy,
