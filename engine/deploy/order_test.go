@@ -16,7 +16,7 @@ func TestResultsAreInOneOrder(t *testing.T) {
 			got = append(got, want[i])
 		}
 		sortResults(got, at)
-		if d := cmp.Diff(want, got, cmp.AllowUnexported(ItemResult{})); d != "" {
+		if d := cmp.Diff(want, got); d != "" {
 			t.Error(d)
 		}
 	}

@@ -156,8 +156,8 @@ type ItemResult struct {
 	SameRevision bool `json:"-"`
 	// Replicated is set if the delete of a superseded revision is left for a later run, because AWS still has replicas of it.
 	Replicated bool `json:"-"`
-
-	awaitsParent bool // the result is not reported yet; see settleRetainedVersions
+	// AwaitsParent is set while the result of a retained version is not reported yet; see settleRetainedVersions.
+	AwaitsParent bool `json:"-"`
 }
 
 // Outcome is the result of a run.

@@ -27,8 +27,8 @@ func (d *deployment) settleRetainedVersions() {
 	for _, tomb := range d.records.Tombstones() {
 		stays[record.Ref{ID: tomb.ID, Gen: tomb.Gen}] = true
 	}
-	for _, r := range lists.Where(d.items, func(r *ItemResult) bool { return r.awaitsParent }) {
-		r.awaitsParent = false
+	for _, r := range lists.Where(d.items, func(r *ItemResult) bool { return r.AwaitsParent }) {
+		r.AwaitsParent = false
 		if !stays[record.Ref{ID: r.ID, Gen: r.Gen}] {
 			r.Action = action.Delete
 			r.Result = event.Done

@@ -322,7 +322,7 @@ func (t *task) end(e ending) ItemResult {
 		r.Gen = rec.Gen
 	}
 	if t.mayGoWithParent && r.Result == event.Kept {
-		r.awaitsParent = true
+		r.AwaitsParent = true
 		return r
 	}
 	return t.settle(r, t.acted)
