@@ -70,7 +70,8 @@ func TestATickOfAnAppBelongsToItsStack(t *testing.T) {
 func TestAnImporterIsNotSentWithoutItsExporter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
-		w.openApp().on("Logs").press("space").on("Events").press("space D").settle().sees("api needs values from a change that is not ticked: data.").press("Y").sent()
+		w.openApp().on("Logs").press("space").on("Events").press("space D").settle().
+			sees("api needs values from a change that is not ticked: data.").press("Y").sent()
 	})
 }
 
