@@ -10,8 +10,8 @@ import (
 	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/revision"
-	"reclaim/providers/aws/trigger"
 	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/trigger"
 )
 
 // Definition is a type before its service is opened.
