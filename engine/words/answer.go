@@ -41,7 +41,7 @@ var (
 	RiskOfOwner = define("answer.risk-of-owner",
 		"nothing now, but the resource's owner may undo your changes, and a rollback does not delete the resource")
 	TakesOverAs = defineRow("answer.takes-over-as", "take it over",
-		"Adds %1 to this stack as %2, with your tags and properties. Its creator may undo those changes.")
+		"Adds %1 to this stack as %2, with your tags and properties, which its creator may undo.")
 	DeletesIt = defineRow("answer.deletes-it", "delete it", "Deletes %1. This cannot be undone.")
 	WithData  = define("answer.with-data", "%1 with %2")
 	LetsGo    = defineRow("answer.lets-go", "let it go",

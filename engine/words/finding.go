@@ -67,7 +67,7 @@ var (
 	MaybeYours = defineRow("finding.maybe-yours", "maybe yours",
 		"%1 exists, but nothing proves that your deploy created it. Compare it with your request, then choose.")
 	ProbablyNotYours = defineRow("finding.probably-not-yours", "probably not yours",
-		"Probably not yours: %1 exists, but lacks the one-time tag (reclaim:nonce) that your deploy sent.")
+		"Probably not yours: %1 exists, but lacks the one-time tag that your deploy sent.")
 	AllRefused = defineRow("finding.all-refused", "not created",
 		"AWS rejected every create request, and the resource does not exist.")
 	ExistsNotFound = defineRow("finding.exists-not-found", "exists, not found",
