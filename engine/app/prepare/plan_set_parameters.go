@@ -37,17 +37,19 @@ func outdatedReads(steps []*Step) (reads []outdatedRead) {
 	return reads
 }
 
-// tieToWriters makes each reader of a changing SSM parameter wait for its writer, unless one already waits for the other.
-// It reports whether it has added a tie. A reclaim.yaml cannot declare such a dependency, and a CDK app does not infer it.
-func tieToWriters(steps []*Step) (tied bool) {
+// tieToWriters makes each reader of a changing SSM parameter wait for its writer, unless the writer waits for the reader.
+// A reclaim.yaml cannot declare such a dependency, and a CDK app does not infer it.
+//
+// It reports whether the steps must be planned again. That is also the case if a reader already waits for its writer,
+// because a move ties two steps only after both have been planned.
+func tieToWriters(steps []*Step) (needsNewPlans bool) {
 	for _, read := range outdatedReads(steps) {
-		isOrdered := slices.Contains(read.reader.predecessors(), read.writer) || slices.Contains(read.writer.predecessors(), read.reader)
-		if !isOrdered {
+		if !slices.Contains(read.writer.predecessors(), read.reader) {
 			read.reader.tie(read.writer)
-			tied = true
+			needsNewPlans = true
 		}
 	}
-	return tied
+	return needsNewPlans
 }
 
 // warnOfLateWriters warns of each stack that gets the old value of an SSM parameter, because the writer is deployed after it.
