@@ -73,6 +73,7 @@ func TestARetryDropsTheFlagsWhoseWorkIsDone(t *testing.T) {
 	for why, c := range map[string]struct {
 		request              command.Invocation
 		refused, cleanUpLeft bool
+		pending              []record.StackID
 		want                 string
 	}{
 		"the run has stored the reset":     {want: "shop.yaml"},
@@ -82,6 +83,8 @@ func TestARetryDropsTheFlagsWhoseWorkIsDone(t *testing.T) {
 		"another stack may not have run":        {request: ofApp, want: "api data --reset-parameter data:Size"},
 		"the release is unfinished":             {request: none, want: "shop.yaml --move A=B --move none"},
 		"--move none would hide a later rename": {request: none, cleanUpLeft: true, want: "shop.yaml --move A=B"},
+		"a stack that never started still needs --move none": {request: none, cleanUpLeft: true,
+			pending: []record.StackID{{Name: "jobs"}}, want: "shop.yaml --move A=B --move none"},
 	} {
 		run := endedRun("e-1", record.VerbDeploy, deploy.ExitError)
 		run.Refused = c.refused
@@ -89,7 +92,7 @@ func TestARetryDropsTheFlagsWhoseWorkIsDone(t *testing.T) {
 		run.Request = new(c.request.As(command.Deploy))
 		run.Request.Region = shop.Scope.Region
 		v := shopView{plan: stored}
-		if got := strings.Join(ledgerOfShop(v).retryOf(v, &run).Operands(), " "); got != c.want {
+		if got := strings.Join(ledgerOfShop(v).retryOf(v, &run, c.pending).Operands(), " "); got != c.want {
 			t.Errorf("%s: got %q, want %q", why, got, c.want)
 		}
 	}

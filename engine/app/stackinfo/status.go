@@ -349,8 +349,8 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	switch {
 	case stopped == nil:
 	case release.IsOfDeploy(stopped):
-		s.Retry = si.retryOf(v, stopped)
 		s.Pending, err = release.StillPending(v, stopped)
+		s.Retry = si.retryOf(v, stopped, s.Pending)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}

@@ -118,13 +118,15 @@ func (si *Reader) addUndoingFailedRelease(advice *command.Suggestions, name stri
 }
 
 // retryOf returns what a run of a stopped deploy was asked for. It is nil if that takes a plan which is gone.
-func (si *Reader) retryOf(v record.View, last *record.Execution) *command.Invocation {
+// pending are the stacks that the deploy never started.
+func (si *Reader) retryOf(v record.View, last *record.Execution, pending []record.StackID) *command.Invocation {
 	inv := si.invocationOfRun(v, last)
 	if inv.Verb == "" {
 		return nil
 	}
 	inv.NoRefresh = false
-	if last.Complete() { // Its clean-up may wait for weeks, and the flag would hide the renames of later releases.
+	onlyCleanUpIsLeft := last.Complete() && len(pending) == 0
+	if onlyCleanUpIsLeft { // That may wait for weeks, and the flag would hide the renames of later releases.
 		inv.Moves = lists.Filter(inv.Moves, func(value string) bool { return value != plan.MoveNone })
 	}
 	hasStoredParameters := !last.Refused && !inv.RollsBack()
