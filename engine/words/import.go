@@ -118,7 +118,8 @@ var (
 	LetGoChangeSetFailed = define("let-go.change-set-failed",
 		"CloudFormation rejected the update that sets DeletionPolicy: Retain: %1")
 	LetGoWouldChange = define("let-go.would-change",
-		"the update that sets DeletionPolicy: Retain would also change %1. Update the stack in CloudFormation first")
+		"the update that sets DeletionPolicy: Retain would also change %1, for example because an SSM parameter has a "+
+			"new value. Update the stack in CloudFormation first, with its current template, and then run the import again")
 	LetGoNotRetained = define("let-go.not-retained",
 		"stack %1 is %2 and some of its resources still lack DeletionPolicy: Retain, so the stack was not deleted. "+
 			"Its events show why")

@@ -20,7 +20,8 @@ var (
 			"you may get a duplicate.")
 	TokenIdle = defineRow("token-idle", "needs its secrets",
 		"No resource was found, but it may exist. Reclaim cannot repeat the create request on its own, because the "+
-			"request contained a secret, which is not stored. To retry safely, deploy with the same parameters before %1.")
+			"request contained a secret, which is not stored. To retry safely, make a new plan and deploy with the same "+
+			"parameters before %1.")
 	TokenWaits = defineRow("token-waits", "cannot tell",
 		"No resource was found, but it may exist. Only repeating the create request can tell, and Reclaim never "+
 			"repeats a create while it is removing the resource. Until %1, deploy or recover can safely repeat the "+

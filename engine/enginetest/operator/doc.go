@@ -42,7 +42,8 @@
 //
 // Some stories export the app to CloudFormation, import it again as a trial, try a release during the trial, and finish
 // the import. Neither the export nor the import may create or delete an object, or leave different records. The later
-// steps then work on imported resources.
+// steps then work on imported resources. If the trial changes the SSM parameter, the import must refuse to finish until
+// the operator has restored the value.
 //
 // # The operator
 //

@@ -180,6 +180,9 @@ func (c *course) choose() (suggestion, ending) {
 	case c.last.killed && len(offered) == 0: // It has died without a lock, so there is no trace of it.
 		return own, ""
 	case c.last.command.verb() == "recover" && slices.ContainsFunc(c.last.problems(), saysToDeployAgain):
+		if c.saved { // The message asks for a new plan, because the saved plan does not know about the create.
+			own.line = c.opening
+		}
 		return own, ""
 	case len(offered) == 0 && c.last.isEmptyPlan():
 		return own, done

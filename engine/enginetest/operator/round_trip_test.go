@@ -4,7 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // roundTrip hands the app to CloudFormation and takes it on trial. It tries a release there, finishes the import, and finishes the release.
@@ -26,7 +28,11 @@ func (op *operator) roundTrip(s step) (settled bool) {
 	op.handOver(finish.with("--keep-stack"), s.mishap, managed)
 	op.checkNothingIsLeft(op.deploying("", manner{}))
 
+	parameterAtExport := op.parameterValue()
 	op.releaseOnTrial(s.edits, managed)
+	if op.parameterValue() != parameterAtExport {
+		op.restoreParameter(finish, parameterAtExport)
+	}
 	op.handOver(finish, s.mishap, op.ownRecords())
 	op.settled = false
 	return op.deployApp(step{})
@@ -63,6 +69,20 @@ func (op *operator) releaseOnTrial(edits []edit, imported []record) {
 	if len(lost) > 0 {
 		fail("a trial has deleted an imported object", "%v", lost)
 	}
+}
+
+// restoreParameter checks that an import does not finish after the trial has changed an SSM parameter that a stack reads,
+// because CloudFormation would update the reader. The simulated CloudFormation cannot update a resource, so the operator
+// then restores the parameter by hand.
+func (op *operator) restoreParameter(finish line, value string) {
+	refusal := op.change(shop, finish, mishap{})
+	explains := func(p problem) bool { return testtool.Says(p.Message, words.LetGoWouldChange.With("*")) }
+	if !slices.ContainsFunc(refusal.problems(), explains) {
+		fail("an import lets CloudFormation update a resource", "%s", finish)
+	}
+	op.note("  the operator restores %s", parameterName)
+	check(op.cloud.SetProperties(parameterType, parameterName, tree{"Value": value}))
+	op.witness.observeHandover()
 }
 
 func (op *operator) ownRecords() []record {

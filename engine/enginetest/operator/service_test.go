@@ -23,6 +23,7 @@ const (
 	readerStack   = "jobs"
 
 	codeFolder    = "src"
+	parameterType = "AWS::SSM::Parameter"
 	parameterName = "/shop/mode"
 )
 
@@ -43,7 +44,7 @@ func (c commit) addService(template tree, stack string) {
 		maps.Copy(resources, c.function())
 	case writerStack:
 		value := tree{"Fn::Join": []any{" ", []any{fmt.Sprint("mode ", c.mode), c.tableReference(parameterTable, stack)}}}
-		resources["Mode"] = tree{"Type": "AWS::SSM::Parameter", "Properties": tree{"Name": parameterName, "Type": "String", "Value": value}}
+		resources["Mode"] = tree{"Type": parameterType, "Properties": tree{"Name": parameterName, "Type": "String", "Value": value}}
 	case readerStack:
 		template["Parameters"].(tree)["Mode"] = tree{"Type": "AWS::SSM::Parameter::Value<String>", "Default": parameterName}
 		resources["Reader"] = tree{"Type": "AWS::SNS::Topic", "Properties": tree{"DisplayName": tree{"Ref": "Mode"}}}
@@ -85,6 +86,16 @@ func lambdaRole() tree {
 	trust := tree{"Effect": "Allow", "Principal": tree{"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}
 	policy := tree{"Version": "2012-10-17", "Statement": []tree{trust}}
 	return tree{"Type": "AWS::IAM::Role", "Properties": tree{"AssumeRolePolicyDocument": policy}}
+}
+
+// parameterValue returns what the service's SSM parameter has in the cloud, or "" if there is no such parameter.
+func (w *world) parameterValue() string {
+	for _, r := range w.cloud.State().Resources {
+		if r.Type == parameterType && r.ID == parameterName {
+			return fmt.Sprint(r.Model["Value"])
+		}
+	}
+	return ""
 }
 
 // checkAliasIsCurrent checks that each alias serves the code that its function has.
