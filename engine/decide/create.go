@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -252,10 +253,20 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 		it.Retained = physical
 		it.BesideRetained = true
 	case s.OwnTags(tags):
-		// The advised take-over names the object, since a search by tags would find the present one too.
-		it.Block(verdict.Foreign, words.LetGoBefore.With(physical),
-			words.UseOldAgain.With(s.ForgetCommand(), s.Record.Physical, plan.ApprovalLine(plan.GrantAdopt, s.ID, physical)))
+		it.Block(verdict.Foreign, words.LetGoBefore.With(physical), s.howToUseAgain(physical))
+	case tags[resource.TagStore] == "" && s.mayBePredecessor(holder):
+		it.Block(verdict.Foreign, words.KeptUnproven.With(physical), s.owner(holder), s.howToUseAgain(physical))
 	default:
 		it.Block(verdict.Foreign, words.NameTaken.With(physical), s.owner(holder), plan.AskForAnother(schema))
 	}
+}
+
+// howToUseAgain says how to use an earlier object instead of the recorded one. The take-over names the object, because
+// a search by tags would find the recorded one too.
+func (s *Subject) howToUseAgain(physical string) words.Message {
+	flags := plan.ApprovalLine(plan.GrantAdopt, s.ID, physical)
+	if s.shared.goesBack() {
+		flags = command.Shell("--as-of", s.shared.target) + " " + flags
+	}
+	return words.UseOldAgain.With(s.ForgetCommand(), s.Record.Physical, flags)
 }

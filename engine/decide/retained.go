@@ -58,6 +58,13 @@ func (s *Subject) predecessors() []record.Tombstone {
 	return lists.Filter(s.retainedOfType(), func(note record.Tombstone) bool { return note.ID == s.ID && !note.Key.Equal(s.Record.Key) })
 }
 
+// mayBePredecessor reports whether an object has the key of a retained predecessor, and no unique ID that rules that out.
+func (s *Subject) mayBePredecessor(obs *resource.Observation) bool {
+	return slices.ContainsFunc(s.predecessors(), func(note record.Tombstone) bool {
+		return note.Key.Equal(obs.Key) && !note.Identity.Differs(obs.Identity)
+	})
+}
+
 // namedPredecessor returns the tombstone of the retained predecessor that --take-over specifies, or nil.
 func (s *Subject) namedPredecessor() *record.Tombstone {
 	if s.adopt == nil {

@@ -86,7 +86,9 @@ func (op *operator) checkGetsSomewhere(s suggestion) {
 
 // offersTakeOver reports whether a blocked item names the flag that takes its object back. No command is suggested for that where
 // nothing proves whose the object is.
-func offersTakeOver(it item) bool { return it.Action == "blocked" && it.says(words.TakeOverWith) }
+func offersTakeOver(it item) bool {
+	return it.Action == "blocked" && it.says(words.TakeOverWith, words.UseOldAgain)
+}
 
 // textSample says of how many replies one is compared with its text, which costs a second run.
 const textSample = 5
