@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -15,9 +16,10 @@ type Message struct {
 	Code Code     `json:"code"`
 	Args []string `json:"args,omitempty"`
 
-	// These two are not stored.
-	cause   error // see With
-	refusal bool  // see AsRefusal
+	// These are not stored.
+	cause     error  // see With
+	refusal   bool   // see AsRefusal
+	innerNext string // see Next
 }
 
 // Messages are whole sentences that are read together. The first one is the answer.
@@ -48,11 +50,18 @@ func (c Code) With(args ...any) Message {
 	m := Message{Code: c, Args: slices.Grow([]string(nil), len(args))}
 	for _, a := range args {
 		m.Args = append(m.Args, textOf(a))
+		if inner, isMessage := a.(Message); isMessage && c.endsWithArgument(len(m.Args)) {
+			m.innerNext = inner.Next()
+		}
 		if m.cause == nil {
 			m.cause = causeOf(a)
 		}
 	}
 	return m
+}
+
+func (c Code) endsWithArgument(n int) bool {
+	return strings.HasSuffix(sentences[c], "%"+strconv.Itoa(n))
 }
 
 // textOf is fmt.Sprint, without its copy of what is a text already.
@@ -111,10 +120,12 @@ func (m Message) String() string {
 	return m.fill(sentence)
 }
 
-// Next returns the command with which the sentence ends, or "".
+// Next returns the command with which the sentence ends, or "". The command may belong to a message that is the last argument.
 func (m Message) Next() string {
-	_, line, _ := strings.Cut(sentences[m.Code], " Next: ")
-	return m.fill(line)
+	if _, line, found := strings.Cut(sentences[m.Code], " Next: "); found {
+		return m.fill(line)
+	}
+	return m.innerNext
 }
 
 // Row is the short form for a list, or "" if the code has none.

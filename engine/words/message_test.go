@@ -38,3 +38,13 @@ func TestAFactKeepsTheErrorThatCausedIt(t *testing.T) {
 		t.Errorf("stored as %s, and read back as %v: %v", text, stored, err)
 	}
 }
+
+func TestAMessageThatEndsWithAnotherHasItsNextCommand(t *testing.T) {
+	inner := WholeOvertaken.With("Table", "reclaim plan")
+	if got := NothingSent.With(inner).Next(); got != "reclaim plan" {
+		t.Errorf("the next command is %q", got)
+	}
+	if got := RunNotRolledBack.With(inner).Next(); got != "" {
+		t.Errorf("a message that does not end with the command has %q", got)
+	}
+}

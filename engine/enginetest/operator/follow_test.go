@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -173,6 +174,9 @@ func (op *operator) carryOut(c *course, s suggestion) ending {
 // choose returns the command to run after the last one, or else how the course ends.
 func (c *course) choose() (suggestion, ending) {
 	offered := c.last.advice().suggestions()
+	if c.saved && c.hasTried {
+		offered = lists.Or(offered, c.last.newPlans())
+	}
 	own := suggestion{line: c.own, isOwn: true}
 	switch {
 	case !c.hasTried && (c.hasty || len(offered) == 0):

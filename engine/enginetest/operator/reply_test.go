@@ -23,15 +23,30 @@ type reply struct {
 	killed  bool // so it has printed nothing
 }
 
-type problem struct{ Message string }
+type problem struct {
+	Message string
+	Next    []string
+}
 
 // problems returns those of the command and of its stacks.
 func (r reply) problems() []problem {
 	all := r.Problems
+	isNew := func(p problem) bool {
+		return !slices.ContainsFunc(all, func(other problem) bool { return other.Message == p.Message })
+	}
 	for _, one := range r.stacks {
-		all = slices.Concat(all, lists.Filter(one.Problems, func(p problem) bool { return !slices.Contains(all, p) }))
+		all = slices.Concat(all, lists.Filter(one.Problems, isNew))
 	}
 	return all
+}
+
+// newPlans returns the plan commands that the problems suggest, as the refusal of a stale saved plan does.
+func (r reply) newPlans() []suggestion {
+	var suggested advice
+	for _, p := range r.problems() {
+		suggested.Next = append(suggested.Next, p.Next...)
+	}
+	return lists.Filter(suggested.suggestions(), func(s suggestion) bool { return s.verb() == "plan" })
 }
 
 // isMalformed reports whether a command has failed before it had a result for any stack.
