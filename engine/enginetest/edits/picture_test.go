@@ -18,6 +18,7 @@ type object struct {
 	owner    string // the logical ID of the resource that made it
 	recorded bool   // the store has a record of it
 	joined   bool   // its owner has it from another resource
+	deleting bool   // AWS may have run a delete of it, or may still do so
 	madeBy   int    // the number of the request that made it, which tells it from every other object
 	id       string
 	fields   map[string]any
@@ -51,6 +52,7 @@ func objectsOf(state map[string]any, records []record.Record) []object {
 				o.owner = r.ID
 				o.recorded = true
 				o.joined = r.Origin == record.ByShare
+				o.deleting = r.Status == record.Deleting && !r.DeleteRefused
 			}
 		}
 		o.owner = cmp.Or(o.owner, "(no record)")

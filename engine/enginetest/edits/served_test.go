@@ -134,7 +134,7 @@ func (pl *player) checkServesAsBefore(good *goodDeploy, before []object) {
 	for _, was := range good.objects {
 		hasOtherSnapshot := func(o object) bool { return o.id == was.id && o.serves != was.serves }
 		earlier := was.snapshotAmong(before)
-		if earlier == nil {
+		if earlier == nil || earlier.deleting { // A rollback sends no traffic to a snapshot that may be about to go (S23).
 			continue
 		}
 		// No read proves that a retained version of a state machine is still the same object, so a rollback does not take it back (S73).
