@@ -12,7 +12,6 @@ import (
 	"os/signal"
 	"runtime"
 	"runtime/debug"
-	"runtime/metrics"
 	"syscall"
 
 	"golang.org/x/term"
@@ -32,19 +31,14 @@ import (
 // Set by the linker: -X main.version=1.2.3.
 var version, commit, date string
 
-// The first collection runs at smallHeap, and later ones when the heap has tripled. If the first leaves more than loadingHeap, a large
-// stack is being loaded, and there is little to collect before largeHeap. There it may grow only by a fifth, which keeps 10,000 resources
-// under 200 MB. From hugeHeap on it may double, or collecting would cost too much CPU.
-const (
-	loadingHeap = 8 << 20
-	smallHeap   = 16 << 20
-	largeHeap   = 104 << 20
-	hugeHeap    = 300 << 20
-)
+// gcPercent replaces Go's default of 100. Commands are short, so they trade some memory for fewer garbage collections.
+const gcPercent = 200
 
 func main() {
 	abortOnCrash()
-	tuneGC()
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
 	os.Exit(program().Run(context.Background(), os.Args[1:]))
 }
 
@@ -58,42 +52,6 @@ func abortOnCrash() {
 		_ = syscall.Setrlimit(syscall.RLIMIT_CORE, &core)
 	}
 	debug.SetTraceback("crash")
-}
-
-// tuneGC paces the garbage collector, unless the environment already does.
-func tuneGC() {
-	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
-		return
-	}
-	debug.SetGCPercent(smallHeap * 100 / runtimeHeap)
-	afterCollection(true)
-}
-
-// runtimeHeap is the runtime's first collection target at GOGC=100.
-const runtimeHeap = 4 << 20
-
-// afterCollection sets the next target after each collection. The runtime takes only a percentage.
-func afterCollection(isFirst bool) {
-	type sentinel struct{ _ [16]byte }
-	runtime.SetFinalizer(new(sentinel), func(*sentinel) {
-		inUse := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-		metrics.Read(inUse)
-		if live := inUse[0].Value.Uint64(); live > 0 {
-			debug.SetGCPercent(int(nextCollection(live, isFirst)*100/live) - 100)
-		}
-		afterCollection(false)
-	})
-}
-
-// nextCollection returns the size of the heap at which to collect again, given the bytes in use.
-func nextCollection(live uint64, isFirst bool) uint64 {
-	whileSmall := min(max(smallHeap, 3*live), largeHeap)
-	if isFirst && live > loadingHeap {
-		whileSmall = largeHeap
-	}
-	whileLarge := live + live/5
-	whileHuge := min(2*live, live*live/(hugeHeap/2))
-	return max(whileSmall, whileLarge, whileHuge)
 }
 
 func program() *cli.App {

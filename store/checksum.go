@@ -23,9 +23,9 @@ func sumOf(bucket, key string, value []byte) uint32 {
 	return crc32.Update(crc32.Update(0, castagnoli, []byte(bucket+"\x00"+key+"\x00")), castagnoli, value)
 }
 
-// appendSum appends the checksum of b[from:].
-func appendSum(b []byte, from int, bucket, key string) []byte {
-	return binary.BigEndian.AppendUint32(append(b, sumMark), sumOf(bucket, key, b[from:]))
+// appendSum appends the checksum of b.
+func appendSum(b []byte, bucket, key string) []byte {
+	return binary.BigEndian.AppendUint32(append(b, sumMark), sumOf(bucket, key, b))
 }
 
 // stripSum verifies and strips a stored value's checksum.
@@ -53,7 +53,7 @@ func addSums(btx *bolt.Tx) error {
 		}
 		for _, key := range keys {
 			value := append([]byte{}, b.Get([]byte(key))...)
-			if err := b.Put([]byte(key), appendSum(value, 0, name, key)); err != nil {
+			if err := b.Put([]byte(key), appendSum(value, name, key)); err != nil {
 				return err
 			}
 		}

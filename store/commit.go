@@ -40,8 +40,6 @@ type committer struct {
 	wake  chan struct{} // signalled by a new job and by stop
 	ended chan struct{}
 
-	buffer []byte // encoding buffer, reused by the next batch
-
 	mu      sync.Mutex
 	queue   []*job
 	stopped bool
@@ -177,9 +175,8 @@ func (c *committer) commit(db *bolt.DB, group []*job) error {
 		if err != nil {
 			return err
 		}
-		b := &batch{btx: btx, buffer: c.buffer[:0]}
+		b := &batch{btx: btx}
 		usable := c.apply(b, group) && slices.ContainsFunc(group, (*job).ok)
-		c.buffer = b.buffer
 		if !usable {
 			b.undo()
 			btx.Rollback()

@@ -32,7 +32,7 @@ func (t *tx) PutStep(step record.Step) (uint64, error) {
 	if err := t.checkUnused(bucketJournal, key); err != nil {
 		return 0, err
 	}
-	return step.Seq, t.append(bucketJournal, key, &step)
+	return step.Seq, t.put(bucketJournal, key, &step)
 }
 
 // Steps returns the stack's journal.

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"math/rand/v2"
 	"strings"
@@ -134,7 +135,7 @@ func (t *tx) reindex(stack record.StackID, c teamlog.Change) error {
 	old, _, _ := t.headAt(key) // unreadable records are reported where they are used
 	var now record.Head
 	if !c.Delete {
-		now, _ = record.DecodeHead(string(c.Value))
+		_ = json.Unmarshal(c.Value, &now) // an unreadable record has no claim
 	}
 	if old.Claim == now.Claim {
 		return nil

@@ -21,9 +21,6 @@ type batch struct {
 	// checked caches checked fences until a job writes a lock or meta. nil means that the store's ID is unchecked too.
 	checked map[record.Fence]bool
 
-	// buffer has the encoded values. bbolt refers to it until the commit.
-	buffer []byte
-
 	capture *capture // set for a trial on the copy of a team store
 }
 
@@ -51,36 +48,13 @@ func newTx(btx *bolt.Tx, path string) *tx {
 // put writes a value as JSON.
 func (t *tx) put(bucket, key string, value any) error {
 	b, err := json.Marshal(value)
-	if err := checkEncoded(bucket, key, len(b), err); err != nil {
-		return err
-	}
-	return t.putRaw(bucket, key, b)
-}
-
-type appender interface {
-	Append(b []byte) ([]byte, error)
-}
-
-// append writes a value that encodes itself into the batch's buffer.
-func (t *tx) append(bucket, key string, value appender) error {
-	from := len(t.batch.buffer)
-	b, err := value.Append(t.batch.buffer)
-	if err := checkEncoded(bucket, key, len(b)-from, err); err != nil {
-		return err
-	}
-	t.batch.buffer = appendSum(b, from, bucket, key)
-	return t.putStored(bucket, key, t.batch.buffer[from:len(t.batch.buffer):len(t.batch.buffer)])
-}
-
-// checkEncoded explains a value that could not be encoded or is too large.
-func checkEncoded(bucket, key string, size int, err error) error {
 	if err != nil {
 		return fmt.Errorf("encode %q in bucket %q: %w", key, bucket, err)
 	}
-	if size > maxRecord {
-		return fmt.Errorf("write %q in bucket %q: it is %d bytes, the limit is %d", key, bucket, size, maxRecord)
+	if len(b) > maxRecord {
+		return fmt.Errorf("write %q in bucket %q: it is %d bytes, the limit is %d", key, bucket, len(b), maxRecord)
 	}
-	return nil
+	return t.putRaw(bucket, key, b)
 }
 
 // sequential buckets get their keys nearly in order. Filling their pages makes the file and its copies a third smaller.
@@ -97,7 +71,7 @@ func (t *tx) touch(bucket string) {
 // putRaw writes bytes with their checksum.
 func (t *tx) putRaw(bucket, key string, value []byte) error {
 	stored := append(make([]byte, 0, len(value)+sumSize), value...)
-	return t.putStored(bucket, key, appendSum(stored, 0, bucket, key))
+	return t.putStored(bucket, key, appendSum(stored, bucket, key))
 }
 
 func (t *tx) putStored(bucket, key string, value []byte) (err error) {

@@ -42,7 +42,7 @@ func (t *tx) PutRecord(r *record.Record, step record.Step) error {
 	})
 	r.Rev++
 	r.Seq = seq
-	return t.append(bucketRecords, key, r)
+	return t.put(bucketRecords, key, r)
 }
 
 // checkRevision refuses a record that changed after its caller read it.

@@ -157,7 +157,7 @@ func (v *view) headAt(key string) (h record.Head, found bool, err error) {
 	if err != nil || value == nil {
 		return h, false, err
 	}
-	h, err = record.DecodeHead(string(value))
+	err = json.Unmarshal(value, &h)
 	if err == nil {
 		err = checkHead(h, key)
 	}
@@ -169,8 +169,8 @@ func (v *view) headAt(key string) (h record.Head, found bool, err error) {
 
 // decodeRecord decodes a record and compares it with its key.
 func decodeRecord(key, value string) (record.Record, error) {
-	r, err := record.Decode(value)
-	if err != nil {
+	var r record.Record
+	if err := json.Unmarshal([]byte(value), &r); err != nil {
 		return r, fmt.Errorf("it cannot be decoded: %w", err)
 	}
 	return r, checkHead(r.Head(), key)

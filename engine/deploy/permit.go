@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"encoding/json"
 	"slices"
 
 	"reclaim/engine/decide"
@@ -73,12 +74,12 @@ func checkSize(it *plan.Item) ending {
 	default:
 		return proceed
 	}
-	size, err := record.Size(it.Desired)
+	encoded, err := json.Marshal(it.Desired)
 	if err != nil {
 		return failed(words.RunNotEncoded.With(err))
 	}
-	if size > maxParams {
-		return failed(words.RunTooLarge.With(size, maxParams))
+	if len(encoded) > maxParams {
+		return failed(words.RunTooLarge.With(len(encoded), maxParams))
 	}
 	return proceed
 }

@@ -25,7 +25,7 @@ func Run(m *testing.M, setup ...func() error) {
 	os.Setenv("TMPDIR", dir)
 	os.Unsetenv("AWS_CA_BUNDLE") // the SDK would parse it for every session, and no test uses TLS
 	debug.SetGCPercent(400)      // these tests leave much garbage and keep little
-	os.Unsetenv("GOGC")          // the program under test paces its own collector
+	os.Unsetenv("GOGC")          // the program under test uses its own setting
 	os.Unsetenv("GOMEMLIMIT")
 	for _, f := range setup {
 		if err := f(); err != nil {
