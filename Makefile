@@ -19,12 +19,14 @@ LEAN       := -trimpath -vet=off '-gcflags=all=$(QUICK)' '-gcflags=github.com/aw
 export GOFLAGS := $(LEAN) '-gcflags=work=$(QUICK) -l' $(USER_FLAGS)
 export GOGC := 400
 export CGO_ENABLED := 0
+# Tests compare paths, and on macOS the path of the temporary folder contains a symbolic link.
+export TMPDIR := $(realpath $(or $(TMPDIR),/tmp))
 build install bench: GOFLAGS := $(LEAN) $(USER_FLAGS)
 dist test-dist: GOFLAGS := $(USER_FLAGS)
 bench dist test-dist: GOGC :=
 race: CGO_ENABLED := 1
 
-.PHONY: install dist test-dist publish-as build test test-full emulators race lint vulnerabilities facts newer-facts actions hosts answers golden references screens crash stacks fuzz explore bench \
+.PHONY: install dist test-dist publish-as build test test-full emulators race lint vet-darwin vulnerabilities facts newer-facts actions hosts answers golden references screens crash stacks fuzz explore bench \
 	demo commands check
 
 build:
@@ -101,6 +103,10 @@ lint:
 	$(GOLANGCI) fmt --diff
 	$(GOLANGCI) run
 	.ci/workflows $(ACTIONLINT)
+
+# Type-checks and vets the program and its tests as macOS would compile them.
+vet-darwin:
+	GOOS=darwin GOARCH=arm64 $(GO) vet -tags crash ./...
 
 vulnerabilities:
 	.ci/vulnerabilities $(GOVULNCHECK)
@@ -230,7 +236,7 @@ commands:
 
 # Two targets run at a time, so that one computes while the other waits or ends. What both need is compiled once, before them.
 # The linters get the time that the tests leave.
-check: LINTERS := lint vulnerabilities
+check: LINTERS := lint vet-darwin vulnerabilities
 check: TESTS := test-full commands crash race
 check:
 	$(GO) build ./...

@@ -2,11 +2,13 @@ package store_test
 
 import (
 	"bufio"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
@@ -121,6 +123,17 @@ var childVerbs = map[string]func(dir string) error{
 	},
 	"full disk":   fullAt(400 << 10),  // the file is larger already, and sparse: writing a page fails
 	"full growth": fullAt(4400 << 10), // growing the file fails
+	// owner describes its own process in a file, and runs until it is killed.
+	"owner": func(dir string) error {
+		described, err := json.Marshal(store.Owner())
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(filepath.Join(dir, "owner.json"), described, 0o600); err != nil {
+			return err
+		}
+		return awaitKill()
+	},
 	// locked keeps the file locked until it is killed.
 	"locked": func(dir string) error {
 		f, err := os.Open(dbFile(dir))

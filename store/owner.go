@@ -1,15 +1,12 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
-	"fmt"
 	"io/fs"
 	"net/url"
 	"os"
 	"os/user"
-	"strings"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -52,37 +49,6 @@ func Alive(o record.Owner) resource.Tri {
 	default:
 		return resource.Yes
 	}
-}
-
-func bootID() string {
-	b, err := os.ReadFile("/proc/sys/kernel/random/boot_id")
-	if err != nil {
-		return ""
-	}
-	return strings.TrimSpace(string(b))
-}
-
-// pidSpace returns this process's PID namespace, or "".
-func pidSpace() string {
-	s, _ := os.Readlink("/proc/self/ns/pid")
-	return s
-}
-
-// startTick returns a process's start time in clock ticks since boot: field 22 of /proc/PID/stat. A zombie counts as gone.
-func startTick(pid int) (string, error) {
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	if err != nil {
-		return "", err
-	}
-	// Field 2, the command, may itself contain spaces and parentheses.
-	fields := strings.Fields(string(b[bytes.LastIndexByte(b, ')')+1:]))
-	if len(fields) < 20 {
-		return "", errors.New("read process: unknown format of /proc")
-	}
-	if fields[0] == "Z" || fields[0] == "X" {
-		return "", fs.ErrNotExist
-	}
-	return fields[19], nil
 }
 
 // jobURL returns the link to the CI job that runs this process, or "".

@@ -1,9 +1,9 @@
 package store_test
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -19,14 +19,15 @@ func TestAlive(t *testing.T) {
 		t.Errorf("got %+v", me)
 	}
 	if me.BootID == "" || me.StartTick == "" {
-		t.Skip("skipped: needs /proc")
+		t.Fatalf("the boot or the start time is unknown: %+v", me)
 	}
-	s := newStore(t)
-	c := start(t, "locked", s.Dir())
+	dir := t.TempDir()
+	c := start(t, "owner", dir)
 	c.count(0)
-	gone := me
-	gone.PID = c.cmd.Process.Pid
-	gone.StartTick = startTickOf(t, gone.PID)
+	described, err := os.ReadFile(filepath.Join(dir, "owner.json"))
+	must(t, err)
+	var gone record.Owner
+	must(t, json.Unmarshal(described, &gone))
 	with := func(change func(*record.Owner)) record.Owner { o := me; change(&o); return o }
 	for name, x := range map[string]struct {
 		owner record.Owner
@@ -51,14 +52,6 @@ func TestAlive(t *testing.T) {
 	if got := store.Alive(gone); got != resource.No {
 		t.Errorf("a process that was killed: %s", got)
 	}
-}
-
-func startTickOf(t *testing.T, pid int) string {
-	t.Helper()
-	b, err := os.ReadFile(filepath.Join("/proc", strconv.Itoa(pid), "stat"))
-	must(t, err)
-	_, rest, _ := strings.Cut(string(b), ") ")
-	return strings.Fields(rest)[19]
 }
 
 func TestTheMachineIDIsStableAndNotTheSystemsOwn(t *testing.T) {

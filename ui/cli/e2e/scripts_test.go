@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -58,6 +59,9 @@ func TestScripts(t *testing.T) {
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("HOME", filepath.Join(env.WorkDir, "home"))
 			env.Setenv("MACHINE", store.MachineID())
+			if err := copyMachineID(env.Getenv("HOME")); err != nil {
+				return err
+			}
 			env.Setenv("LIBRARY", releases)
 			env.Setenv("CANARY", canaries)
 			env.Setenv("ROLLING", filepath.Join(canaries, "../rolling"))
@@ -80,6 +84,23 @@ func TestScripts(t *testing.T) {
 			"serves": serves,
 		},
 	})
+}
+
+// copyMachineID copies this user's machine ID into a script's home folder, so that $MACHINE is valid there.
+// Only macOS needs the copy, because Linux has one ID for the whole system.
+func copyMachineID(home string) error {
+	if runtime.GOOS != "darwin" {
+		return nil
+	}
+	const file = "Library/Application Support/reclaim/machine-id"
+	id, err := os.ReadFile(filepath.Join(os.Getenv("HOME"), file))
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Join(home, filepath.Dir(file)), 0o700); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(home, file), id, 0o600)
 }
 
 // exits CODE COMMAND ARGS… checks a command's exit code.
