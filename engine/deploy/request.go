@@ -85,6 +85,7 @@ type Request struct {
 	Others      []string
 	AwaitOthers func(users []string) (behind string)
 	// Fellows are those of them that leave an exporter's old objects together with this stack. Its clean-up waits for them too.
+	// In the rollback of a release, they are the stacks that delete before this one.
 	Fellows []string
 
 	// PassedAlarms are the entries under alarms that --allow-unguarded names.

@@ -56,13 +56,34 @@ func (d *deployment) awaitUsers(ctx context.Context) {
 	}
 	err := d.findKept(ctx)
 	mayWait := d.others.mayKeep || (len(d.req.Fellows) > 0 && len(d.leaving()) > 0)
-	if err == nil && mayWait && d.hasNewOutputs() {
+	switch {
+	case err != nil:
+	case d.req.Release.IsRollback():
+		err = d.awaitRestOfRollback(ctx)
+	case mayWait && d.hasNewOutputs():
 		err = d.handOver(ctx)
 	}
 	if err != nil && ctx.Err() == nil { // Without the users, nothing may be removed.
 		d.halt.onWrite(err)
 		d.halt.drain(whyStoreFailed)
 	}
+}
+
+// awaitRestOfRollback holds back the deletes of a release's rollback until all stacks have made their updates, and the stack's
+// fellows have made their deletes. The stored uses cannot decide that, because they lack the values that pass through SSM.
+func (d *deployment) awaitRestOfRollback(ctx context.Context) error {
+	if len(d.leaving()) == 0 || len(d.req.Others) == 0 {
+		return nil
+	}
+	if d.firstUnfinished() != "" { // A pause would let the next stack start.
+		d.others.behind = d.stack.Name
+		return nil
+	}
+	if err := d.publishOutputs(ctx); err != nil {
+		return err
+	}
+	d.others.behind = d.req.AwaitOthers(d.req.Fellows)
+	return d.findKept(ctx)
 }
 
 // hasNewOutputs reports whether the run has a template, and has made all the changes that its outputs may need.
@@ -137,6 +158,8 @@ func (d *deployment) keptForOther(it *plan.Item) ending {
 	u, isKept := d.others.kept[it.Ref()]
 	mayGoBack := d.others.behind != "" && d.req.Plan.Verb == plan.VerbDeploy && it.MovesTo.ID == ""
 	switch {
+	case it.Removal && d.others.behind != "" && d.req.Release.IsRollback():
+		return ends(event.Skipped, words.ReleaseDeleteWaits.With(d.others.behind))
 	case !it.Removal, !isKept && !mayGoBack:
 		return proceed
 	case !isKept:

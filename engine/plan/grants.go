@@ -76,7 +76,8 @@ func (p *Plan) OnlyLetsGo(approved []*Item) bool {
 	deletes := func(it *Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
 	retains := func(it *Item) bool { return it.Action == action.Retain || it.IsRetainedUntilParentGoes() }
 	noDeleteApproved := p.Any(deletes) && !slices.ContainsFunc(approved, deletes)
-	return !p.HasTemplate() && p.Any(retains) && noDeleteApproved
+	onlyRemoves := !p.HasTemplate() && !p.Any(func(it *Item) bool { return !it.Removal }) // A merged plan has no template.
+	return onlyRemoves && p.Any(retains) && noDeleteApproved
 }
 
 // Approvals converts the grants for a run. It passes on those that the plan does not need too, since the run may turn out to.

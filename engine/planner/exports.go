@@ -53,7 +53,7 @@ func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
 	return m.checkCloudFormationExports(ctx, added)
 }
 
-// checkRollbackExports refuses a rollback if another stack imports an export that this run or a later one added or changed.
+// checkRollbackExports refuses a rollback if a stack outside it imports an export that this run or a later one added or changed.
 func (m *maker) checkRollbackExports(ctx context.Context, execution string) error {
 	runs, err := m.state.Runs()
 	if err != nil {
@@ -61,6 +61,7 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 	}
 	now, changed := outputsSince(runs, execution)
 	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
+	uses = lists.Filter(uses, func(u state.Use) bool { return !slices.Contains(m.opts.Others, u.By.Name) })
 	for _, o := range lists.Filter(now, changed) {
 		if importers := uses.Importers(m.stack, o); len(importers) > 0 {
 			return m.refuseGoingBack(ctx, "", o, importers[0])

@@ -76,9 +76,9 @@ func ImportersBehind(v record.View, exporter record.StackID) (behind []record.St
 	return behind, err
 }
 
-// UnfinishedRelease returns the exporter's deploy that an importer last set out to follow, or "" if it has completed a deploy since.
+// unfinishedRelease returns the exporter's deploy that an importer last set out to follow, or "" if it has completed a deploy since.
 // However often the app was tried since, that run's rollback is the way back to the last release that all of it had.
-func UnfinishedRelease(v record.View, exporter, importer record.StackID) (string, error) {
+func unfinishedRelease(v record.View, exporter, importer record.StackID) (string, error) {
 	together, err := lastJointRelease(v, exporter, importer)
 	if together == nil {
 		return "", err
@@ -96,7 +96,7 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
 		behind, err := ImportersBehind(v, m.stack)
 		for _, importer := range behind {
-			run, err := UnfinishedRelease(v, m.stack, importer)
+			run, err := unfinishedRelease(v, m.stack, importer)
 			if err != nil {
 				return err
 			}

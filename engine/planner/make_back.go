@@ -28,6 +28,8 @@ type WayBack struct {
 	Undone []record.Execution // all runs after Target
 	// Requested is set if a person or a script asks for the rollback. Only then does it recreate revisions (S24).
 	Requested bool
+	// BindWith binds the target's source again, with another answer to one lookup. A requested rollback needs it.
+	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
 
 	run   *record.Execution // of Run
 	since []string          // Run, and the runs after it
@@ -136,6 +138,9 @@ func makeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 		return nil, err
 	}
 	if err := checkSendsNoDeleted(ctx, env, p); err != nil {
+		return nil, err
+	}
+	if err := m.reviewChangedOutputs(ctx, p); err != nil {
 		return nil, err
 	}
 	p.Verb = plan.VerbRollback

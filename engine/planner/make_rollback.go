@@ -92,15 +92,8 @@ func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, exe
 
 // MakeUndoCreates is MakeRollback for a caller that has looked for the way back. notes are added to the plan's.
 func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, way WayBack, notes []string) (*plan.Plan, error) {
-	m, err := newMaker(ctx, env, stack, nil)
+	m, err := newRollbackMaker(ctx, env, stack, way)
 	if err != nil {
-		return nil, err
-	}
-	if err := CheckNotLeaving(env.Flags, m.state); err != nil {
-		return nil, err
-	}
-	m.since = way.since
-	if err := m.readHistory(ctx); err != nil {
 		return nil, err
 	}
 	execution := way.Run
@@ -117,21 +110,10 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		}
 	}
 	sortByFirstStep(made, steps)
-	items := m.removals(ctx, made)
-	if m.err != nil {
-		return nil, m.err
+	p, err := m.planUndoing(ctx, made, execution)
+	if err != nil {
+		return nil, err
 	}
-	if len(items) > 0 {
-		if err := m.checkRollbackExports(ctx, execution); err != nil {
-			return nil, err
-		}
-	}
-	m.obeyNever(items)
-	blockDependents(items)
-	m.keepWhole(items, execution)
-	p := m.newPlan(plan.VerbRollback, items)
-	m.noteGuards(p)
-	p.RolledBackRun = execution
 	p.Notes = append(p.Notes, notes...)
 	var earlier release.EarlierWork
 	err = env.Store.Read(ctx, func(v record.View) (err error) {
@@ -143,6 +125,59 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	}
 	m.noteWhatStays(p, way, steps, earlier.Updated)
 	return m.finish(p)
+}
+
+// MakeUndoStack plans the rollback of a stack that a release has added. It removes what way.Run and all later runs have created.
+// others names the stacks that are rolled back together with it.
+func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, way WayBack, others []string) (*plan.Plan, error) {
+	m, err := newRollbackMaker(ctx, env, stack, way)
+	if err != nil {
+		return nil, err
+	}
+	m.opts.Others = others
+	m.decisions.GoBack("", way.since, len(others) > 0)
+	m.undo = &rollback{execution: way.Run, made: map[record.Ref]bool{}}
+	made := m.createdSince(lists.Where(m.state.Records(), m.decisions.MadeByUndone))
+	p, err := m.planUndoing(ctx, made, way.since...)
+	if err != nil {
+		return nil, err
+	}
+	p.Undone = way.since
+	m.noteKeptRecords(p)
+	return m.finish(p)
+}
+
+// newRollbackMaker returns the maker of a rollback that has no template.
+func newRollbackMaker(ctx context.Context, env decide.Env, stack record.StackID, way WayBack) (*maker, error) {
+	m, err := newMaker(ctx, env, stack, nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := CheckNotLeaving(env.Flags, m.state); err != nil {
+		return nil, err
+	}
+	m.since = way.since
+	return m, m.readHistory(ctx)
+}
+
+// planUndoing plans the removal of the records that some undone runs have made.
+func (m *maker) planUndoing(ctx context.Context, made []*record.Record, undone ...string) (*plan.Plan, error) {
+	items := m.removals(ctx, made)
+	if m.err != nil {
+		return nil, m.err
+	}
+	if len(items) > 0 {
+		if err := m.checkRollbackExports(ctx, m.undo.execution); err != nil {
+			return nil, err
+		}
+	}
+	m.obeyNever(items)
+	blockDependents(items)
+	m.keepWhole(items, undone...)
+	p := m.newPlan(plan.VerbRollback, items)
+	m.noteGuards(p)
+	p.RolledBackRun = m.undo.execution
+	return p, nil
 }
 
 // A lastingChange is something that a run did to a resource, and that removing its creates does not undo.

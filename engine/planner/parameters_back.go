@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner/movecheck"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -28,15 +29,6 @@ type deadValue struct {
 	run      *record.Execution // the first run whose plan had that item
 	isUndone bool              // a rollback has undone that run, or is planned to
 }
-
-// WriterAheadError refuses a rollback until the stack that writes one of its SSM parameters has been rolled back.
-type WriterAheadError struct {
-	words.Message
-	Run string // the writer's run to roll back
-}
-
-// Unwrap returns the message.
-func (e WriterAheadError) Unwrap() error { return e.Message }
 
 // WithRecreatedParameters returns an earlier deploy's basis with the new value of each SSM parameter whose deleted revision the
 // writer's rollback has recreated, or is going to recreate.
@@ -82,8 +74,7 @@ func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) erro
 		provider, isKnown := env.Cloud.Provider(d.deleted.Type)
 		if isKnown && d.isRecreatedByRollback(provider.Schema()) {
 			first := movecheck.RollbackLine(env.Flags, d.run.ID)
-			refusal := words.BackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
-			return WriterAheadError{Message: refusal, Run: d.run.ID}
+			return words.BackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
 		}
 		return words.BackParameterDeleted.With(d.Lookup, d.writer.Name, d.deleted.ID).AsRefusal()
 	}
@@ -97,24 +88,6 @@ func (d deadValue) isSentBy(it *plan.Item) bool {
 	adds := func(f diff.Field) bool { return f.Changes() && state.HasName(f.Desired, name) }
 	isInCreate := createsObject(it) && state.HasName(value.OfMap(it.Desired), name)
 	return it.CanRun() && (isInCreate || slices.ContainsFunc(it.Fields, adds))
-}
-
-// WritersAhead returns the deploys of other stacks that must be rolled back before a reader can return to the SSM values of a basis.
-// canReturn is false if one of those values names a deleted object that no rollback recreates, or if the store cannot tell.
-func WritersAhead(v record.View, schemas func(typ string) (*resource.Schema, bool), reader record.StackID, basis record.Basis,
-) (runs []*record.Execution, canReturn bool) {
-	dead, err := deadValuesIn(v, reader, basis, nil)
-	if err != nil {
-		return nil, false
-	}
-	for _, d := range lists.Filter(dead, func(d deadValue) bool { return !d.isUndone }) {
-		schema, isKnown := schemas(d.deleted.Type)
-		if !isKnown || !d.isRecreatedByRollback(schema) {
-			return nil, false
-		}
-		runs = append(runs, d.run)
-	}
-	return runs, true
 }
 
 // isRecreatedByRollback reports whether a rollback of the writer recreates the deleted object, whose type has the given schema.
@@ -150,7 +123,7 @@ func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earl
 		if err != nil {
 			return nil, err
 		}
-		for _, old := range lists.Filter(read, func(a resource.Answered) bool { return hasRewritten(records, a) }) {
+		for _, old := range lists.Filter(read, func(a resource.Answered) bool { return release.HasRewritten(records, a) }) {
 			d, err := findDelete(v, writer, old, earlier)
 			if err != nil {
 				return nil, err
@@ -162,13 +135,6 @@ func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earl
 		}
 	}
 	return dead, nil
-}
-
-// hasRewritten reports whether one of the records is an SSM parameter that no longer has an earlier value.
-func hasRewritten(records []record.Record, old resource.Answered) bool {
-	return slices.ContainsFunc(records, func(r record.Record) bool {
-		return r.Type == resource.ParameterType && r.Physical == old.Name && !value.Equal(r.Params[resource.ParameterValue], old.Value)
-	})
 }
 
 // findDelete searches a stack's history for the delete of an object that a value names. It returns nil if there is none.

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
@@ -64,13 +65,19 @@ func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) 
 }
 
 // WithRecreatedImports returns an earlier deploy's basis with the new value of each import whose revision an exporter recreates in
-// the same rollback. The old value names a deleted revision, such as a layer's version.
+// the same rollback, or has recreated in an earlier one. The old value names a deleted revision, such as a layer's version.
 func WithRecreatedImports(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	basis.Answers = slices.Clone(basis.Answers)
 	for i := range basis.Answers {
 		imported := &basis.Answers[i]
-		coming, isComing := env.Earlier.Answer(stack.Scope, imported.Lookup)
-		if imported.Kind != resource.LookupExport || !isComing || value.Equal(coming.Value, imported.Value) {
+		if imported.Kind != resource.LookupExport {
+			continue
+		}
+		coming, err := exportAfterRollback(ctx, env, stack.Scope, *imported)
+		if err != nil {
+			return basis, err
+		}
+		if value.Equal(coming.Value, imported.Value) {
 			continue
 		}
 		isRecreated, err := namesRecreated(ctx, env, record.StackID{Name: coming.From, Scope: stack.Scope}, coming.Value)
@@ -82,6 +89,32 @@ func WithRecreatedImports(ctx context.Context, env decide.Env, stack record.Stac
 		}
 	}
 	return basis, nil
+}
+
+// exportAfterRollback returns the value that an export will have after its stack's planned rollback. Without such a plan, it returns
+// the present value if the exporter has been rolled back to a deploy that had the old value, and otherwise the old value.
+func exportAfterRollback(ctx context.Context, env decide.Env, scope resource.Scope, old resource.Answered) (resource.Answer, error) {
+	if coming, isComing := env.Earlier.Answer(scope, old.Lookup); isComing {
+		return coming, nil
+	}
+	answer := old.Answer
+	err := env.Store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(record.StackID{Name: old.From, Scope: scope})
+		use := state.Use{Lookup: old.Lookup}
+		present, isExported := use.In(record.LastOutputs(runs))
+		if !isExported || err != nil {
+			return err
+		}
+		origin := release.OriginOf(plan.LastWithOutputs(runs), runs)
+		hadOldValue := func(e record.Execution) bool {
+			return release.HasOutput(&e, old) && release.OriginOf(&e, runs).ID == origin.ID
+		}
+		if slices.ContainsFunc(runs, hadOldValue) {
+			answer.Value = present.Value
+		}
+		return nil
+	})
+	return answer, err
 }
 
 // namesRecreated reports whether an exported value names a revision that the exporter's rollback is going to create, or that an

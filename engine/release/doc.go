@@ -5,5 +5,6 @@
 //
 // Start with together.go, which says which runs belong together. stopped.go finds the request to repeat, and standing.go what is left of
 // a failed release. pending.go finds the stacks that a release never reached.
+// attempts.go finds the commands of one release, and rollback.go what its rollback must undo.
 // tries.go and withheld.go say what a job that runs again must remember.
 package release

@@ -2,12 +2,10 @@ package release
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 )
 
@@ -21,8 +19,7 @@ func earlierTries(runs []record.Execution, run *record.Execution) (tries []recor
 		if e.Verb != record.VerbDeploy {
 			continue
 		}
-		isSame := e.Basis.Source == run.Basis.Source && maps.EqualFunc(e.Basis.Parameters, run.Basis.Parameters, value.Equal)
-		if !isSame || !e.HasStoppedShort() {
+		if !haveSameInputs(&e, run) || !e.HasStoppedShort() {
 			break
 		}
 		tries = append(tries, e)

@@ -2,7 +2,9 @@ package cli
 
 import (
 	"context"
+	"errors"
 
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/support/command"
 )
 
@@ -15,15 +17,19 @@ resources created since are deleted. Deleted revisions, such as a function's
 version, are created again. To recreate any other deleted resource, use
 "deploy --as-of RUN".
 
+With --release, it rolls back every stack that RUN's release changed, in any of
+the release's attempts. All updates come before any delete.
+
 With --yes, or without a terminal, it only deletes what RUN created, unless you
-add --undo-updates or write "undo-updates: true" in reclaim.yaml.
+add --release or --undo-updates, or write "undo-updates: true" in reclaim.yaml.
 
 Secrets are not stored. If a change needs a secret, pass its earlier value.
 
 If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`,
 	example: `  reclaim rollback e-5c6b32bd
-  reclaim rollback e-5c6b32bd --undo-updates --yes --scope $SCOPE`,
-	flags: deleteFlags + "undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded parameters only resume take-lock",
+  reclaim rollback e-5c6b32bd --undo-updates --yes --scope $SCOPE
+  reclaim rollback e-5c6b32bd --release --allow-revisions`,
+	flags: deleteFlags + "release undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded parameters only resume take-lock",
 	flagHelp: flagHelp{
 		"allow-unguarded": "allow changing `ID` despite a guard that was just removed from reclaim.yaml",
 		"resume":          "take a dead run's lock, then roll back",
@@ -36,5 +42,11 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 func (s *session) rollback(ctx context.Context) error {
 	isReviewed := s.interactive() && !s.opt.Yes
 	s.opt.UndoUpdates = s.opt.UndoUpdates || isReviewed
-	return s.change(ctx, command.Rollback)
+	err := s.change(ctx, command.Rollback)
+	if errors.Is(err, prepare.ErrReleaseIsGone) {
+		s.printf("%s", err)
+		s.rep.result = newSelection(&prepare.Selection{OfApp: true}).result
+		return nil
+	}
+	return err
 }

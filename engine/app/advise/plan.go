@@ -298,7 +298,8 @@ func (p prospect) isStuck() bool {
 		return false
 	}
 	first := p.parts[0].Plan
-	if first.Verb == plan.VerbRollback && AllWaitsForBlocked(first) { // The stacks that it takes along wait for it.
+	mayBePassed := p.changes[0].MayBePassed(first)
+	if first.Verb == plan.VerbRollback && AllWaitsForBlocked(first) && !mayBePassed { // The stacks that it takes along wait for it.
 		return true
 	}
 	return !p.begun && slices.ContainsFunc(p.changes, (*prepare.Change).HasBlockedImporter)

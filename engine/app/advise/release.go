@@ -7,39 +7,84 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
-// addRestOfRelease leads on from the rollback of a failed release, which takes only importers along. It names one stack that still has
-// the release, since that one's rollback names the next. The last one says which stacks cannot follow, or the app would seem to be back.
-func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change) {
-	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
-		return release.StillStanding(v, c.Plan), nil
+// onFailedRelease offers the rollback of a release of several stacks, if an attempt, which may be nil, has failed before its release
+// was live. The command approves no delete but those of revisions, which is enough to restore the earlier code.
+func (a *Adviser) onFailedRelease(ctx context.Context, at *Attempt) command.Suggestions {
+	if at == nil || at.ending.Plan.Verb != plan.VerbDeploy {
+		return nil
+	}
+	hasFailed := at.ending.CanRollBack || (at.ending.Exit == deploy.ExitError && !at.ending.HasLooseEnds())
+	if !hasFailed {
+		return nil
+	}
+	back, p := a.releaseRollback(ctx, at.Change, at.ending.Run.ID)
+	if back == nil {
+		return nil
+	}
+	suggestion := back.Suggest()
+	if p.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() }) {
+		suggestion.Approvals = plan.RevisionsFlag
+	}
+	return command.Suggestions{suggestion}
+}
+
+// releaseRollback returns the command that rolls back the release of a run in a change's stack, and its merged plans. The command is
+// nil if the release had one stack, or if the rollback would be refused, blocked or empty.
+func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run string) (*command.Invocation, *plan.Plan) {
+	offered := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (string, error) {
+		return release.RunToOffer(v, c.Plan.Stack, run), nil
 	}))
-	var stuck []string
-	for _, run := range standing {
-		if c.PlanSet.Undoes(run) {
-			continue
-		}
-		r, err := a.planner.PlanWholeRollback(ctx, run.ID, nil)
-		if err != nil || !r.GetsBack() {
-			stuck = append(stuck, run.Stack.Name)
-			continue
-		}
-		if r.Selected().Merged().HasChanges() {
-			advice.Add(stackinfo.Remarked(a.allowing(stackinfo.Undoing(run.ID), r.Selected().Merged()), words.ReleaseStaysIn, run.Stack.Name))
-			return
-		}
+	if offered == "" {
+		return nil, nil
 	}
-	if len(stuck) > 0 {
-		a.Tell(words.ReleaseCannotGoBack.With(workspace.ShortList(stuck)))
+	var deployed []*prepare.Step
+	if c.PlanSet != nil {
+		deployed = c.PlanSet.Planned()
 	}
-	a.addImportersOfRenewed(ctx, advice, c)
+	back := command.ReleaseRollback(offered)
+	r, err := a.planner.PlanWholeRollback(ctx, back, deployed)
+	switch {
+	case words.IsRefusal(err):
+		return nil, nil
+	case err != nil: // The command itself says what it lacks, such as a secret.
+		return &back, &plan.Plan{}
+	}
+	merged := r.Selected().Merged()
+	if !r.GetsBack() || !merged.HasChanges() {
+		return nil, nil
+	}
+	return &back, merged
+}
+
+// addRestOfRelease offers the rollback of a failed release, if other stacks still have that release after the rollback of one stack.
+// If there is none to offer, it names those stacks, or the app would seem to be restored. c is the change that led to the rollback.
+func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change, rollback *plan.Plan) (added bool) {
+	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
+		return release.StillStanding(v, rollback), nil
+	}))
+	standing = slices.DeleteFunc(standing, func(run record.Execution) bool { return run.Stack == rollback.Stack || c.PlanSet.Undoes(run) })
+	if len(standing) == 0 || c.RollsBackRelease() {
+		return false
+	}
+	stacks := workspace.ShortList(lists.Map(standing, func(run record.Execution) string { return run.Stack.Name }))
+	back, p := a.releaseRollback(ctx, c, rollback.RolledBackRun)
+	if back == nil {
+		a.Tell(words.ReleaseCannotGoBack.With(stacks))
+		return false
+	}
+	advice.Add(stackinfo.Remarked(a.allowing(*back, p), words.ReleaseStaysIn, stacks))
+	return true
 }
 
 // isAllBack reports whether no stack of a rollback has work left, once some have finished. The plan set may be nil.

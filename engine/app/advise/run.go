@@ -174,10 +174,8 @@ func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions,
 		isUnfinished := e.Exit != deploy.ExitDone || e.Plan.LeavesUpdates
 		switch {
 		case e.Plan.Verb != plan.VerbRollback:
-		case at.wasRolledBack() && isUnfinished:
-			a.addRestOfRollback(ctx, advice, at, nil)
 		case at.wasRolledBack():
-			a.addRestOfRelease(ctx, advice, &prepare.Change{Plan: e.Plan})
+			a.addAfterAutomatic(ctx, advice, at, isUnfinished)
 		case isUnfinished:
 			stopped = append(stopped, at)
 		default:
@@ -188,11 +186,25 @@ func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions,
 		a.addRestOfRollback(ctx, advice, stopped[0], after.Reached)
 	}
 	for i, at := range slices.Backward(back) {
+		offeredRest := false
 		if isLast := i == len(back)-1; isLast && isAllBack(at.Change.PlanSet, back) {
-			a.addRestOfRelease(ctx, advice, at.Change)
-		} else {
+			offeredRest = a.addRestOfRelease(ctx, advice, at.Change, at.Change.Plan)
+		}
+		if !offeredRest {
 			a.addImportersOfRenewed(ctx, advice, at.Change)
 		}
+	}
+}
+
+// addAfterAutomatic continues an automatic rollback. The rollback of the whole release also finishes that of the failed stack.
+func (a *Adviser) addAfterAutomatic(ctx context.Context, advice *command.Suggestions, at *Attempt, isUnfinished bool) {
+	offeredRest := a.addRestOfRelease(ctx, advice, at.Change, at.ending.Plan)
+	switch {
+	case offeredRest:
+	case isUnfinished:
+		a.addRestOfRollback(ctx, advice, at, nil)
+	default:
+		a.addImportersOfRenewed(ctx, advice, &prepare.Change{Plan: at.ending.Plan})
 	}
 }
 

@@ -33,6 +33,8 @@ type Request struct {
 	early   *earlyReading   // of the run of that app; may be nil
 	others  []string        // the stacks that are deployed together with it
 	inApp   bool            // it is one of several stacks, which were named together
+
+	ofRelease *release.StackRollback // set in the rollback of a whole release
 }
 
 func requestFor(target, stack string) Request {

@@ -21,6 +21,8 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, e
 	}
 	var c *Change
 	switch e := status.Unfinished; {
+	case e != nil && e.Release.IsRollback():
+		return pl.Open(ctx, command.ReleaseRollback(e.Release.Undoes))
 	case e != nil && !status.IsRolledBack():
 		c, err = pl.replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}}, command.Once{})
 	case pl.canRetry(ctx, &status):

@@ -12,8 +12,10 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -22,8 +24,15 @@ import (
 // planRollbacks plans each selected stack's way back.
 func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, error) {
 	r := s.planSet()
-	if err := r.planInTurn(ctx, pl.planRollbackOf); err != nil {
+	err := r.planInTurn(ctx, pl.planRollbackOf)
+	if stale, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport && s.Asked.Release {
+		return nil, words.ReleaseLacksImport.With(stale.Import.Lookup, stale.Import.From).AsRefusal()
+	}
+	if err != nil {
 		return nil, pl.withWayBack(ctx, r.Steps[0].ID, err)
+	}
+	for _, stack := range s.hotfixed {
+		pl.Tell(words.ReleaseKeepsHotfix.With(stack))
 	}
 	return r, nil
 }
@@ -72,7 +81,7 @@ func (pl *Planner) planRollbackOf(ctx context.Context, stack record.StackID, r R
 		return nil, err
 	}
 	pl.selector.CleanUpMacros(ctx, w)
-	c, err := pl.planRollback(ctx, w, rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoUpdates, known: Secrets{Typed: given}})
+	c, err := pl.planRollback(ctx, w, r.rollback(Secrets{Typed: given}))
 	if err == nil && !c.Plan.HasTemplate() {
 		pl.stackInfo.WarnIfHalfImported(ctx, stack)
 	}
@@ -98,6 +107,11 @@ type rollbackRequest struct {
 	undoUpdates bool
 	automatic   bool // it follows a failed deploy, and nobody reviews its plan
 	known       Secrets
+	ofRelease   *release.StackRollback // set in the rollback of a whole release
+}
+
+func (r Request) rollback(known Secrets) rollbackRequest {
+	return rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoUpdates, known: known, ofRelease: r.ofRelease}
 }
 
 // planRollback binds w to the source that the rollback returns to, if it has one.
@@ -110,6 +124,9 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 	}
 	var notes []string
 	way.Requested = !r.automatic
+	if r.ofRelease != nil {
+		return pl.planPartOfRelease(ctx, w, way, r)
+	}
 	if r.undoUpdates && way.Target != nil {
 		c, err := pl.planBack(ctx, w, way, r.known)
 		lacking, ok := errors.AsType[NoSourceError](err)
@@ -127,7 +144,8 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 }
 
 // planBack plans the way back to an earlier deploy's stored source.
-func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner.WayBack, known Secrets) (*Change, error) {
+func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner.WayBack, known Secrets, notes ...words.Message,
+) (*Change, error) {
 	s, err := pl.LoadStored(ctx, w, way.Runs, way.Target)
 	if err != nil {
 		return nil, err
@@ -156,6 +174,12 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	}
 	o := s.Options(w)
 	o.Others = w.Others
+	o.Notes = append(o.Notes, lists.Map(notes, words.Message.String)...)
+	way.BindWith = func(ctx context.Context, answer resource.Answered) (*template.Graph, error) {
+		other := basis
+		other.Answers = append(lists.Filter(basis.Answers, func(a resource.Answered) bool { return a.Lookup != answer.Lookup }), answer)
+		return planner.Bind(ctx, pl.PlanEnv(w), s.Template, pl.storedBinding(w, s), w.ID, s.runs, &other)
+	}
 	p, err := planner.MakeBack(ctx, pl.PlanEnv(w), w.Graph, w.ID, way, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)

@@ -135,12 +135,15 @@ func (r *PlanSet) adopt() {
 	for _, s := range r.Planned() {
 		s.Name = s.Change.Plan.Stack.Name
 		s.Path = cmp.Or(s.Path, s.Name)
-		if len(r.Steps) > 1 {
+		if r.IsAdvisedTogether() {
 			s.Change.PlanSet = r
 		}
 	}
 	r.joinRelease()
 }
+
+// IsAdvisedTogether reports whether suggested commands repeat the whole command, because no single plan describes it.
+func (r *PlanSet) IsAdvisedTogether() bool { return len(r.Steps) > 1 || r.Selection.Asked.Release }
 
 // joinRelease makes the steps members of the selection's release.
 func (r *PlanSet) joinRelease() {

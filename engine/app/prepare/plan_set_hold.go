@@ -13,10 +13,17 @@ import (
 // IsHeldUpBy reports whether later stacks must wait while an item of the change is not done. They can do without a deploy's clean-up.
 // Those that follow its exports can do without any delete, or the app would stay half changed.
 func (c *Change) IsHeldUpBy(it *plan.Item) bool {
-	isCleanUp := c.Plan.Verb == plan.VerbDeploy && it.IsCleanUp()
 	onlyRemoves := it.Action == action.Delete || it.Action == action.Retain
-	mayStay := isCleanUp || (onlyRemoves && c.hasFollowers())
+	mayStay := c.isCleanUp(it) || (onlyRemoves && c.hasFollowers())
 	return !mayStay
+}
+
+// isCleanUp reports whether an item belongs to a deploy's clean-up, or is any removal in the rollback of a release.
+func (c *Change) isCleanUp(it *plan.Item) bool {
+	if c.RollsBackRelease() {
+		return it.Removal
+	}
+	return c.Plan.Verb == plan.VerbDeploy && it.IsCleanUp()
 }
 
 func (c *Change) hasFollowers() bool {
@@ -36,11 +43,11 @@ func (c *Change) BlocksOthers(part *plan.Plan) bool {
 	return part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && c.IsHeldUpBy(it) })
 }
 
-// MayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a deploy's clean-up.
+// MayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a clean-up.
 func (c *Change) MayBePassed(part *plan.Plan) bool {
-	isOther := func(it *plan.Item) bool { return IsChange(it) && !it.IsCleanUp() }
+	isOther := func(it *plan.Item) bool { return IsChange(it) && !c.isCleanUp(it) }
 	doesMore := part.Any(isOther) || part.ChangesGuards() || c.addsOutputs()
-	return part.Verb == plan.VerbDeploy && !doesMore
+	return (part.Verb == plan.VerbDeploy || c.RollsBackRelease()) && !doesMore
 }
 
 // IsBlockedChange reports whether an item is blocked and is no removal.

@@ -24,7 +24,11 @@ func (r *PlanSet) OthersOf(s *Step) []string {
 
 // FellowsOf names the other stacks for which the clean-up of an earlier stack waits, if it waits for this step too.
 // They can only go back together, so none may delete anything before all have the release (S60).
+// In the rollback of a release, it names the stacks that delete before the step.
 func (r *PlanSet) FellowsOf(s *Step) (fellows []string) {
+	if part := s.Request.ofRelease; part != nil {
+		return part.DeletesAfter
+	}
 	for _, exporter := range s.predecessors() {
 		if exporter.Change == nil || exporter.Change.Plan.Verb != plan.VerbDeploy {
 			continue
@@ -247,6 +251,9 @@ func (c *Change) NewOutputs(outputs []plan.Output) []plan.Output {
 
 // awaitsOthers reports whether a step's clean-up may have to wait for one of some steps.
 func (s *Step) awaitsOthers(steps []*Step) bool {
+	if s.Request.ofRelease != nil {
+		return len(steps) > 1
+	}
 	return s.Change != nil && slices.ContainsFunc(s.Change.Impacts, func(i planner.Impact) bool {
 		return i.Removes && slices.ContainsFunc(steps, func(other *Step) bool { return other.Name == i.By.Name })
 	})

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
@@ -18,9 +19,9 @@ func MovesBetweenStacks(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
 }
 
-// GoesBackWhole reports whether the rollback of a run, which may be "", would undo its updates in all the stacks that it takes along.
-func (pl *Planner) GoesBackWhole(ctx context.Context, run string, deployed []*Step) bool {
-	r, err := pl.PlanWholeRollback(ctx, run, deployed)
+// goesBackWhole reports whether the rollback of a run, which may be "", would undo its updates in all the stacks that it takes along.
+func (pl *Planner) goesBackWhole(ctx context.Context, run string) bool {
+	r, err := pl.PlanWholeRollback(ctx, stackinfo.Undoing(run), nil)
 	if err != nil { // After another error than these, the command itself says what it lacks.
 		return !words.IsRefusal(err) && !errors.Is(err, errNoRollback)
 	}
@@ -35,9 +36,9 @@ func (r *PlanSet) GetsBack() bool {
 var errNoRollback = errors.New("there is no run to roll back")
 
 // PlanWholeRollback makes the plans of undoing, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
-func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed []*Step) (*PlanSet, error) {
-	s := newSelection(stackinfo.Undoing(run), pl.Now())
-	if run == "" || pl.selector.selectRun(ctx, s) != nil {
+func (pl *Planner) PlanWholeRollback(ctx context.Context, inv command.Invocation, deployed []*Step) (*PlanSet, error) {
+	s := newSelection(inv, pl.Now())
+	if inv.Targets[0] == "" || pl.selector.selectRun(ctx, s) != nil {
 		return nil, errNoRollback
 	}
 	known := map[record.StackID]Secrets{}
@@ -50,7 +51,7 @@ func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed [
 		if err != nil {
 			return nil, err
 		}
-		return pl.planRollback(ctx, w, rollbackRequest{run: request.Targets[0], undoUpdates: true, known: known[stack]})
+		return pl.planRollback(ctx, w, request.rollback(known[stack]))
 	})
 	return r, err
 }
@@ -59,7 +60,7 @@ func (pl *Planner) PlanWholeRollback(ctx context.Context, run string, deployed [
 func (pl *Planner) withWayBack(ctx context.Context, stack record.StackID, refusal error) error {
 	line := func(run string) string { return pl.Line("rollback", run, "--undo-updates") }
 	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)
-	if isHeld && pl.GoesBackWhole(ctx, held.Run, nil) {
+	if isHeld && pl.goesBackWhole(ctx, held.Run) {
 		return words.ExportGoesBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
 	}
 	stale, lacksImport := errors.AsType[planner.StaleImportError](refusal)
@@ -69,7 +70,7 @@ func (pl *Planner) withWayBack(ctx context.Context, stack record.StackID, refusa
 	exporter := record.StackID{Name: stale.Import.From, Scope: stack.Scope}
 	runs := optional.Value(pl.Runs(ctx, exporter)) // the refusal stands if the store cannot say more
 	run := planner.RunThatWithdrew(runs, stale.Import)
-	if !pl.GoesBackWhole(ctx, run, nil) {
+	if !pl.goesBackWhole(ctx, run) {
 		return refusal
 	}
 	return words.ImportGoesBack.With(exporter.Name, line(run)).AsRefusal()

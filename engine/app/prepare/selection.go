@@ -52,6 +52,8 @@ type Selection struct {
 	Clouds  *workspace.SharedClouds
 	// release is stored with each run. It keeps all stacks when only some are planned again; see PlanSet.adopt.
 	release *record.Release
+	// hotfixed names the stacks that the rollback of a release leaves out; see release.Rollback.
+	hotfixed []string
 }
 
 func newSelection(inv command.Invocation, now time.Time) *Selection {
@@ -79,6 +81,7 @@ func (s *Selection) named() command.Invocation {
 	inv := command.Invocation{Targets: s.Asked.Targets}
 	inv.Inputs = command.Inputs{Stack: s.Asked.Stack, Exclusively: s.Asked.Exclusively, Context: s.Asked.Context, Tags: s.Asked.Tags}
 	inv.Moves = s.Asked.Moves
+	inv.Release = s.Asked.Release
 	return inv
 }
 

@@ -74,6 +74,9 @@ func checkFlagsOfSavedPlan(inv command.Invocation) error {
 
 // selectRun selects the stack of the run to roll back, and those that must go back with it.
 func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
+	if s.Asked.Release {
+		return sl.selectRelease(ctx, s)
+	}
 	run := s.Asked.Targets[0]
 	id, err := sl.stackInfo.FindRun(ctx, run)
 	s.selectRecorded(id)

@@ -43,6 +43,8 @@ func (p *Proposal) checkEnoughApproved() error {
 		return err
 	case p.whole && !saidNo:
 		return p.checkAllApproved()
+	case asked.Release && asked.Yes: // Each stack restores its outputs, or reports the deletes that it has left.
+		return nil
 	case !isWorthARun(p.Given, p.Plan):
 		return ErrNotApproved
 	}

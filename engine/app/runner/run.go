@@ -71,7 +71,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		part.approvals = p.Approvals(part)
 		part.Reviewed = cmp.Or(part.Reviewed, part.Plan)
 		needsApproval := !part.picked && part.toApprove().HasChanges()
-		part.leftOut = needsApproval && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
+		part.leftOut = needsApproval && !part.Change.RestoresOutputs() && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
 		runs[part.Step].Part = part
 	}
 	for step, run := range runs {
@@ -125,7 +125,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	rn.recordHoldUps(ctx, all)
 	ran := Ran{Rest: p.restAfter(stacks, runs)}
 	switch {
-	case len(p.PlanSet.Steps) > 1:
+	case p.PlanSet.IsAdvisedTogether():
 		ran.Advice = rn.Advice(rn.adviser.OnApp(ctx, p.PlanSet, aftermathOf(ended, wasInterrupted))...)
 	case len(ended) == 1 && ended[0].Result != nil:
 		ran.Advice = ended[0].Result.Advice

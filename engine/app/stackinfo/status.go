@@ -68,8 +68,7 @@ type Status struct {
 	finish         *command.Suggestion // finishes the import of a stack on trial
 	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
 	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
-	mayRollBack    bool                // nothing in the store stands against the rollback of failedRelease
-	missedRollback command.Suggestions // undo a failed deploy whose automatic rollback did not run
+	rollback       *command.Suggestion // undoes a failed or cancelled release
 	recreating     *command.Suggestion // deploys the target of a rollback that is blocked because a resource is gone
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
@@ -82,14 +81,6 @@ func (s *Status) IsPending() bool { return slices.Contains(s.Pending, s.ID) }
 
 // KeepsUndoneRelease reports whether the stack still has a failed release that another stack has rolled back.
 func (s *Status) KeepsUndoneRelease() bool { return s.failedRelease != "" }
-
-// UndoneReleaseRun returns the run whose rollback takes that release out of the stack too. It is "" if that would be refused.
-func (s *Status) UndoneReleaseRun() string {
-	if !s.mayRollBack {
-		return ""
-	}
-	return s.failedRelease
-}
 
 // IsRolledBack reports whether that deploy has undone its own work, or tried to.
 func (s *Status) IsRolledBack() bool {
@@ -270,13 +261,9 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 		}
 	}
 	s.Replan = si.replanning(v, s, onlyPlan)
+	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
 	if err := si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan)); err != nil {
 		return err
-	}
-	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
-	s.mayRollBack = s.failedRelease != "" && release.MayRollBack(v, s.ID, runs, s.failedRelease)
-	if !s.mayRollBack {
-		s.missedRollback = si.missedRollback(v, s.ID, runs)
 	}
 	if err := si.markEnded(v, s, runs); err != nil {
 		return err
@@ -344,6 +331,7 @@ func basisAfterRollback(v record.View, runs []record.Execution) *record.Executio
 }
 
 // addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
+// It also notes the rollback of such a deploy.
 func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) error {
 	stopped, err := release.StoppedInApp(v, s.ID, runs, appStacks)
 	switch {
@@ -354,6 +342,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}
+	s.rollback = rollbackOfFailed(v, s, runs, stopped)
 	return err
 }
 
@@ -393,7 +382,8 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	if blocked != nil && isAlone && NeedsDeployAsOf(blocked) {
 		s.recreating = new(DeployAsOf(blocked).Suggest())
 	}
-	if r.Ended.IsZero() || s.Unfinished != nil {
+	leftStacks := r.Release.IsRollback() && blocked == nil && len(optional.Value(release.StillPending(v, r))) > 0
+	if r.Ended.IsZero() || s.Unfinished != nil || leftStacks {
 		s.Resume = si.Resumption(v, r, workspace.ShortName(v, s.ID))
 	}
 }
@@ -419,4 +409,12 @@ func (si *Reader) Revision(ctx context.Context) (string, error) {
 		}
 		return fileutil.Digest(facts), err
 	})
+}
+
+// UndoneReleaseRun returns the run whose rollback takes a failed release out of the stack too. It is "" if that would be refused.
+func (s *Status) UndoneReleaseRun() string {
+	if s.rollback == nil {
+		return ""
+	}
+	return s.failedRelease
 }

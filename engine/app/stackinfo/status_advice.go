@@ -86,8 +86,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		advice.Add(*s.destroy)
 	case s.HasStoppedDeploy():
 		advice.Add(s.Retry.As(command.Plan).Suggest())
-		advice.Add(s.missedRollback...)
-		si.addUndoingFailedRelease(&advice, name, s)
+		s.addUndoingFailedRelease(&advice)
 	case s.givenUp && s.mayHaveOrphans:
 		advice.Add(command.Words("orphans", "--stack", name))
 	case s.Replan != nil && !s.Removed && !s.givenUp:
@@ -95,14 +94,14 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 			advice.Add(Remarked(*s.recreating, words.BackNeedsDeploy))
 		}
 		planning := s.Replan.Suggest()
-		if s.failedRelease != "" && !s.mayRollBack { // Its last run has succeeded, so nothing else would say so.
+		if s.failedRelease != "" && s.rollback == nil { // Its last run has succeeded, so nothing else would say so.
 			planning = Remarked(planning, words.ReleaseNeedsTemplates, name)
 		}
 		advice.Add(planning)
 		if s.PresentPlan != nil {
 			advice.Add(Remarked(s.PresentPlan.Suggest(), words.AsOfPresent))
 		}
-		si.addUndoingFailedRelease(&advice, name, s)
+		s.addUndoingFailedRelease(&advice)
 		if s.finish != nil {
 			advice.Add(Remarked(*s.finish, words.TrialFinishes))
 		}
@@ -111,9 +110,9 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 }
 
 // addUndoingFailedRelease comes after the plan, since the store alone cannot always tell whether the rollback gets through.
-func (si *Reader) addUndoingFailedRelease(advice *command.Suggestions, name string, s *Status) {
-	if s.mayRollBack {
-		advice.Add(Remarked(Undoing(s.failedRelease).Suggest(), words.ReleaseStaysIn, name))
+func (s *Status) addUndoingFailedRelease(advice *command.Suggestions) {
+	if s.rollback != nil {
+		advice.Add(*s.rollback)
 	}
 }
 
@@ -153,6 +152,9 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	case p == nil: // The store keeps only the newest plans.
 	case p.Verb == plan.VerbRollback:
 		rest := restOfRollback(v, p)
+		if run.Release.IsRollback() {
+			rest = restOfReleaseRollback(v, run.Release)
+		}
 		resume.Approvals = plan.Grants{}.MissingFlags(rest)
 		resume.Loses = Losses(rest)
 	default:

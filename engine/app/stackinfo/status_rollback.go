@@ -1,11 +1,12 @@
 package stackinfo
 
 import (
+	"cmp"
 	"slices"
 
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/optional"
@@ -14,27 +15,58 @@ import (
 
 // The rollbacks that a status suggests. A status makes no plan, so it takes their approvals from what the store has.
 
-// missedRollback returns the commands that undo a failed deploy whose automatic rollback did not run. If the stack's earlier SSM
-// values name revisions that other stacks have deleted, the rollbacks of those stacks come first.
-func (si *Reader) missedRollback(v record.View, stack record.StackID, runs []record.Execution) (advice command.Suggestions) {
-	failed := release.MissedRollback(v, runs)
-	if failed == nil || !release.MayRollBack(v, stack, runs, failed.ID) {
+// rollbackOfFailed returns the command that undoes a failed or cancelled release, or nil. That is the rollback of the whole release
+// if the store shows nothing against it. Otherwise it is the stack's own rollback, if another stack has rolled the release back, or if
+// this stack's automatic rollback did not run. stopped is a run of the app's unfinished deploy, or nil.
+func rollbackOfFailed(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) *command.Suggestion {
+	own := cmp.Or(s.failedRelease, missedRollback(v, runs))
+	var whole string
+	if own != "" {
+		whole = release.RunToOffer(v, s.ID, own)
+	} else if release.IsOfDeploy(stopped) && (len(s.Pending) > 0 || !release.HasMadeItsChanges(stopped)) {
+		whole = release.RunToOffer(v, stopped.Stack, stopped.ID)
+	}
+	var back command.Suggestion
+	switch {
+	case whole != "":
+		back = command.ReleaseRollback(whole).Suggest()
+	case own != "" && release.MayRollBack(v, s.ID, runs, own):
+		back = Undoing(own).Suggest()
+	default:
 		return nil
+	}
+	back.Approvals = plan.RevisionsFlag
+	if whole != "" { // All stacks get the same line, so that the status of an app has it once.
+		return new(Remarked(back, words.ReleaseUndoInstead))
+	}
+	return new(Remarked(back, words.ReleaseStaysIn, workspace.ShortName(v, s.ID)))
+}
+
+// missedRollback returns the failed deploy whose automatic rollback did not run, if there are templates to return to, or else "".
+func missedRollback(v record.View, runs []record.Execution) string {
+	failed := release.MissedRollback(v, runs)
+	if failed == nil {
+		return ""
 	}
 	target := record.CompleteBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == failed.ID }))
 	if target < 0 || runs[target].Basis.Source == "" {
-		return nil
+		return ""
 	}
-	writers, canReturn := planner.WritersAhead(v, si.Types.Lookup, stack, runs[target].Basis)
-	if !canReturn {
-		return nil
+	return failed.ID
+}
+
+// restOfReleaseRollback is restOfRollback for all stacks of a release's rollback, as one merged plan. It goes by each stack's last
+// plan, because a stack that the command has not reached has no run.
+func restOfReleaseRollback(v record.View, rollback *record.Release) *plan.Plan {
+	var rest plan.Bundle
+	for _, m := range rollback.Stacks {
+		left := &plan.Plan{Stack: m.Stack, Verb: plan.VerbRollback}
+		if p := optional.Value(plan.LastUsable(v, m.Stack)); p != nil && p.Verb == plan.VerbRollback {
+			left = restOfRollback(v, p)
+		}
+		rest = append(rest, plan.Entry{Path: m.Path, Plan: left})
 	}
-	for _, run := range append(writers, failed) {
-		back := Undoing(run.ID).Suggest()
-		back.Approvals = plan.RevisionsFlag
-		advice.Add(Remarked(back, words.ReleaseStaysIn, run.Stack.Name))
-	}
-	return advice
+	return rest.Merged()
 }
 
 // restOfRollback returns the items of a rollback's plan that the records do not show as finished.

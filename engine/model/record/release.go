@@ -11,7 +11,12 @@ type Release struct {
 	ID     string    `json:"id"`
 	Began  time.Time `json:"began"`
 	Stacks []Member  `json:"stacks"` // all that the command selected, whether or not they were reached
+	// Undoes is the run that "rollback --release" has named, if that is the command.
+	Undoes string `json:"undoes,omitempty"`
 }
+
+// IsRollback reports whether the command is the rollback of a whole release. The release may be nil.
+func (r *Release) IsRollback() bool { return r != nil && r.Undoes != "" }
 
 // Member is one stack of a Release.
 type Member struct {

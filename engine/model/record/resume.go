@@ -19,6 +19,8 @@ func (e *Execution) ResumeArgs(stack string) []string {
 		return ImportArgs(e.Stack.Name, e.Basis.ImportedWith...)
 	case e.Basis.Leave != nil:
 		return e.Basis.Leave.Args(stack, e.Verb == VerbCancel, e.Basis.Leave.Then...)
+	case e.Release.IsRollback():
+		return command.ReleaseRollback(e.Release.Undoes).Args()
 	case e.Of != "":
 		inv.Targets = []string{e.Of}
 		inv.UndoUpdates = e.Basis.AsOf != ""

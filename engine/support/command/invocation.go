@@ -47,6 +47,7 @@ type Inputs struct {
 	NoRefresh            bool     `json:"noRefresh,omitempty"`
 	ToCloudFormation     bool     `json:"-"` // No run stores the request of an export.
 	Cancel               bool     `json:"-"`
+	Release              bool     `json:"-"` // A rollback's runs store this in their record.Release.
 }
 
 // Once are the flags that a suggested command drops when their work is done.
@@ -104,7 +105,8 @@ func (i *Invocation) flags() []flag {
 		{"as-of", planning, i.AsOf},
 		{"plan", "deploy", i.SavedPlan},
 		{"on-failure", planning, i.OnFailure},
-		{"undo-updates", "plan deploy rollback", i.UndoUpdates},
+		{"release", "rollback", i.Release},
+		{"undo-updates", "plan deploy rollback", i.UndoUpdates && !i.Release},
 		{"parameters", "plan deploy rollback export", i.Parameters},
 		{"tags", planning, i.Tags},
 		{"config-env", planning, i.ConfigEnv},
@@ -164,6 +166,11 @@ func PlanOf(target, stack string) Invocation {
 		inv.Targets = []string{target}
 	}
 	return inv
+}
+
+// ReleaseRollback returns the invocation that rolls back the whole release of a run.
+func ReleaseRollback(run string) Invocation {
+	return Invocation{Verb: Rollback, Targets: []string{run}, Inputs: Inputs{Release: true}, Run: Run{UndoUpdates: true}}
 }
 
 // As returns the invocation with another verb.

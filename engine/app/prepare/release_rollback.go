@@ -1,0 +1,108 @@
+package prepare
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/planner"
+	"reclaim/engine/release"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ErrReleaseIsGone means that no stack is left for the rollback of a release.
+var ErrReleaseIsGone = workspace.Sentinel(words.ReleaseIsGone)
+
+// selectRelease selects the stacks that all attempts of a release have changed. Each stack starts after the one before it.
+func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
+	if len(s.Asked.Only) > 0 {
+		return words.ReleaseWithOnly.With()
+	}
+	run := s.Asked.Targets[0]
+	stack, err := sl.stackInfo.FindRun(ctx, run)
+	if err != nil {
+		return err
+	}
+	rollback, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (*release.Rollback, error) {
+		return release.FindRollback(v, sl.Flags(), stack, run)
+	})
+	if err != nil {
+		return err
+	}
+	if len(rollback.Stacks) == 0 {
+		return ErrReleaseIsGone
+	}
+	s.OfApp = true
+	s.Asked.UndoUpdates = true
+	s.release.Undoes = run
+	s.hotfixed = rollback.Hotfixed
+	s.Members = recordedMembers(lists.Map(rollback.Stacks, func(part *release.StackRollback) record.StackID { return part.Stack }))
+	if err := sl.distributeFlags(ctx, s); err != nil {
+		return err
+	}
+	for i, m := range s.Members {
+		m.Request.Targets = []string{rollback.Stacks[i].Run}
+		m.Request.ofRelease = rollback.Stacks[i]
+		m.Needs = Paths(s.Members[:i])
+	}
+	return nil
+}
+
+// planPartOfRelease plans one stack of a release's rollback. Unlike the rollback of one run, it is refused without the earlier templates.
+func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, way planner.WayBack, r rollbackRequest) (*Change, error) {
+	if r.ofRelease.IsAdded() {
+		p, err := planner.MakeUndoStack(ctx, pl.PlanEnv(w), w.ID, way, w.Others)
+		if err != nil {
+			return nil, fmt.Errorf("plan %s: %w", w.ID, err)
+		}
+		return &Change{Plan: p, Stack: w}, nil
+	}
+	var notes []words.Message
+	if readers := r.ofRelease.Before; len(readers) > 0 {
+		notes = append(notes, words.ReleaseProducerFirst.With(w.ID.Name, workspace.ShortList(readers)))
+	}
+	c, err := pl.planBack(ctx, w, way, r.known, notes...)
+	if lacking, ok := errors.AsType[NoSourceError](err); ok {
+		return nil, words.ReleaseLacksTemplates.With(w.ID.Name, lacking).AsRefusal()
+	}
+	if err != nil {
+		return nil, err
+	}
+	c.storedOutputs = record.LastOutputs(way.Runs)
+	return c, nil
+}
+
+// RollsBackRelease reports whether the change is one stack's part of the rollback of a whole release.
+func (c *Change) RollsBackRelease() bool { return c.Release.IsRollback() }
+
+// OpenRollback plans the rollback of a run for a UI. If the run's release had several stacks, that is the rollback of the whole
+// release. If that is refused, the user is told why, and gets the rollback of the run alone.
+func (pl *Planner) OpenRollback(ctx context.Context, run string) (*PlanSet, error) {
+	stack, err := pl.stackInfo.FindRun(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	isOfSeveral, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (bool, error) {
+		return release.HadSeveralStacks(v, stack, run)
+	})
+	if err != nil {
+		return nil, err
+	}
+	if isOfSeveral {
+		r, err := pl.Open(ctx, command.ReleaseRollback(run))
+		if !words.IsRefusal(err) {
+			return r, err
+		}
+		pl.Tell(words.ReleaseOnlyOneStack.With(stack.Name, err))
+	}
+	return pl.Open(ctx, stackinfo.Undoing(run))
+}
+
+// RestoresOutputs reports whether the rollback of a release must run the change even if none of its items is approved, because a later
+// stack may need its earlier outputs.
+func (c *Change) RestoresOutputs() bool { return c.RollsBackRelease() && c.addsOutputs() }

@@ -1,0 +1,85 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner/movecheck"
+	"reclaim/engine/release"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A rollback reads other stacks' outputs again (WithPresentOutputs). A revision that it recreates from a changed output has the earlier
+// logical ID with the bad release's value, such as its layer. A revert then finds that ID, and publishes nothing (S24).
+
+// reviewChangedOutputs notes each output whose value differs from the one that the target read. It refuses the rollback if a recreated
+// revision would contain a value that one of the undone releases has set.
+func (m *maker) reviewChangedOutputs(ctx context.Context, p *plan.Plan) error {
+	for _, present := range lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupOutput }) {
+		hasOtherValue := func(a resource.Answered) bool {
+			return a.Lookup == present.Lookup && !value.Equal(a.Value, present.Value)
+		}
+		at := slices.IndexFunc(m.back.Target.Basis.Answers, hasOtherValue)
+		_, isRolledBackToo := m.env.Earlier.Answer(m.stack.Scope, present.Lookup)
+		if at < 0 || isRolledBackToo {
+			continue
+		}
+		run, err := runThatChangedOutput(ctx, m.env, m.back.Undone, present)
+		if err != nil {
+			return err
+		}
+		if run != "" && m.back.Requested {
+			revision, err := m.revisionMadeFrom(ctx, m.back.Target.Basis.Answers[at])
+			if err != nil {
+				return err
+			}
+			if revision != "" {
+				first := movecheck.RollbackLine(m.env.Flags, run)
+				return words.BackOutputNeedsProducer.With(p.Names().Typed(revision), present.Lookup, present.From, first).AsRefusal()
+			}
+		}
+		p.Note(words.BackOutputChanged.With(present.Lookup))
+	}
+	return nil
+}
+
+// runThatChangedOutput is release.RunThatChangedOutput for the first of some runs that has a result.
+func runThatChangedOutput(ctx context.Context, env decide.Env, undone []record.Execution, present resource.Answered) (string, error) {
+	var run string
+	err := env.Store.Read(ctx, func(v record.View) (err error) {
+		for i := 0; i < len(undone) && run == "" && err == nil; i++ {
+			run, err = release.RunThatChangedOutput(v, &undone[i], present)
+		}
+		return err
+	})
+	return run, err
+}
+
+// revisionMadeFrom returns a revision that the rollback creates, and that would differ if an output still had its old value, or "".
+func (m *maker) revisionMadeFrom(ctx context.Context, old resource.Answered) (string, error) {
+	earlier, err := m.back.BindWith(ctx, old)
+	if err != nil {
+		return "", err
+	}
+	differs := func(id string) bool {
+		was := earlier.Resource(id)
+		return was == nil || !value.Equal(value.OfMap(was.Sketch(placeholder)), value.OfMap(m.graph.Resource(id).Sketch(placeholder)))
+	}
+	for _, r := range m.graph.Resources {
+		if createsObject(m.items[r.ID]) && (differs(r.ID) || slices.ContainsFunc(m.decisions.CopiedBy(r.ID), differs)) {
+			return r.ID, nil
+		}
+	}
+	return "", nil
+}
+
+// placeholder gives every attribute a known value, so that a string which also contains an attribute can be compared.
+func placeholder(id, attribute string) (value.Value, bool) {
+	return value.Of(id + "." + attribute), true
+}

@@ -1,0 +1,175 @@
+package release
+
+import (
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// A record.Release is one command, but a release can take several: a retry skips the stacks that an earlier attempt has finished.
+// This file finds the commands that belong to one release (S24).
+
+// An attempt is one deploy command.
+type attempt struct {
+	members []record.StackID // all that it selected, in the order of its plans
+	pending []record.StackID // those that it meant to run
+	runs    []*record.Execution
+
+	// retries are the later attempts that deployed the same templates and parameters to a stack that this one left unfinished.
+	// corrections did so with other templates or parameters, and kept what this attempt had done to the other stacks.
+	retries, corrections []*attempt
+}
+
+// A deployLog has the runs and the deploy commands of all stacks that have ever been deployed together with one stack.
+type deployLog struct {
+	runs      map[record.StackID][]record.Execution
+	attempts  []*attempt          // the oldest first
+	attemptOf map[string]*attempt // by the ID of a deploy run
+}
+
+func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
+	l := &deployLog{runs: map[record.StackID][]record.Execution{}, attemptOf: map[string]*attempt{}}
+	var deploys []*record.Execution
+	stacks := []record.StackID{stack}
+	for i := 0; i < len(stacks); i++ {
+		runs, err := v.Executions(stacks[i])
+		if err != nil {
+			return nil, err
+		}
+		l.runs[stacks[i]] = runs
+		for _, run := range lists.Where(runs, isDeployOfRelease) {
+			deploys = append(deploys, run)
+			stacks = lists.Unique(append(stacks, membersOf(run.Release)...))
+		}
+	}
+	slices.SortStableFunc(deploys, func(x, y *record.Execution) int { return x.Began.Compare(y.Began) })
+	byRelease := map[string]*attempt{}
+	for _, run := range deploys {
+		a := byRelease[run.Release.ID]
+		if a == nil {
+			a = &attempt{members: membersOf(run.Release)}
+			byRelease[run.Release.ID] = a
+			l.attempts = append(l.attempts, a)
+		}
+		a.pending = lists.Unique(slices.Concat(a.pending, run.Release.Pending(), []record.StackID{run.Stack}))
+		a.runs = append(a.runs, run)
+		l.attemptOf[run.ID] = a
+	}
+	for i, a := range l.attempts {
+		for _, stack := range a.pending {
+			a.findSuccessors(stack, l.attempts[i+1:])
+		}
+	}
+	return l, nil
+}
+
+func isDeployOfRelease(run *record.Execution) bool {
+	return run.Verb == record.VerbDeploy && run.Release != nil
+}
+
+func membersOf(r *record.Release) []record.StackID {
+	return lists.Map(r.Stacks, func(m record.Member) record.StackID { return m.Stack })
+}
+
+// runIn returns the attempt's last run in a stack, or nil.
+func (a *attempt) runIn(stack record.StackID) *record.Execution {
+	for _, run := range slices.Backward(a.runs) {
+		if run.Stack == stack {
+			return run
+		}
+	}
+	return nil
+}
+
+// findSuccessors finds the later attempts that continue what the attempt has left unfinished in one stack.
+// A complete deploy of fewer stacks with other templates is a hotfix. After a hotfix, only a retry continues the attempt.
+func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
+	own := a.runIn(stack)
+	if own != nil && !own.HasStoppedShort() {
+		return
+	}
+	onlyDeletesLeft := own != nil && HasMadeItsChanges(own)
+	hasHotfix := false
+	for _, next := range later {
+		run := next.runIn(stack)
+		if run == nil {
+			continue
+		}
+		isRetry := next.repeats(a)
+		switch {
+		case onlyDeletesLeft: // A delete can fail for weeks, and each new release then runs the same template again.
+		case hasSource(own):
+			isRetry = haveSameInputs(own, run)
+		case !haveSameCommit(a.runs[0], run): // The stack never started, so nothing shows which template it was to get.
+			isRetry = isRetry && next.covers(a) && !hasHotfix
+		}
+		if isRetry {
+			a.retries = append(a.retries, next)
+		} else if next.covers(a) && !hasHotfix && !onlyDeletesLeft {
+			a.corrections = append(a.corrections, next)
+		}
+		if onlyDeletesLeft {
+			return
+		}
+		if HasMadeItsChanges(run) && (isRetry || next.covers(a)) {
+			return
+		}
+		hasHotfix = hasHotfix || HasMadeItsChanges(run)
+	}
+}
+
+// covers reports whether the attempt has selected every stack that an earlier one meant to run.
+func (a *attempt) covers(earlier *attempt) bool {
+	return !slices.ContainsFunc(earlier.pending, func(stack record.StackID) bool { return !slices.Contains(a.members, stack) })
+}
+
+// repeats reports whether none of the attempt's runs shows a difference from an earlier attempt.
+func (a *attempt) repeats(earlier *attempt) bool {
+	return !slices.ContainsFunc(a.runs, func(run *record.Execution) bool {
+		if before := earlier.runIn(run.Stack); hasSource(before) {
+			return !haveSameInputs(before, run)
+		}
+		return !slices.Contains(earlier.pending, run.Stack) || run.Basis.Git.Commit != earlier.runs[0].Basis.Git.Commit
+	})
+}
+
+// HasMadeItsChanges reports whether a deploy has finished its creates and updates. A run without counts died, or never started.
+func HasMadeItsChanges(run *record.Execution) bool {
+	return run.Complete() || (len(run.Counts) > 0 && !run.ChangesLeft)
+}
+
+// hasSource reports whether a run, which may be nil, has stored its templates.
+func hasSource(run *record.Execution) bool { return run != nil && run.Basis.Source != "" }
+
+func haveSameInputs(x, y *record.Execution) bool {
+	return x.Basis.Source == y.Basis.Source && maps.EqualFunc(x.Basis.Parameters, y.Basis.Parameters, value.Equal)
+}
+
+func haveSameCommit(x, y *record.Execution) bool {
+	return x.Basis.Git.Commit != "" && !x.Basis.Git.Dirty && x.Basis.Git == y.Basis.Git
+}
+
+// releaseOf returns all attempts of the release that one attempt belongs to, the oldest first. Those include the attempts that it
+// corrects, because the app never had one of those as a whole. A later correction is a new release.
+func (l *deployLog) releaseOf(start *attempt) []*attempt {
+	found := lists.Postorder([]*attempt{start}, func(a *attempt) []*attempt {
+		continued := lists.Filter(l.attempts, func(earlier *attempt) bool { return slices.Contains(earlier.successors(), a) })
+		return slices.Concat(a.retries, continued)
+	})
+	return l.inOrder(found)
+}
+
+// newestSuccessor returns the last attempt that retries or corrects an attempt, however indirectly, or else that attempt.
+func (l *deployLog) newestSuccessor(start *attempt) *attempt {
+	found := l.inOrder(lists.Postorder([]*attempt{start}, (*attempt).successors))
+	return found[len(found)-1]
+}
+
+func (a *attempt) successors() []*attempt { return slices.Concat(a.retries, a.corrections) }
+
+func (l *deployLog) inOrder(some []*attempt) []*attempt {
+	return lists.Filter(l.attempts, func(a *attempt) bool { return slices.Contains(some, a) })
+}

@@ -1,0 +1,252 @@
+package release
+
+import (
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A Rollback says what the rollback of a whole release must undo (S24).
+type Rollback struct {
+	Stacks []*StackRollback // in the order of their updates
+	// Hotfixed names the stacks that are left out, because another deploy has replaced the release there between two attempts.
+	Hotfixed []string
+}
+
+// A StackRollback is one stack's part of a Rollback. The stack may have been rolled back already.
+type StackRollback struct {
+	Stack record.StackID
+	Run   string // the first of the release's runs to undo
+	// Before names the stacks whose updates must follow this stack's, because they need its earlier values.
+	Before []string
+	// DeletesAfter names the stacks whose deletes come before this stack's.
+	DeletesAfter []string
+
+	target *record.Execution  // the deploy to return to; nil if the release has added the stack
+	since  []record.Execution // all runs after target
+}
+
+// IsAdded reports whether the release has added the stack, so that its rollback only deletes.
+func (s *StackRollback) IsAdded() bool { return s.target == nil }
+
+// FindRollback returns the rollback of the release that a run of a stack belongs to, or refuses it. A refusal's command has flags.
+func FindRollback(v record.View, flags command.Flags, stack record.StackID, run string) (*Rollback, error) {
+	l, err := readDeployLog(v, stack)
+	if err != nil {
+		return nil, err
+	}
+	runs := l.runs[stack]
+	if i := indexOf(runs, run); i >= 0 && runs[i].Of != "" {
+		e := &runs[i]
+		if !isAutomatic(e, runs) {
+			return nil, words.RollbackOfRollback.With(run, flags.Line(e.ResumeArgs(stack.String())...))
+		}
+		run = e.Of
+	}
+	if l.attemptOf[run] == nil {
+		return nil, words.ReleaseUnknown.With(run).AsRefusal()
+	}
+	return l.rollbackOf(v, flags, l.releaseOf(l.attemptOf[run]))
+}
+
+// RunToOffer returns the run to name in a suggested rollback of a deploy's release. It is "" if the release had only one stack, if
+// all its stacks are rolled back, or if the store shows that the rollback would be refused.
+func RunToOffer(v record.View, stack record.StackID, run string) string {
+	l, err := readDeployLog(v, stack)
+	if err != nil || l.attemptOf[run] == nil {
+		return ""
+	}
+	newest := l.newestSuccessor(l.attemptOf[run])
+	attempts := l.releaseOf(newest)
+	rollback, err := l.rollbackOf(v, command.Flags{}, attempts)
+	if err != nil || len(stacksOf(attempts)) < 2 || !slices.ContainsFunc(rollback.Stacks, (*StackRollback).hasWorkLeft) {
+		return ""
+	}
+	return newest.runs[len(newest.runs)-1].ID
+}
+
+// HadSeveralStacks reports whether the attempts of a deploy's release have selected more than one stack.
+func HadSeveralStacks(v record.View, stack record.StackID, run string) (bool, error) {
+	l, err := readDeployLog(v, stack)
+	if err != nil || l.attemptOf[run] == nil {
+		return false, err
+	}
+	return len(stacksOf(l.releaseOf(l.attemptOf[run]))) > 1, nil
+}
+
+func (s *StackRollback) hasWorkLeft() bool {
+	last := &s.since[len(s.since)-1]
+	removedAll := s.IsAdded() && !last.HasStoppedShort()
+	return last.Of == "" || !(last.Complete() || removedAll)
+}
+
+// stacksOf returns the stacks that some attempts have selected, in the order of the first attempt that selected most of them.
+func stacksOf(attempts []*attempt) []record.StackID {
+	stacks := slices.MaxFunc(attempts, func(x, y *attempt) int { return len(x.members) - len(y.members) }).members
+	for _, a := range attempts {
+		stacks = slices.Concat(stacks, a.members, a.pending)
+	}
+	return lists.Unique(stacks)
+}
+
+func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*attempt) (*Rollback, error) {
+	if later := l.laterDeploy(attempts); later != nil {
+		back := command.ReleaseRollback(later.ID)
+		back.Release = isDeployOfRelease(later)
+		return nil, words.ReleaseSuperseded.With(later.Stack.Name, later.ID, flags.Line(back.Args()...)).AsRefusal()
+	}
+	rollback := &Rollback{}
+	var deployed []*StackRollback
+	for _, stack := range stacksOf(attempts) {
+		s := l.partOf(attempts, stack)
+		if s == nil || s.isFurtherBack(l.runs[stack]) {
+			continue
+		}
+		if slices.ContainsFunc(l.deploysAfter(attempts, stack), (*record.Execution).Complete) {
+			rollback.Hotfixed = append(rollback.Hotfixed, stack.Name)
+			continue
+		}
+		if err := s.check(v); err != nil {
+			return nil, err
+		}
+		deployed = append(deployed, s)
+	}
+	var err error
+	rollback.Stacks, err = inRollbackOrder(v, deployed)
+	return rollback, err
+}
+
+// lastRunOf returns the index of the last run in which some attempts may have changed a stack, or -1.
+func (l *deployLog) lastRunOf(attempts []*attempt, stack record.StackID) int {
+	for i, e := range slices.Backward(l.runs[stack]) {
+		if !e.Refused && slices.Contains(attempts, l.attemptOf[e.ID]) {
+			return i
+		}
+	}
+	return -1
+}
+
+// partOf returns what some attempts have done to a stack, or nil if they have not changed it.
+func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRollback {
+	runs := l.runs[stack]
+	isOfRelease := func(e record.Execution) bool { return slices.Contains(attempts, l.attemptOf[e.ID]) }
+	first := firstStanding(runs[:l.lastRunOf(attempts, stack)+1], isOfRelease)
+	if first < 0 {
+		return nil
+	}
+	s := &StackRollback{Stack: stack, Run: runs[first].ID, since: runs[first:]}
+	if target := record.CompleteBefore(runs, first); target >= 0 {
+		s.target = &runs[target]
+		s.since = runs[target+1:]
+	}
+	return s
+}
+
+// isFurtherBack reports whether the stack has since been rolled back past the target. To return to the target would then deploy a
+// release that the user has undone.
+func (s *StackRollback) isFurtherBack(runs []record.Execution) bool {
+	if s.IsAdded() {
+		return false
+	}
+	origin := OriginOf(s.target, runs).ID
+	isOrigin := func(e *record.Execution) bool { return OriginOf(e, runs).ID == origin }
+	return !slices.ContainsFunc(deploysInEffect(runs), isOrigin)
+}
+
+// deploysInEffect returns a stack's deploys and imports that no rollback has undone, the newest first. A rollback counts even if it
+// has left something to delete.
+func deploysInEffect(runs []record.Execution) (deploys []*record.Execution) {
+	for i := len(runs) - 1; i >= 0; i-- {
+		e := &runs[i]
+		switch {
+		case e.Refused:
+		case e.Verb == record.VerbDeploy, e.Verb == record.VerbImport:
+			deploys = append(deploys, e)
+		case e.Of == "":
+		case e.Basis.AsOf != "":
+			i = indexOf(runs[:i], e.Basis.AsOf) + 1
+		default: // A rollback that only deletes leaves the updates of an existing stack in effect.
+			undone := indexOf(runs[:i], e.Of)
+			if record.CompleteBefore(runs, undone) < 0 {
+				i = undone
+			}
+		}
+	}
+	return deploys
+}
+
+// deploysAfter returns the deploys in effect that have changed a stack since the last run of some attempts, the newest first.
+func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*record.Execution {
+	runs := l.runs[stack]
+	last := l.lastRunOf(attempts, stack)
+	return lists.Filter(deploysInEffect(runs), func(e *record.Execution) bool {
+		earlier := before(runs, e)
+		if len(earlier) <= last {
+			return false
+		}
+		previous := record.LastWithParameters(earlier)
+		repeatsPrevious := previous != nil && haveSameInputs(previous, e)
+		isIdle := repeatsPrevious && e.Complete() && e.Counts[string(event.Done)] == 0 // It may only have confirmed deletes.
+		return !isIdle
+	})
+}
+
+// laterDeploy returns the newest deploy that came after all attempts and may rely on them, or nil. In a stack that the release
+// selected but had no changes for, that is only a deploy which reads an output of a changed stack.
+func (l *deployLog) laterDeploy(attempts []*attempt) (newest *record.Execution) {
+	var changed []string
+	for _, a := range attempts {
+		changed = append(changed, lists.Map(a.pending, func(stack record.StackID) string { return stack.Name })...)
+	}
+	isFromChanged := func(a resource.Answered) bool { return slices.Contains(changed, a.From) }
+	last := attempts[len(attempts)-1]
+	for _, stack := range stacksOf(attempts) {
+		for _, e := range l.deploysAfter(attempts, stack) {
+			isLater := e.Began.After(last.runs[0].Began)
+			mayRely := slices.Contains(changed, stack.Name) || slices.ContainsFunc(e.Basis.Answers, isFromChanged)
+			isNewest := newest == nil || e.Began.After(newest.Began)
+			if isLater && mayRely && isNewest {
+				newest = e
+			}
+		}
+	}
+	return newest
+}
+
+// check refuses the rollback if the stack could only be restored in part.
+func (s *StackRollback) check(v record.View) error {
+	records, _, err := v.Records(s.Stack)
+	if err != nil {
+		return err
+	}
+	isMove := func(e record.Execution) bool { return e.Verb == record.VerbMove && !e.Refused }
+	gotRecords := s.IsAdded() && len(lists.Where(records, (*record.Record).MovedIn)) > 0
+	if gotRecords || slices.ContainsFunc(s.since, isMove) {
+		return words.ReleaseMoved.With(s.Stack.Name).AsRefusal()
+	}
+	if s.IsAdded() {
+		if slices.ContainsFunc(records, func(r record.Record) bool { return !s.undoes(r.CreatedBy) }) {
+			return words.ReleaseLacksTemplates.With(s.Stack.Name, words.SourceNeverComplete.With()).AsRefusal()
+		}
+		return nil
+	}
+	if !hasSource(s.target) {
+		return words.ReleaseLacksTemplates.With(s.Stack.Name, words.SourceNone.With()).AsRefusal()
+	}
+	source, err := v.Source(s.Stack, s.target.Basis.Source)
+	if source == nil && err == nil {
+		return words.ReleaseLacksTemplates.With(s.Stack.Name, words.SourcePruned.With(record.KeptDeploys)).AsRefusal()
+	}
+	return err
+}
+
+func (s *StackRollback) undoes(run string) bool { return indexOf(s.since, run) >= 0 }
+
+func indexOf(runs []record.Execution, id string) int {
+	return slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+}

@@ -1,0 +1,132 @@
+package release
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// inRollbackOrder reverses the deploy's order, so that code goes back before an index or a permission that it uses. But if the
+// release has changed a value that a stack's earlier deploy read, such as a layer's ARN, the value's producer goes just before that
+// stack. Deletes always follow the reversed order (S62).
+func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback, error) {
+	reversed := lists.Postorder(deployed, func(reader *StackRollback) []*StackRollback {
+		return lists.Filter(deployed, reader.releaseReadsFrom) // The attempts may have had different orders.
+	})
+	slices.Reverse(reversed)
+	producers := map[*StackRollback][]*StackRollback{}
+	for i, producer := range reversed {
+		producer.DeletesAfter = lists.Map(reversed[:i], func(s *StackRollback) string { return s.Stack.Name })
+		parameters, err := producer.writtenParameters(v)
+		if err != nil {
+			return nil, err
+		}
+		for j, reader := range reversed {
+			if j == i || !reader.needsValueOf(producer, parameters) {
+				continue
+			}
+			producers[reader] = append(producers[reader], producer)
+			if j < i && producer.hasWorkLeft() {
+				producer.Before = append(producer.Before, reader.Stack.Name)
+			}
+		}
+	}
+	return lists.Postorder(reversed, func(s *StackRollback) []*StackRollback { return producers[s] }), nil
+}
+
+// releaseReadsFrom reports whether one of the stack's deploys since the target has read a value of another stack.
+func (s *StackRollback) releaseReadsFrom(producer *StackRollback) bool {
+	isFromIt := func(a resource.Answered) bool { return producerOf(s.Stack, a) == producer.Stack }
+	return slices.ContainsFunc(s.since, func(e record.Execution) bool {
+		return e.Verb == record.VerbDeploy && slices.ContainsFunc(e.Basis.Answers, isFromIt)
+	})
+}
+
+// needsValueOf reports whether the stack's target has read a value that a producer has since changed or removed.
+// parameters are the producer's writtenParameters.
+func (s *StackRollback) needsValueOf(producer *StackRollback, parameters []record.Record) bool {
+	if s.IsAdded() || producer.IsAdded() {
+		return false
+	}
+	return slices.ContainsFunc(s.target.Basis.Answers, func(a resource.Answered) bool {
+		if a.Kind == resource.LookupParameter {
+			return producer.Stack.Scope == s.Stack.Scope && HasRewritten(parameters, a)
+		}
+		return a.IsFromStack() && producerOf(s.Stack, a) == producer.Stack && producer.hasChangedOutput(a.Lookup)
+	})
+}
+
+// writtenParameters returns the records of the SSM parameters that the stack has written since its target.
+func (s *StackRollback) writtenParameters(v record.View) ([]record.Record, error) {
+	records, _, err := v.Records(s.Stack)
+	records = lists.Filter(records, func(r record.Record) bool { return r.Type == resource.ParameterType })
+	if len(records) == 0 || err != nil {
+		return nil, err
+	}
+	steps, err := v.Steps(s.Stack, 0, 0)
+	changed := ChangedBy(lists.Filter(steps, func(step record.Step) bool { return s.undoes(step.Execution) }))
+	return lists.Filter(records, func(r record.Record) bool { return changed[r.ID] }), err
+}
+
+// HasRewritten reports whether one of the records is an SSM parameter that no longer has an earlier value.
+func HasRewritten(records []record.Record, old resource.Answered) bool {
+	return slices.ContainsFunc(records, func(r record.Record) bool {
+		return r.Type == resource.ParameterType && r.Physical == old.Name && !value.Equal(r.Params[resource.ParameterValue], old.Value)
+	})
+}
+
+// hasChangedOutput reports whether any run since the target has changed, withdrawn or removed an output. The answer stays the same
+// after a partial rollback, so a repeated command keeps its order.
+func (s *StackRollback) hasChangedOutput(q resource.Lookup) bool {
+	was := outputOf(s.target, q)
+	return slices.ContainsFunc(s.since, func(e record.Execution) bool {
+		if e.Outputs == nil {
+			return slices.Contains(e.StaleOutputs, was.Name)
+		}
+		return !value.Equal(outputOf(&e, q).Value, was.Value)
+	})
+}
+
+// RunThatChangedOutput returns the run to roll back in another stack, if the release of a reader's run has given one of that stack's
+// outputs its present value. Otherwise it returns "".
+func RunThatChangedOutput(v record.View, run *record.Execution, present resource.Answered) (string, error) {
+	l, err := readDeployLog(v, run.Stack)
+	if err != nil || l.attemptOf[run.ID] == nil {
+		return "", err
+	}
+	attempts := l.releaseOf(l.attemptOf[run.ID])
+	producer := l.partOf(attempts, producerOf(run.Stack, present))
+	if producer == nil || producer.IsAdded() || HasOutput(producer.target, present) {
+		return "", nil
+	}
+	hasSetIt := func(e record.Execution) bool {
+		return slices.Contains(attempts, l.attemptOf[e.ID]) && HasOutput(&e, present)
+	}
+	if !slices.ContainsFunc(producer.since, hasSetIt) {
+		return "", nil
+	}
+	return producer.Run, nil
+}
+
+// HasOutput reports whether a run has left its stack with the value that another stack has read.
+func HasOutput(run *record.Execution, read resource.Answered) bool {
+	return value.Equal(outputOf(run, read.Lookup).Value, read.Value)
+}
+
+// outputOf returns the output of a run that a lookup asks for, or the zero Output.
+func outputOf(run *record.Execution, q resource.Lookup) record.Output {
+	use := state.Use{Lookup: q}
+	output, _ := use.In(run.Outputs)
+	return output
+}
+
+func producerOf(reader record.StackID, a resource.Answered) record.StackID {
+	scope := reader.Scope
+	scope.Region = cmp.Or(a.Region, scope.Region)
+	return record.StackID{Name: a.From, Scope: scope}
+}

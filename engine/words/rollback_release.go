@@ -1,0 +1,33 @@
+package words
+
+const revertCommit = "Revert the commit, and deploy the app instead"
+
+// The rollback of a whole release, and what a single stack's rollback says about the rest of its release.
+var (
+	ReleaseWithOnly = define("release.with-only", "--release rolls back whole stacks, so it cannot be combined with --only")
+	ReleaseUnknown  = define("release.unknown",
+		"%1 is not a deploy whose release Reclaim has recorded, so the release's stacks are not known. "+revertCommit)
+	ReleaseSuperseded = define("release.superseded",
+		"stack %1 was deployed again after this release, by %2. Roll back that deploy first. Next: %3")
+	ReleaseMoved = define("release.moved",
+		"the release moved a resource between %1 and another stack, and a rollback cannot move it back. "+revertCommit)
+	ReleaseLacksTemplates = define("release.lacks-templates",
+		"stack %1 cannot return to an earlier deploy, because %2. "+revertCommit)
+	SourceNeverComplete = define("source.never-complete", "it had no complete deploy before this release")
+	ReleaseLacksImport  = define("release.lacks-import",
+		"an earlier deploy needs a value of the %1 that stack %2 would not have after the rollback. "+revertCommit)
+	ReleaseOnlyOneStack = define("release.only-one-stack", "this is the rollback of %1, not of its whole release: %2")
+	ReleaseUndoInstead  = define("release.undo-instead", "%1  # to undo the unfinished release instead")
+	ReleaseIsGone       = define("release.is-gone", "Nothing to roll back: no stack has this release.")
+	ReleaseKeepsHotfix  = define("release.keeps-hotfix",
+		"%1 is not rolled back, because it was deployed separately between two attempts of the release")
+	ReleaseProducerFirst = define("release.producer-first",
+		"%1 is rolled back before %2, to restore a value that is read there. Any other update of %1 is therefore undone "+
+			"while the release's code still runs")
+	ReleaseDeleteWaits      = define("release.delete-waits", "This resource is kept until stack %1 is rolled back.")
+	BackOutputNeedsProducer = define("back.output-needs-producer",
+		"the rollback would create %1 again with the new value of the %2, which the same release changed. Add --release to "+
+			"roll back all stacks. Or roll back %3 first, and then this stack: %4")
+	BackOutputChanged = define("back.output-changed",
+		"the %1 has changed since the earlier deploy, and the rollback uses its current value")
+)
