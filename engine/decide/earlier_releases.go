@@ -262,3 +262,10 @@ func keepsGeneratedName(r *template.Resource, params value.Map, stack, pinned st
 	head, end := NameParts(stack, r.ID, rule)
 	return strings.HasPrefix(pinned, head) && len(pinned) == len(head)+NameDigits+len(end)
 }
+
+// isEmptyName reports whether a record has "" in a param that cannot change. Earlier releases recorded a template's
+// empty name, which now counts as not set. The object is the same either way, so the record needs no update. f may be nil.
+func isEmptyName(f *resource.Field, recorded value.Value) bool {
+	isFixed := f != nil && (f.Mode == resource.Immutable || f.Mode == resource.KeyParam)
+	return isFixed && value.Equal(recorded, value.Of(""))
+}

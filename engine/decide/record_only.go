@@ -34,7 +34,9 @@ func (s *Subject) recordOnly(it *plan.Item) string {
 	deployed := s.Deployed(it.Fields, s.Look.Obs)
 	var edits []string
 	for _, name := range diff.Edited(s.Provider.Schema(), deployed, r.Params, s.Sealer) {
-		edits = append(edits, paramChange(name, r.Params[name], deployed[name]))
+		if !isEmptyName(s.Provider.Schema().Param(name), r.Params[name]) {
+			edits = append(edits, paramChange(name, r.Params[name], deployed[name]))
+		}
 	}
 	return strings.Join(edits, ", ")
 }

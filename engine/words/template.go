@@ -17,6 +17,16 @@ var (
 		"values that depend on %1 are not checked. The first plan needs --parameters %2")
 )
 
+// SelectsByStackTag is a reason for LikelyMistake.
+var SelectsByStackTag = define("template.selects-by-stack-tag",
+	"its property %1 selects by the tag %2, which only CloudFormation can set, so no resource that Reclaim creates matches")
+
+// HintSelectByOwnTag goes with SelectsByStackTag.
+const HintSelectByOwnTag = "Unless the selected resources stay in CloudFormation, select them by a tag that you set"
+
+// HintMacroNeedsValue goes with NestedLate.
+const HintMacroNeedsValue = "The nested template's transform needs the value. " + HintPlainValue
+
 // Mistakes in a policy document.
 var (
 	PolicyMember = define("template.policy-member", "the policy has the key %1, but only these keys are allowed: %2")

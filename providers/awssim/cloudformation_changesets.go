@@ -205,6 +205,10 @@ func (s *Server) transform(c *call, body string) (string, error) {
 			macro = translateSAM(c.region)
 			ok = true
 		}
+		if !ok && name == any(languageExtensions) {
+			macro = s.extendLanguage(c)
+			ok = true
+		}
 		if !ok {
 			return "", fmt.Errorf("the simulated cloud has no transform named %v", name)
 		}

@@ -154,7 +154,8 @@ func (r *stackRun) function(name string, arg any) any {
 	case name == "Ref", name == "Fn::GetAtt":
 		return r.reference(cmp.Or(text, strings.Join(texts(arg), ".")))
 	case name == "Fn::Join" && len(list) == 2:
-		return strings.Join(texts(list[1]), fmt.Sprint(list[0]))
+		items, _ := list[1].([]any)
+		return strings.Join(mapped(items, func(item any) string { return fmt.Sprint(item) }), fmt.Sprint(list[0]))
 	case name == "Fn::Sub" && text != "":
 		return r.substitute(text, nil)
 	case name == "Fn::Sub" && len(list) == 2:
@@ -244,14 +245,21 @@ func (r *stackRun) substitute(text string, variables map[string]any) string {
 
 // reference reads a parameter of an SSM type afresh each time, as CloudFormation does in each operation.
 func (r *stackRun) reference(name string) any {
-	if strings.HasPrefix(models.Text(asObject(r.section("Parameters")[name]), "Type"), "AWS::SSM::Parameter::Value") {
-		if p := r.s.resource(r.c, "AWS::SSM::Parameter", models.Text(r.parameters, name)); p != nil {
-			return p.Model["Value"]
+	typ := models.Text(asObject(r.section("Parameters")[name]), "Type")
+	text := models.Text(r.parameters, name)
+	fromSSM := strings.HasPrefix(typ, "AWS::SSM::Parameter::Value")
+	if fromSSM {
+		p := r.s.resource(r.c, "AWS::SSM::Parameter", text)
+		if p == nil {
+			return r.fail("unable to fetch parameter %s", name)
 		}
-		return r.fail("unable to fetch parameter %s", name)
+		text = models.Text(p.Model, "Value")
 	}
-	if asObject(r.section("Parameters")[name])["Type"] == any("CommaDelimitedList") {
-		return mapped(strings.Split(models.Text(r.parameters, name), ","), func(item string) any { return strings.TrimSpace(item) })
+	if strings.Contains(typ, "CommaDelimitedList") || strings.Contains(typ, "List<") {
+		return mapped(strings.Split(text, ","), func(item string) any { return strings.TrimSpace(item) })
+	}
+	if fromSSM {
+		return text
 	}
 	known := merged(r.parameters, map[string]any{
 		"AWS::NoValue":   nil,

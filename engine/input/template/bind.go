@@ -269,6 +269,7 @@ func (b *binder) graph(g *Graph) {
 			DeletionPolicy: d.deletionPolicy, UpdateReplacePolicy: d.updateReplacePolicy, declared: d, bound: b.bound}
 		e := b.under(d.condition)
 		e.needs = b.explicit(d)
+		e.warns = true
 		if !d.badProps {
 			params := e.properties(r)
 			if needsNoFacts := len(e.needs) == 0 && b.parent == nil; needsNoFacts && !e.optional {

@@ -15,12 +15,16 @@ type evaluation struct {
 	attributes AttributeFunc                 // nil: nothing is known
 	problems   *Problems                     // collects what is wrong
 	warnings   []Notice                      // collects what is only doubtful
+	warns      bool                          // somebody reads the warnings, so costly searches for them are worthwhile
 	asked      map[resource.Lookup]retention // collects the lookups; nil when nobody wants them
 	lenient    bool                          // treat missing values as unknown, not as problems
 	needs      map[string]*node              // the first reference to each resource; nil if not needed
 	// optional means that a missing parameter decides whether this value is used.
 	// All parameters and conditions then count as unknown, because a user who enables the value may change them too.
 	optional bool
+	// statedNames makes a reference return the name that the template gives a resource, instead of waiting for it.
+	statedNames bool
+	naming      []*declared // the resources whose stated names are being evaluated
 }
 
 func (e *evaluation) fail(n *node, hint string, f words.Message) {
@@ -191,6 +195,11 @@ func (e *evaluation) fact(n *node) result {
 	if e.byID[n.text].typ == stackType {
 		return e.nestedFact(n)
 	}
+	if e.statedNames {
+		if name, isStated := e.statedName(n); isStated {
+			return result{v: name, at: n}
+		}
+	}
 	if e.attributes != nil {
 		if v, ok := e.attributes(e.prefix+n.text, n.attr); ok {
 			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
@@ -203,7 +212,7 @@ func (e *evaluation) fact(n *node) result {
 		}
 	}
 	isID := n.attr == "" || strings.HasSuffix(n.attr, "Arn") || strings.HasSuffix(n.attr, "Id")
-	return result{v: value.Wait(e.prefix + n.source()), at: n, isID: isID && !resource.IsCustom(e.byID[n.text].typ)}
+	return result{v: value.Wait(e.prefix + n.source()), at: n, hasID: isID && !resource.IsCustom(e.byID[n.text].typ)}
 }
 
 // scalar returns the text of a part.
@@ -211,6 +220,7 @@ func (e *evaluation) scalar(m *mix, r result, name string) string {
 	switch r.v.Kind() {
 	case value.Unknown:
 		m.add(r.v)
+		m.hasID = m.hasID || r.hasID
 	case value.Hash: // a sealed output, whose text is lost
 		m.add(value.Wait(r.at.source()).AsSensitive())
 	case value.String, value.Number, value.Bool:
@@ -236,6 +246,7 @@ func (e *evaluation) scalars(m *mix, parts []*node, name string) (texts []string
 func (e *evaluation) list(m *mix, n *node, name string) []result {
 	r := e.eval(n)
 	m.add(r.v)
+	m.hasID = m.hasID || r.hasID
 	if r.v.Kind() == value.List {
 		return r.parts()
 	}

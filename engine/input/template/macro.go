@@ -78,29 +78,92 @@ func (p *parser) withMacros(root *node, macros []string) *Template {
 func (p *parser) expanded(root *node, macros []string, onlySAM bool) *node {
 	b := p.binder
 	t := p.prepare(root)
-	x := Expansion{Macros: macros, Stack: b.Stack, StackID: b.StackID, Repeatable: onlySAM, Parameters: value.Map{}}
-	lenient := onlySAM && !slices.ContainsFunc(root.get("Transform").oneOrMore(), func(n *node) bool { return n.text == extensionsMacro })
-	late := p.macroParameters(t, &x, lenient)
-	broken := b.err != nil || len(p.problems)+len(b.problems) > 0
-	incomplete := p.open || root.has(opUnread)
-	if b.Expand == nil || broken || incomplete {
+	late := p.lateParameters(t)
+	runsExtensions := onlySAM && len(late) > 0 && transformIndex(root, extensionsMacro) >= 0
+	if runsExtensions {
+		p.runExtensions(t)
+	}
+	p.prepareSAM(root)
+	x := Expansion{Macros: macros, Stack: b.Stack, StackID: b.StackID, Repeatable: onlySAM && isRepeatable(t)}
+	if !onlySAM { // Any other macro may do anything with a placeholder.
+		late = nil
+	}
+	sent := root
+	var deferred deferredCalls
+	if runsExtensions {
+		sent = root.clone(nil)
+		deferred = deferExtensions(sent)
+	}
+	src, ok := p.requestExpansion(t, &x, sent, late)
+	if !ok {
 		return nil
 	}
-	x.Body = macroBody(root, late)
-	src, err := b.Expand(x)
-	b.err = err
-	if err != nil {
-		return nil
-	}
-	for _, name := range late {
-		if d := t.paramByName[name]; bytes.Contains(src, []byte(pending+name)) {
-			p.known.tooLate(d.node, name, p.known.argumentText(d).v)
-		}
-	}
-	return p.readExpansion(src, root, x.Parameters)
+	return p.readExpansion(src, root, x.Parameters, deferred)
 }
 
-// prepare does what CloudFormation cannot: it reads included files and replaces local paths. The result has only parameters and mappings.
+// requestExpansion completes x and sends it, with placeholders for the late parameters. If SAM copies a placeholder
+// into its result, SAM needs the real value. The request is then repeated, provided that the template states the value.
+func (p *parser) requestExpansion(t *Template, x *Expansion, body *node, late []string) (src []byte, ok bool) {
+	b := p.binder
+	x.Parameters = p.macroParameters(t, late)
+	broken := b.err != nil || len(p.problems)+len(b.problems) > 0
+	incomplete := p.open || t.root.has(opUnread)
+	if b.Expand == nil || broken || incomplete {
+		return nil, false
+	}
+	x.Body = macroBody(body, late)
+	src, b.err = b.Expand(*x)
+	if b.err != nil {
+		return nil, false
+	}
+	copied, passedThrough := splitCopied(late, src)
+	for _, name := range copied {
+		d := t.paramByName[name]
+		p.known.tooLate(d.node, name, p.known.earlyArgumentText(d).v, words.HintMacroNeedsValue)
+	}
+	if len(copied) == 0 || len(p.problems) > 0 {
+		return src, true
+	}
+	return p.requestExpansion(t, x, body, passedThrough)
+}
+
+// lateParameters returns the names of the parameters whose values come from resources.
+func (p *parser) lateParameters(t *Template) (late []string) {
+	for _, d := range t.parameters {
+		if p.known.awaited(p.known.params[d.Name]) != "" {
+			late = append(late, d.Name)
+		}
+	}
+	return late
+}
+
+// splitCopied separates the late parameters whose placeholders appear in an expansion from the rest.
+func splitCopied(late []string, expansion []byte) (copied, rest []string) {
+	longestFirst := func(a, b string) int { return len(b) - len(a) } // The placeholder of TableArn contains that of Table.
+	for _, name := range slices.SortedFunc(slices.Values(late), longestFirst) {
+		placeholder := []byte(pending + name)
+		if bytes.Contains(expansion, placeholder) {
+			copied = append(copied, name)
+		} else {
+			rest = append(rest, name)
+		}
+		expansion = bytes.ReplaceAll(expansion, placeholder, nil)
+	}
+	return copied, rest
+}
+
+// isRepeatable reports whether SAM always expands a template and its parameters to the same result.
+// A value in SSM can change, and AlwaysDeploy makes SAM name an API's deployment after the current time.
+func isRepeatable(t *Template) bool {
+	alwaysDeploys := false
+	t.root.walk(func(n *node) {
+		isOff := n.kind == value.Bool && n.scalar() == "false"
+		alwaysDeploys = alwaysDeploys || (n.key == "AlwaysDeploy" && !isOff)
+	})
+	return !alwaysDeploys && !slices.ContainsFunc(t.parameters, (*parameter).FromSSM)
+}
+
+// prepare reads the included files, which CloudFormation cannot do. The result has only parameters and mappings.
 func (p *parser) prepare(root *node) *Template {
 	t := p.declarations(root)
 	for _, m := range root.get("Mappings").members() {
@@ -114,32 +177,30 @@ func (p *parser) prepare(root *node) *Template {
 			p.transformed(n)
 		}
 	})
-	p.prepareSAM(root)
 	return t
 }
 
-// macroParameters gives an expansion the real parameter values. If lenient, it returns those that come from resources.
-func (p *parser) macroParameters(t *Template, x *Expansion, lenient bool) (late []string) {
+// macroParameters returns the parameter values for an expansion. The late parameters get placeholders.
+func (p *parser) macroParameters(t *Template, late []string) value.Map {
+	values := value.Map{}
 	for _, d := range t.parameters {
 		v := d.Default
 		if text, given := p.binder.Parameters[d.Name]; given {
 			v = value.Of(text)
-		} else if p.binder.args[d.Name] != nil {
-			v = p.known.argumentText(d).v
+		} else if p.binder.args[d.Name] != nil && !slices.Contains(late, d.Name) {
+			v = p.known.earlyArgumentText(d).v
 		}
 		switch {
-		case lenient && p.known.awaited(v) != "":
+		case slices.Contains(late, d.Name):
 			v = value.Of(pending + d.Name)
-			late = append(late, d.Name)
-		case p.known.tooLate(d.node, d.Name, v) || v.Kind() != value.String:
+		case p.known.tooLate(d.node, d.Name, v, words.HintMacroNeedsValue) || v.Kind() != value.String:
 			p.open = true
 		case d.NoEcho:
 			v = v.AsSensitive()
 		}
-		x.Parameters[d.Name] = v
-		x.Repeatable = x.Repeatable && !d.FromSSM()
+		values[d.Name] = v
 	}
-	return late
+	return values
 }
 
 // macroBody is the JSON to send. Late parameters lose their constraints, which their placeholders would break.
@@ -155,7 +216,7 @@ func macroBody(root *node, late []string) []byte {
 }
 
 // readExpansion reads what CloudFormation made of source.
-func (p *parser) readExpansion(src []byte, source *node, parameters value.Map) *node {
+func (p *parser) readExpansion(src []byte, source *node, parameters value.Map, deferred deferredCalls) *node {
 	reader := &parser{path: p.path + " (expanded)"}
 	root := reader.read(src)
 	p.problems = append(p.problems, reader.problems...)
@@ -164,6 +225,10 @@ func (p *parser) readExpansion(src []byte, source *node, parameters value.Map) *
 	}
 	if left := macrosOf(root); len(left) > 0 {
 		p.fail(source, "", words.MacroLeftOver.With(printable(strings.Join(left, ", "))))
+		return nil
+	}
+	if complete := deferred.restore(root); !complete {
+		p.fail(source, words.HintPlainValue, words.MacroLeftOver.With(extensionsMacro))
 		return nil
 	}
 	placeLike(root, source, 0)

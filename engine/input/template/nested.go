@@ -180,7 +180,7 @@ func (b *binder) nestedSource(location *node, prefix string) (path string, src [
 	var m mix
 	r := e.resolved(e.eval(location))
 	text := e.scalar(&m, r, "TemplateURL")
-	if e.tooLate(location, "TemplateURL", r.v) || m.unknown {
+	if e.tooLate(location, "TemplateURL", r.v, words.HintPlainValue) || m.unknown {
 		return "", nil, false
 	}
 	if !strings.Contains(text, "://") && !b.remote() {

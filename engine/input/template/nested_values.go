@@ -10,7 +10,8 @@ import (
 
 // in continues an evaluation in the parent or in a nested stack.
 func (e *evaluation) in(other *bound) *evaluation {
-	return &evaluation{bound: other, attributes: e.attributes, problems: e.problems, asked: e.asked, lenient: e.lenient, optional: e.optional}
+	return &evaluation{bound: other, attributes: e.attributes, problems: e.problems, asked: e.asked, lenient: e.lenient,
+		optional: e.optional, statedNames: e.statedNames, naming: e.naming}
 }
 
 // argumentText evaluates and checks what the parent passes for a parameter.
@@ -27,17 +28,30 @@ func (e *evaluation) argumentText(p *parameter) result {
 			return outer.bad(arg, hint, words.BadValue.With(wrong))
 		}
 	}
-	return result{v: m.joined(text, []result{r}, ""), isID: r.isID}
+	return result{v: m.joined(text, []result{r}, ""), hasID: r.hasID}
+}
+
+// earlyArgumentText is argumentText for a value that is needed before the deploy, so it uses the names that the
+// template states. The name of an SSM parameter is an exception, because the deploy may change the parameter's value.
+func (e *evaluation) earlyArgumentText(p *parameter) result {
+	early := e.in(e.bound)
+	early.statedNames = !p.FromSSM()
+	return early.argumentText(p)
 }
 
 // argument is Ref of a parameter that the parent passes.
 func (e *evaluation) argument(n *node) result {
 	p := e.paramByName[n.text]
-	r := e.argumentText(p)
+	neededToPlan := (n.constant && !e.lenient) || p.FromSSM()
+	var r result
+	if neededToPlan {
+		r = e.earlyArgumentText(p)
+	} else {
+		r = e.argumentText(p)
+	}
 	r.at = n
 	if r.v.Kind() == value.Unknown {
-		neededToPlan := (n.constant && !e.lenient) || p.FromSSM()
-		if neededToPlan && e.tooLate(n, p.Name, r.v) {
+		if neededToPlan && e.tooLate(n, p.Name, r.v, words.HintPlainValue) {
 			r.v = value.Wait()
 		}
 		if p.NoEcho || p.IsList() || p.FromSSM() { // the text is a secret, or not what Ref gives
@@ -102,22 +116,26 @@ func (b *bound) declares(id string) bool {
 }
 
 // tooLate refuses a value that shapes the plan and comes from a resource.
-func (e *evaluation) tooLate(n *node, what string, v value.Value) bool {
+func (e *evaluation) tooLate(n *node, what string, v value.Value, hint string) bool {
 	id := e.awaited(v)
-	if id != "" {
-		e.fail(n, words.HintPlainValue, words.NestedLate.With(what, id))
+	if id == "" {
+		return false
 	}
-	return id != ""
+	before := len(*e.problems)
+	e.fail(n, hint, words.NestedLate.With(what, id))
+	if len(*e.problems) > before { // A full list takes no more.
+		(*e.problems)[before].Awaited = id
+	}
+	return true
 }
 
-// comparesIDWithEmpty recognizes the usual test for an optional parameter. It is false for a resource's ID, even before the create.
+// comparesIDWithEmpty recognizes the usual tests for an optional parameter, such as !Equals [!Ref Vpc, ""] and
+// !Equals [!Join [",", !Ref Subnets], ""]. They are false for the IDs of resources, even before those are created.
 func (e *evaluation) comparesIDWithEmpty(equals *node) bool {
-	for i, ref := range equals.items {
-		other := equals.items[1-i]
-		p := e.paramByName[ref.text]
-		passedDown := ref.op == opRef && p != nil && e.args[p.Name] != nil
-		if passedDown && other.isText() && other.text == "" {
-			return e.argumentText(p).isID
+	probe := &evaluation{bound: e.bound, problems: new(Problems), lenient: true}
+	for i, operand := range equals.items {
+		if e.parent != nil && equals.items[1-i].is("") && probe.eval(operand).hasID {
+			return true
 		}
 	}
 	return false
@@ -174,5 +192,5 @@ func (b *binder) exportsBefore(awaited map[string]*node) map[string]OutputDef {
 // nestedOutput evaluates an output of another nested stack for the reference n.
 func (e *evaluation) nestedOutput(n *node, o OutputDef) result {
 	r := e.in(o.bound).eval(o.value)
-	return result{v: r.value(), at: n, isID: r.isID}
+	return result{v: r.value(), at: n, hasID: r.hasID}
 }

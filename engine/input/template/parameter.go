@@ -54,7 +54,7 @@ type parameter struct {
 	badDefault bool    // reported already
 }
 
-// parameterTypes are the supported types, apart from AWS-specific lists.
+// parameterTypes are the documented types, apart from AWS-specific lists.
 var parameterTypes = []string{
 	"String", "Number", "CommaDelimitedList", "List<Number>", "List<String>", "AWS::SSM::Parameter::Name",
 	"AWS::EC2::AvailabilityZone::Name", "AWS::EC2::Image::Id", "AWS::EC2::Instance::Id", "AWS::EC2::KeyPair::KeyName",
@@ -109,7 +109,9 @@ func (p *parser) parameterType(n *node, typ string) {
 		p.fail(t, "Write AWS::SSM::Parameter::Value<String>", words.ParameterTypeOpen.With(quote(typ)))
 	case inner != typ && slices.Contains(parameterTypes, inner):
 	case slices.Contains(parameterTypes, typ):
-	case list && strings.HasPrefix(item, "AWS::") && slices.Contains(parameterTypes, item):
+	// CloudFormation also accepts undocumented types in angle brackets, and does not check their values.
+	case (list || inner != typ) && strings.HasPrefix(item, "AWS::") && !strings.Contains(item, "<"):
+	case strings.HasPrefix(typ, "AWS::SSM::Parameter::Name<") && strings.HasSuffix(typ, ">"):
 	default:
 		p.fail(t, didYouMean(typ, parameterTypes), words.UnsupportedParameterType.With(quote(typ)))
 	}

@@ -28,6 +28,8 @@ type Problem struct {
 	Kind ProblemKind `json:"-"`
 	// Lookup is the one that has found nothing, if that is the problem.
 	Lookup resource.Lookup `json:"-"`
+	// Awaited is the resource whose value is needed before the deploy, if that is the problem.
+	Awaited string `json:"-"`
 }
 
 // ProblemKind marks the problems that callers treat differently from the rest.
@@ -132,10 +134,25 @@ func (ps Problems) sorted() error {
 	slices.SortStableFunc(ps, func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Col, b.Col))
 	})
-	return slices.CompactFunc(ps, func(a, b Problem) bool {
+	ps = slices.CompactFunc(ps, func(a, b Problem) bool {
 		a.Type = b.Type // the same problem may be found with and without its type
 		return a == b
 	})
+	return ps.oncePerAwaited()
+}
+
+// oncePerAwaited keeps the first problem that each awaited resource causes, and counts the places of the others.
+func (ps Problems) oncePerAwaited() (kept Problems) {
+	first := map[string]int{}
+	for _, p := range ps {
+		if i, isRepeat := first[p.Awaited]; isRepeat && p.Awaited != "" {
+			kept[i].Count = max(kept[i].Count, 1) + 1
+			continue
+		}
+		first[p.Awaited] = len(kept)
+		kept = append(kept, p)
+	}
+	return kept
 }
 
 // longest is how much of a text from outside a message quotes, in characters.

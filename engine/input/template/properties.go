@@ -26,12 +26,16 @@ func (e *evaluation) properties(r *Resource) value.Map {
 		}
 		res.key = n.key
 		f := e.param(r.Schema, n)
+		if f != nil && !f.Required && isNameProperty(r.Schema, f) {
+			res = withoutEmptyName(res)
+		}
 		if f == nil || !res.v.IsSet() || nativeToken(r, n) {
 			continue
 		}
 		m[n.key] = e.fit(f, res)
 		e.placeSecrets(r.Schema, n, m[n.key])
 		e.warnOfSecretName(r, f, n, m[n.key])
+		e.warnOfTagSelection(r, n, res)
 		if n.key == r.Schema.TagParam {
 			e.ownTags(r.Schema, n, m[n.key])
 		}

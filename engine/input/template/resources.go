@@ -74,6 +74,7 @@ func (p *parser) resource(n *node) *declared {
 	d := &declared{id: n.key, line: n.keyLine, col: n.keyCol, node: n, typeNode: n.get("Type"), props: n.get("Properties")}
 	p.resourceType(d)
 	p.localCode(d.typ, d.props)
+	p.distributeIf(d.props)
 	if d.props != nil {
 		d.badProps = !p.isMap(d.props, "Properties") || !p.properties(d.props)
 	}

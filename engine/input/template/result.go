@@ -13,7 +13,7 @@ type result struct {
 	key    string   // in the object around it
 	items  []result // parts of a list or object literal
 	either []result // both branches, while the condition is unknown
-	isID   bool     // the ID or ARN of a resource, so not empty
+	hasID  bool     // it contains the ID or ARN of a resource, so it is not empty
 }
 
 var (
@@ -78,6 +78,7 @@ func (r result) secret() result {
 type mix struct {
 	waits              []string
 	unknown, sensitive bool
+	hasID              bool // see result
 	secrets            []value.Value
 }
 

@@ -239,7 +239,7 @@ func (p *parser) object(n *node) {
 	p.dropRepeated(n)
 }
 
-// These methods work on a tree as it was read, before its functions are compiled. All but writeJSON accept nil.
+// These methods work on a tree as it was read, before its functions are compiled. Those that search or remove accept nil.
 
 // walk visits n, then what is inside it.
 func (n *node) walk(visit func(*node)) {
@@ -322,4 +322,35 @@ func (n *node) longForm() *node {
 		arg.key = "Fn::" + arg.key
 	}
 	return &node{op: opObject, items: []*node{&arg}}
+}
+
+// asCall returns the long name and the argument of the function that n calls, or "" if n is plain data.
+func (n *node) asCall() (function string, arg *node) {
+	if n != nil && n.tag != "" {
+		n = n.longForm()
+	}
+	if members := n.members(); len(members) == 1 && isFunctionKey(members[0].key, inValue) {
+		return members[0].key, members[0]
+	}
+	return "", nil
+}
+
+// clone returns a deep copy of n with the parent up.
+func (n *node) clone(up *node) *node {
+	c := *n
+	c.up = up
+	c.items = make([]*node, len(n.items))
+	for i, item := range n.items {
+		c.items[i] = item.clone(&c)
+	}
+	return &c
+}
+
+// replaceWith gives n a copy of another node's content. n keeps its key and its position.
+func (n *node) replaceWith(other *node) {
+	n.become(other.op, other.clone(nil).items...)
+	n.kind = other.kind
+	n.text = other.text
+	n.tag = other.tag
+	n.secret = other.secret
 }

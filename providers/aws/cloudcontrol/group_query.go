@@ -1,8 +1,6 @@
 package cloudcontrol
 
 import (
-	"strings"
-
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/wire"
@@ -10,7 +8,7 @@ import (
 
 // checkGroupQuery warns of a resource group that selects the resources of its own CloudFormation stack, which does not exist.
 // According to CloudFormation's reference, that is also the meaning of a group without a query, and of a query without a stack.
-func checkGroupQuery(params value.Map) (problems []resource.Problem) {
+func checkGroupQuery(params value.Map) []resource.Problem {
 	warning := resource.Problem{
 		Param:   "ResourceQuery",
 		Text:    "the group selects the resources of this CloudFormation stack, but Reclaim does not create a CloudFormation stack",
@@ -25,12 +23,5 @@ func checkGroupQuery(params value.Map) (problems []resource.Problem) {
 		warning.IfOwnStack = query.Get("StackIdentifier")
 		return []resource.Problem{warning}
 	}
-	warning.Unsure = false // The service accepts a filter by CloudFormation's tags, which then matches nothing.
-	for _, filter := range query.Get("TagFilters").Items() {
-		if strings.HasPrefix(filter.Fields().Text("Key"), "aws:cloudformation:stack-") && wire.Set(filter.Get("Values")) {
-			warning.IfOwnStack = filter.Get("Values")
-			problems = append(problems, warning)
-		}
-	}
-	return problems
+	return nil
 }
