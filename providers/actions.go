@@ -38,6 +38,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::Lambda::Function":              {"delete": {"ec2:DescribeNetworkInterfaces", "lambda:ListFunctions"}},
 	"AWS::Logs::LogGroup":                {"read": {"logs:ListTagsLogGroup"}, "update": {"logs:TagLogGroup", "logs:UntagLogGroup"}},
 	"AWS::OpenSearchService::Domain":     {"update": {"es:UpdateDomainConfig"}},
+	"AWS::RDS::DBProxyTargetGroup":       {"read": {"rds:DescribeDBProxies"}},
 	"AWS::SNS::Subscription":             {"read": {"sns:ListSubscriptionsByTopic", "sns:ListSubscriptions"}},
 	"AWS::Route53::RecordSet":            recordActions,
 	"AWS::Route53::RecordSetGroup":       recordActions,

@@ -15,18 +15,37 @@ import (
 // Omitted returns the paths of a resource that the user wants left out of its updates. construct is its path in a CDK app, or "".
 type Omitted func(id, construct string, schema *resource.Schema) []value.Path
 
-// OmittedPaths returns the paths under omit: that a read has and the template does not set. A path in a value that is not known yet
+// OmittedPaths returns the paths under omit: that a read has and the template does not set, and those of
+// unedited write-only values. write has the params that the update changes. A path in a value that is not known yet
 // is included, so that the plan shows all that the run may omit.
 // The calls that complete a create omit nothing, because the plan could not show the values.
-func (s *Subject) OmittedPaths(obs *resource.Observation) []value.Path {
+func (s *Subject) OmittedPaths(obs *resource.Observation, write []string) []value.Path {
 	if s.shared.env.Omitted == nil || s.createdByThisRun(s.Record) {
 		return nil
 	}
 	return lists.Filter(s.shared.env.Omitted(s.ID, s.construct, s.Provider.Schema()), func(path value.Path) bool {
 		declared := value.OfMap(s.Desired).At(path)
+		if !declared.IsNil() && s.Provider.Schema().IsWriteOnly(path) {
+			return declared.HasUnknown() || !s.editsWriteOnly(path, write)
+		}
 		mayBeUndeclared := declared.IsNil() || declared.Kind() == value.Unknown
 		return mayBeUndeclared && !value.OfMap(obs.Params).At(path).IsNil()
 	})
+}
+
+// editsWriteOnly reports whether an update must deliver the write-only value at a path. If the update changes the
+// param around the value, only the record can show that the value itself is unedited.
+func (s *Subject) editsWriteOnly(path value.Path, write []string) bool {
+	if !slices.Contains(write, path.Top()) {
+		return false
+	}
+	isWholeParam := string(path) == path.Top()
+	if isWholeParam || s.Record == nil {
+		return true
+	}
+	desired := s.Sealer.Seal(value.OfMap(s.Desired).At(path))
+	differs := func(params value.Map) bool { return !value.Equal(desired, value.OfMap(params).At(path)) }
+	return differs(s.Record.Params) || (s.Record.Pending != nil && differs(s.Record.Pending))
 }
 
 // NameInSettings returns the name by which reclaim.yaml refers to the resource.
@@ -34,9 +53,12 @@ func (s *Subject) NameInSettings() string { return cmp.Or(s.construct, s.ID) }
 
 // noteOmitted lists each omitted path with its current value, as a side effect of the update. A run refuses to omit
 // values if its plan showed no such effect (S17).
-func noteOmitted(it *plan.Item, omitted []value.Path) {
+func (s *Subject) noteOmitted(it *plan.Item, omitted []value.Path) {
 	for _, path := range omitted {
 		text := words.Omits.With(path, plan.ValueWords(diff.ObservedAt(it.Fields, path))).String()
+		if s.Provider.Schema().IsWriteOnly(path) {
+			text = words.OmitsWriteOnly.With(path).String()
+		}
 		it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: plan.Sent, Text: text})
 	}
 }

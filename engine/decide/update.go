@@ -61,7 +61,7 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		return
 	}
 	it.Calls = append(it.Calls, preview.names...)
-	noteOmitted(it, preview.omitted)
+	s.noteOmitted(it, preview.omitted)
 	s.chooseAction(it, preview.names, work)
 	noteOutsideLeftOut(it, slices.Concat(preview.omitted, preview.excluded))
 	if len(res.Late) > 0 && it.Action == action.Update && !work.Supersedes { // A call that is built from a late read would write the old value back.

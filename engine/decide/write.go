@@ -116,7 +116,7 @@ func count(fields []diff.Field, v diff.Verdict) int {
 // Change builds the request for Provider.Sync.
 func (s *Subject) Change(obs *resource.Observation, write []string) resource.Change {
 	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs),
-		Spare: s.Spares(resource.WithUpdate), Declared: s.Desired, Omit: s.OmittedPaths(obs)}
+		Spare: s.Spares(resource.WithUpdate), Declared: s.Desired, Omit: s.OmittedPaths(obs, write)}
 	switch r := s.Record; {
 	case r == nil:
 		c.Recorded = s.SetBeforeRetained(obs)

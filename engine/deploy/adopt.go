@@ -131,7 +131,7 @@ func (t *task) adoptObject(ctx context.Context, s *decide.Subject, rec *record.R
 	if end := t.save(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
 		return end
 	}
-	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs, Omit: s.OmittedPaths(obs)}
+	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs, Omit: s.OmittedPaths(obs, nil)}
 	if t.provider.Schema().HasTags() {
 		mark.Own = t.tags("")
 		if obs.Owner[resource.TagNonce] != "" { // A copy of this store would take the old nonce for a recreated object (S4).

@@ -222,11 +222,19 @@ func (t *task) confirmGone(ctx context.Context, s *decide.Subject, sent *sentDel
 	}
 }
 
+// notFoundBudget is how long a delete is repeated that responds "not found" for an object that reads still show.
+const notFoundBudget = time.Minute
+
 // deleteAgain repeats a delete, and pauses if that is not acknowledged either. The provider checks the identity each time (S20).
 func (t *task) deleteAgain(ctx context.Context, rec *record.Record, sent *sentDelete, retries *retrier) ending {
 	end := t.runCall(ctx, rec, sent.call)
 	if end.ended() || sent.notFound == nil {
 		return end
+	}
+	// Once reads have caught up, the delete itself is at fault, unless it misses something that AWS has yet to release.
+	schema := t.provider.Schema()
+	if !schema.FreedLate && retries.refusedFor() > crash.Scale(max(notFoundBudget, schema.Window)) {
+		return failed(words.DeleteMissesResource.With(sent.notFound))
 	}
 	if !retries.pause(ctx, sent.notFound) {
 		return ends(event.Skipped, words.RunStoppedDeleting.With())

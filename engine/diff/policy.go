@@ -36,7 +36,7 @@ func (c comparer) samePolicy(a, b value.Value) (answer, Caveat) {
 		if k == "Version" && a.Get(k).IsNil() && b.Get(k).Reveal() == firstPolicyVersion {
 			continue
 		}
-		all, why = weaker(all, why)(c.sameJSON(a.Get(k), b.Get(k)))
+		all, why = weaker(all, why)(c.sameQuoted(a.Get(k), b.Get(k)))
 	}
 	return all, why
 }
@@ -121,7 +121,7 @@ func (c comparer) sameSid(a, b value.Value) (answer, Caveat) {
 	if numbered(a, b) || numbered(b, a) {
 		return yes, noCaveat
 	}
-	return c.sameJSON(a, b)
+	return c.sameQuoted(a, b)
 }
 
 func noSid(v value.Value) bool {
@@ -162,7 +162,7 @@ func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, Caveat) 
 	return c.sameSet(a.AsList(), b.AsList(), eq)
 }
 
-// sameQuoted compares condition values: false and "false", 10 and "10" are equal.
+// sameQuoted compares values that a service returns as strings: false and "false", 10 and "10" are equal.
 func (c comparer) sameQuoted(a, b value.Value) (answer, Caveat) {
 	if a.IsScalar() && b.IsScalar() {
 		return answerOf(sameScalar(&resource.Field{Type: resource.TString}, a, b)), noCaveat

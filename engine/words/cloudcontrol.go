@@ -27,6 +27,9 @@ var (
 	NotAsRecorded    = define("not-as-recorded",
 		"the resource does not have this stack's tags and differs from what Reclaim deployed, so nothing was "+
 			"deleted")
+	DeleteMissesResource = define("delete.misses-resource",
+		"AWS responds to the delete with \"not found\", but the resource still exists. Delete the resource in AWS, and "+
+			"then run the command again. AWS's response: %1")
 	DataWithoutConsent = define("data-without-consent",
 		"deleting the resource destroys %1. That data loss was not approved, so nothing was deleted")
 )

@@ -3,6 +3,8 @@ package words
 // Properties that the key omit: in reclaim.yaml takes out of a resource's updates.
 var (
 	Omits          = define("omit.planned", "omits %1 (now %2) from the update, so AWS may reset that value")
+	OmitsWriteOnly = define("omit.planned-write-only",
+		"omits the unedited %1 from the update. AWS does not return that value, so Reclaim cannot tell if AWS resets it")
 	OmittedChanged = define("omit.changed", "AWS changed %1 from %2 to %3, after Reclaim omitted that property from the update")
 	OmitSuggested  = define("omit.suggested",
 		"%1. AWS's error mentions %2, which the template does not set, but which Cloud Control sends back from "+
@@ -18,4 +20,5 @@ var (
 	DomainChangeFailed = define("domain.change-failed",
 		"OpenSearch ended change %1 with the status %2. For the reason, run: aws opensearch describe-domain-change-progress --domain-name %3")
 	DomainStillChanging = define("domain.still-changing", "OpenSearch is still changing the domain")
+	ProxyTargetsPending = define("proxy.targets-pending", "RDS is still connecting the proxy to its database")
 )

@@ -44,7 +44,7 @@ func (s *Server) typeWithHandler(c *call, handler string) (*registry.Type, *fail
 	if _, ok := t.Handlers[handler]; !ok {
 		return nil, reject("UnsupportedActionException", "Resource type %s does not support %s action", name, strings.ToUpper(handler))
 	}
-	return t, nil
+	return t, s.refuseProxyTargetRead(name, handler)
 }
 
 func (s *Server) createResource(c *call) (any, *failure) {

@@ -146,6 +146,9 @@ func (s *Server) docTagged(c *call) (*Resource, *failure) {
 			return k.named(s, c, name)
 		}
 	}
+	if group := s.resource(c, proxyTargetGroupType, c.str("ResourceName")); group != nil {
+		return group, nil
+	}
 	return nil, invalid(c.service, "Invalid resource name: %s", c.str("ResourceName"))
 }
 

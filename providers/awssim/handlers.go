@@ -79,6 +79,8 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).noteEdgeUse, deleted: (*Server).endEdgeUse}
 	case "AWS::Cognito::UserPoolDomain":
 		return typeHandler{write: (*Server).refuseSecondDomain}
+	case mailTemplateType:
+		return typeHandler{keep: (*Server).missMailTemplate}
 	case repositoryType:
 		return typeHandler{keep: (*Server).refuseWithImages}
 	}

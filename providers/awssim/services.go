@@ -210,7 +210,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			common:     queryErrors,
 			invalid:    "InvalidParameterValue",
 			wire:       queryWire{service: "rds", namespace: "http://rds.amazonaws.com/doc/2014-10-31/", version: "2014-10-31"},
-			operations: table(databaseOperations(), documentDBOperations()),
+			operations: table(databaseOperations(), documentDBOperations(), proxyOperations()),
 		},
 		"redshift": {
 			common:  queryErrors,
@@ -260,7 +260,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 		"ses": {
 			common:     queryErrors,
 			wire:       queryWire{service: "ses", namespace: "http://ses.amazonaws.com/doc/2010-12-01/", version: "2010-12-01"},
-			operations: table(receiptOperations()),
+			operations: table(receiptOperations(), mailTemplateOperations()),
 		},
 		"sns": {
 			common:     queryErrors,

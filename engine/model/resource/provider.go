@@ -54,7 +54,7 @@ type Change struct {
 	// Declared are the template's own params. Desired also has the live values that a write must keep. Declared may have unknown values
 	// and references to secrets. If it is nil, the params that Write names count as declared.
 	Declared value.Map
-	// Omit are undeclared paths to leave out of the calls. Only a Patched type gets any.
+	// Omit are undeclared paths, and those of unedited write-only values, to leave out of the calls. Only a Patched type gets any.
 	Omit []value.Path
 	// Acknowledged is Recorded without what an unfinished write was changing.
 	Acknowledged value.Map

@@ -262,6 +262,18 @@ func (s *Schema) Param(name string) *Field {
 	return nil
 }
 
+// IsWriteOnly reports whether a path leads to or into a value that no read returns.
+func (s *Schema) IsWriteOnly(path value.Path) bool {
+	f := &Field{Fields: s.Params}
+	for _, step := range path.Steps() {
+		f = cmp.Or(f.Lookup(step.Name), f.Elem)
+		if f == nil || f.WriteOnly {
+			return f != nil
+		}
+	}
+	return false
+}
+
 // NeedsCall reports whether a new value of a param is deployed only if a call carries it (S85). A derived one goes with its sources.
 func (s *Schema) NeedsCall(param string) bool {
 	f := s.Param(param)

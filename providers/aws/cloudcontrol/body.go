@@ -82,7 +82,7 @@ func (p *provider) tags(own value.Value, marks resource.Tags) any {
 // typed converts a value to its schema's types. Unlike CloudFormation, Cloud Control takes no string for a number or an object.
 func typed(f *resource.Field, v value.Value) any {
 	if f == nil {
-		return v.Plain()
+		return wire.QuotePolicyNumbers(v).Plain()
 	}
 	switch {
 	case v.Kind() == value.List:
@@ -108,7 +108,7 @@ func typed(f *resource.Field, v value.Value) any {
 	case f.Type == resource.TString && (v.Kind() == value.Number || v.Kind() == value.Bool):
 		return v.Reveal()
 	}
-	return v.Plain()
+	return wire.QuotePolicyNumbers(v).Plain()
 }
 
 // retyped parses text as the field's type. Text that does not parse is left for the service to refuse.

@@ -41,13 +41,30 @@ var (
 	}
 )
 
+// SES is the first version of the API of Simple Email Service.
+var SES = api.Service{
+	ID:      "SES",
+	Host:    "email",
+	Signing: "ses",
+	Speaks:  api.Query("2010-12-01"),
+	Codes: map[string]resource.Kind{
+		"RuleSetDoesNotExist": resource.NotFound,
+		"RuleDoesNotExist":    resource.NotFound,
+		"AlreadyExists":       resource.AlreadyExists,
+	},
+}
+
 var directDeletes = map[string]directDelete{
 	repositoryType:         {ecr, "DeleteRepository", "repositoryName", withImages},
 	"AWS::KMS::Key":        {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::KMS::ReplicaKey": {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::RDS::DBCluster":  {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},
 	"AWS::RDS::DBInstance": {snapshot.RDS, "DeleteDBInstance", "DBInstanceIdentifier", databaseOptions},
+	"AWS::SES::Template":   {SES, "DeleteTemplate", "TemplateName", noOptions},
 }
+
+// noOptions is for a type whose handler cannot delete at all. That of an SES template responds "not found".
+func noOptions(resource.Delete, value.Map) value.Map { return value.Map{} }
 
 // waitingDays passes on how long KMS keeps a deleted key.
 func waitingDays(d resource.Delete, _ value.Map) value.Map {

@@ -120,6 +120,9 @@ func (p *provider) createFailed(s status) *resource.Error {
 	if e.Kind == resource.NotFound { // the missing object is a dependency
 		e.Kind = resource.NotReady
 	}
+	if p.rejectedOnlyCall(s) {
+		return e
+	}
 	e.Executed = resource.Perhaps
 	taggedLater := p.schema.Taggable() && !p.facts.Tags.OnCreate
 	switch {
@@ -130,6 +133,16 @@ func (p *provider) createFailed(s status) *resource.Error {
 		e.Refusal = resource.RefusedMidway
 	}
 	return e
+}
+
+// createdByOneCall lists the types whose create handler only overwrites a setting of the account, with a single call.
+var createdByOneCall = []string{"AWS::ApiGateway::Account"}
+
+// rejectedOnlyCall reports whether the service has rejected the only call of a create. Such a create has left nothing,
+// even if its status has an identifier, so it is safe to repeat.
+func (p *provider) rejectedOnlyCall(s status) bool {
+	hasFailed := s.event.Text("OperationStatus") == "FAILED"
+	return hasFailed && slices.Contains(createdByOneCall, p.schema.Type) && p.failed("CreateResource", s).Executed == resource.No
 }
 
 // updateFailed is the error of an accepted update that did not succeed. A handler makes several calls and undoes none, so some of the

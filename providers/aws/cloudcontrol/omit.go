@@ -20,10 +20,22 @@ import (
 func (b *patch) dropOmitted() {
 	for _, path := range b.c.Omit {
 		if wire.Set(b.model.At(path)) {
-			b.leaveOut(path)
+			b.omit(path)
 			b.omitted = append(b.omitted, path)
 		}
 	}
+}
+
+// omit takes a value out of the patched model. If a step only repeats that write-only value, the step is withdrawn.
+func (b *patch) omit(path value.Path) {
+	repeats := func(s step) bool { return s.Op == "add" && pathOfPointer(s.Path) == path }
+	if wire.Set(value.OfMap(b.c.Observed.Params).At(path)) || !slices.ContainsFunc(b.steps, repeats) {
+		b.leaveOut(path)
+		return
+	}
+	b.steps = slices.DeleteFunc(b.steps, repeats)
+	b.params = slices.DeleteFunc(b.params, func(param string) bool { return param == string(path) })
+	b.model = b.model.WithAt(path, value.Value{})
 }
 
 // explain adds to the error of an update what the patch may have to do with it.

@@ -69,6 +69,9 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 }
 
 func (p *provider) get(ctx context.Context, identifier string) (*resource.Observation, error) {
+	if p.schema.Type == proxyTargetGroupType {
+		return p.readProxyTargetGroup(ctx, identifier)
+	}
 	answer, reply, err := p.call(ctx, "GetResource", value.Map{"Identifier": value.Of(identifier)})
 	if err != nil {
 		return nil, err

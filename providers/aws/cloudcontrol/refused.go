@@ -168,6 +168,8 @@ func policyComesFromBody(s states) bool {
 
 func always(states) bool { return true }
 
+func never(states) bool { return false }
+
 func not(c condition) condition {
 	return func(s states) bool { return !c(s) }
 }
@@ -219,14 +221,19 @@ func switchedOff(path string) condition {
 	}
 }
 
-// dropExcluded removes the values that the type's exclusions name, unless the template asks for them.
-func (b *patch) dropExcluded() {
-	s := states{
+// states returns the models that a condition tests.
+func (b *patch) states() states {
+	return states{
 		read:     func(path string) value.Value { return at(b.c.Observed.Params, path) },
 		patched:  func(path string) value.Value { return b.model.At(pathOf(path)) },
 		deployed: func(path string) value.Value { return at(b.c.Recorded, path) },
 		desired:  func(path string) value.Value { return at(b.c.Desired, path) },
 	}
+}
+
+// dropExcluded removes the values that the type's exclusions name, unless the template asks for them.
+func (b *patch) dropExcluded() {
+	s := b.states()
 	for _, e := range exclusions[b.p.schema.Type] {
 		path := pathOf(e.path)
 		if b.comesFromRead(path) && e.when(s) {

@@ -10,28 +10,46 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// repeated says whether every update carries a property that nobody edited, where the rule of patch.repeats is wrong.
-var repeated = map[string]bool{
+// repeated says when an update carries a property that nobody edited, where the rule of patch.repeats is wrong.
+var repeated = map[string]condition{
 	// Each write has an effect: it deploys code, or sets a password.
-	"AWS::ElastiCache::User/AuthenticationMode":                                false,
-	"AWS::ElastiCache::User/Passwords":                                         false,
-	"AWS::Lambda::Function/Code":                                               false,
-	"AWS::OpenSearchService::Domain/AdvancedSecurityOptions/MasterUserOptions": false,
-	"AWS::SecretsManager::Secret/GenerateSecretString":                         false,
-	"AWS::SecretsManager::Secret/SecretString":                                 false,
+	"AWS::ElastiCache::User/AuthenticationMode":                                never,
+	"AWS::ElastiCache::User/Passwords":                                         never,
+	"AWS::Lambda::Function/Code":                                               never,
+	"AWS::OpenSearchService::Domain/AdvancedSecurityOptions/MasterUserOptions": never,
+	"AWS::SecretsManager::Secret/GenerateSecretString":                         never,
+	"AWS::SecretsManager::Secret/SecretString":                                 never,
 
 	// A read has the text that these locations name, so the update loses nothing without them.
-	"AWS::AppSync::FunctionConfiguration/CodeS3Location":                    false,
-	"AWS::AppSync::FunctionConfiguration/RequestMappingTemplateS3Location":  false,
-	"AWS::AppSync::FunctionConfiguration/ResponseMappingTemplateS3Location": false,
-	"AWS::AppSync::Resolver/CodeS3Location":                                 false,
-	"AWS::AppSync::Resolver/RequestMappingTemplateS3Location":               false,
-	"AWS::AppSync::Resolver/ResponseMappingTemplateS3Location":              false,
+	"AWS::AppSync::FunctionConfiguration/CodeS3Location":                    never,
+	"AWS::AppSync::FunctionConfiguration/RequestMappingTemplateS3Location":  never,
+	"AWS::AppSync::FunctionConfiguration/ResponseMappingTemplateS3Location": never,
+	"AWS::AppSync::Resolver/CodeS3Location":                                 never,
+	"AWS::AppSync::Resolver/RequestMappingTemplateS3Location":               never,
+	"AWS::AppSync::Resolver/ResponseMappingTemplateS3Location":              never,
 
-	"AWS::GuardDuty::Detector/Features":                 true, // a read has two features that exclude each other
-	"AWS::SSM::Document/Attachments":                    true, // a new version has only those that come with it
-	"AWS::StepFunctions::StateMachine/DefinitionString": true, // a read has the old substitutions filled in
+	// Not confirmed: repeating these is reported to reboot a broker, and to make the other types reject every edit.
+	"AWS::AmazonMQ::Broker/Configuration":                      never,
+	"AWS::AmazonMQ::Broker/EngineVersion":                      never,
+	"AWS::AmazonMQ::Broker/Users":                              never,
+	"AWS::Batch::ComputeEnvironment/ReplaceComputeEnvironment": not(allOf(onFargate, keepsInfrastructure)),
+	"AWS::Batch::ComputeEnvironment/UpdatePolicy":              not(onFargate),
+	"AWS::CloudFront::KeyValueStore/ImportSource":              never,
+
+	"AWS::GuardDuty::Detector/Features":                 always, // a read has two features that exclude each other
+	"AWS::SSM::Document/Attachments":                    always, // a new version has only those that come with it
+	"AWS::StepFunctions::StateMachine/DefinitionString": always, // a read has the old substitutions filled in
 }
+
+var (
+	onFargate = where("ComputeResources/Type", "FARGATE", "FARGATE_SPOT")
+	// keepsInfrastructure holds unless the edit would replace a Fargate environment without ReplaceComputeEnvironment: false.
+	keepsInfrastructure = allOf(
+		not(changed("ComputeResources/SecurityGroupIds")),
+		not(changed("ComputeResources/Subnets")),
+		not(changed("ComputeResources/Type")),
+	)
+)
 
 // repeat adds the unedited values that the update would lose, because the read that it starts from lacks them.
 func (b *patch) repeat(path string, f *resource.Field, desired, observed value.Value) {
@@ -57,8 +75,8 @@ func (b *patch) repeat(path string, f *resource.Field, desired, observed value.V
 // repeats reports whether an unedited write-only property is sent. A handler compares the patched model with a read, so to it every
 // repeated value is a change. RDS would set the password again, and refuse the snapshot that a database was restored from.
 func (b *patch) repeats(path string, f *resource.Field) bool {
-	if always, listed := repeated[b.p.schema.Type+path]; listed {
-		return always
+	if when, listed := repeated[b.p.schema.Type+path]; listed {
+		return when(b.states())
 	}
 	topLevel := path == pointer("", f.Name)
 	password := topLevel && strings.HasSuffix(f.Name, "Password")

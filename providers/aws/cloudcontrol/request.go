@@ -137,6 +137,9 @@ func (p *provider) Request(ctx context.Context, name string) (resource.Request, 
 
 // keyOf returns the key of a request's object. The known params help to split the identifier.
 func (p *provider) keyOf(s status, known value.Map) (resource.Key, bool) {
+	if p.rejectedOnlyCall(s) {
+		return nil, false
+	}
 	if model, err := value.ParseJSON([]byte(s.event.Text("ResourceModel"))); err == nil && model.Kind() == value.Object {
 		known = model.Fields()
 	}

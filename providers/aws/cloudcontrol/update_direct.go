@@ -8,7 +8,7 @@ import (
 )
 
 // No patch can make some edits, because the handler passes more of the read on than the service accepts.
-// Those edits go to the service's own API. Creates, reads and all other edits still go through Cloud Control.
+// Those edits go to the service's own API. Creates and all other edits still go through Cloud Control.
 
 // directUpdate makes some edits of a type without Cloud Control.
 type directUpdate interface {
@@ -23,6 +23,7 @@ var directUpdates = map[string]directUpdate{
 	"AWS::ElasticLoadBalancingV2::LoadBalancer": attributeUpdate{"LoadBalancer", loadBalancerDefaults},
 	"AWS::ElasticLoadBalancingV2::TargetGroup":  attributeUpdate{"TargetGroup", targetGroupDefaults},
 	"AWS::OpenSearchService::Domain":            domainUpdate{},
+	proxyTargetGroupType:                        proxyTargetsUpdate{},
 }
 
 // splitDirect returns the direct calls of a change, and the change that is left for a patch.

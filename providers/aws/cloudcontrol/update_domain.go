@@ -40,11 +40,18 @@ var domainOptions = []string{
 // those that the domain's version or instance type does not support, even if they are switched off.
 type domainUpdate struct{}
 
-// takes leaves two kinds of edit to the handler. UpdateDomainConfig keeps what a request leaves out, so it cannot remove a value.
-// And only the handler says that turning encryption or access control off, or changing the key, needs a new domain.
+// takes sends all edited options by one route, because the service validates them together. For example, the number of
+// zones in ClusterConfig must match the subnets in VPCOptions.
 func (domainUpdate) takes(p *provider, c resource.Change, param string) bool {
+	needsHandler := func(edited string) bool { return slices.Contains(domainOptions, edited) && !isDirectEdit(p, c, edited) }
+	return slices.Contains(domainOptions, param) && !slices.ContainsFunc(c.Write, needsHandler)
+}
+
+// isDirectEdit leaves two kinds of edit to the handler. UpdateDomainConfig keeps what a request leaves out, so it cannot remove a value.
+// And only the handler says that turning encryption or access control off, or changing the key, needs a new domain.
+func isDirectEdit(p *provider, c resource.Change, param string) bool {
 	desired := c.Desired[param]
-	if !slices.Contains(domainOptions, param) || removesValue(p.schema.Param(param), c.Recorded[param], desired) {
+	if removesValue(p.schema.Param(param), c.Recorded[param], desired) {
 		return false
 	}
 	switch param {

@@ -81,12 +81,15 @@ var RDS = api.Service{
 	Host:   "rds",
 	Speaks: api.Query("2014-10-31"),
 	Codes: map[string]resource.Kind{
-		"DBInstanceNotFound":             resource.NotFound,
-		"DBClusterNotFoundFault":         resource.NotFound,
-		"DBSnapshotNotFound":             resource.NotFound,
-		"DBClusterSnapshotNotFoundFault": resource.NotFound,
-		"InvalidDBInstanceState":         resource.Busy,
-		"InvalidDBClusterStateFault":     resource.Busy,
+		"DBInstanceNotFound":              resource.NotFound,
+		"DBClusterNotFoundFault":          resource.NotFound,
+		"DBSnapshotNotFound":              resource.NotFound,
+		"DBClusterSnapshotNotFoundFault":  resource.NotFound,
+		"DBProxyNotFoundFault":            resource.NotFound,
+		"DBProxyTargetGroupNotFoundFault": resource.NotFound,
+		"InvalidDBProxyStateFault":        resource.Busy,
+		"InvalidDBInstanceState":          resource.Busy,
+		"InvalidDBClusterStateFault":      resource.Busy,
 	},
 }
 

@@ -63,14 +63,16 @@ func Document(v value.Value) (string, error) {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
 	enc.SetEscapeHTML(false)
-	if err := enc.Encode(v.Plain()); err != nil {
+	if err := enc.Encode(QuotePolicyNumbers(v).Plain()); err != nil {
 		return "", err
 	}
 	return strings.TrimSuffix(b.String(), "\n"), nil
 }
 
 // SameDocument reports whether two TJSON values are the same JSON, whichever way each is written.
-func SameDocument(a, b value.Value) bool { return value.Equal(Parsed(a), Parsed(b)) }
+func SameDocument(a, b value.Value) bool {
+	return value.Equal(QuotePolicyNumbers(Parsed(a)), QuotePolicyNumbers(Parsed(b)))
+}
 
 // Parsed decodes a string that contains JSON, and returns other values unchanged.
 func Parsed(v value.Value) value.Value {

@@ -3,24 +3,13 @@ package catalog
 import (
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/aws/native"
 )
 
-var ses = api.Service{
-	ID:      "SES",
-	Host:    "email",
-	Signing: "ses",
-	Speaks:  api.Query("2010-12-01"),
-	Codes: map[string]resource.Kind{
-		"RuleSetDoesNotExist": resource.NotFound,
-		"RuleDoesNotExist":    resource.NotFound,
-		"AlreadyExists":       resource.AlreadyExists,
-	},
-}
-
 func init() {
-	define("AWS::SES::ReceiptRuleSet", ses, ruleSetSchema, native.Table(ruleSet))
-	define("AWS::SES::ReceiptRule", ses, receiptRuleSchema, native.Table(receiptRule))
+	define("AWS::SES::ReceiptRuleSet", cloudcontrol.SES, ruleSetSchema, native.Table(ruleSet))
+	define("AWS::SES::ReceiptRule", cloudcontrol.SES, receiptRuleSchema, native.Table(receiptRule))
 }
 
 func ruleSetSchema(s *resource.Schema) {

@@ -22,6 +22,14 @@ const namespace = "https://route53.amazonaws.com/doc/2013-04-01/"
 // isName reports whether a zone is given by its name: an ID has no dot.
 func isName(zone string) bool { return strings.Contains(zone, ".") }
 
+// zoneKey returns a zone's name as a key has it. A name of one word keeps its final dot, so that it differs from an ID.
+func zoneKey(name value.Value) value.Value {
+	if text, isKnown := name.Str(); isKnown && text != "" && !isName(text) {
+		return value.Of(text + ".")
+	}
+	return name
+}
+
 // zoneID resolves a zone. As in CloudFormation, a name must match exactly one.
 func (p *provider) zoneID(ctx context.Context, zone string) (string, error) {
 	if !isName(zone) {
@@ -37,7 +45,7 @@ func (p *provider) zoneID(ctx context.Context, zone string) (string, error) {
 	}
 	var ids []string
 	for _, z := range api.Items(answer["HostedZones"].Get("HostedZone")) {
-		if dnsName(z.Fields().Text("Name")) == zone {
+		if dnsName(z.Fields().Text("Name")) == dnsName(zone) {
 			ids = append(ids, strings.TrimPrefix(z.Fields().Text("Id"), "/hostedzone/"))
 		}
 	}

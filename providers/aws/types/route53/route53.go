@@ -158,7 +158,7 @@ func (p *provider) withKey(params value.Map) value.Map {
 	params = normalized(value.OfMap(params)).Fields()
 	zone := params["HostedZoneId"]
 	if !wire.Set(zone) {
-		zone = params["HostedZoneName"]
+		zone = zoneKey(params["HostedZoneName"])
 	}
 	params = params.With("Zone", zone)
 	var ids []string
@@ -241,7 +241,7 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 		Sources:  map[string]string{"object": listOp},
 	}
 	if isName(key["Zone"]) {
-		o.Params["HostedZoneName"] = value.Of(key["Zone"])
+		o.Params["HostedZoneName"] = value.Of(strings.TrimSuffix(key["Zone"], "."))
 	} else {
 		o.Params["HostedZoneId"] = value.Of(key["Zone"])
 	}
