@@ -109,9 +109,9 @@ func (p *parser) parameterType(n *node, typ string) {
 		p.fail(t, "Write AWS::SSM::Parameter::Value<String>", words.ParameterTypeOpen.With(quote(typ)))
 	case inner != typ && slices.Contains(parameterTypes, inner):
 	case slices.Contains(parameterTypes, typ):
-	// CloudFormation also accepts undocumented types in angle brackets, and does not check their values.
+	// CloudFormation also accepts undocumented types with angle brackets, and does not check their values.
 	case (list || inner != typ) && strings.HasPrefix(item, "AWS::") && !strings.Contains(item, "<"):
-	case strings.HasPrefix(typ, "AWS::SSM::Parameter::Name<") && strings.HasSuffix(typ, ">"):
+	case strings.HasPrefix(typ, "AWS::") && strings.HasSuffix(typ, "::Name<String>"):
 	default:
 		p.fail(t, didYouMean(typ, parameterTypes), words.UnsupportedParameterType.With(quote(typ)))
 	}

@@ -13,6 +13,7 @@ func oneResource(typ, properties string) fileSet {
 	return fileSet{"main.yaml": `Conditions: {Same: !Equals [a, a], Other: !Equals [a, b]}
 Parameters:
   Setting: {Type: "AWS::SSM::Parameter::Name<String>", Default: /shop}
+  Salt: {Type: "AWS::SecretsManager::Secret::Name<String>", Default: salt}
   Roles: {Type: "List<AWS::IAM::Role::Arn>", Default: "a,b"}
 Resources: {A: {Type: T}, R: {Type: ` + typ + `, Properties: ` + properties + `}}`}
 }
