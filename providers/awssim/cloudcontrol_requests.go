@@ -23,9 +23,10 @@ type ResourceRequest struct {
 	Type        string     `json:"type"`
 	Operation   string     `json:"operation"` // CREATE, UPDATE, DELETE
 	Identifier  string     `json:"identifier,omitempty"`
-	Model       properties `json:"model,omitempty"` // what is wanted
-	Event       properties `json:"event,omitempty"` // the object's model in the final event
-	Code        string     `json:"code,omitempty"`  // why it failed
+	Model       properties `json:"model,omitempty"`    // what is wanted
+	Event       properties `json:"event,omitempty"`    // the object's model in the final event
+	Restores    properties `json:"restores,omitempty"` // the model to which the object returns when the request ends
+	Code        string     `json:"code,omitempty"`     // why it failed
 	Message     string     `json:"message,omitempty"`
 	Fate        *Fault     `json:"fate,omitempty"` // a fault that decides how it ends
 
@@ -47,7 +48,8 @@ const (
 	requestLife = 7 * 24 * time.Hour
 )
 
-func (r *ResourceRequest) status(now time.Time) string {
+// Status returns the request's OperationStatus.
+func (r *ResourceRequest) Status(now time.Time) string {
 	switch {
 	case !r.Cancelled.IsZero() && now.Before(r.Cancelled.Add(handlerTime)):
 		return "CANCEL_IN_PROGRESS"
@@ -64,7 +66,7 @@ func (r *ResourceRequest) status(now time.Time) string {
 }
 
 func (r *ResourceRequest) over(now time.Time) bool {
-	return !slices.Contains([]string{"PENDING", "IN_PROGRESS", "CANCEL_IN_PROGRESS"}, r.status(now))
+	return !slices.Contains([]string{"PENDING", "IN_PROGRESS", "CANCEL_IN_PROGRESS"}, r.Status(now))
 }
 
 // inScopeOf reports whether the request was made in the caller's account and region.
@@ -82,6 +84,9 @@ func (r *ResourceRequest) waiting() bool {
 	return !r.Started && r.Cancelled.IsZero()
 }
 
+// hasWorkLeft reports whether the request is still to change its object.
+func (r *ResourceRequest) hasWorkLeft() bool { return r.waiting() || r.Restores != nil }
+
 type progressEvent struct {
 	TypeName, RequestToken, Operation, OperationStatus  string
 	Identifier, ErrorCode, StatusMessage, ResourceModel string `json:",omitempty"`
@@ -95,7 +100,7 @@ func (r *ResourceRequest) event(now time.Time) progressEvent {
 		TypeName:        r.Type,
 		RequestToken:    r.Token,
 		Operation:       r.Operation,
-		OperationStatus: r.status(now),
+		OperationStatus: r.Status(now),
 		EventTime:       seconds(r.At),
 	}
 	if r.Started {
@@ -198,17 +203,21 @@ func (s *Server) accept(c *call, r *ResourceRequest) progress {
 	return progress{r.event(c.now)}
 }
 
-// settle starts the handlers whose time has come. The caller holds the lock.
+// settle starts the handlers whose time has come, and undoes the updates that end in a rollback.
+// The caller holds the lock.
 func (s *Server) settle(now time.Time) {
 	changed := false
 	for _, r := range s.state.Requests[s.settled:] {
-		if !r.waiting() || now.Before(r.StartsAt) {
-			continue
+		if r.waiting() && !now.Before(r.StartsAt) {
+			s.startHandler(r)
+			changed = true
 		}
-		s.startHandler(r)
-		changed = true
+		if r.Restores != nil && r.over(now) {
+			s.undoUpdate(r)
+			changed = true
+		}
 	}
-	for s.settled < len(s.state.Requests) && !s.state.Requests[s.settled].waiting() {
+	for s.settled < len(s.state.Requests) && !s.state.Requests[s.settled].hasWorkLeft() {
 		s.settled++
 	}
 	if changed {
@@ -290,9 +299,21 @@ func (s *Server) runUpdate(c *call, t *registry.Type, r *ResourceRequest) *failu
 	}
 	s.separate(c, t, at, after)
 	models.Renew(t, after, s.place(c))
+	if r.Fate != nil && r.Fate.Kind == RolledBack {
+		r.Restores = at.Model
+	}
 	at.Model = after
 	r.Event = identifying(t, at)
 	return nil
+}
+
+// undoUpdate gives an object its earlier values back, as the circuit breaker of an ECS service does.
+func (s *Server) undoUpdate(r *ResourceRequest) {
+	c := &call{account: r.Account, region: r.Region, now: r.EndsAt}
+	if at := s.resource(c, r.Type, r.Identifier); at != nil {
+		at.Model = r.Restores
+	}
+	r.Restores = nil
 }
 
 func (s *Server) runDelete(c *call, r *ResourceRequest) *failure {
@@ -340,7 +361,7 @@ func (s *Server) getResourceRequestStatus(c *call, r *ResourceRequest) (any, *fa
 func (s *Server) cancelResourceRequest(c *call, r *ResourceRequest) (any, *failure) {
 	if r.over(c.now) {
 		return nil, fail("ConcurrentModificationException", http.StatusInternalServerError, "Request %s is %s and cannot be cancelled", r.Token,
-			r.status(c.now))
+			r.Status(c.now))
 	}
 	if r.Cancelled.IsZero() {
 		r.Cancelled = c.now
@@ -360,7 +381,7 @@ func (s *Server) listResourceRequests(c *call) (any, *failure) {
 		return !ok || slices.Contains(list, any(value))
 	}
 	found := filter(s.state.Requests, func(r *ResourceRequest) bool {
-		return r.knownTo(c) && fits("Operations", r.Operation) && fits("OperationStatuses", r.status(c.now))
+		return r.knownTo(c) && fits("Operations", r.Operation) && fits("OperationStatuses", r.Status(c.now))
 	})
 	byTime := func(r *ResourceRequest) string { return r.At.Format(time.RFC3339Nano) + r.Token }
 	found, next, ok := page(found, byTime, orEmpty(token), limit)

@@ -37,13 +37,16 @@ const (
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
 	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of the object that it left
 	HalfMadeUnnamed FaultKind = "half-made-unnamed" // the same without the identifier
+	NotStabilized   FaultKind = "not-stabilized"    // FAILED with Code, although all its values were applied and stay
+	RolledBack      FaultKind = "rolled-back"       // an update's values are undone when it ends: with SUCCESS, or FAILED if Code is set
 	Slow            FaultKind = "slow"              // Delay longer than usual, with Message as its status, then as usual
 )
 
 // FaultKinds lists every kind that breaks something.
 func FaultKinds() []FaultKind {
 	return []FaultKind{ExecutedUnanswered, NotExecutedUnanswered, ExecutedLate, AnsweredLate, Refused, ErrorAfterExecute,
-		Throttled, Denied, Expired, Malformed, Lag, Untagged, OverlapRefused, OverlapLost, NeverReady, HandlerFails, HalfMade, HalfMadeUnnamed, Slow}
+		Throttled, Denied, Expired, Malformed, Lag, Untagged, OverlapRefused, OverlapLost, NeverReady, HandlerFails, HalfMade, HalfMadeUnnamed,
+		NotStabilized, RolledBack, Slow}
 }
 
 // Fault says what goes wrong, for which requests, and how often.
@@ -164,7 +167,7 @@ func (s *Server) outcome(x *exchange) answer {
 		return a
 	case Untagged:
 		return s.untagged(x, fault)
-	case HandlerFails, HalfMade, HalfMadeUnnamed, Slow:
+	case HandlerFails, HalfMade, HalfMadeUnnamed, NotStabilized, RolledBack, Slow:
 		x.call.fate = &fault
 	case Refused, Throttled, Denied, Expired:
 		x.refused = fault.failure(x)
@@ -256,12 +259,15 @@ func (s *Server) executeLate(x *exchange, d time.Duration) {
 	}()
 }
 
-// handlerFailure returns how a Cloud Control request fails, or nil if it is only slow.
+// handlerFailure returns how a Cloud Control request fails, or nil if it reports success.
 func (f *Fault) handlerFailure() *failure {
-	if f.Kind == Slow {
+	if f.Kind == Slow || (f.Kind == RolledBack && f.Code == "") {
 		return nil
 	}
 	out := fail("GeneralServiceException", 0, "The handler failed.")
+	if f.Kind == NotStabilized {
+		out = fail("NotStabilized", 0, "The resource did not stabilize.")
+	}
 	out.Code = cmp.Or(f.Code, out.Code)
 	out.Message = cmp.Or(f.Message, out.Message)
 	return out

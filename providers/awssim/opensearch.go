@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"net/http"
 	"time"
 
@@ -60,7 +61,8 @@ func changeProgress(c *call, r *Resource) map[string]any {
 }
 
 // updateDomainConfig changes the members that the request has, and keeps all others.
-// The fault NeverReady makes the change fail its validation after it was accepted.
+// The fault NeverReady makes the change fail its validation after it was accepted. NotStabilized does the same, but
+// the new values stay.
 func (s *Server) updateDomainConfig(c *call, r *Resource) (any, *failure) {
 	if r.pendingWork(c.now) != "" {
 		return nil, validation("A change/update is in progress. Please wait for it to complete before requesting another change.")
@@ -77,11 +79,14 @@ func (s *Server) updateDomainConfig(c *call, r *Resource) (any, *failure) {
 		}
 		sent["AccessPolicies"] = policy
 	}
-	s.startWork(c, r, "Modifying", domainChangeTime)
+	fate := cmp.Or(c.fate, &Fault{})
+	s.startWork(c, r, "Modifying", domainChangeTime+fate.Delay)
 	r.Parts["ChangeId"] = requestID()
-	r.Parts["Outcome"] = "ValidationFailed"
+	r.Parts["Outcome"] = "Completed"
+	if c.neverReady || fate.Kind == NotStabilized {
+		r.Parts["Outcome"] = "ValidationFailed"
+	}
 	if !c.neverReady {
-		r.Parts["Outcome"] = "Completed"
 		setOptions(r.Model, sent)
 	}
 	return map[string]any{"DomainConfig": map[string]any{"ChangeProgressDetails": changeProgress(c, r)}}, nil
