@@ -21,6 +21,9 @@ var ownActions = map[string][]string{
 	"list":   {"cloudformation:ListResources"},
 }
 
+// cancelRequest lets a run end a hanging deployment before it changes or deletes the service.
+const cancelRequest = "cloudformation:CancelResourceRequest"
+
 // moreActions are those that the registry does not name.
 var moreActions = map[string]map[string][]string{
 	"AWS::AppSync::GraphQLSchema":        {"create": {"s3:GetObject"}, "update": {"s3:GetObject"}},
@@ -29,6 +32,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::EC2::SecurityGroup":            {"read": {"ec2:DescribeSecurityGroupRules"}},
 	"AWS::EC2::SecurityGroupEgress":      {"read": {"ec2:DescribeSecurityGroups"}},
 	"AWS::ECR::Repository":               {"read": {"ecr:ListImages"}},
+	"AWS::ECS::Service":                  {"update": {cancelRequest}, "delete": {cancelRequest}},
 	"AWS::IAM::UserToGroupAddition":      members("iam:AddUserToGroup", "iam:RemoveUserFromGroup", "iam:GetGroup"),
 	"AWS::Events::Rule":                  {"list": {"events:ListEventBuses"}, "update": {"events:DisableRule", "events:EnableRule"}},
 	"AWS::IAM::Role":                     {"read": {"iam:ListInstanceProfilesForRole"}},

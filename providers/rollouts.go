@@ -19,6 +19,7 @@ type cloudControlProvider interface {
 	resource.Provider
 	resource.Finder
 	resource.Requester
+	resource.UpdateTracker
 	resource.Bodied
 	resource.SideEffecter
 }

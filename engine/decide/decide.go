@@ -32,6 +32,7 @@ func Decide(s *Subject) plan.Item {
 	s.requireGuardConsent(&it)
 	s.noteWork(&it)
 	s.noteMayFollow(&it)
+	s.noteEarlierRequest(&it)
 	s.noteKept(&it)
 	s.noteSharing(&it)
 	s.noteRetainedUser(&it)
@@ -179,7 +180,7 @@ func (s *Subject) visibleFrom() time.Time {
 // wait plans another read for when the visibility delay has passed.
 func (s *Subject) wait(it *plan.Item, why words.Message) {
 	until := s.visibleFrom()
-	if c := s.Record.InFlight; c != nil && c.SentAt.Add(c.Deadline).After(until) { // A run also waits for an unanswered call (S33).
+	if c := s.Record.InFlight; c.Unanswered() && c.SentAt.Add(c.Deadline).After(until) { // A run also waits for an unanswered call (S33).
 		until = c.SentAt.Add(c.Deadline)
 	}
 	it.Act(action.Wait, plan.GrantChange, why, words.CheckedAgainAt.With(words.Clock(until)))

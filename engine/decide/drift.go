@@ -74,10 +74,15 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 		s.noteNewEnd(it, obs)
 	case r.PendingRollout != nil: // The read hides what the work has changed, such as a weight on a version that has failed.
 		it.Set(verdict.DriftOwesWork, words.DriftOwesWork.With(NameOfWork(r.PendingRollout.Kind)))
+	case r.Failure() != "":
+		it.State = verdict.DriftOwesWork
 	case len(plan.Outside(it.Fields)) > 0:
 		it.State = verdict.DriftOutside
 	default:
 		it.State = verdict.DriftNone
+	}
+	if r.Failure() != "" {
+		it.Also(WhyFailed(r))
 	}
 	if len(res.Late) > 0 {
 		it.Late = true

@@ -72,7 +72,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 		return false
 	}
 	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
-	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight != nil
+	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight.Unanswered()
 	isUsable := old.Type == s.Provider.Schema().Type && stays && !doubtful
 	return isUsable && !s.isStaleSnapshot(old)
 }

@@ -13,19 +13,19 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteIncomplete marks an item whose object is only partly created, and offers both ways to finish the object: an
-// update, or an approved replacement.
+// noteIncomplete marks an item whose object is only partly created.
 func (s *Subject) noteIncomplete(it *plan.Item, why string) {
 	if why == "" || it.Action == action.Blocked {
 		return
 	}
 	it.Incomplete = why
 	it.Explain(slices.Concat(words.Messages{words.HalfMade.With(why)}, it.Why)...)
-	if it.Action != action.Update {
-		return
-	}
-	remake := plan.Item{ID: it.ID, Needs: s.RemakeGrants()}
-	it.Also(words.HalfMadeAgain.With(command.Shell(remake.Approvals(nil)...)))
+}
+
+// howToRemake returns the message with the flags that delete a partly created object and create it again.
+func (s *Subject) howToRemake() words.Message {
+	remake := plan.Item{ID: s.ID, Needs: s.RemakeGrants()}
+	return words.HalfMadeAgain.With(command.Shell(remake.Approvals(nil)...))
 }
 
 // missingTags returns the ownership tags that a partly created or moved object lacks. It returns nil if the object has

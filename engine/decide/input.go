@@ -118,6 +118,7 @@ type RunState struct {
 	Publishes      bool               // the plan has shown that the resource may get a new revision
 	MayRemake      bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed  bool               // the plan showed this very object as failed, and the run has not changed it since
+	AcceptsFailure bool               // the user accepts the object even if its last request has failed
 	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource
 	FoundGone      []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete
 	ReturnsTo      int                // the replaced generation that the plan goes back to, or 0

@@ -159,6 +159,9 @@ func (s *Subject) noteMayFollow(it *plan.Item) {
 	if it.Action != action.Update || s.planned == nil || s.owed() != nil {
 		return
 	}
+	if s.Record != nil && s.Record.AwaitsSuccess() {
+		return
+	}
 	var awaited []string
 	for _, f := range it.Fields {
 		if !f.Changes() {

@@ -26,7 +26,7 @@ func (in Input) Settled() bool {
 	if r == nil {
 		return len(s.retired) == 0
 	}
-	finished := r.Status == record.Created && r.Pending == nil && r.InFlight == nil && r.Running == "" && r.Incomplete == ""
+	finished := r.Status == record.Created && r.Pending == nil && r.InFlight == nil && !r.AwaitsSuccess()
 	applied := r.Echo == nil || len(r.Echo.NotApplied) == 0
 	leftToTidy := r.TagsBehind || r.ToDelete || len(s.retired) > 0
 	if s.Provider.Schema().Captures && s.shared.records.IsProvisional(r) { // It may have to be replaced without any edit.

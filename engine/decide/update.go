@@ -135,12 +135,12 @@ func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
 		}
 	case s.owed() != nil:
 		it.Act(action.Update, plan.GrantChange, words.WorkIsOwed.With(NameOfWork(s.owed().Kind)))
+	case s.Record.AwaitsSuccess(), s.LacksOutcome():
+		it.Act(action.Update, plan.GrantChange) // noteEarlierRequest explains it.
 	case s.justMoved():
 		it.Act(action.Update, plan.GrantChange, s.whereFrom())
 	case s.RefusedCreate != nil:
 		it.Act(action.Update, plan.GrantChange, words.AsTemplateSays.With())
-	case s.Record.Running != "":
-		it.Act(action.Update, plan.GrantChange, words.AwaitsEarlier.With())
 	case s.Record.Status != record.Created || s.Record.Pending != nil:
 		it.Act(action.Update, plan.GrantChange, words.FinishesOnly.With())
 	case recordOnly != "":

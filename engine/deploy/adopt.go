@@ -31,6 +31,7 @@ func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	}
 	rec := s.Record
 	createdInThisRun := t.acted
+	rec.Incomplete = t.failureOfCreate(s)
 	t.attach(rec, c.Observation)
 	if s.Finding.Circumstantial {
 		rec.Origin = record.Presumed
@@ -38,7 +39,6 @@ func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	rec.AckedAt = t.now().UTC()
 	rec.Pending = sentParams(rec)
 	why := words.RunReclaimed.With(words.Verdict(string(s.Finding.Verdict))).String()
-	rec.Incomplete = s.Finding.Incomplete
 	if rec.Incomplete == "" {
 		if t.mode == recovering && t.provider.Schema().KeyByParams() { // Only a read at the key is reused, since a search may show less.
 			t.reuseRead(c.Observation)
@@ -127,6 +127,7 @@ func (t *task) adoptObject(ctx context.Context, s *decide.Subject, rec *record.R
 	rec.Origin = record.ByAdopt
 	rec.Nonce = ""
 	rec.InFlight = nil
+	rec.FailedUpdate = nil
 	rec.Params = nil // None of the adopted object's members is ours (S26).
 	if end := t.save(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
 		return end

@@ -261,15 +261,23 @@ func (t *task) onAccepted(ctx context.Context, rec *record.Record) func(string) 
 
 // leaveHalfMade records a failed create that left an object. The next plan decides what to do with it.
 func (t *task) leaveHalfMade(ctx context.Context, rec *record.Record, why string) ending {
-	//seed:half-made-owner
-	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {
-		t.attach(rec, l.Obs)
-		rec.Params = t.env.Sealer.SealMap(decide.AsFound(rec.Intent, l.Obs))
+	if t.attachHalfMade(ctx, rec) {
 		if end := t.save(uncancelled(ctx, rec.ID), rec, words.HalfMade.With(why).String()); end.ended() {
 			return end
 		}
 	}
 	return failed(words.HalfMadeKept.With(resource.Recorded(why), rec.ID))
+}
+
+// attachHalfMade puts the values that a failed create has left into its record, and reports whether a read showed them.
+func (t *task) attachHalfMade(ctx context.Context, rec *record.Record) bool {
+	//seed:half-made-owner
+	if l := t.read(ctx, rec.Key); l.Obs != nil && stillOurs(rec, l.Obs) {
+		t.attach(rec, l.Obs)
+		rec.Params = t.env.Sealer.SealMap(decide.AsFound(rec.Intent, l.Obs))
+		return true
+	}
+	return false
 }
 
 // stillOurs reports whether a read shows the object that the create left, and not another one under its name.

@@ -63,7 +63,7 @@ func (s *activeRun) inFlightUntil(rec *record.Record) (until time.Time) {
 	if p.Schema().Local && s.lock.Taken != nil && s.env.Alive(s.lock.Taken.Owner) == resource.No {
 		return time.Time{} // A local call dies with its process.
 	}
-	if c := rec.InFlight; c != nil && c.Execution != s.lock.Execution {
+	if c := rec.InFlight; c.Unanswered() && c.Execution != s.lock.Execution {
 		until = s.sentBy(c.Execution, c.SentAt).Add(c.Deadline)
 	}
 	if a := unanswered(rec); a != nil && a.Execution != s.lock.Execution {

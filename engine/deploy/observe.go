@@ -52,6 +52,7 @@ func (t *task) runState() *decide.RunState {
 		Publishes:      t.planned.MayCreate() && t.planned.Action != action.Wait && !t.keptSnapshot,
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
+		AcceptsFailure: slices.Contains(t.grants, plan.GrantReclaim),
 		DeletesFirst:   t.inTheWay,
 		ReturnsTo:      t.planned.ReturnsTo,
 		Restores:       t.planned.Restores > 0,

@@ -138,40 +138,9 @@ func impatient(ctx context.Context, obs *resource.Observation) bool {
 	return enough != nil && !obs.Failed && enough(obs.Output)
 }
 
-// finishRunning waits for a create that an earlier run left running, and records how it ended.
-func (t *task) finishRunning(ctx context.Context) ending {
-	rec := t.record()
-	if rec == nil || rec.Running == "" {
-		return proceed
-	}
-	r, err := t.reader().Request(ctx, rec.Running)
-	if r.State == resource.RequestRunning {
-		if len(t.planned.Calls) == 0 && impatient(ctx, &resource.Observation{Output: rec.Output}) {
-			t.publish(plan.Readable(rec.Params), plan.Readable(rec.Output))
-			return ends(event.Done, words.NotAwaited.With())
-		}
-		if end := t.awaitRequest(ctx, rec, rec.Running); end.ended() {
-			return end
-		}
-		r, err = t.reader().Request(ctx, rec.Running)
-	}
-	if err != nil {
-		return failed(err)
-	}
-	rec.Running = ""
-	if r.State == resource.RequestFailed {
-		if value.OfMap(state.SentParams(rec)).HasSecret() { // The service may quote one (S32).
-			r.Err = resource.Unquoted(r.Err)
-		}
-		rec.Incomplete = r.Err.Error()
-	}
-	if err := t.journal.put(ctx, rec, record.StepPersist(rec.ID), rec.Incomplete); err != nil {
-		return t.commitFailed(err)
-	}
-	if rec.Incomplete != "" && t.planned.Action == action.Update {
-		return t.leaveHalfMade(ctx, rec, rec.Incomplete)
-	}
-	return proceed
+// patiently returns a context whose calls wait for their requests, even under --no-wait.
+func patiently(ctx context.Context) context.Context {
+	return resource.WithPatience(ctx, resource.Patience{Full: resource.PatienceOf(ctx).Full})
 }
 
 // awaitVisible waits for the visibility delay of everything that changed, so that this run can confirm its own deletes

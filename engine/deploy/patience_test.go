@@ -81,7 +81,7 @@ func TestAFailureAfterDependentsStartedShowsInTheNextDeploy(t *testing.T) {
 	for range 2 {
 		w.exits(0, w.deployWith(text, impatient))
 	}
-	w.exits(1, w.deploy(text))
+	w.exits(4, w.deploy(text))
 	if r := w.records()["Slow"]; r.Incomplete == "" || w.executed("CreateResource") != 1 || w.executed("CreateRole") != 1 {
 		t.Fatalf("%+v", r)
 	}

@@ -141,6 +141,8 @@ func (t *task) withinPlan(it *plan.Item) bool {
 		return false
 	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
 		return true
+	case t.onlyFinishesRequest(it):
+		return true
 	case it.Action == action.Replace && p.MayBeReplaced(), t.sparesReplacement(it):
 		return t.sameFacts(it)
 	default:
@@ -148,21 +150,40 @@ func (t *task) withinPlan(it *plan.Item) bool {
 	}
 }
 
-// sameFacts reports whether the inputs of a decision are the same as in the plan. It ignores the remarks of a shared
-// object, because an earlier task of this run may have started or stopped sharing the object (S81).
+// onlyFinishesRequest reports whether an earlier run has sent all values of a planned update, so that only the outcome
+// of that request is left. That happens if a saved plan runs again.
+func (t *task) onlyFinishesRequest(it *plan.Item) bool {
+	isSameUpdate := it.Action == action.Update && t.planned.Action == action.Update && it.Gen == t.planned.Gen
+	if !isSameUpdate || slices.ContainsFunc(it.Fields, diff.Field.Changes) {
+		return false
+	}
+	return t.earlierRequest.resolved || t.peek().AwaitsSuccess()
+}
+
+// volatileParams returns the params that may read differently than in the plan although nobody else has changed them.
+// An earlier run's request may have ended since (S88), and an earlier task of this run may have started or stopped
+// sharing the object (S81).
+func (t *task) volatileParams() []string {
+	if sharing := t.provider.Schema().Sharing; sharing != nil {
+		return union(t.earlierRequest.params, sharing.Remarks)
+	}
+	return t.earlierRequest.params
+}
+
+// sameFacts reports whether the inputs of a decision are the same as in the plan, apart from the volatile params.
 func (t *task) sameFacts(it *plan.Item) bool {
 	if plan.SameInputs(t.planned, it, t.env.Sealer) {
 		return true
 	}
-	sharing := t.provider.Schema().Sharing
-	if sharing == nil || t.planned.Finding != nil || it.Finding != nil {
+	volatile := t.volatileParams()
+	if len(volatile) == 0 || t.planned.Finding != nil || it.Finding != nil {
 		return false
 	}
-	withoutRemarks := func(it plan.Item) *plan.Item {
-		it.Fields = slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool { return slices.Contains(sharing.Remarks, f.Path.Top()) })
+	withoutVolatile := func(it plan.Item) *plan.Item {
+		it.Fields = slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool { return slices.Contains(volatile, f.Path.Top()) })
 		return &it
 	}
-	return len(plan.Moved(withoutRemarks(*t.planned), withoutRemarks(*it))) == 0
+	return len(plan.Moved(withoutVolatile(*t.planned), withoutVolatile(*it))) == 0
 }
 
 // movesRefusedCreate reports whether a refused create that the plan would retry now has another key, as a queue's
@@ -210,13 +231,8 @@ func (t *task) permitFields(it *plan.Item) ending {
 // shownParams returns the top-level params that the approval of the planned item lets the run write.
 func (t *task) shownParams(it *plan.Item) map[string]bool {
 	shown := map[string]bool{}
-	for _, param := range t.owedParams() {
+	for _, param := range slices.Concat(t.owedParams(), t.volatileParams()) {
 		shown[param] = true
-	}
-	if sharing := t.provider.Schema().Sharing; sharing != nil { // Whoever decided them at the time of the plan may have left in this run.
-		for _, param := range sharing.Remarks {
-			shown[param] = true
-		}
 	}
 	witness := t.provider.Schema().Witness
 	planned := map[value.Path]value.Value{}

@@ -231,7 +231,7 @@ func (d *deployment) emitBegan() {
 // runItem runs one item and keeps its result. release may be nil.
 func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func()) {
 	follows := d.followsMove(it)
-	if it.Action == action.Noop && !follows && !d.isAboutToBePublished(it) {
+	if it.Action == action.Noop && !follows && !d.awaitsSuccess(it) && !d.isAboutToBePublished(it) {
 		d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical})
 		d.publishUnchanged(ctx, it)
 		return
@@ -259,6 +259,13 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	d.rereadFilled(ctx, t)
 	d.noteMove(t, result)
 	d.addResult(it, result)
+}
+
+// awaitsSuccess reports whether the item's record has a failed or unfinished request. A saved plan may be older than
+// that request, and must not report the resource as unchanged (S88).
+func (d *deployment) awaitsSuccess(it *plan.Item) bool {
+	rec := d.records.Peek(it.ID)
+	return rec != nil && rec.Rev != it.Rev && rec.AwaitsSuccess()
 }
 
 // isAboutToBePublished reports whether the run will publish a version of a resource's code. The resource is then read

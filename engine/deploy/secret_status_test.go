@@ -22,7 +22,7 @@ func TestTheReasonOfAnEarlierRequestWithASecretIsWithheld(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.HalfMade, Code: "NotStabilized", Delay: 10 * time.Minute,
 		Message: quotesSecret})
 	w.exits(0, w.deployWith(secretTag, noWait))
-	w.exits(1, w.deploy(secretTag))
+	w.exits(4, w.deploy(secretTag))
 	if why := w.records()["Hub"].Incomplete; !strings.Contains(why, "NotStabilized") || strings.Contains(why, "hunter2zebra") {
 		t.Errorf("the recorded reason is %q", why)
 	}

@@ -54,6 +54,8 @@ type task struct {
 	follows  bool         // a dependency was replaced although the plan did not show that
 	release  func()       // lets dependents start; nil where they wait for the task's end
 
+	earlierRequest earlierRequest
+
 	judging
 	making
 	deleting
@@ -167,6 +169,7 @@ const maxRounds = 24
 func (t *task) reconcile(ctx context.Context) ItemResult {
 	ctx = crash.With(ctx, t.planned.ID)
 	ctx = trace.WithResource(ctx, t.planned.ID)
+	ctx = resource.WithHalt(ctx, t.halt.stopped)
 	defer t.awaitTurnToLeave()()
 	for n := range maxRounds {
 		if end := t.round(ctx, n); end.ended() {
@@ -213,6 +216,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if t.mustRestore(&it) {
 		return t.restoreOld(ctx, s)
 	}
+	if end := t.resolveEarlierUpdate(ctx, s, &it); end != proceed {
+		return end
+	}
 	if len(t.inTheWay) > 0 && it.CanRun() && it.Action != action.Wait {
 		return t.makeWay(ctx)
 	}
@@ -240,7 +246,8 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 		if end := t.awaitEarlierCall(ctx); end.ended() {
 			return end
 		}
-		return t.finishRunning(ctx)
+		t.expectEarlierUpdate()
+		return t.resolveRunningCreate(ctx)
 	}
 	return proceed
 }
@@ -272,7 +279,7 @@ func (t *task) blocked(_ context.Context, s *decide.Subject, it *plan.Item) endi
 // unchanged ends a task that has nothing left to do.
 func (t *task) unchanged(_ context.Context, s *decide.Subject, _ *plan.Item) ending {
 	t.publish(s.Desired, s.Look.Obs.Output)
-	if t.acted {
+	if t.acted || t.earlierRequest.resolved {
 		return done
 	}
 	return ends(event.Unchanged, nil)
@@ -294,6 +301,9 @@ func (t *task) end(e ending) ItemResult {
 		warnings := snapshotWarnings(t.planned)
 		t.warn(warnings...)
 		reason = words.Join("; ", reason, warnings.String())
+	}
+	if e.result.Succeeded() && t.earlierRequest.unknown {
+		reason = words.Join("; ", reason, words.OutcomeUnknown.With().String())
 	}
 	if t.wasDenied(e) {
 		reason = words.Join("; ", reason, words.SeePolicy.With().String())

@@ -438,13 +438,13 @@ func (o *office) leaves() {
 var unstable = &resource.Error{Kind: resource.Uncertain, Code: "NotStabilized", Executed: resource.Perhaps, Err: errors.New("it did not stabilise")}
 
 // S15: what a failed create left is ours but incomplete. The run fails, and the next plan says why.
-// That plan finishes the resource or, with its own approvals, replaces it.
+// With nothing left to send, the user accepts the resource or approves its replacement (S88).
 func TestAHalfCreatedObjectIsFinishedOrRecreated(t *testing.T) {
 	for why, c := range map[string]struct {
 		grants []plan.Grant
 		id     string
 	}{
-		"it is finished":           {nil, "t-1"},
+		"it is accepted":           {[]plan.Grant{plan.GrantReclaim}, "t-1"},
 		"it is made again instead": {[]plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}, "t-2"},
 	} {
 		t.Run(why, func(t *testing.T) {

@@ -31,6 +31,20 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if err != nil {
 		return failed(err)
 	}
+	switch u.remedy {
+	case decide.NoRemedy:
+		return t.keepFailure(s)
+	case decide.ForceDeployment, decide.Resend:
+		ctx = patiently(ctx)
+	case decide.AcceptFailure:
+		u.acceptFailure(s, it)
+		rec.FailedUpdate = nil
+	case decide.ClearFailure:
+		u.notes = words.Messages{words.FailureObsolete.With()}
+		rec.FailedUpdate = nil
+	}
+	t.warn(u.notes...)
+	u.sent = s.ValuesToSend(u.written)
 	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() && !s.FromSource() {
 		return ends(event.Done, words.RunFinishNeedsSecrets.With())
 	}
@@ -53,7 +67,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	t.owe(s, u.work)
 	editedAt := rec.EditedAt()
-	if end := t.runCalls(ctx, rec, u.calls); end != proceed {
+	if end := t.sendUpdate(ctx, rec, &u); end != proceed {
 		return suggestOmit(s, end)
 	}
 	u.Promised = promisedBy(u.calls)
@@ -88,6 +102,11 @@ type preparedUpdate struct {
 	written  []string  // the top-level params that the calls change
 	withheld []string  // those that they cannot change, because a call would carry a blocked one (S30)
 	resolved value.Map // the template's params with their secrets
+
+	remedy   decide.Remedy
+	sent     record.SentValues
+	accepted bool           // a call has started a request that the service carries out later
+	notes    words.Messages // for the result
 }
 
 // writesOnlyTags reports whether the update has calls, and they send nothing but tags.
@@ -103,6 +122,7 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 	u.written = decide.ClassifyChanges(it.Fields).Write
 	u.resolved = s.Desired
 	u.work = s.Work(obs, it.Fields)
+	u.remedy = s.Remedy(it)
 	needsSecrets := len(u.written) > 0
 	if !needsSecrets {
 		needsSecrets, err = t.repeatsSecret(s, u)
@@ -118,6 +138,9 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 		u.written = union(u.written, t.rotatedSecrets(s, u.resolved))
 	}
 	u.calls, u.withheld, err = t.callsOf(s, u)
+	if u.remedy == decide.Resend && len(u.calls) == 0 && u.work.Next == nil { // The provider has found the edits needless.
+		u.remedy = decide.NoRemedy
+	}
 
 	isWithheld := func(param string) bool { return slices.Contains(u.withheld, param) }
 	u.written = slices.DeleteFunc(slices.Clone(u.written), isWithheld)
@@ -129,6 +152,7 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Call, withheld []string, err error) {
 	change := s.Change(s.Look.Obs, u.written)
 	change.Desired = u.resolved
+	change.ForceDeployment = u.remedy == decide.ForceDeployment
 	if s.FromSource() {
 		change.Desired = s.WithoutHashes(u.resolved)
 	}
@@ -153,11 +177,14 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if end.ended() {
 		return end
 	}
+	if end := t.confirmSwitch(ctx, s, &u); end.ended() {
+		return end
+	}
 	note := t.warnOfOmitted(u)
 	if unmoved := t.warnOfUnmoved(u.Write); !unmoved.IsZero() {
 		note = unmoved
 	}
-	if u.After == nil && impatient(ctx, obs) {
+	if rec.InFlight.Accepted() || (u.After == nil && impatient(ctx, obs)) {
 		note = words.NotAwaited.With()
 	}
 	isFirstEcho := u.Own == diff.OwnsAll || rec.Echo == nil
@@ -179,7 +206,10 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		rec.PendingRollout = nil
 	}
 	rec.Intent = rec.Intent.Settled()
-	rec.InFlight = nil
+	if rec.InFlight.Unanswered() { // An accepted request stays until a run has seen its outcome (S88).
+		rec.InFlight = nil
+	}
+	rec.FailedUpdate = nil
 	rec.DeleteRefused = false
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
@@ -188,7 +218,10 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		t.awaitHeirs(s)
 	}
 	t.publish(s.Desired, output)
-	return ends(event.Done, note)
+	if !note.IsZero() {
+		u.notes = append(u.notes, note)
+	}
+	return ends(event.Done, u.notes)
 }
 
 // recordWrite puts what an update has deployed into its record. A param that was not written, or not applied, keeps its value.

@@ -54,6 +54,7 @@ func (t *task) awaitRequest(ctx context.Context, rec *record.Record, name string
 	status := words.RequestRunning.With(name).String()
 	t.phase("wait", status, until)
 	t.askPerson(rec)
+	t.showCancelCommand(resource.AcceptedRequest{Call: t.provider.Schema().Create, ID: name, Key: rec.Key})
 	ctx = t.listening(ctx, rec)
 	for n := 0; ; n++ {
 		if !t.sleep(ctx, pace.Pause(n)) {
@@ -65,7 +66,7 @@ func (t *task) awaitRequest(ctx context.Context, rec *record.Record, name string
 		if err == nil && r.State != resource.RequestRunning {
 			return proceed
 		}
-		if !t.now().Before(until) {
+		if !t.now().Before(until) || t.halt.stopped() != nil {
 			return ends(event.Uncertain, words.RunStillRunning.With(status))
 		}
 	}
@@ -76,7 +77,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 	schema := t.provider.Schema()
 	rec := s.Record
 	latest := s.Look.Obs
-	untouched := len(u.calls) == 0 && u.work.Next == nil
+	untouched := len(u.calls) == 0 && u.work.Next == nil && !rec.InFlight.Accepted()
 	if untouched && (latest.Ready || !schema.Settles) {
 		u.After = latest
 		return latest.Output, proceed
@@ -92,7 +93,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 		t.readAfterWrite(ctx, rec, &u.Write)
 	}
 	if schema.Settles || (u.After == nil && outputsMove(schema)) {
-		var poll readyPoll
+		poll := readyPoll{allSent: true}
 		if untouched {
 			poll.last = &s.Look
 		}
@@ -103,6 +104,11 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 		latest, end = t.pollUntilReady(ctx, rec, &poll)
 		if end.ended() {
 			return nil, end
+		}
+		if !latest.Ready {
+			backfill := words.StillBackfilling.With(latest.Backfilling)
+			t.warn(backfill)
+			u.notes = append(u.notes, backfill)
 		}
 		if poll.params != nil && t.isReadyObjectOf(rec, latest) {
 			u.After = latest
@@ -153,6 +159,9 @@ type readyPoll struct {
 	// params selects the params to read once the object is ready, so that the last poll also serves as the echo.
 	// If it is nil, the polls are brief. It becomes nil after a failed read, since only the echo needs more than that.
 	params func(name string) bool
+	// allSent is set if no call waits for the object. A backfill, which can take hours, then ends the wait without a
+	// failure once the deadline has passed since the last call of any run.
+	allSent bool
 }
 
 func (t *task) nextPoll(ctx context.Context, rec *record.Record, poll *readyPoll) decide.Look {
@@ -173,7 +182,9 @@ func (t *task) nextPoll(ctx context.Context, rec *record.Record, poll *readyPoll
 // pollUntilReady reads the object until it is ready, has failed, or the deadline has passed. poll selects the reads to
 // make.
 func (t *task) pollUntilReady(ctx context.Context, rec *record.Record, poll *readyPoll) (*resource.Observation, ending) {
-	deadline := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
+	limit := crash.Scale(t.provider.Schema().Deadlines.Settle)
+	deadline := t.now().Add(limit)
+	backfillDeadline := earlier(deadline, rec.TouchedAt.Add(limit))
 	journaled := "" // why the object is not ready; a commit for each poll would cost a team store a request
 	for n := 0; ; n++ {
 		l := t.nextPoll(ctx, rec, poll)
@@ -184,7 +195,12 @@ func (t *task) pollUntilReady(ctx context.Context, rec *record.Record, poll *rea
 		if l.Obs != nil && l.Obs.Failed {
 			return l.Obs, failed(decide.GaveUp(rec.ID, l.Obs))
 		}
-		if !t.now().Before(deadline) {
+		now := t.now()
+		onlyBackfills := poll.allSent && l.Obs != nil && l.Obs.Backfilling != ""
+		if onlyBackfills && !now.Before(backfillDeadline) {
+			return l.Obs, proceed
+		}
+		if !now.Before(deadline) {
 			return nil, failed(words.RunNeverReady.With(notReady(l)))
 		}
 		why := notReady(l)

@@ -48,7 +48,7 @@ func TestNoWaitStillAwaitsACreateThatAsksForSignals(t *testing.T) {
 
 func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
 	t.Parallel()
-	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: 0, awssim.HalfMade: 1} {
+	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: 0, awssim.HalfMade: 4} {
 		w, text := newCustomWorld(t), stack(slowHub, "Outputs: {A: {Value: !GetAtt Hub.TransitGatewayArn}}")
 		w.sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: kind, Code: "NotStabilized", Delay: 10 * time.Minute})
 		for range 2 {

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
 
 // Grant is one kind of approval. An item runs only when it has every grant that it needs.
@@ -105,6 +106,8 @@ func (i *Item) MayUse(g Grant) bool {
 		return true
 	case g == GrantUnguarded:
 		return i.Asks(g) || (i.Action == action.Wait && !i.Removal)
+	case g == GrantReclaim:
+		return i.MayAcceptFailure()
 	case i.Action == action.Update || i.MayBeReplaced():
 		return slices.Contains([]Grant{GrantReplace, GrantDeleteFirst, GrantDataLoss, GrantPresumed}, g)
 	case i.Action == action.Wait && i.Removal:
@@ -112,3 +115,15 @@ func (i *Item) MayUse(g Grant) bool {
 	}
 	return false
 }
+
+// MayAcceptFailure reports whether the item has told the user of a request that has failed or may have failed.
+// GrantReclaim then accepts the resource as it is. No item needs that grant, so nothing gives it by default (S88).
+func (i *Item) MayAcceptFailure() bool {
+	keepsObject := i.Action == action.Update || i.Action == action.Reclaim
+	notices := []words.Code{words.UpdateFailed, words.HalfMade, words.HalfMadeKept, words.ForcesDeployment,
+		words.MayForceDeployment, words.MayResend}
+	return keepsObject && slices.ContainsFunc(notices, i.Why.Has)
+}
+
+// CannotRetry reports whether the item has told the user that its deploy ends as blocked unless the failure is accepted.
+func (i *Item) CannotRetry() bool { return i.Why.Has(words.WillBeBlocked) }

@@ -46,7 +46,8 @@ func (m *maker) changedSubject(it *plan.Item) *decide.Subject {
 }
 
 func hasEditBesideFields(it *plan.Item, s *decide.Subject) bool {
-	return it.PolicyDelete != s.Record.DeletionPolicy || it.PolicyReplace != s.Record.UpdateReplacePolicy || it.Incomplete != ""
+	editsPolicy := it.PolicyDelete != s.Record.DeletionPolicy || it.PolicyReplace != s.Record.UpdateReplacePolicy
+	return editsPolicy || it.Incomplete != "" || s.Record.AwaitsSuccess()
 }
 
 // tracer finds out why items change.

@@ -109,6 +109,8 @@ type Finding struct {
 	Until      time.Time   `json:"until,omitzero"` // when a wait ends, by the local clock
 	// Request is the service's ID of a create that is still running.
 	Request string `json:"request,omitempty"`
+	// RequestEnded is set if the service has reported the success or the failure of the create.
+	RequestEnded bool `json:"-"`
 	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string        `json:"incomplete,omitempty"`
 	InputHash  string        `json:"facts"` // SHA-256 of the facts used (S17)

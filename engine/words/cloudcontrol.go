@@ -9,7 +9,7 @@ var (
 	NoIdentifier = define("no-identifier", "the request succeeded, but AWS did not return the resource's identifier")
 	GoneSince    = define("gone-since",
 		"AWS already ran this request, and the resource that it created has since been deleted")
-	Cancelled      = define("request-cancelled", "somebody cancelled request %1")
+	Cancelled      = define("request-cancelled", "request %1 was cancelled")
 	HookRefused    = define("hook-refused", "the hook %1 rejected the request: %2")
 	NoReason       = define("no-reason", "AWS does not say why")
 	DeniedByAction = define("denied-by-action",

@@ -40,7 +40,7 @@ To deploy a stack from a different source than last time, pass --stack once.` + 
   reclaim deploy orders.yaml --resume`,
 	flags: planFlags + mannerFlags + deleteFlags +
 		"allow-replace allow-revisions allow-unguarded allow-probably-yours decide plan resume take-lock",
-	flagHelp: flagHelp{"decide": "confirm a resource that the plan found: `ID=reclaim`[:PHYSICAL]"},
+	flagHelp: flagHelp{"decide": "confirm a resource that the plan found, or accept one whose last request failed: `ID=reclaim`[:PHYSICAL]"},
 	anyArgs:  true,
 	writes:   true,
 	run:      (*session).deploy,

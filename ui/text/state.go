@@ -82,7 +82,12 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 	w.values("settings", r.Params)
 	w.values("being written", r.Pending)
 	w.values("output", r.Output)
-	if c := r.InFlight; c != nil {
+	if failure := r.Failure(); failure != "" {
+		f.toned(warn, "failed", failure)
+	}
+	if c := r.InFlight; c.Accepted() {
+		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, accepted as request %s", c.Call, words.Stamp(c.SentAt), c.Execution, c.Request))
+	} else if c != nil {
 		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no response recorded", c.Call, words.Stamp(c.SentAt), c.Execution))
 	}
 	if r.PendingRollout != nil {

@@ -20,6 +20,23 @@ func (a *Adviser) allowing(inv command.Invocation, p *plan.Plan) command.Suggest
 	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p)}
 }
 
+// addAcceptingFailures offers the command that also accepts the failed requests which a deploy cannot retry. It must
+// not be the first suggestion, which a script may run without reading it (S88).
+func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
+	if !p.Any((*plan.Item).CannotRetry) {
+		return
+	}
+	accepting := *p
+	accepting.Items = slices.Clone(p.Items)
+	table := p.Names()
+	var failed []string
+	for _, it := range lists.Where(accepting.Items, (*plan.Item).CannotRetry) {
+		it.Needs = append(slices.Clone(it.Needs), plan.GrantReclaim)
+		failed = append(failed, table.Of(it.ID))
+	}
+	advice.Add(stackinfo.Remarked(a.allowing(inv, &accepting), words.AcceptIfWorking, words.Some(failed, 3)))
+}
+
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.
 const maxNamedRevisions = 3
 

@@ -184,6 +184,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		advice.Add(a.newWay(p.inv, merged))
 	case getsFurther:
 		advice.Add(a.allowing(run, merged))
+		a.addAcceptingFailures(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.selector.AddIgnoringProtection(&advice, run, merged)
 	}

@@ -231,7 +231,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	}
 	named := map[string]bool{}
 	for _, r := range v.records.Records() {
-		isFinished := r.Status == record.Created && r.Current() && r.PendingRollout == nil
+		isFinished := r.Status == record.Created && r.Current() && r.PendingRollout == nil && !r.AwaitsSuccess()
 		if !isFinished && !named[r.ID] {
 			named[r.ID] = true
 			v.blockUntilDeployed(r.ID, words.LeaveUnfinished.With())

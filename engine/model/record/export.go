@@ -11,7 +11,7 @@ import (
 )
 
 // ExportFormat is Export.Format of this program. Later formats only add members, such as the sources and the past of a note.
-const ExportFormat = 5
+const ExportFormat = 6
 
 // Export is a store's content without its plans. The same state always gives the same value. Secrets are keyed hashes.
 type Export struct {

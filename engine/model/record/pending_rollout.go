@@ -51,10 +51,15 @@ func StepFollow(id string) string { return StepPersist(id) + ":follow" }
 // IsFollow reports whether the step is a StepFollow.
 func (s Step) IsFollow() bool { return s.Name == StepFollow(s.ID) }
 
-// AwaitsSuccessor reports whether a replaced version is still the one in service, because its successor's work has not succeeded.
+// AwaitsSuccessor reports whether a replaced version may still be the one in service. That is so until the work of its
+// successor has succeeded, and so have the requests that switch its dependents away from it.
 func AwaitsSuccessor(records []Record, old Ref) bool {
 	return slices.ContainsFunc(records, func(r Record) bool {
 		isSuccessor := r.ID == old.ID && r.Gen > old.Gen && r.Current()
-		return isSuccessor && r.PendingRollout != nil
+		if isSuccessor {
+			return r.PendingRollout != nil || r.AwaitsSuccess()
+		}
+		isSwitching := r.Current() && (r.FailedUpdate != nil || r.InFlight.Accepted())
+		return isSwitching && slices.Contains(r.DependsOn, old)
 	})
 }

@@ -71,6 +71,9 @@ type InFlight struct {
 	Execution string        `json:"execution"`
 	SentAt    time.Time     `json:"sentAt"`
 	Deadline  time.Duration `json:"deadline"`
+	// Request is the service's ID of an update that it has accepted, and Sent has the values of that update (S88).
+	Request string     `json:"request,omitempty"`
+	Sent    SentValues `json:"sent,omitzero"`
 }
 
 // Lasting is what a rollback of a run leaves changed beside a resource. It is written before the call is sent.
@@ -144,6 +147,8 @@ type Record struct {
 	UpdatedAt time.Time `json:"updatedAt"`
 	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string `json:"incomplete,omitempty"`
+	// FailedUpdate is set if the last accepted update has failed.
+	FailedUpdate *FailedUpdate `json:"failedUpdate,omitempty"`
 	// ConflictsWith is a digest of the params of a replacement that the service refused to create beside this object (S22).
 	ConflictsWith string `json:"conflictsWith,omitempty"`
 	// RolledBack is set once the previous generation is current again and this one awaits deletion (S23).

@@ -19,6 +19,8 @@ type Observation struct {
 	Ready     bool
 	NotReady  string // why it is not Ready yet, or has failed
 	Failed    bool   // the service has given up: waiting will not make it Ready
+	// Backfilling names an index that the service is filling, if nothing else keeps the object from being Ready.
+	Backfilling string `json:"-"`
 	// Holds is the service's last count of Schema.Data, or "". It lags, so it is only shown and never decides anything.
 	Holds string
 	// ReservedTags are the aws: tags of a list exactly as they were read, for a provider that must repeat them. Owner has them too.

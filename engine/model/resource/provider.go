@@ -68,6 +68,8 @@ type Change struct {
 	Disown []string
 	// Spare is as in Create.
 	Spare bool
+	// ForceDeployment asks for a new deployment, even if nothing is to be written; see Deployments.
+	ForceDeployment bool
 	// Policy is only set for a RolloutProvider.
 	Policy Policy
 }
@@ -183,7 +185,7 @@ const (
 	RequestFailed  RequestState = "failed"
 )
 
-// Request is the status of an asynchronous create.
+// Request is the status of an asynchronous create or update.
 type Request struct {
 	State RequestState
 	Key   Key   // the object that it may have created, if the service names one

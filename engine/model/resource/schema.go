@@ -128,6 +128,9 @@ type Schema struct {
 	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
 	Settles bool
 
+	// Deployments is set if a create or an update starts a deployment. It needs an UpdateTracker.
+	Deployments *Deployments `json:"-"`
+
 	// Patched is set if an update changes a read and sends the result back whole, including values that the template does not declare.
 	Patched bool `json:"-"`
 

@@ -70,7 +70,7 @@ const (
 	DriftOutside    Kind = "set outside" // as recorded, and somebody set what the template does not
 	DriftGone       Kind = "gone"
 	DriftAnother    Kind = "another object" // something else is at the recorded key
-	DriftOwesWork   Kind = "not rolled out" // the work that follows its write has not succeeded
+	DriftOwesWork   Kind = "not rolled out" // its last request, or the work that follows its write, has not succeeded
 	DriftUnfinished Kind = "unfinished"     // its create is uncertain and needs recovery
 )
 

@@ -75,12 +75,18 @@ func (p *provider) await(ctx context.Context, operation string, s status, limit 
 			s = next
 		case session.Typed(err).Code == unknownRequest:
 			return s, uncertain(operation, s.reply, words.RequestLost.With(request))
-		case resource.Is(err, resource.Expired), resource.Is(err, resource.AccessDenied), resource.Is(err, resource.Rejected):
+		case endsPolling(ctx, err), resource.Is(err, resource.Rejected):
 			return s, unanswered(err)
 		default: // other errors of a poll say nothing about the request
 		}
 	}
 	return s, nil
+}
+
+// endsPolling reports whether a failed poll is not worth repeating: the error will last, or the run has lost its store,
+// as it does without a network.
+func endsPolling(ctx context.Context, err error) bool {
+	return resource.Is(err, resource.Expired) || resource.Is(err, resource.AccessDenied) || resource.Halted(ctx)
 }
 
 // unanswered marks a polling error as leaving the change's outcome unknown.

@@ -119,6 +119,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Address = addresses[t.Name]
 	s.DataBearing = s.Data != ""
 	s.AwaitsPerson = awaitsPerson[t.Name]
+	s.Deployments = deployments[t.Name]
 	s.RefOf = q.refOf
 	s.Undeletable = q.undeletable
 	s.Obstacles = t.Name == repositoryType

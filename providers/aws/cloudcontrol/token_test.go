@@ -3,6 +3,7 @@ package cloudcontrol_test
 import (
 	"context"
 	"errors"
+	"io"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -152,5 +153,16 @@ func TestWhatOutlastsUsIsStillRunning(t *testing.T) {
 	}
 	if r, err := p.(resource.Requester).Request(t.Context(), name); err != nil || r.State != resource.RequestRunning {
 		t.Errorf("request: %+v, %v; want it to run", r, err)
+	}
+}
+
+func TestAFailedPollEndsTheWaitOnlyIfTheRunHasLostItsStore(t *testing.T) {
+	for _, lost := range []error{nil, io.ErrClosedPipe} {
+		sim, p := open(t, application, nil)
+		sim.Sim.AddFault(awssim.Fault{Operation: "GetResourceRequestStatus", Kind: awssim.Refused, Code: "ResourceConflictException"})
+		_, err := p.Create(resource.WithHalt(t.Context(), func() error { return lost }), request(application))
+		if (err == nil) != (lost == nil) || resource.DefinitelyNotExecuted(err) {
+			t.Errorf("with the store's error %v, the create returned %v", lost, err)
+		}
 	}
 }

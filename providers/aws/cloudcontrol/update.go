@@ -20,6 +20,9 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 			return nil, err
 		}
 	}
+	if c.ForceDeployment {
+		c = withForcedDeployment(c)
+	}
 	direct, rest, err := p.splitDirect(c)
 	if err != nil {
 		return nil, err
@@ -133,14 +136,21 @@ func (p *provider) update(ctx context.Context, identifier string, steps []step) 
 	if err != nil {
 		return p.awaitConflict(ctx, err)
 	}
+	if request := s.event.Text("RequestToken"); request != "" {
+		resource.RequestHooksOf(ctx).Accepted(request)
+	}
 	return p.finish(ctx, "UpdateResource", s, p.schema.Deadlines.Settle)
 }
 
 // finish waits for the end of an update or a delete.
 func (p *provider) finish(ctx context.Context, operation string, s status, limit time.Duration) error {
 	s, err := p.await(resource.AfterAccepted(ctx), operation, s, limit, func(s status) bool { return begun(ctx, s) })
-	if err != nil || !s.over() || s.event.Text("OperationStatus") == "SUCCESS" {
+	if err != nil || s.event.Text("OperationStatus") == "SUCCESS" {
 		return err
+	}
+	if !s.over() {
+		resource.RequestHooksOf(ctx).LeftRunning()
+		return nil
 	}
 	if operation == "UpdateResource" {
 		return p.updateFailed(s)

@@ -51,13 +51,12 @@ func (p *provider) splitDirect(c resource.Change) (calls []resource.Call, rest r
 }
 
 // inSequence joins the patches and the direct calls. The patches come first, because a new option may need a new version or protocol.
-// Each patch is then awaited even under --no-wait, since the service refuses a direct call while the patch is being applied.
+// Each call but the last is awaited even under --no-wait, since the service takes one change at a time.
 func inSequence(patches, direct []resource.Call) []resource.Call {
-	if len(direct) == 0 {
-		return patches
+	calls := slices.Concat(patches, direct)
+	for i := range len(calls) - 1 {
+		run := calls[i].Run
+		calls[i].Run = func(ctx context.Context) error { return run(resource.WithPatience(ctx, resource.Patience{})) }
 	}
-	for i, call := range patches {
-		patches[i].Run = func(ctx context.Context) error { return call.Run(resource.WithPatience(ctx, resource.Patience{})) }
-	}
-	return slices.Concat(patches, direct)
+	return calls
 }

@@ -129,33 +129,46 @@ func (p *provider) configureDomain(ctx context.Context, name string, members val
 	client := api.Open(p.session, openSearch)
 	request := api.Request{Operation: updateDomainConfig, Method: http.MethodPost, Path: domainPath(name) + "/config", Members: members}
 	answer, reply, err := client.Call(ctx, request)
-	if err != nil || resource.PatienceOf(ctx).Enough != nil {
+	if err != nil {
 		return err
+	}
+	hooks := resource.RequestHooksOf(ctx)
+	change := answer["DomainConfig"].Get("ChangeProgressDetails").Get("ChangeId").Reveal()
+	if change != "" {
+		hooks.Accepted(change)
+	}
+	if resource.PatienceOf(ctx).Enough != nil {
+		hooks.LeftRunning()
+		return nil
 	}
 	ctx, cancel := context.WithTimeout(resource.AfterAccepted(ctx), crash.Scale(p.schema.Deadlines.Settle))
 	defer cancel()
-	change := answer["DomainConfig"].Get("ChangeProgressDetails").Get("ChangeId").Reveal()
 	for n := 0; pace.AwaitPoll(ctx, n) == nil; n++ {
-		if over, err := checkDomainChange(ctx, client, name, change); over {
-			return err
+		status, err := domainChangeStatus(ctx, client, name, change)
+		if err == nil && status.State != resource.RequestRunning {
+			return status.Err
+		}
+		if err != nil && (session.Gone(err) || endsPolling(ctx, err)) { // Other errors say nothing about the change.
+			return unanswered(err)
 		}
 	}
 	return uncertain(updateDomainConfig, reply, words.DomainStillChanging.With())
 }
 
-// checkDomainChange reads a domain once, and reports whether the wait for a change is over.
-func checkDomainChange(ctx context.Context, client *api.Client, name, change string) (over bool, _ error) {
+// domainChangeStatus returns the status of a change. A domain reports only its latest change, so the outcome of an
+// older change is unknown.
+func domainChangeStatus(ctx context.Context, client *api.Client, name, change string) (resource.Request, error) {
 	answer, reply, err := client.Call(ctx, api.Request{Operation: "DescribeDomain", Method: http.MethodGet, Path: domainPath(name)})
-	if err != nil { // Other errors of a poll say nothing about the change.
-		isLasting := session.Gone(err) || resource.Is(err, resource.Expired) || resource.Is(err, resource.AccessDenied)
-		return isLasting, unanswered(err)
+	if err != nil {
+		return resource.Request{}, err
 	}
 	domain := answer["DomainStatus"]
 	progress := domain.Get("ChangeProgressDetails").Fields()
 	status := progress.Text("ConfigChangeStatus")
 	hasFailed := slices.Contains([]string{"ValidationFailed", "PendingUserInput", "Cancelled"}, status)
-	if hasFailed && progress.Text("ChangeId") == change {
-		return true, &resource.Error{
+	isLatest := progress.Text("ChangeId") == change
+	if hasFailed && isLatest {
+		return resource.Request{State: resource.RequestFailed, Err: &resource.Error{
 			Kind:      resource.Rejected,
 			Op:        updateDomainConfig,
 			Code:      status,
@@ -165,8 +178,14 @@ func checkDomainChange(ctx context.Context, client *api.Client, name, change str
 			Refusal:   resource.RefusedMidway,
 			Final:     true,
 			Err:       words.DomainChangeFailed.With(change, status, name),
-		}
+		}}, nil
 	}
 	isRunning := slices.Contains([]string{"Pending", "Initializing", "Validating", "ApplyingChanges"}, status)
-	return !isRunning && !domain.Get("Processing").IsTrue(), nil
+	switch {
+	case isRunning || domain.Get("Processing").IsTrue():
+		return resource.Request{State: resource.RequestRunning}, nil
+	case isLatest:
+		return resource.Request{State: resource.RequestDone}, nil
+	}
+	return resource.Request{State: resource.RequestUnknown}, nil
 }

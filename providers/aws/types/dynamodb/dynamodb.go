@@ -71,7 +71,7 @@ func newTable(c *api.Client, s *resource.Schema) resource.Provider {
 		FromAPI:      fromAPI,
 		ToAPI:        toAPI,
 		Ready:        ready,
-		Adjust:       countItems,
+		Adjust:       adjust,
 		Unavailable:  unavailable,
 		Validate:     keepsKeyTypes,
 		Refused:      p.refused,

@@ -214,6 +214,26 @@ func ready(answer value.Map) (bool, string) {
 	return true, ""
 }
 
+// adjust adds what a read says about a table besides its params.
+func adjust(o *resource.Observation, answer value.Map) {
+	countItems(o, answer)
+	o.Backfilling = backfillingIndex(answer)
+}
+
+// backfillingIndex returns the name of an index that is being built, if the table is otherwise ready.
+func backfillingIndex(answer value.Map) string {
+	all := answer[indexes].Items()
+	at := slices.IndexFunc(all, func(index value.Value) bool { return index.Fields().Text("IndexStatus") == "CREATING" })
+	if at < 0 {
+		return ""
+	}
+	others := slices.Concat(all[:at], all[at+1:])
+	if isReady, _ := ready(answer.With(indexes, value.ListOf(others...))); !isReady {
+		return ""
+	}
+	return all[at].Fields().Text("IndexName")
+}
+
 // countItems notes how many items the table holds, for the warning before a delete.
 func countItems(o *resource.Observation, answer value.Map) {
 	if n, _ := answer["ItemCount"].Int(); n != 0 { // a count of zero may be older than the first item

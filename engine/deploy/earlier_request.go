@@ -1,0 +1,252 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/crash"
+	"reclaim/engine/support/pace"
+	"reclaim/engine/words"
+)
+
+// An accepted request stays on its record until its outcome is known (S88). This file finds the outcome of a request
+// that an earlier run has left there.
+
+// earlierRequest is what a task has learned about such a request.
+type earlierRequest struct {
+	resolved bool     // the task has stored the outcome of an update
+	unknown  bool     // nobody can tell the outcome, and the task has continued anyway
+	params   []string // the params that the request may have changed since the plan
+}
+
+// expectEarlierUpdate lets the task write the params of an unfinished update again, if the plan has announced that
+// very update. The service may have rolled those params back since the plan read them.
+func (t *task) expectEarlierUpdate() {
+	if rec := t.peek(); rec != nil && rec.InFlight.Accepted() && rec.Rev == t.planned.Rev {
+		t.earlierRequest.params = rec.InFlight.Sent.Params()
+	}
+}
+
+// resolveEarlierUpdate stores the outcome of an earlier run's update before the task changes or deletes the object. It
+// returns replan if it has stored an outcome, because the task's read may be older than that outcome.
+func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
+	deletesObject := (it.Action == action.Delete && len(it.Calls) > 0) || it.Order == plan.DeleteFirst
+	touchesObject := it.CanRun() && (it.Action == action.Update || deletesObject)
+	if !touchesObject || s.Record == nil || s.Finding != nil || s.Record.Type != t.provider.Schema().Type {
+		return proceed
+	}
+	status := resource.Request{State: resource.RequestUnknown}
+	tracker, tracks := t.provider.(resource.UpdateTracker)
+	hasRequest := tracks && s.Record.InFlight.Accepted()
+	lacksOutcome := it.Action == action.Update && !t.earlierRequest.resolved && s.LacksOutcome()
+	//seed:earlier-update
+	if !hasRequest && !lacksOutcome {
+		return proceed
+	}
+	rec := t.records.Generation(s.Record.Ref())
+	if hasRequest {
+		var err error
+		status, err = t.updateStatus(ctx, tracker, rec)
+		if err != nil {
+			return failed(words.OutcomeUnreadable.With(rec.InFlight.Request, err))
+		}
+	}
+	if status.State == resource.RequestRunning {
+		sendsNothing := it.Action == action.Update && len(it.Calls) == 0
+		if sendsNothing && rec.Failure() == "" && impatient(ctx, s.Look.Obs) {
+			return proceed
+		}
+		var end ending
+		status, end = t.endUpdate(ctx, tracker, rec, s.CancelsUpdate(it))
+		if end.ended() {
+			return end
+		}
+		rec.TouchedAt = t.now().UTC() // The visibility delay counts from the end of the request (S12).
+	}
+	return cmp.Or(t.storeOutcome(ctx, rec, status), replan)
+}
+
+func acceptedUpdate(rec *record.Record) resource.AcceptedRequest {
+	return resource.AcceptedRequest{Call: rec.InFlight.Call, ID: rec.InFlight.Request, Key: rec.Key}
+}
+
+func (t *task) updateStatus(ctx context.Context, tracker resource.UpdateTracker, rec *record.Record) (status resource.Request, err error) {
+	t.withSlot(func() { status, err = tracker.UpdateStatus(ctx, acceptedUpdate(rec)) })
+	if err == nil && status.State == resource.RequestUnknown { // Another account would not know the request either (S2).
+		err = t.reader().Verify(ctx)
+	}
+	t.drainExpired(err)
+	return status, err
+}
+
+// sentValues returns the values of the record's unfinished update. Without an accepted request, they are the pending
+// values that differ from the deployed values.
+func (t *task) sentValues(rec *record.Record) record.SentValues {
+	if rec.InFlight.Accepted() {
+		return rec.InFlight.Sent
+	}
+	schema := t.provider.Schema()
+	changed := diff.Edited(schema, rec.Pending, rec.Params, t.env.Sealer)
+	return record.SentValues{}.With(rec.Pending, changed, schema.TagParam)
+}
+
+// endUpdate waits until the record's running update has ended, and returns its status. If cancel is set, it first
+// cancels the update.
+func (t *task) endUpdate(ctx context.Context, tracker resource.UpdateTracker, rec *record.Record, cancel bool) (resource.Request, ending) {
+	request := acceptedUpdate(rec)
+	if !cancel {
+		t.showCancelCommand(request)
+	} else if end := t.cancelUpdate(ctx, rec, tracker.CancelCall(request)); end.ended() {
+		return resource.Request{}, end
+	}
+	running := words.UpdateRunning.With(request.ID)
+	until := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
+	t.phase("wait", running.String(), until)
+	ctx = t.listening(ctx, rec)
+	for n := 0; t.sleep(ctx, pace.Pause(n)); n++ {
+		status, err := t.updateStatus(ctx, tracker, rec)
+		switch {
+		case err == nil && status.State != resource.RequestRunning:
+			return status, proceed
+		case t.halt.stopped() != nil:
+			return status, ends(event.Skipped, t.halt.stopped())
+		case resource.Is(err, resource.AccessDenied), resource.Is(err, resource.Expired):
+			return status, failed(words.OutcomeUnreadable.With(request.ID, err))
+		case !t.now().Before(until):
+			return status, failed(words.RunStillRunning.With(running))
+		}
+	}
+	return resource.Request{}, ends(event.Skipped, words.RunStoppedWaiting.With(running))
+}
+
+// cancelUpdate journals and sends the call that cancels the record's update. The request stays on the record, and a
+// refusal only means that the task has to wait longer.
+func (t *task) cancelUpdate(ctx context.Context, rec *record.Record, cancel resource.Call) ending {
+	var commitErr error
+	err := t.journalAndSend(ctx, cancel.Name, func() (time.Time, bool) {
+		at := t.now()
+		commitErr = t.journal.put(ctx, rec, record.StepCall(rec.ID, cancel.Name, "before"), cancel.Detail)
+		return at, commitErr == nil
+	}, func(ctx context.Context) error { return t.sendCall(ctx, rec, cancel) })
+	if commitErr != nil {
+		return t.commitFailed(commitErr)
+	}
+	if err != nil {
+		t.warn(words.CancelRefused.With(rec.InFlight.Request, err))
+		t.showCancelCommand(acceptedUpdate(rec))
+	}
+	return proceed
+}
+
+func (t *task) showCancelCommand(request resource.AcceptedRequest) {
+	if tracker, ok := t.provider.(resource.UpdateTracker); ok {
+		t.warn(words.HowToCancel.With(tracker.CancelCommand(request)))
+	}
+}
+
+// storeOutcome replaces the record's update request by its outcome.
+func (t *task) storeOutcome(ctx context.Context, rec *record.Record, status resource.Request) ending {
+	var failure string
+	outcome := words.OutcomeUnknown.With()
+	switch {
+	case status.State == resource.RequestDone:
+		outcome = words.UpdateDone.With(rec.InFlight.Request)
+		rec.FailedUpdate = nil
+		rec.Incomplete = ""
+	case status.State == resource.RequestFailed:
+		failure = reasonOf(withoutSecrets(rec, status.Err))
+	case t.wanted != nil:
+		failure = t.judgeUnknownOutcome(rec)
+	}
+	if failure != "" {
+		markFailed(rec, failure, t.sentValues(rec))
+		outcome = decide.WhyFailed(rec)
+		t.warn(outcome)
+	}
+	rec.InFlight = nil
+	t.earlierRequest.resolved = true
+	if err := t.journal.put(ctx, rec, record.StepPersist(rec.ID), outcome.String()); err != nil {
+		return t.commitFailed(err)
+	}
+	return proceed
+}
+
+// withoutSecrets removes the service's text from the error of an earlier run's request if the record has a secret. The
+// text may quote the secret, and this run has only its hash (S32).
+func withoutSecrets(rec *record.Record, err error) error {
+	if value.OfMap(state.SentParams(rec)).HasSecret() || value.OfMap(rec.Params).HasSecret() {
+		return resource.Unquoted(err)
+	}
+	return err
+}
+
+// judgeUnknownOutcome returns a reason if a request with an unknown outcome must count as failed, because the run would
+// otherwise delete what may be the last working release. In any other case it warns, and returns "".
+func (t *task) judgeUnknownOutcome(rec *record.Record) string {
+	if id := t.decisions.PredecessorInService(rec); id != "" {
+		return words.PresumedFailed.With(id).String()
+	}
+	t.warn(words.OutcomeUnknown.With())
+	t.earlierRequest.unknown = true
+	return ""
+}
+
+// failureOfCreate returns why a create whose object a recovery has found counts as failed, or "".
+func (t *task) failureOfCreate(s *decide.Subject) string {
+	_, tracks := t.provider.(resource.UpdateTracker)
+	wasAcknowledged := s.Record.Status != record.Creating
+	if !tracks || !s.Wanted || wasAcknowledged || s.Finding.RequestEnded {
+		return s.Finding.Incomplete
+	}
+	return t.judgeUnknownOutcome(s.Record)
+}
+
+// resolveRunningCreate waits for a create that an earlier run left running, and stores its outcome.
+func (t *task) resolveRunningCreate(ctx context.Context) ending {
+	rec := t.record()
+	if rec == nil || rec.Running == "" {
+		return proceed
+	}
+	r, err := t.reader().Request(ctx, rec.Running)
+	if r.State == resource.RequestRunning {
+		if len(t.planned.Calls) == 0 && impatient(ctx, &resource.Observation{Output: rec.Output}) {
+			t.publish(plan.Readable(rec.Params), plan.Readable(rec.Output))
+			return ends(event.Done, words.NotAwaited.With())
+		}
+		if end := t.awaitRequest(ctx, rec, rec.Running); end.ended() {
+			return end
+		}
+		r, err = t.reader().Request(ctx, rec.Running)
+	}
+	if err != nil {
+		return failed(words.OutcomeUnreadable.With(rec.Running, err))
+	}
+	rec.Running = ""
+	switch {
+	case r.State == resource.RequestFailed:
+		rec.Incomplete = withoutSecrets(rec, r.Err).Error()
+	case r.State == resource.RequestUnknown && t.wanted != nil:
+		rec.Incomplete = t.judgeUnknownOutcome(rec)
+	}
+	if rec.Incomplete != "" {
+		t.warn(decide.WhyFailed(rec))
+	}
+	if rec.Incomplete != "" && t.planned.Action == action.Update {
+		t.earlierRequest.params = sentParams(rec).Keys()
+		t.attachHalfMade(ctx, rec)
+	}
+	if err := t.journal.put(ctx, rec, record.StepPersist(rec.ID), rec.Incomplete); err != nil {
+		return t.commitFailed(err)
+	}
+	return proceed
+}

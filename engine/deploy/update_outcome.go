@@ -1,0 +1,180 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file keeps the requests of a run's own update on the record until they have succeeded (S88).
+
+// sendUpdate sends an update's calls. If the last call leaves its request running, the request stays on the record.
+func (t *task) sendUpdate(ctx context.Context, rec *record.Record, u *preparedUpdate) ending {
+	var running *record.InFlight
+	hooks := resource.RequestHooks{
+		Accepted: func(id string) {
+			u.accepted = true
+			rec.InFlight.Request = id
+			rec.InFlight.Sent = u.sent
+			t.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.UpdateAccepted.With(id).String())
+		},
+		LeftRunning: func() { running = rec.InFlight },
+	}
+	calls := lists.Map(u.calls, func(c resource.Call) resource.Call { return recordingFailure(c, rec) })
+	if end := t.runCalls(resource.WithRequestHooks(ctx, hooks), rec, calls); end != proceed {
+		return end
+	}
+	if running != nil {
+		rec.InFlight = running
+	} else if len(calls) > 0 {
+		rec.FailedUpdate = nil
+		t.earlierRequest.unknown = false
+	}
+	return proceed
+}
+
+// recordingFailure returns a call that puts the failure of its accepted request on the record. If a retry of that call
+// finds the values in place and sends nothing, the call fails again.
+func recordingFailure(c resource.Call, rec *record.Record) resource.Call {
+	run := c.Run
+	var failure *resource.Error
+	c.Run = func(ctx context.Context) error {
+		err := run(ctx)
+		switch {
+		case rec.InFlight.Accepted() && resource.RefusalOf(err) == resource.RefusedMidway:
+			failure, _ = errors.AsType[*resource.Error](err)
+			markFailed(rec, reasonOf(err), rec.InFlight.Sent)
+		case err == nil && failure != nil && !rec.InFlight.Accepted():
+			final := *failure
+			final.Kind = resource.Rejected
+			final.Final = true
+			return &final
+		}
+		return err
+	}
+	return c
+}
+
+// markFailed puts a failed update on a record.
+func markFailed(rec *record.Record, reason string, sent record.SentValues) {
+	rec.FailedUpdate = &record.FailedUpdate{Reason: bounded(reason), Sent: sent}
+	if rec.Status == record.Created { // --no-wait has recorded the update as finished.
+		rec.Status = record.Updating
+		rec.Pending = state.JoinMembers(rec.Params, rec.Pending)
+	}
+}
+
+// reasonOf returns the service's own words for a failed request.
+func reasonOf(err error) string {
+	e, ok := errors.AsType[*resource.Error](err)
+	switch {
+	case !ok:
+		return err.Error()
+	case e.Err == nil:
+		return cmp.Or(e.Code, e.Error())
+	}
+	return words.Join(": ", e.Code, e.Err.Error())
+}
+
+// keepFailure ends an update that has no remedy for its record's failure. A deploy ends as blocked, because a failed
+// result would stop the run and roll back a fix in another resource. A rollback or a recovery continues.
+func (t *task) keepFailure(s *decide.Subject) ending {
+	why := append(words.Messages{decide.WhyFailed(s.Record)}, s.WaysForward()...)
+	if s.IsDeploy() {
+		return ends(event.Blocked, why)
+	}
+	t.warn(why...)
+	t.publish(s.Desired, s.Look.Obs.Output)
+	return ends(event.Done, why)
+}
+
+// acceptFailure notes in an update that the user has accepted the record's failure. The update then does not repeat the
+// write-only values of the failed request, unless it has something else to send.
+func (u *preparedUpdate) acceptFailure(s *decide.Subject, it *plan.Item) {
+	u.notes = words.Messages{words.FailureAccepted.With(s.Record.Failure())}
+	if unconfirmed := s.OnlyUnconfirmed(it); len(unconfirmed) > 0 {
+		u.notes = append(u.notes, words.ValuesUnconfirmed.With(strings.Join(unconfirmed, ", ")))
+		u.calls = nil
+		u.written = nil
+	}
+}
+
+// confirmSwitch fails a successful request if the object still uses something that the run would delete. For example,
+// ECS's circuit breaker can return a service to its old task definition, and the request then reports success.
+func (t *task) confirmSwitch(ctx context.Context, s *decide.Subject, u *preparedUpdate) ending {
+	rec := s.Record
+	// A service may keep an old value for good, so the user can waive the check. A new deployment is always checked.
+	isWaived := u.remedy == decide.AcceptFailure && t.provider.Schema().Deployments == nil
+	if !u.accepted || rec.InFlight.Accepted() || isWaived {
+		return proceed
+	}
+	abandoned := abandonedNames(s)
+	if len(abandoned) == 0 {
+		return proceed
+	}
+	look := decide.Look{Obs: u.After}
+	for n := 0; ; n++ {
+		if n > 0 || look.Obs == nil {
+			look = t.readyObject(ctx, rec)
+		}
+		var used string
+		if look.Obs != nil {
+			used = firstUsed(abandoned, u.sent.Params(), s.Desired, look.Obs)
+			if used == "" {
+				return proceed
+			}
+		}
+		mayBeLate := t.now().Before(windowEnd(rec, t.provider.Schema()))
+		switch {
+		case mayBeLate && t.awaitLateRead(ctx, n):
+			continue
+		case mayBeLate || look.Obs == nil:
+			return failed(words.SwitchUnconfirmed.With(abandoned[0]))
+		}
+		why := words.StillUsesOld.With(used)
+		markFailed(rec, why.String(), u.sent)
+		return cmp.Or(t.save(uncancelled(ctx, rec.ID), rec, why.String()), failed(why))
+	}
+}
+
+// abandonedNames returns the IDs and ARNs of the dependencies that await deletion, except those that the template
+// still uses.
+func abandonedNames(s *decide.Subject) (names []string) {
+	for _, old := range s.LeavingDependencies() {
+		for _, name := range state.NamesOf(old) {
+			identifies := name == old.Physical || strings.HasPrefix(name, "arn:")
+			if identifies && !state.HasName(value.OfMap(s.Desired), name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
+}
+
+// firstUsed returns one of the names that a read shows in some params, or "". It skips a param that the template has
+// dropped, which AWS may keep for good, and a param with a secret, which the template's value cannot be checked against.
+func firstUsed(names, params []string, desired value.Map, obs *resource.Observation) string {
+	for _, param := range params {
+		if desired[param].IsNil() || desired[param].HasSecret() {
+			continue
+		}
+		for _, text := range state.Scalars(obs.Params[param]) {
+			if slices.Contains(names, text) {
+				return text
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,181 @@
+package requests
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// external returns a template whose service cannot be forced to deploy, and so stands for any other type.
+func external(properties string) string {
+	return service("v1", "DesiredCount: 2", "DeploymentController: {Type: EXTERNAL}, "+properties)
+}
+
+// failUpdate deploys one template, and lets the update to another template fail.
+func (w *world) failUpdate(from, to string) report {
+	w.Helper()
+	w.deploy(from, deploy.ExitDone)
+	w.failNext("UpdateResource", 0)
+	return w.deploy(to, deploy.ExitError)
+}
+
+func TestAFailureStaysUntilADeploymentSucceeds(t *testing.T) {
+	in(t, func(w *world) {
+		w.failUpdate(service("v1"), service("v2"))
+		w.wantText(w.driftOf("Web").Detail, breaker)
+		if !record.AwaitsSuccessor(w.records(), record.Ref{ID: "Task", Gen: 1}) {
+			w.Error("the last working task definition can be deleted as an orphan")
+		}
+		w.failNext("UpdateResource", 0)
+		w.wantText(w.deploy(service("v2"), deploy.ExitError, noRefresh).planned(), breaker)
+		w.wantObjects(taskType, 2)
+		w.deploy(service("v2"), deploy.ExitDone)
+		w.wantSent("UpdateResource", 3)
+		w.wantServes("v2")
+		w.wantNoChanges(service("v2"))
+	})
+}
+
+func TestOnlyADecisionAcceptsAFailure(t *testing.T) {
+	in(t, func(w *world) {
+		edited := external("DesiredCount: 3")
+		w.failUpdate(external("DesiredCount: 2"), edited)
+		rerun := w.deploy(edited, deploy.ExitBlocked)
+		if next := rerun.afterPlan; len(next) != 2 || strings.Contains(next[0], "--decide") || !strings.Contains(next[1], "--decide") {
+			w.Errorf("the plan suggests %q", next)
+		}
+		blocked := rerun.reasons()
+		w.wantText(blocked, "--decide Web=reclaim")
+		if strings.Contains(blocked, "delete-first") {
+			w.Errorf("the result suggests deleting a live service: %s", blocked)
+		}
+		w.wantSays(w.deploy(edited, deploy.ExitDone, accept("Web")).reasons(), words.FailureAccepted)
+		w.wantSent("UpdateResource", 1)
+		w.wantNoChanges(edited)
+	})
+}
+
+func TestADecisionNamesTheUnconfirmedValues(t *testing.T) {
+	in(t, func(w *world) {
+		edited := service("v2", "DesiredCount: 2", "DesiredCount: 2, ServiceConnectConfiguration: {Enabled: false}")
+		w.failUpdate(service("v1"), edited)
+		w.wantText(w.deploy(edited, deploy.ExitDone, accept("Web")).reasons(), "ServiceConnectConfiguration")
+		w.wantSent("UpdateResource", 1)
+		w.wantNoChanges(edited)
+	})
+}
+
+func TestAFailedCreateCanBeAcceptedOrReplaced(t *testing.T) {
+	replace := func(inv *command.Invocation) { inv.Replaces = []string{"Web=delete-first"} }
+	for name, way := range map[string]flag{"accepted": accept("Web"), "replaced": replace} {
+		t.Run(name, func(t *testing.T) {
+			in(t, func(w *world) {
+				template := external("DesiredCount: 2")
+				w.failNext("CreateResource", 0)
+				w.deploy(template, deploy.ExitError)
+				w.wantSays(w.deploy(template, deploy.ExitBlocked).reasons(), words.NothingToRetry, words.HalfMadeAgain)
+				w.deploy(template, deploy.ExitDone, way)
+				w.wantNoChanges(template)
+			})
+		})
+	}
+}
+
+func TestAFixInAnotherResourceIsDeployedAndStays(t *testing.T) {
+	in(t, func(w *world) {
+		withSetting := func(count, setting string) string {
+			return external("DesiredCount: "+count) + "    DependsOn: Setting\n" +
+				"  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: " + setting + "}}\n"
+		}
+		w.failUpdate(withSetting("2", "wrong"), withSetting("3", "wrong"))
+		fix := w.deploy(withSetting("3", "right"), deploy.ExitBlocked, asWorkflow)
+		parameters := w.objects("AWS::SSM::Parameter")
+		if setting := parameters[len(parameters)-1].Model["Value"]; fix.Rollback != nil || setting != "right" {
+			w.Errorf("the setting is %v, and the rollback is %v", setting, fix.Rollback)
+		}
+		w.deploy(withSetting("3", "right"), deploy.ExitDone, asWorkflow, accept("Web"))
+	})
+}
+
+func TestOnlyUnwrittenTagsAreARetry(t *testing.T) {
+	tagged := func(count, commit string) string {
+		return external("DesiredCount: " + count + ", Tags: [{Key: commit, Value: " + commit + "}]")
+	}
+	in(t, func(w *world) {
+		w.failUpdate(tagged("2", "a"), tagged("3", "b"))
+		w.deploy(tagged("3", "c"), deploy.ExitBlocked)
+		w.deploy(tagged("4", "c"), deploy.ExitDone)
+
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails})
+		w.deploy(tagged("5", "d"), deploy.ExitError)
+		w.Must(w.Cloud.Do(awssim.Action{Op: "UpdateResource", Params: map[string]any{"TypeName": serviceType,
+			"Identifier": w.objects(serviceType)[0].ID, "PatchDocument": `[{"op": "add", "path": "/DesiredCount", "value": 5}]`}}))
+		time.Sleep(time.Minute)
+		w.wantSays(w.deploy(tagged("5", "e"), deploy.ExitDone).planned(), words.ResendsUpdate)
+	})
+}
+
+func TestACircuitBreakerRollsBackByItself(t *testing.T) {
+	for name, code := range map[string]string{"the request fails": "GeneralServiceException", "the request succeeds": ""} {
+		t.Run(name, func(t *testing.T) {
+			in(t, func(w *world) {
+				w.deploy(service("v1"), deploy.ExitDone)
+				w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack, Code: code, Delay: time.Hour, Times: -1})
+				w.killAfter = "GetResourceRequestStatus"
+				w.deploy(service("v2"), killed)
+				w.deploy(service("v2"), deploy.ExitError)
+				w.deploy(service("v2"), deploy.ExitError, accept("Web")) // The decision does not cover the new failure.
+				w.wantObjects(taskType, 2)
+				w.wantSays(w.deploy(service("v1"), deploy.ExitDone).reasons(), words.FailureObsolete)
+				w.wantSent("UpdateResource", 3)
+				w.wantObjects(taskType, 1)
+				w.wantNoChanges(service("v1"))
+			})
+		})
+	}
+}
+
+func TestARepeatedRollbackKeepsItsOwnFailure(t *testing.T) {
+	in(t, func(w *world) {
+		failed := w.failUpdate(service("v1"), service("v1", "Count: 2", "Count: 3"))
+		w.failNext("UpdateResource", 0)
+		w.rollBack(failed.Execution, deploy.ExitError)
+		w.wantSays(w.rollBack(failed.Execution, deploy.ExitDone).reasons(), words.FailureStays)
+		if state := w.driftOf("Web").State; state != verdict.DriftOwesWork {
+			w.Errorf("drift reports the service as %s", state)
+		}
+		w.destroy()
+	})
+}
+
+func TestAStoredReasonHasNoSecret(t *testing.T) {
+	const secret = "hunter2zebra"
+	withSecret := func(count string) string {
+		return "Parameters: {Key: {Type: String, NoEcho: true, Default: " + secret + "}}\n" +
+			external("Tags: [{Key: key, Value: !Ref Key}], DesiredCount: "+count)
+	}
+	in(t, func(w *world) {
+		check := func(r report) {
+			stored, err := json.Marshal(w.records())
+			w.Must(err)
+			w.wantText(string(stored), "NotStabilized")
+			if text := string(stored) + r.warnings + r.reasons(); strings.Contains(text, secret) {
+				w.Errorf("the secret is in %s", text)
+			}
+		}
+		w.deploy(withSecret("2"), deploy.ExitDone)
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.NotStabilized, Message: secret + " is wrong", Times: -1})
+		check(w.deploy(withSecret("3"), deploy.ExitError))
+		w.killAfter = "GetResourceRequestStatus"
+		w.deploy(withSecret("4"), killed)
+		check(w.deploy(withSecret("4"), deploy.ExitBlocked))
+	})
+}

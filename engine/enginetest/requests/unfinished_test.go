@@ -1,0 +1,174 @@
+package requests
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"testing"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+const hang = 3 * time.Hour
+
+// leaveHanging deploys v1, and kills the deploy of v2 while its update hangs. It returns the ID of the killed run.
+func (w *world) leaveHanging() string {
+	w.Helper()
+	w.deploy(service("v1"), deploy.ExitDone)
+	w.failNext("UpdateResource", hang)
+	w.killAfter = "GetResourceRequestStatus"
+	return w.deploy(service("v2"), killed).Execution
+}
+
+func TestAHangingUpdateIsCancelled(t *testing.T) {
+	for name, next := range map[string]func(w *world, run string) report{
+		"deploy":   func(w *world, _ string) report { return w.deploy(service("v3"), deploy.ExitDone) },
+		"rollback": func(w *world, run string) report { return w.rollBack(run, deploy.ExitDone) },
+		"destroy":  func(w *world, _ string) report { return w.destroy() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			in(t, func(w *world) {
+				run := w.leaveHanging()
+				began := time.Now()
+				w.wantSays(next(w, run).planned(), words.CancelsUpdate)
+				w.wantSent("CancelResourceRequest", 1)
+				if took := time.Since(began); took >= 2*time.Minute { // One minute is the pause after each command.
+					w.Errorf("the command took %s", took)
+				}
+			})
+		})
+	}
+}
+
+func TestARefusedCancelMeansAWait(t *testing.T) {
+	in(t, func(w *world) {
+		w.leaveHanging()
+		w.Cloud.AddFault(awssim.Fault{Operation: "CancelResourceRequest", Kind: awssim.Denied})
+		w.wantSays(w.deploy(service("v3"), deploy.ExitDone).warnings, words.CancelRefused, words.UpdateFailed)
+		w.wantServes("v3")
+	})
+}
+
+func TestAnUnreadableOutcomeKeepsTheRequest(t *testing.T) {
+	in(t, func(w *world) {
+		w.leaveHanging()
+		time.Sleep(hang)
+		w.Cloud.AddFault(awssim.Fault{Operation: "GetResourceRequestStatus", Kind: awssim.Denied})
+		w.wantSays(w.deploy(service("v2"), deploy.ExitError).reasons(), words.OutcomeUnreadable)
+		w.wantObjects(taskType, 2)
+		w.wantText(w.deploy(service("v2"), deploy.ExitDone).warnings, breaker)
+	})
+}
+
+func TestAnUnknownOutcomeKeepsTheLastWorkingRelease(t *testing.T) {
+	for name, c := range map[string]struct{ operation, killAfter, template, kept string }{
+		"the update's token is not stored": {"UpdateResource", "UpdateResource", service("v2"), taskType},
+		"the update's token has expired":   {"UpdateResource", "GetResourceRequestStatus", service("v2"), taskType},
+		"the create's token is not stored": {"CreateResource", "CreateResource", service("v1", "ServiceName: web", "ServiceName: shop"), serviceType},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in(t, func(w *world) {
+				w.deploy(service("v1"), deploy.ExitDone)
+				w.failNext(c.operation, 0)
+				w.killAfter = c.killAfter
+				w.deploy(c.template, killed)
+				time.Sleep(8 * 24 * time.Hour)
+				w.failNext("UpdateResource", 0)
+				w.deploy(c.template, deploy.ExitError)
+				w.wantObjects(c.kept, 2)
+				w.deploy(c.template, deploy.ExitDone)
+				w.wantObjects(c.kept, 1)
+			})
+		})
+	}
+}
+
+func TestAnUnknownOutcomeOtherwiseWarnsOnce(t *testing.T) {
+	in(t, func(w *world) {
+		scaled := service("v1", "Count: 2", "Count: 3")
+		w.deploy(service("v1"), deploy.ExitDone)
+		w.killAfter = "UpdateResource"
+		w.deploy(scaled, killed)
+		w.wantSays(w.deploy(scaled, deploy.ExitDone).reasons(), words.OutcomeUnknown)
+		w.wantSent("UpdateResource", 1)
+		w.wantNoChanges(scaled)
+	})
+}
+
+func domain(size string) string {
+	return `Resources:
+  Search:
+    Type: AWS::OpenSearchService::Domain
+    Properties: {DomainName: search, EngineVersion: OpenSearch_2.19, EBSOptions: {EBSEnabled: true, VolumeSize: ` + size + "}}\n"
+}
+
+func TestAnUnawaitedChangeIsCheckedLater(t *testing.T) {
+	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: deploy.ExitDone, awssim.NotStabilized: deploy.ExitBlocked} {
+		t.Run(string(kind), func(t *testing.T) {
+			in(t, func(w *world) {
+				w.deploy(domain("10"), deploy.ExitDone)
+				w.Cloud.AddFault(awssim.Fault{Operation: "UpdateDomainConfig", Kind: kind, Delay: 20 * time.Minute})
+				w.noWait = true
+				for range 2 {
+					w.wantSays(w.deploy(domain("20"), deploy.ExitDone).reasons(), words.NotAwaited)
+				}
+				if state := w.driftOf("Search").State; state != verdict.DriftNone {
+					w.Errorf("drift reports the domain as %s", state)
+				}
+				w.noWait = false
+				w.wantText(w.deploy(domain("20"), exit).warnings, "aws opensearch cancel-domain-config-change")
+				w.wantSent("UpdateDomainConfig", 1)
+			})
+		})
+	}
+}
+
+func TestARetryIsAwaitedDespiteNoWait(t *testing.T) {
+	in(t, func(w *world) {
+		scaled := service("v1", "Count: 2", "Count: 3")
+		w.deploy(service("v1"), deploy.ExitDone)
+		w.noWait = true
+		for _, exit := range []int{deploy.ExitDone, deploy.ExitError} {
+			w.failNext("UpdateResource", 30*time.Second)
+			w.deploy(scaled, exit)
+		}
+	})
+}
+
+func TestABackfillOutlastsItsDeadlineWithAWarning(t *testing.T) {
+	const table = `Resources:
+  Orders:
+    Type: AWS::DynamoDB::Table
+    Properties:
+      BillingMode: PAY_PER_REQUEST
+      KeySchema: [{AttributeName: id, KeyType: HASH}]
+      AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+`
+	const indexed = table + `      GlobalSecondaryIndexes:
+        - {IndexName: keys, KeySchema: [{AttributeName: id, KeyType: HASH}], Projection: {ProjectionType: KEYS_ONLY}}
+`
+	in(t, func(w *world) {
+		w.deploy(table, deploy.ExitDone)
+		w.rewrite = func(r *http.Response) {
+			body, err := io.ReadAll(r.Body)
+			w.Must(err)
+			body = bytes.ReplaceAll(body, []byte(`"IndexStatus":"ACTIVE"`), []byte(`"IndexStatus":"CREATING"`))
+			r.Body = io.NopCloser(bytes.NewReader(body))
+			r.ContentLength = int64(len(body))
+			r.Header.Del("X-Amz-Crc32")
+		}
+		began := time.Now()
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateTable", Kind: awssim.Malformed})
+		w.deploy(indexed, deploy.ExitError)
+		time.Sleep(20 * time.Minute)
+		w.wantSays(w.deploy(indexed, deploy.ExitDone).reasons(), words.StillBackfilling)
+		if took := time.Since(began); took < 30*time.Minute || took > 35*time.Minute {
+			w.Errorf("the wait ended %s after the call", took)
+		}
+		w.wantNoChanges(indexed)
+	})
+}

@@ -1,0 +1,68 @@
+package resource
+
+import (
+	"context"
+
+	"reclaim/engine/model/value"
+)
+
+// AcceptedRequest identifies a change that a service has accepted, and carries out after its response.
+type AcceptedRequest struct {
+	Call string // the operation that started it
+	ID   string // the service's ID of the request
+	Key  Key
+}
+
+// UpdateTracker is a Provider whose updates can fail after the service has accepted them. A read may show the new
+// values both while such an update runs and after it has failed, so only the request's status proves success (S88).
+type UpdateTracker interface {
+	// UpdateStatus returns the status of an update that a call has passed to RequestHooks.Accepted.
+	UpdateStatus(ctx context.Context, r AcceptedRequest) (Request, error)
+	// CancelCall returns the call that cancels an update. The engine uses it only for a type with Schema.Deployments.
+	CancelCall(r AcceptedRequest) Call
+	// CancelCommand returns the command line with which a user can cancel a create or an update.
+	CancelCommand(r AcceptedRequest) string
+}
+
+// Deployments describes a type whose create or update starts a deployment, and then only watches it, as that of an ECS
+// service does. Cancelling such an update leaves no work half done.
+type Deployments struct {
+	// CanForce reports whether an object with these params accepts Change.ForceDeployment.
+	CanForce func(params value.Map) bool
+}
+
+// RequestHooks let the engine follow the request that a call starts.
+type RequestHooks struct {
+	// Accepted gets the ID of an update before the call waits for the update.
+	Accepted func(id string)
+	// LeftRunning is called if the call returns no error although the update has not ended (Patience).
+	LeftRunning func()
+}
+
+type requestHooksKey struct{}
+
+// WithRequestHooks sets the hooks of the calls that are made with the result.
+func WithRequestHooks(ctx context.Context, hooks RequestHooks) context.Context {
+	return context.WithValue(ctx, requestHooksKey{}, hooks)
+}
+
+// RequestHooksOf returns what WithRequestHooks has set, or hooks that do nothing.
+func RequestHooksOf(ctx context.Context) RequestHooks {
+	if hooks, ok := ctx.Value(requestHooksKey{}).(RequestHooks); ok {
+		return hooks
+	}
+	return RequestHooks{Accepted: func(string) {}, LeftRunning: func() {}}
+}
+
+type haltKey struct{}
+
+// WithHalt attaches a function that returns an error once the run has lost its store or its lock.
+func WithHalt(ctx context.Context, halted func() error) context.Context {
+	return context.WithValue(ctx, haltKey{}, halted)
+}
+
+// Halted reports whether the run can no longer record an outcome, so that a failed poll is not worth repeating.
+func Halted(ctx context.Context) bool {
+	halted, ok := ctx.Value(haltKey{}).(func() error)
+	return ok && halted() != nil
+}

@@ -1,0 +1,60 @@
+package words
+
+// What a plan says about a request that has failed or has not ended.
+var (
+	UpdateFailed = defineRow("outcome.update-failed", "last update failed", "The last update failed: %1.")
+	AwaitsUpdate = defineRow("outcome.awaits-update", "last update unconfirmed",
+		"No run has seen the last update finish. This run checks its result, and waits if AWS is still working on it.")
+	OutcomeNotStored = defineRow("outcome.not-stored", "last update unconfirmed",
+		"An earlier run did not store the result of its update.")
+	CancelsUpdate = defineRow("outcome.cancels-update", "cancels the last update",
+		"If AWS is still working on the last update (request %1), this run cancels that request first.")
+	MayForceDeployment = define("outcome.may-force-deployment",
+		"If the last deployment has failed, this run forces a new deployment.")
+	MayResend = define("outcome.may-resend",
+		"If the request has failed, this run sends the values that AWS does not have.")
+	ForcesDeployment = define("outcome.forces-deployment", "This run forces a new deployment, and waits for it.")
+	ResendsUpdate    = define("outcome.resends", "This run sends a new update, and waits for it.")
+	FailureObsolete  = define("outcome.failure-obsolete",
+		"The template no longer has the values of the failed update, so this run clears the failure.")
+	FailureStays = define("outcome.failure-stays",
+		"The rollback has nothing to send that would repair the resource, so the failure remains. To resolve it, "+
+			"deploy a fix, or deploy the earlier release again: %1")
+	WillBeBlocked = define("outcome.will-be-blocked",
+		"Unless you accept the failure, a deploy reports this resource as blocked, and applies only the changes that "+
+			"do not depend on it.")
+	AcceptIfWorking = define("outcome.accept-if-working", "%1  # only if you have checked %2, which AWS reported as failed")
+	NothingToRetry  = define("outcome.nothing-to-retry",
+		"Reclaim has no changed property to send, so it cannot retry the request. To continue, edit the "+
+			"resource's properties or roll the deploy back. If you have checked that the resource works, deploy "+
+			"with %1")
+)
+
+// What a run says about such a request.
+var (
+	UpdateRunning  = define("outcome.update-running", "AWS is still working on the last update (request %1).")
+	UpdateAccepted = define("outcome.update-accepted", "AWS accepted request %1")
+	UpdateDone     = define("outcome.update-done", "request %1 succeeded")
+	HowToCancel    = define("outcome.how-to-cancel",
+		"Reclaim is waiting for an earlier request. Cancelling the request may leave its work half done. "+
+			"To cancel it anyway: %1")
+	CancelRefused = define("outcome.cancel-refused",
+		"Reclaim could not cancel request %1, and waits for it instead: %2")
+	OutcomeUnreadable = define("outcome.unreadable",
+		"Reclaim could not read the result of request %1: %2. The next run asks again.")
+	OutcomeUnknown = define("outcome.unknown",
+		"The result of the last request is unknown, because its ID was not stored or has expired. Check that the "+
+			"resource works.")
+	PresumedFailed = define("outcome.treated-as-failed",
+		"its result is unknown, and the previous %1 may still be in service")
+	StillUsesOld = define("outcome.still-uses-old",
+		"AWS reported success, but the resource still uses %1, so AWS has rolled the update back or ignored it")
+	SwitchUnconfirmed = define("outcome.switch-unconfirmed",
+		"AWS reported success, but Reclaim could not check that the resource has stopped using %1. The next "+
+			"run checks again.")
+	FailureAccepted   = define("outcome.failure-accepted", "You accepted the resource although a request failed: %1.")
+	ValuesUnconfirmed = define("outcome.values-unconfirmed",
+		"AWS does not return these properties, so Reclaim cannot confirm that they were applied: %1.")
+	StillBackfilling = define("outcome.still-backfilling",
+		"AWS is still filling the index %1, which cannot be queried yet. Reclaim has stopped waiting for the index.")
+)

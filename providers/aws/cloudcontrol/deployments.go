@@ -1,0 +1,31 @@
+package cloudcontrol
+
+import (
+	"crypto/rand"
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// deployments has the types whose handlers start a deployment, and then only watch it.
+var deployments = map[string]*resource.Deployments{
+	"AWS::ECS::Service": {CanForce: hasECSController},
+}
+
+// hasECSController reports whether ECS itself deploys a service. ECS cannot force a deployment for other controllers.
+func hasECSController(params value.Map) bool {
+	controller := params["DeploymentController"].Get("Type").Reveal()
+	return controller == "" || controller == "ECS"
+}
+
+// withForcedDeployment adds the write-only property that makes ECS deploy a service again although nothing has changed.
+func withForcedDeployment(c resource.Change) resource.Change {
+	const param = "ForceNewDeployment"
+	c.Desired = c.Desired.With(param, value.OfMap(value.Map{
+		"EnableForceNewDeployment": value.Of(true),
+		"ForceNewDeploymentNonce":  value.Of(rand.Text()),
+	}))
+	c.Write = append(slices.Clone(c.Write), param)
+	return c
+}
