@@ -57,6 +57,8 @@
 //     has. The plan replaces a resource only if an edit of an immutable property requires that.
 //   - One run with the approvals that the plan asks for succeeds. After a mishap, the same approvals are enough, unless
 //     the recovery has retried a create that the template has since changed or removed.
+//   - After exit code 0, no resource's last request is running or has failed, unless a run has said so. If a failed
+//     request leaves nothing to send again, the deploy is blocked, and the user accepts the resource with --decide.
 //   - After that run, the next plan is empty, there is no drift, and retained objects still exist.
 //   - The cloud and the outputs match a fresh deploy of the same template, apart from assigned IDs and generated names.
 //   - Each alias and stage serves the same content as after a fresh deploy, apart from the routes that a run has warned

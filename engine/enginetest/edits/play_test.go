@@ -171,6 +171,9 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		if pl.rollsBack && result.Execution != "" { // a plan without changes makes no run
 			pl.rememberGood(t)
 		}
+	case m.harmless() && acceptFailures(result, grants):
+		pl.note("again, with --decide")
+		return pl.deploy(t, mishap{}, grants, meddled)
 	case m.harmless():
 		fail("the plan's approvals did not deploy it", "%s", result.Summary)
 	default:

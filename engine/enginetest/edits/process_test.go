@@ -112,6 +112,10 @@ func (p *process) faultFor(r *http.Request) (fault awssim.Fault, strikes bool) {
 		fault.Code = "AccessDenied" // It sounds as if nothing had been done.
 		isUpdate := strings.HasSuffix(r.Header.Get("X-Amz-Target"), ".UpdateResource")
 		return fault, isUpdate && (p.struck() || p.due(kind))
+	case unstable:
+		target := r.Header.Get("X-Amz-Target")
+		isWrite := strings.HasSuffix(target, ".CreateResource") || strings.HasSuffix(target, ".UpdateResource")
+		return fault, isWrite && p.due(kind)
 	case codeFails:
 		return fault, strings.HasSuffix(r.URL.Path, "/code") && (p.struck() || p.due(kind)) // The first try may meet a conflict.
 	case deniedAfterCode:

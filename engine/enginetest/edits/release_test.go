@@ -16,7 +16,7 @@ var releasedKinds = []string{
 // releaseMishaps are mostly those after which a write may have been applied.
 var releaseMishaps = []mishapKind{
 	killed, killed, killed, halfApplied, halfApplied, halfApplied, deniedAfterCode, deniedAfterCode, codeFails, answerLost, failsAfterWrite,
-	denied, handlerFails, requestLost, lagging,
+	denied, handlerFails, requestLost, lagging, unstable,
 }
 
 // drawReleases draws the weeks of a team that mostly releases new code, definitions and secrets. Its last deploy meets no mishap.

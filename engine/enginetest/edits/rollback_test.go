@@ -109,6 +109,8 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 		pl.recover()
 		pl.note("the rollback again")
 		pl.rollBack(run, good, mishap{})
+	case keptFailure(result):
+		pl.good = nil
 	case change.Plan.CountBlocked() > 0 || keepsWhatItDidNotCreate(change.Plan) || len(pl.hotfixed) > 0:
 		pl.checkRestWentBack(change.Plan, result, good.template)
 		if result.Exit == deploy.ExitDone {

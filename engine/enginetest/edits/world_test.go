@@ -25,6 +25,8 @@ import (
 
 // A world is a simulated cloud, a store, and one stack in them. Each of its commands is a process of its own.
 type world struct {
+	disclosed disclosedRequests
+
 	dir     string
 	cloud   *awssim.Server
 	handler *handler
@@ -97,7 +99,7 @@ func (w *world) planText(p *process, stack, text string, moves ...string) (*prep
 // apply runs a plan, and notes the changing calls and the result.
 func (w *world) apply(p *process, change *prepare.Change, request rig.Consent) runner.Result {
 	calls := len(w.cloud.Log())
-	result, err := rig.Apply(p.ctx, p.App, change, request, prepare.Control{})
+	result, err := rig.Apply(p.ctx, p.App, change, request, prepare.Control{Sink: w.disclosed.watch(w.cloud, change.Plan)})
 	w.noteCalls(calls)
 	if p.ctx.Err() != nil {
 		w.note("  killed")
@@ -109,6 +111,9 @@ func (w *world) apply(p *process, change *prepare.Change, request rig.Consent) r
 	}
 	check(err)
 	w.noteResult(result)
+	if result.Exit == deploy.ExitDone {
+		w.checkRequestsSucceeded(must(p.Records(p.ctx, change.Plan.Stack)).Records)
+	}
 	return result
 }
 

@@ -28,6 +28,7 @@
 //   - A create may also run hours later, be dropped, show its tags late, or end as Failed. A create with an idempotency
 //     token may lose its request ID or result, outlast the deploy, or fail with or without leaving an object. A
 //     follow-up call may find the object missing or replaced.
+//   - An accepted create or update may show all its values, and then fail or outlast the deploy.
 //   - A delete may also be accepted but not executed, or go to another account, or the service may create the object
 //     again.
 //   - A read is denied, gets no response or a malformed response, or is sent to another account.
@@ -45,6 +46,8 @@
 //     that an object is absent. The decision becomes invalid if its inputs change.
 //   - After a process ends: the store knows every object that the process created, finished records match the cloud,
 //     and a duplicate exists only if the user accepted that risk.
+//   - After a deploy exits with 0: no resource's last request is running or has failed, unless a run has said so or the
+//     user has accepted the failure.
 //   - At the end: each resource exists once and matches the template. Every delete is confirmed, or its object is
 //     listed as an orphan. The journal has no gap, and no file contains the secret.
 //

@@ -145,7 +145,7 @@ func (x *run) place(at string) [32]byte {
 		}
 	}
 	for _, r := range x.cloud.requests {
-		fmt.Fprintln(&b, r.name, r.token, r.state, r.how, r.at.UTC().Format(time.RFC3339Nano))
+		fmt.Fprintln(&b, r.name, r.token, r.state, r.how, r.disclosed, r.at.UTC().Format(time.RFC3339Nano))
 	}
 	for _, d := range x.clock.due {
 		fmt.Fprintln(&b, "due", d.at.Sub(x.clock.now).Truncate(time.Minute))
@@ -153,7 +153,7 @@ func (x *run) place(at string) [32]byte {
 	for _, nonce := range slices.Sorted(maps.Keys(x.owed)) {
 		fmt.Fprintln(&b, "owed", nonce, x.owed[nonce].dead)
 	}
-	fmt.Fprintln(&b, len(x.late), x.adopt, x.risked, x.gaveUp, x.respelled, x.unwanted, x.tried, x.skipRecovery, x.back)
+	fmt.Fprintln(&b, len(x.late), x.adopt, x.risked, x.gaveUp, x.respelled, x.unwanted, x.accepts, x.tried, x.skipRecovery, x.back)
 	return sha256.Sum256([]byte(x.normalize(b.String())))
 }
 
@@ -189,7 +189,7 @@ func (x *run) normalize(text string) string {
 
 // quick selects the default scenarios: each type, command and shape once.
 const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Queue|Jobs|Key|Group)/create|" +
-	"Assigned/(create|destroy|stale|made again)|Natural/update|two/(parent and child|replacement|rolled)|three/parent)"
+	"Assigned/(create|destroy|stale|made again)|(Natural|Key)/update|two/(parent and child|replacement|rolled)|three/parent)"
 
 // Runs every schedule with at most -faults faults, simplest first. With -for, deeper levels are sampled evenly from all scenarios.
 func TestEverySchedule(t *testing.T) {

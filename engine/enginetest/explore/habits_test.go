@@ -25,6 +25,9 @@ func (b provider) updateFaults(key resource.Key) []string {
 	if o := x.cloud.at(b.schema.Type, key); o != nil && o.typ == typeNamed && !o.stranger && x.clock.now.Sub(o.made) < window/2 {
 		out = append(out, notYet, replaced)
 	}
+	if b.schema.Tokened() {
+		out = append(out, slices.Sorted(maps.Keys(updateCourses))...)
+	}
 	return out
 }
 

@@ -71,6 +71,9 @@ func (x *run) apply(p *process, made *plan.Plan) {
 			if len(it.MaybeReplace) > 0 {
 				grants = append(slices.Clone(grants), plan.GrantReplace, plan.GrantDeleteFirst)
 			}
+			if x.accepts[it.ID] && it.MayAcceptFailure() {
+				grants = append(slices.Clone(grants), plan.GrantReclaim)
+			}
 			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
 			o := x.cloud.at(it.Type, it.Key)
 			copied := o != nil && slices.Contains(grants, plan.GrantReclaim) && o.last().tags[resource.TagResource] == it.ID
@@ -86,6 +89,7 @@ func (x *run) apply(p *process, made *plan.Plan) {
 	}
 	x.note("%s: exit %d: %s", p.name, o.Exit, o.Summary)
 	x.checkRetried(p, o)
+	x.checkRequests(p, o)
 }
 
 // checkStartError checks that a run failed to start for an expected reason.

@@ -306,7 +306,9 @@ func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
 	x := b.p.x
 	var calls []resource.Call
 	add := func(name string, param []string, change func(*object, bool)) {
-		calls = append(calls, resource.Call{Name: name, Params: param, Run: func(context.Context) error {
+		calls = append(calls, resource.Call{Name: name, Params: param, Run: func(ctx context.Context) error {
+			var accepted *request
+			late := false
 			_, err := b.send(name, x.objectName(b.schema.Type, c.Key), b.updateFaults(c.Key), func(lag bool) error {
 				o := x.cloud.at(b.schema.Type, c.Key)
 				if o == nil {
@@ -314,8 +316,19 @@ func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
 				}
 				x.checkWrite(b.p, o, name)
 				change(o, lag)
+				if b.schema.Tokened() {
+					var how course
+					if !late {
+						how = updateCourses[b.p.fate]
+					}
+					accepted = x.startUpdate(o, how)
+				}
 				return nil
 			})
+			late = true
+			if err == nil && accepted != nil {
+				return b.p.answerUpdate(ctx, accepted)
+			}
 			return err
 		}})
 	}

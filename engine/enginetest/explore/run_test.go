@@ -59,6 +59,7 @@ type run struct {
 	respelled    map[string]bool   // IDs of which a run said that the service stored a value differently
 	gaveUp       map[string]bool   // IDs that the operator abandoned
 	unwanted     map[string]bool   // IDs that the user will abandon
+	accepts      map[string]bool   // IDs whose failed request the user accepts with --decide
 	tried        map[string]int    // number of decisions, by ID and row
 	rolled       string            // the execution that is rolled back
 	first        string            // the first run's ID; "" if it never got the lock
@@ -94,8 +95,8 @@ func (w *world) open(c choices) (*run, error) {
 	}
 	x := &run{choices: c, clock: &clock{now: w.now}, dir: dir, epoch: w.epoch, sent: map[string]sent{},
 		adopt: map[string]string{}, risked: map[string]bool{}, gaveUp: map[string]bool{}, unwanted: map[string]bool{},
-		respelled: map[string]bool{},
-		tried:     map[string]int{}, owed: map[string]*process{}, rolled: w.first}
+		respelled: map[string]bool{}, accepts: map[string]bool{},
+		tried: map[string]int{}, owed: map[string]*process{}, rolled: w.first}
 	x.cloud = w.cloud.clone(x.clock)
 	for name, f := range w.files {
 		if err := f.write(filepath.Join(dir, name)); err != nil {
@@ -246,6 +247,7 @@ func (x *run) onEvent(p *process, e event.Envelope) {
 			x.broken("row 3: %s is judged ours, and %d objects carry its nonce", ev.ID, n)
 		}
 	case event.Warning:
+		x.noteDisclosure(ev)
 		if testtool.Says(ev.Text, words.StoredDifferently.With()) {
 			x.respelled[ev.ID] = true
 		}

@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/recovery"
 )
 
-// course is how a create under a token goes.
+// course is how a create under a token, or an update of its object, goes.
 type course struct {
 	slow     bool // it runs for longer than a deploy waits
 	empty    bool // it fails before it makes anything
@@ -24,6 +24,7 @@ type course struct {
 	unnamed  bool // the answer with the request's name is lost
 	unended  bool // the answer with the result is lost
 	failed   bool // the request succeeds, and the object never gets ready
+	unstable bool // it applies all its values, and then fails
 	dies     bool
 }
 
@@ -38,6 +39,7 @@ var courses = map[string]course{
 	"it fails half way, and its end is not answered": {half: true, unended: true},
 	"it fails half way, and nothing is answered":     {half: true, unnamed: true},
 	"it fails half way as invalid, and reads lag":    {half: true, invalid: true, unended: true},
+	"it makes the whole object, and then fails":      {unstable: true},
 	"it runs for long":                               {slow: true},
 	"it runs for long, and the process dies":         {slow: true, dies: true},
 	"it runs for long, and nothing is answered":      {slow: true, unnamed: true},
@@ -47,7 +49,7 @@ var courses = map[string]course{
 // slowRequest outlasts the wait of one run, and ends before the operator's next round.
 const slowRequest = 100 * time.Second
 
-// request is a create that the service took under a token.
+// request is a create that the service took under a token, or an update that it accepted.
 type request struct {
 	name, token, typ, nonce string
 	params                  map[string]string
@@ -56,6 +58,7 @@ type request struct {
 	state                   resource.RequestState
 	object                  *object // nil while it has made nothing
 	err                     error
+	disclosed               bool // a run has warned that it continues without the success of this request
 }
 
 // tokenProvider is the provider of a type with client tokens. It answers as the Cloud Control provider does.
@@ -189,7 +192,7 @@ func (x *run) finish(r *request, tags resource.Tags, lag bool) {
 	case r.err != nil:
 	case r.how.invalid:
 		r.err = x.failure(resource.Rejected, "create", errors.New("a setting is invalid"))
-	case r.how.half:
+	case r.how.half, r.how.unstable:
 		r.err = x.failure(resource.Uncertain, "create", errors.New("it did not stabilise"))
 		if r.how.untagged {
 			r.object.last().tags = map[string]string{}
