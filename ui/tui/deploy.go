@@ -82,7 +82,9 @@ func (s *stackPlan) whyOutdated() string {
 func (s *planScreen) askDeploy() {
 	sending := s.sending()
 	if len(sending) == 0 {
-		s.tell(s.whyNothingIsSent())
+		if !s.pointToOpenRename() {
+			s.tell(s.whyNothingIsSent())
+		}
 		return
 	}
 	ticked := lists.Map(sending, (*stackPlan).chosenRows)

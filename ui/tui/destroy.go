@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -28,21 +27,6 @@ func (r *review) startsTicked(it *plan.Item) bool { return it.Routine() || r.con
 
 // isDestroy reports whether the screen's plans destroy their stacks.
 func (s *planScreen) isDestroy() bool { return s.stacks[0].destroysStack() }
-
-// addDestroyed adds each resource of a row that a destroy would send, so that no fold hides a loss of data.
-func (s *planScreen) addDestroyed(byClass *[describe.Unchanged]sentPart, e *describe.Entry) {
-	for _, resource := range lists.Filter(e.All(), s.isSent) {
-		listed := s.sentLine(resource, resource.Class)
-		listed.name = resource.Name
-		if it := resource.Item(); resource.Class == describe.LosesData && nameToType(it.ExistingID(), "") == "" {
-			listed.what = resource.Noun + ": " + resource.Change // With a URL or an ARN, each loss would take four lines.
-		}
-		part := &byClass[resource.Class]
-		part.count++
-		part.items = append(part.items, resource.Item())
-		part.lines = append(part.lines, listed)
-	}
-}
 
 // nameToConfirmStacks is what the user types to empty some stacks: the app's name in a destroy of several, and otherwise their names.
 func (s *planScreen) nameToConfirmStacks(stacks []string) string {

@@ -18,7 +18,7 @@ func TestDestroyingAnAppTakesOneTypedConfirmation(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.appWithData()
 		u := w.open("").press("X").picture("destroy").press("D").picture("destroy-question")
-		u.press("Y").sees("LOSES DATA 3", "/shop/pay", "/shop/cart", "shop-stock", "type shop").types("api").refused("enter").sent()
+		u.press("Y").sees("LOSES DATA 3", "PayLogs", "CartLogs", "Stock", "type shop").types("api").refused("enter").sent()
 		u.press("esc Y").enters("shop").sent("DeleteLogGroup", "DeleteLogGroup", "DeleteRole", "DeleteTable")
 		u.sees("destroyed: 4 resources deleted, 1 retained").picture("destroy-done")
 	})
@@ -27,7 +27,7 @@ func TestDestroyingAnAppTakesOneTypedConfirmation(t *testing.T) {
 func TestAnUntickedLossIsLeftOutOfADestroy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", table("Stock", "id"), logs("PayLogs", 7), with(retain, table("Users", "id")))
-		u := w.open("").press("X").on("Stock").press("space r D").sees("LOSES DATA 1").seesNo("shop-stock")
+		u := w.open("").press("X").on("Stock").press("space r D").sees("LOSES DATA 1").seesNo("all items lost")
 		u.press("Y").enters("shop").sent("DeleteLogGroup").sees("1 resource deleted, 1 retained, 1 left")
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -133,16 +134,16 @@ func place(name string, parts ...widget.Span) widget.Line {
 	return out
 }
 
-// scope names the region, and the account where there is room.
+// scope names the account and Region of the screen's stack.
 func (v *view) scope() widget.Span {
-	switch {
-	case v.stack.IsZero():
+	if v.stack.IsZero() {
 		return dim("")
-	case v.canvas.Width < widget.TwoPanes:
-		return dim(v.stack.Scope.Region)
 	}
 	return dim(where(v.stack))
 }
+
+// someScopes lists the first few different accounts and Regions, and counts the rest.
+func someScopes(scopes []string) string { return words.Some(lists.Unique(scopes), 3) }
 
 // shortPath is relative to the working folder where the file is inside it.
 func (m *model) shortPath(path string) string {

@@ -193,8 +193,9 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 		f.Message = line(message)
 		f.Urgent = true
 	}
-	if f.Message.Spans == nil && v.command != "" {
-		f.Message = line(dim("same as: " + v.command))
+	sameAs := line(dim("same as: " + v.command))
+	if f.Message.Spans == nil && v.command != "" && m.canvas.FitsMessage(sameAs) { // y copies a longer command.
+		f.Message = sameAs
 	}
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
 		urgent(warn("The team store cannot be reached. Showing its state as of " + m.clock(c.AsOf) + ": " + c.Problem))

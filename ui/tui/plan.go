@@ -36,14 +36,15 @@ type planScreen struct {
 	listing listing
 	wayBack wayBack // of a rollback that is one of several
 
-	planSet  *prepare.PlanSet // nil until the first plans are there
-	whole    *describe.Review
-	stacks   []*stackPlan
-	stackOf  map[*describe.Stack]*stackPlan
-	rowOf    map[*describe.Entry]*planRow // made on first use
-	units    units
-	revision int    // of the ticks
-	tally    *tally // of that revision; made on first use
+	planSet   *prepare.PlanSet // nil until the first plans are there
+	whole     *describe.Review
+	stacks    []*stackPlan
+	stackOf   map[*describe.Stack]*stackPlan
+	rowOf     map[*describe.Entry]*planRow // made on first use
+	units     units
+	confirmed renameAnswer
+	revision  int    // of the ticks
+	tally     *tally // of that revision; made on first use
 }
 
 // stackPlan is one stack of a planScreen. It has all that concerns a row.
@@ -159,7 +160,7 @@ func (s *planScreen) frame() widget.Frame {
 	}
 	s.stack = st.stack
 	f.Title = s.title()
-	f.Place = place(st.stack.Name, s.scope(), plain(widget.CutMiddle(s.shortPath(st.plan.Template.Path), s.canvas.Width/3)))
+	f.Place = place(st.stack.Name, s.scope(), plain(st.templateShown()))
 	if s.ofApp() {
 		f.Place = place(s.whole.App, plain(s.stacksShown()), s.scope())
 	} else if st.outside > 0 {
@@ -172,6 +173,13 @@ func (s *planScreen) frame() widget.Frame {
 		f.Count = s.counted().String()
 	}
 	return f
+}
+
+// templateShown returns the path of the template, shortened to leave room for the account, Region and status.
+func (s *stackPlan) templateShown() string {
+	const scopeAndStatus, shortest = 52, 12
+	room := s.canvas.Width - scopeAndStatus - widget.Width(s.stack.Name)
+	return widget.CutMiddle(s.shortPath(s.plan.Template.Path), max(room, shortest))
 }
 
 // stacksShown names the only stack of an app, or counts them.
@@ -272,7 +280,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	if wait := s.selection.Waits[it]; wait.For != "" {
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(dim(s.whyWaits(it, wait)))})
 	}
-	if s.startsTicked(it) && !s.ticked[it] {
+	if s.startsTicked(it) && !s.ticked[it] && !asksAboutRename(r.Entry) {
 		why := "you left it out, or it changed after you ticked it"
 		if s.was[it] != "" {
 			why = "this is not the change that you ticked"
@@ -287,13 +295,16 @@ func (s *stackPlan) detail() (d widget.Detail) {
 }
 
 // whyWaits says why a ticked item would not be sent, and how to send it.
-func (r *review) whyWaits(it *plan.Item, wait plan.Wait) string {
-	if wait.For == r.heldBy {
+func (s *stackPlan) whyWaits(it *plan.Item, wait plan.Wait) string {
+	if row := s.openRenameOf(wait.LeftOut); row != nil {
+		return "This change waits until you answer whether " + row.Label + " was renamed."
+	}
+	if wait.For == s.heldBy {
 		return "Its stack comes after " + wait.For + ", which is not sent. To send it anyway, untick it and tick it again."
 	}
-	why := r.names.In(r.plan.WhyHeld(it, wait.For).String())
+	why := s.names.In(s.plan.WhyHeld(it, wait.For).String())
 	if wait.LeftOut != wait.For {
-		why += " That waits for " + r.names.Of(wait.LeftOut) + "."
+		why += " That waits for " + s.names.Of(wait.LeftOut) + "."
 	}
 	if canSplit := !it.Removal && !slices.Contains(it.RunsAfter(), wait.For); canSplit {
 		why += " To send it alone, untick it and tick it again."
@@ -347,6 +358,7 @@ func (s *planScreen) keys() widget.Keys {
 // rowKeys act on the row under the cursor, or on its stack. D and U act on all stacks.
 func (s *stackPlan) rowKeys() widget.Keys {
 	it := s.item()
+	row := current[*planRow](&s.view)
 	wait := s.waiting()
 	noTick := cmp.Or(wait, s.whyNoTick(it))
 	var foldWord string
@@ -354,7 +366,8 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		foldWord = "fold"
 	}
 	return slices.Concat(choiceKeys(s.rowChoices(), wait), widget.Keys{
-		{Names: "space", Word: "tick", Help: "tick or untick, move down", Effect: widget.Chooses, Off: noTick, Do: s.toggle},
+		widget.Key{Names: "space", Word: "tick", Help: "tick or untick, move down", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.
+			InFooterIf(row == nil || !asksAboutRename(row.Entry)),
 		widget.Key{Names: "A", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.OffIf(s.ticked[it], "It is ticked."),
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},

@@ -50,7 +50,7 @@ func TestAFilterHidesRowsButNotTicks(t *testing.T) {
 func TestTheCommandLeavesOutWhatWaitsForAnUntickedRow(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"), api("Api", origin))
-		w.open("shop.yaml").on("PayRole").press("space").sees("--only Api --yes").press("D").sees("LEFT OUT TOGETHER 1 with PayRole PayFn").press("Y").sent("CreateApi")
+		w.open("shop.yaml").on("PayRole").press("space").size(200, 50).sees("--only Api --yes").press("D").sees("LEFT OUT TOGETHER 1 with PayRole PayFn").press("Y").sent("CreateApi")
 	})
 }
 

@@ -15,7 +15,7 @@ func (s *stackPlan) moveChoices(it *plan.Item) []choice {
 	var choices []choice
 	for _, m := range it.LooksMoved {
 		c := choice{number: len(choices) + 1, name: "it is a rename", effect: "keeps the " + noun + ", unless an edit replaces it",
-			do: func() { s.replanMoving(m.From.String() + "=" + m.To.String()) }}
+			do: func() { s.confirmRename(s.outline.Entry(it), m.Move) }}
 		if m.BetweenStacks() {
 			c.name = "it has moved"
 		}
@@ -36,21 +36,17 @@ func (s *stackPlan) moveChoices(it *plan.Item) []choice {
 	switch old := slices.IndexFunc(both, func(other *plan.Item) bool { return other.Action == action.Delete || other.LeavesData }); {
 	case describe.AsksAboutMove(it):
 		another.effect = "plans again as if nothing had moved"
-		another.do = func() { s.replanMoving(plan.MoveNone) }
+		another.do = func() { s.replanWith(command.Once{Moves: []string{plan.MoveNone}}) }
 		choices = append(choices, another)
 	case old >= 0 && len(both) == 2:
-		another.effect = "creates one, and deletes " + both[old].ExistingID()
+		another.effect = "creates one, and deletes " + s.nameOf(both[old])
 		if both[old].LeavesData {
-			another.effect = "creates an empty one; " + both[old].ExistingID() + " stays behind"
+			another.effect = "creates an empty one; " + s.nameOf(both[old]) + " stays behind"
 		}
 		another.do = func() { s.tickReplacing(both[old], both) }
 		choices = append(choices, another)
 	}
 	return append(choices, choice{number: 0, name: "later", effect: "leaves out all related changes", do: func() { s.setTicks(both, false) }})
-}
-
-func (s *stackPlan) replanMoving(value string) {
-	s.replanWith(command.Once{Moves: []string{value}})
 }
 
 // goToNewMove puts the cursor on the resource that the user has just kept, since the row that it was on is gone.
@@ -66,9 +62,13 @@ func (s *stackPlan) goToNewMove(old *plan.Plan) {
 	}
 }
 
-// tickReplacing ticks a delete with the create that takes its place. Data still has to be named.
+// tickReplacing ticks a delete with the create that takes its place, and what follows from them. Data still has to be named.
 func (s *stackPlan) tickReplacing(old *plan.Item, both []*plan.Item) {
-	tick := func() { s.setTicks(both, true) }
+	tick := func() {
+		for _, it := range both {
+			s.tickEntries(s.outline.Entry(it).All(), true)
+		}
+	}
 	if !needsName(old) {
 		tick()
 		return

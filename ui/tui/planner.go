@@ -101,6 +101,7 @@ func (s *planScreen) replan(makePlans planner) {
 		}
 		<-saved
 		plans := reviewed{planSet: r, whole: describe.NewReview(describe.PlanSetOf(r, r.Selected()))}
+		plans.whole.HideGeneratedIDs()
 		plans.whole.UseOwnNames(ctx, s.app)
 		for i, step := range r.Planned() {
 			own, err := readReview(ctx, s.app, step.Change, plans.whole.Stacks[i])
@@ -158,6 +159,7 @@ func (s *planScreen) show(plans reviewed) {
 			st.carryTicks(old[i].review, moved)
 		}
 	}
+	s.confirmed = renameAnswer{}
 	s.home.refresh()
 }
 

@@ -19,7 +19,8 @@ import (
 // dangerous one.
 func (s *planScreen) askAbout(sending []*stackPlan) *question {
 	first := sending[0]
-	q := &question{verb: first.verb(), title: s.questionTitle(sending), facts: s.circumstances(sending, "")}
+	q := &question{verb: first.verb(), title: s.questionTitle(sending), facts: s.circumstances(sending)}
+	q.where = someScopes(lists.Map(sending, (*stackPlan).destination))
 	var toType []string
 	for _, st := range sending {
 		owner := st.plan.Template.Displaces
@@ -41,7 +42,7 @@ func (s *planScreen) askAbout(sending []*stackPlan) *question {
 	first.spellCommand()
 	s.confirm(q)
 	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, first.stack), nil },
-		func(arn string, _ error) { q.facts = s.circumstances(sending, arn[strings.LastIndex(arn, ":")+1:]) })
+		func(arn string, _ error) { q.where += labelled(", as ", arn[strings.LastIndex(arn, ":")+1:]) })
 	return q
 }
 
@@ -67,12 +68,8 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 // listSent fills a question with what would be sent, the dangers apart from the rest.
 func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 	var byClass [describe.Unchanged]sentPart
-	add := s.addSent
-	if s.isDestroy() {
-		add = s.addDestroyed
-	}
 	for _, e := range s.whole.Edits() {
-		add(&byClass, e)
+		s.addSent(&byClass, e)
 	}
 	var all []listedEntry
 	for _, part := range byClass {
@@ -87,12 +84,17 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 			titled(&q.dangers, roleOf(c), s.headingOf(c), part.count, lines)
 			continue
 		}
-		titled(&q.rest, roleOf(c), s.headingOf(c), part.count, lines)
+		brief := lines
 		summary := append(byType(part.items), line(dim("    x lists them")))
 		if (c == describe.Ordinary || isExpected) && len(summary) < len(part.lines) {
-			lines = summary
+			brief = summary
 		}
-		titled(&q.brief, roleOf(c), s.headingOf(c), part.count, lines)
+		if s.isPlainHeading(c) && len(part.lines) == len(all) && !s.hasSplits() {
+			q.rest, q.brief = lines, brief
+			continue
+		}
+		titled(&q.rest, roleOf(c), s.headingOf(c), part.count, lines)
+		titled(&q.brief, roleOf(c), s.headingOf(c), part.count, brief)
 	}
 	for _, row := range s.whole.Guards() {
 		if slices.Contains(sending, s.stackOf[row.Stack]) {
@@ -117,16 +119,21 @@ type sentPart struct {
 	items []*plan.Item
 }
 
-// addSent adds what would be sent of one row. That is one line, unless only a part goes, or the parts needed ticks of their own.
+// addSent adds what would be sent of one row. That is the plan's row, unless only some of its resources are sent.
+// A row never hides a loss of data, because a loss either has its own row or is named in the text of a rename.
 func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.Entry) {
 	sent := lists.Filter(e.All(), s.isSent)
 	if len(sent) == 0 {
 		return
 	}
 	own := lists.Filter(e.Resources(), s.isSent)
-	class := e.Class
-	if len(own) == 0 { // Its followers alone are no danger.
-		class = describe.Ordinary
+	class := describe.Ordinary // Its followers alone are no danger.
+	for _, resource := range own {
+		class = min(class, resource.Class)
+	}
+	isWhole := len(own) == len(e.Items)
+	if isWhole {
+		class = e.Class
 	}
 	part := &byClass[class]
 	part.items = append(part.items, lists.Map(sent, (*describe.Entry).Item)...)
@@ -135,22 +142,14 @@ func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.
 	} else {
 		part.count += len(sent)
 	}
-	var tickedParts []listedEntry // the parts of one edit that needed ticks of their own
-	for _, resource := range own {
-		if e.Kind == describe.OneEdit && !resource.Item().Routine() {
-			tickedParts = append(tickedParts, s.sentLine(resource, class))
-		}
-	}
-	wholeRow := len(own) == len(e.Items) && (e.Kind == describe.OneResource || e.Item().Routine()) && len(e.Renames) == 0
 	switch {
-	case wholeRow:
+	case isWhole:
 		listed := s.sentLine(e, class)
-		listed.what += counted("; %d more change with it", len(sent)-len(own))
+		isCounted := e.Kind == describe.SameChange && len(sent) == len(own) // by its name, such as "4 roles"
+		if !isCounted && len(sent) > 1 {
+			listed.what += " (" + words.Count(len(sent), "resource") + ")"
+		}
 		part.lines = append(part.lines, listed)
-		part.lines = append(part.lines, tickedParts...)
-	case len(tickedParts) > 0:
-		tickedParts[0].what += counted("; %d more change with it", len(sent)-len(tickedParts))
-		part.lines = append(part.lines, tickedParts...)
 	case e.Kind == describe.SameChange && len(own) > 1:
 		listed := s.sentLine(e, class)
 		listed.name = fmt.Sprint(len(own), " of ", e.Name)
@@ -158,20 +157,15 @@ func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.
 	default:
 		for _, resource := range sent {
 			listed := s.sentLine(resource, class)
-			listed.name = resource.Name
+			listed.name = resource.ShortName()
 			part.lines = append(part.lines, listed)
 		}
 	}
 	s.addReplacement(byClass, e)
 }
 
-// sentLine also has the name in AWS of what needed a tick of its own.
 func (s *planScreen) sentLine(e *describe.Entry, class describe.Class) listedEntry {
-	what := e.Says()
-	if it := e.Item(); !it.Routine() {
-		what = e.Noun + " " + words.Join(": ", it.ExistingID(), unlessSame(e.Change, it.ExistingID()))
-	}
-	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, what}
+	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, e.SaysOnceApproved()}
 }
 
 // addReplacement adds the replacement that the user has allowed an update to turn into. Such a resource is never within another row.
@@ -200,6 +194,10 @@ func byType(items []*plan.Item) (out widget.Text) {
 	return out
 }
 
+func (s *planScreen) hasSplits() bool {
+	return slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return len(st.split()) > 0 })
+}
+
 // splitWarning names what a tick by hand sends without the rest of its change.
 func (s *stackPlan) splitWarning() (out widget.Text) {
 	split := s.split()
@@ -215,9 +213,11 @@ func (s *stackPlan) qualified(it *plan.Item) string {
 	return s.whole.Qualified(s.outline, s.nameOf(it))
 }
 
-// circumstances are the facts below the list of a question. user is "" until AWS has said who the credentials belong to.
-func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Text {
-	out := leftOut(s.stacks...)
+func (s *stackPlan) destination() string { return whereExactly(s.stack) }
+
+// circumstances are the facts below the list of a question.
+func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
+	out := s.leftOut()
 	if len(sending) > 1 {
 		order := strings.Join(lists.Map(sending, (*stackPlan).path), ", ")
 		if s.app.Planner.Overlap(stepsOf(sending)) {
@@ -225,12 +225,10 @@ func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Tex
 		}
 		out.Fact("order", order+"; it stops after a stack that fails")
 	}
-	for _, same := range lists.GroupBy(sending, func(st *stackPlan) string { return whereExactly(st.stack) }) {
-		where := whereExactly(same[0].stack) + labelled(", as ", user)
-		if len(same) < len(sending) {
-			where += ": " + some(lists.Map(same, (*stackPlan).path))
+	if byScope := lists.GroupBy(sending, (*stackPlan).destination); len(byScope) > 1 {
+		for _, same := range byScope {
+			out.Fact("stacks", some(lists.Map(same, (*stackPlan).path))+" in "+same[0].destination())
 		}
-		out.Fact("where", where)
 	}
 	if !s.ofApp() {
 		out.Fact("template", s.shortPath(sending[0].plan.Template.Path))
@@ -240,7 +238,7 @@ func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Tex
 			out.Fact("parameters", s.whole.Qualified(st.outline, plan.Assignments(set, set.Keys())))
 		}
 	}
-	for _, note := range s.whole.NotesOf(describe.News, describe.Explains) {
+	for _, note := range slices.DeleteFunc(s.whole.NotesOf(describe.News, describe.Explains), describe.Note.IsAboutUploads) {
 		out.Fact("note", s.noteText(note))
 	}
 	out.Fact("not compared", s.whole.Unread.What())
@@ -248,25 +246,55 @@ func (s *planScreen) circumstances(sending []*stackPlan, user string) widget.Tex
 	return out
 }
 
-// leftOut names what is not ticked, and what is held back together with it.
-func leftOut(stacks ...*stackPlan) (out widget.Text) {
-	var left []string
-	var together widget.Text
-	waiting := 0
-	for _, st := range stacks {
-		left = append(left, lists.Map(st.itemsWhere(func(it *plan.Item) bool { return st.omits(it) && !st.waits(it) }), st.qualified)...)
-		for _, same := range lists.GroupBy(st.itemsWhere(st.waits), func(it *plan.Item) string { return st.selection.Waits[it].LeftOut }) {
-			cause := st.selection.Waits[same[0]].LeftOut
-			if cause != st.heldBy {
-				cause = st.whole.Qualified(st.outline, st.names.Of(cause))
-			}
-			together.Pair(plain(" with "+cause), 12, plain(st.someOf(same)))
-			waiting += len(same)
+// omission is a row of the plan that is not sent, or one such resource of a row that is sent in part.
+type omission struct {
+	name     string
+	waitsFor string // "" unless all of it is ticked
+}
+
+func (s *planScreen) omissions() (out []omission) {
+	for _, row := range s.whole.Edits() {
+		unsent := slices.DeleteFunc(row.All(), s.isSent)
+		if len(unsent) == len(row.All()) {
+			out = append(out, omission{s.whole.Qualified(row.Stack, row.Label), s.awaitedBy(row)})
+			continue
+		}
+		for _, e := range unsent {
+			out = append(out, omission{s.whole.Qualified(e.Stack, e.ShortName()), s.awaitedBy(e)})
 		}
 	}
-	if len(left) > 0 {
-		out.Fact(fmt.Sprint("LEFT OUT ", len(left)), some(left)+": listed again next time")
+	return out
+}
+
+// awaitedBy names the unticked resource that holds a row back. It returns "" unless all of the row's resources wait.
+func (s *planScreen) awaitedBy(row *describe.Entry) string {
+	if slices.ContainsFunc(row.Resources(), func(e *describe.Entry) bool { return !s.stackOf[e.Stack].waits(e.Item()) }) {
+		return ""
+	}
+	st := s.stackOf[row.Stack]
+	cause := st.selection.Waits[row.Item()].LeftOut
+	if cause == st.heldBy {
+		return cause
+	}
+	return s.whole.Qualified(st.outline, st.names.Of(cause))
+}
+
+// leftOut names the rows that are not ticked, and the rows that are held back together with them.
+func (s *planScreen) leftOut() (out widget.Text) {
+	var together widget.Text
+	waiting := 0
+	for _, same := range lists.GroupBy(s.omissions(), func(o omission) string { return o.waitsFor }) {
+		rows := some(lists.Map(same, func(o omission) string { return o.name }))
+		if same[0].waitsFor == "" {
+			out.Fact(fmt.Sprint("LEFT OUT ", len(same)), rows+": listed again next time")
+			continue
+		}
+		together.Pair(plain(" with "+same[0].waitsFor), 12, plain(rows))
+		waiting += len(same)
 	}
 	titled(&out, theme.Warn, "LEFT OUT TOGETHER", waiting, together)
+	for _, row := range s.openRenames() {
+		out.Say(theme.Warn, "Was "+row.Label+" renamed? Go back to answer.")
+	}
 	return out
 }

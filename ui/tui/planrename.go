@@ -3,9 +3,6 @@ package tui
 import (
 	"slices"
 
-	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -24,7 +21,7 @@ func (s *stackPlan) rowChoices() []choice {
 // renameChoices are the answers for a construct that seems renamed. Each answer is for all of the construct's parts.
 func (s *stackPlan) renameChoices(row *describe.Entry) (choices []choice) {
 	for _, rename := range row.Renames {
-		c := choice{number: len(choices) + 1, name: "it is a rename", do: func() { s.answerRename(row, rename) },
+		c := choice{number: len(choices) + 1, name: "it is a rename", do: func() { s.confirmRename(row, rename.Moves...) },
 			effect: "keeps the " + row.Noun + "; a part is replaced only if it must be"}
 		if len(row.Renames) > 1 {
 			c.name = "keep it"
@@ -38,20 +35,6 @@ func (s *stackPlan) renameChoices(row *describe.Entry) (choices []choice) {
 			effect: "removes " + row.Name + ", and creates the new " + row.Noun},
 		choice{number: 0, name: "later", do: func() { s.tickEntries(row.All(), false) },
 			effect: "leaves out all related changes"})
-}
-
-// answerRename plans again with the moves of a rename.
-func (s *stackPlan) answerRename(row *describe.Entry, rename describe.Rename) {
-	s.renamed = row.Items
-	values := lists.Map(rename.Moves, func(m record.Move) string { return m.From.String() + "=" + m.To.String() })
-	s.replanWith(command.Once{Moves: values})
-}
-
-// isCoveredByRename reports whether a delete is ticked because the user has confirmed a rename. That is so for the old
-// copy of a part that the rename creates again, such as an inline policy. before is the same delete in the last plan.
-func (s *stackPlan) isCoveredByRename(it, before *plan.Item, old *review) bool {
-	wasApproved := old.ticked[before] || slices.Contains(old.renamed, before)
-	return wasApproved && s.outline.Entry(it).Recreated && sameChange(before, it)
 }
 
 // tickEntries ticks or unticks resources, in whichever stacks they are.

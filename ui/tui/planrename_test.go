@@ -71,7 +71,7 @@ func TestRenamingAFunctionIsOneQuestion(t *testing.T) {
 				if c.code != "pass" {
 					calls = append(calls, "UpdateFunctionCode")
 				}
-				u.press("D").sees("DELETES OR REPLACES", "Report's policy").press("Y").finish().sent(calls...)
+				u.press("D").sees("DELETES OR REPLACES", "replaces its policy").press("Y").finish().sent(calls...)
 				w.open(".").sees("Nothing to change")
 			})
 		})
@@ -106,7 +106,22 @@ func TestDecliningARenameAsksForTheNameOfEachLoss(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkFunction("Report", "pass", "Name"), cdkFunction("Daily", "pass", "Name"))
 		u.sees("LogGroup: all log events lost").press("2").sees("To confirm, type Report/LogGroup")
-		u.enters("Report/LogGroup").sees("1 of 1 ticked").press("D").sees("Daily", "5 more change").press("Y").finish()
+		u.enters("Report/LogGroup").sees("1 of 1 ticked").press("D").sees("not renamed to Daily", "all log events lost").press("Y").finish()
+		w.open(".").sees("Nothing to change")
+	})
+}
+
+func TestHintsLeadToARenamesQuestionAndItsAnswerTicksEveryPart(t *testing.T) {
+	app := func(path string) []string {
+		permission := cdkResource("Nightly/AllowEventRuleShop"+cdkID(path), "Lambda::Permission",
+			"Action: 'lambda:InvokeFunction', Principal: events.amazonaws.com, FunctionName: !Ref "+cdkID(path))
+		return append(cdkFunction(path, "pass", "Name"), permission)
+	}
+	inWorld(t, func(w *world) {
+		u := w.edited(app("Report"), app("Daily")).seesNo("space tick")
+		u.press("0 G").refused("D").sees("Was Report renamed?", ">[ ] - Report")
+		u.press("1").settle().sees("1 of 1 ticked").press("r").sees("1 of 1 ticked")
+		u.press("D").seesNo("LEFT OUT").press("Y").finish()
 		w.open(".").sees("Nothing to change")
 	})
 }

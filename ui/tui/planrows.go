@@ -72,7 +72,24 @@ func (s *planScreen) rows() []widget.Row {
 	news := s.whole.NotesOf(describe.News)
 	warnings := lists.Map(lists.Filter(news, func(n describe.Note) bool { return n.Warns }), s.noteRow)
 	notes := lists.Map(lists.Filter(news, func(n describe.Note) bool { return !n.Warns }), s.noteRow)
-	return slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
+	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
+	return s.withoutLoneHeading(rows)
+}
+
+// withoutLoneHeading removes the heading of the ordinary rows if there is no other heading to set them apart from.
+func (s *planScreen) withoutLoneHeading(rows []widget.Row) []widget.Row {
+	isHeading := func(row widget.Row) bool { return row.Key == "" }
+	isOnlyOrdinary := len(s.whole.Sections) == 1 && s.isPlainHeading(s.whole.Sections[0].Class)
+	isByClass := !s.listing.runOrder && s.staleCount() == 0
+	if isOnlyOrdinary && isByClass && len(lists.Filter(rows, isHeading)) == 1 {
+		return slices.DeleteFunc(rows, isHeading)
+	}
+	return rows
+}
+
+// isPlainHeading reports whether the heading of a class says nothing by itself. In a destroy, every heading does.
+func (s *planScreen) isPlainHeading(c describe.Class) bool {
+	return c == describe.Ordinary && !s.isDestroy()
 }
 
 // noteRow lets a warning take the whole width and all the lines that it needs, because its reason and its remedy come last.
@@ -150,6 +167,11 @@ func needsNoName(row widget.Row) bool {
 	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !needsName(r.Item())
 }
 
+func isRenameQuestion(row widget.Row) bool {
+	r, isResource := row.Data.(*planRow)
+	return isResource && asksAboutRename(r.Entry)
+}
+
 func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []widget.Row {
 	hint := classStyles[c].hint
 	if c == describe.LosesData && slices.ContainsFunc(rows, needsNoName) {
@@ -157,6 +179,8 @@ func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []w
 	}
 	switch {
 	case s.whole.IsForecast(): // The hints are about ticks.
+		hint = ""
+	case slices.ContainsFunc(rows, isRenameQuestion): // The user should answer the question, not confirm the delete.
 		hint = ""
 	case c == describe.LosesData && s.isDestroy():
 		hint = "you confirm all at once"
@@ -232,11 +256,11 @@ func (s *planScreen) restRows() []widget.Row {
 	if s.listing.unchanged { // They have their own rows then.
 		idle = ""
 	}
-	text := words.Join("; ", idle, s.whole.Rest(s.quietNotes()))
+	text := words.Join("; ", idle, describe.CountNotes(s.quietNotes()))
 	if text == "" {
 		return nil
 	}
-	row := widget.Row{Key: "rest", Role: theme.Dim, Mark: "    =", Text: text, Data: &restRow{}}
+	row := widget.Row{Key: "rest", Role: theme.Dim, Mark: "    =", Text: text, OneLine: true, Data: &restRow{}}
 	if slices.ContainsFunc(s.quietNotes(), describe.Note.IsAppWarning) {
 		row.Aside = widget.Aside{Role: theme.Dim, Full: "press G to read", Short: "press G"}
 	}
@@ -244,7 +268,7 @@ func (s *planScreen) restRows() []widget.Row {
 }
 
 func (s *planScreen) quietNotes() []describe.Note {
-	return s.whole.NotesOf(describe.Explains, describe.Repeats)
+	return slices.DeleteFunc(s.whole.NotesOf(describe.Explains, describe.Repeats), describe.Note.IsAboutUploads)
 }
 
 func (s *planScreen) restDetail() widget.Detail {
@@ -256,6 +280,7 @@ func (s *planScreen) restDetail() widget.Detail {
 	if s.whole.Size.Idle() > 0 && !s.listing.unchanged {
 		d.Lead.Say(theme.Plain, "x lists the resources that do not change.")
 	}
+	d.Facts.Fact("stacks", s.whole.IdleStacks())
 	for _, line := range s.whole.Parameters() {
 		d.Facts.Fact("parameters", line)
 	}
@@ -310,6 +335,8 @@ func (s *planScreen) box(e *describe.Entry) string {
 		return "   "
 	case !slices.ContainsFunc(e.All(), isLeftOut):
 		return tickedBox
+	case s.isOpenRename(e) && !slices.ContainsFunc(e.All(), s.isSent):
+		return emptyBox
 	case slices.ContainsFunc(e.Resources(), s.isTicked), slices.ContainsFunc(e.Followers, s.isSent):
 		return "[.]"
 	}

@@ -71,8 +71,6 @@ func (s *stackPlan) toggle() {
 		s.confirmParts(row.Entry, flip)
 	case on && needsName(it):
 		s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), flip)
-	case on && len(row.Items) > 1 && plainDelete(it):
-		s.askDeletes(row.Items, flip)
 	default:
 		flip()
 	}
@@ -94,10 +92,21 @@ func (s *stackPlan) splitIfHeld(it *plan.Item) {
 	s.tell(s.nameOf(it) + " is now sent without " + s.names.Of(wait.LeftOut) + ".")
 }
 
-// askDeletes asks for their number before several deletes are ticked at once.
-func (s *stackPlan) askDeletes(deletes []*plan.Item, tick func()) {
-	s.askName("Tick "+words.Count(len(deletes), "delete"), "Deletes "+s.someOf(deletes)+". Deletes that lose data must be ticked one by one.",
-		strconv.Itoa(len(deletes)), tick)
+// askDeletes ticks several deletes at once, after the user has typed the number of rows that they are in.
+func (s *stackPlan) askDeletes(deletes []*plan.Item) {
+	isAsked := map[*plan.Item]bool{}
+	for _, it := range deletes {
+		isAsked[it] = true
+	}
+	var rows []string
+	for _, row := range s.list.Rows() {
+		r, ok := row.Data.(*planRow)
+		if ok && row.Depth == 0 && slices.ContainsFunc(r.Items, func(it *plan.Item) bool { return isAsked[it] }) {
+			rows = append(rows, row.Name)
+		}
+	}
+	s.askName("Tick "+words.Count(len(rows), "row"), "Deletes "+some(rows)+". Deletes that lose data must be ticked one by one.",
+		strconv.Itoa(len(rows)), func() { s.setTicks(deletes, true) })
 }
 
 // cost says what a typed name consents to.
@@ -119,7 +128,8 @@ func cost(it *plan.Item) string {
 	return first
 }
 
-// tickAll ticks the ordinary rows in view. On a delete, or in a plan that only removes, it ticks the deletes that lose no data.
+// tickAll ticks the ordinary rows in view. On a delete, or in a plan that only removes, it ticks the deletes that lose no data,
+// except those of a suspected rename.
 func (s *stackPlan) tickAll() {
 	inView := func(match func(*plan.Item) bool) (items []*plan.Item) {
 		for _, row := range s.list.Rows() {
@@ -133,13 +143,16 @@ func (s *stackPlan) tickAll() {
 		}
 		return items
 	}
-	deletes := inView(plainDelete)
+	undecided := slices.Concat(lists.Map(s.openRenames(), func(row *describe.Entry) []*plan.Item { return row.Items })...)
+	deletes := inView(func(it *plan.Item) bool { return plainDelete(it) && !slices.Contains(undecided, it) })
 	harmless := inView(s.startsTicked)
 	switch {
 	case len(deletes) > 0 && !s.destroysStack() && (plainDelete(s.item()) || !s.plan.HasTemplate()):
-		s.askDeletes(deletes, func() { s.setTicks(deletes, true) })
+		s.askDeletes(deletes)
 	case len(harmless) == 0:
-		s.tell("All ordinary rows are ticked. Press space to tick each of the others.")
+		if !s.pointToOpenRename() {
+			s.tell("All ordinary rows are ticked. Press space to tick each of the others.")
+		}
 	default:
 		s.setTicks(harmless, true)
 	}
@@ -192,13 +205,17 @@ func (s *stackPlan) saveTicks() {
 func (s *stackPlan) carryTicks(old *review, moved bool) {
 	find := old.plan.Finder()
 	edited := old.plan.Template.SHA256 != s.plan.Template.SHA256
+	isRenamed := s.confirmed.isPlanned(s.stacks)
 	var lost []*plan.Item
 	for _, it := range s.itemsWhere((*plan.Item).CanRun) {
 		before := find(it.ID, it.Gen)
+		keepsRenameTick := old.byRename[before] && old.ticked[before] && sameChange(before, it)
 		switch {
-		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited: // it is new to the user, and starts like any row
-		case s.isCoveredByRename(it, before, old):
+		case keepsRenameTick, isRenamed && s.confirmed.covers(s.outline.Entry(it)):
 			s.ticked[it] = true
+			s.byRename[it] = true
+			delete(s.declined, it)
+		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited: // it is new to the user, and starts like any row
 		case moved && !sameChange(before, it): // the user has asked for this other change
 		case !sameChange(before, it):
 			s.ticked[it] = false
@@ -294,7 +311,7 @@ func (s *stackPlan) replacementCost(it *plan.Item) string {
 	if slices.Contains(it.ReplacementGrants(), plan.GrantUnguarded) {
 		unguarded = ", without the policies or the cfn-init of its template"
 	}
-	return fmt.Sprintf("If needed, deletes %s%s and creates a new one%s.", it.ExistingID(), data, unguarded)
+	return fmt.Sprintf("If needed, deletes the %s%s and creates a new one%s.", describe.Noun(it.Type), data, unguarded)
 }
 
 // chosenRows returns what D would send of the stack.

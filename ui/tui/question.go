@@ -19,6 +19,7 @@ type question struct {
 	dangers     widget.Text // come first, and must all have been on the screen
 	rest, facts widget.Text
 	brief       widget.Text   // replaces rest where that does not fit; may be nil
+	where       string        // the accounts and Regions, which stay in view; may be ""
 	typed       string        // must be typed after Y; "" for nothing
 	refusal     func() string // why the answer cannot be yes at the moment
 	yes         func()
@@ -56,27 +57,36 @@ func (q *question) frame() widget.Frame {
 	}
 	f.Text = slices.Concat(q.dangers, rest)
 	f.Text.Section("", q.facts)
-	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]")).With(q.buttons...)
-	if why := q.refusal(); why != "" {
-		buttons = line(warn(why))
-	}
-	f.Pinned = widget.Text{{}, buttons}
+	f.Pinned = q.pinned()
 	return f
+}
+
+// pinned returns the lines that stay in view below the text. An open field shows its own keys instead of the buttons.
+func (q *question) pinned() widget.Text {
+	out := widget.Text{{}}
+	out.Fact("where", q.where)
+	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]")).With(q.buttons...)
+	switch why := q.refusal(); {
+	case why != "":
+		buttons = line(warn(why))
+	case q.field != nil:
+		buttons = line()
+	}
+	return append(out, buttons)
 }
 
 // fits reports whether the whole question is in view without scrolling.
 func (q *question) fits() bool {
-	room := q.canvas.Height - 7 // the frame, the buttons and the gaps
+	const frameAndGap = 5
+	room := q.canvas.Height - frameAndGap - len(q.pinned().Wrap(q.canvas.Width-2))
 	return len(q.rest) <= room && len(slices.Concat(q.dangers, q.rest, q.facts).Wrap(q.canvas.Width-2)) <= room
 }
 
+// keys puts a key in the footer only if no button shows it.
 func (q *question) keys() widget.Keys {
-	keys := append(widget.Keys{{Names: "Y", Word: q.verb, Help: "yes, do it", Effect: widget.Acts, Do: q.yes}}, q.other...)
+	keys := append(widget.Keys{{Names: "Y", Help: "yes, do it", Effect: widget.Acts, Do: q.yes}}, q.other...)
 	for i, k := range keys {
 		keys[i].Do = func() { q.answer(k.Do) }
-		if q.refusal() != "" { // The footer does not offer what would be refused.
-			keys[i].Word = ""
-		}
 	}
 	for _, name := range []string{"w", "r", "R"} { // refusals name these keys of the screen below
 		if q.refusal() != "" {
@@ -84,7 +94,7 @@ func (q *question) keys() widget.Keys {
 		}
 	}
 	return append(keys,
-		widget.Key{Names: "enter esc q n N", Word: "go back", Help: "no, go back", Do: q.back},
+		widget.Key{Names: "enter esc q n N", Word: "go back", Help: "no, go back", Do: q.back}.InFooterIf(q.refusal() != ""),
 		q.foldKey(""),
 		widget.Key{Names: "y", Off: "Press capital Y to " + q.verb + "."},
 		widget.Key{Names: "?", Word: "help", Help: "help", Do: q.openHelp})

@@ -93,12 +93,19 @@ func (e *editResult) word() string {
 	return stageWords[e.stage]
 }
 
+func (e *editResult) text() string {
+	if e.stage == describe.StageDone && !e.inPart {
+		return e.SaysOnceApproved()
+	}
+	return e.SaysWithNoun()
+}
+
 func (s *series) resultRows() []widget.Row {
 	return lists.Map(s.results, func(e *editResult) widget.Row {
 		role := stageRoles[e.stage]
 		return widget.Row{Key: e.Key, Role: role, Change: outcomeRole(e.Sign, e.stage),
 			Mark: e.stage.Mark() + " " + (e.Sign + " ")[:2], Place: s.review.Where(e.Entry), Name: e.Label,
-			Text: e.SaysWithNoun(), Aside: widget.Aside{Role: cmp.Or(role, theme.Dim), Full: e.word(), Short: e.word()},
+			Text: e.text(), Aside: widget.Aside{Role: cmp.Or(role, theme.Dim), Full: e.word(), Short: e.word()},
 			Urgent: e.stage < describe.StageRunning, Data: e}
 	})
 }
@@ -106,7 +113,8 @@ func (s *series) resultRows() []widget.Row {
 func (r *runScreen) resultFrame() widget.Frame {
 	s := r.series
 	f := widget.Frame{Title: "Result", Count: s.review.CountStacks(), Detail: r.resultDetail(), Diff: true, Status: dim("took " + s.took())}
-	f.Place = place(s.review.App, s.ending(r), r.scope())
+	f.Place = place(s.review.App, s.ending(r))
+	r.addScope(&f, someScopes(lists.Map(s.runs, func(run *seriesRun) string { return where(run.stack) })))
 	f.Banner = outputsBanner(s.outputs())
 	if causes := s.causes(); len(causes) > 0 {
 		f.Banner = widget.Detail{Title: "Cause", Lead: causes}
@@ -128,7 +136,7 @@ func (s *series) causes() (out widget.Text) {
 }
 
 func (s *series) ending(shown *runScreen) widget.Span {
-	done := s.review.Part(s.hasDone)
+	done := s.review.Completed(s.hasDone)
 	hasFailed := func(r *seriesRun) bool { return r.failure != nil || r.story.Cause != nil }
 	switch {
 	case s.complete() && shown.leavesRelease():

@@ -34,7 +34,7 @@ type review struct {
 	chosen     map[*plan.Item]bool   // ticked by hand while it was held back, which splits it from the rest of its change
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
 	was        map[*plan.Item]string // what a row said before r changed it
-	renamed    []*plan.Item          // the parts of the construct whose rename the user has just confirmed
+	byRename   map[*plan.Item]bool   // ticked by the answer that confirmed a rename
 	selection  plan.Selection        // what D would send, and what waits
 	holdsUp    string                // the resource for whose approval later stacks wait, or ""
 	heldBy     string                // that of an earlier stack for which this one waits, as STACK:NAME, or ""
@@ -84,6 +84,7 @@ func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, re
 		declined:   map[*plan.Item]bool{},
 		chosen:     map[*plan.Item]bool{},
 		mayReplace: map[*plan.Item]bool{},
+		byRename:   map[*plan.Item]bool{},
 		was:        map[*plan.Item]string{},
 	}
 	for i := range records {

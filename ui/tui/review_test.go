@@ -53,13 +53,14 @@ func TestAFirstPlanFoldsByConstruct(t *testing.T) {
 	})
 }
 
-func TestAFoldOfDeletesIsTickedByItsCount(t *testing.T) {
+func TestAFoldOfDeletesCountsAsOneRow(t *testing.T) {
 	inWorld(t, func(w *world) {
 		part := func(id string) string { return with(`Metadata: {"aws:cdk:path": shop/Team/`+id+`}`, role(id, "")) }
-		w.deploy("shop.yaml", part("Pay"), part("Cart"), role("Kept", ""))
+		w.deploy("shop.yaml", part("Pay"), part("Cart"), role("Mail", ""), role("Kept", ""))
 		w.write("shop.yaml", role("Kept", ""))
-		u := w.open("shop.yaml").on("Team").press("space").sees("0 of 1 ticked")
-		u.enters("2").sees("1 of 1 ticked").press("D Y").sent("DeleteRole", "DeleteRole")
+		u := w.open("shop.yaml").on("Team").press("space").sees("1 of 2 ticked")
+		u.press("U").on("Team").press("B").enters("2").sees("2 of 2 ticked")
+		u.press("D Y").sent("DeleteRole", "DeleteRole", "DeleteRole")
 	})
 }
 

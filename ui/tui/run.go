@@ -236,7 +236,7 @@ func (r *runScreen) askStop() {
 		subject = words.Count(n, "stack")
 	}
 	q := &question{title: "Stop the " + r.verb + " of " + subject + "?", verb: "finish, then stop", yes: stopAll}
-	q.other = widget.Keys{{Names: "X", Word: "stop now", Help: "stop now", Effect: widget.Acts, Do: abortAll}}
+	q.offer("X", "Stop now", abortAll)
 	q.refusal = func() string {
 		if r.anyLive() {
 			return ""
@@ -251,8 +251,9 @@ func (r *runScreen) askStop() {
 		}
 		q.rest = paragraphs(fmt.Sprintf("%d in progress, %d not started. The run continues while you read this.", running, queued))
 	}
-	offer(&q.facts, "Y", "finish, stop", plain("the changes in progress finish, and no others start."))
-	offer(&q.facts, "X", "stop now", warn("the resources in progress may stay uncertain until you recover the stack."))
+	const effectColumn = 19
+	q.facts.Pair(strong("Finish, then stop"), effectColumn, plain("the changes in progress finish, and no others start."))
+	q.facts.Pair(strong("Stop now"), effectColumn, warn("the resources in progress may stay uncertain until you recover the stack."))
 	r.confirm(q)
 	q.command = ""
 }
@@ -266,6 +267,9 @@ func (r *runScreen) underWay() []string {
 
 func (r *runScreen) keys() widget.Keys {
 	next, _ := r.nextSteps()
+	for i, k := range next {
+		next[i] = k.InFooterIf(r.canvas.Short()) // On a taller screen, the detail shows these keys.
+	}
 	return slices.Concat(r.filmKeys(), next, r.failureKeys(), r.series.keys(r), widget.Keys{
 		{Names: "enter", Word: "open", Help: "changes and calls of the row", Do: r.enter},
 		widget.Key{Names: "S", Word: "stop…", Help: "stop this run", Effect: widget.Acts, Do: r.askStop}.

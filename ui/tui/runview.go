@@ -101,20 +101,22 @@ func (r *runScreen) frame() widget.Frame {
 		if len(f.Banner.Lead) == 0 {
 			f.Banner = outputsBanner(r.outputs())
 		}
-		f.Place = place(r.name(), r.ending(), r.scope())
+		f.Place = place(r.name(), r.ending())
+		r.addScope(&f, r.scope().Text)
 		return f
 	}
 	f.Side = func() widget.Detail {
 		calls := r.timeline.Calls
 		return widget.Detail{Title: "Last calls", Facts: r.logText(calls[max(len(calls)-r.canvas.Height/2, 0):], true, false)}
 	}
-	barWidth := min(max(r.canvas.Width-60, 0), 24)
+	barWidth := min(max(r.canvas.Width-70, 0), 24)
 	if r.silent() { // the warning needs the room
 		barWidth = 0
 	}
 	done, all := r.story.Progress()
 	bar := widget.Bar(done, all, barWidth)
-	f.Place = place(r.name(), r.activity(), bar, plain(r.count()), r.scope())
+	f.Place = place(r.name(), r.activity(), bar, plain(r.count()))
+	r.addScope(&f, r.scope().Text)
 	switch {
 	case r.film != nil:
 		position := fmt.Sprintf("replay: step %d of %d", r.film.at, len(r.film.events))
@@ -130,6 +132,16 @@ func (r *runScreen) frame() widget.Frame {
 		f.Message = line(dim("press esc to leave this screen; the run continues"))
 	}
 	return f
+}
+
+// addScope shows the account and Region on the first line, or after the title if the first line has no room.
+func (r *runScreen) addScope(f *widget.Frame, scope string) {
+	withScope := f.Place.With(dim(labelled("   ", scope)))
+	if r.canvas.FitsHeader(withScope, f.Status) {
+		f.Place = withScope
+	} else {
+		f.Title = words.Join("   ", f.Title, scope)
+	}
 }
 
 // activity says in the first line what a live run is doing.
@@ -193,6 +205,7 @@ func (r *runScreen) detail() (d widget.Detail) {
 	case warning != "":
 		d.Title = "Warning"
 		d.Lead.Say(theme.Warn, warning)
+		_, d.Choices = r.nextSteps()
 	case !r.live:
 		return r.endDetail(t)
 	case t != nil && t.Result != "":
@@ -328,9 +341,6 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		d.Facts.Say(theme.Dim, r.gaps)
 	}
 	_, d.Choices = r.nextSteps()
-	if len(d.Choices) > 0 {
-		offer(&d.Choices, "esc", "go back", plain("completed changes stay in place"))
-	}
 	return d
 }
 

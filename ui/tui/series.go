@@ -21,7 +21,7 @@ import (
 type series struct {
 	runs      []*seriesRun // in the order of the rollout
 	review    *describe.Review
-	size      string // of all that was approved, as the question has said it
+	size      string // what is completed once all approved changes are done
 	destroyed string // replaces size in the result of a destroy that retains some resources; see describe.Destroyed
 	overlaps  bool
 	live      bool      // a run is under way, or may yet start
@@ -53,7 +53,7 @@ func (r *seriesRun) failed() bool { return r.started && !r.live && !r.succeeded(
 func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	again := s.planner
 	stack := s.subject()
-	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Part(s.isSent), overlaps: s.app.Planner.Overlap(stepsOf(sending)), live: true}
+	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Completed(s.isSent), overlaps: s.app.Planner.Overlap(stepsOf(sending)), live: true}
 	all.remnants = s.remnants()
 	all.destroyed = s.destroyedCount()
 	all.again = func() { s.openPlan(stack, again).wayBack = all.wayBack }

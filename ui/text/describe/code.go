@@ -136,7 +136,7 @@ func (e *Entry) Diff() []Line {
 	first := e.Resources()[0]
 	changes := Changes(first.Item())
 	if !slices.ContainsFunc(changes, Change.isNewArchive) {
-		return e.Stack.objects.inLines(Lines(changes, false))
+		return e.Stack.shortenNames(Lines(changes, false))
 	}
 	n := cmp.Or(first.code, &codeNews{})
 	says := "a new archive"
@@ -153,5 +153,5 @@ func (e *Entry) Diff() []Line {
 	}
 	lines = append(lines, Lines(slices.DeleteFunc(changes, Change.isNewArchive), false)...)
 	alignLabels(lines)
-	return e.Stack.objects.inLines(lines)
+	return e.Stack.shortenNames(lines)
 }

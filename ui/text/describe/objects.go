@@ -67,10 +67,11 @@ func (o objectNames) in(text string) string {
 	})
 }
 
-func (o objectNames) inLines(lines []Line) []Line {
+// shortenNames applies nameObjects and HideGeneratedIDs to the lines of a diff.
+func (s *Stack) shortenNames(lines []Line) []Line {
 	for _, l := range lines {
 		for i := range l.Pieces {
-			l.Pieces[i].Text = o.in(l.Pieces[i].Text)
+			l.Pieces[i].Text = s.withoutHashes(s.objects.in(l.Pieces[i].Text))
 		}
 	}
 	return lines

@@ -36,7 +36,8 @@ type Stack struct {
 	earlier []*Stack // of the review
 	find    func(id string, gen int) *plan.Item
 	entries map[*plan.Item]*Entry
-	objects objectNames // see nameObjects; may be nil
+	objects objectNames       // see nameObjects; may be nil
+	hashes  *strings.Replacer // see findHashes; may be nil
 }
 
 // Section is the part of a review under one heading.

@@ -48,8 +48,6 @@ type Entry struct {
 
 	// Renames are the new names that the row's construct may have got. Only a row that asks about a rename has any.
 	Renames []Rename
-	// Recreated is set on the delete of a part that a rename creates again under another name, such as an inline policy.
-	Recreated bool
 
 	changes []Change
 	code    *codeNews // see nameCode; may be nil
@@ -152,14 +150,19 @@ func (e *Entry) Says() string {
 		return e.Change
 	case meant == action.Create && e.Change != "new":
 		return words.Join(": ", "new", e.Change)
-	case meant == action.Delete && e.Change == e.Item().Physical && !isReadable(e.Change):
+	case meant == action.Delete && e.saysOnlyDeleted():
 		return "deleted"
 	case meant == action.Delete && strings.HasPrefix(e.Change, "with "):
 		return "deleted, " + e.Change
-	case meant == action.Delete && e.Change != "deleted":
+	case meant == action.Delete:
 		return words.Join(": ", "deleted", e.Change)
 	}
 	return e.Change
+}
+
+// saysOnlyDeleted reports whether the row of a delete has no loss, reason or readable ID to show.
+func (e *Entry) saysOnlyDeleted() bool {
+	return e.Change == "deleted" || (e.Change == e.Item().Physical && !isReadable(e.Change))
 }
 
 // SaysWithNoun is Says for a list that has no column of types either. What comes or goes is not known by its name yet, or any more.

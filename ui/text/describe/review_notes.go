@@ -34,6 +34,9 @@ type Note struct {
 // IsAppWarning reports whether the note is a warning of the CDK app about one of its constructs.
 func (n Note) IsAppWarning() bool { return words.AssemblyWarning.IsSentence(n.Text) }
 
+// IsAboutUploads reports whether the note only announces the upload of assets.
+func (n Note) IsAboutUploads() bool { return words.AssetsToUpload.IsSentence(n.Text) }
+
 // quietNotes are the notes that are no news. Plans store their notes as sentences, so they are known by those.
 var quietNotes = []struct {
 	code  words.Code
@@ -150,11 +153,21 @@ func (r *Review) Sentence(n Note) string {
 
 // Rest sums up in one line what is no news: the given notes, and the stacks that do not change. It is "" if there is nothing of either.
 func (r *Review) Rest(notes []Note) string {
-	var parts []string
-	isIdle := func(s *Stack) bool { return !s.Changes && !s.Plan.Any(HasUnread) }
-	if idle := lists.Filter(r.Stacks, isIdle); len(idle) > 0 && len(idle) < len(r.Stacks) {
-		parts = append(parts, "no changes in "+words.Some(lists.Map(idle, func(s *Stack) string { return s.Path }), 4))
+	return words.Join("; ", r.IdleStacks(), CountNotes(notes))
+}
+
+// IdleStacks names the stacks that do not change. It is "" unless other stacks do change.
+func (r *Review) IdleStacks() string {
+	idle := lists.Filter(r.Stacks, func(s *Stack) bool { return !s.Changes && !s.Plan.Any(HasUnread) })
+	if len(idle) == 0 || len(idle) == len(r.Stacks) {
+		return ""
 	}
+	return "no changes in " + words.Some(lists.Map(idle, func(s *Stack) string { return s.Path }), 4)
+}
+
+// CountNotes sums up notes in a few words: "did not check for drift; 2 CDK warnings".
+func CountNotes(notes []Note) string {
+	var parts []string
 	var warnings, others int
 	for _, n := range notes {
 		switch {

@@ -174,8 +174,25 @@ func (f renameFinder) withReplacedDependents(parts []*Entry) []*Entry {
 	return parts
 }
 
-// renameQuestion is the text of a row that asks about a rename. It names every loss and every opening among the parts.
+// renameQuestion is the text of a row that asks about a rename.
 func renameQuestion(from string, answers []Rename, parts []*Entry) string {
+	return "renamed to " + renameTargets(answers) + "? If not, " + unlessRenamed(from, parts)
+}
+
+// SaysOnceApproved is SaysWithNoun for a row that the user has approved, which answers a question about a rename with no.
+func (e *Entry) SaysOnceApproved() string {
+	if len(e.Renames) == 0 {
+		return e.SaysWithNoun()
+	}
+	return "not renamed to " + renameTargets(e.Renames) + ", so " + unlessRenamed(e.Name, e.Entries)
+}
+
+func renameTargets(answers []Rename) string {
+	return strings.Join(lists.Map(answers, func(r Rename) string { return r.To }), " or ")
+}
+
+// unlessRenamed says what happens to a construct that was not renamed. It names every loss and every opening among the parts.
+func unlessRenamed(from string, parts []*Entry) string {
 	lead := parts[0]
 	var otherwise string
 	switch {
@@ -197,6 +214,5 @@ func renameQuestion(from string, answers []Rename, parts []*Entry) string {
 			risks = append(risks, strings.TrimPrefix(e.path(), from+"/")+": "+risk)
 		}
 	}
-	targets := lists.Map(answers, func(r Rename) string { return r.To })
-	return "renamed to " + strings.Join(targets, " or ") + "? If not, " + words.Join("; ", risks...)
+	return words.Join("; ", risks...)
 }

@@ -103,9 +103,6 @@ func (c *renamedConstruct) derivation(recreated map[*Entry][]*Entry) derivation 
 		change = parts[0].Change
 	}
 	removals := lists.Filter(replaced, func(e *Entry) bool { return e.Item().Removal })
-	for _, e := range removals {
-		e.Recreated = true
-	}
 	return derivation{parts: append(parts, replaced...), name: c.path, change: words.Join("; ", change, replacedParts(removals))}
 }
 

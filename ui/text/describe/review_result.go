@@ -42,7 +42,8 @@ func (t Tally) Result(done func(StackItem) bool, leavesUpdates bool) string {
 	if leavesUpdates {
 		ending = "creates undone, but the updates are still live"
 	}
-	count := partOf(t.size, t.edits, done)
+	n := countAmong(t.edits, done)
+	count := t.size.part(n.wholeEdits, n.resources)
 	if t.verb == plan.VerbDestroy {
 		items := lists.Map(lists.Filter(slices.Concat(t.edits...), done), func(s StackItem) *plan.Item { return s.Item })
 		count = cmp.Or(Destroyed(items, t.size.Resources), count)

@@ -96,17 +96,31 @@ func (s Size) String() string { return s.part(s.Edits, s.Resources) }
 
 // Part is Size for some of the resources: "5 of 6 edits, 10 of 14 resources". An edit counts if any of its resources does.
 func (r *Review) Part(among func(*Entry) bool) string {
-	return partOf(r.Size, byEdit(r.Edits()), among)
+	n := countAmong(byEdit(r.Edits()), among)
+	return r.Size.part(n.touchedEdits, n.resources)
 }
 
-func partOf[T any](whole Size, rows [][]T, among func(T) bool) string {
-	var edits, resources int
-	for _, row := range rows {
-		included := len(lists.Filter(row, among))
-		resources += included
-		edits += min(included, 1)
+// Completed is Part for a result. An edit is completed only if all of its resources are done.
+func (r *Review) Completed(done func(*Entry) bool) string {
+	n := countAmong(byEdit(r.Edits()), done)
+	return r.Size.part(n.wholeEdits, n.resources)
+}
+
+// partCount counts some resources, the edits that include any of them, and the edits that include no others.
+type partCount struct{ resources, touchedEdits, wholeEdits int }
+
+func countAmong[T any](edits [][]T, among func(T) bool) (n partCount) {
+	for _, edit := range edits {
+		included := len(lists.Filter(edit, among))
+		n.resources += included
+		if included > 0 {
+			n.touchedEdits++
+		}
+		if included == len(edit) {
+			n.wholeEdits++
+		}
 	}
-	return whole.part(edits, resources)
+	return n
 }
 
 func (s Size) part(edits, resources int) string {

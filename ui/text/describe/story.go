@@ -213,7 +213,7 @@ func (s *Story) Path() string {
 		if !slices.Contains(slowest, t) {
 			return "…"
 		}
-		return t.Label() + " " + Stopwatch(s.TookOf(t))
+		return s.Review.withoutHashes(t.Label()) + " " + Stopwatch(s.TookOf(t))
 	})
 	return strings.Join(slices.Compact(steps), " → ")
 }
@@ -266,7 +266,7 @@ func (s *Story) Says(t *runevents.Task) string {
 	}
 	switch e := s.entry(t); {
 	case e == nil, t.Action == action.Create:
-	case t.Action == action.Delete && e.Change == e.Item().Physical && !isReadable(e.Change):
+	case t.Action == action.Delete && e.saysOnlyDeleted():
 		return e.Noun
 	default:
 		return e.Change

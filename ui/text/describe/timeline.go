@@ -35,7 +35,7 @@ func (s *Story) Rows(room int) []TimelineRow {
 		}
 	}
 	rowOf := func(t *runevents.Task) TimelineRow {
-		row := TimelineRow{Stage: s.StageOf(t), Task: t, Name: t.Label(), OnPath: onPath[t]}
+		row := TimelineRow{Stage: s.StageOf(t), Task: t, Name: s.Review.withoutHashes(t.Label()), OnPath: onPath[t]}
 		s.span(&row, t)
 		return row
 	}

@@ -132,7 +132,7 @@ func (c columns) draw(r *Row, fold string, width, height int) Text {
 		text := min(room-note-columnGap, c.text)
 		return Text{head.With(Cell(r.Role, r.Text, text), T(theme.Plain, spaces(columnGap)+Cut(r.Note, note)))}
 	}
-	first, rest := beside(r, fold, room, height > 1)
+	first, rest := beside(r, fold, room, height > 1 && !r.OneLine)
 	lines := Text{head.With(first.Spans...)}
 	hang := head.Width()
 	if room < shortText { // The text's own column is too narrow to read.

@@ -62,6 +62,14 @@ func (c Canvas) TooSmall() bool { return c.Width < minWidth || c.Height < minHei
 // Short reports whether lists are shown without their detail.
 func (c Canvas) Short() bool { return c.Height < detailHeight && c.Width < TwoPanes }
 
+// FitsMessage reports whether a message fits on the line above the keys.
+func (c Canvas) FitsMessage(message Line) bool { return message.Width() <= c.Width-4 }
+
+// FitsHeader reports whether a place and a status both fit on the first line.
+func (c Canvas) FitsHeader(place Line, status Span) bool {
+	return place.Width()+Width(status.Text) <= c.Width-4
+}
+
 // Draw returns the terminal output for a frame.
 func (c Canvas) Draw(f Frame) string {
 	if c.TooSmall() {
@@ -84,8 +92,7 @@ func (c Canvas) Draw(f Frame) string {
 // header shortens the place for a status that needs attention, and otherwise drops the status.
 func (c Canvas) header(f Frame) string {
 	place := f.Place
-	room := c.Width - 4 - Width(f.Status.Text)
-	for f.Status.Role != theme.Dim && len(place.Spans) > 1 && place.Width() > room {
+	for f.Status.Role != theme.Dim && len(place.Spans) > 1 && !c.FitsHeader(place, f.Status) {
 		place.Spans = place.Spans[:len(place.Spans)-1]
 	}
 	return " " + Spread(place, f.Status, c.Width-2).Render(c.Theme, c.Width-2)

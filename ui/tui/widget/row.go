@@ -19,6 +19,7 @@ type Row struct {
 	Lead       string // begins the text while the list has no room for its headings
 	Wraps      bool   // the text gets spare lines before the texts of other rows do
 	Tall       bool   // the text gets spare lines first, and then the lines that all other rows leave, so it is cut only if the list has no room
+	OneLine    bool   // the text is cut instead of wrapped
 	Note       string // in a column after the text: a heading's hint, or a row's answer
 	Aside      Aside  // at the right edge
 
