@@ -70,7 +70,12 @@ var (
 
 // Assets.
 var (
-	AssetCommand   = define("asset.command", "%1: the asset %2 is built by an external command, which Reclaim does not support")
+	AssetCommand = define("asset.command",
+		"%1 does not have the asset %2. An external command builds that asset, and Reclaim does not run such commands. "+
+			"Publish the asset first, for example with cdk-assets")
+	AssetNoStagingStack = define("asset.no-staging-stack",
+		"the assets must be uploaded to %1, which does not exist. The app uses AppStagingSynthesizer, so deploy its "+
+			"staging stack alone first, or use the CDK's default synthesizer")
 	AssetBootstrap = define("asset.no-bootstrap",
 		"the assets must be uploaded to %1, which does not exist. Create it, or run: cdk bootstrap aws://%2/%3")
 	AssetNoDocker = define("asset.no-docker",
@@ -91,6 +96,7 @@ var (
 		"the code that is uploaded from %1 excludes Reclaim's saved plans, traces and event files: %2")
 	AssetsToUpload = define("asset.to-upload", "the deploy first uploads %1 to %2")
 	AssetUploading = define("asset.uploading", "uploading %1")
-	AssetBuilding  = define("asset.building", "building and pushing the image %1")
+	AssetBuilding  = define("asset.building", "building the image %1")
+	AssetBuilt     = define("asset.built", "built the image %1 in %2")
 	AssetUploaded  = define("asset.uploaded", "uploaded %1 (%2 of %3)")
 )

@@ -7,7 +7,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// appProgress shows what a CDK app prints as progress, and then collapses it to one line.
+// appProgress shows what a CDK app or an image build prints as progress, and then collapses it to one line.
 type appProgress struct {
 	*text.AppProgress
 	session      *session
@@ -37,6 +37,8 @@ func (p appProgress) Ended(err error) {
 		for _, line := range lines {
 			s.note("%s", describe.AppLine(line))
 		}
+	case p.announcement.Code == words.AssetBuilding:
+		s.note("%s", words.AssetBuilt.With(p.announcement.Args[0], describe.Stopwatch(took)))
 	case len(lines) > 0:
 		s.note("%s", words.AppRanHiding.With(describe.Stopwatch(took), words.Count(len(lines), "line")))
 	default:

@@ -14,7 +14,8 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// appOutput collects what one run of a CDK app prints. The app writes it in the background, and each frame reads it.
+// appOutput collects what one run of a CDK app or of an image build prints. The program writes it in the background,
+// and each frame reads it.
 type appOutput struct {
 	announcement words.Message
 	started      time.Time
@@ -49,6 +50,13 @@ func (o *appOutput) Ended(err error) {
 	o.state.failed = err != nil && !errors.Is(err, context.Canceled)
 }
 
+func (o *appOutput) title() string {
+	if o.announcement.Code == words.AssetBuilding {
+		return "output of the image build"
+	}
+	return "output of the CDK app"
+}
+
 // read returns the state of this moment. o is nil if no app has run.
 func (o *appOutput) read() appState {
 	if o == nil {
@@ -64,12 +72,15 @@ func (o *appOutput) read() appState {
 func (m *model) addAppProgress(f *widget.Frame, v *view) {
 	output := m.appOutput.Load()
 	app := output.read()
-	if !app.running || v.busy == "" {
+	run, isRun := m.top().(*runScreen)
+	isWaiting := v.busy != "" || (isRun && run.isStarting())
+	if !app.running || !isWaiting {
 		return
 	}
 	title := words.Join("  ", describe.Stopwatch(m.now().Sub(output.started)), capital(output.announcement.String()))
 	switch {
 	case len(v.list.Rows()) == 0:
+		f.Banner = widget.Detail{}
 		f.Detail = widget.Detail{Lead: widget.Text{line(dim(title))}, Facts: m.lastLines(app.lines, progressLines)}
 	case len(app.lines) > 0:
 		f.Message = line(dim(widget.Cut("app: "+strings.TrimSpace(app.lines[len(app.lines)-1]), m.canvas.Width/2)))
@@ -114,11 +125,11 @@ func (m *model) appOutputKeys() widget.Keys {
 	}
 	open := func() {
 		m.openPage(func(*page) widget.Detail {
-			lines := m.appOutput.Load().read().lines
-			return widget.Detail{Title: "Output of the CDK app", Lead: paragraphs(strings.Join(lines, "\n"))}
+			output := m.appOutput.Load()
+			return widget.Detail{Title: capital(output.title()), Lead: paragraphs(strings.Join(output.read().lines, "\n"))}
 		}).live = true
 	}
-	key := widget.Key{Names: "b", Word: "build output", Help: "output of the CDK app", Do: open}
+	key := widget.Key{Names: "b", Word: "build output", Help: m.appOutput.Load().title(), Do: open}
 	return widget.Keys{key.InFooterIf(app.running || app.failed)}
 }
 

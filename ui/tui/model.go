@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/record"
+	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -40,7 +41,8 @@ type model struct {
 	runs     []*runScreen // started here and still going, visible or not
 	pending  []tea.Cmd    // what the current update has started
 
-	appOutput atomic.Pointer[appOutput] // of the latest run of a CDK app; nil until one has started
+	appOutput atomic.Pointer[appOutput]     // of the latest run of a CDK app or an image build; nil until one has started
+	upload    atomic.Pointer[words.Message] // the latest progress of an upload; nil until a deploy reports any
 
 	working sync.WaitGroup // the goroutines of runs
 	saved   chan struct{}  // closed once the latest ticks are saved

@@ -27,9 +27,9 @@ type editResult struct {
 	inPart bool            // some of its resources are done, and some are not
 }
 
-// hasResult reports whether the series is over, and is of more than one stack.
+// hasResult reports whether the series has run and is over, and is of more than one stack.
 func (s *series) hasResult() bool {
-	return s != nil && !s.live && len(s.runs)+len(s.review.Deferred) > 1
+	return s != nil && !s.live && !s.refused && len(s.runs)+len(s.review.Deferred) > 1
 }
 
 // sumUp matches the tasks of all runs to the rows of the review.

@@ -66,6 +66,11 @@ func (r *runScreen) keptForOthers() bool {
 	return r.outcome.Exit == deploy.ExitDone && len(r.outcome.LeftToDelete) > 0
 }
 
+// isStarting reports whether a run of ours has not reached its resources yet, as while its assets are published.
+func (r *runScreen) isStarting() bool {
+	return r.live && r.control != nil && len(r.timeline.Tasks) == 0
+}
+
 // silent reports whether AWS has left all calls unanswered for a while.
 func (r *runScreen) silent() bool {
 	if !r.live || r.silence.IsZero() || r.timeline.Began.Stack.Scope.IsLocal() {
@@ -225,8 +230,11 @@ func (r *runScreen) detail() (d widget.Detail) {
 		d.Facts.Fact("last error", cmp.Or(t, &runevents.Task{}).Lost)
 	case t != nil:
 		return r.taskDetail(t, false)
-	case len(r.timeline.Tasks) == 0 && r.control != nil:
+	case r.isStarting():
 		d.Lead.Say(theme.Plain, "Starting.")
+		if progress := r.upload.Load(); progress != nil {
+			d.Lead.Say(theme.Dim, capital(progress.String()))
+		}
 	case len(r.timeline.Tasks) == 0:
 		d.Lead.Say(theme.Plain, "This run has reported nothing here yet.")
 	default:

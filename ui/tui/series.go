@@ -24,6 +24,7 @@ type series struct {
 	size      string // what is completed once all approved changes are done
 	destroyed string // replaces size in the result of a destroy that retains some resources; see describe.Destroyed
 	overlaps  bool
+	refused   bool      // an error, such as a failed image build, kept all stacks from starting
 	live      bool      // a run is under way, or may yet start
 	again     func()    // plans the app again
 	wayBack   wayBack   // of a rollback: the other stacks of its release
@@ -57,6 +58,7 @@ func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	all.remnants = s.remnants()
 	all.destroyed = s.destroyedCount()
 	all.again = func() { s.openPlan(stack, again).wayBack = all.wayBack }
+	s.upload.Store(nil)
 	ctx, shared := s.newControl()
 	for _, st := range sending {
 		screen := st.prepareRun()
@@ -121,6 +123,7 @@ func (s *series) end(run *runner.StackRun) {
 // finish passes the advice on, and lets go of the stacks that have not run. err says why none could start.
 func (s *series) finish(ran runner.Ran, err error) {
 	s.live = false
+	s.refused = err != nil
 	if first := s.runs[0]; first.live { // It was shown before it began.
 		first.end(runner.Result{}, cmp.Or(err, context.Canceled))
 	}

@@ -26,6 +26,7 @@ import (
 	"reclaim/engine/app/handover"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -144,6 +145,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		saved:     make(chan struct{}),
 	}
 	a.WatchApp = m.watchApp
+	a.WatchUploads = func(progress words.Message) { m.upload.Store(&progress) }
 	close(m.saved) // no ticks wait to be saved
 	if o.Inspect != nil {
 		m.startInspecting(*o.Inspect)

@@ -67,20 +67,32 @@ func leftOutNotes(w *workspace.Stack) (notes []string) {
 	return slices.Compact(notes)
 }
 
-// PublishAssets runs before the stack is locked, so a kill leaves nothing to recover (S51).
-func (pl *Planner) PublishAssets(ctx context.Context, w *workspace.Stack, p *plan.Plan, grants plan.Grants, ctl Control) error {
+// PublishFiles uploads a stack's file assets. It runs before the stack is locked, so a kill leaves nothing to recover (S51).
+func (pl *Planner) PublishFiles(ctx context.Context, w *workspace.Stack, p *plan.Plan, grants plan.Grants, ctl Control) error {
 	if !hasAssets(w) {
 		return nil
 	}
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := ctl.cancelOnStop(ctx)
 	defer cancel()
+	files := slices.DeleteFunc(approvedAssets(w, p, grants), asset.Asset.IsImage)
+	return asset.Publish(ctx, pl.publisher(w), files, pl.ReportUpload)
+}
+
+// cancelOnStop returns a context that also ends on a graceful stop, for work that is safe to abandon.
+func (c Control) cancelOnStop(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
 	go func() {
 		select {
-		case <-ctl.Stop:
+		case <-c.Stop:
 			cancel()
 		case <-ctx.Done():
 		}
 	}()
+	return ctx, cancel
+}
+
+// approvedAssets returns the assets that the approved part of a plan may need, each with the hash that the plan has for it.
+func approvedAssets(w *workspace.Stack, p *plan.Plan, grants plan.Grants) []asset.Asset {
 	isApproved := func(id string) bool {
 		it := p.Item(id, 0)
 		return it != nil && it.Action != action.Noop && grants.Covers(it)
@@ -89,7 +101,7 @@ func (pl *Planner) PublishAssets(ctx context.Context, w *workspace.Stack, p *pla
 	for i := range assets {
 		assets[i].Planned = p.Template.Assets[assets[i].Destination()]
 	}
-	return asset.Publish(ctx, pl.publisher(w), assets, pl.Tell)
+	return assets
 }
 
 func assetsOf(w *workspace.Stack) []asset.Asset {

@@ -14,12 +14,11 @@ func (sl *Selector) synthesizeWatched(ctx context.Context, cdk *assembly.App, an
 	output := &lineWriter{watcher: sl.StartApp(announcement)}
 	cdk.Output = output
 	all, err := cdk.Synthesize(ctx)
-	output.pass(output.unfinished)
-	output.watcher.Ended(err)
+	output.end(err)
 	return all, err
 }
 
-// lineWriter splits the output of a CDK app into lines for a watcher.
+// lineWriter splits the output of a program into lines for a watcher.
 type lineWriter struct {
 	watcher    workspace.AppWatcher
 	unfinished string // the text after the last newline
@@ -32,6 +31,11 @@ func (w *lineWriter) Write(b []byte) (int, error) {
 	}
 	w.unfinished = lines[len(lines)-1]
 	return len(b), nil
+}
+
+func (w *lineWriter) end(err error) {
+	w.pass(w.unfinished)
+	w.watcher.Ended(err)
 }
 
 func (w *lineWriter) pass(line string) {

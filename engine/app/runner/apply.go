@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 
 	"reclaim/engine/app/advise"
@@ -16,13 +17,27 @@ import (
 
 // RunAlone runs a change for which the caller has gathered the approvals itself. No flag adds to them.
 func (rn *Runner) RunAlone(ctx context.Context, c *prepare.Change, approvals []plan.Approval, ctl prepare.Control) (Result, error) {
-	return rn.apply(ctx, &Part{Step: prepare.Alone(c, command.Invocation{}).Steps[0], approvals: approvals}, ctl)
+	part := &Part{Step: prepare.Alone(c, command.Invocation{}).Steps[0], Plan: c.Plan, approvals: approvals}
+	if err := rn.publishImages(ctx, []*Part{part}, nil, ctl); err != nil {
+		return Result{}, err
+	}
+	return rn.apply(ctx, part, ctl)
+}
+
+// bind returns a part's change with its stack open. It keeps the result, because reopening a saved plan is slow.
+func (rn *Runner) bind(ctx context.Context, part *Part) (*prepare.Change, error) {
+	c, err := rn.planner.Bind(ctx, cmp.Or(part.bound, part.Change))
+	if err != nil {
+		return nil, err
+	}
+	part.bound = c
+	return c, nil
 }
 
 // apply runs what is approved of one stack's change.
 func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control) (Result, error) {
 	r := approved.Flags()
-	c, err := rn.planner.Bind(ctx, approved.Change)
+	c, err := rn.bind(ctx, approved)
 	if err != nil {
 		return Result{}, err
 	}
@@ -138,7 +153,7 @@ func (rn *Runner) beforeFirstChange(ctx context.Context, c *prepare.Change, part
 		err = rn.BackUp(ctx, c.Stack, string(part.Verb))
 	}
 	if err == nil && grants.CoversAny(part) {
-		err = rn.planner.PublishAssets(ctx, c.Stack, c.Plan, grants, ctl)
+		err = rn.planner.PublishFiles(ctx, c.Stack, c.Plan, grants, ctl)
 	}
 	return err
 }

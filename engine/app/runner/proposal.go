@@ -38,6 +38,7 @@ type Part struct {
 	// UpdatedEarlier names what earlier tries of the same release have updated, if that rollback would undo it too.
 	UpdatedEarlier []string
 
+	bound   *prepare.Change     // see Runner.bind; nil until first used
 	deleted map[record.Ref]bool // the deletes of a saved plan that have happened since
 
 	only        []string

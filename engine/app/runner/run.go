@@ -90,6 +90,10 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 			return Ran{Rest: p.PlanSet.Rest(lists.Without(p.steps, part.Step)), Advice: held.Advice}, nil
 		}
 	}
+	deferred := lists.Filter(p.PlanSet.Steps, func(s *prepare.Step) bool { return s.Deferred })
+	if err := rn.publishImages(ctx, p.Parts, deferred, control); err != nil {
+		return Ran{}, err
+	}
 	stacks := rn.planner.NewDispatcher(p.steps)
 	begin := func(step *prepare.Step) func() {
 		if control.IsInterrupted(ctx) {

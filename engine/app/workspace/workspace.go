@@ -22,8 +22,11 @@ type Workspace struct {
 	Options
 	// Notify receives warnings and remarks for the user, from any goroutine but one at a time. It may be nil.
 	Notify func(message string)
-	// WatchApp returns the watcher for one run of a CDK app. The function may be nil, or return nil; see StartApp.
+	// WatchApp returns the watcher for one run of a CDK app or of an image build. The function may be nil, or return
+	// nil; see StartApp.
 	WatchApp func(announcement words.Message) AppWatcher
+	// WatchUploads receives the progress of uploads instead of Notify, from any goroutine. It may be nil.
+	WatchUploads func(progress words.Message)
 	// Tracer is the one that the requests' contexts carry. It may be nil.
 	Tracer *trace.Tracer
 
@@ -103,6 +106,15 @@ func (ws *Workspace) Who() string {
 
 // Tell passes a warning or remark on to the user.
 func (ws *Workspace) Tell(f words.Message) { ws.PassOn(f.String()) }
+
+// ReportUpload passes the progress of an upload on to the user.
+func (ws *Workspace) ReportUpload(progress words.Message) {
+	if ws.WatchUploads != nil {
+		ws.WatchUploads(progress)
+		return
+	}
+	ws.Tell(progress)
+}
 
 // TellOnce is notify for what each plan of a command would repeat.
 func (ws *Workspace) TellOnce(f words.Message) {

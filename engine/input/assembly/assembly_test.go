@@ -75,10 +75,9 @@ func TestAssembliesThatAreRefused(t *testing.T) {
 		words.AssemblyMissing:    `{'A': {STACK}}, 'missing': [{'key': 'k'}]`,
 		words.AssemblyError:      `{'A': {STACK, 'additionalMetadataFile': 'm.json'}}`,
 		words.AssemblyLegacy:     `{'A': {STACK, 'metadata': {'/A': [{'type': 'aws:cdk:asset', 'data': {}}]}}}`,
-		words.AssetCommand:       `{'A': {STACK, 'dependencies': ['a']}, 'a': {'type': 'cdk:asset-manifest', 'properties': {'file': 'a.json'}}}`,
 	} {
 		a, err := Read(folder(t, map[string]string{manifestName: `{'artifacts': ` + artifacts + `}`,
-			"m.json": `{'/A/B': [{'type': 'aws:cdk:error', 'data': 'no'}]}`, "a.json": `{'files': {'x': {'source': {'executable': ['make']}}}}`}))
+			"m.json": `{'/A/B': [{'type': 'aws:cdk:error', 'data': 'no'}]}`}))
 		if err == nil {
 			err = a.Check(a.Stacks...)
 		}

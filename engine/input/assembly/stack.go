@@ -107,20 +107,18 @@ func (s *Stack) readAssets(file string) error {
 func (s *Stack) addAsset(dir, id string, e assetEntry) {
 	a := asset.Asset{Name: cmp.Or(e.DisplayName, id[:min(len(id), 8)]), Path: cmp.Or(e.Source.Directory, e.Source.Path),
 		Zip: e.Source.Packaging == "zip"}
-	if a.Path == "" {
-		s.errors = append(s.errors, words.AssetCommand.With(s.Path, a.Name))
-	}
-	if !filepath.IsAbs(a.Path) {
+	a.External = a.Path == ""
+	if !a.External && !filepath.IsAbs(a.Path) {
 		a.Path = filepath.Join(dir, a.Path)
 	}
 	if a.Path == s.Template {
 		return
 	}
-	if e.Source.Directory != "" {
-		a.Image = &e.Source.Image
-	}
 	for _, name := range slices.Sorted(maps.Keys(e.Destinations)) {
 		d := e.Destinations[name]
+		if d.RepositoryName != "" {
+			a.Image = &e.Source.Image
+		}
 		a.Store = cmp.Or(d.RepositoryName, d.BucketName)
 		a.Key = cmp.Or(d.ImageTag, d.ObjectKey)
 		a.Region = d.Region
@@ -162,6 +160,9 @@ func (s *Stack) assetsOutside() (notes []words.Message) {
 	var named []string
 	root := followLinks(s.Assembly.Dir)
 	for _, a := range s.Assets {
+		if a.External {
+			continue
+		}
 		path := followLinks(a.Path)
 		if inner, err := filepath.Rel(root, path); err == nil && filepath.IsLocal(inner) {
 			continue

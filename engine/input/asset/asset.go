@@ -1,7 +1,8 @@
 // Package asset publishes the files and container images that a stack's resources refer to.
 //
 // An asset's key names its content. Uploading one twice is harmless, so uploads need no journal.
-// The package must never upload Reclaim's own state, or content that differs from what was planned. Start with Publish.
+// The package must never upload Reclaim's own state, or content that differs from what was planned. Start with Publish
+// and PublishImages.
 package asset
 
 import (
@@ -15,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -27,6 +29,8 @@ type Asset struct {
 	Image *Image // nil for a file
 	// Planned is a CDK asset's entry in the plan's Hashes, or "".
 	Planned string
+	// External is set if another program builds the asset. Such an asset has no Path, and must already be published.
+	External bool
 
 	Store, Key       string // bucket and object key, or repository and tag
 	Region           string
@@ -58,6 +62,23 @@ func (a Asset) In(sc resource.Scope) Asset {
 
 // Destination identifies an asset among those of a stack.
 func (a Asset) Destination() string { return a.Region + "/" + a.Store + "/" + a.Key }
+
+// IsImage reports whether the asset is a container image.
+func (a Asset) IsImage() bool { return a.Image != nil }
+
+// The names that the CDK's AppStagingSynthesizer gives its bucket and its publishing roles.
+var (
+	stagingBucket = lazy.Regexp(`^cdk-.+-staging-\d{12}-`)
+	stagingRole   = lazy.Regexp(`:role/cdk-.+-(file|image)-role-`)
+)
+
+// NoStoreError returns the error for a bucket or repository that does not exist, with the way to create it.
+func (a Asset) NoStoreError(sc resource.Scope) error {
+	if stagingBucket().MatchString(a.Store) || stagingRole().MatchString(a.Role) {
+		return words.AssetNoStagingStack.With(a.Store)
+	}
+	return NoBootstrapError{words.AssetBootstrap.With(a.Store, sc.Account, sc.Region)}
+}
 
 const parallel = 8
 
@@ -95,9 +116,12 @@ func Missing(ctx context.Context, p Publisher, assets []Asset) ([]Asset, error) 
 }
 
 func (a Asset) check() error {
+	if a.External {
+		return words.AssetCommand.With(a.Store, a.Name)
+	}
 	_, err := os.Stat(a.Path)
 	if a.Zip {
-		_, err = list(a.Path)
+		_, err = list(a.Path, a.links())
 	}
 	if err != nil {
 		return words.CodeUnreadable.With(a.Name, err)
@@ -124,14 +148,14 @@ func Hashes(assets []Asset) map[string]string {
 
 // currentHash is "" if the source cannot be read: it may exist only on the machine that deploys.
 func (a Asset) currentHash() string {
-	sum, err := SumOf(a.Path)
+	sum, err := sumOf(a.Path, a.links())
 	if err != nil {
 		return ""
 	}
 	return sum.Hash
 }
 
-// Publish uploads what is missing (S51). It never calls progress concurrently.
+// Publish uploads the files that are missing (S51). It never calls progress concurrently.
 func Publish(ctx context.Context, p Publisher, assets []Asset, progress func(words.Message)) error {
 	missing, err := Missing(ctx, p, assets)
 	if err != nil {
@@ -151,9 +175,6 @@ func Publish(ctx context.Context, p Publisher, assets []Asset, progress func(wor
 	}
 	return group.Wait()
 }
-
-// building admits one image at a time, also of stacks that run together, because builds share their layers and docker's login.
-var building sync.Mutex
 
 type uploads struct {
 	to Publisher
@@ -177,9 +198,6 @@ func (u *uploads) finished(a Asset) {
 }
 
 func (u *uploads) publish(ctx context.Context, a Asset) error {
-	if a.Image != nil {
-		return u.publishImage(ctx, a)
-	}
 	u.report(words.AssetUploading.With(a.Name))
 	content, err := a.pack(ctx)
 	if err != nil {
@@ -187,18 +205,6 @@ func (u *uploads) publish(ctx context.Context, a Asset) error {
 	}
 	defer content.Close()
 	return u.to.Upload(ctx, a, content)
-}
-
-func (u *uploads) publishImage(ctx context.Context, a Asset) error {
-	building.Lock()
-	defer building.Unlock()
-	// Another stack may have pushed it meanwhile, and the CDK's repository refuses a second push of a tag.
-	published, err := u.to.Published(ctx, a)
-	if published || err != nil {
-		return err
-	}
-	u.report(words.AssetBuilding.With(a.Name))
-	return a.push(ctx, u.to)
 }
 
 // NoBootstrapError means that an asset's bucket does not exist, because the account and Region are not bootstrapped.

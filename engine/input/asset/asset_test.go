@@ -14,6 +14,7 @@ import (
 	"sync"
 	"testing"
 
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
 
@@ -32,8 +33,8 @@ func (b *bucket) Upload(_ context.Context, a Asset, content *os.File) error {
 	return err
 }
 
-func (b *bucket) Registry(context.Context, Asset) (Registry, error) {
-	return Registry{Host: "registry.invalid", User: "AWS", Password: "swordfish"}, nil
+func (b *bucket) Registry(_ context.Context, a Asset) (Registry, error) {
+	return Registry{Host: a.Region + ".invalid", User: "AWS", Password: "swordfish"}, nil
 }
 
 func (b *bucket) publish(t *testing.T, assets ...Asset) error {
@@ -112,8 +113,8 @@ func TestNothingIsUploadedIfAnAssetCannotBeMade(t *testing.T) {
 	must(t, os.Symlink(".", filepath.Join(loop, "self")), os.Symlink("gone", filepath.Join(broken, "link")))
 	good := Asset{Path: t.TempDir(), Zip: true, Key: "good"}
 	wantCode(t, b.publish(t, good, Asset{Path: loop, Zip: true}), words.CodeUnreadable)
-	wantCode(t, b.publish(t, good, Asset{Path: broken, Zip: true}), words.CodeUnreadable)
-	wantCode(t, b.publish(t, good, Asset{Path: loop, Image: &Image{}}), words.AssetNoDocker)
+	wantCode(t, b.publish(t, good, Asset{Path: broken, Zip: true, Sum: Sum{Hash: "local"}}), words.CodeUnreadable)
+	wantCode(t, b.publishImages(t, Asset{Path: loop, Image: &Image{}}), words.AssetNoDocker)
 	good.Sum, _ = SumOf(good.Path)
 	write(t, good.Path, "new.js", "", 0o644)
 	wantCode(t, b.publish(t, good), words.AssetChanged)
@@ -122,23 +123,64 @@ func TestNothingIsUploadedIfAnAssetCannotBeMade(t *testing.T) {
 	}
 }
 
-func TestAnImageIsBuiltAndPushed(t *testing.T) {
+func TestADanglingLinkIsLeftOutOfACDKAsset(t *testing.T) {
+	dir, b := t.TempDir(), &bucket{}
+	write(t, dir, "index.js", "", 0o644)
+	before := Asset{Path: dir, Zip: true, Key: "before"}
+	after := Asset{Path: dir, Zip: true, Key: "after", Planned: before.currentHash()}
+	must(t, b.publish(t, before), os.Symlink("gone", filepath.Join(dir, "link")), b.publish(t, after))
+	if !bytes.Equal(b.get("before"), b.get("after")) {
+		t.Error("the link has changed the archive")
+	}
+}
+
+func TestOnlyTheBootstrapsOwnStoresSuggestABootstrap(t *testing.T) {
+	const role = "arn:aws:iam::123456789012:role/"
+	for a, want := range map[Asset]words.Code{
+		{Store: "cdk-shop-staging-123456789012-eu-west-1"}:                words.AssetNoStagingStack,
+		{Store: "shop/web", Role: role + "cdk-shop-image-role-eu-west-1"}: words.AssetNoStagingStack,
+		{Store: "cdk-staging-assets-123456789012-eu-west-1"}:              words.AssetBootstrap,
+		{Store: "images", Role: role + "cdk-a-image-publishing-role-1-r"}: words.AssetBootstrap,
+	} {
+		wantCode(t, a.NoStoreError(resource.Scope{}), want)
+	}
+}
+
+// publishImages publishes each image as that of a separate stack.
+func (b *bucket) publishImages(t *testing.T, images ...Asset) error {
+	var stacks []StackImages
+	for _, image := range images {
+		stacks = append(stacks, StackImages{Publisher: b, Images: []Asset{image}})
+	}
+	watch := func(_ words.Message, run func(io.Writer) error) error { return run(io.Discard) }
+	return PublishImages(t.Context(), stacks, ImageProgress{Watch: watch, Report: func(words.Message) {}})
+}
+
+func TestAnImageIsBuiltOnceAndPushedToEachRegion(t *testing.T) {
 	dir, b := t.TempDir(), &bucket{}
 	write(t, dir, "docker", "#!/bin/sh\nread in\necho \"$*<$in\" >>calls\necho no space\n[ \"$1\" != \"$FAIL\" ]\n", 0o755)
 	t.Setenv("PATH", dir)
 	t.Setenv("CDK_DOCKER", "")
-	a := Asset{Path: dir, Store: "repo", Key: "tag", Image: &Image{Platform: "linux/arm64", DockerBuildArgs: map[string]string{"A": "$(id)"}}}
-	must(t, b.publish(t, a))
-	const want = `login --username AWS --password-stdin registry.invalid<swordfish
-build --tag=registry.invalid/repo:tag --platform=linux/arm64 --build-arg=A=$(id) .<
-push registry.invalid/repo:tag<
+	arm := &Image{Platform: "linux/arm64", DockerBuildArgs: map[string]string{"A": "$(id)"}}
+	west := Asset{Path: dir, Region: "west", Store: "repo", Key: "arm", Image: arm}
+	east := Asset{Path: dir, Region: "east", Store: "repo", Key: "arm", Image: arm}
+	otherOptions := Asset{Path: dir, Region: "west", Store: "repo", Key: "x86", Image: &Image{}}
+	must(t, b.publishImages(t, west, west, otherOptions, east))
+	const want = `login --username AWS --password-stdin west.invalid<swordfish
+build --tag=west.invalid/repo:arm --platform=linux/arm64 --build-arg=A=$(id) .<
+build --tag=west.invalid/repo:x86 .<
+tag west.invalid/repo:arm east.invalid/repo:arm<
+push west.invalid/repo:arm<
+push west.invalid/repo:x86<
+login --username AWS --password-stdin east.invalid<swordfish
+push east.invalid/repo:arm<
 `
 	if got, _ := os.ReadFile(filepath.Join(dir, "calls")); string(got) != want {
 		t.Errorf("got %s", got)
 	}
-	for _, step := range []string{"login", "build", "push"} {
+	for _, step := range []string{"login", "build", "tag", "push"} {
 		t.Setenv("FAIL", step)
-		if err := b.publish(t, a); err == nil || !strings.Contains(err.Error(), "no space") {
+		if err := b.publishImages(t, west, east); err == nil || !strings.Contains(err.Error(), "no space") {
 			t.Errorf("%s failed: %v", step, err)
 		}
 	}

@@ -20,11 +20,11 @@ func (c FileChange) IsDependency() bool {
 
 // Compare lists the files in which two folders differ, by name.
 func Compare(oldFolder, newFolder string) (changes []FileChange, _ error) {
-	before, err := list(oldFolder)
+	before, err := list(oldFolder, skipDangling)
 	if err != nil {
 		return nil, err
 	}
-	after, err := list(newFolder)
+	after, err := list(newFolder, skipDangling)
 	if err != nil {
 		return nil, err
 	}

@@ -3,7 +3,9 @@ package asset
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"os/exec"
@@ -45,41 +47,26 @@ func (a Asset) checkDocker() error {
 	return nil
 }
 
-// push logs in before it builds, because the base image may come from the same registry.
-func (a Asset) push(ctx context.Context, p Publisher) error {
-	r, err := p.Registry(ctx, a)
-	if err != nil {
-		return err
-	}
-	if err := a.docker(ctx, r.Password, "login", "--username", r.User, "--password-stdin", r.Host); err != nil {
-		return err
-	}
-	tag := r.Host + "/" + a.Store + ":" + a.Key
-	if err := a.docker(ctx, "", a.Image.buildArgs(tag)...); err != nil {
-		return err
-	}
-	if err := a.docker(ctx, "", "push", tag); err != nil {
-		// Tags are immutable, so the push also fails if another deploy was faster.
-		if published, checkErr := p.Published(ctx, a); checkErr != nil || !published {
-			return err
-		}
-	}
-	return nil
-}
+// linesInError is how many of docker's last lines an error repeats.
+const linesInError = 5
 
-// docker runs that program in the asset's folder. An error ends with the last lines of its output.
-func (a Asset) docker(ctx context.Context, stdin string, args ...string) error {
+// docker runs that program in the asset's folder, and copies everything that the program prints to output.
+func (a Asset) docker(ctx context.Context, stdin string, output io.Writer, args ...string) error {
 	cmd := exec.CommandContext(ctx, docker(), args...)
 	cmd.Dir = a.Path
 	cmd.Stdin = strings.NewReader(stdin)
 	cmd.WaitDelay = time.Second
 	cmd.Env = append(cmd.Environ(), "BUILDX_NO_DEFAULT_ATTESTATIONS=1") // Lambda refuses images that have them
-	out, err := cmd.CombinedOutput()
-	if err == nil || ctx.Err() != nil {
+	var printed strings.Builder
+	cmd.Stdout = io.MultiWriter(&printed, output)
+	cmd.Stderr = cmd.Stdout
+	err := cmd.Run()
+	succeeded := err == nil || errors.Is(err, exec.ErrWaitDelay) // Only the copying of its output was cut short.
+	if succeeded || ctx.Err() != nil {
 		return ctx.Err()
 	}
-	lines := strings.Split(strings.TrimSpace(string(out)), "\n")
-	return fmt.Errorf("%s %s: %w\n%s", docker(), args[0], err, strings.Join(lines[max(0, len(lines)-20):], "\n"))
+	lines := strings.Split(strings.TrimSpace(printed.String()), "\n")
+	return fmt.Errorf("%s %s: %w\n%s", docker(), args[0], err, strings.Join(lines[max(0, len(lines)-linesInError):], "\n"))
 }
 
 func (i *Image) buildArgs(tag string) []string {

@@ -1,6 +1,7 @@
 package asset
 
 import (
+	"errors"
 	"os"
 	"path"
 	"path/filepath"
@@ -18,9 +19,33 @@ type entry struct {
 	mode       os.FileMode
 }
 
+// A linkPolicy says what to do about a symbolic link whose target does not exist.
+type linkPolicy int
+
+const (
+	refuseDangling linkPolicy = iota
+	skipDangling
+)
+
+// links skips dangling links in a CDK asset, where bundling leaves them behind and the user cannot remove them.
+func (a Asset) links() linkPolicy {
+	if a.Hash == "" {
+		return skipDangling
+	}
+	return refuseDangling
+}
+
+func isDangling(path string, file os.DirEntry) bool {
+	if file.Type()&os.ModeSymlink == 0 {
+		return false
+	}
+	_, err := os.Stat(path)
+	return errors.Is(err, os.ErrNotExist)
+}
+
 // list returns the files of a source in a fixed order. It follows links, as package managers fill folders with them.
-func list(source string) ([]entry, error) {
-	l := lister{source: source, folders: map[folderID]*listing{}}
+func list(source string, links linkPolicy) ([]entry, error) {
+	l := lister{source: source, links: links, folders: map[folderID]*listing{}}
 	if err := l.walk(source, ""); err != nil {
 		return nil, err
 	}
@@ -30,6 +55,7 @@ func list(source string) ([]entry, error) {
 // A lister reads each folder once, however many links lead to it.
 type lister struct {
 	source  string
+	links   linkPolicy
 	found   []entry
 	folders map[folderID]*listing
 }
@@ -74,7 +100,7 @@ func (l *lister) readFolder(at, name string, id folderID) error {
 	}
 	for _, child := range children {
 		inner := filepath.Join(at, child.Name())
-		if isState(inner) {
+		if isState(inner) || (l.links == skipDangling && isDangling(inner, child)) {
 			continue
 		}
 		if err := l.walk(inner, path.Join(name, child.Name())); err != nil {

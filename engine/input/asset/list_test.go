@@ -26,7 +26,7 @@ func doubling(t *testing.T, levels int, files ...string) string {
 }
 
 func TestLinksThatMultiplyAFolderAreFollowedUpToALimit(t *testing.T) {
-	entries, err := list(doubling(t, 2, "x"))
+	entries, err := list(doubling(t, 2, "x"), refuseDangling)
 	var names []string
 	for _, e := range entries {
 		names = append(names, e.name)
@@ -34,9 +34,9 @@ func TestLinksThatMultiplyAFolderAreFollowedUpToALimit(t *testing.T) {
 	if want := []string{"a/a/x", "a/b/x", "b/a/x", "b/b/x"}; err != nil || !slices.Equal(names, want) {
 		t.Errorf("got %q, %v; want %q", names, err, want)
 	}
-	_, err = list(doubling(t, 30, "x"))
+	_, err = list(doubling(t, 30, "x"), refuseDangling)
 	wantCode(t, err, words.AssetTooManyFiles)
-	if entries, err := list(doubling(t, 30)); err != nil || len(entries) > 0 {
+	if entries, err := list(doubling(t, 30), refuseDangling); err != nil || len(entries) > 0 {
 		t.Errorf("a billion empty folders gave %d files and %v", len(entries), err)
 	}
 }

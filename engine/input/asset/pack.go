@@ -20,13 +20,15 @@ type Sum struct {
 }
 
 // SumOf reads a file or folder of local code.
-func SumOf(source string) (Sum, error) {
-	return read(source, true, func(entry) (io.Writer, error) { return io.Discard, nil })
+func SumOf(source string) (Sum, error) { return sumOf(source, refuseDangling) }
+
+func sumOf(source string, links linkPolicy) (Sum, error) {
+	return read(source, links, true, func(entry) (io.Writer, error) { return io.Discard, nil })
 }
 
 // Files returns the names of the files that go into the archive of a folder of local code.
 func Files(folder string) (names []string, _ error) {
-	entries, err := list(folder)
+	entries, err := list(folder, refuseDangling)
 	for _, e := range entries {
 		if !isOwnOutput(e.path) {
 			names = append(names, e.name)
@@ -36,8 +38,8 @@ func Files(folder string) (names []string, _ error) {
 }
 
 // read copies each file of a source to the writer that next gives for it. Local code goes without Reclaim's own output.
-func read(source string, local bool, next func(entry) (io.Writer, error)) (Sum, error) {
-	entries, err := list(source)
+func read(source string, links linkPolicy, local bool, next func(entry) (io.Writer, error)) (Sum, error) {
+	entries, err := list(source, links)
 	if err != nil {
 		return Sum{}, err
 	}
@@ -99,7 +101,7 @@ var zipTime = time.Date(1980, 1, 2, 0, 0, 0, 0, time.UTC)
 func (a Asset) write(ctx context.Context, w io.Writer) (Sum, error) {
 	local := a.Hash != ""
 	if !a.Zip {
-		return read(a.Path, local, func(e entry) (io.Writer, error) {
+		return read(a.Path, a.links(), local, func(e entry) (io.Writer, error) {
 			if e.path != a.Path {
 				return nil, words.AssetNotAFile.With(a.Path)
 			}
@@ -107,7 +109,7 @@ func (a Asset) write(ctx context.Context, w io.Writer) (Sum, error) {
 		})
 	}
 	z := zip.NewWriter(w)
-	sum, err := read(a.Path, local, func(e entry) (io.Writer, error) {
+	sum, err := read(a.Path, a.links(), local, func(e entry) (io.Writer, error) {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}

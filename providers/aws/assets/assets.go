@@ -15,7 +15,6 @@ import (
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/s3"
 	"reclaim/providers/aws/session"
@@ -87,7 +86,7 @@ func (p *Publisher) Published(ctx context.Context, a asset.Asset) (bool, error) 
 	case a.Store == asset.Bucket(scope):
 		return false, nil
 	}
-	return false, asset.NoBootstrapError{Message: words.AssetBootstrap.With(a.Store, scope.Account, scope.Region)}
+	return false, a.NoStoreError(scope)
 }
 
 // exists reports whether an asset's file or image is there. An archive without files does not count.

@@ -1,0 +1,37 @@
+package runner
+
+import (
+	"context"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/input/asset"
+	"reclaim/engine/plan"
+)
+
+// publishImages builds and pushes the container images of all stacks before the first stack changes, so that a broken
+// Dockerfile cannot leave half a release (S51).
+func (rn *Runner) publishImages(ctx context.Context, parts []*Part, deferred []*prepare.Step, ctl prepare.Control) error {
+	var stacks []asset.StackImages
+	for _, part := range parts {
+		grants := plan.GrantsOf(part.approvals)
+		if part.leftOut || part.Plan.Verb != plan.VerbDeploy || !grants.CoversAny(part.Plan) {
+			continue
+		}
+		c, err := rn.bind(ctx, part)
+		if err != nil {
+			return err
+		}
+		stacks = append(stacks, rn.planner.ApprovedImages(c, grants))
+	}
+	if len(stacks) == 0 {
+		return nil
+	}
+	for _, step := range deferred {
+		images, err := rn.planner.DeferredImages(ctx, step)
+		if err != nil {
+			return err
+		}
+		stacks = append(stacks, images)
+	}
+	return rn.planner.PublishImages(ctx, stacks, ctl)
+}
