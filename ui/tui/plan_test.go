@@ -43,7 +43,7 @@ func TestAFilterHidesRowsButNotTicks(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", logs("PayLogs", 7), role("Pay", "Description: needle"))
 		u := w.open("shop.yaml").press("f").enters("needle").seesNo("PayLogs").press("D").sees("PayLogs")
-		u.press("esc U B esc").sees("[ ] + PayLogs", "--only PayRole").press("D Y").sent("CreateRole")
+		u.press("esc U B esc").size(200, 50).sees("[ ] + PayLogs", "--only PayRole").press("D Y").sent("CreateRole")
 	})
 }
 
@@ -212,7 +212,7 @@ func TestOnlyATickByHandSplitsAChange(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", shop("OldLogs", "one")...)
 		w.write("shop.yaml", shop("NewLogs", "two")...)
-		u := w.open("shop.yaml").press("T").sees("waits for Trace", "--only NewLogs --yes")
+		u := w.open("shop.yaml").press("T").size(200, 50).sees("waits for Trace", "--only NewLogs --yes")
 		u.on("Access").press("space").on("Access").press("space").sees("Access is now sent without Trace")
 		u.press("D").sees("SPLIT BY YOUR TICK 1 ~ Access is sent without Worker").press("Y").sent("CreateLogGroup", retention, "PutParameter")
 	})

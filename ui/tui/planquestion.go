@@ -145,10 +145,7 @@ func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.
 	switch {
 	case isWhole:
 		listed := s.sentLine(e, class)
-		isCounted := e.Kind == describe.SameChange && len(sent) == len(own) // by its name, such as "4 roles"
-		if !isCounted && len(sent) > 1 {
-			listed.what += " (" + words.Count(len(sent), "resource") + ")"
-		}
+		listed.what += counted("; %d more change with it", len(sent)-len(own))
 		part.lines = append(part.lines, listed)
 	case e.Kind == describe.SameChange && len(own) > 1:
 		listed := s.sentLine(e, class)

@@ -121,7 +121,8 @@ func TestHintsLeadToARenamesQuestionAndItsAnswerTicksEveryPart(t *testing.T) {
 		u := w.edited(app("Report"), app("Daily")).seesNo("space tick")
 		u.press("0 G").refused("D").sees("Was Report renamed?", ">[ ] - Report")
 		u.press("1").settle().sees("1 of 1 ticked").press("r").sees("1 of 1 ticked")
-		u.press("D").seesNo("LEFT OUT").press("Y").finish()
+		u.press("D").seesNo("LEFT OUT").press("Y").finish().sees("✓ ~ Daily was Report").seesNo("LogGroup")
+		u.press("x").sees("Deploy: timeline", "Daily/LogGroup")
 		w.open(".").sees("Nothing to change")
 	})
 }

@@ -15,8 +15,8 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// Once the runs of several stacks are over, their screen shows the rows of the review, each with what became of it. The timelines are
-// in the history.
+// Once the runs of a plan are over, their screen shows the rows of the review, each with what became of it. The timelines are in the
+// history, and x shows that of a single stack.
 
 // editResult is what became of one row of the review.
 type editResult struct {
@@ -30,6 +30,11 @@ type editResult struct {
 // hasResult reports whether the series has run and is over, and is of more than one stack.
 func (s *series) hasResult() bool {
 	return s != nil && !s.live && !s.refused && len(s.runs)+len(s.review.Deferred) > 1
+}
+
+// showsPlanRows reports whether the run of a single stack lists the rows of its review instead of its timeline.
+func (r *runScreen) showsPlanRows() bool {
+	return r.series != nil && len(r.series.results) > 0 && !r.showsAll()
 }
 
 // sumUp matches the tasks of all runs to the rows of the review.

@@ -68,7 +68,7 @@ func TestAClickSelectsARowAndASecondOneOpensIt(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
 		u := w.open("shop.yaml")
-		secondRow := tea.MouseClickMsg{Button: tea.MouseLeft, X: 10, Y: 4}
+		secondRow := tea.MouseClickMsg{Button: tea.MouseLeft, X: 10, Y: 3}
 		u.send(secondRow)
 		u.sees(">[x] + PayRole")
 		u.send(secondRow)

@@ -62,7 +62,7 @@ func TestARollbackFromTheHistoryUndoesAnUpdate(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30))
 		w.deploy("shop.yaml", logs("PayLogs", 7))
-		w.open("").press("h Z").sees("7 → 30").sees("--undo-updates").sent().press("D Y").sent("PutRetentionPolicy")
+		w.open("").press("h Z").sees("7 → 30").size(200, 50).sees("--undo-updates").sent().press("D Y").sent("PutRetentionPolicy")
 	})
 }
 
@@ -125,6 +125,6 @@ func TestARefreshedRollbackIsStillARollback(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
-		w.open("").press("h Z r").sees("0 of 1 ticked").press("space").sees("reclaim rollback").press("D Y").sent("DeleteRole")
+		w.open("").press("h Z r").sees("0 of 1 ticked").press("space").size(200, 50).sees("reclaim rollback").press("D Y").sent("DeleteRole")
 	})
 }

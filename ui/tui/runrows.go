@@ -45,7 +45,12 @@ func (r *runScreen) arrange() {
 		return
 	}
 
-	rows := r.timelineRows(r.story.Rows(r.arrangedFor))
+	var rows []widget.Row
+	if r.showsPlanRows() {
+		rows = r.series.resultRows()
+	} else {
+		rows = r.timelineRows(r.story.Rows(r.arrangedFor))
+	}
 	if len(r.timeline.Warnings) > 0 {
 		rows = append(rows, widget.Heading(theme.Warn, fmt.Sprint("WARNINGS ", len(r.timeline.Warnings)), ""))
 	}

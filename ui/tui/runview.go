@@ -95,6 +95,10 @@ func (r *runScreen) frame() widget.Frame {
 		return r.resultFrame()
 	}
 	f := widget.Frame{Title: capital(r.verb) + ": timeline", Count: r.series.position(r), Detail: r.detail(), Wide: true}
+	if r.showsPlanRows() {
+		f.Title = capital(r.verb)
+		f.Count = "x shows the timeline"
+	}
 	f.Status = dim(describe.Stopwatch(r.story.Took))
 	f.Banner = r.series.overview(r)
 	if cause := r.story.Cause; cause != nil {
@@ -205,7 +209,7 @@ func (r *runScreen) ending() widget.Span {
 }
 
 func (r *runScreen) detail() (d widget.Detail) {
-	t := current[*runevents.Task](&r.view)
+	t, _ := r.task()
 	switch warning := current[string](&r.view); {
 	case warning != "":
 		d.Title = "Warning"
@@ -341,7 +345,7 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 	if t != nil {
 		d.Facts.Section("", r.changedText(t))
 	}
-	if len(r.story.Longest) > 1 {
+	if len(r.story.Longest) > 1 && !r.showsPlanRows() {
 		d.Facts.Section("LONGEST PATH", paragraphs(r.story.Path()))
 	}
 	if r.gaps != "" {

@@ -136,17 +136,15 @@ func (s *series) finish(ran runner.Ran, err error) {
 	for i := range s.remnants {
 		s.remnants[i].advice = ran.Advice
 	}
-	if s.hasResult() {
+	if !s.refused {
 		s.sumUp()
 	}
 	for _, r := range s.runs {
 		if !slices.Contains(r.screens, screen(r.runScreen)) {
 			continue
 		}
-		if s.hasResult() {
-			r.list = widget.List{}
-			r.arrange()
-		}
+		r.list = widget.List{}
+		r.arrange()
 		r.goFurtherBack(cmp.Or(ran.Advice.RunToRollBack, r.outcome.RunToRollBack))
 	}
 }

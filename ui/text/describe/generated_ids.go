@@ -42,6 +42,10 @@ func (s *Stack) findHashes() {
 		if short != name && short != "" {
 			pairs = append(pairs, name, short)
 		}
+		if short != name && s.isRenamed(it) { // Its row says "was" with the former name, which has a hash too.
+			former := names.Former(it.MovedFrom.ID, it.ID)
+			pairs = append(pairs, "was "+former, "was "+names.Stem(former))
+		}
 	}
 	if len(pairs) > 0 {
 		s.hashes = strings.NewReplacer(pairs...)
