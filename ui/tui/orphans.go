@@ -314,6 +314,7 @@ func (s *orphansScreen) askCleanUp() {
 			return s.app.Repair.CleanUp(ctx, answers, ctl)
 		})
 	q.refusal = func() string { return cmp.Or(lists.Map(decided, s.whyLocked)...) }
+	q.where = someScopes(lists.Map(decided, func(t *topic) string { return whereExactly(t.orphan.Stack) }))
 	q.facts.Fact("first", "checks each resource again, and skips any that has changed")
 	s.confirm(q)
 }

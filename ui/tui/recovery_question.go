@@ -33,6 +33,7 @@ func (s *recoveryScreen) askRecover() {
 		func(ctx context.Context, ctl prepare.Control) (runner.Result, error) {
 			return s.app.Repair.RecoverEach(ctx, requests, ctl)
 		})
+	q.where = someScopes(lists.Map(requests, func(r deploy.RecoverRequest) string { return whereExactly(r.Stack) }))
 	if len(s.stacks) > 1 {
 		run.several = s.name()
 	}

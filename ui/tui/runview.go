@@ -111,7 +111,7 @@ func (r *runScreen) frame() widget.Frame {
 			f.Banner = outputsBanner(r.outputs())
 		}
 		f.Place = place(r.name(), r.ending())
-		r.addScope(&f, r.scope().Text)
+		r.addScope(&f, r.scopes())
 		return f
 	}
 	f.Side = func() widget.Detail {
@@ -125,7 +125,7 @@ func (r *runScreen) frame() widget.Frame {
 	done, all := r.story.Progress()
 	bar := widget.Bar(done, all, barWidth)
 	f.Place = place(r.name(), r.activity(), bar, plain(r.count()))
-	r.addScope(&f, r.scope().Text)
+	r.addScope(&f, r.scopes())
 	switch {
 	case r.film != nil:
 		position := fmt.Sprintf("replay: step %d of %d", r.film.at, len(r.film.events))
@@ -141,6 +141,14 @@ func (r *runScreen) frame() widget.Frame {
 		f.Message = line(dim("press esc to leave this screen; the run continues"))
 	}
 	return f
+}
+
+// scopes names the accounts and Regions of the run. A clean-up or a recovery may span several stacks.
+func (r *runScreen) scopes() string {
+	if !r.stack.IsZero() && r.several == "" {
+		return where(r.stack)
+	}
+	return someScopes(lists.Map(r.timeline.Tasks, func(t *runevents.Task) string { return where(t.Stack) }))
 }
 
 // addScope shows the account and Region on the first line, or after the title if the first line has no room.

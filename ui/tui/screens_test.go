@@ -95,7 +95,8 @@ func TestScreensOfAFailure(t *testing.T) {
 		w.fault(awssim.Denied, "CreateRole", 1)
 		w.slow(time.Second, "CreateLogGroup")
 		w.slow(20*time.Second, "CreateApi")
-		u := w.open("shop.yaml").press("D Y").wait(3 * time.Second).picture("run-failing").finish().picture("run-failed")
+		u := w.open("shop.yaml").press("D Y").wait(3 * time.Second).picture("run-failing").finish().picture("result-failed")
+		u.press("x").picture("run-failed")
 		u.press("Z").picture("plan-rollback").press("esc enter D D Y").finish().sees("deployed: 2 of 2")
 	})
 }
