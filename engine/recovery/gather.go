@@ -222,7 +222,8 @@ func sameParent(e *Evidence, o record.Record) bool {
 	})
 }
 
-// findClaims finds the live records of other resources that claim what was found.
+// findClaims finds the other records that claim what was found. If the service assigns the ID, they include the other
+// generations of this resource. Otherwise a generation at the same key is the one being replaced: see ReplacedVersion.
 func findClaims(v record.View, e *Evidence) error {
 	e.Claims = map[string]record.Record{}
 	keys := slices.Clone(e.Unread)
@@ -234,7 +235,9 @@ func findClaims(v record.View, e *Evidence) error {
 		if err != nil {
 			return err
 		}
-		if ok && (by.Stack != e.Record.Stack || by.ID != e.Record.ID) {
+		isOtherResource := by.Stack != e.Record.Stack || by.ID != e.Record.ID
+		isOtherGeneration := by.Gen != e.Record.Gen && e.Schema.Identity == resource.Assigned
+		if ok && (isOtherResource || isOtherGeneration) {
 			e.Claims[e.Schema.Physical(key)] = by
 		}
 	}

@@ -27,7 +27,7 @@ type object struct {
 	equal             bool            // is equal to what was sent
 	unequal           []value.Path    // the properties that are not
 	rivals            []record.Record // other unfinished records that it is equal to as well
-	claim             *record.Record  // another resource's record that claims it
+	claim             *record.Record  // another record that claims it
 	ruledOutBy        Exclusion       // empty if it may be ours
 	why               words.Message   // why it is ruled out
 	owner             string          // with MarkedByOther: the owner that the user must type
@@ -78,10 +78,12 @@ func inquire(e Evidence) *inquiry {
 		}
 		// While the object that the service named is not visible yet, another one with our tags may be a copy, so it is not judged.
 		deferred := q.awaitsNamedObject() && q.Entered == ""
+		// Neither the objects of other records nor the parent's earlier children are worth listing.
+		worthListing := o.claim == nil && (o.ByName || !q.atPreflight(o))
 		//seed:awaited
 		if candidate && !deferred {
 			q.objects = append(q.objects, o)
-		} else if o.ByName || !q.atPreflight(o) { // The parent's earlier children are not worth listing.
+		} else if worthListing {
 			q.namesakes = append(q.namesakes, o)
 		}
 	}
@@ -153,6 +155,7 @@ func (q *inquiry) compare(o *object) {
 // isCandidate reports whether an object is judged at all. If the template determines the key, any object at that key is
 // judged. If the service assigns the ID, an object needs a sign: our nonce or tags, tags that could not be read, or
 // equal params for a type without tags. A name alone is not a sign, because any number of VPCs may be called "main".
+// Tags and params are no sign on an object that another record owns, such as the next version of a layer.
 func (q *inquiry) isCandidate(o *object) bool {
 	entered := q.Entered != "" && o.physical == q.Entered
 	switch {
@@ -160,6 +163,8 @@ func (q *inquiry) isCandidate(o *object) bool {
 		return true
 	case q.adopting() && q.isAdoptionTarget(o):
 		return true
+	case o.claim != nil && !o.hasFormerNonce:
+		return false
 	case q.schema.Taggable():
 		hasOurMarks := o.hasNonce || o.hasFormerNonce || o.tagged
 		tagsUnread := o.Owner == nil
