@@ -51,18 +51,25 @@ func (s *Subject) deletedFirst(r *record.Record) bool {
 	return s.run == nil || slices.Contains(s.run.DeletesFirst, r.Ref()) || !s.shared.records.Has(r.Ref())
 }
 
-// hideRetained removes retained objects from the results of a search by tags. They keep their tags but are no longer
-// managed. An object with a name that the template needs stays in the results, because no second object can have that
-// name. The object may have been retained under another logical ID than its tags show, if one deploy both moved and
-// replaced it.
+// hideRetained removes the objects that were retained or let go from the results of a search by tags. They keep their
+// tags but are no longer managed. An object with a name that the template needs stays in the results, because no second
+// object can have that name. The object may have been retained under another logical ID than its tags show, if one
+// deploy both moved and replaced it.
 func (s *Subject) hideRetained() {
 	if s.adopt != nil {
 		return
 	}
 	s.Look.Ours = slices.DeleteFunc(s.Look.Ours, func(c resource.Candidate) bool {
 		isRetained := slices.ContainsFunc(s.retainedOfType(), func(t record.Tombstone) bool { return t.Key.Equal(c.Key) })
-		return isRetained && s.Provider.Schema().Contested(s.Desired, c.Params) == ""
+		isUnmanaged := isRetained || s.wasLetGo(c.Key)
+		return isUnmanaged && s.Provider.Schema().Contested(s.Desired, c.Params) == ""
 	})
+}
+
+// wasLetGo reports whether the user has let the object at key go in a recovery.
+func (s *Subject) wasLetGo(key resource.Key) bool {
+	typ := s.Provider.Schema().Type
+	return slices.ContainsFunc(s.shared.records.Tombstones(), func(t record.Tombstone) bool { return t.LetsGo(typ, key) })
 }
 
 // readRetained looks for a retained generation that has a unique name which the next generation needs, and stores that

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -30,10 +29,11 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	case len(missing) > 0:
 		it.Block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(missing, ", ")))
 	case ours:
-		it.Act(action.Reclaim, plan.GrantReclaim, words.YoursByTags.With())
-		if fate := s.fate(); fate.Kind == state.LetGo && fate.Note != nil && fate.Note.Key.Equal(obs.Key) {
-			it.Also(words.LetGoBefore.With(it.Physical))
+		why := words.YoursByTags.With()
+		if s.wasLetGo(obs.Key) && !s.userAskedToTakeOver(it.Physical) {
+			why = words.LetGoHasName.With(it.Physical)
 		}
+		it.Act(action.Reclaim, plan.GrantReclaim, why)
 		if stack := obs.Owner[resource.TagCloudFormation]; stack != "" {
 			it.Also(words.AlsoInCloudFormation.With(stack))
 		}

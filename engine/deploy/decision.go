@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -181,16 +182,26 @@ func (t *task) keepUnchosen(ctx context.Context) ending {
 	if _, offered := f.Option(d.Choice, d.Physical); !offered {
 		return proceed
 	}
-	for _, c := range f.Candidates {
+	unchosen := lists.Filter(t.markedCandidates(s), func(c recovery.Candidate) bool { return c.Physical != d.Physical })
+	return t.addTombstones(ctx, f, unchosen, record.WhyNotChosen, d.Who)
+}
+
+// markedCandidates returns the finding's candidates that have our store's tag or one of the record's nonces, and that
+// are not ruled out.
+func (t *task) markedCandidates(s *decide.Subject) []recovery.Candidate {
+	return lists.Filter(s.Finding.Candidates, func(c recovery.Candidate) bool {
 		nonce := c.Owner[resource.TagNonce]
 		hasOurNonce := nonce != "" && slices.Contains(s.Record.Nonces(), nonce)
 		marked := c.Owner[resource.TagStore] == t.stores[0] || hasOurNonce
-		passedOver := c.Physical != d.Physical && c.RuledOutBy == ""
-		if !marked || !passedOver || c.Observation == nil {
-			continue
-		}
+		return marked && c.RuledOutBy == "" && c.Observation != nil
+	})
+}
+
+// addTombstones stores a tombstone for each of the given candidates.
+func (t *task) addTombstones(ctx context.Context, f *recovery.Finding, candidates []recovery.Candidate, why, who string) ending {
+	for _, c := range candidates {
 		tomb := record.Tombstone{Stack: t.stack, ID: f.ID, Type: f.Type, Nonces: []string{}, Key: c.Observation.Key, Identity: c.Identity,
-			Nonce: nonce, Why: record.WhyNotChosen, Who: d.Who, At: t.now().UTC()}
+			Nonce: c.Owner[resource.TagNonce], Why: why, Who: who, At: t.now().UTC()}
 		if err := t.journal.addTombstone(ctx, tomb, t.step(record.StepPersist(f.ID)+":unchosen", c.Physical)); err != nil {
 			return t.writeFailed(err)
 		}

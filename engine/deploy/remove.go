@@ -242,10 +242,20 @@ func (t *task) deleteAgain(ctx context.Context, rec *record.Record, sent *sentDe
 	return proceed
 }
 
-// abandon replaces a record by a tombstone (S18).
+// abandon replaces a record by a tombstone (S18). If several candidates have our tags, the record's tombstone stands
+// for the first and each other candidate gets its own, so that the user can reclaim or delete them one by one.
 func (t *task) abandon(ctx context.Context, s *decide.Subject, d *record.Decision) ending {
 	tomb := t.stayingTombstone(s, record.WhyLetGo, d.Note)
 	tomb.Who = d.Who
+	if marked := t.markedCandidates(s); len(tomb.Key) == 0 && len(marked) > 1 {
+		tomb.Key = marked[0].Observation.Key
+		tomb.Identity = marked[0].Identity
+		tomb.Nonce = marked[0].Owner[resource.TagNonce]
+		end := t.addTombstones(ctx, s.Finding, marked[1:], record.WhyLetGo, d.Who)
+		if end.ended() {
+			return end
+		}
+	}
 	//seed:abandon
 	return t.dropRecord(ctx, s.Record, tomb, words.RunLetGo.With().String(), event.Done)
 }

@@ -31,7 +31,7 @@ var (
 	TwinByName = defineRow("change.twin-by-name", "a duplicate",
 		"%1 has the same name, but this stack does not manage it. This deploy creates a duplicate.")
 	TwinLetGo = defineRow("change.twin-let-go", "a duplicate",
-		"During an earlier recovery, Reclaim was told to stop managing %1. This deploy creates a new, empty resource.")
+		"You let %1 go in a recovery. This deploy creates a new, empty resource.")
 	TwinRetained = defineRow("change.twin-retained", "a duplicate",
 		"An earlier run retained %1. This deploy creates a new, empty resource.")
 	TwinBySettings = defineRow("change.twin-by-settings", "a duplicate",

@@ -164,6 +164,10 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		a.addNothingMoved(ctx, &advice, p)
 		return advice
 	}
+	if letGo := a.reclaimedAfterLetGo(ctx, p); len(letGo) > 0 {
+		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterRenamingLetGo, workspace.ShortList(letGo)))
+		return advice
+	}
 	a.addEndingTrials(ctx, &advice, p)
 	a.addTakingBack(ctx, &advice, p)
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0

@@ -126,6 +126,11 @@ func (t Tombstone) LostAs(id, typ string) bool {
 	return t.Lost() && t.ID == id && sameType
 }
 
+// LetsGo reports whether the tombstone says that a person let the object with this type and key go.
+func (t Tombstone) LetsGo(typ string, key resource.Key) bool {
+	return t.Why == WhyLetGo && t.Type == typ && t.Key.Equal(key)
+}
+
 // Deleted reports whether the record was dropped because its object was deleted.
 func (t Tombstone) Deleted() bool { return strings.HasPrefix(t.Why, "deleted") }
 

@@ -1,0 +1,40 @@
+package deploy_test
+
+import (
+	"slices"
+	"testing"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// S18: each API that was let go is an orphan of its own, and the next deploy does not ask to reclaim it.
+func TestADeployLeavesAloneTheAPIsThatWereLetGo(t *testing.T) {
+	for copies := range 2 {
+		w := newWorld(t)
+		text := stack(api)
+		w.killed(text, sending("Api"))
+		for range copies {
+			must(t, w.sim.Do(awssim.Action{Op: "CreateApi", Tags: w.sim.State().Apis[0].Tags,
+				Params: map[string]any{"name": "copy", "protocolType": "HTTP"}}))
+		}
+		w.elapse()
+		letGo := slices.Sorted(slices.Values(w.liveAPIs()))
+		wantDone(t, w.decideAs("Api", action.Abandon, ""))
+
+		if it := w.plan(w.graph(text)).Item("Api", 0); it.Action != action.Create || !it.Why.Has(words.TwinLetGo) {
+			t.Fatalf("with %d copies, the plan has %s: %s", copies, it.Action, it.Detail)
+		}
+		wantDone(t, w.deploy(text))
+		w.wantNoop(text)
+		var orphans []string
+		for _, tombstone := range w.state().Tombstones() {
+			orphans = append(orphans, w.sight(tombstone).Physical)
+		}
+		slices.Sort(orphans)
+		if !slices.Equal(orphans, letGo) {
+			t.Errorf("the orphans are %q, want %q", orphans, letGo)
+		}
+	}
+}
