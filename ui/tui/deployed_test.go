@@ -33,7 +33,7 @@ func TestAReadOfAWSMarksTheSameRows(t *testing.T) {
 		u := w.open("").size(120, 40).press("d").sees("no drift", "--check").seesNo("CHANGED BY SOMEONE")
 		w.tamper()
 		u.press("d").sees("CHANGED BY SOMEONE 2", "+ in tcp 22 from EVERYONE").on("CatalogFirewall").picture("resources-drift", wide).size(120, 40)
-		u.on("Reserve").sees("600", "→ trial", "TOKEN", "?1").seesNo("hunter2")
+		u.on("Reserve").sees("600", "→ trial", "TOKEN", "1 unverified").seesNo("hunter2")
 		u.press("enter").sees("hunter2").press("esc")
 
 		w.fault(awssim.Denied, "DescribeTable", 100)

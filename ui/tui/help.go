@@ -9,7 +9,7 @@ const helpColumn = 39
 var signs = [][2]string{
 	{"+ ~ -", "create, update, delete"}, {"-+", "delete first, then create"}, {"+-", "create first, then delete"},
 	{"! =", "blocked, no change"}, {"? ✓ x", "uncertain, done, failed"}, {"* .", "running, not started"},
-	{"[x] [?]", "ticked, out of date"}, {"!1 ?1", "properties blocked, unverified"}, {"…", "more, or: asks first"},
+	{"[x] [?]", "ticked, out of date"}, {"…", "more, or: asks first"},
 }
 
 // helpScreen lists the keys of the screen below it. Typing searches them.

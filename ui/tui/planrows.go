@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -352,7 +353,7 @@ func (s *planScreen) aside(e *describe.Entry) widget.Aside {
 		remark.Full = words.Join(", ", "last plan: "+was, remark.Full)
 		remark.Row = words.Join(" ", "changed", remark.Row)
 	}
-	aside := widget.Aside{Role: theme.Dim, Full: words.Join("  ", remark.Full, e.Marks()), Short: words.Join(" ", remark.Row, e.Marks())}
+	aside := widget.Aside{Role: theme.Dim, Full: words.Join(", ", remark.Full, e.Marks().Full), Short: cmp.Or(remark.Row, e.Marks().Row)}
 	if e.Blocked != "" || e.Unreadable > 0 {
 		aside.Role = theme.Warn
 	}

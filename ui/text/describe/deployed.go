@@ -154,7 +154,8 @@ func DeployedSummary(d *stackinfo.Deployed) string {
 	return strings.Join(parts, ", ")
 }
 
-// Unchecked counts the settings that a read of AWS could not compare: "1 blocked, 2 unverified", or for a row "!1 ?2".
+// Unchecked counts the settings that a read of AWS could not compare: "1 blocked, 2 unverified". Row has only the
+// first of those counts.
 func Unchecked(resources ...*stackinfo.Resource) Text {
 	var blocked, unverified int
 	for _, r := range resources {
@@ -167,13 +168,12 @@ func Unchecked(resources ...*stackinfo.Resource) Text {
 }
 
 func uncheckedCounts(blocked, unverified int) Text {
-	var t Text
+	var counts []string
 	if blocked > 0 {
-		t = Text{Row: fmt.Sprint("!", blocked), Full: fmt.Sprint(blocked, " blocked")}
+		counts = append(counts, fmt.Sprint(blocked, " blocked"))
 	}
 	if unverified > 0 {
-		t.Row = words.Join(" ", t.Row, fmt.Sprint("?", unverified))
-		t.Full = words.Join(", ", t.Full, fmt.Sprint(unverified, " unverified"))
+		counts = append(counts, fmt.Sprint(unverified, " unverified"))
 	}
-	return t
+	return Text{Row: cmp.Or(counts...), Full: strings.Join(counts, ", ")}
 }

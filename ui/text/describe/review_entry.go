@@ -207,8 +207,8 @@ func (e *Entry) Remark(waitsFor func(*Entry) string) string {
 	return words.Join(", ", e.Status(waitsFor).Full, uncheckedCounts(e.Unreadable, e.Unverified).Full)
 }
 
-// Marks counts the settings that cannot be compared: "!1 ?2". It leaves out unedited code, or every function would have a mark.
-func (e *Entry) Marks() string { return uncheckedCounts(e.Unreadable, e.Unverified-e.SameCode).Row }
+// Marks counts the settings that cannot be compared, as Unchecked does. It leaves out unedited code, or every function would have a mark.
+func (e *Entry) Marks() Text { return uncheckedCounts(e.Unreadable, e.Unverified-e.SameCode) }
 
 // Status says what keeps an entry from running, or what it follows from. Its Row is for where room is short.
 // waitsFor returns the ID that holds a resource back, or "".

@@ -165,6 +165,9 @@ func (c columns) head(r *Row) Line {
 	return L(spans...)
 }
 
+// oneWord is the least room that an aside leaves to a row's text.
+const oneWord = 5
+
 // beside lays out a row's text, with its aside and the sign of its fold at the right edge. rest is for further lines.
 func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest string) {
 	left := func(aside string) int { return room - padded(Width(aside)) - padded(Width(fold)) }
@@ -172,6 +175,9 @@ func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest strin
 	cutAnyway := left(r.Aside.Short) < Width(r.Text) && left(aside) >= usefulText
 	if left(aside) < Width(r.Text) && !cutAnyway {
 		aside = r.Aside.Short
+	}
+	if left(aside) < min(Width(r.Text), oneWord) { // The text says what happens, so it matters more.
+		aside = ""
 	}
 	width := left(aside)
 	first, rest := breakAt(r.Text, width, mayBreak)
