@@ -5,9 +5,7 @@ package main
 
 import (
 	"context"
-	"embed"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/signal"
 	"runtime"
@@ -65,7 +63,6 @@ func program() *cli.App {
 		Terminal: terminal(),
 		Signals:  signals,
 		Sim:      newSim,
-		Stacks:   exampleStacks(),
 		Env:      environment(),
 	}
 }
@@ -184,19 +181,6 @@ func openCloud(ctx context.Context, c workspace.CloudConfig, types []string) (wo
 		Timeouts:  c.Timeouts,
 		Pace:      c.Pace,
 	}, types)
-}
-
-// The demo deploys one of these templates.
-//
-//go:embed testdata/stacks/*.yaml
-var examples embed.FS
-
-func exampleStacks() fs.FS {
-	sub, err := fs.Sub(examples, "testdata/stacks")
-	if err != nil {
-		panic(err) // the folder is part of the program
-	}
-	return sub
 }
 
 func newSim(o cli.SimOptions) (cli.Sim, error) {

@@ -117,6 +117,8 @@ type Finding struct {
 	Looks      []record.Look `json:"looks"`
 	// NeverRan is set if the service refused every try of the create, so that nothing about it is uncertain.
 	NeverRan bool `json:"neverRan,omitempty"`
+	// RequestedAt is when the create was requested, by the service's clock. It is zero if no request is recorded.
+	RequestedAt time.Time `json:"-"`
 	// Refused is set if the service says that the last request failed, and the reads show that it left nothing.
 	Refused bool `json:"-"`
 	// MayRunLate is set if a retry goes ahead although nothing would refuse the earlier request. The retry needs a nonce of its own,

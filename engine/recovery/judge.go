@@ -84,6 +84,7 @@ func Judge(e Evidence) Finding {
 	q.withholdRetry(&f)
 	q.noteTakenName(&f)
 	f.RequestEnded = q.answer.ended()
+	f.RequestedAt = q.intent.At.Add(q.intent.Offset)
 	f.NeverRan = r.Refused()
 	f.Refused = q.failedWithoutTrace()
 	unexplained := slices.Contains([]verdict.Kind{verdict.Uncertain, verdict.Unknown, verdict.Unreadable, verdict.Unproven}, f.Verdict)

@@ -1,5 +1,5 @@
-# What `reclaim demo` deploys and crashes: three resources that do not wait for each other, so that one kill leaves three
-# different things behind, and a file that waits for all of them.
+# Three resources that do not wait for each other, so that one kill leaves three different things behind, and a file
+# that waits for all of them.
 AWSTemplateFormatVersion: "2010-09-09"
 Description: The checkout of a shop, small enough to crash on purpose
 

@@ -13,7 +13,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -39,7 +38,6 @@ type App struct {
 	// Signals starts delivering interrupts, until the returned function is called.
 	Signals func() (<-chan os.Signal, func())
 	Sim     func(SimOptions) (Sim, error)
-	Stacks  fs.FS // example templates for the demo
 }
 
 // Build identifies this program.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,10 +15,10 @@ import (
 
 var demoCommand = spec{
 	use:   "demo [FOLDER]",
-	short: "Practise recovering a killed deploy, in the simulated cloud",
-	long: `Deploys a small stack to the simulated cloud, kills the deploy halfway, and
-opens the UI. You find a role that is yours, an API that exists twice, and a log
-group that somebody else created. Without a terminal, it prints commands to try.
+	short: "Take a three-minute tour, in the simulated cloud",
+	long: `Deploys a small stack to the simulated cloud, kills its second deploy halfway,
+and opens the UI. Hints lead you through the recovery, the review of the next
+release, and the orphans. Without a terminal, it prints commands to try.
 
 With --inspect you find a CloudFormation stack whose rollback has failed, and
 a healthy one with an edit to review.
@@ -50,13 +49,14 @@ func (s *session) demo(ctx context.Context) (err error) {
 	if s.opt.demoInspect {
 		return s.demoInspect(d)
 	}
+	s.note("preparing the demo: three deploys to a simulated cloud")
 	story, err := d.crash(ctx)
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
 	if s.interactive() {
 		err = s.runChild(d.command(fmt.Sprint("--plain=", s.plain), fmt.Sprint("--no-color=", s.noColor)))
-		s.rep.text = "To return to the demo:" + d.nextSteps()
+		s.rep.text = "To return to the demo:\n\n  cd " + command.Quote(d.dir) + "\n  " + d.inSim() + d.otherDemo()
 		return cmp.Or(err, s.print())
 	}
 	status, err := d.command("status", "checkout").Output()
@@ -127,8 +127,7 @@ func (s *session) prepareDemo(dir string) (*demoRun, error) {
 		return nil, fmt.Errorf("folder %s is not empty; remove it or choose another folder: %s", dir, s.app.Line("demo", "FOLDER"))
 	}
 	self, err := ownPath()
-	source, readErr := fs.ReadFile(s.Stacks, demoStack)
-	if err := cmp.Or(err, readErr, os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, demoStack), source, 0o644)); err != nil {
+	if err := cmp.Or(err, os.MkdirAll(dir, 0o755)); err != nil {
 		return nil, err
 	}
 	cloud, err := s.Sim(SimOptions{Address: anyPort, Region: simRegion, StateFile: filepath.Join(dir, "cloud.json"), DelayScale: 1})
@@ -147,17 +146,19 @@ func ownPath() (string, error) {
 	return filepath.Abs(self)
 }
 
-// crash runs the demo's deploy until the simulated cloud kills it.
+// crash runs the demo's deploys. They are strict, so that they leave a lost response for the user to resolve.
 func (d *demoRun) crash(ctx context.Context) (story []string, err error) {
 	log, err := os.Create(filepath.Join(d.dir, "deploy.log"))
 	if err != nil {
 		return nil, err
 	}
 	defer log.Close()
-	child := d.command("deploy", demoStack, "--yes", "--scope", "123456789012/"+simRegion)
-	child.Stdout = log
-	child.Stderr = log
-	story, err = d.cloud.Crash(ctx, child)
+	story, err = d.cloud.Crash(ctx, d.dir, func(file string) *exec.Cmd {
+		child := d.command("deploy", file, "--yes", "--strict", "--scope", "123456789012/"+simRegion)
+		child.Stdout = log
+		child.Stderr = log
+		return child
+	})
 	if err != nil {
 		return story, fmt.Errorf("%w; the deploy's output is in %s", err, log.Name())
 	}
@@ -193,5 +194,10 @@ func (d *demoRun) nextSteps() string {
 		"\n\nthe UI:\n  " + inSim +
 		"\n\nthe evidence, as text:\n  " + inSim + " recover checkout" +
 		"\n\nwhat a deploy would do now:\n  " + inSim + " plan " + demoStack +
-		"\n\nanother demo, with stacks that stay in CloudFormation:\n  " + command.Shell(d.program(), "demo", "--inspect") + "\n"
+		"\n\nwhat no stack manages:\n  " + inSim + " orphans --check" +
+		d.otherDemo()
+}
+
+func (d *demoRun) otherDemo() string {
+	return "\n\nanother demo, with stacks that stay in CloudFormation:\n  " + command.Shell(d.program(), "demo", "--inspect") + "\n"
 }

@@ -24,7 +24,7 @@ var shortHelps = map[string]shortHelp{
 	"": {
 		intro: `Reclaim deploys CloudFormation, CDK and SAM templates without the CloudFormation
 service. Run it without a command to open the terminal UI.`,
-		examples: `  reclaim demo                try a recovery, without an AWS account
+		examples: `  reclaim demo                take a tour, without an AWS account
   reclaim plan orders.yaml    show what deploying a template would change
   reclaim deploy              deploy the CDK app in this folder`,
 		commands: []commandList{

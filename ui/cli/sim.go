@@ -18,8 +18,9 @@ type Sim interface {
 	// Env points a program at the cloud. Command runs one with no other AWS settings.
 	Env() []string
 	Command(name string, args ...string) *exec.Cmd
-	// Crash runs the demo's deploy, kills it halfway, and says what happened.
-	Crash(ctx context.Context, deploy *exec.Cmd) (story []string, err error)
+	// Crash writes the demo's templates into dir, deploys them with the commands that deploy returns, kills the last
+	// deploy halfway, and says what happened.
+	Crash(ctx context.Context, dir string, deploy func(file string) *exec.Cmd) (story []string, err error)
 	// Stick leaves a CloudFormation stack in a failed rollback, and says what happened.
 	Stick(stack string) (story []string, err error)
 	// Drift leaves a CloudFormation stack that somebody has changed by hand, and returns an edit of its template.

@@ -5,48 +5,41 @@ import (
 	"html"
 	"strings"
 	"testing"
-
-	"reclaim/engine/enginetest/library"
 )
 
-// The README's animation is a film of this test: the real UI, with the CDK app of testdata/library on the simulated cloud.
+// The README's animation is a film of this test, which takes the tour of reclaim demo.
 func TestScreensOfTheAnimation(t *testing.T) {
 	var a animation
 	inWorld(t, func(w *world) {
-		w.deployLibrary()
-		w.release(library.Mixed)
-		u := w.openLibrary().size(sceneColumns, sceneRows)
-		a.shoot(u.sees("LOSES DATA"), 4.5, "Review: one line for each edit, and what loses data comes first")
-		a.shoot(u.on("Waitlist").sees("renamed to"), 3, "A table would be deleted. It looks like a rename")
-		a.shoot(u.on("CatalogFirewall").sees("EVERYONE"), 3, "Changes that open access are highlighted")
-		u.on("Catalog").press("space").types("Cata")
-		a.shoot(u, 2.5, "Data is deleted only if you type its name")
-		u.enters("log").press("D")
-		a.shoot(u.sees("Deploy Library?"), 3.5, "You deploy what you have ticked, and nothing else")
-		a.generated += w.generated()
-	})
-	inWorld(t, func(w *world) {
-		w.crashLibrary()
-		u := w.open("").size(sceneColumns, sceneRows)
-		a.shoot(u.sees("Overdue/Role"), 3, "Recovery: a deploy was killed while four creates were under way")
-		a.shoot(u.press("enter").on("Loans").press("enter"), 3.5, "Each request was recorded first, so Reclaim can prove which resources are yours")
-		a.shoot(u.press("esc").on("Search/Logs").sees("not yours"), 4, "Somebody else created this log group. Reclaim does not touch it, and asks")
-		a.shoot(u.press("1 D"), 3, "Keep two, create one, and leave the other team's log group alone")
-		a.shoot(u.press("Y").sent("CreateRole"), 4, "Nothing is lost, and nothing exists twice")
+		u := w.openDemo()
+		typeName := func() { u.enters(askedName.FindStringSubmatch(u.screen())[1]) }
+		a.shoot(u.sees("deploy died"), 3.5, "Recover: a deploy was killed while two creates were under way")
+		a.shoot(u.press("enter").sees("reclaim the first"), 4.5, "Each request was recorded first, so Reclaim can compare it with what exists")
+		a.shoot(u.press("1 down").sees("replace it"), 4, "Reclaim a resource or replace it. An answer that deletes says so")
+		u.press("4")
+		typeName()
+		a.shoot(u.press("D").asked(true), 2.5, "Nothing changes until you confirm")
+		a.shoot(u.press("Y").finish().press("D").sees("LOSES DATA"), 4, "Review: one line for each edit, and what loses data comes first")
+		u.press("space")
+		typeName()
+		a.shoot(u.sees("BLOCKED", "UNVERIFIED"), 4.5, "A diff also shows what could not be compared")
+		a.shoot(u.press("D").asked(true), 3, "You deploy what you have ticked, and nothing else")
+		a.generated = w.generated()
+		a.shoot(u.press("Y").finish().press("o").sees("PreviewApi"), 4.5, "Orphans: what no stack manages stays listed until you decide")
 		a.generated += w.generated()
 	})
 	compareWithFile(t, "docs/screens/demo.svg", a.svg(), func() string { return a.generated })
 }
 
 const (
-	sceneColumns = 110
-	sceneRows    = 26
+	sceneColumns = 100
+	sceneRows    = 24
 )
 
 // An animation shows screens one after the other, each with a caption.
 type animation struct {
 	scenes    []scene
-	generated string // what was chosen at random in its worlds
+	generated string // what was chosen at random in its world
 }
 
 type scene struct {
@@ -55,7 +48,8 @@ type scene struct {
 }
 
 func (a *animation) shoot(u *user, seconds float64, caption string) {
-	drawing := drawCells(u.steady(u.m.View().Content), sceneColumns, sceneRows)
+	u.saveInColour(fmt.Sprint("demo-", len(a.scenes)+1))
+	drawing := drawCells(u.steady(u.size(sceneColumns, sceneRows).m.View().Content), sceneColumns, sceneRows)
 	a.scenes = append(a.scenes, scene{drawing, caption, seconds})
 }
 

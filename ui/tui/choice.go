@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -46,12 +47,27 @@ func (c choice) label() (press, name string) {
 	return press, c.name
 }
 
-func choiceText(choices []choice) widget.Text {
+func choiceText(choices []choice) widget.Text { return choiceLines(choices, effectColumn(choices)) }
+
+// answerText is choiceText with room for a mark behind every name, so that choosing an answer moves no text.
+func answerText(choices []choice) widget.Text {
+	marked := slices.Clone(choices)
+	for i := range marked {
+		marked[i].chosen = true
+	}
+	return choiceLines(choices, effectColumn(marked))
+}
+
+func effectColumn(choices []choice) int {
 	column := usualEffectColumn
 	for _, c := range choices {
 		press, name := c.label()
 		column = max(column, min(widget.Width(press+" "+name)+2, widestEffectColumn))
 	}
+	return column
+}
+
+func choiceLines(choices []choice, column int) widget.Text {
 	var out widget.Text
 	for _, c := range choices {
 		press, name := c.label()

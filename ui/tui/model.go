@@ -38,6 +38,7 @@ type model struct {
 	folder   string   // the working folder
 	screens  []screen // the stacks first, the visible one last
 	home     *stacksScreen
+	guide    *demoGuide   // nil outside the demo
 	runs     []*runScreen // started here and still going, visible or not
 	pending  []tea.Cmd    // what the current update has started
 
@@ -198,6 +199,9 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 	sameAs := line(dim("same as: " + v.command))
 	if f.Message.Spans == nil && v.command != "" && m.canvas.FitsMessage(sameAs) { // y copies a longer command.
 		f.Message = sameAs
+	}
+	if m.guide != nil {
+		f.Message = m.guide.hint(m.top())
 	}
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
 		urgent(warn("The team store cannot be reached. Showing its state as of " + m.clock(c.AsOf) + ": " + c.Problem))

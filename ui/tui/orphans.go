@@ -41,7 +41,7 @@ const (
 
 var orphanHeadings = []widget.Row{
 	leftOver:   {Name: "YOURS, LEFT OVER"},
-	unfinished: {Name: "UNCERTAIN"},
+	unfinished: {Name: "UNFINISHED CREATES"},
 	notOwned:   {Name: "PROBABLY NOT YOURS"},
 	unclear:    {Name: "CANNOT TELL YET"},
 	gone:       {Name: "NOTHING THERE"},
@@ -118,6 +118,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	t := &topic{
 		orphan:   o,
 		Text:     describe.Orphan(&o.Orphan, &o.Seen),
+		headline: describe.OrphanHeadline(&o.Orphan, &o.Seen),
 		key:      fmt.Sprint(task, "/", note.Seq),
 		task:     task,
 		id:       o.ID,
@@ -136,6 +137,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		users := some(o.Names.OfEach(o.Users))
 		t.Row = "still used by " + users
 		t.Full = "Still used by " + users + ". Deploy the stack first."
+		t.headline = t.Full
 	}
 	switch {
 	case o.Refused():
@@ -146,6 +148,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.group = notOwned
 		t.Row = "probably a copy"
 		t.Full = "This is probably somebody's copy, because " + note.Who + " chose another resource as " + o.Label() + "."
+		t.headline = "It may be somebody's copy: a recovery chose another " + describe.Noun(o.Type) + "."
 	case note.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
 		t.group = gone
 		t.Full += " There is nothing to do."
@@ -175,6 +178,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		a := &answer{alias: row.alias, sign: row.sign, section: row.section}
 		a.Key = numberAsInRecovery(o.Seen.Finding, row.to, row.number)
 		a.Text = s.effect(o, row.to)
+		a.consequence = s.consequence(o, row.to)
 		a.Option = recovery.Option{Choice: row.to, Physical: o.Name()}
 		// Another copy of the store may manage what is known only by a note.
 		if row.to == action.Delete && (o.Tombstone != nil || needsName(o.Removal)) {
@@ -226,6 +230,29 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 	return t
 }
 
+var orphanConsequences = map[action.Kind]string{
+	action.Reclaim: "its stack manages it again",
+	action.Forget:  "takes it off this list, and deletes nothing",
+	action.Noop:    "it stays in AWS, unchanged",
+}
+
+// consequence is the short form of effect.
+func (s *orphansScreen) consequence(o *plan.CheckedOrphan, to action.Kind) string {
+	switch option, offered := o.Option(to, &o.Seen); {
+	case offered:
+		return describe.Consequence(o.Seen.Finding, option)
+	case to != action.Delete:
+		return orphanConsequences[to]
+	case o.Tombstone != nil:
+		return describe.Deletion(s.app.Types.Data(o.Type))
+	case slices.Contains(o.Removal.Needs, plan.GrantDataLoss):
+		return describe.Deletion(cmp.Or(s.app.Types.Data(o.Type), "its data"))
+	case slices.Contains(o.Removal.Needs, plan.GrantDelete):
+		return describe.Deletion("")
+	}
+	return "deletes nothing in AWS"
+}
+
 // orphan is the first one of the row under the cursor, or an empty one.
 func (s *orphansScreen) orphan() *plan.CheckedOrphan {
 	_, t := s.selected()
@@ -247,14 +274,22 @@ func (s *orphansScreen) frame() widget.Frame {
 	if len(s.topics) == 0 && s.busy == "" {
 		f.Detail.Lead.Say(theme.Plain, "No orphans. Every resource belongs to a stack.")
 	}
+	if _, t := s.selected(); !strings.Contains(t.headline, whyNoDelete(o)) {
+		f.Detail.Lead.Say(theme.Warn, whyNoDelete(o))
+	}
 	if o.ID != "" {
 		f.Detail.Facts.Fact("stack", o.Stack.Name+", "+where(o.Stack))
 	}
-	f.Detail.Facts.Fact("since", s.clock(o.Since))
-	if _, t := s.selected(); !strings.Contains(t.Full, whyNoDelete(o)) {
-		f.Detail.Facts.Fact("no delete", whyNoDelete(o))
+	if o.Seen.Finding != nil {
+		f.Detail.Facts.Section("", s.briefComparison(o.Seen.Finding))
+	} else {
+		f.Detail.Facts.Fact("since", s.clock(o.Since))
 	}
 	return f
+}
+
+func (s *orphansScreen) openReasons() {
+	s.openPage(func(*page) widget.Detail { return s.reasons() })
 }
 
 // whyNoDelete says what blocks the delete of an orphan, or is "". An unfinished create is explained by its finding instead.
@@ -266,8 +301,10 @@ func whyNoDelete(o *plan.CheckedOrphan) string {
 }
 
 func (s *orphansScreen) keys() widget.Keys {
-	enter := widget.Key{Names: "enter", Help: "open the row", Do: s.zoom}
+	enter := widget.Key{Names: "enter", Word: "reasons", Help: "open the row", Do: s.openReasons}.
+		OffIf(s.orphan().ID == "", "No row is selected.")
 	if row, t := s.selected(); len(row) > 1 {
+		enter.Word = "open"
 		enter.Do = s.foldKey("").Do
 	} else if t.group == unfinished {
 		enter.Word = "recover"

@@ -46,7 +46,7 @@ func TestAnAnswerForAnOrphanIsBoundToItsFacts(t *testing.T) {
 func TestOrphansOfALockedStackAreLeftToRecovery(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
-		w.open("").press("o 1 2 3").sees("0 of 4 answered").press("enter").sees("4 uncertain resources")
+		w.open("").press("o 1 2 3").sees("0 of 4 answered").press("enter").sees("4 resources to recover")
 	})
 }
 

@@ -36,12 +36,12 @@ type recoveryScreen struct {
 // Groups of findings.
 const (
 	needsYou = iota
-	certain
+	ready    // answered in advance
 )
 
 var recoveryHeadings = []widget.Row{
 	needsYou: widget.Heading(theme.Warn, "NEEDS YOU", "choose with a number"),
-	certain:  widget.Heading(theme.Strong, "CERTAIN", ""),
+	ready:    widget.Heading(theme.Strong, "READY", ""),
 }
 
 var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+", action.Abandon: ".", action.Wait: "?"}
@@ -121,6 +121,7 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 	t := &topic{
 		finding:  &f,
 		Text:     describe.Finding(&f),
+		headline: describe.Headline(&f),
 		key:      key,
 		task:     key,
 		id:       f.ID,
@@ -131,13 +132,16 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 		facts:    fmt.Sprintln(f.Rev, f.InputHash, f.Verdict),
 		kind:     f.Row,
 	}
+	if len(describe.Contenders(&f)) > 1 { // The comparison has their IDs.
+		t.physical = ""
+	}
 	for _, offered := range describe.Answers(&f) {
 		a := s.answerOf(&f, offered)
 		t.answers = append(t.answers, a)
 		automatic := f.Auto && a.Option.Choice == f.Default && a.typed == ""
 		if automatic && t.chosen == nil {
 			t.chosen = a
-			t.group = certain
+			t.group = ready
 		}
 	}
 	return t
@@ -146,7 +150,7 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 // answerOf says where an option stands in the last question, and whether a name must be typed to choose it.
 func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) *answer {
 	o := offered.Option
-	a := &answer{Answer: offered, section: sendsCalls}
+	a := &answer{Answer: offered, consequence: describe.Consequence(f, o), section: sendsCalls}
 	if o.Call == "" || o.Call == recovery.NoCall {
 		a.section = sendsNothing
 	}
@@ -230,7 +234,10 @@ func (s *recoveryScreen) identify(ctx context.Context, before *recovery.Finding,
 
 func (s *recoveryScreen) frame() widget.Frame {
 	f := s.sheet.frame()
-	f.Title = cmp.Or(describe.Unresolved(lists.Map(s.topics, func(t *topic) recovery.Finding { return *t.finding })), "Recover")
+	f.Title = "Recover"
+	if len(s.topics) > 0 {
+		f.Title = words.Count(len(s.topics), "resource") + " to recover"
+	}
 	f.Place = place(s.name(), plain("recover"), s.scope())
 	d := &f.Detail
 	switch _, t := s.selected(); {
@@ -248,14 +255,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 		if left > 0 {
 			d.Lead.Say(theme.Info, "Reclaim checks again automatically in "+describe.Countdown(left)+".")
 		}
-		if len(t.finding.Candidates) == 1 {
-			d.Choices.Say(theme.Dim, t.finding.NoReplace)
-		}
-		d.Facts = s.candidates(t.finding)
-		if s.canvas.Width < widget.ThreePanes {
-			d.Facts = append(d.Facts, evidence(t.finding, false, recovery.Against, recovery.Missing)...)
-		}
-		f.Side = func() widget.Detail { return widget.Detail{Title: "Why", Facts: s.why(t.finding, false)} }
+		d.Facts = s.briefComparison(t.finding)
 	}
 	return f
 }

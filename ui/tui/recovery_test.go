@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -147,6 +148,31 @@ func TestATypedIDMayBeAnARN(t *testing.T) {
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
 		id := w.cloud.State().Apis[0].ID
 		u := w.open("").press("enter 1").enters(`"arn:aws:apigateway:eu-west-1::/apis/` + id + `",`)
-		u.sees("found "+id, words.TakesOverAs.With().Row())
+		u.sees("api "+id, words.TakesOverAs.With().Row())
+	})
+}
+
+// Layer versions have no tags, and no read returns their content, so all versions of a layer look the same.
+func TestAResourceThatAnotherRecordOwnsIsNoCandidate(t *testing.T) {
+	layer := func(archive string) string {
+		return "Layer: {Type: AWS::Lambda::LayerVersion, Properties: {LayerName: rules, Content: {S3Bucket: code, S3Key: " + archive + "}}}"
+	}
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", layer("1.zip"))
+		w.write("shop.yaml", layer("2.zip"))
+		w.kill("shop.yaml", "CreateResource")
+		time.Sleep(time.Hour)
+		u := w.open("")
+		killed := u.m.home.stacks[0].Lock.Execution
+		u.press("enter 0 D Y").finish()
+		a := w.as("ops")
+		rollback, err := rig.PlanRollback(w.Context(), a, killed, true)
+		w.must(err)
+		w.apply(w.Context(), a, rollback)()
+
+		w.deploy("shop.yaml", layer("3.zip"))
+		u = w.open("shop.yaml").seesNo("candidates").sees("probably yours", "rules:2")
+		u.press("space").enters("Layer").press("D Y").sent("DeleteResource")
+		w.open("shop.yaml").sees("Nothing to change")
 	})
 }

@@ -35,6 +35,7 @@ type topic struct {
 	orphan  *plan.CheckedOrphan
 
 	describe.Text
+	headline          string // the short form of Full
 	key, task         string // identify its row, and its task in a run
 	id, typ, physical string
 	name              string // what id is shown as
@@ -53,6 +54,7 @@ type topic struct {
 // answer is one thing that can be done about a topic.
 type answer struct {
 	describe.Answer
+	consequence   string // the short form of Full
 	alias         string // a hidden key that chooses it
 	typed         string // must be typed to choose it; "" for nothing
 	sign, section string // in the question
@@ -71,7 +73,14 @@ const (
 // decided reports whether D would do something about it.
 func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
 
-func (t *topic) title() string { return title(t.name, t.typ, t.physical) }
+// title names the resource in one line of a given width.
+func (t *topic) title(width int) string {
+	room := width - widget.Width(title(t.name, t.typ, "")) - 1
+	return title(t.name, t.typ, widget.CutMiddle(describe.ShortID(t.physical), max(room, shortestID)))
+}
+
+// shortestID is the width below which a shortened ID is no longer recognizable.
+const shortestID = 12
 
 func topicName(t *topic) string { return t.name }
 
@@ -180,7 +189,7 @@ func (s *sheet) row(same []*topic) widget.Row {
 		row.Note = ""
 	case t.finding != nil:
 		row.Role = theme.Warn
-		if len(t.finding.Candidates) > 1 {
+		if len(describe.Contenders(t.finding)) > 1 {
 			row.Note = "which is yours?"
 		}
 	}
@@ -215,20 +224,32 @@ func (s *sheet) whyLocked(t *topic) string {
 
 func (s *sheet) frame() widget.Frame {
 	row, t := s.selected()
-	f := widget.Frame{Count: fmt.Sprintf("%d of %d answered", s.answered, len(s.topics)), Status: dim("")}
+	f := widget.Frame{Count: fmt.Sprintf("%d of %d answered", s.answered, len(s.topics)), Status: dim(""), Question: true}
 	if !s.checkedAt.IsZero() {
 		f.Status = dim("checked " + s.ago(s.checkedAt))
 	}
-	f.Detail = widget.Detail{Title: s.list.Current().Name, Choices: choiceText(s.choices())}
-	f.Detail.Lead.Say(theme.Plain, t.Full)
+	f.Detail = widget.Detail{Title: s.list.Current().Name, Choices: answerText(s.choices())}
+	f.Detail.Lead.Say(theme.Plain, t.headline)
 	f.Detail.Lead.Say(theme.Warn, s.whyLocked(t))
 	if len(row) == 1 {
-		f.Detail.Title = t.title()
-		f.Detail.Facts.Fact("logical ID", unlessSame(t.id, t.name))
+		f.Detail.Title = t.title(s.canvas.Width - 4)
 	} else {
 		f.Detail.Facts.Fact("names", some(lists.Map(row, topicName)))
 	}
 	return f
+}
+
+// reasons is the long form of the selected row's detail.
+func (s *sheet) reasons() widget.Detail {
+	_, t := s.selected()
+	d := widget.Detail{Title: title(t.name, t.typ, "") + ": reasons", Lead: paragraphs(t.Full)}
+	d.Facts.Fact("logical ID", unlessSame(t.id, t.name))
+	choices := s.choices()
+	for i := range choices {
+		choices[i].effect = t.answers[i].Full
+	}
+	d.Choices.Section("THE ANSWERS", answerText(choices))
+	return d
 }
 
 func (s *sheet) choices() []choice {
@@ -237,13 +258,12 @@ func (s *sheet) choices() []choice {
 		return nil
 	}
 	return lists.Map(t.answers, func(a *answer) choice {
-		c := choice{number: a.Key, name: a.Row, effect: a.Full, alias: a.alias}
+		c := choice{number: a.Key, name: a.Row, effect: a.consequence, alias: a.alias}
 		c.risky = a.typed != "" || a.section == deletes
 		c.chosen = a == t.chosen
 		choose := func() { s.choose(row, a) }
 		switch {
 		case a.typed != "":
-			c.effect += " You must type its name."
 			c.do = func() { s.askName(title(t.name, t.typ, a.Option.Physical), a.Full, a.typed, choose) }
 		case a.instead != nil:
 			c.do = a.instead
@@ -267,6 +287,9 @@ func (s *sheet) choose(row []*topic, a *answer) {
 		}
 	}
 	s.arrange()
+	if s.guide != nil { // The demo's hint names the next step.
+		return
+	}
 	notice := "Nothing has changed yet. Press tab for the next unanswered row."
 	if s.answered == len(s.topics) {
 		notice = "All rows are answered. Press D to review and apply the answers."

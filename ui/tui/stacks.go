@@ -22,11 +22,6 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-const demoStory = `This is a simulated cloud on your machine. A real deploy sent three creates to it, and was killed before any response arrived.
-Meanwhile somebody copied the new API, and another team took the name of the log group.
-Your job: find out which resources are yours.
-`
-
 // stacksScreen is the first screen. It stays open below the others and keeps their view of the locks current.
 type stacksScreen struct {
 	view
@@ -145,6 +140,9 @@ func (s *stacksScreen) take(list []stackinfo.Status) {
 		}
 		s.byID[status.ID] = st
 		s.stacks = append(s.stacks, st)
+	}
+	if s.guide != nil {
+		s.guide.follow(s.stacks)
 	}
 	s.arrange()
 }

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -123,7 +124,7 @@ func (s *stacksScreen) starters() (rows []widget.Row) {
 	}
 	if len(s.stacks) == 0 && s.options.Demo != nil {
 		rows = append(rows, widget.Heading(theme.Strong, "PRACTISE", ""),
-			widget.Row{Key: "demo", Mark: "?", Name: "demo", Text: "a crashed deploy, in a simulated cloud", Data: s.options.Demo})
+			widget.Row{Key: "demo", Mark: "?", Name: "demo", Text: "a three-minute tour, in a simulated cloud", Data: s.options.Demo})
 	}
 	return rows
 }
@@ -195,7 +196,7 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you review the changes and press Y.")
 		return d, s.app.Line("plan", row.Path)
 	case func() *exec.Cmd:
-		d.Facts.Say(theme.Plain, "Press enter to start a demo, which kills a deploy halfway and lets you recover it. "+
+		d.Facts.Say(theme.Plain, "Press enter to recover a killed deploy, review a release and clear an orphan. "+
 			"The demo needs no AWS account, and creates the folder reclaim-demo.")
 		return d, s.app.Line("demo")
 	}
@@ -206,9 +207,8 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	d := widget.Detail{Title: st.ID.Name}
 	history := s.extras[st.ID].history
 	switch {
-	case s.options.AfterDemo && st.state() == uncertain && st.Lock != nil:
-		d.Title = "What just happened"
-		d.Lead.Say(theme.Plain, demoStory)
+	case s.guide != nil && st.lockedBy(resource.No):
+		return widget.Detail{Title: "What just happened", Lead: paragraphs(demoStory)}
 	case st.state() == damaged:
 		d.Lead.Say(theme.Bad, "The store has records that cannot be read, so nothing can be deployed. Run: "+s.app.Line("state", "check"))
 	case st.Lock != nil:

@@ -248,7 +248,7 @@ func TestThePlanSaysWhatARecoveryHasLetGo(t *testing.T) {
 		time.Sleep(time.Hour)
 		u := w.open("").press("enter").on("TrailLogs").press("1").on("Orders").press("2 D Y").finish()
 		u.press("D").on("TrailLogs").press("enter").sees(letGo).seesNo("retained")
-		u.press("esc").on("Orders").press("enter").sees(words.LetGoHasName.With("shop-orders").String())
+		u.press("esc").on("Orders").press("enter").sees("You let shop-orders go")
 	})
 }
 

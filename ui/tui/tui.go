@@ -38,12 +38,12 @@ type Options struct {
 	// Review opens a forecast of CloudFormation's deploy, which needs no store either.
 	Review *handover.ReviewRequest
 	// Reviewed gets what the screen of that forecast has shown last, once the user has left. Either argument may be nil.
-	Reviewed  func(*handover.Review, error)
-	AfterDemo bool             // the first screen tells what the demo did
-	Demo      func() *exec.Cmd // runs the demo; may be nil
-	Theme     string           // auto, dark, light, none or a file; "" is auto
-	NoColor   bool
-	In, Out   *os.File
+	Reviewed func(*handover.Review, error)
+	InDemo   bool             // the store is the demo's, and a hint names each next step
+	Demo     func() *exec.Cmd // runs the demo; may be nil
+	Theme    string           // auto, dark, light, none or a file; "" is auto
+	NoColor  bool
+	In, Out  *os.File
 }
 
 // ErrNoTerminal means that stdin or stdout is not a terminal.
@@ -154,6 +154,9 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 	if o.Review != nil {
 		m.startReviewing(*o.Review)
 		return m, nil
+	}
+	if o.InDemo {
+		m.guide = &demoGuide{}
 	}
 	m.openStacks(o)
 	if o.Plan != nil {

@@ -2,6 +2,7 @@ package sandbox
 
 import (
 	"context"
+	"os/exec"
 	"testing"
 	"time"
 
@@ -16,7 +17,8 @@ func TestADeployThatEndsEarlyIsAnError(t *testing.T) {
 	defer s.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second)
 	defer cancel()
-	if _, err := s.Crash(ctx, s.Command("false")); err == nil || ctx.Err() != nil {
+	deploy := func(string) *exec.Cmd { return s.Command("false") }
+	if _, err := s.Crash(ctx, t.TempDir(), deploy); err == nil || ctx.Err() != nil {
 		t.Errorf("got %v; waited until the deadline: %v", err, ctx.Err())
 	}
 }

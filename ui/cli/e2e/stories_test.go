@@ -92,7 +92,7 @@ func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 	if log := w.cloud.Log(); len(log) != heard {
 		w.t.Errorf("the first screen asked the cloud: %+v", log[heard:])
 	}
-	if strings.Contains(s.key("Enter", "1 of 3 answered", "number 2"), "number 1  "+made) { // both may be from the same second
+	if strings.Contains(s.key("Enter", "1 of 3 answered", "the second"), "1 "+made) { // both may be from the same second
 		s.press("1")
 	} else {
 		s.press("2")

@@ -93,16 +93,19 @@ func risk(f *recovery.Finding, o recovery.Option) int {
 // Option says what one option does. Among several candidates it names its own by number.
 func Option(f *recovery.Finding, o recovery.Option) Text {
 	t := Text{cmp.Or(o.Effect.Row(), Choice(o.Choice)), f.Names.In(o.Follows)}
-	if len(f.Candidates) < 2 {
+	if len(Contenders(f)) < 2 {
 		return t
 	}
 	if i := slices.IndexFunc(f.Candidates, func(c recovery.Candidate) bool { return c.Physical == o.Physical }); i >= 0 {
-		t.Row = fmt.Sprintf("%s no. %d", Choice(o.Choice), f.Candidates[i].N)
 		if len(f.Candidates) == 2 {
+			t.Row = Choice(o.Choice) + " the " + []string{"first", "second"}[i]
 			t.Full += fmt.Sprintf(" Number %d is not changed.", f.Candidates[1-i].N)
 		} else {
+			t.Row = fmt.Sprintf("%s no. %d", Choice(o.Choice), f.Candidates[i].N)
 			t.Full += " The other candidates are not changed."
 		}
+	} else if o.Choice == action.Abandon && len(f.Candidates) == 2 {
+		t.Row = "let both go"
 	} else if o.Choice == action.Abandon {
 		t.Row = "let all go"
 	}

@@ -53,7 +53,9 @@ func (c Canvas) listWidth(f Frame) int {
 		return c.Width
 	case f.Wide && c.Width >= ThreePanes:
 		return c.Width * 2 / 3
-	case f.Wide && mayStack:
+	case f.Question && c.Width >= ThreePanes:
+		return c.Width * 2 / 5
+	case (f.Wide || f.Question) && mayStack:
 		return c.Width
 	}
 	topRows, all := f.List.neededWidths(Width(f.Title+f.Count) + titleMargins)
@@ -94,23 +96,27 @@ func (c Canvas) stacked(f Frame, height int) string {
 		share = height / 2
 	}
 	width := c.lineWidth(f, c.Width)
-	share = max(share, height-titleLines-f.List.roomForDetail(f.Detail, width))
+	share = max(share, height-titleLines-f.List.roomForDetail(f.Detail, width, usefulDetail))
 	tall := f.List.furtherTallLines(c.Width)
 	facts := max(leastFacts-tall, 1) // The last line says how to see the rest.
 	most := min(share+tall, height-titleLines-f.Detail.needs(width, facts))
+	if f.Question {
+		most = height - titleLines - f.List.roomForDetail(f.Detail, width, height)
+	}
 	rows := min(max(f.List.lines(c.Width, most, c.airy()), 1), max(most, 3)) + 1
 	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f, f.Detail, c.Width, height-rows)
 }
 
 // roomForDetail returns the lines that a long list leaves to the detail below it: those of the tallest detail that has been shown
-// at this width. The list thus uses the lines that short details leave empty, but does not change its height with every row.
-func (l *List) roomForDetail(d Detail, width int) int {
+// at this width, up to most. The list thus uses the lines that short details leave empty, but does not change its height with
+// every row.
+func (l *List) roomForDetail(d Detail, width, most int) int {
 	if width != l.detailWidth {
 		l.detailWidth = width
 		l.tallestDetail = leastDetail
 	}
-	if l.tallestDetail < usefulDetail {
-		l.tallestDetail = max(l.tallestDetail, d.height(width, usefulDetail))
+	if l.tallestDetail < most {
+		l.tallestDetail = max(l.tallestDetail, d.height(width, most))
 	}
 	return l.tallestDetail
 }

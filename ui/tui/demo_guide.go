@@ -1,0 +1,200 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
+)
+
+const demoStory = `A real deploy to a simulated cloud was killed while it created an API and a log group. ` +
+	`Since then, somebody has copied the API, and a load test has changed the log group.
+
+In three steps, you recover that deploy, review the next release, and clear an orphan. Nothing here reaches AWS.
+
+The line marked "demo", at the bottom, always names the next key.`
+
+// The demo's stacks, and the resource that its story asks to replace. The simulator's sandbox sets them up.
+const (
+	demoStack        = "checkout"
+	demoPreviewStack = "preview"
+	demoSpoiled      = "CheckoutApiLogs"
+)
+
+type demoStep int
+
+const (
+	demoRecovery demoStep = iota + 1
+	demoRelease
+	demoOrphan
+	demoEnd
+)
+
+// demoGuide names the next step of the demo. It follows the state of the stacks instead of the user's keys, so it has a
+// hint whatever the user answers, and in whichever order.
+type demoGuide struct {
+	step     demoStep // zero until the store was read
+	released bool     // a deploy has followed the recovery
+}
+
+func (g *demoGuide) follow(stacks []*stack) {
+	unresolved := map[string]bool{}
+	for _, st := range stacks {
+		if st.lockedBy(resource.Yes) { // A step ends with its run.
+			return
+		}
+		unresolved[st.ID.Name] = st.state() == uncertain
+		wasDeployedLast := st.Last != nil && st.Last.Verb == string(plan.VerbDeploy)
+		if st.ID.Name == demoStack && wasDeployedLast && !unresolved[demoStack] {
+			g.released = true
+		}
+	}
+	switch {
+	case unresolved[demoStack]:
+		g.step = demoRecovery
+	case !g.released:
+		g.step = demoRelease
+	case unresolved[demoPreviewStack]:
+		g.step = demoOrphan
+	default:
+		g.step = demoEnd
+	}
+}
+
+// hint is the line above the keys.
+func (g *demoGuide) hint(top screen) widget.Line {
+	if g.step == 0 || top.base().busy != "" {
+		return line()
+	}
+	out := line(strong(fmt.Sprintf("demo %d/%d  ", min(g.step, demoOrphan), demoOrphan)))
+	for i, part := range strings.Split(g.advice(top), "`") {
+		if i%2 == 0 {
+			out = out.With(good(part))
+		} else {
+			out = out.With(key(part))
+		}
+	}
+	return out
+}
+
+// advice says what to do on a screen, with each key between backquotes.
+func (g *demoGuide) advice(top screen) string {
+	if f := top.base().field; f != nil && f.mustType {
+		return "Type the name, and press `enter`."
+	}
+	var advice string
+	switch s := top.(type) {
+	case *stacksScreen:
+		advice = g.onStacks(s)
+	case *recoveryScreen:
+		advice = adviceOnRecovery(s)
+	case *planScreen:
+		advice = g.onPlan(s)
+	case *orphansScreen:
+		advice = g.onOrphans(s)
+	case *runScreen:
+		advice = g.onRun(s)
+	case *question:
+		if s.refusal() == "" {
+			advice = "Nothing has changed yet. Press `Y` to " + s.verb + "."
+		}
+	}
+	return cmp.Or(advice, "Press `esc` to go back to the tour.")
+}
+
+// adviceFromAnywhere has the steps whose key works on every screen.
+var adviceFromAnywhere = map[demoStep]string{
+	demoOrphan: "Last, press `o` to see the resources that no stack manages.",
+	demoEnd:    "That was the tour. Look around, or press `ctrl+c` to quit.",
+}
+
+func (g *demoGuide) onStacks(s *stacksScreen) string {
+	switch {
+	case len(s.runs) > 0:
+		return "Your " + s.runs[0].verb + " is still running."
+	case g.step >= demoOrphan:
+		return adviceFromAnywhere[g.step]
+	case s.subject().Name != demoStack:
+		return s.adviceToSelect(demoStack)
+	case g.step == demoRecovery:
+		return "Press `enter` to see what the killed deploy left in the cloud."
+	}
+	return "Press `P` to review the next release."
+}
+
+func adviceOnRecovery(s *recoveryScreen) string {
+	next := slices.IndexFunc(s.topics, func(t *topic) bool { return !t.decided() || (t.id == demoSpoiled && !t.byHand) })
+	switch _, t := s.selected(); {
+	case len(s.topics) == 0:
+		return ""
+	case next < 0:
+		return "Press `D` to review your answers."
+	case t != s.topics[next]:
+		return s.adviceToSelect(s.topics[next].name)
+	case t.id == demoSpoiled && t.answerTo(action.Replace, "") != nil:
+		return fmt.Sprintf("A load test changed this log group. Press `%d` to replace it.", t.answerTo(action.Replace, "").Key)
+	case len(describe.Contenders(t.finding)) > 1:
+		return "The first API matches the request. Press `1` to reclaim it."
+	}
+	return "Press the number of an answer."
+}
+
+// adviceToSelect names the arrow key that leads to a row.
+func (v *view) adviceToSelect(name string) string {
+	rows := v.list.Rows()
+	cursor := slices.IndexFunc(rows, func(r widget.Row) bool { return r.Key == v.list.Current().Key })
+	if slices.IndexFunc(rows, func(r widget.Row) bool { return r.Name == name }) < cursor {
+		return "Press `↑` to select " + name + "."
+	}
+	return "Press `↓` to select " + name + "."
+}
+
+func (g *demoGuide) onPlan(s *planScreen) string {
+	st := s.focused()
+	if g.step != demoRelease || st == nil || st.stack.Name != demoStack || st.plan.Verb != plan.VerbDeploy {
+		return ""
+	}
+	unticked := st.itemsWhere(func(it *plan.Item) bool { return it.Action == action.Replace && !st.ticked[it] })
+	switch {
+	case slices.Contains(unticked, st.item()):
+		return "A replacement needs your approval. Press `space` to tick it."
+	case len(unticked) > 0:
+		return s.adviceToSelect(st.nameOf(unticked[0]))
+	case len(describe.BlockedFields(st.item().Fields)) > 0:
+		return "A diff also says what it could not compare. Press `D` to deploy."
+	}
+	return "Read the changes with `↑↓`. Then press `D` to deploy."
+}
+
+func (g *demoGuide) onOrphans(s *orphansScreen) string {
+	next := slices.IndexFunc(s.topics, func(t *topic) bool { return t.group == unfinished })
+	switch _, t := s.selected(); {
+	case g.step == demoEnd:
+		return adviceFromAnywhere[demoEnd]
+	case g.step != demoOrphan || next < 0:
+		return ""
+	case s.topics[next].decided():
+		return "Press `D` to review your answers."
+	case t != s.topics[next]:
+		return s.adviceToSelect(s.topics[next].name)
+	case t.answerTo(action.Delete, "") != nil:
+		return fmt.Sprintf("A forgotten preview left this API. Press `%d` to delete it.", t.answerTo(action.Delete, "").Key)
+	}
+	return "Press the number of an answer."
+}
+
+func (g *demoGuide) onRun(r *runScreen) string {
+	switch {
+	case r.anyLive():
+		return "Wait for the run to end."
+	case g.step == demoRelease && r.verb == verbRecover && r.stack.Name == demoStack && r.control != nil:
+		return "Recovered. Press `D` to review the next release."
+	}
+	return adviceFromAnywhere[g.step]
+}
