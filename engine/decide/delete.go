@@ -147,7 +147,7 @@ func (s *Subject) noteRetainedUser(it *plan.Item) {
 	for _, ref := range records.Users(s.Record.Ref()) {
 		r := records.Generation(ref)
 		isToBeRetained := r != nil && !s.shared.inTemplate(r.ID) && state.Keeps(r.DeletionPolicy) && !records.OverridesPolicy(r)
-		if isToBeRetained && state.ParamsName(r.Params, s.Record) {
+		if isToBeRetained && state.Mentions(value.OfMap(r.Params), s.Record) {
 			user = r.ID
 		}
 	}

@@ -30,10 +30,9 @@ func (sh *Shared) CopiedBy(id string) (copied []string) {
 		return nil
 	}
 	of := snapshot.Sketch(sh.deployedAttribute)[schema.RevisionOf]
-	name, _ := of.Str()
 	belongs := func(r *template.Resource) bool {
 		recorded := sh.atStart.Peek(r.ID)
-		return recorded == nil || state.Mentions(name, recorded) || value.Equal(state.SentParams(recorded)[schema.RevisionOf], of)
+		return recorded == nil || state.Mentions(of, recorded) || value.Equal(state.SentParams(recorded)[schema.RevisionOf], of)
 	}
 	seen := map[string]bool{}
 	for todo := slices.Clone(snapshot.DependsOn); len(todo) > 0; todo = todo[1:] {

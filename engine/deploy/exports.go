@@ -114,8 +114,7 @@ func guessSources(outputs []plan.Output, records *state.Stack) map[string][]reco
 	sources := map[string][]record.Ref{}
 	for _, r := range records.Records() {
 		for _, o := range outputs {
-			text, _ := o.Value.Str()
-			if state.Mentions(text, &r) {
+			if state.Mentions(o.Value, &r) {
 				sources[o.Name] = append(sources[o.Name], r.Ref())
 			}
 		}

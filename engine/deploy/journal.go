@@ -127,6 +127,9 @@ func (j *journal) write(ctx context.Context, changes []change) error {
 			now := j.clock.Now().UTC()
 			step := record.Step{At: now, Execution: j.fence.Execution, Epoch: j.fence.Epoch, Stack: j.fence.Stack,
 				ID: c.rec.ID, Gen: c.rec.Gen, Name: c.step, Detail: c.why}
+			if step.Deletes() {
+				step.ARNs = state.IdentifiersOf(c.rec).ARNs()
+			}
 			if c.drop {
 				if err := tx.DropRecord(written[i], c.tomb, step); err != nil {
 					return err

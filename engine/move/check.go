@@ -1,11 +1,6 @@
 package move
 
 import (
-	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
-
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -51,33 +46,9 @@ func (c *chooser) checkLeaving(m record.Move) error {
 		if by, moves := destination(c.moves, source.address(id)); moves && by.To.Stack == m.From.Stack {
 			id = by.To.ID
 		}
-		if r := source.Graph.Resource(id); r != nil && namesExactly(value.OfMap(r.Sketch(plan.NewKnown().Attribute)), leaving) {
+		if r := source.Graph.Resource(id); r != nil && state.Mentions(value.OfMap(r.Sketch(plan.NewKnown().Attribute)), leaving) {
 			return words.MoveStillUsed.With(m, id, m.From.Stack, m.To.Stack).AsRefusal()
 		}
 	}
 	return nil
-}
-
-// namesExactly reports whether a value has the name of a record's object as a whole text, or its ARN.
-func namesExactly(v value.Value, r *record.Record) bool {
-	arn := r.Output.Text("Arn")
-	return slices.ContainsFunc(state.Scalars(v), func(text string) bool {
-		return text == r.Physical || (arn != "" && strings.Contains(text, arn))
-	})
-}
-
-// Mentions is namesExactly, but also finds the name as a word of a longer text. A short name may be there by chance.
-func Mentions(v value.Value, r *record.Record) bool {
-	return namesExactly(v, r) || HasWord(v, r.Physical)
-}
-
-// HasWord reports whether a text of a value has a name, with no further character of a name on either side.
-func HasWord(v value.Value, name string) bool {
-	isPartOfName := func(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) || c == '-' || c == '_' }
-	return name != "" && slices.ContainsFunc(state.Scalars(v), func(text string) bool {
-		before, after, found := strings.Cut(text, name)
-		last, _ := utf8.DecodeLastRuneInString(before)
-		first, _ := utf8.DecodeRuneInString(after)
-		return found && !isPartOfName(last) && !isPartOfName(first)
-	})
 }

@@ -170,7 +170,7 @@ func sourcesOf(run *record.Execution, records []record.Record) map[string][]reco
 	}
 	sources := map[string][]record.Ref{}
 	for _, o := range run.Outputs {
-		named := lists.Where(records, func(r *record.Record) bool { return Mentions(o.Value, r) })
+		named := lists.Where(records, func(r *record.Record) bool { return state.Mentions(o.Value, r) })
 		sources[o.Name] = lists.Map(named, (*record.Record).Ref)
 	}
 	return sources
@@ -223,7 +223,7 @@ func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Addr
 // so what was imported, or was used before one of the two moved here, shows only in the values.
 func (s *usedStack) uses(r *record.Record) bool {
 	namesIt := func(user record.Record) bool {
-		return user.Address() != r.Address() && Mentions(value.OfMap(user.Params), r)
+		return user.Address() != r.Address() && state.Mentions(value.OfMap(user.Params), r)
 	}
 	if r.Stack != s.ID {
 		return slices.ContainsFunc(s.Records, namesIt)
@@ -316,7 +316,7 @@ func (f *switchFinder) bySameUser() (pairs []record.Move) {
 func (f *switchFinder) byUserElsewhere() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		for _, u := range to.usersOfNew() {
-			if (to != from || old.MovedIn()) && Mentions(value.OfMap(u.params), old) {
+			if (to != from || old.MovedIn()) && state.Mentions(value.OfMap(u.params), old) {
 				pairs = append(pairs, to.successors(old, u.fresh)...)
 			}
 		}
@@ -379,7 +379,7 @@ func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 		kinds := from.leavingUsers(old)
 		for _, other := range lists.Filter(f.stacks, func(s *usedStack) bool { return s != from }) {
 			for _, r := range lists.Where(other.Records, func(r *record.Record) bool { return other.Graph.Resource(r.ID) == nil }) {
-				kinds[r.Type] = kinds[r.Type] || Mentions(value.OfMap(r.Params), old)
+				kinds[r.Type] = kinds[r.Type] || state.Mentions(value.OfMap(r.Params), old)
 			}
 		}
 		for _, u := range to.usersOfNew() {
@@ -459,7 +459,7 @@ func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
 		switch {
 		case f.onlyLogsTo(r, old):
 			receivesLogs = true
-		case !isPart && !resource.IsCustom(r.Type) && Mentions(value.OfMap(r.Params), old):
+		case !isPart && !resource.IsCustom(r.Type) && state.Mentions(value.OfMap(r.Params), old):
 			return false
 		}
 	}

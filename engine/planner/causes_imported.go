@@ -77,7 +77,7 @@ func newImportMask(renewals []renewal, before, now []resource.Answered) importMa
 		text, _ := a.Value.Str()
 		i := slices.IndexFunc(renewals, func(r renewal) bool {
 			if hasValue(before, a.Value) {
-				return state.HasName(a.Value, state.OwnName(r.oldID))
+				return state.MentionsID(a.Value, state.OwnName(r.oldID))
 			}
 			return slices.Contains(r.newTexts, state.OwnName(text))
 		})

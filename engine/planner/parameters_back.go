@@ -26,6 +26,7 @@ type deadValue struct {
 	resource.Answered
 	writer   record.StackID
 	deleted  *plan.Item        // the item that gave up the object
+	ids      state.Identifiers // of that object
 	run      *record.Execution // the first run whose plan had that item
 	isUndone bool              // a rollback has undone that run, or is planned to
 }
@@ -84,9 +85,8 @@ func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) erro
 func (d deadValue) isLookupOf(a resource.Answered) bool { return a.Lookup == d.Lookup }
 
 func (d deadValue) isSentBy(it *plan.Item) bool {
-	name := givenUp(d.deleted)
-	adds := func(f diff.Field) bool { return f.Changes() && state.HasName(f.Desired, name) }
-	isInCreate := createsObject(it) && state.HasName(value.OfMap(it.Desired), name)
+	adds := func(f diff.Field) bool { return f.Changes() && d.ids.In(f.Desired) }
+	isInCreate := createsObject(it) && d.ids.In(value.OfMap(it.Desired))
 	return it.CanRun() && (isInCreate || slices.ContainsFunc(it.Fields, adds))
 }
 
@@ -138,7 +138,7 @@ func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earl
 }
 
 // findDelete searches a stack's history for the delete of an object that a value names. It returns nil if there is none.
-// The journal proves the delete, and the run's plan has the object's physical ID.
+// The journal proves the delete and has the object's ARNs, and the run's plan has its physical ID.
 func findDelete(v record.View, writer record.StackID, old resource.Answered, earlier plan.Earlier) (*deadValue, error) {
 	runs, err := v.Executions(writer)
 	if err != nil {
@@ -158,12 +158,15 @@ func findDelete(v record.View, writer record.StackID, old resource.Answered, ear
 			continue
 		}
 		since := runIDs(runs[i:])
-		gone := lists.Where(p.Items, func(it *plan.Item) bool {
-			deletesIt := func(s record.Step) bool { return isDeleteOf(it, s) && slices.Contains(since, s.Execution) }
-			return state.HasName(old.Value, givenUp(it)) && slices.ContainsFunc(deletes, deletesIt)
-		})
-		if len(gone) > 0 {
-			return &deadValue{Answered: old, writer: writer, deleted: gone[0], run: &runs[i], isUndone: isUndone(runs, i, earlier)}, nil
+		for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return givenUp(it) != "" }) {
+			at := slices.IndexFunc(deletes, func(s record.Step) bool { return isDeleteOf(it, s) && slices.Contains(since, s.Execution) })
+			if at < 0 {
+				continue
+			}
+			ids := append(state.Identifiers{givenUp(it)}, deletes[at].ARNs...)
+			if ids.In(old.Value) {
+				return &deadValue{Answered: old, writer: writer, deleted: it, ids: ids, run: &runs[i], isUndone: isUndone(runs, i, earlier)}, nil
+			}
 		}
 	}
 	return nil, nil

@@ -131,7 +131,6 @@ func namesRecreated(ctx context.Context, env decide.Env, exporter record.StackID
 		}
 		return !slices.ContainsFunc(awaited, isNoNewRevision), nil
 	}
-	text, _ := exported.Str()
 	err := env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(exporter)
 		if err != nil {
@@ -140,7 +139,7 @@ func namesRecreated(ctx context.Context, env decide.Env, exporter record.StackID
 		records, _, err := v.Records(exporter)
 		found = slices.ContainsFunc(records, func(r record.Record) bool {
 			isMaker := func(e record.Execution) bool { return e.Verb == record.VerbRollback && e.ID == r.CreatedBy }
-			return isRevision(r.Type) && state.Mentions(text, &r) && slices.ContainsFunc(runs, isMaker)
+			return isRevision(r.Type) && state.Mentions(exported, &r) && slices.ContainsFunc(runs, isMaker)
 		})
 		return err
 	})

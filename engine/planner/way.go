@@ -233,7 +233,7 @@ func (w *way) addDeleteIfFree(ref record.Ref) {
 // uses reports whether a dependent does more than wait for an object. A custom resource's handler may use whatever it waits for.
 func (w *way) uses(dependent *plan.Item, object *record.Record) bool {
 	s := w.subjects[dependent.Ref()]
-	return s.IsCustom() || state.ParamsName(s.Record.Params, object)
+	return s.IsCustom() || state.Mentions(value.OfMap(s.Record.Params), object)
 }
 
 // addDependents handles all that depends on an object which is deleted first.
@@ -264,7 +264,7 @@ func (w *way) addDependents(s *decide.Subject) {
 			}
 		case it.Action == action.Update && movesAway && !isChild[ref]:
 			w.after = append(w.after, it.ID)
-		case prevents, w.optional && state.ParamsName(w.state.Generation(ref).Params, s.Record):
+		case prevents, w.optional && state.Mentions(value.OfMap(w.state.Generation(ref).Params), s.Record):
 			w.stays(ref.ID)
 		}
 	}

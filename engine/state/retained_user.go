@@ -10,14 +10,9 @@ import (
 // RetainedUser returns the ID of a retained resource of the stack that names a record's object, or "".
 func (s *Stack) RetainedUser(r *record.Record) string {
 	for _, note := range s.Tombstones() {
-		if note.Why == record.WhyRetained && slices.Contains(note.DependsOn, r.Ref()) && ParamsName(note.Params, r) {
+		if note.Why == record.WhyRetained && slices.Contains(note.DependsOn, r.Ref()) && Mentions(value.OfMap(note.Params), r) {
 			return note.ID
 		}
 	}
 	return ""
-}
-
-// ParamsName reports whether some params name a record's object.
-func ParamsName(params value.Map, r *record.Record) bool {
-	return slices.ContainsFunc(Scalars(value.OfMap(params)), func(text string) bool { return Mentions(text, r) })
 }

@@ -73,7 +73,7 @@ func TestUsersFollowCommits(t *testing.T) {
 func TestAnObjectIsNotNamedByItsAccount(t *testing.T) {
 	rule := &record.Record{Physical: "sgr-1", Output: value.Map{"SourceSecurityGroupOwnerId": value.Of("123456789012")}}
 	rule.Stack.Scope.Account = "123456789012"
-	if Mentions("arn:aws:iam::123456789012:role/worker", rule) || !Mentions("sgr-1", rule) {
+	if Mentions(value.Of("arn:aws:iam::123456789012:role/worker"), rule) || !Mentions(value.Of("sgr-1"), rule) {
 		t.Error("a rule must be named by its ID, and by nothing that every ARN has")
 	}
 }

@@ -147,7 +147,7 @@ func (o origin) names(r *record.Record, standing Standing) bool {
 		return false
 	}
 	if o.guessed {
-		return Mentions(o.text, r)
+		return Mentions(value.Of(o.text), r)
 	}
 	if len(o.sources) == 0 {
 		// The output may spell a name out, as "!Sub arn:…:${Name}" does. A likeness can be chance, so it counts only where the
@@ -159,55 +159,28 @@ func (o origin) names(r *record.Record, standing Standing) bool {
 
 // spells reports whether the value mentions a record's object, or is its bare name, as a queue's QueueName is.
 func (o origin) spells(r *record.Record) bool {
-	return Mentions(o.text, r) || o.text == OwnName(r.Physical)
+	return Mentions(value.Of(o.text), r) || o.text == OwnName(r.Physical)
 }
 
 // OwnName returns the last part of a physical ID, such as a queue's name in its URL.
-func OwnName(physical string) string { return physical[strings.LastIndexAny(physical, "|/:")+1:] }
-
-// Mentions reports whether a text names a record's object.
-func Mentions(text string, r *record.Record) bool {
-	return slices.ContainsFunc(ownNames(r), func(name string) bool { return hasWhole(text, name) })
-}
-
-func ownNames(r *record.Record) []string {
-	given := NamedIn(value.OfMap(r.Params)) // What a resource was given is not its own: a subnet's attributes repeat its VPC's ID.
-	return lists.Filter(NamesOf(r), func(name string) bool {
-		isPlace := name == r.Stack.Scope.Account || name == r.Stack.Scope.Region // Every ARN has these.
-		return name == r.Physical || (!given(name) && !isPlace)
-	})
+func OwnName(physical string) string {
+	return physical[strings.LastIndexAny(physical, idSeparators)+1:]
 }
 
 // usesObject reports whether a user's params name a record's object. A small number names nothing by itself, since many things have
 // a version 1. It counts only beside what it numbers: an alias names function:shop:1 by "shop" and "1".
 func usesObject(user, r *record.Record) bool {
-	texts := Scalars(value.OfMap(user.Params))
-	has := func(name string) bool {
-		return slices.ContainsFunc(texts, func(text string) bool { return hasWhole(text, name) })
-	}
-	return slices.ContainsFunc(lists.Filter(ownNames(r), has), func(name string) bool {
+	params := value.OfMap(user.Params)
+	ids := lists.Filter(IdentifiersOf(r), func(name string) bool {
 		_, err := strconv.ParseUint(name, 10, 16)
 		isSmallNumber := err == nil
 		if !isSmallNumber || name == r.Physical {
 			return true
 		}
-		numbered := OwnName(strings.TrimRight(strings.TrimSuffix(r.Physical, name), "|/:"))
-		return has(numbered) && numbered != user.Physical
+		numbered := OwnName(strings.TrimRight(strings.TrimSuffix(r.Physical, name), idSeparators))
+		return MentionsID(params, numbered) && numbered != user.Physical
 	})
-}
-
-// HasName reports whether one of a value's texts has a name as a whole.
-func HasName(v value.Value, name string) bool {
-	return name != "" && slices.ContainsFunc(Scalars(v), func(text string) bool { return hasWhole(text, name) })
-}
-
-// hasWhole reports whether a text has a name as a whole, so that the ARN of jobs-2 does not pass for that of jobs.
-func hasWhole(text, name string) bool {
-	before, after, found := strings.Cut(text, name)
-	const separators = " ,/:|"
-	begins := before == "" || strings.ContainsAny(before[len(before)-1:], separators)
-	ends := after == "" || strings.ContainsAny(after[:1], separators)
-	return found && begins && ends
+	return Identifiers(ids).In(params)
 }
 
 // Uses are what stacks have from each other.
@@ -424,7 +397,7 @@ func (l *runReader) stillInRecords(stack record.StackID, answers []resource.Answ
 
 func isMadeOf(text string, part value.Value) bool {
 	name, _ := part.Str()
-	return name != "" && hasWhole(text, name)
+	return MentionsID(value.Of(text), name)
 }
 
 // longestChain ends the search through stacks that pass a value on in a circle.

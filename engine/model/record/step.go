@@ -17,6 +17,8 @@ type Step struct {
 	Gen       int       `json:"gen,omitempty"`
 	Name      string    `json:"name"` // state:persist:<id>:creating:<gen> and the like
 	Detail    string    `json:"detail,omitempty"`
+	// ARNs are those of the object that the step has deleted, so that a rollback can recognize a reference to it.
+	ARNs []string `json:"arns,omitempty"`
 }
 
 // StepCreating is the step that records a create, and each attempt of it.

@@ -121,7 +121,7 @@ func (in *Input) unchangedSubject(own ends, old *record.Record, create *plan.Ite
 	if isSuperseded {
 		return nil
 	}
-	of := old.Params.Text(in.schemaOf(old.Type).RevisionOf)
+	of := old.Params[in.schemaOf(old.Type).RevisionOf]
 	for _, use := range in.Graph.Resource(create.ID).Uses() {
 		subject := in.State.Peek(use.ID)
 		if subject == nil || !state.Mentions(of, subject) || !in.changesOnlyTags(own[subject.Address()]) {
@@ -187,7 +187,7 @@ func SubjectsOfRevision(records *state.Stack, schema *resource.Schema, it *plan.
 	if r == nil {
 		return nil
 	}
-	of := r.Params.Text(schema.RevisionOf)
+	of := r.Params[schema.RevisionOf]
 	return lists.Filter(it.DependsOn, func(id string) bool {
 		subject := records.Peek(id)
 		return subject != nil && state.Mentions(of, subject)

@@ -140,7 +140,7 @@ func (in *Input) usersAmong(own ends, used *plan.Item) []*plan.Item {
 	users := lists.Map(in.State.Users(used.Ref()), func(ref record.Ref) record.Address { return in.address(ref.ID) })
 	if old := in.State.Generation(used.Ref()); old != nil && old.MovedIn() { // Those that it had here before are not its dependents yet.
 		for _, r := range in.State.Records() {
-			if r.ID != old.ID && !slices.Contains(users, r.Address()) && move.Mentions(value.OfMap(r.Params), old) {
+			if r.ID != old.ID && !slices.Contains(users, r.Address()) && state.Mentions(value.OfMap(r.Params), old) {
 				users = append(users, r.Address())
 			}
 		}
@@ -198,7 +198,7 @@ func (in *Input) addedByEndedTrial(it *plan.Item) bool {
 // isStillNamed reports whether a setting names an object: as recorded, as this plan has read it, or as an ended trial has left it.
 func (in *Input) isStillNamed(own ends, physical string) bool {
 	for r := range in.State.All {
-		if move.HasWord(value.OfMap(r.Params), physical) {
+		if state.MentionsID(value.OfMap(r.Params), physical) {
 			return true
 		}
 	}
@@ -208,7 +208,7 @@ func (in *Input) isStillNamed(own ends, physical string) bool {
 		}
 	}
 	return slices.ContainsFunc(in.History.LeftByTrials(), func(note *record.Tombstone) bool {
-		return move.HasWord(value.OfMap(note.Params), physical)
+		return state.MentionsID(value.OfMap(note.Params), physical)
 	})
 }
 

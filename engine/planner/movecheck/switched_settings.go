@@ -89,7 +89,7 @@ func (in *Input) markSwitchOfVersion(own ends, old *record.Record) {
 	}
 	returns := func(f diff.Field) bool {
 		replacesValue := f.Changes() && !present(f).IsNil()
-		return replacesValue && move.Mentions(f.Desired, old) && !move.Mentions(present(f), old)
+		return replacesValue && state.Mentions(f.Desired, old) && !state.Mentions(present(f), old)
 	}
 	var returning []*plan.Item
 	for _, it := range own {
@@ -171,7 +171,7 @@ func (in *Input) markEmptyStandIns(own ends, old *record.Record, users []*plan.I
 
 // namesObject reports whether a planned value has the object that an item creates or takes back.
 func namesObject(v value.Value, it *plan.Item) bool {
-	return slices.Contains(plan.Awaited(v), it.ID) || move.HasWord(v, it.Physical) || move.HasWord(v, it.Name)
+	return slices.Contains(plan.Awaited(v), it.ID) || state.MentionsID(v, it.Physical) || state.MentionsID(v, it.Name)
 }
 
 // blockUnfollowedEntries blocks the users that would follow an entry under moved: while their data does not. That happens in an
@@ -211,7 +211,7 @@ func (in *Input) followersOf(own ends, mv record.Move) []*plan.Item {
 	}
 	namesTarget := func(f diff.Field) bool {
 		if deployed := in.recordAt(mv.To); deployed != nil {
-			return move.Mentions(f.Desired, deployed) && !move.Mentions(present(f), deployed)
+			return state.Mentions(f.Desired, deployed) && !state.Mentions(present(f), deployed)
 		}
 		return mv.BetweenStacks() || (own[mv.To] != nil && namesObject(f.Desired, own[mv.To]))
 	}
@@ -223,7 +223,7 @@ func (in *Input) followersOf(own ends, mv record.Move) []*plan.Item {
 // settingsLeaving returns the settings of a user that stop naming a record's object.
 func settingsLeaving(user *plan.Item, old *record.Record) []diff.Field {
 	return lists.Filter(user.Fields, func(f diff.Field) bool {
-		return f.Changes() && move.Mentions(present(f), old) && !move.Mentions(f.Desired, old)
+		return f.Changes() && state.Mentions(present(f), old) && !state.Mentions(f.Desired, old)
 	})
 }
 
@@ -297,7 +297,7 @@ func departureFrom(r *record.Record, at record.Address) *record.Departure {
 func (in *Input) switchedTo(user *plan.Item, old *record.Record) *record.Record {
 	for _, f := range settingsLeaving(user, old) {
 		for r := range in.State.All {
-			if r.Type == old.Type && r.Physical != "" && move.Mentions(f.Desired, r) && !move.Mentions(present(f), r) {
+			if r.Type == old.Type && r.Physical != "" && state.Mentions(f.Desired, r) && !state.Mentions(present(f), r) {
 				return r
 			}
 		}

@@ -123,7 +123,7 @@ func (t triggers) usedBy(s *Stack, r *record.Record, text string) (found *record
 		if used == nil {
 			continue
 		}
-		isMeant := state.Mentions(text, used) || strings.HasSuffix(used.Physical, ":"+text)
+		isMeant := state.Mentions(value.Of(text), used) || strings.HasSuffix(used.Physical, ":"+text)
 		if isMeant && (found == nil || len(used.Physical) > len(found.Physical)) {
 			found = used
 		}

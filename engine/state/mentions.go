@@ -1,0 +1,137 @@
+package state
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
+	"reclaim/engine/support/lists"
+)
+
+// Identifiers are the strings by which a value can refer to one object, such as its physical ID and its ARN.
+type Identifiers []string
+
+// distinctiveLength is the length from which a name is unlikely to occur by chance.
+const distinctiveLength = 16
+
+// IdentifiersOf returns a record's physical ID, and the attributes that identify its object. That excludes an attribute
+// which repeats a property, as a subnet's VpcId does, and short attributes that many objects share, such as a port.
+func IdentifiersOf(r *record.Record) Identifiers {
+	isProperty := NamedIn(value.OfMap(r.Params))
+	partsOfID := strings.FieldsFunc(r.Physical, func(c rune) bool { return strings.ContainsRune(idSeparators, c) })
+	return lists.Filter(NamesOf(r), func(name string) bool {
+		if name == r.Physical || name == r.Output.Text("Arn") {
+			return true
+		}
+		isScope := name == r.Stack.Scope.Account || name == r.Stack.Scope.Region
+		isDistinctive := len(name) >= distinctiveLength || slices.Contains(partsOfID, name)
+		return isDistinctive && !isScope && !isProperty(name)
+	})
+}
+
+// ARNs returns the identifiers that are ARNs, in sorted order.
+func (ids Identifiers) ARNs() []string {
+	return slices.Compact(slices.Sorted(slices.Values(lists.Filter(ids, isARN))))
+}
+
+// Mentions reports whether a value refers to a record's object.
+func Mentions(v value.Value, r *record.Record) bool { return IdentifiersOf(r).In(v) }
+
+// MentionsID is Mentions for an object of which only one identifier is known.
+func MentionsID(v value.Value, id string) bool { return Identifiers{id}.In(v) }
+
+// In reports whether a value refers to the object. It checks every occurrence of each identifier, also in strings that
+// contain JSON. An occurrence must be a whole name, so the ARN of the queue jobs-2 does not refer to the queue jobs.
+func (ids Identifiers) In(v value.Value) bool {
+	for _, text := range Scalars(v) {
+		if strings.Contains(text, `\`) {
+			text = jsonEscapes.Replace(text)
+		}
+		if slices.ContainsFunc(ids, func(id string) bool { return id != "" && ids.occursIn(text, id) }) {
+			return true
+		}
+	}
+	return false
+}
+
+var jsonEscapes = strings.NewReplacer(`\/`, "/", `\"`, `"`, `\n`, "\n", `\t`, "\t")
+
+func (ids Identifiers) occursIn(text, id string) bool {
+	isShortName := len(id) < distinctiveLength && !strings.ContainsAny(id, idSeparators)
+	for at := 0; ; at++ {
+		distance := strings.Index(text[at:], id)
+		if distance < 0 {
+			return false
+		}
+		at += distance
+		o := occurrence{before: text[:at], id: id, after: text[at+len(id):]}
+		byChance := isShortName && o.isByChance(slices.ContainsFunc(ids, isARN))
+		if o.isWhole() && !byChance {
+			return true
+		}
+	}
+}
+
+const (
+	idSeparators   = "|/:"
+	wordSeparators = " \t\r\n\"'\\,;=()[]{}"
+)
+
+// An occurrence is one place at which a string contains an identifier.
+type occurrence struct{ before, id, after string }
+
+// isWhole reports whether the identifier is not just a part of a longer name. A dot continues an ARN or a URL, as in
+// jobs.fifo, but ends a plain name, as in a bucket's host name.
+func (o occurrence) isWhole() bool {
+	after := o.after
+	if strings.ContainsAny(o.id, idSeparators) {
+		after = strings.TrimPrefix(after, ".")
+	}
+	return !endsWithName(strings.TrimSuffix(o.before, ".")) && !startsWithName(after)
+}
+
+// isByChance reports whether a short name probably means something else here. For example, neither the route
+// "GET /orders" nor the description "Ships orders" refers to the table orders.
+func (o occurrence) isByChance(knowsARN bool) bool {
+	prefix := o.before[strings.LastIndexAny(o.before, wordSeparators)+1:]
+	suffix := o.after
+	if end := strings.IndexAny(suffix, wordSeparators); end >= 0 {
+		suffix = suffix[:end]
+	}
+	switch {
+	case isARN(prefix): // The object's own ARN matches as a whole, so this ARN is of another object with the same name.
+		return knowsARN
+	case strings.HasPrefix(prefix, "http"), strings.HasPrefix(suffix, "."):
+		return !strings.Contains(prefix+suffix, ".amazonaws.")
+	case strings.HasPrefix(prefix, "/"): // AWS names log groups after resources: /aws/lambda/NAME.
+		return !strings.HasPrefix(prefix, "/aws/")
+	case prefix != "" || len(suffix) > 1: // A compound ID, such as table/NAME or s3://NAME/key.
+		return false
+	}
+	isKey := suffix == ":" || strings.HasPrefix(o.after, `":`)
+	isInSentence := endsWithName(strings.TrimSuffix(o.before, " ")) || startsWithName(strings.TrimPrefix(o.after, " "))
+	return isKey || (isInSentence && !endsWithFlag().MatchString(o.before))
+}
+
+// endsWithFlag matches a command line up to the value of a flag, such as "export --table ".
+var endsWithFlag = lazy.Regexp(`(^|\s)--?\w[\w-]* $`)
+
+func isARN(text string) bool { return strings.HasPrefix(text, "arn:") }
+
+func startsWithName(text string) bool {
+	first, _ := utf8.DecodeRuneInString(text)
+	return isNameCharacter(first)
+}
+
+func endsWithName(text string) bool {
+	last, _ := utf8.DecodeLastRuneInString(text)
+	return isNameCharacter(last)
+}
+
+func isNameCharacter(c rune) bool {
+	return unicode.IsLetter(c) || unicode.IsDigit(c) || c == '-' || c == '_'
+}
