@@ -68,6 +68,8 @@ type Shared struct {
 	history     *state.History             // see UseHistory
 
 	awaits func(user record.StackID, r *record.Record) bool // see AwaitUsers; may be nil
+
+	onlyRecorded func(*record.Record, value.Path) bool // see LeaveUnsent; may be nil
 }
 
 // NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.

@@ -24,6 +24,12 @@ func (sh *Shared) GoBack(target string, undone []string, withOthers bool) {
 	sh.undone = undone
 }
 
+// LeaveUnsent sets the function that tells the plan of a rollback which edits to undo only in the record, because the
+// undone runs never sent them.
+func (sh *Shared) LeaveUnsent(onlyRecorded func(*record.Record, value.Path) bool) {
+	sh.onlyRecorded = onlyRecorded
+}
+
 func (sh *Shared) goesBack() bool { return len(sh.undone) > 0 }
 
 // MadeByUndone reports whether a run that is being undone has created a record's object.
@@ -49,7 +55,7 @@ func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
 	return u
 }
 
-// otherDrift returns the paths that have drifted although the undone runs did not edit them. A rollback leaves those alone,
+// otherDrift returns the paths that have drifted although the undone runs did not send them. A rollback leaves those alone,
 // unless it creates a snapshot that would copy them.
 func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
 	wasRead := s.Record != nil && s.Look.Obs != nil
@@ -70,11 +76,22 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 		spreads := schema.Witness.Covers(f.Path) && schema.HasOutput(schema.Witness.Name)
 		isUnedited := !f.Edited && value.Equal(f.Desired, f.Recorded)
 		hasDrifted := f.Verdict == diff.Differs && isUnedited
-		if hasDrifted && !spreads && !s.isPublished(f.Path) {
-			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String()})
+		isUnsent := !isUnedited && s.wasOnlyRecorded(f)
+		if isUnsent || (hasDrifted && !spreads && !s.isPublished(f.Path)) {
+			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String(), RecordOnly: isUnsent})
 		}
 	}
 	return drifted
+}
+
+// wasOnlyRecorded reports whether a field would undo an edit that was never sent. That is never assumed of code or
+// another value that only a witness shows, because no later read could tell that it differs from the record.
+func (s *Subject) wasOnlyRecorded(f diff.Field) bool {
+	wasRead := f.Verdict == diff.Differs || f.Verdict == diff.Removed
+	if !wasRead || f.Immutable || s.Provider.Schema().Witness.Covers(f.Path) {
+		return false
+	}
+	return s.shared.onlyRecorded != nil && s.shared.onlyRecorded(s.Record, f.Path)
 }
 
 // mayBeStrippedByUs reports whether our own unfinished calls may have removed properties that the record does not list

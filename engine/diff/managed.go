@@ -3,6 +3,7 @@ package diff
 import (
 	"slices"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -10,10 +11,11 @@ import (
 
 // leaveIfManaged handles a place that something else is meant to change, such as the DesiredCount of an ECS service with auto scaling,
 // and reports whether it did. Whatever the read shows there is no difference, so no deploy sets it back, and a write of its neighbours
-// repeats the present value. If the template edits the value, it is not handled here, and the edit is sent.
+// repeats the present value. If the template edits the value, it is not handled here, and the edit is sent,
+// unless the path is RecordOnly.
 func (w *walker) leaveIfManaged(p place) bool {
 	i := slices.IndexFunc(w.in.Managed, func(m resource.Managed) bool { return p.path.Within(m.Path) })
-	if i < 0 || !w.in.Deployed || w.edited(p) {
+	if i < 0 || !w.in.Deployed || (w.edited(p) && !w.in.Managed[i].RecordOnly) {
 		return false
 	}
 	if w.in.witness().Covers(p.path) && w.anyOfWitness(w.edited) { // A kept definition would hide an edit of its substitutions.
@@ -69,4 +71,20 @@ func (p place) descendTo(path value.Path) (place, bool) {
 		}
 	}
 	return p, false
+}
+
+// withoutRecordOnly returns the echo of a param without the values that were left in AWS although the record has changed.
+// Such a value is drift from now on, and the echo would pass it off as AWS's form of the recorded value.
+func (r renewal) withoutRecordOnly(echo *record.Echo, param place, shown value.Value) value.Value {
+	for _, m := range r.Managed {
+		if !m.RecordOnly || !m.Path.Within(param.path) {
+			continue
+		}
+		if part, found := param.descendTo(m.Path); found && part.want.IsSet() {
+			shown = graft(param.path, m.Path, shown, param.want, func(v value.Value) value.Value { return v })
+		} else {
+			echo.Lacks = append(echo.Lacks, m.Path)
+		}
+	}
+	return shown
 }

@@ -179,6 +179,7 @@ func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
 	shown, known := r.shown(before, after, lost)
 	switch {
 	case known:
+		shown = r.withoutRecordOnly(echo, before, shown)
 		r.addShown(echo, f, shown)
 	case f.Loose || !after.last.IsNil():
 		echo.Lacks = append(echo.Lacks, before.path)

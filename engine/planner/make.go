@@ -348,6 +348,7 @@ func (m *maker) use(records *state.Stack) {
 	m.decisions = decide.NewShared(m.env, records, records, m.graph)
 	if m.back != nil {
 		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
+		m.decisions.LeaveUnsent(m.back.started.onlyRecorded)
 	}
 	if m.back != nil && m.back.Requested {
 		m.decisions.RecreateRevisions(m.back.published)

@@ -90,6 +90,7 @@ type back struct {
 	WayBack
 	touched  map[string]bool // the IDs in the journal of the undone runs
 	restores map[string]int  // by ID: the replaced version that becomes current again
+	started  startedItems    // only for an automatic rollback
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
@@ -112,6 +113,12 @@ func makeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	steps, err := stepsOf(ctx, env.Store, stack, undone...)
 	if err != nil {
 		return nil, err
+	}
+	if !way.Requested {
+		b.started, err = readStartedItems(ctx, env.Store, way.Undone, steps)
+		if err != nil {
+			return nil, err
+		}
 	}
 	b.touched = map[string]bool{}
 	b.restores = map[string]int{}

@@ -129,7 +129,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 		}
 	}
 	if m.undo != nil {
-		keepUsed(out)
+		m.keepUsed(out)
 	}
 	return afterDependents(out, m.userTest())
 }

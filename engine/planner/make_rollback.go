@@ -266,18 +266,23 @@ func sortByFirstStep(records []*record.Record, steps []record.Step) {
 	})
 }
 
-// keepUsed blocks the dependencies of retained resources.
-func keepUsed(items []plan.Item) {
-	kept := map[string]bool{}
-	for i := range items {
-		if items[i].Action == action.Retain {
-			kept[items[i].ID] = true
-		}
+// keepUsed blocks the removal of what a retained resource depends on. A new retained resource then keeps its record too.
+// For example, a function that stays keeps its name, so the next deploy needs the very log group that is named after it.
+func (m *maker) keepUsed(items []plan.Item) {
+	retained := map[string]*plan.Item{}
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Retain }) {
+		retained[it.ID] = it
 	}
-	for i := range items {
-		it := &items[i]
-		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return kept[id] && id != it.ID }); j >= 0 && it.CanRun() {
-			it.Block(verdict.StillUsed, words.StillUsed.With(it.DependsOn[j]))
+	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
+		users := lists.Filter(it.DependsOn, func(id string) bool { return retained[id] != nil && id != it.ID })
+		if len(users) > 0 {
+			it.Block(verdict.StillUsed, words.StillUsed.With(users[0]))
+		}
+		for _, id := range users {
+			isNew := !m.inTemplate(id) && len(m.state.Generations(id)) == 1
+			if isNew && retained[id].CanRun() {
+				retained[id].Block(verdict.StillUsed, words.BackKeepsRetained.With(it.ID))
+			}
 		}
 	}
 }

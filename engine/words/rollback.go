@@ -9,6 +9,9 @@ var (
 			"separate approval.")
 	StillUsed = defineRow("rollback.still-used", "still used by %1",
 		"This resource is kept, because it is used by %1, which the rollback does not remove.")
+	BackKeepsRetained = defineRow("rollback.keeps-retained", "stays with %1",
+		"This resource has a Retain policy and uses %1, so both stay in the stack. The next deploy uses them, or "+
+			"removes them if its template does not have them.")
 	NewerOneExists = defineRow("rollback.newer-one-exists", "newer one exists",
 		"A later deploy replaced this resource, so the rollback leaves it alone. The next deploy deletes it.")
 	OldOneGone = defineRow("rollback.old-one-gone", "old one is gone",

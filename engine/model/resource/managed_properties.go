@@ -10,6 +10,9 @@ import (
 type Managed struct {
 	Path value.Path `json:"path"`
 	By   string     `json:"by"` // what moves it, in words that follow "managed by"
+	// RecordOnly is set if not even an edit of the path is sent. Only the plan of an automatic rollback sets it, and
+	// that plan runs in the process that made it.
+	RecordOnly bool `json:"-"`
 }
 
 // Manages reports whether something else moves a path, or a part of it.

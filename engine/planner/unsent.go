@@ -1,0 +1,73 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// A deploy only records an edit that AWS already has, such as a console hotfix that was then written into the template.
+// An automatic rollback undoes such an edit only in the record, because the deploy did not make the change (S24).
+
+// startedItem is a planned item that its run has worked on.
+type startedItem struct {
+	*plan.Item
+	madeCalls bool
+}
+
+// startedItems are the items that the undone runs have worked on, by physical ID, since a move changes the logical ID.
+type startedItems map[string][]startedItem
+
+// readStartedItems returns no items if a plan is pruned or damaged, because that plan's run may have sent anything.
+func readStartedItems(ctx context.Context, st record.Store, runs []record.Execution, steps []record.Step) (startedItems, error) {
+	started := startedItems{}
+	err := st.Read(ctx, func(v record.View) error {
+		for _, run := range lists.Filter(runs, func(e record.Execution) bool { return e.Plan != "" }) {
+			p, err := plan.LoadUsable(v, run.Plan)
+			if p == nil {
+				clear(started)
+				return err
+			}
+			started.add(p, lists.Filter(steps, func(s record.Step) bool { return s.Execution == run.ID }))
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the plans of the runs to undo: %w", err)
+	}
+	return started, nil
+}
+
+func (started startedItems) add(p *plan.Plan, steps []record.Step) {
+	madeCalls := map[string]bool{}
+	for _, s := range steps {
+		madeCalls[s.ID] = madeCalls[s.ID] || s.IsCall()
+	}
+	for i := range p.Items {
+		it := &p.Items[i]
+		if calls, hasSteps := madeCalls[it.ID]; hasSteps {
+			started[it.ExistingID()] = append(started[it.ExistingID()], startedItem{Item: it, madeCalls: calls})
+		}
+	}
+}
+
+// onlyRecorded reports whether the runs have recorded an edit at a path, and none of them can have sent that edit.
+func (started startedItems) onlyRecorded(r *record.Record, path value.Path) (recorded bool) {
+	wasAlreadySo := func(f diff.Field) bool { return f.Verdict == diff.Match && !value.Equal(f.Desired, f.Recorded) }
+	for _, it := range lists.Filter(started[r.Physical], func(it startedItem) bool { return it.Type == r.Type }) {
+		fields := lists.Filter(it.Fields, func(f diff.Field) bool { return f.Path.Overlaps(path) })
+		if it.Action != action.Update || slices.ContainsFunc(fields, diff.Field.Changes) {
+			return false
+		}
+		// A call can carry more than its plan showed, if AWS has unexpectedly replaced a dependency.
+		recorded = recorded || !it.madeCalls || slices.ContainsFunc(fields, wasAlreadySo)
+	}
+	return recorded
+}
