@@ -2,6 +2,7 @@ package decide
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"reclaim/engine/model/action"
@@ -162,6 +163,10 @@ func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 	}
 	calls, err := s.deleteCalls(obs, it.Order)
 	it.Calls = calls
+	destroysStack := s.shared.graph == nil && s.Undo == nil && len(s.shared.atStart.Removes) == 0
+	if protected, isProtected := errors.AsType[resource.ProtectedError](err); isProtected && destroysStack {
+		err = words.DestroyProtected.With(protected.Property, s.ID)
+	}
 	if err != nil {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
 		return

@@ -69,7 +69,7 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 			return len(it.Lifted) == 0 && mayGoUnguarded(it) // Only a name passes a lifted guard (S80).
 		}
 		losesData := it.Asks(GrantDataLoss) || it.LeavesData
-		if losesData || len(it.LooksMoved) > 0 || it.InDoubt() {
+		if losesData || it.hasDoubtfulMove() || it.InDoubt() {
 			return false
 		}
 		revision := a.Revisions && it.Superseded

@@ -131,6 +131,10 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		it.Unread = false
 		it.MayBecome = ""
 		it.FollowsAcross = nil
+		it.LooksMoved = slices.Clone(it.LooksMoved)
+		for j := range it.LooksMoved {
+			it.LooksMoved[j].ParentStays = false
+		}
 		if err := enc.Encode(&it); err != nil {
 			return sum, err
 		}

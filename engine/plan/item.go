@@ -185,6 +185,9 @@ func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 // DropsOnlyRecord reports whether the item removes a record whose object is gone, or was never made.
 func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(i.Calls) == 0 }
 
+// DeletesObject reports whether the item deletes an object that exists.
+func (i *Item) DeletesObject() bool { return i.Action == action.Delete && len(i.Calls) > 0 }
+
 // IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its parent.
 func (i *Item) IsRetainedUntilParentGoes() bool {
 	retains := func(policy string) bool {
@@ -211,7 +214,7 @@ func (i *Item) SpareCall(name string) {
 }
 
 // InDoubt reports whether the item removes what may only have moved. Only an approval by name covers that (S25).
-func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || len(i.LooksMoved) > 0) }
+func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || i.hasDoubtfulMove()) }
 
 // MayBeReplaced reports whether an update could use an approval to replace.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }

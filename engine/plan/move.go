@@ -1,6 +1,10 @@
 package plan
 
-import "reclaim/engine/model/record"
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+)
 
 // Suggestion is a move that nobody has asked for, although the plan looks like one.
 type Suggestion struct {
@@ -11,6 +15,14 @@ type Suggestion struct {
 	Certain bool `json:"certain,omitempty"`
 	// Guessed is set if the two are not alike, so that --move detected passes them over.
 	Guessed bool `json:"guessed,omitempty"`
+	// ParentStays is set for an entry point, such as a route, whose API or function stays in the template. Deleting it
+	// loses nothing that its successor lacks, so a pattern can approve that (S25).
+	ParentStays bool `json:"parentStays,omitempty"`
+}
+
+// hasDoubtfulMove reports whether the item has a suggested move that no pattern can turn down.
+func (i *Item) hasDoubtfulMove() bool {
+	return slices.ContainsFunc(i.LooksMoved, func(s Suggestion) bool { return !s.ParentStays })
 }
 
 // Suggestions returns those of all items, each once.

@@ -2,6 +2,7 @@ package planner
 
 import (
 	"slices"
+	"sync"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -139,6 +140,40 @@ func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.An
 	})
 }
 
+// holdForcingUpdates groups a replacement with the updates that force it (S61). For example, another view type closes a
+// table's stream, so the table must not be updated unless the event source mapping is replaced too.
+//
+// A replacement that is only possible holds nothing back, because the deploy may succeed without its approval. A
+// rollback creates no replacement, so its updates have nothing to wait for.
+func (m *maker) holdForcingUpdates(items []plan.Item) {
+	if m.back != nil {
+		return
+	}
+	wanted := sync.OnceValue(func() map[string]*plan.Item { return wantedByID(items) })
+	for _, it := range lists.Where(items, isReplacementToApprove) {
+		var held []string
+		for _, source := range forcingUpdates(it, wanted()) {
+			if it.Group == "" || source.Group != it.Group {
+				mergeGroups(items, it, source)
+				held = append(held, source.ID)
+			}
+		}
+		if len(held) > 0 {
+			it.Also(words.HoldsForcingUpdates.With(words.Some(held, maxNamed)))
+		}
+	}
+}
+
+func isReplacementToApprove(it *plan.Item) bool {
+	return it.Intended() == action.Replace && !it.NeedsOnlyYes()
+}
+
+// forcingUpdates returns the updates that change the values for which an item is replaced.
+func forcingUpdates(it *plan.Item, wanted map[string]*plan.Item) []*plan.Item {
+	causes := lists.Filter(it.Fields, func(f diff.Field) bool { return slices.ContainsFunc(it.Cause, f.Path.Overlaps) })
+	return lists.Filter(sourcesOf(causes, wanted), func(source *plan.Item) bool { return source.Action == action.Update })
+}
+
 // noteGroups names the groups of which one member may be left out while another could run.
 func noteGroups(p *plan.Plan) {
 	members := lists.Where(p.Items, func(it *plan.Item) bool { return it.Group != "" && len(it.LooksMoved) == 0 })
@@ -146,7 +181,12 @@ func noteGroups(p *plan.Plan) {
 		return
 	}
 	heldAnyway := p.HeldBack((*plan.Item).NeedsOnlyYes, func(*plan.Item) bool { return true })
+	wanted := wantedByID(p.Items)
+	explainsItsGroup := func(it *plan.Item) bool { return len(forcingUpdates(it, wanted)) > 0 }
 	for _, group := range lists.GroupBy(members, func(it *plan.Item) string { return it.Group }) {
+		if slices.ContainsFunc(group, explainsItsGroup) {
+			continue
+		}
 		waiting := lists.Filter(group, func(it *plan.Item) bool { return heldAnyway[it] != "" })
 		partWaits := len(waiting) > 0 && len(waiting) < len(group)
 		needsApproval := len(lists.Filter(group, (*plan.Item).NeedsOnlyYes)) < len(group)

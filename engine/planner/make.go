@@ -241,6 +241,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.traceCauses(ctx, items)
 	m.markServants(items)
 	m.holdSourcesOfGuarded(items)
+	m.holdForcingUpdates(items)
 	return items, nil
 }
 

@@ -23,6 +23,9 @@ var (
 			"template")
 	DeleteProtected = define("delete-protected",
 		"%1 protects the resource from deletion; turn that off in the template and deploy, then delete the resource")
+	DestroyProtected = define("destroy-protected",
+		"%1 protects the resource from deletion. Turn that off in the template, run deploy --only %2 and then destroy "+
+			"the stack again. Without --only, the deploy would recreate the resources that are already deleted")
 )
 
 // What a deleted resource still holds.

@@ -26,7 +26,7 @@ func (p *Proposal) Check() error {
 	if err := p.checkEnoughApproved(); err != nil {
 		return err
 	}
-	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow())
+	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow(), p.checkMovesAnswered())
 }
 
 func (p *Proposal) checkEnoughApproved() error {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 )
 
 // Need narrows a read. Without one, a read returns every param and no obstacles.
@@ -31,6 +32,14 @@ type Obstacle struct {
 	// RemovedBy reports whether a delete removes the obstacle itself, as EmptyOnDelete removes images. It may be nil.
 	RemovedBy func(Delete) bool
 }
+
+// ProtectedError refuses the delete of an object whose deletion protection is on.
+type ProtectedError struct{ Property string }
+
+func (e ProtectedError) Error() string { return e.Unwrap().Error() }
+
+// Unwrap returns the message.
+func (e ProtectedError) Unwrap() error { return words.DeleteProtected.With(e.Property) }
 
 type needKey struct{}
 

@@ -171,6 +171,8 @@ type Schema struct {
 	LogsTo []string `json:"-"`
 	// Trigger is set if the object passes events or requests on to a target.
 	Trigger Trigger `json:"-"`
+	// EntryPointOf names the param with the API or function that the object gives access to, as a route does. It may be "".
+	EntryPointOf string `json:"-"`
 
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`

@@ -95,7 +95,9 @@ func (in *Input) suggestTo(it *plan.Item, match move.Match, olds, news []record.
 		for _, to := range news[:min(len(news), maxSuggestions)] {
 			mv := record.Move{From: from, To: to}
 			guessed := match.Evidence.Guessed() || in.Moves.IsOfFormerStack(mv)
-			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{Move: mv, Typed: in.Moves.Typed(mv), Certain: match.Certain(), Guessed: guessed})
+			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{
+				Move: mv, Typed: in.Moves.Typed(mv), Certain: match.Certain(), Guessed: guessed, ParentStays: in.parentStays(mv),
+			})
 			flags = append(flags, in.flagsMakingRoom(mv))
 		}
 	}
@@ -116,6 +118,21 @@ func (in *Input) suggestTo(it *plan.Item, match move.Match, olds, news []record.
 	if from := olds[0]; match.Certain() && !it.Removal && from.Stack == in.Stack.Name {
 		it.CausedBy = []string{from.ID}
 	}
+}
+
+// parentStays reports whether a move renames an entry point, such as a route, whose API or function stays in the template.
+// If the API may have been renamed too, deleting its routes would empty an API that clients still call (S25).
+func (in *Input) parentStays(mv record.Move) bool {
+	r := in.State.Peek(mv.From.ID)
+	if r == nil || mv.BetweenStacks() || mv.From.Stack != in.Stack.Name {
+		return false
+	}
+	parentID := r.Params[in.schemaOf(r.Type).EntryPointOf]
+	parents := lists.Filter(r.DependsOn, func(ref record.Ref) bool {
+		dependency := in.State.Generation(ref)
+		return dependency != nil && state.Mentions(parentID, dependency)
+	})
+	return len(parents) > 0 && !slices.ContainsFunc(parents, func(ref record.Ref) bool { return !in.inTemplate(ref.ID) })
 }
 
 // suggestionWords returns the sentences for the old and the new end of a move.
@@ -142,9 +159,9 @@ func (in *Input) flagsMakingRoom(mv record.Move) string {
 // holdBothEnds keeps a deploy from putting an empty resource in the place of one that may only have moved. After that nothing would
 // look moved any more, and the next plan would offer to delete the old one.
 //
-// Likeness holds only what would lose data or an address. A former address or an entry under moved: holds anything, since somebody has said
-// that the two are one. Within a stack, the create waits until the removal is approved (S61). Two stacks have no run in common,
-// so there the user must say.
+// Within a stack, the create waits until the removal is approved, even without data, because two copies of a schedule
+// would both run (S61). Two stacks have no run in common, so both ends are blocked until the user decides. That is done
+// only if data is at stake, or if a former address or an entry under moved: says that the two resources are one.
 func (in *Input) holdBothEnds(own ends, match move.Match) {
 	declared := match.Evidence == move.FormerAddress || match.Entry != ""
 	startsEmpty := slices.ContainsFunc(match.New, func(at record.Address) bool { return !existsAlready(own[at]) })
@@ -155,6 +172,9 @@ func (in *Input) holdBothEnds(own ends, match move.Match) {
 	losesAddress := withinStack && slices.ContainsFunc(match.Old, in.deletesAddress)
 	if !declared && !losesData && !losesAddress {
 		in.blockTwinOnTrial(own, match)
+		if withinStack && slices.ContainsFunc(ours, (*plan.Item).DeletesObject) {
+			joinGroup(ours)
+		}
 		return
 	}
 	if withinStack {

@@ -21,6 +21,7 @@ var (
 type movement struct {
 	unstable bool
 	follows  []value.Path
+	renewed  bool
 	filledBy []string
 }
 
@@ -41,7 +42,7 @@ var movements = map[string]map[string]movement{
 	"AWS::Batch::JobDefinition":               {"JobDefinitionArn": {unstable: true, follows: []value.Path{"Tags"}}},
 	"AWS::GameLift::ContainerGroupDefinition": {"ContainerGroupDefinitionArn": revised},
 
-	"AWS::DynamoDB::GlobalTable": {"StreamArn": follows("StreamSpecification")},
+	"AWS::DynamoDB::GlobalTable": {"StreamArn": {follows: []value.Path{"StreamSpecification.StreamViewType"}, renewed: true}},
 	"AWS::EC2::Instance":         {"PrivateIp": lasts, "PublicIp": publicAddress, "PublicDnsName": publicAddress},
 	"AWS::EC2::LaunchTemplate":   {"LatestVersionNumber": {unstable: true, follows: []value.Path{"LaunchTemplateData"}}},
 	"AWS::EC2::Subnet": {
@@ -90,7 +91,7 @@ func output(t *registry.Type, name string) resource.Output {
 	top, _, _ := strings.Cut(name, ".")
 	for _, listed := range []string{name, top} {
 		if m, ok := movements[t.Name][listed]; ok {
-			return resource.Output{Name: name, Unstable: m.unstable, Follows: m.follows, FilledBy: m.filledBy}
+			return resource.Output{Name: name, Unstable: m.unstable, Follows: m.follows, IsRenewed: m.renewed, FilledBy: m.filledBy}
 		}
 	}
 	return resource.Output{Name: name, Unstable: mayMove(t, name)}

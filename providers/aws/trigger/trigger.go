@@ -22,5 +22,16 @@ var byType = map[string]resource.Trigger{
 	"AWS::Scheduler::Schedule":        {Source: "ScheduleExpression", Verb: invokes, Target: "Target.Arn"},
 }
 
-// Describe marks the schema of a trigger.
-func Describe(s *resource.Schema) { s.Trigger = byType[s.Type] }
+// entryPoints has the property in which a route, a method, an integration or a permission names its API or function.
+var entryPoints = map[string]string{
+	"AWS::ApiGateway::Method":        "RestApiId",
+	"AWS::ApiGatewayV2::Integration": "ApiId",
+	"AWS::ApiGatewayV2::Route":       "ApiId",
+	"AWS::Lambda::Permission":        "FunctionName",
+}
+
+// Describe marks the schema of a trigger or an entry point.
+func Describe(s *resource.Schema) {
+	s.Trigger = byType[s.Type]
+	s.EntryPointOf = entryPoints[s.Type]
+}
