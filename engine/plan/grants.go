@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // Approval gives one item of one plan its grants. IDs and generation must exist in the plan.
@@ -70,6 +71,20 @@ func (g Grants) Covers(it *Item) bool {
 
 // CoversAny reports whether any item would run.
 func (g Grants) CoversAny(p *Plan) bool { return p.Any(g.Covers) }
+
+// Subtract returns a plan in which each item that the grants approve needs only --yes. It serves to list what is missing.
+func (g Grants) Subtract(p *Plan) *Plan {
+	if len(g) == 0 {
+		return p
+	}
+	open := *p
+	open.Items = slices.Clone(p.Items)
+	for _, it := range lists.Where(open.Items, (*Item).CanRun) {
+		it.Needs = lists.Filter(it.Needs, func(need Grant) bool { return !g.Has(it.ID, need) })
+		it.Superseded = it.Superseded && !it.NeedsOnlyYes()
+	}
+	return &open
+}
 
 // OnlyLetsGo reports whether a destroy or rollback would drop its retained resources although none of its deletes is approved.
 func (p *Plan) OnlyLetsGo(approved []*Item) bool {

@@ -250,7 +250,7 @@ func (s *session) standingGrants(p *plan.Plan) plan.Grants {
 	if s.watching != nil { // watch does not use them (S70)
 		return nil
 	}
-	standing, err := s.app.Runner.Standing(p)
+	standing, err := s.app.Planner.Standing(p)
 	if err != nil {
 		return nil
 	}

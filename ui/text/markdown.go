@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -62,6 +63,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	}
 	m.body(r)
 	m.next(next)
+	m.approvals(r)
 	if of.IsForecast() {
 		m.linef("\n%s", describe.ForecastCaveat)
 	}
@@ -113,7 +115,28 @@ func gateList(rows []string) string {
 	return strings.Join(names, ", ")
 }
 
+// approvals lists the approvals that reclaim.yaml does not give. A plan cannot see the flags that the deploy will have.
+func (m *markdown) approvals(r review) {
+	open := slices.Clone(r.Plans)
+	for i, s := range r.Stacks {
+		open[i].Plan = r.standing[s].Subtract(s.Plan)
+	}
+	merged := open.Merged()
+	flags := plan.Grants{}.MissingFlags(merged)
+	if flags == "" || r.IsForecast() {
+		return
+	}
+	var condition string
+	if merged.Any((*plan.Item).InDoubt) {
+		condition = ", only if nothing was renamed"
+	}
+	m.linef("\n**Needs approval%s:** %s", condition, sentence(flags))
+}
+
 func (m *markdown) next(advice command.Advice) {
+	if len(advice.Moved) > 0 {
+		m.linef("\nIn reclaim.yaml, instead of --move: %s", sentence("moved: "+advice.MovedList()))
+	}
 	for _, c := range advice.Next {
 		if lost := advice.Loses[c]; lost != "" {
 			m.linef("\n**loses:** <code>%s</code>", inertUpTo(lost, commandRunes))

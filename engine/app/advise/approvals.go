@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -35,6 +36,17 @@ func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.
 		failed = append(failed, table.Of(it.ID))
 	}
 	advice.Add(stackinfo.Remarked(a.allowing(inv, &accepting), words.AcceptIfWorking, words.Some(failed, 3)))
+}
+
+// allowingParts is allowing without the approvals that reclaim.yaml gives.
+func (a *Adviser) allowingParts(inv command.Invocation, parts plan.Bundle) command.Suggestion {
+	open := slices.Clone(parts)
+	for i, e := range parts {
+		standing := plan.Grants{}
+		standing.Allow(e.Plan, optional.Value(a.planner.Standing(e.Plan)))
+		open[i].Plan = standing.Subtract(e.Plan)
+	}
+	return a.allowing(inv, open.Merged()).Losing(stackinfo.Losses(parts.Merged()))
 }
 
 // maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.

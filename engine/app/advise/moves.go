@@ -73,20 +73,46 @@ func (p prospect) formerParameters() (values []string) {
 const maxMoveRounds = 3
 
 // addMovingOrImporters first brings in the importers of an export that goes, since no move would let the deploy run without them.
-func (a *Adviser) addMovingOrImporters(ctx context.Context, advice *command.Suggestions, p prospect) {
+func (a *Adviser) addMovingOrImporters(ctx context.Context, advice *command.Suggestions, p prospect, run command.Invocation) {
 	before := len(*advice)
 	if slices.ContainsFunc(p.changes, (*prepare.Change).EndsImportedExport) {
 		a.addImporters(ctx, advice, p)
 	}
 	if len(*advice) == before && !slices.ContainsFunc(p.changes, (*prepare.Change).AwaitsRenamedImporter) {
-		a.addMoving(ctx, advice, p)
+		a.addAnswers(ctx, advice, p, run)
 	}
+}
+
+// addAnswers adds both answers to a suspected rename: first the move, and then the command for when nothing was renamed.
+// That command is run with approvals by name if possible, because a pipeline can pass those with its reviewed plan.
+func (a *Adviser) addAnswers(ctx context.Context, advice *command.Suggestions, p prospect, run command.Invocation) {
+	hasCertainMove := len(moveValues(p.plans()...)) > 0
+	approvalsSuffice := p.runsWithApprovals(run)
+	switch {
+	case hasCertainMove:
+		a.addMoving(ctx, advice, p)
+	case approvalsSuffice && run.SavedPlan != "":
+		advice.Add(p.namingPairs()...)
+	default:
+		a.addNothingMoved(ctx, advice, p)
+		return
+	}
+	if approvalsSuffice {
+		advice.Add(stackinfo.Remarked(a.allowingParts(run, p.parts), words.IfNothingMoved))
+	}
+}
+
+// runsWithApprovals reports whether approvals alone would let a deploy run the prospect's plans as they are.
+func (p prospect) runsWithApprovals(run command.Invocation) bool {
+	isRefused := slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.Refusal() != nil })
+	lacksPlanFile := p.deploysOnlySaved() && run.SavedPlan == ""
+	return run.Verb == command.Deploy && !isRefused && !lacksPlanFile && p.parts.Merged().CountBlocked() == 0
 }
 
 // addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
 // cannot be made here, the command has none. There is none if a guard forbids the move.
 func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p prospect) {
-	asked := len(p.inv.Moves)
+	var entries []string
 	unmoved := p.parts
 	for range maxMoveRounds {
 		values := moveValues(p.plans()...)
@@ -94,6 +120,7 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 			break
 		}
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
+		entries = append(entries, movedEntries(p.plans())...)
 		err := p.planAgain(ctx)
 		var onTrial planner.MoveOnTrialError
 		if errors.As(err, &onTrial) { // Until the import is finished, even the plan would be refused.
@@ -114,14 +141,13 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 		a.addTakingBack(ctx, advice, p)
 		way := a.newWay(p.inv, p.parts.Merged())
 		way.Loses = words.Join(", ", way.Loses, retainedBehindMoves(unmoved, p.parts))
+		way.Moved = entries
 		advice.Add(way)
 		return
 	}
-	if len(p.inv.Moves) > asked {
-		advice.Add(p.inv.As(command.Plan).Suggest())
-		return
-	}
-	a.addNothingMoved(ctx, advice, p)
+	planning := p.inv.As(command.Plan).Suggest()
+	planning.Moved = entries
+	advice.Add(planning)
 }
 
 // retainedBehindMoves names the retained data of each resource to which a move gives another object, or is "". The plan with the moves
@@ -250,8 +276,22 @@ var errSavedPlan = errors.New("moves cannot be added to a saved plan")
 const maxNamedMoves = 5
 
 // moveValues returns the values of --move that keep what certainly looks moved in some plans.
-func moveValues(plans ...*plan.Plan) (values []string) {
-	var alike, guessed []record.Move
+func moveValues(plans ...*plan.Plan) []string {
+	alike, guessed := certainMoves(plans)
+	if len(alike) > maxNamedMoves {
+		return append([]string{plan.MoveDetected}, spellMoves(guessed, plans)...)
+	}
+	return spellMoves(slices.Concat(alike, guessed), plans)
+}
+
+// movedEntries is moveValues for moved: in reclaim.yaml, which has to list every pair.
+func movedEntries(plans []*plan.Plan) []string {
+	alike, guessed := certainMoves(plans)
+	return spellMoves(slices.Concat(alike, guessed), plans)
+}
+
+// certainMoves returns the suggested moves whose ends match only each other, as a user would type them.
+func certainMoves(plans []*plan.Plan) (alike, guessed []record.Move) {
 	named := map[record.Move]bool{}
 	for _, p := range plans {
 		goesAlong := partsOfRenames(p)
@@ -266,11 +306,11 @@ func moveValues(plans ...*plan.Plan) (values []string) {
 			named[s.Move] = true
 		}
 	}
-	if len(alike) > maxNamedMoves {
-		values = []string{plan.MoveDetected}
-		alike = nil
-	}
-	for _, m := range slices.Concat(alike, guessed) {
+	return alike, guessed
+}
+
+func spellMoves(moves []record.Move, plans []*plan.Plan) (values []string) {
+	for _, m := range moves {
 		value := m.String()
 		if stackIsClear := len(plans) == 1 && plans[0].Stack.Name == m.From.Stack; !stackIsClear && !m.NamesStacks() {
 			value = m.From.Stack + ":" + value

@@ -153,7 +153,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		}
 	}
 	if p.looksMoved() { // The missing approvals would delete it (S67).
-		a.addMovingOrImporters(ctx, &advice, p)
+		a.addMovingOrImporters(ctx, &advice, p, run)
 		return advice
 	}
 	if a.addImporters(ctx, &advice, p) {
@@ -187,7 +187,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	case getsFurther && needsPlanFile && run.SavedPlan == "":
 		advice.Add(a.newWay(p.inv, merged))
 	case getsFurther:
-		advice.Add(a.allowing(run, merged))
+		advice.Add(a.allowingParts(run, p.parts))
 		a.addAcceptingFailures(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.selector.AddIgnoringProtection(&advice, run, merged)

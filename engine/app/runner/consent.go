@@ -172,7 +172,7 @@ func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c consent) error
 	if rn.DestroysThrowaway() {
 		c.given.GiveThrowaway(p)
 	}
-	standing, err := rn.Standing(p)
+	standing, err := rn.planner.Standing(p)
 	c.standing.Allow(p, standing)
 	if allow.Yes {
 		c.given.Allow(p, standing)

@@ -1,6 +1,12 @@
 package command
 
-import "cmp"
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/support/lists"
+)
 
 // Advice is what to do next. Text, JSON, events and screens all show the same one.
 type Advice struct {
@@ -9,6 +15,13 @@ type Advice struct {
 	Loses map[string]string `json:"loses,omitempty"`
 	// RunToRollBack is the run whose rollback is among the commands, or "". A screen offers that as a key.
 	RunToRollBack string `json:"runToRollBack,omitempty"`
+	// Moved has the entries under moved: in reclaim.yaml that can replace the suggested --move flags.
+	Moved []string `json:"-"`
+}
+
+// MovedList returns Moved as a YAML list on one line.
+func (a *Advice) MovedList() string {
+	return "[" + strings.Join(lists.Map(lists.Unique(a.Moved), strconv.Quote), ", ") + "]"
 }
 
 // Join appends the commands of another advice.
@@ -16,6 +29,7 @@ func (a *Advice) Join(other Advice) {
 	for _, line := range other.Next {
 		a.add(line, other.Loses[line])
 	}
+	a.Moved = append(a.Moved, other.Moved...)
 	a.RunToRollBack = cmp.Or(a.RunToRollBack, other.RunToRollBack)
 }
 

@@ -15,7 +15,8 @@ type Suggestion struct {
 	Approvals string // the flags that its plan needs, as a shell reads them
 	// Remark adds a comment to the written line. It may be nil.
 	Remark func(line string) string
-	Loses  string // the data or guards that it gives up
+	Loses  string   // the data or guards that it gives up
+	Moved  []string // see Advice.Moved
 }
 
 // Suggest offers the invocation, without approvals.
@@ -69,6 +70,7 @@ func (f Flags) Advice(suggestions Suggestions) (advice Advice) {
 			continue
 		}
 		advice.add(line, s.Loses)
+		advice.Moved = append(advice.Moved, s.Moved...)
 		if args := s.args(); len(args) > 1 && args[0] == Rollback {
 			advice.RunToRollBack = cmp.Or(advice.RunToRollBack, args[1])
 		}
