@@ -155,7 +155,7 @@ func abandonedNames(s *decide.Subject) (names []string) {
 	for _, old := range s.LeavingDependencies() {
 		for _, name := range state.NamesOf(old) {
 			identifies := name == old.Physical || strings.HasPrefix(name, "arn:")
-			if identifies && !state.HasName(value.OfMap(s.Desired), name) {
+			if identifies && !state.MentionsID(value.OfMap(s.Desired), name) {
 				names = append(names, name)
 			}
 		}

@@ -87,6 +87,8 @@ func Fingerprint(p *Plan) (string, error) {
 	c.NoRefresh = false // One of the notes says it too. So a release without this member can still show the plan, and run it.
 	// These change nothing that the plan does, and an earlier release would take the plan for damaged if they were hashed.
 	c.AsksCloudFormation = false
+	c.Template.Unchanged = nil
+	c.Template.FormerPrivate = nil
 	c.Basis.AppStacks = nil
 	c.Basis.Repository = record.Repository{}
 	c.Moves = slices.Clone(p.Moves)

@@ -1,6 +1,10 @@
 package plan
 
-import "reclaim/engine/model/value"
+import (
+	"cmp"
+
+	"reclaim/engine/model/value"
+)
 
 // TemplateRef names the template a plan was made from.
 type TemplateRef struct {
@@ -16,6 +20,10 @@ type TemplateRef struct {
 	Reset []string `json:"reset,omitempty"`
 	// Origins says where the value of each parameter came from.
 	Origins map[string]Origin `json:"origins,omitempty"`
+	// Unchanged names the parameters whose values are those of the last deploy, wherever the values came from.
+	Unchanged []string `json:"unchanged,omitempty"`
+	// FormerPrivate has the last deploy's values that the plan changes or drops, if they may be private; see IsPrivate.
+	FormerPrivate value.Map `json:"formerPrivate,omitempty"`
 	// Tags are the values of --tags.
 	Tags []string `json:"tags,omitempty"`
 	// ConfigEnv is the environment of samconfig.toml that was used, or "".
@@ -54,3 +62,23 @@ const (
 	FromLastDeploy  Origin = "last-deploy"
 	FromDefault     Origin = "default"
 )
+
+// IsPrivate reports whether readers of the repository may not know a value of this origin. Many templates take keys in
+// parameters without NoEcho, so a pull request comment does not show such a value.
+func (o Origin) IsPrivate() bool { return o == FromEnvironment || o == FromLastDeploy }
+
+// CompareParameters sets Unchanged and FormerPrivate from the parameters and origins of the last deploy.
+// A former value of unknown origin is treated as private.
+func (t *TemplateRef) CompareParameters(last TemplateRef) {
+	for _, name := range last.Parameters.Keys() {
+		former, now := last.Parameters[name], t.Parameters[name]
+		wasPrivate := cmp.Or(last.Origins[name], FromLastDeploy).IsPrivate()
+		switch {
+		case value.Equal(former, now):
+			t.Unchanged = append(t.Unchanged, name)
+		case former.HasSensitive() || now.HasSensitive(): // No plan shows or stores either value.
+		case wasPrivate || t.Origins[name].IsPrivate():
+			t.FormerPrivate = t.FormerPrivate.With(name, former)
+		}
+	}
+}

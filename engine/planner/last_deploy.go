@@ -33,6 +33,9 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		if err == nil && len(p.Template.Parameters) > 0 {
 			previous, err = plan.LastParameters(v, runs)
 		}
+		if err == nil && last != nil {
+			err = compareParameters(v, &p.Template, last)
+		}
 		return err
 	})
 	if err != nil {
@@ -55,6 +58,30 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		return err
 	}
 	return m.checkMovesOutOfImports(ctx)
+}
+
+// compareParameters tells a plan which parameters have changed since a run. Only the run's plan has the values of the
+// defaults, so without that plan a default is taken to be unchanged.
+func compareParameters(v record.View, now *plan.TemplateRef, last *record.Execution) error {
+	if len(now.Origins) == 0 && len(last.Basis.Parameters) == 0 {
+		return nil
+	}
+	p, err := plan.LoadUsable(v, last.Plan)
+	if err != nil {
+		return err
+	}
+	if p != nil {
+		now.CompareParameters(p.Template)
+		return nil
+	}
+	former := last.Basis.Parameters
+	for name, origin := range now.Origins {
+		if origin == plan.FromDefault && !former[name].IsSet() {
+			former = former.With(name, now.Parameters[name])
+		}
+	}
+	now.CompareParameters(plan.TemplateRef{Parameters: former})
+	return nil
 }
 
 // noteParameters records which are set, and notes those that are kept and those that go back to their defaults.

@@ -34,7 +34,7 @@ const listedRows = 25
 // in Markdown and HTML. next are the commands to suggest, and all is the one that lists the whole plan.
 func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) string {
 	m := &markdown{all: all}
-	r := pg.review(of)
+	r := pg.review(of.ForPublic())
 	subject := code(r.Stacks[0].Plan.Stack.String())
 	made := ", made " + inert(words.Stamp(r.Stacks[0].Plan.MadeAt))
 	if isApp(of) {
@@ -61,7 +61,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	case len(r.OnlyOutputs) > 0:
 		m.linef("\n%s", inert(r.outputsOnlyIn()))
 	}
-	m.body(r)
+	m.body(r, pg.parameterLines(r.Review))
 	m.next(next)
 	m.approvals(r)
 	if of.IsForecast() {
@@ -146,7 +146,7 @@ func (m *markdown) next(advice command.Advice) {
 }
 
 // body is all of a review between its counts and its commands. What comes first cannot be crowded out by the rest.
-func (m *markdown) body(r review) {
+func (m *markdown) body(r review, parameters []string) {
 	guards := r.Guards()
 	list(m, heading(describe.GuardsTitle, len(guards)), guards, func(row describe.GuardRow) {
 		m.linef("- <code>%s</code> (%s)", inertUpTo(r.GuardText(row), commandRunes), row.When())
@@ -155,10 +155,10 @@ func (m *markdown) body(r review) {
 		m.overview(r, s)
 	}
 	m.access(r.Review)
-	list(m, "", r.NotesOf(describe.News, describe.Explains), func(n describe.Note) {
+	list(m, "", r.notesOnChanges(), func(n describe.Note) {
 		m.linef("\n> note: <code>%s</code>", inertUpTo(r.Sentence(n), commandRunes)) // It may end in a command.
 	})
-	list(m, "", r.Parameters(), func(line string) { m.linef("\nparameters: %s", code(line)) })
+	list(m, "", parameters, func(line string) { m.linef("\nparameters: %s", code(line)) })
 	if r.Several() {
 		list(m, "#### STACKS", r.Changing(), func(s *describe.Stack) { m.linef("- %s: %s", code(s.Path), code(s.Plan.Stack.String())) })
 	}

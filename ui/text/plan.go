@@ -255,7 +255,12 @@ func (pg Page) notesInFull(r review) []describe.Note {
 	if pg.All {
 		return r.Notes
 	}
-	return r.NotesOf(describe.News, describe.Explains)
+	return r.notesOnChanges()
+}
+
+// notesOnChanges returns the notes that are news, or that explain a change.
+func (r review) notesOnChanges() []describe.Note {
+	return slices.DeleteFunc(r.NotesOf(describe.News, describe.Explains), describe.Note.ListsKeptParameters)
 }
 
 // rest writes one line for all that is no news.
@@ -316,9 +321,17 @@ func (pg Page) planHead(r *describe.Review) string {
 	return w.String()
 }
 
+// parameterLines lists only the parameters that change, unless the page shows everything.
+func (pg Page) parameterLines(r *describe.Review) []string {
+	if pg.All {
+		return r.Parameters()
+	}
+	return r.ChangedParameters()
+}
+
 func (w *page) parameters(r *describe.Review) {
 	label := "parameters"
-	for _, line := range r.Parameters() {
+	for _, line := range w.parameterLines(r) {
 		w.facts(0, 11).add(label, line)
 		label = ""
 	}

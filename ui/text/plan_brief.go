@@ -33,7 +33,7 @@ func (pg Page) briefPlan(of *describe.Review, next command.Advice) string {
 	r := pg.review(of)
 	w.briefHead(of)
 	isMinor := func(n describe.Note) bool { return n.Kind == describe.Repeats || n.Minor }
-	w.notes(r.sentences(lists.Filter(r.Notes, func(n describe.Note) bool { return !isMinor(n) })))
+	w.notes(r.sentences(slices.DeleteFunc(r.notesOnChanges(), isMinor)))
 	w.briefRows(r)
 	w.outside(outsideOf(of))
 	w.managed(managedOf(of))

@@ -3,8 +3,6 @@ package describe
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/plan"
@@ -24,7 +22,8 @@ type PlanSet struct {
 	Refusals    []string        // the reasons for that, apart from Errors, and from blocked resources, which have rows
 	Followers   []string        // stacks without all of whose changes none would start
 
-	changes map[string]*prepare.Change // by path; nil if only the plans are known
+	changes  map[string]*prepare.Change // by path; nil if only the plans are known
+	isPublic bool                       // see Review.ForPublic
 }
 
 // PlanSetOf describes a plan set with the given parts of its plans.
@@ -97,59 +96,4 @@ func (r *Review) NewOutputs(s *Stack) []plan.Output {
 func (r *Review) WouldHoldUp(s *Stack, approved plan.Selection) bool {
 	change := cmp.Or(r.changes[s.Path], &prepare.Change{Plan: s.Plan})
 	return change.WouldHoldUp(s.Plan, approved)
-}
-
-// Parameters has one line for each stack that changes and has some.
-func (r *Review) Parameters() (lines []string) {
-	for _, s := range r.Stacks {
-		text := parameters(s.Plan)
-		switch {
-		case text == "":
-		case !r.Several():
-			lines = append(lines, text)
-		case s.Changes:
-			lines = append(lines, s.Path+": "+text)
-		}
-	}
-	return lines
-}
-
-var parameterOrigins = []struct {
-	origin plan.Origin
-	words  string
-}{
-	{plan.FromCommandLine, "given"},
-	{plan.FromEnvironment, "from the environment"},
-	{plan.FromProject, "from reclaim.yaml"},
-	{plan.FromSAMConfig, "from samconfig.toml"},
-	{plan.FromCDKApp, "from the CDK app"},
-	{plan.FromLastDeploy, "as last deployed"},
-	{plan.FromDefault, "default"},
-}
-
-// maxDefaults is how many parameters with their default values are named.
-const maxDefaults = 5
-
-// parameters names a plan's parameters and where each value came from: "Stage=prod (given); Size=1 (default)".
-func parameters(p *plan.Plan) string {
-	var groups []string
-	for _, o := range parameterOrigins {
-		var assignments []string
-		for _, name := range p.Template.Parameters.Keys() {
-			if p.Template.Origins[name] == o.origin {
-				assignments = append(assignments, plan.Assignments(p.Template.Parameters, []string{name}))
-			}
-		}
-		if o.origin == plan.FromLastDeploy && slices.ContainsFunc(p.Notes, words.ParametersImported.IsSentence) {
-			o.words = "from CloudFormation"
-		}
-		shown := len(assignments)
-		if o.origin == plan.FromDefault {
-			shown = maxDefaults
-		}
-		if len(assignments) > 0 {
-			groups = append(groups, words.Some(assignments, shown)+" ("+o.words+")")
-		}
-	}
-	return strings.Join(groups, "; ")
 }

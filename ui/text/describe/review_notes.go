@@ -37,6 +37,11 @@ func (n Note) IsAppWarning() bool { return words.AssemblyWarning.IsSentence(n.Te
 // IsAboutUploads reports whether the note only announces the upload of assets.
 func (n Note) IsAboutUploads() bool { return words.AssetsToUpload.IsSentence(n.Text) }
 
+// ListsKeptParameters reports whether the note lists the parameters that keep their values, which is no change.
+func (n Note) ListsKeptParameters() bool {
+	return words.ParametersKept.IsSentence(n.Text) || words.ParametersImported.IsSentence(n.Text)
+}
+
 // quietNotes are the notes that are no news. Plans store their notes as sentences, so they are known by those.
 var quietNotes = []struct {
 	code  words.Code
@@ -140,8 +145,7 @@ func (r *Review) NotesOf(kinds ...NoteKind) []Note {
 
 // Sentence is a note with its stack, where that needs saying. An app's warning has the path of its construct.
 func (r *Review) Sentence(n Note) string {
-	keepsParameters := words.ParametersKept.IsSentence(n.Text) || words.ParametersImported.IsSentence(n.Text)
-	if keepsParameters && len(n.paths) < len(r.Stacks) { // The others may keep other values.
+	if n.ListsKeptParameters() && len(n.paths) < len(r.Stacks) { // The others may keep other values.
 		return words.Some(n.paths, 4) + ": " + n.Text
 	}
 	namesItsPlace := n.IsAppWarning() || words.LeaveAlready.IsSentence(n.Text)
