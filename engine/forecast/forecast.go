@@ -114,15 +114,19 @@ func (f *forecaster) beginPlan() {
 	}
 	if f.proposal != nil {
 		f.plan.Forecast.ChangeSet = f.proposal.ID
-		return
 	}
-	origins := maps.Clone(f.request.Origins)
-	for name, origin := range origins {
-		if f.Exists() && origin == plan.FromDefault && f.top.Parameters[name] != "" {
+	origins := map[string]plan.Origin{}
+	maps.Copy(origins, f.request.Origins)
+	for name := range f.next.Parameters {
+		isOmitted := origins[name] == plan.FromDefault || f.proposal != nil
+		if isOmitted && f.Exists() && f.top.Parameters[name] != "" && f.keepsValue(name) {
 			origins[name] = plan.FromLastDeploy
 		}
 	}
 	f.plan.Template = plan.TemplateRef{Path: f.next.Path, SHA256: f.next.SHA256, Parameters: f.sealer.SealMap(f.next.Parameters), Origins: origins}
+	if f.old != nil {
+		f.plan.Template.CompareParameters(plan.TemplateRef{Parameters: f.sealer.SealMap(f.old.Parameters), Origins: origins})
+	}
 }
 
 // item judges one resource of the new template. Those that it uses have their rows already. It returns nil if the resource neither

@@ -129,7 +129,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 		}
 	}
 	if m.undo != nil {
-		m.keepUsed(out)
+		keepUsed(out, func(id string) bool { return !m.inTemplate(id) && len(m.state.Generations(id)) == 1 })
 	}
 	return afterDependents(out, m.userTest())
 }

@@ -268,7 +268,7 @@ func sortByFirstStep(records []*record.Record, steps []record.Step) {
 
 // keepUsed blocks the removal of what a retained resource depends on. A new retained resource then keeps its record too.
 // For example, a function that stays keeps its name, so the next deploy needs the very log group that is named after it.
-func (m *maker) keepUsed(items []plan.Item) {
+func keepUsed(items []plan.Item, isNew func(id string) bool) {
 	retained := map[string]*plan.Item{}
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Retain }) {
 		retained[it.ID] = it
@@ -279,8 +279,7 @@ func (m *maker) keepUsed(items []plan.Item) {
 			it.Block(verdict.StillUsed, words.StillUsed.With(users[0]))
 		}
 		for _, id := range users {
-			isNew := !m.inTemplate(id) && len(m.state.Generations(id)) == 1
-			if isNew && retained[id].CanRun() {
+			if isNew(id) && retained[id].CanRun() {
 				retained[id].Block(verdict.StillUsed, words.BackKeepsRetained.With(it.ID))
 			}
 		}

@@ -48,7 +48,7 @@ func (pl *Planner) Standing(p *plan.Plan) (plan.Allowance, error) {
 		return plan.Allowance{}, problems
 	}
 	texts := func(patterns []project.Pattern) []string {
-		return lists.Map(patterns, func(pattern project.Pattern) string { return pattepl.Text })
+		return lists.Map(patterns, func(pattern project.Pattern) string { return pattern.Text })
 	}
 	return plan.Allowance{Revisions: allow.Revisions, Deletes: texts(allow.Deletes), Replaces: texts(allow.Replaces), Unguarded: texts(allow.Unguarded)}, nil
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"reclaim/engine/model/value"
-	"reclaim/engine/words"
 )
 
 // Need narrows a read. Without one, a read returns every param and no obstacles.
@@ -34,12 +33,15 @@ type Obstacle struct {
 }
 
 // ProtectedError refuses the delete of an object whose deletion protection is on.
-type ProtectedError struct{ Property string }
+type ProtectedError struct {
+	Property string // that turns the protection on
+	Err      error  // what to tell the user
+}
 
-func (e ProtectedError) Error() string { return e.Unwrap().Error() }
+func (e ProtectedError) Error() string { return e.Err.Error() }
 
-// Unwrap returns the message.
-func (e ProtectedError) Unwrap() error { return words.DeleteProtected.With(e.Property) }
+// Unwrap returns Err.
+func (e ProtectedError) Unwrap() error { return e.Err }
 
 type needKey struct{}
 

@@ -20,7 +20,7 @@ func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]
 		return nil, nil
 	}
 	if setting := protection(observed.Params); setting != "" {
-		return nil, resource.ProtectedError{Property: setting}
+		return nil, resource.ProtectedError{Property: setting, Err: words.DeleteProtected.With(setting)}
 	}
 	calls, err := snapshot.Calls(p.session, p.schema, d, observed)
 	return append(calls, p.stageCalls(d)...), err

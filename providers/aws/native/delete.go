@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/snapshot"
 	"reclaim/providers/aws/wire"
@@ -50,7 +51,7 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 // checkProtection refuses to delete an object whose deletion protection is on.
 func (t *Type) checkProtection(o *resource.Observation) error {
 	if o.Params[t.Protection].IsTrue() {
-		return resource.ProtectedError{Property: t.Protection}
+		return resource.ProtectedError{Property: t.Protection, Err: words.DeleteProtected.With(t.Protection)}
 	}
 	return nil
 }
