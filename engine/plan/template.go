@@ -73,11 +73,13 @@ func (t *TemplateRef) CompareParameters(last TemplateRef) {
 	for _, name := range last.Parameters.Keys() {
 		former, now := last.Parameters[name], t.Parameters[name]
 		wasPrivate := cmp.Or(last.Origins[name], FromLastDeploy).IsPrivate()
+		isUnset := cmp.Or(t.Origins[name], FromDefault) == FromDefault
+		isOnlyInLastDeploy := isUnset && last.Origins[name] == FromCommandLine
 		switch {
 		case value.Equal(former, now):
 			t.Unchanged = append(t.Unchanged, name)
 		case former.HasSensitive() || now.HasSensitive(): // No plan shows or stores either value.
-		case wasPrivate || t.Origins[name].IsPrivate():
+		case wasPrivate || isOnlyInLastDeploy || t.Origins[name].IsPrivate():
 			t.FormerPrivate = t.FormerPrivate.With(name, former)
 		}
 	}
