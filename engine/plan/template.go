@@ -1,8 +1,6 @@
 package plan
 
 import (
-	"cmp"
-
 	"reclaim/engine/model/value"
 )
 
@@ -64,22 +62,20 @@ const (
 )
 
 // IsPrivate reports whether readers of the repository may not know a value of this origin. Many templates take keys in
-// parameters without NoEcho, so a pull request comment does not show such a value.
-func (o Origin) IsPrivate() bool { return o == FromEnvironment || o == FromLastDeploy }
+// parameters without NoEcho, so a pull request comment does not show such a value. The values of an earlier deploy,
+// as in a plan with --as-of, have no origin and are private too.
+func (o Origin) IsPrivate() bool { return o == FromEnvironment || o == FromLastDeploy || o == "" }
 
 // CompareParameters sets Unchanged and FormerPrivate from the parameters and origins of the last deploy.
-// A former value of unknown origin is treated as private.
 func (t *TemplateRef) CompareParameters(last TemplateRef) {
 	for _, name := range last.Parameters.Keys() {
 		former, now := last.Parameters[name], t.Parameters[name]
-		wasPrivate := cmp.Or(last.Origins[name], FromLastDeploy).IsPrivate()
-		isUnset := cmp.Or(t.Origins[name], FromDefault) == FromDefault
-		isOnlyInLastDeploy := isUnset && last.Origins[name] == FromCommandLine
+		isOnlyInLastDeploy := t.Origins[name] == FromDefault && last.Origins[name] == FromCommandLine
 		switch {
 		case value.Equal(former, now):
 			t.Unchanged = append(t.Unchanged, name)
 		case former.HasSensitive() || now.HasSensitive(): // No plan shows or stores either value.
-		case wasPrivate || isOnlyInLastDeploy || t.Origins[name].IsPrivate():
+		case isOnlyInLastDeploy, last.Origins[name].IsPrivate(), t.Origins[name].IsPrivate():
 			t.FormerPrivate = t.FormerPrivate.With(name, former)
 		}
 	}
