@@ -459,7 +459,7 @@ func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
 		switch {
 		case f.onlyLogsTo(r, old):
 			receivesLogs = true
-		case !isPart && !resource.IsCustom(r.Type) && state.Mentions(value.OfMap(r.Params), old):
+		case !isPart && !resource.IsCustom(r.Type) && state.IdentifiersOf(old).InDependent(value.OfMap(r.Params)):
 			return false
 		}
 	}

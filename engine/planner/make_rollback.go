@@ -64,7 +64,7 @@ func (m *maker) usersInRollback(r *record.Record) (users undoneUsers) {
 // then. A DependsOn on a nested stack makes such dependents for each resource that the stack gains.
 func (m *maker) onlyWaitsFor(user, r *record.Record) bool {
 	// The version may have been created again under a name that the dependent has had all along.
-	namesIt := state.RefersTo(user, r) || state.Mentions(value.OfMap(user.Params), r)
+	namesIt := state.RefersTo(user, r) || state.IdentifiersOf(r).InDependent(value.OfMap(user.Params))
 	return m.undo.onlyNoted[user.ID] && user.Status == record.Created && !namesIt
 }
 

@@ -233,7 +233,7 @@ func (w *way) addDeleteIfFree(ref record.Ref) {
 // uses reports whether a dependent does more than wait for an object. A custom resource's handler may use whatever it waits for.
 func (w *way) uses(dependent *plan.Item, object *record.Record) bool {
 	s := w.subjects[dependent.Ref()]
-	return s.IsCustom() || state.Mentions(value.OfMap(s.Record.Params), object)
+	return s.IsCustom() || state.IdentifiersOf(object).InDependent(value.OfMap(s.Record.Params))
 }
 
 // addDependents handles all that depends on an object which is deleted first.

@@ -46,12 +46,21 @@ func MentionsID(v value.Value, id string) bool { return Identifiers{id}.In(v) }
 
 // In reports whether a value refers to the object. It checks every occurrence of each identifier, also in strings that
 // contain JSON. An occurrence must be a whole name, so the ARN of the queue jobs-2 does not refer to the queue jobs.
+// A short name does not count where it probably matches by chance.
 func (ids Identifiers) In(v value.Value) bool {
+	knowsARN := slices.ContainsFunc(ids, isARN)
+	return ids.find(v, func(o occurrence) bool { return o.isWhole() && !o.isByChance(knowsARN) })
+}
+
+// InDependent is In for a value of something that is known to depend on the object, so that no match is by chance.
+func (ids Identifiers) InDependent(v value.Value) bool { return ids.find(v, occurrence.isWhole) }
+
+func (ids Identifiers) find(v value.Value, counts func(occurrence) bool) bool {
 	for _, text := range Scalars(v) {
 		if strings.Contains(text, `\`) {
 			text = jsonEscapes.Replace(text)
 		}
-		if slices.ContainsFunc(ids, func(id string) bool { return id != "" && ids.occursIn(text, id) }) {
+		if slices.ContainsFunc(ids, func(id string) bool { return id != "" && occurs(text, id, counts) }) {
 			return true
 		}
 	}
@@ -60,17 +69,14 @@ func (ids Identifiers) In(v value.Value) bool {
 
 var jsonEscapes = strings.NewReplacer(`\/`, "/", `\"`, `"`, `\n`, "\n", `\t`, "\t")
 
-func (ids Identifiers) occursIn(text, id string) bool {
-	isShortName := len(id) < distinctiveLength && !strings.ContainsAny(id, idSeparators)
+func occurs(text, id string, counts func(occurrence) bool) bool {
 	for at := 0; ; at++ {
 		distance := strings.Index(text[at:], id)
 		if distance < 0 {
 			return false
 		}
 		at += distance
-		o := occurrence{before: text[:at], id: id, after: text[at+len(id):]}
-		byChance := isShortName && o.isByChance(slices.ContainsFunc(ids, isARN))
-		if o.isWhole() && !byChance {
+		if counts(occurrence{before: text[:at], id: id, after: text[at+len(id):]}) {
 			return true
 		}
 	}
@@ -97,6 +103,9 @@ func (o occurrence) isWhole() bool {
 // isByChance reports whether a short name probably means something else here. For example, neither the route
 // "GET /orders" nor the description "Ships orders" refers to the table orders.
 func (o occurrence) isByChance(knowsARN bool) bool {
+	if len(o.id) >= distinctiveLength || strings.ContainsAny(o.id, idSeparators) {
+		return false
+	}
 	prefix := o.before[strings.LastIndexAny(o.before, wordSeparators)+1:]
 	suffix := o.after
 	if end := strings.IndexAny(suffix, wordSeparators); end >= 0 {

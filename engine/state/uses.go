@@ -397,7 +397,7 @@ func (l *runReader) stillInRecords(stack record.StackID, answers []resource.Answ
 
 func isMadeOf(text string, part value.Value) bool {
 	name, _ := part.Str()
-	return MentionsID(value.Of(text), name)
+	return Identifiers{name}.InDependent(value.Of(text))
 }
 
 // longestChain ends the search through stacks that pass a value on in a circle.

@@ -22,8 +22,8 @@ var (
 	RunAwaitsRename = define("move.awaits-answer",
 		"This resource is not created, because it may be %1 under a new name. Keep %1 with --move, or approve its delete.")
 	MoveUnanswered = define("move.unanswered",
-		"%1 may have moved to %2, and this deploy would leave both resources running. Keep the resource with --move, "+
-			"or approve the delete of %1")
+		"nothing was sent, because %1 may have moved to %2, and this deploy would leave both resources running. Keep "+
+			"the resource with --move, or approve the delete of %1")
 	MoveInstead   = define("move.instead", "If that is a rename, keep the data instead: plan with %1")
 	MoveIfRenamed = define("move.if-renamed", "If %1 is this resource's new logical ID, keep the resource with %2")
 	KeepByMoving  = define("move.keep", "To keep it, deploy with %1")

@@ -86,6 +86,7 @@ func (a *Adviser) addMovingOrImporters(ctx context.Context, advice *command.Sugg
 // addAnswers adds both answers to a suspected rename: first the move, and then the command for when nothing was renamed.
 // That command is run with approvals by name if possible, because a pipeline can pass those with its reviewed plan.
 func (a *Adviser) addAnswers(ctx context.Context, advice *command.Suggestions, p prospect, run command.Invocation) {
+	before := len(*advice)
 	hasCertainMove := len(moveValues(p.plans()...)) > 0
 	approvalsSuffice := p.runsWithApprovals(run)
 	switch {
@@ -97,7 +98,8 @@ func (a *Adviser) addAnswers(ctx context.Context, advice *command.Suggestions, p
 		a.addNothingMoved(ctx, advice, p)
 		return
 	}
-	if approvalsSuffice {
+	followsMove := len(*advice) > before // People and scripts take the first command.
+	if approvalsSuffice && followsMove {
 		advice.Add(stackinfo.Remarked(a.allowingParts(run, p.parts), words.IfNothingMoved))
 	}
 }

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -17,7 +18,7 @@ func (p *Proposal) checkMovesAnswered() error {
 			creates := s.To.Stack == part.Plan.Stack.Name && it != nil && it.Action == action.Create
 			source := record.StackID{Name: s.From.Stack, Scope: part.Plan.Stack.Scope}
 			if creates && p.approves(part.Plan.Stack, it) && p.leavesOutDelete(source, s.From.ID) {
-				return nothingSent(words.MoveUnanswered.With(s.Typed.From, s.Typed.To))
+				return workspace.BlockedBy(words.MoveUnanswered.With(s.Typed.From, s.Typed.To))
 			}
 		}
 	}

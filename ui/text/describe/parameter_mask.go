@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -36,6 +37,31 @@ func (r *Review) ForPublic() *Review {
 		public.Plans[i].Plan = m.plan(*e.Plan)
 	}
 	return NewReview(public.PlanSet)
+}
+
+// AdviceForPublic returns suggested commands with NAME=… in place of each private value of --parameters, as for a secret.
+func (r *Review) AdviceForPublic(advice command.Advice) command.Advice {
+	var pairs []string
+	for _, e := range r.Plans {
+		t := &e.Plan.Template
+		for _, assignment := range slices.Concat(t.Given, e.Plan.TrialParameters) {
+			name := command.NameOf(assignment)
+			if !t.Parameters[name].IsSet() || !t.Origins[name].IsPrivate() {
+				continue
+			}
+			for _, stack := range []string{plan.Qualified(e.Path, ""), ""} {
+				pairs = append(pairs, command.Quote(stack+assignment), command.Shell(stack+command.Secret(name)))
+			}
+		}
+	}
+	hide := strings.NewReplacer(pairs...).Replace
+	public := advice
+	public.Next = lists.Map(advice.Next, hide)
+	public.Loses = map[string]string{}
+	for line, lost := range advice.Loses {
+		public.Loses[hide(line)] = lost
+	}
+	return public
 }
 
 // A plan does not say which properties were built from a parameter, so the mask searches for the values. These lengths
