@@ -135,7 +135,9 @@ func importsLeftBy(it *plan.Item, outdated []resource.Answered) (left []record.R
 // importsDroppedBy returns the outdated imports that an item's changed fields had.
 func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.Answered {
 	return lists.Filter(outdated, func(a resource.Answered) bool {
-		dropsIt := func(f diff.Field) bool { return f.Changes() && state.Identifiers{a.Value.Reveal()}.InDependent(f.Recorded) }
+		dropsIt := func(f diff.Field) bool {
+			return f.Changes() && state.Identifiers{a.Value.Reveal()}.InDependent(f.Recorded)
+		}
 		return !it.Removal && slices.ContainsFunc(it.Fields, dropsIt)
 	})
 }

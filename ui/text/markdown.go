@@ -62,7 +62,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 		m.linef("\n%s", inert(r.outputsOnlyIn()))
 	}
 	m.body(r, pg.parameterLines(r.Review))
-	m.next(of.AdviceForPublic(next))
+	m.next(of.AdviceForPublic(next.Printed()))
 	m.approvals(r)
 	if of.IsForecast() {
 		m.linef("\n%s", describe.ForecastCaveat)

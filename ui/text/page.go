@@ -122,6 +122,7 @@ func (w *page) next(commands []string) { w.advice(command.Advice{Next: commands}
 
 // advice writes the commands to suggest. One that loses data has a line before it that says which.
 func (w *page) advice(advice command.Advice) {
+	advice = advice.Printed()
 	f := w.facts(0, 9)
 	if len(advice.Moved) > 0 {
 		f.lines(plain, "moved:", []string{clean.Clean(advice.MovedList()) + "  # in reclaim.yaml, instead of --move"})

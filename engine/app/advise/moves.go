@@ -100,7 +100,9 @@ func (a *Adviser) addAnswers(ctx context.Context, advice *command.Suggestions, p
 	}
 	followsMove := len(*advice) > before // People and scripts take the first command.
 	if approvalsSuffice && followsMove {
-		advice.Add(stackinfo.Remarked(a.allowingParts(run, p.parts), words.IfNothingMoved))
+		approving := stackinfo.Remarked(a.allowingParts(run, p.parts), words.IfNothingMoved)
+		approving.OnlyPrinted = hasCertainMove
+		advice.Add(approving)
 	}
 }
 

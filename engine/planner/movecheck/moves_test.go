@@ -18,13 +18,13 @@ func TestARenameWaitsWhereItWouldLoseSomething(t *testing.T) {
 	}
 	const moves = "Old=New"
 	cases{
-		"a table":                     {rename((*scene).delete, table, move.SameSettings), review{moves: moves}},
-		"a retained table":            {rename((*scene).retain, table, move.SameSettings), review{moves: moves, leaves: "Old"}},
-		"an IP address":               {rename((*scene).delete, address, move.SameSettings), review{moves: moves}},
-		"a function loses nothing":    {rename((*scene).delete, function, move.SameSettings), review{moves: moves, sends: "New"}},
-		"a retained log group":        {rename((*scene).retain, logGroup, move.SameSettings), review{moves: moves, sends: "New Old"}},
-		"a reverted move is proof":    {rename((*scene).delete, function, move.FormerAddress), review{moves: moves}},
-		"so a policy must not let go": {rename((*scene).retain, function, move.FormerAddress), review{moves: moves, blocks: "Old"}},
+		"a table":                      {rename((*scene).delete, table, move.SameSettings), review{moves: moves}},
+		"a retained table":             {rename((*scene).retain, table, move.SameSettings), review{moves: moves, leaves: "Old"}},
+		"an IP address":                {rename((*scene).delete, address, move.SameSettings), review{moves: moves}},
+		"a function would exist twice": {rename((*scene).delete, function, move.SameSettings), review{moves: moves}},
+		"a retained log group":         {rename((*scene).retain, logGroup, move.SameSettings), review{moves: moves, sends: "New Old"}},
+		"a reverted move is proof":     {rename((*scene).delete, function, move.FormerAddress), review{moves: moves}},
+		"so a policy must not let go":  {rename((*scene).retain, function, move.FormerAddress), review{moves: moves, blocks: "Old"}},
 		"two new tables fit": {func(s *scene) {
 			rename((*scene).delete, table, move.SameSettings)(s)
 			s.create("Twin", table)

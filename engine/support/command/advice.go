@@ -17,6 +17,19 @@ type Advice struct {
 	RunToRollBack string `json:"runToRollBack,omitempty"`
 	// Moved has the entries under moved: in reclaim.yaml that can replace the suggested --move flags.
 	Moved []string `json:"-"`
+	// OnlyPrinted has written commands that only a person may choose, such as the delete of what was probably renamed.
+	// JSON omits them, because a script may run any command in Next.
+	OnlyPrinted Suggestions `json:"-"`
+}
+
+// Printed returns the advice for a page, in which the OnlyPrinted commands follow the others.
+func (a *Advice) Printed() (printed Advice) {
+	printed.Join(*a)
+	printed.OnlyPrinted = nil
+	for _, s := range a.OnlyPrinted {
+		printed.add(s.Verbatim, s.Loses)
+	}
+	return printed
 }
 
 // MovedList returns Moved as a YAML list on one line.
@@ -30,6 +43,7 @@ func (a *Advice) Join(other Advice) {
 		a.add(line, other.Loses[line])
 	}
 	a.Moved = append(a.Moved, other.Moved...)
+	a.OnlyPrinted = append(a.OnlyPrinted, other.OnlyPrinted...)
 	a.RunToRollBack = cmp.Or(a.RunToRollBack, other.RunToRollBack)
 }
 

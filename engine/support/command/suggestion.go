@@ -17,6 +17,8 @@ type Suggestion struct {
 	Remark func(line string) string
 	Loses  string   // the data or guards that it gives up
 	Moved  []string // see Advice.Moved
+	// OnlyPrinted puts the command into Advice.OnlyPrinted.
+	OnlyPrinted bool
 }
 
 // Suggest offers the invocation, without approvals.
@@ -67,6 +69,10 @@ func (f Flags) Advice(suggestions Suggestions) (advice Advice) {
 	for _, s := range suggestions {
 		line := f.Write(s)
 		if slices.Contains(advice.Next, line) {
+			continue
+		}
+		if s.OnlyPrinted {
+			advice.OnlyPrinted = append(advice.OnlyPrinted, Verbatim(line).Losing(s.Loses))
 			continue
 		}
 		advice.add(line, s.Loses)
