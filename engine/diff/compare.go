@@ -56,13 +56,13 @@ func newWalker(in Input) *walker {
 
 // top returns the place of a param.
 func (w *walker) top(f *resource.Field) place {
-	schema := w.in.Schema
 	isKey := f.Mode == resource.KeyParam
 	p := place{
 		path:        value.Path("").Child(f.Name),
 		f:           f,
 		immutable:   isKey || f.Mode == resource.Immutable,
-		namesObject: isKey || (schema.Name != nil && schema.Name.Param == f.Name),
+		mayReplace:  f.Mode.MayReplace(),
+		namesObject: w.namesObject(f),
 		want:        w.in.Desired[f.Name],
 		last:        w.in.Recorded[f.Name],
 		sent:        w.in.Sending[f.Name],
@@ -78,6 +78,22 @@ func (w *walker) top(f *resource.Field) place {
 		p.then = p.read
 	}
 	return p
+}
+
+// namesObject reports whether a param is a name that the object keeps if the template drops the param.
+//
+// A part of the key that has a default names a parent, as a schedule's GroupName does. A template that drops such a
+// param asks for the default parent, so the value only stays if the object is in that parent already.
+func (w *walker) namesObject(f *resource.Field) bool {
+	if f.Mode != resource.KeyParam {
+		name := w.in.Schema.Name
+		return name != nil && name.Param == f.Name
+	}
+	if f.Default.IsNil() {
+		return true
+	}
+	inDefaultParent, _ := w.compare.same(f, f.Default, w.in.Recorded[f.Name])
+	return inDefaultParent != no
 }
 
 // visitParam compares one param. A read that is late is treated as no read at all, and not as drift.
@@ -139,6 +155,9 @@ func (w *walker) emit(p place, v Verdict, why reason) {
 	w.lastField().setReason(why)
 	f := w.lastField()
 	f.Overwrites = f.Changes() && !p.read.IsNil() && p.drifted() && !w.isUnfinished(p)
+	if f.Changes() {
+		f.Normalized = w.normalizedRead(p)
+	}
 	if v != Unknown && (v == Match || f.Changes()) {
 		f.Edited = w.edited(p)
 		f.Immutable = f.Immutable || (f.Changes() && w.editsImmutable(p))

@@ -24,21 +24,22 @@ func (w *walker) descend(p place) bool {
 			return w.looseList(p)
 		case p.f.Shared:
 			return w.members(p)
-		case !p.f.Set && !p.want.IsNil():
+		case !p.f.ReadInAnyOrder() && !p.want.IsNil():
 			return w.indexed(p)
 		}
 	}
 	return false
 }
 
-// comparedWhole reports whether a value is a document, a secret, or switched off. The members of those mean nothing by themselves.
+// comparedWhole reports whether a value is a document, a secret, switched off, or another alternative than the read has.
+// The members of those mean nothing by themselves.
 func (p place) comparedWhole() bool {
 	wholeDocument := p.f.Equal == resource.IAMPolicy || p.f.Equal == resource.JSONDoc
 	secretBySchema := p.sensitive || p.f.Sensitive
 	secretByValue := p.want.Sensitive() || p.last.Sensitive() || p.sent.Sensitive()
 	secret := secretBySchema || secretByValue
 	off := switchedOff(p.f, p.want) || switchedOff(p.f, p.read)
-	return wholeDocument || secret || off
+	return wholeDocument || secret || off || p.f.AreAlternatives(p.want, p.read)
 }
 
 // fits reports whether each value is absent or of this kind.
@@ -124,6 +125,7 @@ func (w *walker) members(p place) bool {
 		if reads[i].IsSet() {
 			c.read = reads[i]
 			c.then = p.thenOf(c.read)
+			c.then = w.echoOfItem(p, c)
 		}
 		w.leaf(c)
 	}
@@ -231,6 +233,7 @@ func (w *walker) indexed(p place) bool {
 	for i, d := range p.want.Items() {
 		c := p.item(p.path.At(i), d, at(p.last, i), at(p.sent, i), p.read.Items()[i])
 		c.sensitive = c.sensitive || hidden // a secret of another item may have moved to this position
+		c.then = w.echoOfItem(p, c)
 		before := len(w.fields)
 		w.visit(c)
 		// If the item differs, the read may have another item at this position, as after a new rule was put at the front of the list.

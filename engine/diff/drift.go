@@ -35,13 +35,14 @@ func (w *walker) echoedLeaf(p place) {
 		w.unmovedLeaf(p)
 		return
 	}
-	// The read may have moved within what the template means, as from 8.0.45 to 8.0.46 for 8.0. But a service that returned our
-	// exact value has no spelling of its own, so there any other spelling is somebody's change.
+	// The read may have moved within what the template means, as from 8.0.45 to 8.0.46 for 8.0.
 	c := w.compare
-	c.allowRespelling = p.immutable || c.identical(p.f, p.want, p.then) != yes
+	c.allowRespelling = true
 	c.literal = !p.immutable
 	res, why := c.same(p.f, p.want, p.read)
 	switch {
+	case res == yes && !p.immutable && w.leftExactEcho(p.f, p.want, p.then, p.read):
+		w.differs(p)
 	case res == yes:
 		w.matches(p)
 		if gainedMember(p.f, p.then, p.read) {
@@ -107,7 +108,10 @@ func (c *change) onlyAdded() []value.Value {
 // as an egress rule does with a group's default rule.
 func (c *change) add(f *resource.Field, then, read value.Value) {
 	switch {
-	case f.ReadOnly, sameRead(then, read), isEmpty(then) && isEmpty(read):
+	case f.ReadOnly, sameRead(then, read):
+	case f.AreAlternatives(then, read):
+		c.other = true
+	case isEmpty(then) && isEmpty(read):
 	case fits(value.List, then, read):
 		for i, item := range read.Items() {
 			if i < len(then.Items()) && then.Items()[i].IsSet() {

@@ -108,16 +108,20 @@ func (e echoes) alignItems(f *resource.Field, echo, read []value.Value) value.Va
 			left = slices.Delete(left, j, j+1)
 		}
 	}
-	// The registry does not say reliably where order matters, and services return Loose lists in any order.
-	unordered := f.Set || f.Shared || f.ItemKey != ""
-	orderMatters := f.Type == resource.TList && !f.Loose && !unordered
+	orderMatters := orderIsDrift(f)
 	// Ordered lists pair by position: each item takes the first echo that is left, whatever it holds. In other lists the unchanged
 	// items pair up first, so that a changed one cannot take the echo of its neighbour.
 	for i, r := range read {
 		take(i, func(echo value.Value) bool { return orderMatters || value.Equal(e.align(item, echo, r), r) })
 	}
 	for i, r := range read {
-		take(i, func(echo value.Value) bool { return isSameItem(f, e.align(item, echo, r), r) })
+		if out[i].IsSet() {
+			continue
+		}
+		candidates := lists.Filter(left, func(echo value.Value) bool { return isSameItem(f, e.align(item, echo, r), r) })
+		if j := mostSimilar(candidates, r); j >= 0 {
+			take(i, candidates[j].Equal)
+		}
 	}
 	return value.ListOf(slices.Concat(out, left)...)
 }
@@ -138,6 +142,26 @@ func isSameItem(list *resource.Field, then, read value.Value) bool {
 		}
 	}
 	return false
+}
+
+// unhashed returns a part of an echo in which each hash of one of the declared scalars is that scalar again.
+func (e echoes) unhashed(echo, declared value.Value) value.Value {
+	if !echo.HasHash() {
+		return echo
+	}
+	byHash := value.Map{}
+	declared.Walk("", func(_ value.Path, v value.Value) bool {
+		if v.IsScalar() {
+			byHash[e.hashes.scalar(v)] = v
+		}
+		return true
+	})
+	return echo.Rewrite(func(v value.Value) value.Value {
+		if scalar, found := byHash[v.Reveal()]; found && v.Kind() == value.Hash {
+			return scalar
+		}
+		return v
+	})
 }
 
 // seal returns a read in the form in which an echo stores it. A text that we did not send may be somebody's secret, such as a password

@@ -20,6 +20,7 @@ func Edited(schema *resource.Schema, desired, deployed value.Map, s value.Sealer
 // identical compares two values of a template. Only the order of members, the order of a list that is known to be a set, and 80 against
 // "80" as a property's value do not count. It never looks inside a text, and an empty text is a value.
 func (c comparer) identical(f *resource.Field, a, b value.Value) answer {
+	c.mayReplace = c.mayReplace || f.Mode.MayReplace()
 	switch {
 	case f.ReadOnly: // no call sends it
 		return yes
@@ -45,6 +46,13 @@ func (c comparer) identical(f *resource.Field, a, b value.Value) answer {
 	return answerOf(numeric && f.Type != resource.TString && value.EqualNumber(a.Reveal(), b.Reveal()))
 }
 
+// identical compares two values that templates have had at a place.
+func (w *walker) identical(p place, a, b value.Value) answer {
+	c := w.compare
+	c.mayReplace = p.mayReplace
+	return c.identical(p.f, a, b)
+}
+
 // identicalHash compares two values of templates, of which at least one is the hash of a secret. It is unsure if that hash was made with
 // another secret than the store has now, or with none.
 func (c comparer) identicalHash(a, b value.Value) answer {
@@ -62,7 +70,7 @@ func (c comparer) identicalItems(f *resource.Field, a, b []value.Value) answer {
 	}
 	eq := func(x, y value.Value) (answer, Caveat) { return c.identical(item, x, y), noCaveat }
 	res, _ := sameInOrder(a, b, eq)
-	if isSet := f.Set || f.Shared || f.ItemKey != ""; res == no && isSet {
+	if res == no && ignoresReordering(f, c.mayReplace) {
 		res, _ = sameInAnyOrder(a, b, eq)
 	}
 	return res
@@ -90,11 +98,11 @@ func (w *walker) edited(p place) bool {
 	if !p.immutable && p.want.HasReference() && slices.Contains(w.in.SecretsInDoubt, p.path.Top()) {
 		return true
 	}
-	differsFromLast := w.compare.identical(p.f, p.want, p.last) == no
+	differsFromLast := w.identical(p, p.want, p.last) == no
 	if w.in.Sending == nil {
 		return differsFromLast
 	}
-	differsFromSent := w.compare.identical(p.f, p.want, p.sent) == no
+	differsFromSent := w.identical(p, p.want, p.sent) == no
 	// No update writes an immutable value, so an unfinished one cannot have changed it. It is edited only if the template agrees with
 	// neither version.
 	if p.immutable {
@@ -105,7 +113,7 @@ func (w *walker) edited(p place) bool {
 
 // isUnfinished reports whether an unfinished write was changing a place.
 func (w *walker) isUnfinished(p place) bool {
-	return w.in.Sending != nil && w.compare.identical(p.f, p.last, p.sent) == no
+	return w.in.Sending != nil && w.identical(p, p.last, p.sent) == no
 }
 
 // editedLeaf handles an edit of a value that can be read. It is sent unless the read already shows it.
@@ -116,7 +124,7 @@ func (w *walker) editedLeaf(p place) {
 		return
 	}
 	w.emit(p, Match, reason{})
-	goesBack := w.in.Sending != nil && w.compare.identical(p.f, p.want, p.sent) == no
+	goesBack := w.in.Sending != nil && w.identical(p, p.want, p.sent) == no
 	if goesBack && w.in.Recent { // the unfinished write may not show yet
 		w.late = append(w.late, p.path.Top())
 	}

@@ -53,6 +53,9 @@ type Field struct {
 	Reason   string      `json:"reason,omitempty"` // why it is unverified, blocked, invalid; what it waits for
 	Code     words.Code  `json:"code,omitempty"`   // of Reason
 	By       Setter      `json:"by"`
+	// Normalized is Observed without the defaults, spelling and order that the service gave to the deployed value. It is
+	// only for display, and is set only for a changing list or object in which that makes a difference.
+	Normalized value.Value `json:"normalized,omitzero"`
 	// Immutable is set if the field cannot be changed in place. See Replaces.
 	Immutable bool `json:"immutable,omitempty"`
 	// Folded is set for values that the cloud filled in, which are shown only on request.
@@ -105,6 +108,12 @@ const (
 // Changes reports whether a deploy writes the field, or may once its value is known.
 func (f Field) Changes() bool {
 	return slices.Contains([]Verdict{Differs, Changed, Removed, Unknown}, f.Verdict)
+}
+
+// ConcealRead replaces everything that the field shows of the read with a hash.
+func (f *Field) ConcealRead(s value.Sealer) {
+	f.Observed = s.Seal(f.Observed.AsSensitive())
+	f.Normalized = value.Value{}
 }
 
 // StoredDifferently reports whether the service shows what it made of our value, and no known equivalence explains that.

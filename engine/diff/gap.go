@@ -67,7 +67,7 @@ func (w *walker) changedSinceWrite(p place) bool {
 		return true
 	}
 	for _, written := range []value.Value{p.last, p.sent} {
-		if !written.IsNil() && w.compare.identical(p.f, p.want, written) == no {
+		if !written.IsNil() && w.identical(p, p.want, written) == no {
 			return true
 		}
 	}

@@ -30,7 +30,9 @@ func (w *walker) keyed(p place) bool {
 			continue
 		}
 		wanted[id] = true
-		w.item(p.item(id.path(p, i), d, recorded.first(id), sent.first(id), unmatched.take(id)), p.f.ItemKey, id)
+		c := p.item(id.path(p, i), d, recorded.first(id), sent.first(id), unmatched.take(id))
+		c.then = w.echoOfItem(p, c)
+		w.item(c, p.f.ItemKey, id)
 	}
 	// What is left of the read is extra, and each such item is visited, also if several have one identity. An item that we once set and
 	// the template has dropped is visited once even if the read lacks it. Setting wanted[id] ends the inner loop after that visit.

@@ -18,7 +18,7 @@ func (c comparer) sameList(f *resource.Field, a, b []value.Value) (answer, Cavea
 			}
 			return eq(x, y)
 		})
-	case f.Set:
+	case f.ReadInAnyOrder():
 		return c.sameSet(a, b, eq)
 	}
 	return sameInOrder(a, b, eq)

@@ -48,8 +48,11 @@ func (c comparer) sameSingle(f *resource.Field, a, b value.Value) (answer, Cavea
 }
 
 func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, Caveat) {
-	if a.Get("Statement").IsSet() && b.Get("Statement").IsSet() {
+	if isPolicyDocument(f, a) && isPolicyDocument(f, b) {
 		return c.samePolicy(a, b)
+	}
+	if f.AreAlternatives(a, b) {
+		return no, noCaveat
 	}
 	all := yes
 	why := noCaveat
@@ -73,12 +76,19 @@ func (c comparer) sameLooseObject(f *resource.Field, a, b value.Value) (answer, 
 	return all, why
 }
 
+// isPolicyDocument reports whether the value of a Loose field is an IAM policy. A WAF rule has a Statement too, but its
+// schema describes that member as an object.
+func isPolicyDocument(f *resource.Field, v value.Value) bool {
+	return v.Get("Statement").IsSet() && member(f, "Statement").Type != resource.TObject
+}
+
 func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, Caveat) {
 	eq := func(x, y value.Value) (answer, Caveat) { return c.same(elem(f), x, y) }
 	if c.ignoreExtra && len(f.Fills) > 0 {
 		b = slices.DeleteFunc(slices.Clone(b), func(read value.Value) bool { return IsFilledItem(f, a, read) })
 	}
-	anyOrder := f.Set || c.allowRespelling
+	mayBeReordered := c.allowRespelling && !f.Ordered
+	anyOrder := f.ReadInAnyOrder() || mayBeReordered || c.ignoreOrder
 	if all, why := sameInOrder(a, b, eq); all != no || !anyOrder {
 		return all, why
 	}
@@ -246,8 +256,11 @@ func (w *walker) looseList(p place) bool {
 	if !fits(value.List, p.want, p.read, p.last, p.sent) || (p.want.IsNil() && !p.f.Shared) {
 		return false
 	}
-	anyOrder := p.f.Set || p.f.Shared || w.mayBeRespelled(p)
+	anyOrder := p.f.ReadInAnyOrder() || p.f.Shared || w.mayBeRespelled(p)
 	if key := identityOf(p.f, p.want, p.read); key != "" && anyOrder {
+		if w.changesOrder(p, key) {
+			return false
+		}
 		keyed := *p.f
 		keyed.ItemKey = key
 		p.f = &keyed
@@ -256,7 +269,7 @@ func (w *walker) looseList(p place) bool {
 	if p.f.Shared {
 		return w.members(p)
 	}
-	if p.f.Set || (anyOrder && w.onlyReordered(p)) {
+	if p.f.ReadInAnyOrder() || (anyOrder && w.onlyReordered(p)) || w.isOutOfLine(p) {
 		return false
 	}
 	return w.indexed(p)

@@ -19,10 +19,11 @@ type place struct {
 	then   value.Value // what the service showed after our write: the echo, aligned with read
 	echoed bool        // the echo says what was here, so an absent then means that nothing was
 
-	immutable bool
-	sensitive bool // an outer field is sensitive, or a neighbour that could be this one
-	writeOnly bool // an outer field is write-only
-	loose     bool // an outer field is Loose
+	immutable  bool
+	mayReplace bool // a change here or in an outer field can cause a replacement
+	sensitive  bool // an outer field is sensitive, or a neighbour that could be this one
+	writeOnly  bool // an outer field is write-only
+	loose      bool // an outer field is Loose
 
 	shared      bool // it is a member of a shared collection
 	initial     bool // an item that the object came with: see isInitial
@@ -56,14 +57,15 @@ func (p place) stays() bool { return p.f.Stays || p.namesObject }
 // inside returns the place of a member or item, described by f, without its values.
 func (p place) inside(path value.Path, f *resource.Field) place {
 	return place{
-		path:      path,
-		f:         f,
-		immutable: f.Mode == resource.Immutable || (p.immutable && f.Mode == ""),
-		sensitive: p.sensitive || p.f.Sensitive,
-		writeOnly: p.writeOnly || p.f.WriteOnly,
-		loose:     p.loose || p.f.Loose,
-		inList:    p.inList || p.f.Type == resource.TList,
-		echoed:    p.echoed,
+		path:       path,
+		f:          f,
+		immutable:  f.Mode == resource.Immutable || (p.immutable && f.Mode == ""),
+		mayReplace: p.mayReplace || f.Mode.MayReplace(),
+		sensitive:  p.sensitive || p.f.Sensitive,
+		writeOnly:  p.writeOnly || p.f.WriteOnly,
+		loose:      p.loose || p.f.Loose,
+		inList:     p.inList || p.f.Type == resource.TList,
+		echoed:     p.echoed,
 	}
 }
 

@@ -24,6 +24,8 @@ type comparer struct {
 	ignoreExtra     bool                 // members that only the read has do not count
 	allowRespelling bool                 // we sent the value, so a Loose field may come back in the service's spelling
 	literal         bool                 // make no guess about texts: an ARN is not its name, and blanks count
+	ignoreOrder     bool                 // the order does not count even in a list that is Ordered
+	mayReplace      bool                 // the values lie in a field whose change can cause a replacement
 	principals      *resource.Principals // nil: unique IDs in policies are not known
 }
 

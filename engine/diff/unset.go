@@ -38,7 +38,21 @@ func (w *walker) notSet(p place) {
 
 // hasValue reports whether a place has a value in v. An entry of a map has one even if its text is empty.
 func (w *walker) hasValue(p place, v value.Value) bool {
-	return !w.compare.empty(p.f, v) || (p.inMap && v.Kind() == value.String)
+	isEntry := p.inMap && v.Kind() == value.String
+	return !w.compare.empty(p.f, v) || isEntry || p.isMeaningfulObject(v)
+}
+
+// isMeaningfulObject reports whether v is an object that is a value even if all of its members are empty. AWS switches
+// some features on with an empty member, such as Block: {}. An empty map or an empty top-level param means nothing.
+func (p place) isMeaningfulObject(v value.Value) bool {
+	isLooseObject := p.f.Loose && p.f.Type != resource.TMap && v.Kind() == value.Object
+	if !isLooseObject || p.f.Equal != resource.Exact {
+		return false
+	}
+	isMember := p.loose
+	return isMember || slices.ContainsFunc(v.Fields().Keys(), func(name string) bool {
+		return p.child(name).isMeaningfulObject(v.Get(name))
+	})
 }
 
 // removed handles a value that we set and the template no longer does (S31).
@@ -60,7 +74,7 @@ func (w *walker) removed(p place) {
 	inCollection := p.isItem || p.inMap
 	mustLeaveCollection := inCollection && (p.inTags() || !p.loose)
 	switch {
-	case isDefault == yes:
+	case isDefault == yes && !p.namesObject:
 		p.then = p.read // The object has the default already, which must not count as a change since the echo.
 		w.filled(p)
 	case p.stays():

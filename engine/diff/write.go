@@ -31,13 +31,14 @@ func (w *walker) provesLoss(p place) bool {
 	c := w.compare
 	isTag := p.path.Top() == w.in.Schema.TagParam && p.path != value.Path(p.path.Top())
 	c.allowRespelling = !isTag // no service respells a tag
+	c.ignoreOrder = true       // a service that returns the old order would do so after every further write
 	if res, _ := c.same(p.f, p.want, p.read); res != no {
 		return false
 	}
 	if !w.edited(p) {
 		return p.echoed // without an echo, this read may be what the service makes of our value
 	}
-	repeatsWrite := !p.sent.IsNil() && w.compare.identical(p.f, p.want, p.sent) == yes
+	repeatsWrite := !p.sent.IsNil() && w.identical(p, p.want, p.sent) == yes
 	if repeatsWrite && p.drifted() { // this read may be what the service made of the unfinished write
 		return false
 	}

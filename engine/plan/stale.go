@@ -175,7 +175,7 @@ func hiddenAs(now, planned *Item, sealer value.Sealer) *Item {
 	hidden.Fields = slices.Clone(planned.Fields)
 	for i, f := range hidden.Fields {
 		if secret[f.Path] && !f.Observed.HasSensitive() {
-			hidden.Fields[i].Observed = sealer.Seal(f.Observed.AsSensitive())
+			hidden.Fields[i].ConcealRead(sealer)
 		}
 	}
 	return &hidden

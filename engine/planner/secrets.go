@@ -30,7 +30,7 @@ func (m *maker) hide(fields []diff.Field, secret string) {
 	for i := range fields {
 		f := &fields[i]
 		if slices.ContainsFunc(state.Scalars(f.Observed), func(text string) bool { return strings.Contains(text, secret) }) {
-			f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
+			f.ConcealRead(m.env.Sealer)
 		}
 	}
 }
@@ -47,7 +47,7 @@ func (m *maker) hideBorrowed(r *record.Record, schema *resource.Schema, fields [
 		return
 	}
 	for _, f := range borrowed {
-		f.Observed = m.env.Sealer.Seal(f.Observed.AsSensitive())
+		f.ConcealRead(m.env.Sealer)
 	}
 }
 

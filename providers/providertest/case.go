@@ -281,7 +281,7 @@ func canonical(f *resource.Field, v value.Value) value.Value {
 		for _, e := range v.Items() {
 			items = append(items, canonical(f.Elem, e))
 		}
-		if f.Set || f.ItemKey != "" {
+		if f.ReadInAnyOrder() || f.ItemKey != "" {
 			slices.SortFunc(items, func(x, y value.Value) int { return strings.Compare(x.String(), y.String()) })
 		}
 		return value.ListOf(items...)

@@ -177,7 +177,7 @@ func fieldsOf(list []resource.Field, in ancestors) []fieldJSON {
 func fieldOf(f *resource.Field, in ancestors) fieldJSON {
 	j := fieldJSON{Name: f.Name, Doc: f.Doc, Type: f.Type, Mode: f.Mode, Required: f.Required, Sensitive: f.Sensitive,
 		WriteOnly: f.WriteOnly, Stays: f.Stays, Equal: f.Equal, Enum: f.Enum, Ints: f.Ints, Min: f.Min, Max: f.Max,
-		Pattern: f.Pattern, Set: f.Set, ItemKey: f.ItemKey, Shared: f.Shared}
+		Pattern: f.Pattern, Set: f.ReadInAnyOrder(), ItemKey: f.ItemKey, Shared: f.Shared}
 	j.Fields, j.Like = in.fields(f)
 	if f.Default.IsSet() {
 		j.Default = &f.Default

@@ -118,7 +118,7 @@ func fieldTraits(f *resource.Field, top bool) string {
 		{f.Sensitive, "sensitive"},
 		{f.WriteOnly, "write-only"},
 		{f.Stays, "stays once it is set"},
-		{f.Set, "order does not matter"},
+		{f.ReadInAnyOrder() && f.IgnoresReordering(), "order does not matter"},
 		{f.Shared, "shared with others"},
 		{f.LocalPath, "local path"},
 		{f.ItemKey != "", "items by " + f.ItemKey},

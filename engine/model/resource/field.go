@@ -2,6 +2,7 @@ package resource
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 
@@ -33,6 +34,12 @@ type Field struct {
 	OnDemand bool `json:"-"`
 	// Mirror marks a field in which a read may repeat another one. It then says nothing, unless the template sets it.
 	Mirror bool `json:"-"`
+
+	// Unordered marks a list whose order does not count according to the registry. The registry is sometimes wrong, so
+	// a template that reorders such a list is sent. A list that is known to be a set has Set instead.
+	Unordered bool `json:"-"`
+	// Ordered marks a Loose list whose order is known to matter, so that a read in another order is drift.
+	Ordered bool `json:"-"`
 
 	// Fills names the items that the service adds to a list by itself, unless the template has them.
 	Fills []string `json:"-"`
@@ -80,6 +87,50 @@ func (f *Field) Nested() []Field {
 	return nil
 }
 
+// ReadInAnyOrder reports whether the schema says that a read may return a list's items in any order.
+func (f *Field) ReadInAnyOrder() bool { return f.Set || f.Unordered }
+
+// IgnoresReordering reports whether a template that only reorders the list changes nothing. That applies to a known
+// set, and to an Unordered list for which sending the new order could cause a replacement.
+func (f *Field) IgnoresReordering() bool {
+	if f.Set || f.Shared || f.ItemKey != "" {
+		return true
+	}
+	return f.Unordered && (f.Mode.MayReplace() || f.HasImmutableMember())
+}
+
+// HasImmutableMember reports whether the field's object, or each of its items, has a member that no update can change.
+func (f *Field) HasImmutableMember() bool {
+	return slices.ContainsFunc(f.Nested(), func(member Field) bool { return member.Mode == Immutable })
+}
+
+// AreAlternatives reports whether two values of an object choose different alternatives, as {Block: {}} and {Allow: {}}
+// do. The registry does not mark such objects, so they are recognized by their shape: each value has a single member,
+// which is an object, and at least one of the two members is empty.
+func (f *Field) AreAlternatives(a, b value.Value) bool {
+	x := f.chosenMember(a)
+	y := f.chosenMember(b)
+	if x == nil || y == nil || x == y {
+		return false
+	}
+	return len(a.Get(x.Name).Fields()) == 0 || len(b.Get(y.Name).Fields()) == 0
+}
+
+// chosenMember returns the only member of v if that member is an object that can be read and updated, or else nil.
+func (f *Field) chosenMember(v value.Value) *Field {
+	if !f.Loose || len(v.Fields()) != 1 {
+		return nil
+	}
+	member := f.Lookup(v.Fields().Keys()[0])
+	if member == nil || member.Type == TMap || v.Get(member.Name).Kind() != value.Object {
+		return nil
+	}
+	if member.ReadOnly || member.WriteOnly || member.Mode == Immutable {
+		return nil
+	}
+	return member
+}
+
 // Mode says what may be done with a param after creation.
 type Mode string
 
@@ -92,6 +143,9 @@ const (
 	// MaybeMutable means that only the service knows whether a change needs a replacement.
 	MaybeMutable Mode = "maybe"
 )
+
+// MayReplace reports whether a change of a field with this mode can cause a replacement.
+func (m Mode) MayReplace() bool { return m == Immutable || m == KeyParam || m == MaybeMutable }
 
 // ValueType is the shape of a param.
 type ValueType string

@@ -69,15 +69,7 @@ func TestAnswersStayValidWhenTheyArePatched(t *testing.T) {
 // Each change leads from a made-up value to the real one. The patched read therefore has only values that AWS has accepted or returned.
 func (c *comparison) edits(t *testing.T) (changes []resource.Change) {
 	t.Helper()
-	declared := value.Map{}
-	for name, v := range c.desired {
-		if v.HasUnknown() {
-			v = value.Of(c.a.Live[name])
-		}
-		if !v.IsNil() {
-			declared[name] = v
-		}
-	}
+	declared := c.resolved()
 	for i := range c.schema.Params {
 		f := &c.schema.Params[i]
 		before := c.observe(t, c.a.Live)

@@ -35,7 +35,7 @@ type answer struct {
 	Differs        []string // paths that truly differ, with points: "Rules.1.State"
 }
 
-// How often a comparison may be wrong.
+// How often a comparison without an echo may be wrong. With an echo, only driftExceptions are allowed.
 const (
 	falseDifferences = 0.02 // of the resources
 	missedChanges    = 0.02 // of the values
@@ -185,13 +185,33 @@ func hide(v any) any {
 	return v
 }
 
-// differences compares a response with what was declared and written.
-func (c *comparison) differences(t *testing.T, live map[string]any) []diff.Field {
+// resolved returns the declared params. A param with an unknown part is taken from the response.
+func (c *comparison) resolved() value.Map {
+	declared := value.Map{}
+	for name, v := range c.desired {
+		if v.HasUnknown() {
+			v = value.Of(c.a.Live[name])
+		}
+		if !v.IsNil() {
+			declared[name] = v
+		}
+	}
+	return declared
+}
+
+func newSealer(t *testing.T) value.Sealer {
 	t.Helper()
 	sealer, err := value.NewSealer(bytes.Repeat([]byte("k"), 32))
 	if err != nil {
 		t.Fatal(err)
 	}
+	return sealer
+}
+
+// differences compares a response with what was declared and written.
+func (c *comparison) differences(t *testing.T, live map[string]any) []diff.Field {
+	t.Helper()
+	sealer := newSealer(t)
 	o := c.observe(t, live)
 	r := diff.Compare(diff.Input{Schema: c.schema, Desired: c.desired, Recorded: sealer.SealMap(c.desired), Observed: o, Sealer: sealer})
 	return slices.DeleteFunc(r.Fields, func(f diff.Field) bool {

@@ -44,6 +44,9 @@ func newFields(t *registry.Type, q quirk) *fields {
 	for path := range q.fields {
 		b.markParents(path)
 	}
+	for _, path := range orderedLists[t.Name] {
+		b.markParents(path)
+	}
 	return b
 }
 
@@ -123,6 +126,7 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 		f.Shared = true // reads return all of them
 	}
 	f.Stays = f.Mode != "" && source().MatchString(path)
+	correctOrder(&f, b.t.Name, path)
 	if q, ok := b.q.anywhere[name]; ok {
 		q.apply(&f)
 	}
@@ -166,7 +170,7 @@ func (b *fields) shape(path string, p *registry.Property) resource.Field {
 	if f := b.known[p]; f != nil && !b.within[path] {
 		return *f
 	}
-	f := &resource.Field{Loose: true, Type: b.kindOf(p), Min: whole(p.Min), Max: whole(p.Max), Set: p.Unordered}
+	f := &resource.Field{Loose: true, Type: b.kindOf(p), Min: whole(p.Min), Max: whole(p.Max), Unordered: p.Unordered}
 	b.open[p] = f
 	defer delete(b.open, p)
 	switch f.Type {

@@ -167,6 +167,8 @@ func (b *patch) writes(path string) bool {
 // put writes a value. Lists are written whole, because their order and length may have changed since the read.
 func (b *patch) put(path string, f *resource.Field, recorded, desired, observed value.Value) {
 	switch {
+	case f.AreAlternatives(desired, observed): // Adding only the desired member would leave both alternatives set.
+		b.addPayload(path, f, desired)
 	case f.Type == resource.TObject && desired.Kind() == value.Object && observed.Kind() == value.Object:
 		for i := range f.Fields {
 			m := &f.Fields[i]
@@ -330,7 +332,7 @@ func same(f *resource.Field, a, b value.Value) bool {
 		return wire.Set(a) == wire.Set(b)
 	}
 	bothLists := a.Kind() == value.List && b.Kind() == value.List
-	if bothLists && f != nil && f.Set {
+	if bothLists && f != nil && f.ReadInAnyOrder() && f.IgnoresReordering() {
 		return slices.Equal(texts(f.Elem, a), texts(f.Elem, b))
 	}
 	x, errX := encode(typed(f, a))

@@ -30,6 +30,7 @@ type Habits struct {
 	Unique  [][]string  // sets of properties that no two objects have in common
 	Fixed   []Fixed     // the changes of conditionally create-only properties that the handler refuses
 	Lower   []string    // kept in lower case
+	Ordered []string    // lists whose order the service keeps, although the registry calls them unordered
 	Roles   []string    // roles that the service must be able to assume
 	Sticky  []string    // removing it is answered with success, and changes nothing
 	Slow    int         // how many times as long as usual it takes
@@ -118,6 +119,8 @@ func (h *Habits) add(line string) (err error) {
 		h.Lower = strings.Fields(rest)
 	case first == "assumes":
 		h.Roles = strings.Fields(rest)
+	case first == "ordered":
+		h.Ordered = strings.Fields(rest)
 	case first == "sticky":
 		h.Sticky = strings.Fields(rest)
 	case first == "slow":

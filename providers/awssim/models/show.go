@@ -38,6 +38,11 @@ func Shown(t *registry.Type, model map[string]any) map[string]any {
 		}
 	}
 	reorder(&t.Root, out, 0)
+	for _, path := range Of(t.Name).Ordered {
+		if list := Get(Copy(model), path); list != nil {
+			Put(out, path, list)
+		}
+	}
 	return out
 }
 

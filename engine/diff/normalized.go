@@ -1,0 +1,77 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// normalizedRead returns the value of Field.Normalized for a place, with its secrets sealed.
+func (w *walker) normalizedRead(p place) value.Value {
+	hasParts := both(p.last, p.read, value.List) || both(p.last, p.read, value.Object)
+	if !w.in.Deployed || !hasParts || isDocument(p.f) || p.hidden() {
+		return value.Value{}
+	}
+	normalized := p.read
+	switch {
+	case p.echoed:
+		normalized = w.asDeployed(p.f, p.last, p.then, p.read)
+	case w.mayShow(p.f, p.last, p.read):
+		normalized = p.last
+	}
+	if value.Equal(normalized, p.read) {
+		return value.Value{}
+	}
+	p.read = normalized
+	_, observed, _ := w.markSecrets(p)
+	return w.compare.sealer.Seal(observed)
+}
+
+// asDeployed returns a read in which each part that still equals its echo is replaced by what was deployed there. That
+// removes the service's defaults, and keeps everything that somebody has changed since.
+func (w *walker) asDeployed(f *resource.Field, last, then, read value.Value) value.Value {
+	switch {
+	case sameRead(then, read):
+		return last
+	case both(then, read, value.Object):
+		members := value.Map{}
+		for _, name := range keys(last.Fields(), read.Fields()) {
+			if v := w.asDeployed(member(f, name), last.Get(name), then.Get(name), read.Get(name)); v.IsSet() {
+				members[name] = v
+			}
+		}
+		return value.OfMap(members)
+	case both(then, read, value.List):
+		return value.ListOf(w.itemsAsDeployed(f, last.Items(), unaligned(then).Items(), read.Items())...)
+	}
+	return read
+}
+
+// itemsAsDeployed is asDeployed for a list. Unless the order matters, the deployed items get their deployed order, and
+// the other items follow.
+func (w *walker) itemsAsDeployed(list *resource.Field, last, then, read []value.Value) []value.Value {
+	asSet := *list // The echo of an ordered list is paired by position, which would not find an item that has moved.
+	asSet.Set = true
+	asSet.Ordered = false
+	echoes := slices.Clone(w.echo.alignItems(&asSet, then, read).Items()[:len(read)])
+
+	inReadOrder := slices.Clone(read)
+	others := slices.Clone(read)
+	var deployed []value.Value
+	for _, item := range last {
+		i := w.findShown(elem(list), item, echoes)
+		if i < 0 {
+			continue
+		}
+		inReadOrder[i] = w.asDeployed(elem(list), item, echoes[i], read[i])
+		deployed = append(deployed, inReadOrder[i])
+		echoes[i] = value.Value{}
+		others[i] = value.Value{}
+	}
+	if orderIsDrift(list) {
+		return inReadOrder
+	}
+	return append(deployed, lists.Filter(others, value.Value.IsSet)...)
+}

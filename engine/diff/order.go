@@ -1,0 +1,87 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// ignoresReordering reports whether a template that only reorders a list has not edited it. mayReplace says that a
+// change of a field around the list can cause a replacement.
+func ignoresReordering(list *resource.Field, mayReplace bool) bool {
+	return list.IgnoresReordering() || (list.Unordered && mayReplace)
+}
+
+// orderIsDrift reports whether a read of a list in another order than its echo is drift. The registry does not say
+// reliably where order matters, and services return most Loose lists in any order.
+func orderIsDrift(list *resource.Field) bool {
+	if list.Loose {
+		return list.Ordered
+	}
+	return list.Type == resource.TList && !list.IgnoresReordering()
+}
+
+// changesOrder reports whether the positions of a list's items have changed in a way that counts, through an edit or
+// through drift. A comparison of the items by their key would miss that change.
+func (w *walker) changesOrder(p place, key string) bool {
+	wanted := texts(p.want, key)
+	if p.f.Ordered {
+		return !slices.Equal(wanted, texts(p.read, key))
+	}
+	if ignoresReordering(p.f, p.mayReplace) {
+		return false
+	}
+	return !sameRelativeOrder(wanted, texts(p.last, key)) || !sameRelativeOrder(wanted, texts(p.sent, key))
+}
+
+// sameRelativeOrder reports whether the IDs that both lists have are in the same order.
+func sameRelativeOrder(a, b []string) bool {
+	common := func(ids, others []string) []string {
+		return lists.Filter(ids, func(id string) bool { return slices.Contains(others, id) })
+	}
+	return slices.Equal(common(a, b), common(b, a))
+}
+
+// isOutOfLine reports whether the read has one of the template's items at another position, or the template has put
+// another named item in the place of a deployed one. A comparison by position would then compare unrelated items, which
+// invents some changes and hides others.
+func (w *walker) isOutOfLine(p place) bool {
+	if !p.immutable && p.f.HasImmutableMember() { // Only the comparison of that member can call for the replacement.
+		return false
+	}
+	names := texts(p.want, "Name")
+	deployedNames := texts(p.last, "Name")
+	if len(names) > 1 && deployedNames != nil && !slices.Equal(names, deployedNames) {
+		return true
+	}
+	if key := identityOf(p.f, p.want, p.want); key != "" {
+		wanted := texts(p.want, key)
+		for i, id := range texts(p.read, key) {
+			if position := slices.Index(wanted, id); position >= 0 && position != i {
+				return true
+			}
+		}
+	}
+	item := elem(p.f)
+	echoes, _ := p.itemEchoes()
+	return w.hasDisplacedItem(item, p.want.Items(), p.read.Items()) || w.hasDisplacedItem(item, p.last.Items(), echoes)
+}
+
+// hasDisplacedItem reports whether a declared item does not match the item that is shown at its position, but matches
+// one that is out of place too.
+func (w *walker) hasDisplacedItem(item *resource.Field, declared, shown []value.Value) bool {
+	if len(declared) != len(shown) {
+		return false
+	}
+	var mismatched []int
+	for i := range declared {
+		if !w.mayShow(item, declared[i], shown[i]) {
+			mismatched = append(mismatched, i)
+		}
+	}
+	return slices.ContainsFunc(mismatched, func(i int) bool {
+		return slices.ContainsFunc(mismatched, func(j int) bool { return w.mayShow(item, declared[i], shown[j]) })
+	})
+}

@@ -1,0 +1,83 @@
+package diff
+
+import (
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// mayShow reports whether a value of a read or an echo can be what the service made of a declared value.
+func (w *walker) mayShow(f *resource.Field, declared, shown value.Value) bool {
+	c := w.compare
+	c.allowRespelling = true
+	res, _ := c.same(f, declared, w.echo.unhashed(unaligned(shown), declared))
+	return shown.IsSet() && res != no
+}
+
+// unaligned returns an aligned echo without the Absent items that stand for the new items of the read.
+func unaligned(v value.Value) value.Value {
+	switch v.Kind() {
+	case value.List:
+		return value.ListOf(lists.Map(lists.Filter(v.Items(), value.Value.IsSet), unaligned)...)
+	case value.Object:
+		members := make(value.Map, len(v.Fields()))
+		for name, m := range v.Fields() {
+			members[name] = unaligned(m)
+		}
+		return value.OfMap(members)
+	}
+	return v
+}
+
+// findShown returns the position of the item of a read or an echo that best matches a declared item, or -1.
+func (w *walker) findShown(item *resource.Field, declared value.Value, shown []value.Value) int {
+	candidates := make([]value.Value, len(shown))
+	for i := range shown {
+		if w.mayShow(item, declared, shown[i]) {
+			candidates[i] = shown[i]
+		}
+	}
+	return mostSimilar(candidates, declared)
+}
+
+// mostSimilar returns the position of the first candidate that has most in common with v, or -1 if none is set.
+func mostSimilar(candidates []value.Value, v value.Value) int {
+	best := -1
+	for i, candidate := range candidates {
+		if candidate.IsSet() && (best < 0 || equalParts(candidate, v) > equalParts(candidates[best], v)) {
+			best = i
+		}
+	}
+	return best
+}
+
+// equalParts counts the members, at any depth, in which two values are equal. The value itself counts too.
+func equalParts(a, b value.Value) (count int) {
+	if value.Equal(a, b) {
+		count++
+	}
+	for name, m := range a.Fields() {
+		count += equalParts(m, b.Get(name))
+	}
+	return count
+}
+
+// itemEchoes splits the echo of a list into the echoes of the read's items, and the items that the read no longer has.
+func (p place) itemEchoes() (paired, gone []value.Value) {
+	items := p.then.Items()
+	n := min(len(items), len(p.read.Items()))
+	return items[:n], items[n:]
+}
+
+// echoOfItem returns the echo of an item that the template declares. If the item has changed so much that its read was
+// taken for a new item, the deployed item finds the echo.
+func (w *walker) echoOfItem(list, item place) value.Value {
+	if item.then.IsSet() || item.last.IsNil() {
+		return item.then
+	}
+	_, gone := list.itemEchoes()
+	if i := w.findShown(item.f, item.last, gone); i >= 0 {
+		return w.echo.align(item.f, gone[i], item.read)
+	}
+	return value.Value{}
+}
