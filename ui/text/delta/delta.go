@@ -31,7 +31,14 @@ type Node struct {
 	Old  value.Value
 	New  value.Value
 	Kids []Node // the members of a value that differs
+	Move Move   // of a list item that changes its place among the others; Op only describes the item's content
 }
+
+// Move has the old and the new position of a list item, counted from 1.
+type Move struct{ From, To int }
+
+// IsMoved reports whether the node is a list item that a reordering gives another position.
+func (n Node) IsMoved() bool { return n.Move.From != n.Move.To }
 
 // Between compares two values. It returns one node, or two if the shape changes. Absent and Null both count as not set.
 func (e Earlier) Between(old, new value.Value) []Node { return e.between(Node{}, old, new) }
@@ -51,7 +58,9 @@ func (e Earlier) between(at Node, old, new value.Value) []Node {
 		return []Node{oneSided(at, a, Gone)}
 	case same(a, b):
 		return []Node{at.with(Same, a, b)}
-	case hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind():
+	case choice(a) != "" && choice(b) != "":
+		return []Node{at.with(Changed, value.Of(choice(a)), value.Of(choice(b)))}
+	case isOpenObject(a) && isOpenObject(b), hasMembers(a) && hasMembers(b) && a.Kind() == b.Kind():
 		return []Node{e.compareMembers(at, a, b)}
 	case a.Kind() == value.List && b.Kind() != value.Object:
 		return []Node{e.compareMembers(at, a, value.ListOf(b))} // a single value equals a list of one
@@ -63,6 +72,18 @@ func (e Earlier) between(at Node, old, new value.Value) []Node {
 		return []Node{oneSided(at, a, Gone), oneSided(at, b, Added)}
 	}
 	return []Node{at.with(Changed, old, new)}
+}
+
+// choice returns "Block" for {Block: {}}, which is how AWS spells a choice without options. It is "" for other values.
+func choice(v value.Value) string {
+	if v.HasSensitive() || len(v.Fields()) != 1 {
+		return ""
+	}
+	name := v.Fields().Keys()[0]
+	if options := v.Get(name); options.Kind() != value.Object || hasMembers(options) {
+		return ""
+	}
+	return name
 }
 
 func (n Node) with(op Op, old, new value.Value) Node {
@@ -93,7 +114,7 @@ func (e Earlier) compareMembers(at Node, a, b value.Value) Node {
 }
 
 // IsEdit reports whether the node differs in more than its gaps.
-func (n Node) IsEdit() bool { return n.Op != Same && n.Op != Follows }
+func (n Node) IsEdit() bool { return n.IsMoved() || (n.Op != Same && n.Op != Follows) }
 
 // Value returns the new side, or the old one if only that exists.
 func (n Node) Value() value.Value {
@@ -126,9 +147,9 @@ func oneSided(at Node, v value.Value, op Op) Node {
 	for _, k := range v.Fields().Keys() {
 		at.Kids = append(at.Kids, oneSided(Node{Name: k}, Parsed(v.Get(k)), op))
 	}
-	key := identity(v.Items(), v.Items())
+	id := identityOf(v.Items(), v.Items())
 	for _, item := range v.Items() {
-		at.Kids = append(at.Kids, oneSided(namedItem(item, key), item, op))
+		at.Kids = append(at.Kids, oneSided(id.node(item), item, op))
 	}
 	return at
 }
@@ -152,6 +173,9 @@ func same(a, b value.Value) bool {
 	y, okB := b.Str()
 	return okA && okB && x == y
 }
+
+// isOpenObject reports whether a value is an object that may be shown, even an empty one.
+func isOpenObject(v value.Value) bool { return v.Kind() == value.Object && !v.Sensitive() }
 
 // hasMembers reports whether a value has members that may be shown.
 func hasMembers(v value.Value) bool {

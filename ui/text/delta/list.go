@@ -1,45 +1,174 @@
 package delta
 
 import (
-	"strings"
+	"cmp"
+	"slices"
+	"strconv"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
-// items compares two lists: by the identity of their items where they have one, else by their order.
+// items compares two lists. Items are paired by their identity if they have one, and otherwise by their content.
 func (e Earlier) items(a, b []value.Value) []Node {
-	if key := identity(a, b); key != "" {
-		return e.keyed(key, a, b)
+	id := identityOf(a, b)
+	p := newPairing(a, b)
+	if id != nil {
+		p.linkEqual(lists.Map(a, id.of), lists.Map(b, id.of))
+	} else {
+		e.linkByContent(p)
 	}
 	var out []Node
-	var i, j int // the positions after the last match
-	for _, p := range e.alignValues(a, b) {
-		out = append(out, e.pairSimilar(a[i:p.a], b[j:p.b])...)
-		out = append(out, e.between(Node{Item: true}, a[p.a], b[p.b])...)
-		i = p.a + 1
-		j = p.b + 1
-	}
-	return append(out, e.pairSimilar(a[i:], b[j:])...)
-}
-
-// pairSimilar compares the items between two matches, pairing similar ones.
-func (e Earlier) pairSimilar(a, b []value.Value) []Node {
-	var out []Node
-	n := min(len(a), len(b))
-	for i := range n {
-		if e.alike(a[i], b[i]) {
-			out = append(out, e.between(Node{Item: true}, a[i], b[i])...)
-			continue
+	for _, s := range p.stretches() {
+		for i := s.start.a; i < s.end.a; i++ {
+			if !p.taken[i] {
+				out = append(out, oneSided(id.node(a[i]), a[i], Gone))
+			}
 		}
-		out = append(out, oneSided(Node{Item: true}, a[i], Gone), oneSided(Node{Item: true}, b[i], Added))
-	}
-	for _, v := range a[n:] {
-		out = append(out, oneSided(Node{Item: true}, v, Gone))
-	}
-	for _, v := range b[n:] {
-		out = append(out, oneSided(Node{Item: true}, v, Added))
+		for j := s.start.b; j < s.end.b; j++ {
+			at := id.node(b[j])
+			i, isPaired := p.partner[j]
+			if !isPaired {
+				out = append(out, oneSided(at, b[j], Added))
+				continue
+			}
+			at.Move = Move{From: i + 1, To: j + 1}
+			out = append(out, e.between(at, a[i], b[j])...)
+		}
+		if s.end.a < len(a) {
+			out = append(out, e.between(id.node(b[s.end.b]), a[s.end.a], b[s.end.b])...)
+		}
 	}
 	return out
+}
+
+// pairing says which item of the old list a each item of the new list b stands for.
+type pairing struct {
+	a, b    []value.Value
+	partner map[int]int // positions in a, by position in b
+	taken   []bool      // by position in a
+}
+
+func newPairing(a, b []value.Value) *pairing {
+	return &pairing{a: a, b: b, partner: map[int]int{}, taken: make([]bool, len(a))}
+}
+
+func (p *pairing) link(at pair) {
+	p.partner[at.b] = at.a
+	p.taken[at.a] = true
+}
+
+// isFree reports whether neither of two items has a partner yet.
+func (p *pairing) isFree(at pair) bool {
+	_, isPaired := p.partner[at.b]
+	return !isPaired && !p.taken[at.a]
+}
+
+// linkEqual pairs the free items that have equal keys.
+func (p *pairing) linkEqual(keysA, keysB []string) {
+	positions := map[string][]int{}
+	for i, key := range keysA {
+		if !p.taken[i] {
+			positions[key] = append(positions[key], i)
+		}
+	}
+	for j, key := range keysB {
+		if free := positions[key]; len(free) > 0 && p.isFree(pair{free[0], j}) {
+			p.link(pair{free[0], j})
+			positions[key] = free[1:]
+		}
+	}
+}
+
+// A stretch has the items between two pairs that keep their order. Each of those items is added, removed or moved.
+// end is the pair after the stretch, or the end of both lists.
+type stretch struct{ start, end pair }
+
+// stretches divides the lists at the longest sequence of pairs that keep their order.
+func (p *pairing) stretches() []stretch {
+	oldOrder := make([]string, len(p.a))
+	for i := range oldOrder {
+		oldOrder[i] = strconv.Itoa(i)
+	}
+	newOrder := make([]string, len(p.b))
+	for j, i := range p.partner {
+		newOrder[j] = oldOrder[i]
+	}
+	var out []stretch
+	var start pair
+	for _, end := range append(align(oldOrder, newOrder), pair{len(p.a), len(p.b)}) {
+		out = append(out, stretch{start, end})
+		start = pair{end.a + 1, end.b + 1}
+	}
+	return out
+}
+
+// linkByContent pairs equal items first, then similar objects, and then items that take each other's place.
+func (e Earlier) linkByContent(p *pairing) {
+	for _, at := range e.alignValues(p.a, p.b) {
+		p.link(at)
+	}
+	filled := lists.Map(p.b, e.filled)
+	p.linkEqual(keys(p.a), keys(filled))
+	p.linkSimilar(filled)
+	for _, s := range p.stretches() {
+		for n := range min(s.end.a-s.start.a, s.end.b-s.start.b) {
+			at := pair{s.start.a + n, s.start.b + n}
+			if p.isFree(at) && e.alike(p.a[at.a], p.b[at.b]) && !namesDiffer(p.a[at.a], p.b[at.b]) {
+				p.link(at)
+			}
+		}
+	}
+}
+
+// linkSimilar pairs the free objects that agree in at least half of their members, the most similar ones first. filled
+// is the new list with its gaps filled.
+func (p *pairing) linkSimilar(filled []value.Value) {
+	if len(p.a)*len(filled) > maxCandidates {
+		return
+	}
+	var candidates []candidate
+	for i, old := range p.a {
+		for j, new := range filled {
+			if score := similarity(old, new); score >= 0.5 && !namesDiffer(old, new) {
+				candidates = append(candidates, candidate{pair{i, j}, score})
+			}
+		}
+	}
+	p.linkBest(candidates)
+}
+
+// maxCandidates bounds the search for similar items. A list or a policy that AWS accepts has far fewer pairs of items.
+const maxCandidates = 40_000
+
+// A candidate is a possible pair. A higher score means more similar items.
+type candidate struct {
+	pair
+	score float64
+}
+
+// linkBest pairs the free candidates in the order of their scores.
+func (p *pairing) linkBest(candidates []candidate) {
+	slices.SortStableFunc(candidates, func(x, y candidate) int { return cmp.Compare(y.score, x.score) })
+	for _, c := range candidates {
+		if p.isFree(c.pair) {
+			p.link(c.pair)
+		}
+	}
+}
+
+// similarity returns the share of the members in which two objects agree, from 0 to 1.
+func similarity(a, b value.Value) float64 {
+	if !hasMembers(a) || !hasMembers(b) {
+		return 0
+	}
+	equal := 0
+	for name, member := range a.Fields() {
+		if same(member, b.Get(name)) {
+			equal++
+		}
+	}
+	return float64(equal) / float64(max(len(a.Fields()), len(b.Fields()), 1))
 }
 
 // alike reports whether b is probably an edit of a.
@@ -55,64 +184,3 @@ func (e Earlier) alike(a, b value.Value) bool {
 	old, _ := Pieces(x, y)
 	return len(old) != 1 || !old[0].Changed
 }
-
-// keyed pairs items by identity, in the new order. Removed items come last.
-func (e Earlier) keyed(key string, a, b []value.Value) []Node {
-	old := map[string]value.Value{}
-	for _, v := range a {
-		old[id(v, key)] = v
-	}
-	var out []Node
-	for _, v := range b {
-		name := id(v, key)
-		out = append(out, e.between(namedItem(v, key), old[name], v)...)
-		delete(old, name)
-	}
-	for _, v := range a {
-		if _, gone := old[id(v, key)]; gone {
-			out = append(out, oneSided(namedItem(v, key), v, Gone))
-		}
-	}
-	return out
-}
-
-// namedItem returns the place of a list item. key is "" if the items have no identity.
-func namedItem(v value.Value, key string) Node {
-	if key == "" {
-		return Node{Item: true}
-	}
-	return Node{Item: true, Key: key, Name: id(v, key)}
-}
-
-// identity returns a member that is present and unique in the items of both lists, or "".
-func identity(a, b []value.Value) string {
-	if len(a) == 0 || len(b) == 0 {
-		return ""
-	}
-	candidates := []string{"Sid", "Id", "Key", "Name", "id", "key", "name"}
-	for _, k := range a[0].Fields().Keys() {
-		if strings.HasSuffix(k, "Name") || strings.HasSuffix(k, "Id") || strings.HasSuffix(k, "Key") {
-			candidates = append(candidates, k)
-		}
-	}
-	for _, key := range candidates {
-		if uniqueBy(a, key) && uniqueBy(b, key) {
-			return key
-		}
-	}
-	return ""
-}
-
-func uniqueBy(list []value.Value, key string) bool {
-	seen := map[string]bool{}
-	for _, v := range list {
-		name := id(v, key)
-		if v.Sensitive() || name == "" || seen[name] {
-			return false
-		}
-		seen[name] = true
-	}
-	return true
-}
-
-func id(v value.Value, key string) string { return v.Fields().Text(key) }

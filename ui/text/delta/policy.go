@@ -1,7 +1,6 @@
 package delta
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -83,18 +82,11 @@ func (e Earlier) set(v value.Value) value.Value {
 	return value.ListOf(list...)
 }
 
-// maxStatementPairs bounds the search for similar statements. A policy that AWS accepts has far fewer.
-const maxStatementPairs = 40_000
-
 // statements compares those of two policies. Their order means nothing, so each is paired with the most similar one.
 // The result has the new order, and removed statements come last.
 func (e Earlier) statements(a, b []value.Value) []Node {
-	if len(a)*len(b) > maxStatementPairs {
+	if len(a)*len(b) > maxCandidates {
 		return e.items(a, b)
-	}
-	type candidate struct {
-		pair
-		score float64
 	}
 	olds := lists.Map(a, traitsOf)
 	var candidates []candidate
@@ -106,21 +98,18 @@ func (e Earlier) statements(a, b []value.Value) []Node {
 			}
 		}
 	}
-	slices.SortStableFunc(candidates, func(x, y candidate) int { return cmp.Compare(y.score, x.score) })
-	partners := make([]value.Value, len(b))
-	taken := make([]bool, len(a))
-	for _, c := range candidates {
-		if !taken[c.a] && !partners[c.b].IsSet() {
-			taken[c.a] = true
-			partners[c.b] = a[c.a]
-		}
-	}
+	p := newPairing(a, b)
+	p.linkBest(candidates)
 	var out []Node
 	for j, statement := range b {
-		out = append(out, e.between(Node{Item: true}, partners[j], statement)...)
+		var old value.Value
+		if i, isPaired := p.partner[j]; isPaired {
+			old = a[i]
+		}
+		out = append(out, e.between(Node{Item: true}, old, statement)...)
 	}
 	for i, statement := range a {
-		if !taken[i] {
+		if !p.taken[i] {
 			out = append(out, oneSided(Node{Item: true}, statement, Gone))
 		}
 	}

@@ -159,10 +159,10 @@ func sides(f *diff.Field) (old, new value.Value) {
 	if isSeenByWitness(f) {
 		return f.Recorded, f.Recorded
 	}
-	old = f.Observed
+	old = shownRead(f)
 	new = f.Desired
 	comparedWithRecord := f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown
-	if (!IsSet(old) && comparedWithRecord) || isOnlyReadInOtherOrder(f) {
+	if !IsSet(old) && comparedWithRecord {
 		old = f.Recorded
 	}
 	wasInline := old.Get("ZipFile").IsSet() || !IsSet(old)
@@ -173,10 +173,37 @@ func sides(f *diff.Field) (old, new value.Value) {
 		return tagValue(old), tagValue(new)
 	}
 	// Only the record says that what was read holds no secret.
-	if strings.HasSuffix(string(f.Path), "UserData") && (IsSet(f.Recorded) || !IsSet(old)) {
-		return script(old), script(new)
+	if IsSet(f.Recorded) || !IsSet(old) {
+		return withScripts(string(f.Path), old), withScripts(string(f.Path), new)
 	}
 	return old, new
+}
+
+// shownRead returns what a diff shows of a field's read. That leaves out AWS's defaults, which no deploy removes.
+func shownRead(f *diff.Field) value.Value {
+	if IsSet(f.Normalized) {
+		return f.Normalized
+	}
+	return f.Observed
+}
+
+// withScripts decodes the user data in the value of a property, also inside an object such as LaunchTemplateData.
+func withScripts(property string, v value.Value) value.Value {
+	switch {
+	case v.Sensitive():
+		return v
+	case v.Kind() == value.List:
+		return value.ListOf(lists.Map(v.Items(), func(item value.Value) value.Value { return withScripts(property, item) })...)
+	case v.Kind() == value.Object:
+		members := make(value.Map, len(v.Fields()))
+		for name, member := range v.Fields() {
+			members[name] = withScripts(name, member)
+		}
+		return value.OfMap(members)
+	case strings.HasSuffix(property, "UserData"):
+		return script(v)
+	}
+	return v
 }
 
 // isSeenByWitness reports whether only a derived value, such as a hash, shows that a field differs. No read has its other side.

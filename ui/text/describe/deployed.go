@@ -117,8 +117,9 @@ func DriftChanges(fields []diff.Field) []Change {
 }
 
 func reversed(f diff.Field) Change {
-	f.Desired = f.Observed
+	f.Desired = shownRead(&f)
 	f.Observed = f.Recorded
+	f.Normalized = value.Value{}
 	return ChangeOf(&f)
 }
 

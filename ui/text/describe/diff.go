@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -118,6 +119,9 @@ func (d *differ) edit(above []heading, e edit) {
 		return append(slices.Clip(above), heading{label: label, op: op, segments: len(path)})
 	}
 	switch {
+	case e.IsMoved():
+		moved := fmt.Sprintf("moved from position %d to %d", e.Move.From, e.Move.To)
+		d.put(above, Line{Op: delta.Changed, Label: label, Pieces: unmarked(words.Join(" ", d.gaps.movedItem(e), moved))})
 	case e.isStatement():
 		d.put(below(delta.Same), d.gaps.statementLine(e.Node, d.all))
 	case e.isRule():

@@ -78,9 +78,10 @@ func TestDiffsAndRows(t *testing.T) {
 			"env FILES → ‹new Files›/private/*", `
 ~ env FILES  arn:files/private/* → ‹new Files.Arn›/private/*`},
 		"YAML is compared by path": {"Content", of("steps:\n  - name: test\n    run: a\n  - name: ship\n    to: arn:files\n"),
-			sub("steps:\n  - name: ship\n    to: " + files + "\n  - name: test\n    run: b\n"), "steps[test].run a → b", `
+			sub("steps:\n  - name: ship\n    to: " + files + "\n  - name: test\n    run: b\n"), "steps[test].run a → b, steps[ship] moved", `
   Content
 ~   steps[test].run  a → b
+~   steps[ship]      moved from position 2 to 1
     … 1 value follows new Files`},
 		"YAML whose comment changes is compared by line": {"Content", of("#cloud-config\na: 1\n"), of("a: 2\n"), "content: 2 lines", `
   Content
@@ -105,10 +106,11 @@ func TestDiffsAndRows(t *testing.T) {
 		"named items are matched by name": {"ContainerDefinitions",
 			parse(t, `[{"Name":"log"},{"Name":"web","Image":"public.ecr.aws/acme/storefront:1.41.3","Environment":[{"Name":"A","Value":"1"}]}]`),
 			parse(t, `[{"Name":"web","Image":"public.ecr.aws/acme/storefront:1.42.0","Environment":[{"Name":"B","Value":"2"},{"Name":"A","Value":"1"}]},
-				{"Name":"log"}]`), "+ env B=2, image 1.41.3 → 1.42.0", `
+				{"Name":"log"}]`), "+ env B=2, image 1.41.3 → 1.42.0 and 1 more", `
   ContainerDefinitions[web]
 +   env B  2
-~   Image  public.ecr.aws/acme/storefront:1.41.3 → …:1.42.0`},
+~   Image  public.ecr.aws/acme/storefront:1.41.3 → …:1.42.0
+~ ContainerDefinitions[web]  moved from position 2 to 1`},
 		"a changed statement is one line, wherever it moves": {"PolicyDocument",
 			parse(t, policy(statement(many+`,"a:Put"`, "x")+","+statement(`"b:1"`, "y"))),
 			parse(t, policy(statement(`"b:1"`, "y")+","+statement(many, "x"))), "policy document - a:Put", `

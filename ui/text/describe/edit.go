@@ -16,12 +16,17 @@ type edit struct {
 	steps []value.Step // from the resource's properties
 }
 
-// edits takes a change apart. Equal parts are left out unless all is set.
+// edits takes a change apart. Equal parts are left out unless all is set. The move of a list item is an edit of its own,
+// and comes after the edits of values.
 func (c Change) edits(all bool) []edit {
 	old, new := sides(c.Field)
-	var out []edit
+	var out, moves []edit
 	var add func(e edit)
 	add = func(e edit) {
+		if e.IsMoved() {
+			moves = append(moves, edit{Node: delta.Node{Op: delta.Changed, Old: e.Old, New: e.New, Move: e.Move}, steps: e.steps})
+			e.Move = delta.Move{}
+		}
 		onBothSides := e.Op != delta.Added && e.Op != delta.Gone
 		switch {
 		case e.Op == delta.Same && !all:
@@ -36,7 +41,18 @@ func (c Change) edits(all bool) []edit {
 	for _, n := range c.gaps.earlier().Between(old, new) {
 		add(edit{Node: n, steps: c.steps})
 	}
-	return out
+	return append(out, moves...)
+}
+
+// movedItem names the item of a move. It is "" if the edit's label has the item's name already.
+func (g gaps) movedItem(e edit) string {
+	switch {
+	case e.last().Field != "":
+		return ""
+	case e.New.Kind() == value.Object || e.New.Kind() == value.List:
+		return "an item"
+	}
+	return shorten(g.brief(e.New))
 }
 
 // HasRules reports whether the change is about statements of a policy or rules of a security group.

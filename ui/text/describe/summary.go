@@ -71,6 +71,8 @@ func (c Change) editSummary(e edit) string {
 	needsNoValue := e.hasMembers() || isCode || strings.HasSuffix(label, " "+text) // it is too long, or the label has it
 	isNameless := e.last().Field == "" && (isField || e.last().Bracketed)          // so its label does not tell what it does
 	switch {
+	case e.IsMoved():
+		return words.Join(": ", label, c.gaps.movedItem(e)) + " moved"
 	case e.isStatement():
 		return label + " " + c.gaps.statementSummary(e.Node)
 	case e.isRule() && e.Op != delta.Changed:

@@ -1,0 +1,74 @@
+package delta
+
+import (
+	"strings"
+
+	"reclaim/engine/model/value"
+)
+
+// identity lists the members that together tell the items of a list apart. Every item has the first of them. It is nil
+// for a list whose items have no identity.
+type identity []string
+
+// usualIdentities are tried in this order. DNS records may share a name, and weighted records also share their type.
+var usualIdentities = []identity{
+	{"Sid"}, {"Id"}, {"Key"}, {"Name"}, {"id"}, {"key"}, {"name"},
+	{"Name", "Type", "SetIdentifier"}, {"PathPattern"}, {"ErrorCode"},
+}
+
+// identityOf returns an identity that is unique in both lists, or nil.
+func identityOf(a, b []value.Value) identity {
+	if len(a) == 0 || len(b) == 0 {
+		return nil
+	}
+	for _, id := range usualIdentities {
+		if id.isUniqueIn(a) && id.isUniqueIn(b) {
+			return id
+		}
+	}
+	for _, name := range a[0].Fields().Keys() {
+		mayIdentify := strings.HasSuffix(name, "Name") || strings.HasSuffix(name, "Id") || strings.HasSuffix(name, "Key")
+		if id := (identity{name}); mayIdentify && id.isUniqueIn(a) && id.isUniqueIn(b) {
+			return id
+		}
+	}
+	return nil
+}
+
+func (id identity) isUniqueIn(list []value.Value) bool {
+	seen := map[string]bool{}
+	for _, item := range list {
+		name := id.of(item)
+		if item.Sensitive() || item.Fields().Text(id[0]) == "" || seen[name] {
+			return false
+		}
+		seen[name] = true
+	}
+	return true
+}
+
+// of returns the name of an item, such as "www.example.com. AAAA".
+func (id identity) of(item value.Value) string {
+	var parts []string
+	for _, member := range id {
+		if text := item.Fields().Text(member); text != "" {
+			parts = append(parts, text)
+		}
+	}
+	return strings.Join(parts, " ")
+}
+
+// node returns the place of a list item.
+func (id identity) node(item value.Value) Node {
+	if id == nil {
+		return Node{Item: true}
+	}
+	return Node{Item: true, Key: id[0], Name: id.of(item)}
+}
+
+// namesDiffer reports whether two items have different known names, so that one is not an edit of the other.
+func namesDiffer(a, b value.Value) bool {
+	x := a.Fields().Text("Name")
+	y := b.Fields().Text("Name")
+	return x != "" && y != "" && x != y
+}
