@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 )
 
@@ -177,6 +178,9 @@ func (m *maker) relateAccess(items []plan.Item) {
 				continue
 			}
 			c.Initial = m.isNew(it.ID) && m.isNew(subject)
+			if c.Initial && c.GrantsDataAccess() {
+				c.ExistingData = lists.Filter(c.Resources, func(pattern string) bool { return m.existsAlready(pattern, items) })
+			}
 			if c.Kind == exposure.Traffic && !c.Outbound {
 				c.Guards = guarded()[subject]
 			}
@@ -221,6 +225,25 @@ func (m *maker) isNew(id string) bool {
 	neverMade := r == nil || (r.Status == record.Creating && r.Gen == 1)
 	return it != nil && it.Action != action.Adopt && neverMade
 }
+
+// existsAlready reports whether the Resource of a policy statement names something that neither the items nor the plans
+// of earlier stacks create. The CDK's bucket of assets does not count, because it holds no data of the application.
+func (m *maker) existsAlready(pattern string, items []plan.Item) bool {
+	if id, ours := exposure.FirstMentioned(pattern); ours {
+		return !m.isNew(id)
+	}
+	if exposure.HasAwaited(pattern) || cdkAssets().MatchString(pattern) {
+		return false
+	}
+	steps := strings.FieldsFunc(pattern, func(r rune) bool { return strings.ContainsRune(":/*", r) })
+	creates := func(it plan.Item) bool {
+		return it.Intended() == action.Create && slices.Contains(steps, state.OwnName(cmp.Or(it.Name, it.Physical)))
+	}
+	createdEarlier := slices.ContainsFunc(m.env.Earlier, func(p *plan.Plan) bool { return slices.ContainsFunc(p.Items, creates) })
+	return !createdEarlier && !slices.ContainsFunc(items, creates)
+}
+
+var cdkAssets = lazy.Regexp(`:s3:::cdk-\w+-assets-`)
 
 // guardedBy maps each resource to those that use it and are no rules of a firewall themselves.
 func (m *maker) guardedBy() map[string][]string {

@@ -34,6 +34,8 @@ var (
 		"You let %1 go in a recovery. This deploy creates a new, empty resource.")
 	TwinRetained = defineRow("change.twin-retained", "a duplicate",
 		"An earlier run retained %1. This deploy creates a new, empty resource.")
+	DataStaysInRetained = defineRow("change.data-stays-in-retained", "starts empty",
+		"The new resource gets none of the %1 of the retained resource.")
 	TwinBySettings = defineRow("change.twin-by-settings", "a duplicate",
 		"%1 has the same properties, but this stack does not manage it. This deploy creates a duplicate.")
 	AlsoInCloudFormation = define("change.also-in-cloudformation",

@@ -61,6 +61,7 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.Unguarded:       {theme.Warn, "you confirm each by its name"},
 	describe.Blocked:         {theme.Warn, "these cannot be sent"},
 	describe.TakesOver:       {theme.Warn, ""},
+	describe.NeedsAttention:  {theme.Warn, ""},
 	describe.UndoesDrift:     {theme.Warn, ""},
 	describe.PartlyRead:      {theme.Warn, ""},
 	describe.Ordinary:        {theme.Plain, ""},

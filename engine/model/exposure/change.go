@@ -60,6 +60,8 @@ type Change struct {
 	Broad bool `json:"broad,omitempty"`
 	// Initial is set if the plan creates the subject, so that there was no access to compare with.
 	Initial bool `json:"initial,omitempty"`
+	// ExistingData lists those of an Initial statement's Resources that hold data and that the plan does not create.
+	ExistingData []string `json:"existingData,omitempty"`
 	// EffectAlone and BroadAlone are set on a removal that another resource's change makes up for. They apply if that is left out.
 	EffectAlone Effect `json:"effectAlone,omitempty"`
 	BroadAlone  bool   `json:"broadAlone,omitempty"`
@@ -83,10 +85,10 @@ type Change struct {
 }
 
 // Opens reports whether the change deserves a reviewer's attention. Every new role is allowed something, so of a new subject only what
-// is broad does.
+// is broad or reaches existing data does.
 func (c Change) Opens() bool {
 	mayWiden := c.Effect == Wider || c.Effect == Unclear
-	routine := c.Initial || c.isWiring()
+	routine := (c.Initial && len(c.ExistingData) == 0) || c.isWiring()
 	return mayWiden && (c.Broad || !routine)
 }
 

@@ -14,6 +14,9 @@ func Awaited(source string) string { return awaitedMark + source + "›" }
 
 const awaitedMark = "‹"
 
+// HasAwaited reports whether a part of a text comes from Awaited.
+func HasAwaited(text string) bool { return strings.Contains(text, awaitedMark) }
+
 // mention does not match a policy variable, such as ${aws:username} or ${*}.
 var mention = lazy.Regexp(mentionForm)
 
@@ -26,6 +29,9 @@ func Mentioned(text string) (id string, ok bool) {
 	}
 	return text[len("${") : len(text)-len("}")], true
 }
+
+// FirstMentioned returns the ID of the first resource that a text mentions, such as Files for ${Files}/*.
+func FirstMentioned(text string) (id string, ok bool) { return Mentioned(mention().FindString(text)) }
 
 // Named returns text with the name of each resource that it mentions. A name that is only a part of a word, such as a step of an ARN,
 // is marked as ‹Stage›, so that nobody takes it for the text itself.

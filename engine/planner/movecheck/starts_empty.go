@@ -166,11 +166,15 @@ func (in *Input) guardSecondOne(own ends, it *plan.Item) {
 	isSecond := (creates || nameIsTaken) && it.Retained != ""
 	isOfTrial := isSecond && in.addedByEndedTrial(it)
 	startsAfresh := len(in.State.Records()) == 0 && !isOfTrial // as after a destroy
-	if !isSecond || startsAfresh {
+	if !isSecond {
 		return
 	}
-	startsEmpty := creates && in.holdsAppData(it.Type) && (in.Referenced[it.ID] || isOfTrial)
+	lacksData := creates && in.holdsAppData(it.Type)
+	startsEmpty := lacksData && !startsAfresh && (in.Referenced[it.ID] || isOfTrial)
 	if !startsEmpty && !isOfTrial {
+		if lacksData { // No deployed resource loses the data, so the plan only points it out.
+			it.Also(words.DataStaysInRetained.With(in.schemaOf(it.Type).Data))
+		}
 		return
 	}
 	retained := it.Retained

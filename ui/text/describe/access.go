@@ -58,7 +58,7 @@ func (r *Review) OpeningCount() string {
 var arnHead = lazy.Regexp(` arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]+:\d{12}:([a-zA-Z]+[/:])`)
 
 func accessSummary(c exposure.Change) string {
-	c.Resources = withoutParts(c.Resources)
+	c.Resources = withoutParts(lists.Or(c.ExistingData, c.Resources))
 	what, reach := accessCells(c)
 	if c.Kind == exposure.Statement {
 		what = denial(c) + actionsByKind(c.Actions)

@@ -158,7 +158,7 @@ func accessLine(it *plan.Item, c exposure.Change, nameOf func(id string) string)
 	what, reach := accessCells(c)
 	l := AccessLine{Item: it, Effect: c.Effect, Opens: c.Opens(), Broad: c.Broad, Sign: accessSigns[c.Effect],
 		Subject: named(c.Subject), What: named(what), Reach: named(reach), Note: named(accessNote(c))}
-	l.Grants = !c.Initial && (c.Effect == exposure.Wider || c.Effect == exposure.Unclear)
+	l.Grants = (!c.Initial || len(c.ExistingData) > 0) && (c.Effect == exposure.Wider || c.Effect == exposure.Unclear)
 	detail := func(label, text string) {
 		if text != "" {
 			l.Details = append(l.Details, AccessDetail{label, named(text)})

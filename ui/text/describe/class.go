@@ -22,7 +22,8 @@ const (
 	NotChecked
 	Unguarded // goes without what the template asks for
 	Blocked
-	TakesOver // needs any other approval of its own
+	TakesOver      // needs any other approval of its own
+	NeedsAttention // needs only --yes, but is not routine; see concernOf
 	UndoesDrift
 	DriftStays
 	Ordinary
@@ -46,6 +47,7 @@ func (c Class) Title() string {
 		Unguarded:       "GOES UNGUARDED",
 		Blocked:         "BLOCKED",
 		TakesOver:       "TAKES OVER",
+		NeedsAttention:  "NEEDS ATTENTION",
 		UndoesDrift:     "UNDOES WHAT SOMEBODY CHANGED",
 		Ordinary:        "ORDINARY",
 		PartlyRead:      "NOT COMPARED",
@@ -97,11 +99,14 @@ func letsIn(it *plan.Item) bool {
 }
 
 func routineClass(it *plan.Item, changes []Change) Class {
+	isConcern := func(c Change) bool { return concernOf(it, c) != "" }
 	switch {
 	case letsIn(it):
 		return OpensAccess
 	case it.OpensAccess():
 		return DropsProtection
+	case it.Why.Has(words.DataStaysInRetained), slices.ContainsFunc(changes, isConcern):
+		return NeedsAttention
 	case it.Why.Has(words.DeletedOutside), it.Why.Has(words.OverwritesRelease):
 		return UndoesDrift
 	case slices.ContainsFunc(changes, func(c Change) bool { return c.Drift }):

@@ -134,6 +134,9 @@ func createRow(it *plan.Item, opens string, names *names.Table) string {
 	if it.Action != action.Blocked {
 		why = names.In(it.Why.Without(words.AssignedIDOf).Row())
 	}
+	if it.Why.Has(words.DataStaysInRetained) {
+		why = words.Join(", ", why, words.DataStaysInRetained.With("").Row())
+	}
 	facts := slices.Compact([]string{opens, gist(it, mainParams, partParams), chosenName(it)})
 	if opens != "" && it.Physical != "" { // What opens access is mostly named after what it is attached to, and the row has said that.
 		facts = slices.DeleteFunc(facts, func(fact string) bool { return fact == it.Physical })
@@ -153,8 +156,8 @@ func chosenName(it *plan.Item) string {
 // whyBlocked says in a few words why an item is blocked.
 func whyBlocked(it *plan.Item) string { return cmp.Or(it.Why.Row(), it.Detail) }
 
-// changesRow names an item's first changes: what forces a replacement, what it opens, what undoes drift, its other edits, what follows
-// from others, and last its tags.
+// changesRow names an item's first changes: what forces a replacement, what it opens, what needs attention, what undoes drift, its
+// other edits, what follows from others, and last its tags.
 func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 	var forcing, urgent, edited, following, tagged []string
 	if row := AccessRow(it, names.Of); row != "" {
@@ -164,9 +167,12 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 	for _, c := range changes {
 		opens := func(a exposure.Change) bool { return a.Opens() && a.Path != "" && c.Field.Path.Overlaps(a.Path) }
 		row := names.In(c.Row)
+		concern := concernOf(it, c)
 		switch {
 		case c.Drift:
-			urgent = append(urgent, row+", drift")
+			urgent = append(urgent, cmp.Or(concern, row)+", drift")
+		case concern != "":
+			urgent = append(urgent, concern)
 		case slices.ContainsFunc(it.Access, opens): // the row about access has said it
 		case len(c.Field.Follows) > 0:
 			following = append(following, row)
@@ -179,7 +185,7 @@ func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
 			edited = append(edited, row)
 		}
 	}
-	return someWithin(slices.Concat(forcing, urgent, edited, following, tagged), rowLength)
+	return someWithin(slices.Concat(forcing, slices.Compact(urgent), edited, following, tagged), rowLength)
 }
 
 // rowLength is the length up to which a row names further changes.

@@ -1,0 +1,120 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lazy"
+	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
+)
+
+// concernOf returns the row for a change that needs no approval of its own, but that a reviewer must not overlook. It
+// returns "" for any other change. A concern only affects how a plan is shown.
+func concernOf(it *plan.Item, c Change) string {
+	if it.Intended() != action.Update {
+		return ""
+	}
+	service, _, _ := strings.Cut(strings.TrimPrefix(it.Type, "AWS::"), "::")
+	switch service {
+	case "DynamoDB":
+		return droppedIndexes(c)
+	case "DocDB", "ElastiCache", "Elasticsearch", "MemoryDB", "Neptune", "OpenSearchService", "RDS":
+		return majorUpgrade(c, service, it.Desired.Text("Engine"))
+	case "NetworkFirewall", "Route53Resolver", "WAF", "WAFRegional", "WAFv2":
+		return endedBlocking(c)
+	}
+	return ""
+}
+
+// droppedIndexes names the indexes that a change removes from a table. Queries of such an index fail at once.
+func droppedIndexes(c Change) string {
+	old, new := sides(c.Field)
+	if !c.isIndexEdit() || new.Kind() == value.Unknown {
+		return ""
+	}
+	var dropped []string
+	for _, index := range old.AsList() {
+		name := index.Fields().Text("IndexName")
+		stays := slices.ContainsFunc(new.AsList(), func(other value.Value) bool { return other.Fields().Text("IndexName") == name })
+		if name != "" && !stays {
+			dropped = append(dropped, "drops index "+name)
+		}
+	}
+	return strings.Join(dropped, ", ")
+}
+
+// majorUpgrade describes a change of a database's major version, which interrupts the database and cannot be undone.
+func majorUpgrade(c Change, service, engine string) string {
+	if c.Field.Path != "EngineVersion" && c.Field.Path != "ElasticsearchVersion" {
+		return ""
+	}
+	old, new := sides(c.Field)
+	from, knowsOld := old.Str()
+	to, knowsNew := new.Str()
+	if !knowsOld || !knowsNew {
+		return ""
+	}
+	a := strings.Split(from, ".")
+	b := strings.Split(to, ".")
+	// The major version has two parts in MySQL 8.4, PostgreSQL 9.6, MariaDB 10.11 and Neptune 1.3, but only one part in
+	// PostgreSQL 16, Oracle 19 and Redis 7.
+	majorParts := 1
+	if service == "Neptune" || engine == "mariadb" || (service == "RDS" && len(a[0]) == 1) {
+		majorParts = min(2, len(a), len(b))
+	}
+	if slices.Equal(a[:majorParts], b[:majorParts]) {
+		return ""
+	}
+	return "major version " + from + " → " + to
+}
+
+// These patterns match a value of a firewall, written as PATH=TEXT.
+var (
+	// blockingAction matches an action that stops traffic. The override None lets the rules of a group do so.
+	blockingAction = lazy.Regexp(`Action(ToUse|s\[\d+]|s|\.Type)?[.=](Block|BLOCK|DROP|REJECT|aws:drop\w*)=?$` +
+		`|OverrideAction[.=]None=?$`)
+	// exemption matches an entry that keeps one rule of a rule group from blocking.
+	exemption = lazy.Regexp(`ExcludedRules|ActionToUse[.=](Allow|Count)=?$`)
+)
+
+// endedBlocking names the rules of a firewall that stop blocking, because they get another action or are removed.
+func endedBlocking(c Change) string {
+	var rules []string
+	for _, e := range c.edits(false) {
+		path := pathOf(e.steps)
+		losesBlock := hasMatch(path, e.Old, blockingAction().MatchString) && !hasMatch(path, e.New, blockingAction().MatchString)
+		isNewRule := e.Op == delta.Added && !strings.Contains(string(path), ".Statement.")
+		getsExemption := !isNewRule && hasMatch(path, e.New, exemption().MatchString)
+		if !e.IsMoved() && (losesBlock || getsExemption) {
+			rules = append(rules, ruleOf(e)+" stops blocking")
+		}
+	}
+	return words.Some(slices.Compact(rules), summarized)
+}
+
+// hasMatch reports whether a value at a path, or a part of that value, matches when it is written as PATH=TEXT.
+func hasMatch(path value.Path, v value.Value, matches func(string) bool) (found bool) {
+	v.Walk(path, func(at value.Path, part value.Value) bool {
+		text, _ := part.Str()
+		found = found || (IsSet(part) && matches(string(at)+"="+text))
+		return !found
+	})
+	return found
+}
+
+// ruleOf names the innermost firewall rule that an edit lies in.
+func ruleOf(e edit) string {
+	for _, step := range slices.Backward(e.single().steps) {
+		if step.Field != "" {
+			return "rule " + step.Name
+		}
+	}
+	if strings.Contains(string(pathOf(e.steps)), "DefaultAction") {
+		return "default action"
+	}
+	return "a rule"
+}
