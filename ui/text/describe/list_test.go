@@ -4,7 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 )
 
 // quoted parses JSON with single quotes.
@@ -56,5 +58,18 @@ func TestTheDefaultsAndOrderOfAReadAreNoEdits(t *testing.T) {
 	f.Observed = quoted(t, `[{'Name':'a','Cpu':0},{'Name':'b','Cpu':0}]`)
 	if edits := ChangeOf(f).edits(false); len(edits) != 1 {
 		t.Errorf("want only the new item, got %s", diffOf(&it, false))
+	}
+}
+
+func TestAPrivateValueIsMaskedInANormalizedReadAndInExistingData(t *testing.T) {
+	const private = "private-value"
+	it := update("Steps", value.Of([]any{"a", private}), value.Of([]any{"a"}))
+	it.Fields[0].Normalized = it.Fields[0].Recorded
+	it.Access = []exposure.Change{{Kind: exposure.Statement, Effect: exposure.Wider, ExistingData: []string{private}}}
+	p := &plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{it}}
+	p.Template.FormerPrivate = value.Map{"Key": value.Of(private)}
+	row := NewReview(Alone(p)).ForPublic().Edits()[0].Change
+	if strings.Contains(row, private) || strings.Count(row, "previous Key") != 2 {
+		t.Errorf("the row is %q", row)
 	}
 }

@@ -219,6 +219,7 @@ func (m *parameterMask) field(f diff.Field) diff.Field {
 	f.Desired = m.value(f.Desired)
 	f.Observed = m.value(f.Observed)
 	f.Recorded = m.value(f.Recorded)
+	f.Normalized = m.value(f.Normalized)
 	f.Added = lists.Map(f.Added, m.value)
 	f.Reason = m.text(f.Reason)
 	return f
@@ -229,6 +230,7 @@ func (m *parameterMask) access(c exposure.Change) exposure.Change {
 	c.Principals = m.texts(c.Principals)
 	c.Actions = m.texts(c.Actions)
 	c.Resources = m.texts(c.Resources)
+	c.ExistingData = m.texts(c.ExistingData)
 	return c
 }
 
