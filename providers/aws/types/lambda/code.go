@@ -1,8 +1,6 @@
 package lambda
 
 import (
-	"archive/zip"
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -10,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
@@ -22,9 +19,6 @@ const (
 	maxArchive = 50 << 20 // bytes
 	maxInline  = 4 << 20  // characters
 )
-
-// zipDate is 1980-01-01, the earliest date in a zip file.
-const zipDate = 0x0021
 
 // Expand implements resource.Expander. It adds the archive's hash. Code in S3 and images get none, since that would take a download.
 func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error) {
@@ -91,33 +85,6 @@ func local(op string, code value.Value) ([]byte, error) {
 func isHash(text string) bool {
 	sum, err := base64.StdEncoding.DecodeString(text)
 	return err == nil && len(sum) == sha256.Size && base64.StdEncoding.EncodeToString(sum) == text
-}
-
-// inline packs source as CloudFormation does. It uses no compression and a fixed date, so the bytes are always the same.
-func inline(op, source, runtime string) ([]byte, error) {
-	var name string
-	switch {
-	case strings.HasPrefix(runtime, "nodejs"):
-		name = "index.js"
-	case strings.HasPrefix(runtime, "python"):
-		name = "index.py"
-	default:
-		return nil, native.Rejected(op, "inline code (Code.ZipFile) is for Node.js and Python only; use LocalPath with a Std::FS::Zip")
-	}
-	var b bytes.Buffer
-	z := zip.NewWriter(&b)
-	h := &zip.FileHeader{Name: name, Method: zip.Store}
-	//nolint:staticcheck // Modified, the field to use instead, would add an extra field to the entry.
-	h.ModifiedDate = zipDate
-	h.SetMode(0o644)
-	w, err := z.CreateHeader(h)
-	if err == nil {
-		_, err = io.WriteString(w, source)
-	}
-	if err = errors.Join(err, z.Close()); err != nil {
-		return nil, native.Rejected(op, err.Error())
-	}
-	return b.Bytes(), nil
 }
 
 // hash is how the service writes the SHA-256 of an archive.
