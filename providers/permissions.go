@@ -77,7 +77,9 @@ func forTemplates(u access.Usage) []access.Statement {
 			access.Allow("Macros", expand, "arn:*:cloudformation:*:*:stack/reclaim-expand-*", "arn:*:cloudformation:*:aws:transform/*"))
 	}
 	if u.Macros || u.Export {
-		stage := []string{"s3:CreateBucket", "s3:DeleteObject", "s3:GetObject", "s3:ListBucket", "s3:PutObject"}
+		stage := []string{
+			"s3:CreateBucket", "s3:DeleteObject", "s3:GetEncryptionConfiguration", "s3:GetObject", "s3:ListBucket", "s3:PutObject",
+		}
 		statements = append(statements, access.Allow("LargeTemplates", stage, s3ARN(ownBucket)))
 	}
 	return statements

@@ -117,6 +117,9 @@ func expiredURL(c *call) *failure {
 }
 
 func (s *Server) putObject(c *call, r *Resource) (any, *failure) {
+	if f := s.checkEncryption(c); f != nil {
+		return nil, f
+	}
 	if f := r.checkPutConditions(c); f != nil {
 		return nil, f
 	}

@@ -54,6 +54,7 @@ type Server struct {
 	sessions map[string]session // by access key
 
 	restriction *restriction // nil: callers may do everything
+	encryption  EncryptionPolicy
 
 	underWay map[string]time.Time     // until when a change holds up others of the same parent
 	buckets  map[bucket]*rate.Limiter // see overLimit

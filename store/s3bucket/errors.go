@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"github.com/aws/smithy-go"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
@@ -40,14 +41,25 @@ func (b *Bucket) classify(err error, permission, key string) error {
 	switch status := response.HTTPStatusCode(); {
 	case status == http.StatusPreconditionFailed:
 		return bucket.ErrTaken
-	case status == http.StatusForbidden && b.owner != nil:
-		return fmt.Errorf("%w: you need %s for %s/%s, and account %s must own the bucket", bucket.ErrDenied, permission, b.at, key, *b.owner)
 	case status == http.StatusForbidden:
-		return fmt.Errorf("%w: you need %s for %s/%s", bucket.ErrDenied, permission, b.at, key)
+		return b.denied(permission, key, api.ErrorMessage())
 	case status == http.StatusTooManyRequests, status == http.StatusRequestTimeout, status >= 500 && status != http.StatusNotImplemented:
 		return api
 	}
 	return fmt.Errorf("%w: %w", bucket.ErrRejected, api)
+}
+
+// denied names the permission that a request needs. It keeps S3's explanation, which says what kind of policy has
+// denied the request.
+func (b *Bucket) denied(permission, key, explanation string) error {
+	err := fmt.Errorf("%w: you need %s for %s/%s", bucket.ErrDenied, permission, b.at, key)
+	if b.owner != nil {
+		err = fmt.Errorf("%w, and account %s must own the bucket", err, *b.owner)
+	}
+	if explanation != "" {
+		err = fmt.Errorf("%w (S3 responded: %s)", err, strings.TrimSuffix(explanation, "."))
+	}
+	return err
 }
 
 func (b *Bucket) badCredentials(why string) error {

@@ -21,6 +21,7 @@ import (
 	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
 	"github.com/aws/aws-sdk-go-v2/config"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/aws/aws-sdk-go-v2/service/s3/types"
 
 	"reclaim/providers/aws/session"
 	"reclaim/store/bucket"
@@ -40,6 +41,8 @@ type Bucket struct {
 	owner    *string
 	client   atomic.Pointer[s3.Client] // replaced when S3 names the bucket's region
 	signedIn atomic.Bool
+
+	encryption atomic.Pointer[types.ServerSideEncryptionByDefault] // nil until it has been read
 
 	signInCommand string // renews the profile's credentials; may be empty
 }
@@ -84,8 +87,16 @@ func (b *Bucket) Swap(ctx context.Context, key, tag string, body []byte) error {
 	return b.put(ctx, key, body, &s3.PutObjectInput{IfMatch: &tag})
 }
 
+// put uploads an object. If the bucket's encryption cannot be read at the moment, put tries without it, because most
+// buckets do not require the header.
 func (b *Bucket) put(ctx context.Context, key string, body []byte, in *s3.PutObjectInput) error {
-	return b.attempt(ctx, "s3:PutObject", key, func(ctx context.Context, r request) error {
+	encryption, readErr := b.defaultEncryption(ctx)
+	if errors.Is(readErr, bucket.ErrCredentials) {
+		return readErr
+	}
+	in.ServerSideEncryption = encryption.SSEAlgorithm
+	in.SSEKMSKeyId = optional(aws.ToString(encryption.KMSMasterKeyID))
+	err := b.attempt(ctx, "s3:PutObject", key, func(ctx context.Context, r request) error {
 		r.allow(int64(len(body)))
 		in.Bucket = &b.at.Bucket
 		in.Key = new(b.at.key(key))
@@ -94,6 +105,14 @@ func (b *Bucket) put(ctx context.Context, key string, body []byte, in *s3.PutObj
 		_, err := r.PutObject(ctx, in)
 		return err
 	})
+	deniedWithoutHeader := errors.Is(err, bucket.ErrDenied) && encryption.SSEAlgorithm == ""
+	switch {
+	case deniedWithoutHeader && readErr != nil: // Unlike a denial, this error is retried.
+		return readErr
+	case deniedWithoutHeader:
+		return fmt.Errorf("%w. If a policy requires an encryption header, you also need %s", err, readEncryption)
+	}
+	return err
 }
 
 // Get implements bucket.Bucket.

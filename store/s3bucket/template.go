@@ -28,7 +28,7 @@ func (l Location) Permissions(planOnly bool) []access.Statement {
 		written = append(written, l.arn("*", key))
 	}
 	return []access.Statement{
-		access.Allow("StoreList", []string{"s3:ListBucket"}, "arn:*:s3:::"+l.Bucket),
+		access.Allow("StoreList", []string{readEncryption, "s3:ListBucket"}, "arn:*:s3:::"+l.Bucket),
 		access.Allow("StoreRead", []string{"s3:GetObject"}, l.arn("*", "*")),
 		access.Allow("StoreWrite", []string{"s3:PutObject"}, written...),
 	}
@@ -88,12 +88,15 @@ func (l Location) bucketResource() object {
 }
 
 func (l Location) managedPolicy(purpose string, read, write []string) object {
+	bucketARN := object{"Fn::GetAtt": []string{"Bucket", "Arn"}}
 	statements := []object{
-		{"Effect": "Allow", "Action": "s3:ListBucket", "Resource": object{"Fn::GetAtt": []string{"Bucket", "Arn"}}},
+		{"Effect": "Allow", "Action": "s3:ListBucket", "Resource": bucketARN},
 		l.allow("s3:GetObject", read),
 	}
 	if write != nil {
-		statements = append(statements, l.allow("s3:PutObject", write))
+		statements = append(statements,
+			l.allow("s3:PutObject", write),
+			object{"Effect": "Allow", "Action": readEncryption, "Resource": bucketARN})
 	}
 	return object{"Type": "AWS::IAM::ManagedPolicy",
 		"Properties": object{"Description": purpose + " in " + l.String(), "PolicyDocument": policy(statements...)}}

@@ -116,6 +116,7 @@ func TestAUsersMacroRunsForEachPlanButNotForItsDeploy(t *testing.T) {
 func TestALargeTemplateGoesThroughS3(t *testing.T) {
 	w, x := newWorld(t), request("a", true)
 	x.Body = append(x.Body, bytes.Repeat([]byte(" "), 60_000)...)
+	w.sim.RequireEncryption(awssim.EncryptionInHeader)
 	if _, err := w.plan(x); err != nil {
 		t.Fatal(err)
 	}

@@ -123,7 +123,8 @@ func (c *Client) stage(ctx context.Context, stack string, body []byte) (string, 
 	if err := objects.EnsureBucket(ctx, bucket); err != nil {
 		return "", err
 	}
-	if err := objects.Put(ctx, bucket, stack, bytes.NewReader(body), nil); err != nil {
+	header := objects.EncryptionHeader(ctx, bucket)
+	if err := objects.Put(ctx, bucket, stack, bytes.NewReader(body), header); err != nil {
 		return "", err
 	}
 	return objects.URL(bucket, stack)
