@@ -84,7 +84,7 @@ func (s *Session) Derive(region, role, externalID string) *Session {
 			}
 		})
 		renewed := aws.NewCredentialsCache(assumed, func(o *aws.CredentialsCacheOptions) { o.ExpiryWindow = renewalLead })
-		out.creds = &credentials{next: renewed, role: role, assumedWith: s.creds}
+		out.creds = &credentials{next: renewed, role: role, assumedWith: s.creds, renewing: make(chan struct{}, 1)}
 	}
 	out.cfg.Region = region
 	out.cfg.Credentials = out.creds

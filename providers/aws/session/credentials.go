@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"strings"
 	"sync/atomic"
-	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
@@ -27,17 +26,21 @@ type credentials struct {
 	profile string // for messages only; may be empty
 	root    string // the first profile of a role chain, which is the one to sign in to
 	signIn  string // the root's sign-in command, if any: "aws sso login"
+	login   login  // set if the root uses `aws login`
 
-	// Where Reclaim itself assumes a role, these replace the three above.
+	// Where Reclaim itself assumes a role, these replace the fields above.
 	role        string
 	assumedWith *credentials
 
 	source atomic.Value                    // name of the provider that gave the last credentials
 	spare  atomic.Pointer[aws.Credentials] // used until they expire, during an early renewal and after a failed one
+
+	// renewing is held during an early renewal. A sync.Mutex would stop a simulated clock.
+	renewing chan struct{}
 }
 
 func newCredentials(c Config, cfg aws.Config) *credentials {
-	out := &credentials{next: cfg.Credentials, profile: c.Profile}
+	out := &credentials{next: cfg.Credentials, profile: c.Profile, renewing: make(chan struct{}, 1)}
 	for _, src := range cfg.ConfigSources {
 		switch src := src.(type) {
 		case config.EnvConfig:
@@ -54,6 +57,7 @@ func newCredentials(c Config, cfg aws.Config) *credentials {
 				out.signIn = "aws sso login"
 			case root.LoginSession != "":
 				out.signIn = "aws login"
+				out.login = login{session: root.LoginSession, cfg: cfg}
 			}
 		}
 	}
@@ -188,20 +192,5 @@ func (c *credentials) renew() string {
 		return "renew the credentials of profile " + profile
 	default:
 		return "renew the credentials (AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN)"
-	}
-}
-
-// RenewBefore asks for new credentials if those at hand expire within d. If that fails, as after a sign-in has ended, they stay in use.
-func (s *Session) RenewBefore(ctx context.Context, d time.Duration) {
-	cache, cached := s.creds.next.(*aws.CredentialsCache)
-	old, err := s.creds.Retrieve(ctx)
-	expiresSoon := old.CanExpire && time.Until(old.Expires) < d
-	if err != nil || !cached || !expiresSoon {
-		return
-	}
-	s.creds.spare.Store(&old)
-	cache.Invalidate()
-	if _, err := cache.Retrieve(ctx); err == nil {
-		s.creds.spare.Store(nil)
 	}
 }
