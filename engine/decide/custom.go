@@ -255,6 +255,8 @@ func (s *Subject) removeCustom(it *plan.Item, policy string) {
 		it.Block(verdict.Uncertain, s.Finding.Why...)
 	case state.Keeps(policy):
 		it.Act(action.Retain, plan.GrantChange, words.CustomRecordOnly.With())
+	case s.IsLeftoverDefaultID():
+		it.Act(action.Retain, plan.GrantChange, words.CustomOldDefaultID.With())
 	case policy == record.PolicySnapshot:
 		it.Block(verdict.Unsupported, words.CustomNoSnapshot.With())
 	case s.Look.Err != nil:
@@ -262,6 +264,23 @@ func (s *Subject) removeCustom(it *plan.Item, policy string) {
 	default:
 		s.planRequest(it, action.Delete, plan.GrantDelete)
 	}
+}
+
+// HasDefaultID reports whether a custom resource's physical ID is the name of its handler's log stream. The ID's form
+// decides where no response has said so, as after an import.
+func (s *Subject) HasDefaultID() bool {
+	return s.Record.Custom.DefaultID || s.Provider.(resource.Handler).IsDefaultID(s.Record.Physical)
+}
+
+// IsLeftoverDefaultID reports whether an earlier run replaced this generation of a custom resource without removing it,
+// and its physical ID is only a log stream's name. A deploy lists such a generation as an orphan, and does not wait for
+// the approval of its Delete (S48).
+func (s *Subject) IsLeftoverDefaultID() bool {
+	before := s.shared.atStart.Generation(s.Record.Ref())
+	retiredEarlier := before != nil && before.Status == record.Retired
+	resourceStays := s.shared.inTemplate(s.ID) && s.Undo == nil
+	needsDelete := !state.Keeps(s.Record.UpdateReplacePolicy)
+	return retiredEarlier && resourceStays && needsDelete && s.HasDefaultID()
 }
 
 // customOutput returns a custom resource's current attributes. It returns nil if a request must be sent first, because

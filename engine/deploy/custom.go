@@ -36,10 +36,12 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	case it.Action == action.Blocked || it.Action == action.Noop:
 		return steps[it.Action](t, ctx, s, it)
 	}
-	if end := c.approved(it); end.ended() {
+	if end := c.approved(ctx, it); end.ended() {
 		return end
 	}
 	switch {
+	case it.Action == action.Retain && s.IsLeftoverDefaultID():
+		return c.orphanDefaultID(ctx)
 	case it.Action == action.Retain:
 		return c.drop(ctx, t.tombstone(c.rec, record.WhyRetained, it.Detail), ends(event.Kept, it.Why))
 	case it.Action == action.Adopt:
@@ -52,14 +54,17 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	return c.request(ctx, s.Custom.Next)
 }
 
-// approved ends the task unless the plan showed the item and the user has approved it.
-func (c *customStep) approved(it *plan.Item) ending {
+// approved ends the task unless the plan showed the item and the user has approved it. A replaced default ID
+// whose Delete is not approved becomes an orphan.
+func (c *customStep) approved(ctx context.Context, it *plan.Item) ending {
 	replaced := c.unplanned() // An Update of this run was answered with a new ID, and this is the old one.
 	missing := c.lacking(it.Needs)
 	if replaced && slices.Contains(c.grants, plan.GrantReplace) {
 		missing = slices.DeleteFunc(missing, func(g plan.Grant) bool { return g == plan.GrantDelete })
 	}
 	switch {
+	case len(missing) > 0 && replaced && c.s.HasDefaultID():
+		return c.orphanDefaultID(ctx)
 	case len(missing) > 0 && replaced:
 		return ends(event.Kept, words.CustomOldStays.With(it.Physical, flagsForOldID(it, missing)))
 	case len(missing) > 0:
@@ -130,12 +135,12 @@ func (c *customStep) resume(ctx context.Context) ending {
 	case action.Reclaim:
 		return c.apply(ctx, c.s.Finding.Answer)
 	case action.Retry:
-		return c.deliver(ctx, q)
+		return c.exclusively(ctx, q, c.deliver)
 	case action.Wait:
 		if now := c.now(); !now.Before(q.Deadline) {
 			q.Deadline = now.Add(c.timeout(q.Properties))
 		}
-		return c.awaitAnswer(ctx, q)
+		return c.exclusively(ctx, q, c.awaitAnswer)
 	case action.Adopt:
 		c.rec.Origin = record.ByAdopt
 		return c.apply(ctx, &resource.CustomAnswer{Physical: d.Physical, Data: c.rec.Output})

@@ -21,6 +21,7 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 		waiting = words.CustomUnconfirmed.With(q.Type, c.line("recover", c.stack.String()))
 	}
 	c.phase("wait", waiting.String(), q.Deadline)
+	crashes := c.watchForCrash(q)
 	for n := 0; c.poll(ctx, n); n++ {
 		var reply recovery.Reply
 		var err error
@@ -36,6 +37,7 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 			c.warn(append(reply.Notes, recovery.HandlerLog(ctx, c.handler, &q)...)...)
 			return ends(event.Uncertain, recovery.TimedOut(&q))
 		}
+		crashes.check(ctx)
 	}
 	return ends(event.Uncertain, words.CustomStopped.With(q.Type))
 }
@@ -136,6 +138,7 @@ func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 		r.Status = record.Created
 		r.Params = q.Properties
 		r.Pending = nil
+		r.Custom.DefaultID = a.DefaultID
 		setPhysical(r, a.Physical, a.Data)
 	case q.Type == resource.CreateRequest: // It failed, but may have made something, so it will get a Delete.
 		r.Status = record.Acknowledged

@@ -46,7 +46,7 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 	if needsPolicies && !c.awaitPolicies(ctx) {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
-	return c.deliver(ctx, q)
+	return c.exclusively(ctx, q, c.deliver)
 }
 
 // awaitPolicies waits until the handler's new permissions have propagated, because a function that starts earlier keeps
@@ -140,6 +140,7 @@ func (c *customStep) openMailbox(ctx context.Context, q *record.Request) (string
 	if box.Life < wait*9/10 { // Fresh credentials of one hour are a little short of the default wait, which is worth no warning.
 		c.warn(words.CustomShortWait.With(words.Span(box.Life)))
 	}
+	q.SentAt = c.now().UTC() // Mailbox may have waited for new credentials.
 	q.Bucket = box.Bucket
 	q.Deadline = q.SentAt.Add(min(wait, box.Life))
 	q.URLExpires = q.SentAt.Add(box.Life)

@@ -64,6 +64,9 @@ func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) 
 	if !ok {
 		return nil, ends(event.Blocked, words.RunUnknownType.With(tomb.Type))
 	}
+	if tomb.Why == record.WhyOldDefaultID {
+		return s.restoreDefaultID(tomb)
+	}
 	g := recovery.Gatherer{Store: s.env.Store, Cloud: s.env.Cloud, Sealer: s.env.Sealer, Now: s.env.Clock.Now}
 	seen, err := g.CheckOrphan(ctx, &recovery.Orphan{Stack: s.stack, ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Tombstone: tomb})
 	switch {

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
@@ -49,7 +48,7 @@ func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []wo
 		return nil
 	case len(lines) == 0:
 		return []words.Message{words.CustomLogEmpty.With(group)}
-	case value.OfMap(q.Properties).HasSensitive() || value.OfMap(q.Old).HasSensitive():
+	case q.HasSecrets():
 		return []words.Message{words.CustomLogHidden.With(group)}
 	}
 	out := make([]words.Message, len(lines))
@@ -59,8 +58,15 @@ func HandlerLog(ctx context.Context, h resource.Handler, q *record.Request) []wo
 	return out
 }
 
+// shortURLLife is the lifetime below which a response URL would last longer with a newly assumed role.
+const shortURLLife = 50 * time.Minute
+
 // TimedOut returns the message that says what to check when a handler has not responded.
 func TimedOut(q *record.Request) words.Message {
+	cutShortByCredentials := q.Deadline.Equal(q.URLExpires) && q.URLExpires.Sub(q.SentAt) < shortURLLife
+	if cutShortByCredentials {
+		return words.CustomURLExpired.With(q.Type, words.Clock(q.Deadline), q.Bucket)
+	}
 	return words.CustomTimedOut.With(q.Type, words.Clock(q.Deadline), q.Bucket)
 }
 

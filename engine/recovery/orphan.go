@@ -128,6 +128,9 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 func OrphanNotes(all []record.Tombstone, records []record.Record) []record.Tombstone {
 	notes, _ := record.SplitTombstones(withoutRepeats(slices.Clone(all)))
 	return slices.DeleteFunc(notes, func(t record.Tombstone) bool {
+		if t.Why == record.WhyOldDefaultID { // The handler may have returned to that ID.
+			return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID && r.Key.Equal(t.Key) })
+		}
 		if t.Why == record.WhyElsewhere { // The next deploy from that checkout uses it again.
 			return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID })
 		}
@@ -272,6 +275,8 @@ func whyDropped(t *record.Tombstone) string {
 		return words.OrphanRebuilt.With().String()
 	case t.Why == record.WhyAfterRestore:
 		return words.OrphanLater.With().String()
+	case t.Why == record.WhyOldDefaultID:
+		return words.CustomOldDefaultID.With().String()
 	case t.Why == record.WhyLeftByExport:
 		return t.Note
 	case t.Why == record.WhyRetained:

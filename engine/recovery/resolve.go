@@ -25,6 +25,8 @@ func (o *Orphan) afterTombstone(seen *OrphanCheck) []action.Kind {
 	switch {
 	case seen == nil:
 		return nil
+	case o.canSendDelete():
+		return []action.Kind{action.Delete}
 	case seen.State == verdict.OrphanFound && o.StackLeft:
 		return []action.Kind{action.Delete}
 	case seen.State == verdict.OrphanFound:
@@ -33,6 +35,17 @@ func (o *Orphan) afterTombstone(seen *OrphanCheck) []action.Kind {
 		return []action.Kind{action.Forget}
 	}
 	return nil
+}
+
+// IsOldDefaultID reports whether the orphan is a custom resource's replaced ID that was only a log stream's name.
+func (o *Orphan) IsOldDefaultID() bool {
+	return o.Tombstone != nil && o.Tombstone.Why == record.WhyOldDefaultID
+}
+
+// canSendDelete reports whether the orphan is an old default ID whose Delete can still be sent. That needs the old
+// properties and the resource's current record.
+func (o *Orphan) canSendDelete() bool {
+	return o.IsOldDefaultID() && len(o.Tombstone.Params) > 0 && o.Superseded
 }
 
 // Option returns the finding's option to reclaim or abandon an unfinished create. A delete always goes through a plan.

@@ -40,7 +40,14 @@ var (
 	CustomNoHandler = define("custom-no-handler",
 		"%1. The handler no longer exists. Restore the handler, or stop tracking the resource: %2")
 	CustomShortWait = define("custom-short-wait",
-		"Your AWS credentials expire in %1, so the handler has only that long to respond.")
+		"Your AWS credentials expire in %1, so the handler has only that long to respond. If the handler needs "+
+			"more time, deploy with --role-arn, which gives it up to an hour.")
+	CustomQueued  = define("custom-queued", "waiting for another custom resource that works on the same bucket or log group")
+	CustomCrashed = define("custom-crashed",
+		"The handler's log shows a crash. Lambda may run the handler again, so Reclaim keeps waiting until %1. To "+
+			"stop waiting, press Ctrl-C twice, and then run: %2")
+	CustomWaitingAfterCrash = define("custom-waiting-after-crash",
+		"the handler crashed; still waiting for a response to the %1")
 	CustomLog        = define("custom-log", "log: %1")
 	CustomLogEmpty   = define("custom-log-empty", "Log group %1 has no entries for this request.")
 	CustomLogHidden  = define("custom-log-hidden", "The log is not shown because it may contain secrets. Read it in log group %1.")
@@ -73,6 +80,10 @@ var (
 		"The handler did not respond to the %1 by %2. Check that the handler responds on every code path, that its "+
 			"own timeout is long enough, and that it can reach the S3 bucket %3 (from a VPC, check the routes and the "+
 			"endpoint policy).")
+	CustomURLExpired = defineRow("custom-url-expired", "no response in time",
+		"No response to the %1 arrived by %2, when the response URL expired together with your AWS credentials. If "+
+			"the handler needs more time, --role-arn gives it up to an hour. Otherwise check that the handler responds "+
+			"on every code path, and that it can reach the S3 bucket %3.")
 
 	CustomRecorded    = define("custom-recorded", "%1 request %2 recorded")
 	CustomRefused     = define("custom-refused", "AWS rejected the request: %1")
@@ -95,4 +106,28 @@ var (
 	CustomThenForget = defineRow("custom-then-forget", "let it go",
 		"Reclaim stops tracking the custom resource. Anything that the handler created stays in AWS.")
 	CustomData = define("custom-data", "data that its handler keeps")
+)
+
+// The test of a presigned URL.
+var (
+	CustomNotInvoked = define("custom-not-invoked",
+		"Reclaim did not invoke the handler, because its response could be lost: %1")
+	CustomUploadUntested = define("custom-upload-untested", "a test upload to bucket %1 failed: %2")
+	CustomUploadDenied   = define("custom-upload-denied",
+		"S3 denied a test upload to bucket %1 through a presigned URL: %2. If a policy requires an encryption header, "+
+			"exempt that bucket from the policy. Your credentials also need s3:PutObject and "+
+			"s3:GetEncryptionConfiguration for the bucket")
+)
+
+// Replaced physical IDs that are the names of log streams.
+var (
+	CustomOldDefaultID = defineRow("custom-old-default-id", "old default ID",
+		"An update replaced this physical ID, which is only the name of the handler's log stream. Deploys send no "+
+			"Delete request for the ID, and Reclaim lists it as an orphan.")
+	CustomDefaultIDOrphaned = define("custom-default-id-orphaned",
+		"The old physical ID %1 is the name of the handler's log stream, which changes with most updates. Reclaim sent "+
+			"no Delete request for that ID, and later deploys ignore it. To keep one ID, pass physicalResourceId to "+
+			"send. To list the old IDs, run: %2")
+	CustomDefaultIDUndeletable = define("custom-default-id-undeletable",
+		"Reclaim cannot send a Delete request for %1, because the custom resource has been recreated or uses that ID again.")
 )

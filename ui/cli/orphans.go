@@ -84,7 +84,8 @@ func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
 		Confirmed: list.Confirmed, Unconfirmed: len(list.Unconfirmed)}
 	for _, o := range list.Orphans {
 		j.Orphans = append(j.Orphans, orphanJSON{o.Orphan, o.Stack.String(), o.Seen, orEmpty(o.Next)})
-		if o.Seen != nil && o.Seen.State == verdict.Unknown {
+		isUnknown := o.Seen != nil && o.Seen.State == verdict.Unknown
+		if isUnknown && !o.IsOldDefaultID() { // Ordinary updates leave such IDs, and there is nothing to check.
 			s.rep.shown(deploy.ExitError, o.ID, o.ID+": "+o.Seen.Summary)
 		}
 	}

@@ -21,7 +21,11 @@ import (
 func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(command.Suggestion) command.Suggestions) (next command.Suggestions) {
 	switch state := o.Seen.State; {
 	case o.neverClears():
-		return command.Suggestions{command.Words("state", "forget", o.Stack.String(), o.ID, "--note")}
+		forget := []string{"state", "forget", o.Stack.String(), o.ID, "--note"}
+		if o.IsOldDefaultID() { // Each update can leave one.
+			forget = append(forget, "--gen", strconv.Itoa(o.Gen))
+		}
+		return command.Suggestions{command.Words(forget...)}
 	case state == verdict.Unknown, state == verdict.NotVisible, o.Seen.Unproven:
 		return nil
 	case o.Kind == recovery.OrphanUnfinished && state != verdict.OrphanAbsent:

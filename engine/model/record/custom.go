@@ -15,6 +15,8 @@ type Custom struct {
 	// Absent has the targets (resource.Target) that a read found missing just before the handler was asked to work on them.
 	// Only a throwaway stack reads them.
 	Absent []string `json:"absent,omitempty"`
+	// DefaultID is set if the last response said that the physical ID is the name of the handler's log stream.
+	DefaultID bool `json:"defaultId,omitempty"`
 	// Request is open: it may have been sent, and no answer is recorded (S47).
 	Request Request `json:"request,omitzero"`
 }
@@ -31,6 +33,11 @@ type Request struct {
 	Deadline   time.Time            `json:"deadline"`
 	URLExpires time.Time            `json:"urlExpires,omitzero"`
 	Delivery   string               `json:"delivery,omitempty"` // the service's ID, once it has accepted the request
+}
+
+// HasSecrets reports whether the handler receives a secret with the request.
+func (q Request) HasSecrets() bool {
+	return value.OfMap(q.Properties).HasSensitive() || value.OfMap(q.Old).HasSensitive()
 }
 
 // OpenRequest returns the request that the record's handler has not answered, nil if there is none.

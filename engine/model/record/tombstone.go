@@ -32,6 +32,7 @@ type Tombstone struct {
 
 	// Params and DependsOn are those of a retained object's last deploy, so that reclaiming it leaves nothing to change.
 	// After a trial, Params tell the next import what the object has where no read shows it.
+	// For WhyOldDefaultID, Params are the properties of the Delete that was not sent.
 	Params    value.Map `json:"params,omitempty"` // sealed
 	DependsOn []Ref     `json:"dependsOn,omitempty"`
 
@@ -74,6 +75,7 @@ const (
 	WhyMoving       = "moving between stacks"    // it has a Transit
 	WhyHandedOver   = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated or renamed it
 	WhyLeftByExport = "left by an export"        // neither CloudFormation's stack nor a record has the object (S82)
+	WhyOldDefaultID = "old default ID"           // a handler replaced an ID that was a log stream's name, and got no Delete (S48)
 	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 

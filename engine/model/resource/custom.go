@@ -56,12 +56,19 @@ type CustomAnswer struct {
 	Failure             string    // the reason; empty on success
 	Data                value.Map // sensitive if the handler said NoEcho
 	Warning             string
+	DefaultID           bool // the response says that Physical is the name of the handler's log stream
 }
 
 // Mailbox is where the answer to one request arrives.
 type Mailbox struct {
 	Bucket, URL string
 	Life        time.Duration // how long the URL works
+}
+
+// HandlerCrash is the error with which a handler's invocation has failed, according to its log.
+type HandlerCrash struct {
+	LogGroup string
+	Lines    []string // empty if the log shows no crash
 }
 
 // Target is an object that a custom resource works on, and whose data its Delete may destroy.
@@ -102,6 +109,9 @@ type Handler interface {
 	Exists(ctx context.Context, target Target) (bool, error)
 	// IgnoresDelete reports whether the handler is known to do nothing when it is asked to delete this physical ID.
 	IgnoresDelete(physical string) bool
+	// IsDefaultID reports whether a physical ID has the form of a log stream's name, which the response modules
+	// return for a handler that sets no ID.
+	IsDefaultID(physical string) bool
 	// IDProperty names the property whose value is the physical ID of a resource that is HandledByReclaim, or is "".
 	IDProperty() string
 	// Attributes returns what Run answers with, as far as that follows from the properties of a resource that is HandledByReclaim.
@@ -118,6 +128,8 @@ type Handler interface {
 	DeleteAnswer(ctx context.Context, bucket, requestID string) error
 	// Log returns the function's log group, and the last lines of the runs that mention one of the IDs.
 	Log(ctx context.Context, token, bucket string, since time.Time, ids ...string) (group string, lines []string, err error)
+	// Crash searches the same runs as Log for an unhandled error or a timeout.
+	Crash(ctx context.Context, token, bucket string, since time.Time, id string) (HandlerCrash, error)
 
 	// PutSecrets keeps encrypted bytes in the account, and returns where they are (S49).
 	PutSecrets(ctx context.Context, name string, encrypted []byte) (string, error)

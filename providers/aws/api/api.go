@@ -9,8 +9,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"io"
 	"net/http"
+	neturl "net/url"
 	"strings"
 	"time"
 
@@ -78,6 +80,9 @@ type Request struct {
 	Size      int64
 	Header    map[string]string
 	Once      bool // never retried (S10, S20)
+
+	// PresignedURL is a URL from Presign, to which the request is sent without credentials. Path then only labels the trace.
+	PresignedURL string
 }
 
 // Call sends a request and returns the members of the response.
@@ -109,7 +114,7 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 	if err != nil {
 		return nil, err
 	}
-	req, err := c.request(r, at)
+	req, err := c.request(r, cmp.Or(r.PresignedURL, at))
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +129,7 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 		err := c.Session.Paced(ctx, paced, func() (err error) {
 			began := time.Now()
 			var resp *http.Response
-			answer, resp, err = c.attempt(ctx, in.Request.(*smithyhttp.Request), region) //nolint:bodyclose // attempt has closed it
+			answer, resp, err = c.attempt(ctx, r, in.Request.(*smithyhttp.Request), region) //nolint:bodyclose // attempt has closed it
 			c.Session.Tracer().Record(ctx, session.Outcome(c.traced(r, region, began, answer), resp, err))
 			return err
 		})
@@ -202,23 +207,36 @@ func (c *Client) request(r *Request, at string) (*smithyhttp.Request, error) {
 	return req.SetStream(bytes.NewReader(body))
 }
 
-// attempt signs the request, sends it and reads the response. That is nil if none came.
-func (c *Client) attempt(ctx context.Context, req *smithyhttp.Request, region string) (value.Map, *http.Response, error) {
+// sign adds the signature headers to a request, and returns the time for which it signed.
+func (c *Client) sign(ctx context.Context, req *smithyhttp.Request, region string) (time.Time, error) {
 	creds, err := c.Session.AWS().Credentials.Retrieve(ctx)
 	if err != nil {
-		return nil, nil, err
+		return time.Time{}, err
 	}
 	hash, err := hashOf(req)
 	if err != nil {
-		return nil, nil, err
+		return time.Time{}, err
 	}
 	req.Header.Set("X-Amz-Content-Sha256", hash)
+	now := c.Session.Clock().Now()
+	return now, c.signer.SignHTTP(ctx, creds, req.Request, hash, cmp.Or(c.Signing, c.Host), region, now)
+}
+
+// attempt signs the request, sends it and reads the response. That is nil if none came.
+func (c *Client) attempt(ctx context.Context, r *Request, req *smithyhttp.Request, region string) (value.Map, *http.Response, error) {
 	req.Header.Set("User-Agent", c.Session.Tracer().UserAgent(ctx))
 	signedAt := c.Session.Clock().Now()
-	if err := c.signer.SignHTTP(ctx, creds, req.Request, hash, cmp.Or(c.Signing, c.Host), region, signedAt); err != nil {
-		return nil, nil, err
+	if r.PresignedURL == "" {
+		var err error
+		signedAt, err = c.sign(ctx, req, region)
+		if err != nil {
+			return nil, nil, err
+		}
 	}
 	got, _, err := c.sender.Handle(ctx, req)
+	if network, ok := errors.AsType[*neturl.Error](err); ok && r.PresignedURL != "" {
+		network.URL, _, _ = strings.Cut(network.URL, "?") // The query contains the signature and the session token.
+	}
 	if err != nil {
 		return nil, nil, err
 	}

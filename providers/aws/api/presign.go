@@ -15,9 +15,9 @@ func (c *Client) URL(path string) (string, error) {
 }
 
 // Presign returns a URL that works without credentials, and when it stops working: after life, or when the credentials that signed
-// it expire. Only the host header is signed.
+// it expire. Only the host header is signed. The path may have a query.
 func (c *Client) Presign(ctx context.Context, method, path string, life time.Duration) (url string, expires time.Time, err error) {
-	url, err = c.URL(path + "?X-Amz-Expires=" + strconv.Itoa(int(life.Seconds())))
+	url, err = c.URL(path)
 	if err != nil {
 		return "", expires, err
 	}
@@ -25,6 +25,9 @@ func (c *Client) Presign(ctx context.Context, method, path string, life time.Dur
 	if err != nil {
 		return "", expires, err
 	}
+	query := req.URL.Query()
+	query.Set("X-Amz-Expires", strconv.Itoa(int(life.Seconds())))
+	req.URL.RawQuery = query.Encode()
 	creds, err := c.Session.AWS().Credentials.Retrieve(ctx)
 	if err != nil {
 		return "", expires, err

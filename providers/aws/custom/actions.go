@@ -22,7 +22,10 @@ func Actions(typ string) map[string][]string {
 		}
 	case resource.WaitHandle:
 		return map[string][]string{
-			"create": {"s3:CreateBucket", "s3:GetBucketVersioning", "s3:ListBucket", "s3:PutBucketVersioning", "s3:PutObject"},
+			"create": {
+				"s3:CreateBucket", "s3:DeleteObjectVersion", "s3:GetBucketVersioning", "s3:GetEncryptionConfiguration",
+				"s3:ListBucket", "s3:ListBucketVersions", "s3:PutBucketVersioning", "s3:PutObject",
+			},
 			"delete": {"s3:DeleteObjectVersion", "s3:ListBucketVersions"},
 		}
 	case resource.WaitCondition:
@@ -30,8 +33,9 @@ func Actions(typ string) map[string][]string {
 	}
 	request := []string{
 		"lambda:GetFunctionConfiguration", "lambda:InvokeFunction", "logs:FilterLogEvents",
-		"s3:CreateBucket", "s3:DeleteObject", "s3:GetLifecycleConfiguration", "s3:GetObject", "s3:ListBucket", "s3:ListBucketVersions",
-		"s3:PutBucketPolicy", "s3:PutLifecycleConfiguration", "s3:PutObject", "sns:Publish",
+		"s3:CreateBucket", "s3:DeleteObject", "s3:GetEncryptionConfiguration", "s3:GetLifecycleConfiguration", "s3:GetObject",
+		"s3:ListBucket", "s3:ListBucketVersions", "s3:PutBucketPolicy", "s3:PutLifecycleConfiguration", "s3:PutObject",
+		"sns:Publish",
 	}
 	return map[string][]string{"create": request, "update": request, "delete": request}
 }

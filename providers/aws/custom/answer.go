@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lazy"
 	"reclaim/providers/aws/session"
 )
 
@@ -31,6 +32,13 @@ func (c *Client) Answer(ctx context.Context, bucket, requestID string) (*resourc
 func (c *Client) DeleteAnswer(ctx context.Context, bucket, requestID string) error {
 	return c.delete(ctx, bucket, answers+requestID)
 }
+
+// logStreamName matches the name of a function's log stream, such as 2026/01/31/[$LATEST]0f3a. In a custom log group,
+// the function's name precedes the version.
+var logStreamName = lazy.Regexp(`^\d{4}/\d\d/\d\d/[\w-]*\[[$\w.]+\]\[?[0-9a-f-]+\]?$`)
+
+// IsDefaultID implements resource.Handler.
+func (*Client) IsDefaultID(physical string) bool { return logStreamName().MatchString(physical) }
 
 // parseAnswer checks a handler's answer. Its failures never quote the body, which may contain secrets.
 func parseAnswer(body []byte, requestID string) *resource.CustomAnswer {
@@ -60,6 +68,7 @@ func parseAnswer(body []byte, requestID string) *resource.CustomAnswer {
 	case data.IsSet() && data.Kind() != value.Object && data.Kind() != value.Null:
 		a.Failure = "the Data of its response is not an object"
 	default:
+		a.DefaultID = strings.HasSuffix(m.Text("Reason"), " log stream "+a.Physical) // the response modules' default Reason
 		a.Data = data.Fields()
 		if len(body) > maxPortableAnswer {
 			a.Warning = fmt.Sprintf("the handler's response has %d bytes; CloudFormation would refuse more than %d", len(body), maxPortableAnswer)

@@ -30,7 +30,7 @@ func TestTheLogShowsOnlyTheRequestsOwnRun(t *testing.T) {
 		{"a", "START RequestId: ours"}, {"a", "{\"NoEcho\": true,\n\"Data\": 1}"}, {"a", "u?X-Amz-Security-Token=abc&x=1"}} {
 		events = append(events, value.Of(map[string]string{"logStreamName": e[0], "message": e[1]}))
 	}
-	if got := linesOf(events, []string{"ours"}); !slices.Equal(got,
+	if got := displayLines(messagesOf(events, []string{"ours"})...); !slices.Equal(got,
 		[]string{"import failed", "START RequestId: ours", "u?X-Amz-Security-Token=****&x=1"}) {
 		t.Error(got)
 	}
@@ -42,7 +42,20 @@ func TestANoEchoAnswerOverSeveralEventsIsNotShown(t *testing.T) {
 	for _, line := range []string{"START RequestId: id", "{", `"Status": "FAILED",`, `"NoEcho": true,`, `"Data": {"Key": "hunter2"}`, "}"} {
 		events = append(events, value.Of(map[string]string{"message": line}))
 	}
-	if shown := strings.Join(linesOf(events, []string{"id"}), "\n"); strings.Contains(shown, "hunter2") {
+	if shown := strings.Join(messagesOf(events, []string{"id"}), "\n"); strings.Contains(shown, "hunter2") {
 		t.Errorf("the log shows the secret:\n%s", shown)
+	}
+}
+
+func TestOnlyALogStreamsNameIsADefaultID(t *testing.T) {
+	for id, want := range map[string]bool{
+		"2026/01/31/[$LATEST]0f3a9c":         true,
+		"2026/01/31/shop-Seeder[7]0f3a9c":    true,
+		"2026/01/31/report.csv":              false,
+		"backups/2026/01/31/[$LATEST]0f3a9c": false,
+	} {
+		if got := new(Client).IsDefaultID(id); got != want {
+			t.Errorf("%s: got %t", id, got)
+		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 )
 
@@ -34,8 +35,7 @@ func (c *Client) bucket(ctx context.Context, name string) (string, error) {
 	}
 	own := "reclaim-answers-" + scope.Account + "-" + scope.Region
 	name = cmp.Or(name, os.Getenv(bucketVariable), own)
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	defer c.lock()()
 	if c.ready[name] {
 		return name, nil
 	}
@@ -53,14 +53,20 @@ func (c *Client) bucket(ctx context.Context, name string) (string, error) {
 
 // Mailbox implements resource.Handler. A signed URL dies with its credentials, so they are renewed first if they would not last.
 func (c *Client) Mailbox(ctx context.Context, bucket, requestID string, timeout time.Duration) (resource.Mailbox, error) {
-	ctx, cancel := context.WithTimeout(ctx, callLimit)
+	ctx, cancel := context.WithTimeout(ctx, 2*callLimit) // The renewal can take a minute of its own.
 	defer cancel()
-	c.session.RenewBefore(ctx, timeout*9/10)
+	if err := c.session.AwaitRenewal(ctx, timeout*9/10); err != nil {
+		return resource.Mailbox{}, err
+	}
 	bucket, err := c.bucket(ctx, bucket)
 	if err != nil {
 		return resource.Mailbox{}, err
 	}
-	url, expires, err := c.s3.PresignPut(ctx, bucket, answers+requestID, timeout+lambdaQueue)
+	query, err := c.uploadQuery(ctx, bucket, c.delete)
+	if err != nil {
+		return resource.Mailbox{}, words.CustomNotInvoked.With(err)
+	}
+	url, expires, err := c.s3.PresignPut(ctx, bucket, answers+requestID, query, timeout+lambdaQueue)
 	return resource.Mailbox{Bucket: bucket, URL: url, Life: time.Until(expires)}, err
 }
 
@@ -72,7 +78,8 @@ func (c *Client) PutSecrets(ctx context.Context, name string, encrypted []byte) 
 	if err != nil {
 		return "", err
 	}
-	return "s3://" + bucket + "/" + secrets + name, c.s3.Put(ctx, bucket, secrets+name, bytes.NewReader(encrypted), nil)
+	header := c.s3.EncryptionHeader(ctx, bucket)
+	return "s3://" + bucket + "/" + secrets + name, c.s3.Put(ctx, bucket, secrets+name, bytes.NewReader(encrypted), header)
 }
 
 // GetSecrets implements resource.Handler.

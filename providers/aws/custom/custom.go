@@ -8,8 +8,8 @@ package custom
 
 import (
 	"context"
+	"net/url"
 	"strings"
-	"sync"
 	"time"
 
 	"reclaim/engine/model/resource"
@@ -40,6 +40,7 @@ func Schema(typ string) (*resource.Schema, bool) {
 		Ref:         resource.CustomRef,
 		Create:      string(resource.CreateRequest),
 		Delete:      string(resource.DeleteRequest),
+		Serial:      perTarget,
 		Check:       check,
 		DataBearing: true,
 		Data:        words.CustomData.With().String(),
@@ -99,13 +100,26 @@ type Client struct {
 	session *session.Session
 	s3      *s3.Client
 
-	mu    sync.Mutex
-	ready map[string]bool // buckets that are set up
+	// turn guards the maps, also during calls. A sync.Mutex would stop a simulated clock.
+	turn    chan struct{}
+	ready   map[string]bool       // buckets that are set up
+	queries map[string]url.Values // by bucket; see uploadQuery
 }
 
 // Open returns a client. It calls nothing.
 func Open(s *session.Session) *Client {
-	return &Client{session: s, s3: s3.Open(s), ready: map[string]bool{}}
+	return &Client{
+		session: s,
+		s3:      s3.Open(s),
+		turn:    make(chan struct{}, 1),
+		ready:   map[string]bool{},
+		queries: map[string]url.Values{},
+	}
+}
+
+func (c *Client) lock() (unlock func()) {
+	c.turn <- struct{}{}
+	return func() { <-c.turn }
 }
 
 // Provider returns the provider of a custom type.

@@ -32,6 +32,14 @@ func hideSignatures(text string) string { return signature().ReplaceAllString(te
 
 // Log implements resource.Handler. Only a function has one.
 func (c *Client) Log(ctx context.Context, token, bucket string, since time.Time, ids ...string) (group string, lines []string, err error) {
+	group, messages, err := c.logMessages(ctx, token, bucket, since, ids)
+	lines = displayLines(messages...)
+	return group, lines[max(0, len(lines)-logLines):], err
+}
+
+// logMessages returns a function's log group, and the messages that may be shown for a request (S49).
+func (c *Client) logMessages(ctx context.Context, token, bucket string, since time.Time,
+	ids []string) (group string, messages []string, err error) {
 	target, err := parseToken(token)
 	if err != nil || target.Service != "lambda" {
 		return "", nil, nil
@@ -43,16 +51,16 @@ func (c *Client) Log(ctx context.Context, token, bucket string, since time.Time,
 	if err != nil {
 		return group, nil, session.SkipGone(err)
 	}
-	lines = linesOf(events, ids)
+	messages = messagesOf(events, ids)
 	// The delivery's ID may be lost, or not in the log. Where nobody has secrets, every run since the request may be shown.
-	if len(lines) == 0 && c.noSecrets(ctx, bucket) {
+	if len(messages) == 0 && c.noSecrets(ctx, bucket) {
 		recent := slices.DeleteFunc(events, func(e value.Value) bool {
 			at, _ := e.Get("timestamp").Int()
 			return at < since.UnixMilli()
 		})
-		lines = linesOf(recent, []string{""}) // every run contains the empty ID
+		messages = messagesOf(recent, []string{""}) // every run contains the empty ID
 	}
-	return group, lines, nil
+	return group, messages, nil
 }
 
 // logEvents returns the first pages of a group's events. It starts a little early, because our clock may be ahead.
@@ -103,24 +111,29 @@ func (c *Client) noSecrets(ctx context.Context, bucket string) bool {
 	return err == nil && found == 0
 }
 
-// linesOf returns the last lines of the runs that mention one of the IDs.
+// messagesOf returns the messages of the runs that mention one of the IDs.
 // It leaves out other runs of the function, which may have logged another resource's secrets.
-func linesOf(events []value.Value, ids []string) (lines []string) {
+func messagesOf(events []value.Value, ids []string) (messages []string) {
 	for _, run := range runs(events) {
 		text := strings.Join(run, "\n")
 		ours := slices.ContainsFunc(ids, func(id string) bool { return strings.Contains(text, id) })
 		if !ours || slices.ContainsFunc(run, partOfSecretAnswer) {
 			continue
 		}
-		public := slices.DeleteFunc(run, noEcho().MatchString)
-		for line := range strings.Lines(strings.Join(public, "\n")) {
-			compact := strings.Join(strings.Fields(line), " ")
-			if shown := []rune(hideSignatures(compact)); len(shown) > 0 {
-				lines = append(lines, string(shown[:min(len(shown), logLineRunes)]))
-			}
+		messages = append(messages, slices.DeleteFunc(run, noEcho().MatchString)...)
+	}
+	return messages
+}
+
+// displayLines splits messages into lines of limited length, without URL signatures.
+func displayLines(messages ...string) (lines []string) {
+	for line := range strings.Lines(strings.Join(messages, "\n")) {
+		compact := strings.Join(strings.Fields(line), " ")
+		if shown := []rune(hideSignatures(compact)); len(shown) > 0 {
+			lines = append(lines, string(shown[:min(len(shown), logLineRunes)]))
 		}
 	}
-	return lines[max(0, len(lines)-logLines):]
+	return lines
 }
 
 // partOfSecretAnswer reports whether a message is one line of a NoEcho answer, whose Data may be in any other message.

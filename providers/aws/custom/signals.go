@@ -79,20 +79,29 @@ func (p *provider) runHandle(ctx context.Context, r resource.CustomRequest, a *r
 		return err
 	}
 	if r.Type == resource.DeleteRequest {
-		return session.SkipGone(p.s3.Versions(ctx, bucket, a.Physical, func(page []s3.Version) error {
-			return p.s3.DeleteVersions(ctx, bucket, page)
-		}))
+		return p.deleteVersions(ctx, bucket, a.Physical)
 	}
 	if err := p.s3.EnsureVersionedBucket(ctx, bucket); err != nil {
 		return err
 	}
 	p.session.RenewBefore(ctx, longestWait)
-	signed, expires, err := p.s3.PresignPut(ctx, bucket, a.Physical, handleLife)
+	query, probeErr := p.uploadQuery(ctx, bucket, p.deleteVersions)
+	signed, expires, err := p.s3.PresignPut(ctx, bucket, a.Physical, query, handleLife)
 	a.Data = value.Map{resource.CustomRef: value.Of(signed).AsSensitive()}
-	if time.Until(expires) < longestWait {
+	switch {
+	case probeErr != nil: // This is only a warning, because a condition with Count 0 needs no signals.
+		a.Warning = "signals may not arrive: " + probeErr.Error()
+	case time.Until(expires) < longestWait:
 		a.Warning = "signals must arrive by " + expires.UTC().Format("15:04 UTC") + ", when your AWS credentials expire"
 	}
 	return err
+}
+
+// deleteVersions deletes every version of an object.
+func (c *Client) deleteVersions(ctx context.Context, bucket, key string) error {
+	return session.SkipGone(c.s3.Versions(ctx, bucket, key, func(page []s3.Version) error {
+		return c.s3.DeleteVersions(ctx, bucket, page)
+	}))
 }
 
 // runCondition waits for the signals of a condition's handle.

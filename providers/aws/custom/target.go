@@ -16,6 +16,10 @@ var bucketProperty = map[string]string{
 	notificationsType:             "BucketName",
 }
 
+// perTarget lists the properties that name the bucket or log group on which a handler works (S39). It applies to every
+// custom type, because other frameworks and hand-written handlers also rewrite a bucket's notifications as a whole.
+var perTarget = resource.Serial{Of: Type, By: []string{"Bucket", "BucketName", "DestinationBucketName", "LogGroupName"}}
+
 // Target implements resource.Handler.
 func (p *provider) Target(properties value.Map) (resource.Target, bool) {
 	if property, onBucket := bucketProperty[p.schema.Type]; onBucket {

@@ -16,7 +16,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/aws/smithy-go/encoding/httpbinding"
 
@@ -223,11 +222,6 @@ func (c *Client) deleteInBatches(ctx context.Context, bucket string, versions []
 		}
 	}
 	return nil
-}
-
-// PresignPut returns a URL that accepts one object without credentials, and when it stops working.
-func (c *Client) PresignPut(ctx context.Context, bucket, key string, life time.Duration) (string, time.Time, error) {
-	return c.raw.Presign(ctx, http.MethodPut, path(bucket, key), life)
 }
 
 // URL returns the unsigned address of an object.

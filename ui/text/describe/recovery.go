@@ -152,6 +152,9 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	if o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained {
 		t.Row = words.WhyDropped(record.WhyRetained)
 	}
+	if o.IsOldDefaultID() {
+		t.Row = words.WhyDropped(record.WhyOldDefaultID)
+	}
 	if o.AddedInTrial {
 		t.Row = "added in a trial"
 	}

@@ -1,0 +1,78 @@
+package custom_test
+
+import (
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/x509"
+	"encoding/pem"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
+
+	"reclaim/providers/providertest"
+)
+
+// writeLoginCache writes the file that `aws login` leaves, with keys that last five more minutes, and returns its path.
+func writeLoginCache(t *testing.T, session string) string {
+	dir := t.TempDir()
+	t.Setenv("AWS_LOGIN_CACHE_DIRECTORY", dir)
+	path, err := logincreds.StandardCachedTokenFilepath(session, dir)
+	must(t, err)
+	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	must(t, err)
+	der, err := x509.MarshalECPrivateKey(key)
+	must(t, err)
+	content := fmt.Appendf(nil, `{"clientId": "cli", "refreshToken": "first-token", "dpopKey": %q, "accessToken":
+		{"accessKeyId": "OLD", "secretAccessKey": "x", "sessionToken": "x", "accountId": "111122223333", "expiresAt": %q}}`,
+		pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: der}), time.Now().Add(5*time.Minute).Format(time.RFC3339))
+	must(t, os.WriteFile(path, content, 0o600))
+	return path
+}
+
+func TestLoginKeysAreRenewedBeforeTheyExpire(t *testing.T) {
+	providertest.Sim(t).Listen(t)
+	var renewals atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if renewals.Add(1) == 1 {
+			http.Error(w, "{}", http.StatusBadRequest)
+			return
+		}
+		fmt.Fprint(w, `{"expiresIn": 900, "refreshToken": "second-token",
+			"accessToken": {"accessKeyId": "NEW", "secretAccessKey": "x", "sessionToken": "x"}}`)
+	}))
+	t.Cleanup(server.Close)
+	t.Setenv("AWS_ENDPOINT_URL_SIGNIN", server.URL)
+	cache := writeLoginCache(t, "alice")
+	c := signIn(t, "[profile deploy]\nlogin_session = alice\n")
+
+	for _, want := range []struct {
+		when, key, token string
+		renewals         int32
+	}{
+		{"after a failed renewal", "OLD", "first-token", 1},
+		{"after a renewal", "NEW", "second-token", 2},
+		{"with fresh keys", "NEW", "second-token", 2},
+	} {
+		box, err := c.Mailbox(t.Context(), "", "request", time.Hour)
+		must(t, err)
+		if !strings.Contains(box.URL, "Credential="+want.key) || renewals.Load() != want.renewals {
+			t.Errorf("%s: %d renewals, and the URL is %s", want.when, renewals.Load(), box.URL)
+		}
+		cached, err := os.ReadFile(cache)
+		must(t, err)
+		files, err := os.ReadDir(filepath.Dir(cache))
+		must(t, err)
+		if !strings.Contains(string(cached), want.token) || len(files) != 1 {
+			t.Errorf("%s: want one file with %s, got %v", want.when, want.token, files)
+		}
+	}
+}
