@@ -20,6 +20,10 @@ func existing() map[string]decision {
 	return map[string]decision{
 		"an unchanged resource needs nothing": {of: recorded(named),
 			action: action.Noop, needs: nothing, says: words.AsTemplateSays.With(), check: calls()},
+		"an empty name that an earlier release recorded is no change": {
+			of: recorded(named, undesired("Shape"), there(func(o *resource.Observation) { o.Params = o.Params.Without("Shape") }),
+				func(s *Subject) { s.Record.Params = s.Record.Params.With("Shape", value.Of("")) }),
+			action: action.Noop, needs: nothing},
 		"changed fields are updated": {of: recorded(named, desired("Size", 4), desired("Note", "x")),
 			action: action.Update, needs: change, says: words.ChangesSettings.With("2 properties"),
 			check: calls("PutNote", "Update (size and label)")},

@@ -195,9 +195,10 @@ func (e *evaluation) fact(n *node) result {
 	if e.byID[n.text].typ == stackType {
 		return e.nestedFact(n)
 	}
+	isID := n.attr == "" || strings.HasSuffix(n.attr, "Arn") || strings.HasSuffix(n.attr, "Id")
 	if e.statedNames {
 		if name, isStated := e.statedName(n); isStated {
-			return result{v: name, at: n}
+			return result{v: name, at: n, hasID: isID}
 		}
 	}
 	if e.attributes != nil {
@@ -211,7 +212,6 @@ func (e *evaluation) fact(n *node) result {
 			return result{v: v, at: n}
 		}
 	}
-	isID := n.attr == "" || strings.HasSuffix(n.attr, "Arn") || strings.HasSuffix(n.attr, "Id")
 	return result{v: value.Wait(e.prefix + n.source()), at: n, hasID: isID && !resource.IsCustom(e.byID[n.text].typ)}
 }
 

@@ -27,7 +27,8 @@ func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 	if e.asked != nil {
 		e.asked[q] = max(e.asked[q], keepPlain)
 	}
-	if !ok || (!a.Found() && e.lenient) {
+	mayBeMissing := e.lenient || (e.exportsPending && q.Kind == resource.LookupExport)
+	if !ok || (!a.Found() && mayBeMissing) {
 		return result{v: value.Wait(q.String()), at: n}
 	}
 	if !a.Found() {

@@ -35,6 +35,8 @@ type nesting struct {
 	exports  map[string]OutputDef // see exportsBefore
 
 	optionalStack bool // a missing parameter decides whether it exists
+	// exportsPending means that a stack which it waits for may not be read yet, so that exports may be incomplete.
+	exportsPending bool
 }
 
 // nest binds the nested stacks, each after those that it waits for.
@@ -53,7 +55,8 @@ func (b *binder) nest(g *Graph) {
 	b.children = map[string]*Graph{}
 	for _, id := range order(ids, needs) {
 		d := b.Template.byID[id]
-		if child := b.child(d, b.exportsBefore(needs[id])); child != nil {
+		exportsPending := b.exportsPending || (len(needs[id]) > 0 && len(b.unread) > 0)
+		if child := b.child(d, b.exportsBefore(needs[id]), exportsPending); child != nil {
 			b.children[id] = child
 			continue
 		}
@@ -63,7 +66,7 @@ func (b *binder) nest(g *Graph) {
 }
 
 // child binds one nested stack. It returns nil if the template is broken or cannot be read yet.
-func (b *binder) child(d *declared, exports map[string]OutputDef) *Graph {
+func (b *binder) child(d *declared, exports map[string]OutputDef, exportsPending bool) *Graph {
 	location := d.props.get("TemplateURL")
 	b.stacks++
 	switch {
@@ -86,7 +89,7 @@ func (b *binder) child(d *declared, exports map[string]OutputDef) *Graph {
 	b.sources = append(b.sources, t.sha)
 	in := b.bindingOfChild(d)
 	place := nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags"), exports: exports,
-		optionalStack: e.optional}
+		exportsPending: exportsPending, optionalStack: e.optional}
 	inner := newBinder(in, place, b.gathered)
 	g := inner.bind(t)
 	for name, arg := range args {

@@ -132,7 +132,7 @@ func (e *evaluation) tooLate(n *node, what string, v value.Value, hint string) b
 // comparesIDWithEmpty recognizes the usual tests for an optional parameter, such as !Equals [!Ref Vpc, ""] and
 // !Equals [!Join [",", !Ref Subnets], ""]. They are false for the IDs of resources, even before those are created.
 func (e *evaluation) comparesIDWithEmpty(equals *node) bool {
-	probe := &evaluation{bound: e.bound, problems: new(Problems), lenient: true}
+	probe := &evaluation{bound: e.bound, problems: new(Problems)}
 	for i, operand := range equals.items {
 		if e.parent != nil && equals.items[1-i].is("") && probe.eval(operand).hasID {
 			return true

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 
@@ -79,6 +80,37 @@ Resources: {B: {Type: T}, Fallback: {Type: T, Condition: None}}`
 			t.Errorf("%s is taken for empty", argument)
 		}
 	}
+	// The ID comes from a sibling's export, whose name contains a stated name.
+	files := fileSet{
+		"main.yaml": nests("TemplateURL: kid.yaml, Parameters: {P: !GetAtt Tables.Outputs.Name}") +
+			"  Tables: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: tables.yaml}}",
+		"tables.yaml": `Resources: {Policy: {Type: T}, Orders: {Type: Table, Properties: {TableName: orders}}}
+Outputs: {Name: {Value: !Ref Orders}, Policy: {Value: !Ref Policy, Export: {Name: orders-policy}}}`,
+		"kid.yaml": `Parameters: {P: {Type: String}}
+Resources:
+  User:
+    Type: AWS::CloudFormation::Stack
+    Properties: {TemplateURL: user.yaml, Parameters: {P: {Fn::ImportValue: !Sub "${P}-policy"}}}`,
+		"user.yaml": kid,
+	}
+	if graphOf(t, files, withTables).Resource("Kid/User/Fallback") != nil {
+		t.Error("an imported ID is taken for empty")
+	}
 	_, err := bindFiles(t, passes("orders", `!Join [",", [!GetAtt A.Size]]`, kid), withTables)
 	wantProblem(t, err, words.NestedLate)
+}
+
+func TestAnExportIsNotMissingWhileASiblingIsUnread(t *testing.T) {
+	files := fileSet{
+		"main.yaml": nests("TemplateURL: 's3://b/kid.yaml'") +
+			"  User: {Type: AWS::CloudFormation::Stack, DependsOn: Kid, Properties: {TemplateURL: user.yaml}}",
+		"user.yaml": "Resources: {B: {Type: T, Properties: {V: !ImportValue shared}}}",
+	}
+	answers := map[resource.Lookup]resource.Answer{{Kind: resource.LookupExport, Name: "shared"}: {}}
+	online := func(b *Binding) { b.Answers = answers }
+	sibling := graphOf(t, files, online).Lookups[0]
+
+	answers[sibling] = resource.Answer{Value: value.Of("Resources: {B: {Type: T}}")}
+	_, err := bindFiles(t, files, online)
+	wantProblem(t, err, words.NothingThere)
 }

@@ -134,9 +134,12 @@ func (ps Problems) sorted() error {
 	slices.SortStableFunc(ps, func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Col, b.Col))
 	})
-	ps = slices.CompactFunc(ps, func(a, b Problem) bool {
-		a.Type = b.Type // the same problem may be found with and without its type
-		return a == b
+	seen := map[Problem]bool{}
+	ps = slices.DeleteFunc(ps, func(p Problem) bool {
+		p.Type = "" // the same problem may be found with and without its type
+		isRepeat := seen[p]
+		seen[p] = true
+		return isRepeat
 	})
 	return ps.oncePerAwaited()
 }
