@@ -49,3 +49,11 @@ func TestACommandThatDoesNotFitIsOnlyCopied(t *testing.T) {
 		u.size(80, 24).seesNo("same as").press("y").sees("reclaim deploy --plan")
 	})
 }
+
+func TestTheRowOfUnchangedResourcesTakesOneLine(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deployLibrary()
+		w.release(library.Mixed)
+		w.openLibrary().sees("do not change; 1 note").size(40, 100).sees("resources do not change").seesNo("1 note")
+	})
+}

@@ -90,7 +90,8 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 			brief = summary
 		}
 		if s.isPlainHeading(c) && len(part.lines) == len(all) && !s.hasSplits() {
-			q.rest, q.brief = lines, brief
+			q.rest = lines
+			q.brief = brief
 			continue
 		}
 		titled(&q.rest, roleOf(c), s.headingOf(c), part.count, lines)

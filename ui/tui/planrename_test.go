@@ -127,6 +127,18 @@ func TestHintsLeadToARenamesQuestionAndItsAnswerTicksEveryPart(t *testing.T) {
 	})
 }
 
+// S25
+func TestConfirmingARenameDoesNotTickALossOfData(t *testing.T) {
+	inWorld(t, func(w *world) {
+		renamed := cdkFunction("Daily", "pass", "Name")
+		for i, resource := range renamed {
+			renamed[i] = strings.Replace(resource, "/aws/lambda/", "/jobs/", 1)
+		}
+		u := w.edited(cdkFunction("Report", "pass", "Name"), renamed)
+		u.on("Report").press("1").settle().sees("was Report", "LOSES DATA", "1 needs you")
+	})
+}
+
 func TestAFunctionThatGoesAndAnotherThatComesAreNoRename(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkFunction("Cancel", "pass", "CancelName"), cdkFunction("Track", "other", "TrackName"))

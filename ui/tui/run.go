@@ -236,6 +236,7 @@ func (r *runScreen) askStop() {
 		subject = words.Count(n, "stack")
 	}
 	q := &question{title: "Stop the " + r.verb + " of " + subject + "?", verb: "finish, then stop", yes: stopAll}
+	q.where = r.scopes()
 	q.offer("X", "Stop now", abortAll)
 	q.refusal = func() string {
 		if r.anyLive() {

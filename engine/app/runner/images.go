@@ -14,7 +14,7 @@ func (rn *Runner) publishImages(ctx context.Context, parts []*Part, deferred []*
 	var stacks []asset.StackImages
 	for _, part := range parts {
 		grants := plan.GrantsOf(part.approvals)
-		if part.leftOut || part.Plan.Verb != plan.VerbDeploy || !grants.CoversAny(part.Plan) {
+		if part.leftOut || !part.Plan.HasTemplate() || !grants.CoversAny(part.Plan) {
 			continue
 		}
 		c, err := rn.bind(ctx, part)
