@@ -15,6 +15,7 @@
 //   - lost-code, in release 9a74cc00, has functions whose records refer to code that never reached AWS. This is the
 //     only case in which an upgrade plans a change. The script pin generates it.
 //   - failed-release has a deploy that published a function's version and then failed at the alias.
+//   - requests has an ECS service whose create failed, and one whose update was killed.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.
