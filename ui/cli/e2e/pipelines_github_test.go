@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"go.yaml.in/yaml/v3"
 )
 
 // gitHub plays as much of GitHub Actions as the manual's workflows use, and fails on anything else.
@@ -16,8 +18,22 @@ type gitHub struct {
 }
 
 type workflow struct {
+	On   workflowEvents
 	Env  map[string]string
 	Jobs map[string]struct{ Steps []workflowStep }
+}
+
+// workflowEvents has the inputs that a workflow declares for a manual run.
+type workflowEvents struct{ inputs map[string]any }
+
+func (e *workflowEvents) UnmarshalYAML(node *yaml.Node) error {
+	if node.Kind != yaml.MappingNode {
+		return nil // the name of a single event
+	}
+	var events map[string]struct{ Inputs map[string]any }
+	err := node.Decode(&events)
+	e.inputs = events["workflow_dispatch"].Inputs
+	return err
 }
 
 type workflowStep struct {
@@ -43,22 +59,23 @@ func (g *gitHub) comments() string {
 func (g *gitHub) run(job string, on trigger) (int, string) {
 	for _, w := range g.workflows {
 		if steps := w.Jobs[job].Steps; steps != nil {
-			return g.runSteps(w.Env, steps, on)
+			return g.runSteps(w, steps, on)
 		}
 	}
 	g.t.Fatalf("no job %s", job)
 	return 0, ""
 }
 
-func (g *gitHub) runSteps(env map[string]string, steps []workflowStep, on trigger) (int, string) {
+func (g *gitHub) runSteps(w workflow, steps []workflowStep, on trigger) (int, string) {
 	contexts := map[string]string{
 		"vars.RECLAIM_URL": g.releaseURL, "vars.RECLAIM_SHA256": g.release,
 		"github.token": "secret", "github.event.pull_request.number": on.request,
-		"inputs.delete": on.delete, "inputs.replace": "", "inputs.data-loss": on.dataLoss,
-		"inputs.action": on.action, "inputs.run": on.run, "inputs.stack": on.stack, "inputs.decide": "",
+	}
+	for name := range w.On.inputs {
+		contexts["inputs."+name] = on.inputs[name]
 	}
 	r := g.newRunner()
-	for name, value := range g.expand(env, contexts) {
+	for name, value := range g.expand(w.Env, contexts) {
 		r.variables[name] = value
 		contexts["env."+name] = value
 	}
@@ -89,7 +106,8 @@ func (g *gitHub) runSteps(env map[string]string, steps []workflowStep, on trigge
 			}
 		}
 	}
-	return exit, r.log.String()
+	summary, _ := os.ReadFile(r.variables["GITHUB_STEP_SUMMARY"]) // most jobs write none
+	return exit, r.log.String() + string(summary)
 }
 
 func (g *gitHub) use(r *runner, action string, with map[string]string) {

@@ -66,8 +66,10 @@ func (g *gitLab) run(name string, on trigger) (int, string) {
 	maps.Copy(r.variables, map[string]string{
 		"CI_API_V4_URL": g.api, "CI_MERGE_REQUEST_PROJECT_ID": "42", "CI_MERGE_REQUEST_IID": on.request,
 		"RECLAIM_URL": g.releaseURL, "RECLAIM_SHA256": g.release, "COMMENT_TOKEN": "secret",
-		"DELETE": on.delete, "DATA_LOSS": on.dataLoss, "ACTION": on.action, "RUN": on.run, "STACK": on.stack,
 	})
+	for input, value := range on.inputs {
+		r.variables[strings.ToUpper(strings.ReplaceAll(input, "-", "_"))] = value
+	}
 	for variable, value := range job.Variables {
 		r.variables[variable] = os.Expand(value, func(other string) string { return r.variables[other] })
 	}

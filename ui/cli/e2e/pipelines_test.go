@@ -31,15 +31,18 @@ type ciSystem interface {
 
 // A trigger says why a job runs.
 type trigger struct {
-	request          string // the number of the pull request, or "" on the main branch
-	delete, dataLoss string // what a person has approved
-
-	action, run, stack string // of the job maintain
+	request string // the number of the pull request, or "" on the main branch
+	inputs  inputs
 }
+
+// inputs are the values that a person enters for a manual run, by the names that they have on GitHub.
+type inputs map[string]string
+
+var createStore = trigger{inputs: inputs{"action": "create-store"}}
 
 func TestThePipelinesOfTheManual(t *testing.T) {
 	t.Parallel()
-	for _, tool := range []string{"bash", "curl", "tar", "sha256sum"} {
+	for _, tool := range []string{"bash", "curl", "jq", "tar", "sha256sum"} {
 		testtool.Need(t, tool)
 	}
 	t.Run("GitHub reviews for CloudFormation", func(t *testing.T) {
@@ -48,13 +51,13 @@ func TestThePipelinesOfTheManual(t *testing.T) {
 		p.ci = newGitHub(p)
 		p.forecast()
 	})
+	t.Run("GitHub's Cancel button reaches Reclaim", func(t *testing.T) {
+		t.Parallel()
+		p := newCDKProject(t)
+		p.ci = newGitHub(p)
+		p.cancelDeploy()
+	})
 	for name, open := range map[string]func(*cdkProject) ciSystem{"GitHub": newGitHub, "GitLab": newGitLab} {
-		t.Run(name+" deploys the reviewed plan", func(t *testing.T) {
-			t.Parallel()
-			p := newCDKProject(t)
-			p.ci = open(p)
-			p.reviewAndDeploy()
-		})
 		t.Run(name+" deploys selected stacks to two regions, and rolls a failure back", func(t *testing.T) {
 			t.Parallel()
 			p := newCDKProject(t)
@@ -63,23 +66,29 @@ func TestThePipelinesOfTheManual(t *testing.T) {
 			p.ci = open(p)
 			p.selectAndFail()
 		})
-		t.Run(name+" has a way out", func(t *testing.T) {
-			t.Parallel()
-			p := newCDKProject(t)
-			p.ci = open(p)
-			p.takeLockAndRollBack()
-		})
-		t.Run(name+" tears a preview down", func(t *testing.T) {
-			t.Parallel()
-			p := newCDKProject(t)
-			p.ci = open(p)
-			p.previewAndTearDown()
-		})
+		for title, story := range map[string]func(*cdkProject){
+			"deploys the reviewed plan":    (*cdkProject).reviewAndDeploy,
+			"takes a lock and rolls back":  (*cdkProject).takeLockAndRollBack,
+			"tears a preview down":         (*cdkProject).previewAndTearDown,
+			"recovers a cancelled preview": (*cdkProject).recoverPreview,
+			"takes over and moves":         (*cdkProject).takeOverAndMove,
+			"undoes a release":             (*cdkProject).undoRelease,
+			"passes a removed guard":       (*cdkProject).passRemovedGuard,
+			"deletes an unproven resource": (*cdkProject).deleteUnproven,
+			"destroys only a stack":        (*cdkProject).destroyStack,
+		} {
+			t.Run(name+" "+title, func(t *testing.T) {
+				t.Parallel()
+				p := newCDKProject(t)
+				p.ci = open(p)
+				story(p)
+			})
+		}
 	}
 }
 
 func (p *cdkProject) reviewAndDeploy() {
-	p.job(0, "maintain", trigger{action: "create-store"})
+	p.job(0, "maintain", createStore)
 	p.job(0, "plan", trigger{request: "7"})
 	if comment := p.ci.comments(); !strings.Contains(comment, "Orders") || !strings.Contains(comment, "Logs") {
 		p.t.Errorf("the comment does not name the resources of both stacks:\n%s", comment)
@@ -96,7 +105,7 @@ func (p *cdkProject) reviewAndDeploy() {
 	p.job(0, "plan", trigger{})
 	p.job(4, "deploy", trigger{})
 	p.hasTables(1)
-	p.job(0, "deploy", trigger{delete: "Orders", dataLoss: "Orders"})
+	p.job(0, "deploy", trigger{inputs: inputs{"delete": "Orders", "data-loss": "Orders"}})
 	p.hasTables(0)
 
 	write(p.t, p.repository, "app.sh", "exit 1")
@@ -123,7 +132,7 @@ func (p *cdkProject) selectAndFail() {
 	write(p.t, p.repository, "edge.json", logs+"}}")
 	write(p.t, p.repository, "Database.md", "The shell would expand the pattern Da* to this file.")
 	p.commit(logs + "}}")
-	p.job(0, "maintain", trigger{action: "create-store"})
+	p.job(0, "maintain", createStore)
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
 	if groups := len(p.State().LogGroups); groups != 2 {
@@ -144,7 +153,7 @@ func (p *cdkProject) selectAndFail() {
 var runID = regexp.MustCompile(`\be-[0-9a-f]{8}\b`)
 
 func (p *cdkProject) takeLockAndRollBack() {
-	p.job(0, "maintain", trigger{action: "create-store"})
+	p.job(0, "maintain", createStore)
 	p.commit(withoutTable)
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
@@ -162,17 +171,18 @@ func (p *cdkProject) takeLockAndRollBack() {
 	p.until("the deploy reads the table", func() bool { return p.sent("DescribeTable") > reads })
 	dead.kill()
 	release()
-	p.job(0, "maintain", trigger{action: "take-lock", stack: "Data", run: runID.FindString(p.exits(0, "lock", "show", "Data", store).stdout)})
+	locker := runID.FindString(p.exits(0, "lock", "show", "Data", store).stdout)
+	p.maintain(0, inputs{"action": "take-lock", "stack": "Data", "run": locker})
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
 	p.hasTables(1)
 
-	back := trigger{action: "roll-back", run: runID.FindString(p.exits(0, "history", "Data", store).stdout)}
-	p.job(4, "maintain", back)
+	back := inputs{"action": "roll-back", "run": runID.FindString(p.exits(0, "history", "Data", store).stdout)}
+	p.maintain(4, back)
 	p.hasTables(1)
-	back.delete = "Orders"
-	back.dataLoss = "Orders"
-	p.job(0, "maintain", back)
+	back["delete"] = "Orders"
+	back["data-loss"] = "Orders"
+	p.maintain(0, back)
 	p.hasTables(0)
 }
 
@@ -228,6 +238,8 @@ type cdkProject struct {
 	standIns            string // a folder of programs
 	endpoint            string // the cloud, with a sign-in by OIDC
 	releaseURL, release string // and its SHA-256
+
+	duringStep func(script string, shell *process) // is called once a step has started; may be nil
 }
 
 func newCDKProject(t *testing.T) *cdkProject {
@@ -276,11 +288,14 @@ func (p *cdkProject) standIn(name, script string) {
 	must(p.t, os.Chmod(write(p.t, p.standIns, name, "#!/bin/sh\n"+script+"\n"), 0o700))
 }
 
-func (p *cdkProject) job(exit int, name string, on trigger) {
+// job runs a job, checks its exit code, and returns its log.
+func (p *cdkProject) job(exit int, name string, on trigger) string {
 	p.t.Helper()
-	if got, log := p.ci.run(name, on); got != exit {
+	got, log := p.ci.run(name, on)
+	if got != exit {
 		p.t.Fatalf("job %s on %+v exits %d, want %d\n%s", name, on, got, exit, log)
 	}
+	return log
 }
 
 func (p *cdkProject) hasTables(want int) {
@@ -331,7 +346,8 @@ func (p *cdkProject) newRunner() *runner {
 	return &runner{cdkProject: p, workspace: p.t.TempDir(), variables: map[string]string{
 		"CI": "true", "HOME": p.t.TempDir(), "TMPDIR": p.t.TempDir(), "PATH": p.standIns + ":" + strings.Join(path, ":"),
 		"AWS_ENDPOINT_URL": p.endpoint, "AWS_EC2_METADATA_DISABLED": "true",
-		"HTTPS_PROXY": "http://127.0.0.1:9", // a call that ignores the endpoint must not leave this machine
+		"RECLAIM_JOB_URL": "https://ci.example.com/jobs/1",
+		"HTTPS_PROXY":     "http://127.0.0.1:9", // a call that ignores the endpoint must not leave this machine
 	}}
 }
 
@@ -345,8 +361,12 @@ func (r *runner) shell(script string, more map[string]string) int {
 			machine.env = append(machine.env, name+"="+value)
 		}
 	}
-	result := machine.startAs("bash", "-e", "-c", script).result()
-	r.log.WriteString(script + "\n" + result.stdout + result.stderr)
+	step := machine.startAs("bash", "-e", "-c", script)
+	if r.duringStep != nil {
+		r.duringStep(script, step)
+	}
+	result := step.result()
+	r.log.WriteString(result.stdout + result.stderr)
 	return result.code
 }
 
