@@ -99,7 +99,7 @@ func (p *provider) changeProxyTargetGroup(ctx context.Context, request api.Reque
 	defer cancel()
 	for n := 0; pace.AwaitPoll(ctx, n) == nil; n++ {
 		targets, _, err := describeAll(ctx, rds, "DescribeDBProxyTargets", "Targets", targetGroupAddress(request.Members))
-		if session.Gone(err) || resource.Is(err, resource.Expired) || resource.Is(err, resource.AccessDenied) {
+		if err != nil && (session.Gone(err) || endsPolling(ctx, err)) {
 			return unanswered(err)
 		}
 		if err == nil && !slices.ContainsFunc(targets, isConnecting) {
