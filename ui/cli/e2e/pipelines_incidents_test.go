@@ -22,7 +22,7 @@ func (p *cdkProject) takeOverAndMove() {
 	}
 	p.commitResources(logGroupJSON("Audit", "audit", 7), logGroupJSON("Trail", "trail", 7))
 	log := p.planAndDeploy(4, nil)
-	p.planAndDeploy(0, inputs{"take-over": p.printed(log, "--take-over", " ")})
+	p.planAndDeploy(0, inputs{"take-over": p.printed(log, "--take-over", " "), "data-loss": "Audit,Trail"})
 	p.hasRetention("trail", 7)
 
 	p.commitResources(logGroupJSON("Journal", "audit", 7), logGroupJSON("History", "trail", 7))
@@ -53,11 +53,11 @@ func (p *cdkProject) undoRelease() {
 
 func (p *cdkProject) passRemovedGuard() {
 	p.job(0, "maintain", createStore)
-	write(p.t, p.repository, "reclaim.yaml", "never: {update: [Audit]}\n")
+	write(p.t, p.repository, "reclaim.yaml", "guards: {Data: {never: {update: [Audit]}}}\n")
 	p.commitResources(logGroupJSON("Audit", "audit", 7))
 	p.planAndDeploy(0, nil)
 
-	must(p.t, os.Remove(filepath.Join(p.repository, "reclaim.yaml")))
+	write(p.t, p.repository, "reclaim.yaml", "guards: {Data: {never: {update: []}}}\n")
 	p.commitResources(logGroupJSON("Audit", "audit", 14))
 	log := p.planAndDeploy(4, nil)
 	p.planAndDeploy(0, inputs{"unguarded": p.printed(log, "--allow-unguarded", ",")})
