@@ -80,7 +80,7 @@ func (s *activeRun) confirmDelete(ctx context.Context, p resource.Provider, tomb
 // keepAsOrphan turns an unconfirmed delete into an orphan, because an object is at its key.
 func (s *activeRun) keepAsOrphan(ctx context.Context, tomb *record.Tombstone, note, warning words.Message) {
 	orphan := *tomb
-	orphan.Why = "deleted"
+	orphan.Why = record.WhyDeleted
 	orphan.Note = note.String()
 	//seed:came-back
 	s.replaceTombstone(ctx, tomb, &orphan, note)

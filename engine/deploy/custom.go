@@ -43,7 +43,9 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	case it.Action == action.Retain && s.IsLeftoverDefaultID():
 		return c.orphanDefaultID(ctx)
 	case it.Action == action.Retain:
-		return c.drop(ctx, t.tombstone(c.rec, record.WhyRetained, it.Detail), ends(event.Kept, it.Why))
+		tomb := t.tombstone(c.rec, record.WhyRetained, it.Detail)
+		tomb.Disowned = it.Why.Has(words.Disowned)
+		return c.drop(ctx, tomb, ends(event.Kept, it.Why))
 	case it.Action == action.Adopt:
 		return c.takeBack(ctx, it)
 	case s.Custom.Next.Type == "":
@@ -195,7 +197,7 @@ func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Deci
 		c.closeRequest(&resource.CustomAnswer{Failure: why.String()})
 		return c.save(ctx, why)
 	}
-	tomb := c.tombstone(c.rec, "abandoned", d.Note)
+	tomb := c.tombstone(c.rec, record.WhyLetGo, d.Note)
 	tomb.Who = d.Who
 	return c.drop(ctx, tomb, ends(event.Done, why))
 }

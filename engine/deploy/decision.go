@@ -198,7 +198,7 @@ func (t *task) markedCandidates(s *decide.Subject) []recovery.Candidate {
 }
 
 // addTombstones stores a tombstone for each of the given candidates.
-func (t *task) addTombstones(ctx context.Context, f *recovery.Finding, candidates []recovery.Candidate, why, who string) ending {
+func (t *task) addTombstones(ctx context.Context, f *recovery.Finding, candidates []recovery.Candidate, why record.DropReason, who string) ending {
 	for _, c := range candidates {
 		tomb := record.Tombstone{Stack: t.stack, ID: f.ID, Type: f.Type, Nonces: []string{}, Key: c.Observation.Key, Identity: c.Identity,
 			Nonce: c.Owner[resource.TagNonce], Why: why, Who: who, At: t.now().UTC()}

@@ -22,7 +22,7 @@ func (t *task) leaveUnfinished(ctx context.Context, rec *record.Record) ending {
 // dropElsewhere returns the change that drops the record of another checkout's file. The tombstone lets that checkout
 // recognize the file later (S58).
 func (t *task) dropElsewhere(rec *record.Record) change {
-	c := t.dropChange(rec, record.WhyElsewhere)
+	c := t.dropChange(rec, string(record.WhyElsewhere))
 	noted := slices.ContainsFunc(t.atStart.Tombstones(), func(tomb record.Tombstone) bool {
 		return tomb.ID == rec.ID && tomb.Key.Equal(rec.Key) && value.Equal(value.OfMap(tomb.Output), value.OfMap(rec.Output))
 	})

@@ -250,7 +250,7 @@ func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect boo
 	}
 	return x.journal.commit(ctx, lists.Map(x.records.Records(), func(r record.Record) change {
 		note := x.lastNote(&r, s)
-		return change{rec: &r, step: record.StepDropped(r.ID), why: record.WhyHandedOver, drop: true, tomb: note}
+		return change{rec: &r, step: record.StepDropped(r.ID), why: string(record.WhyHandedOver), drop: true, tomb: note}
 	})...)
 }
 

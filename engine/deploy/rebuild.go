@@ -55,7 +55,7 @@ func (s *activeRun) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 	}
 	for _, c := range sv.Unproven {
 		tomb := s.tombstone(&record.Record{ID: c.ID, Type: c.Type, Gen: max(1, s.records.LastGen(c.ID))}, record.WhyStoreLost, "")
-		if err := tx.PutTombstone(*tomb, s.step(record.StepDropped(c.ID), record.WhyStoreLost)); err != nil {
+		if err := tx.PutTombstone(*tomb, s.step(record.StepDropped(c.ID), string(tomb.Why))); err != nil {
 			return err
 		}
 	}

@@ -16,9 +16,6 @@ import (
 	"reclaim/engine/words"
 )
 
-// whyNoLongerOurs is the stored reason of a tombstone whose object has another owner.
-const whyNoLongerOurs = "not ours any more"
-
 // delete removes a record and, where it still has one, its object.
 func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	rec := s.Record
@@ -35,7 +32,7 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		return t.dropRecord(ctx, rec, tomb, words.RunNothingFound.With().String(), event.Done, with...)
 	}
 	if len(it.Calls) == 0 && s.Look.Obs != nil && !t.provider.Schema().Undeletable {
-		return t.dropRecord(ctx, rec, t.tombstone(rec, whyNoLongerOurs, it.Detail), it.Detail, event.Done, with...)
+		return t.dropRecord(ctx, rec, t.tombstone(rec, record.WhyNoLongerOurs, it.Detail), it.Detail, event.Done, with...)
 	}
 	if len(it.Calls) == 0 {
 		if end := t.awaitRelease(ctx, rec); end.ended() {
@@ -49,11 +46,11 @@ func (t *task) delete(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if end := t.restore(ctx, rec, with); end.ended() {
 		return end
 	}
-	return t.deleteAndDrop(ctx, s, t.lateCreateTombstone(rec), "deleted")
+	return t.deleteAndDrop(ctx, s, t.lateCreateTombstone(rec), record.WhyDeleted)
 }
 
 // deleteAndDrop deletes the object and drops its record. It writes tomb as the tombstone, unless tomb is nil.
-func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *record.Tombstone, why string) ending {
+func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *record.Tombstone, why record.DropReason) ending {
 	if end := t.leaveToSharers(ctx, s); end.ended() {
 		return end
 	}
@@ -66,7 +63,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	}
 	switch {
 	case t.expiring: // Somebody may still confirm it, so a tombstone keeps it in sight (S18).
-		return t.dropRecord(ctx, rec, t.tombstone(rec, "left to expire", ""), words.LeftToExpire.With().String(), event.Kept)
+		return t.dropRecord(ctx, rec, t.tombstone(rec, record.WhyLeftToExpire, ""), words.LeftToExpire.With().String(), event.Kept)
 	case resource.Is(end.why, resource.Replicated) && t.mayLeaveRevision(s):
 		return t.leaveRevision()
 	case end.ended():
@@ -91,13 +88,14 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 
 // dropDeleted drops a deleted object's record. If another object has taken its name, that object becomes an
 // orphan (S21).
-func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why string) ending {
+func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record.Tombstone, why record.DropReason) ending {
+	detail := string(why)
 	if t.keyReused {
 		tomb = t.tombstone(rec, why, words.NameTakenAgain.With().String())
-		why = words.CameBack.With().String()
-		t.out.emit(event.Warning{ID: rec.ID, Text: why})
+		detail = words.CameBack.With().String()
+		t.out.emit(event.Warning{ID: rec.ID, Text: detail})
 	}
-	return t.dropRecord(ctx, rec, tomb, why, event.Done)
+	return t.dropRecord(ctx, rec, tomb, detail, event.Done)
 }
 
 // dropUnwanted drops an unwanted generation that created nothing.
@@ -112,8 +110,9 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	note := t.stayingTombstone(s, record.WhyRetained, it.Detail)
+	note.Disowned = it.Why.Has(words.Disowned)
 	if s.NoLongerOurs {
-		note = t.tombstone(s.Record, whyNoLongerOurs, it.Detail)
+		note = t.tombstone(s.Record, record.WhyNoLongerOurs, it.Detail)
 	}
 	if t.atStart.CloudFormationHas(s.Record) {
 		note = t.noteAfterTrial(ctx, s.Record)
@@ -265,7 +264,7 @@ func (t *task) deleteFound(ctx context.Context, s *decide.Subject) ending {
 	if end := t.recordFound(ctx, s); end.ended() {
 		return end
 	}
-	return t.deleteAndDrop(ctx, s, t.tombstone(s.Record, "deleted as decided", ""), "deleted as decided")
+	return t.deleteAndDrop(ctx, s, t.tombstone(s.Record, record.WhyDeletedAsDecided, ""), record.WhyDeletedAsDecided)
 }
 
 // recordFound records the chosen candidate before it is deleted, so that a crash does not lose it.

@@ -9,7 +9,7 @@ import (
 )
 
 // tombstone returns what must remain of a record so that its object can still be found (S18).
-func (s *activeRun) tombstone(rec *record.Record, why, note string) *record.Tombstone {
+func (s *activeRun) tombstone(rec *record.Record, why record.DropReason, note string) *record.Tombstone {
 	tomb := &record.Tombstone{Stack: s.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Key: rec.Key, Identity: rec.Identity, Nonce: rec.Nonce,
 		Nonces: rec.Nonces(), Why: why, Note: note, Who: s.env.Owner.User, At: s.now().UTC(), Construct: rec.Construct,
 		DeletionPolicy: rec.DeletionPolicy, UpdateReplacePolicy: rec.UpdateReplacePolicy}
@@ -25,7 +25,7 @@ func (s *activeRun) tombstone(rec *record.Record, why, note string) *record.Tomb
 // stayingTombstone builds the tombstone for an object that remains in AWS after its record is dropped. If the create
 // got no response, the record may have no key. The key is then copied from the object that recovery found, provided
 // that the object's nonce tag matches the record.
-func (t *task) stayingTombstone(s *decide.Subject, why, note string) *record.Tombstone {
+func (t *task) stayingTombstone(s *decide.Subject, why record.DropReason, note string) *record.Tombstone {
 	rec := s.Record
 	tomb := t.tombstone(rec, why, note)
 	tomb.Inherit(rec, t.lock.Execution)
@@ -46,7 +46,7 @@ func (s *activeRun) lateCreateTombstone(rec *record.Record) *record.Tombstone {
 	if !slices.ContainsFunc(rec.Intents(), record.Intent.Unanswered) {
 		return nil
 	}
-	return s.tombstone(rec, "deleted", record.NoteUnanswered)
+	return s.tombstone(rec, record.WhyDeleted, record.NoteUnanswered)
 }
 
 // handoverTombstone builds the tombstone for an object that is left to CloudFormation. It keeps the record's history

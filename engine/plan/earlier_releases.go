@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -12,4 +13,11 @@ func (i *Item) showsUnnamedHotfix() bool {
 		return why.Code == words.OverwritesRelease || why.Code == words.UndoesRelease
 	}
 	return i.Seen[SeenHotfix] == "" && slices.ContainsFunc(i.Why, saysSo)
+}
+
+// addMissingNoteCodes derives the codes of the notes from their text. Releases up to f96a5876 stored only the text.
+func (p *Plan) addMissingNoteCodes() {
+	if len(p.NoteCodes) != len(p.Notes) {
+		p.NoteCodes = lists.Map(p.Notes, words.CodeOfOldNote)
+	}
 }

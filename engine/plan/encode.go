@@ -72,6 +72,7 @@ func Decode(b []byte) (*Plan, error) {
 	if sum != p.Fingerprint {
 		return nil, words.PlanDamaged.With(fmt.Sprintf("%.12s", p.Fingerprint))
 	}
+	p.addMissingNoteCodes()
 	return &p, nil
 }
 
@@ -87,6 +88,7 @@ func Fingerprint(p *Plan) (string, error) {
 	c.NoRefresh = false // One of the notes says it too. So a release without this member can still show the plan, and run it.
 	// These change nothing that the plan does, and an earlier release would take the plan for damaged if they were hashed.
 	c.AsksCloudFormation = false
+	c.NoteCodes = nil
 	c.Template.Unchanged = nil
 	c.Template.FormerPrivate = nil
 	c.Basis.AppStacks = nil
@@ -126,7 +128,7 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 	for i := range items {
 		it = items[i]
 		it.ReadAt = time.Time{}
-		it.Finding = nil // Item.Facts covers it.
+		it.Finding = nil // Item.InputHash covers it.
 		// These came after the first release, which would take the plan for damaged if they were hashed.
 		it.MayNeed = nil
 		it.OldType = ""

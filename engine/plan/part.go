@@ -53,7 +53,7 @@ func (p *Plan) HasChanges() bool { return p.Any((*Item).CanRun) }
 func (p *Plan) DestroysStack() bool { return p.Verb == VerbDestroy && len(p.Removes) == 0 }
 
 // EndsTrial reports whether the plan only drops the records of a stack that CloudFormation still has.
-func (p *Plan) EndsTrial() bool { return slices.ContainsFunc(p.Notes, words.TrialEnds.IsSentence) }
+func (p *Plan) EndsTrial() bool { return p.HasNote(words.TrialEnds) }
 
 // Unchanged reports whether no item can run and none is blocked.
 func (p *Plan) Unchanged() bool {

@@ -44,6 +44,8 @@ type Plan struct {
 	Outputs  []Output     `json:"outputs,omitempty"`
 	// Notes are warnings that belong to no item, such as a lock or unusable records.
 	Notes []string `json:"notes,omitempty"`
+	// NoteCodes has the message code of each note, in the same order. Use [Plan.Note] to add to both lists.
+	NoteCodes []words.Code `json:"noteCodes,omitempty"`
 	// Basis has the lookup answers that the deploy will use, even if they have changed since.
 	Basis record.Basis `json:"basis,omitzero"`
 	// Selected limits a deploy to these resources and their dependencies. Items still has all.
@@ -145,8 +147,16 @@ func (p *Plan) Counts() map[action.Kind]int {
 	return c
 }
 
-// Note adds a warning that belongs to no item.
-func (p *Plan) Note(f words.Message) { p.Notes = append(p.Notes, f.String()) }
+// Note adds warnings that belong to no item.
+func (p *Plan) Note(messages ...words.Message) {
+	for _, message := range messages {
+		p.Notes = append(p.Notes, message.String())
+		p.NoteCodes = append(p.NoteCodes, message.Code)
+	}
+}
+
+// HasNote reports whether one of the plan's notes has the code.
+func (p *Plan) HasNote(code words.Code) bool { return slices.Contains(p.NoteCodes, code) }
 
 // Secrets returns the entries of Given or Listed that a deploy needs again, since plans store no secrets: secrets, and files that may have
 // them.

@@ -30,9 +30,7 @@ func UnfinishedImport(flags command.Flags, stack record.StackID, importers []str
 
 // IsOfTrial reports whether a plan has the note of UnfinishedImport.
 func IsOfTrial(p *plan.Plan) bool {
-	return slices.ContainsFunc(p.Notes, func(note string) bool {
-		return words.ImportUnfinished.IsSentence(note) || words.TrialUnfinishedHeld.IsSentence(note) || words.ImportLettingGo.IsSentence(note)
-	})
+	return p.HasNote(words.ImportUnfinished) || p.HasNote(words.TrialUnfinishedHeld) || p.HasNote(words.ImportLettingGo)
 }
 
 // endTrialCommand ends the trials of a stack's importers, and then its own.

@@ -40,7 +40,7 @@ type Options struct {
 	// Throwaway declares the stack throwaway. Only its first deploy can.
 	Throwaway bool
 	// Notes are added to Plan.Notes.
-	Notes []string
+	Notes []words.Message
 	// Selected is copied into the plan. The other resources are read only as far as these need it.
 	Selected []string
 	// NoRefresh takes the resources that the template has not edited to be as their records say.
@@ -48,7 +48,7 @@ type Options struct {
 	// Early has reads that were made before the template was known. It may be nil.
 	Early *EarlyReads
 	// Uploads is given the plan's items and selection. It returns TemplateRef.Assets, and notes about them. It may be nil.
-	Uploads func(*plan.Plan) (hashes map[string]string, notes []string)
+	Uploads func(*plan.Plan) (hashes map[string]string, notes []words.Message)
 	// CDK, AppStacks and Tags are copied into the plan's Basis.
 	CDK       record.CDK
 	AppStacks []string
@@ -256,7 +256,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	}
 	p := m.newPlan(plan.VerbDeploy, items)
 	p.Template = m.templateRef()
-	p.Notes = append(p.Notes, o.Notes...)
+	p.Note(o.Notes...)
 	p.Selected = o.Selected
 	p.Basis = basis(env, g)
 	p.Basis.CDK = o.CDK
@@ -271,7 +271,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	if o.Uploads != nil {
 		hashes, notes := o.Uploads(p)
 		p.Template.Assets = hashes
-		p.Notes = append(p.Notes, notes...)
+		p.Note(notes...)
 	}
 	if first := p.Awaits(); first != "" {
 		p.Note(words.PlanAwaits.With(first))
@@ -293,8 +293,8 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	m.noteServedRoutes(p)
 	noteGroups(p)
 	noteInit(p, g)
-	for _, n := range g.Notices {
-		p.Notes = append(p.Notes, n.String())
+	for _, notice := range g.Notices {
+		p.Note(notice.Message)
 	}
 	if err := m.reviewExports(ctx, p); err != nil {
 		return nil, err

@@ -90,7 +90,7 @@ func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, exe
 }
 
 // MakeUndoCreates is MakeRollback for a caller that has looked for the way back. notes are added to the plan's.
-func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, way WayBack, notes []string) (*plan.Plan, error) {
+func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, way WayBack, notes []words.Message) (*plan.Plan, error) {
 	m, err := newRollbackMaker(ctx, env, stack, way)
 	if err != nil {
 		return nil, err
@@ -113,7 +113,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	if err != nil {
 		return nil, err
 	}
-	p.Notes = append(p.Notes, notes...)
+	p.Note(notes...)
 	var earlier release.EarlierWork
 	err = env.Store.Read(ctx, func(v record.View) (err error) {
 		earlier, err = release.EarlierWorkOf(v, way.run)

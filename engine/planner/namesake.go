@@ -86,7 +86,7 @@ func (m *maker) judgeNamesake(found bool, err error) error {
 	case err != nil && m.state.LeftToCloudFormation: // What the store knows holds until CloudFormation says otherwise.
 		return words.LeftUnchecked.With(m.stack.Name, err).AsRefusal()
 	case err != nil:
-		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name).String())
+		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name))
 	case found:
 		return words.ImportFirst.With(m.stack.Name, m.firstImportCommand()).AsRefusal()
 	}
@@ -95,7 +95,8 @@ func (m *maker) judgeNamesake(found bool, err error) error {
 
 // RecheckCloudFormation refuses a saved plan if CloudFormation has its stack, or one of its unrecorded resources, by now (S5).
 // o has the ways to ask. The notes say what could not be checked.
-func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Graph, p *plan.Plan, o Options) (notes []string, err error) {
+func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Graph, p *plan.Plan, o Options,
+) (notes []words.Message, err error) {
 	if !p.AsksCloudFormation {
 		return nil, nil
 	}

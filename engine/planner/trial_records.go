@@ -62,7 +62,7 @@ func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string, items [
 	defer cancel()
 	stacks, err := cfn.ReadRemaining(asking, m.opts.CloudFormation(), m.stack.Name)
 	if err != nil {
-		m.opts.Notes = append(m.opts.Notes, words.TrialUnchecked.With(words.Some(unsure, 10), err).String())
+		m.opts.Notes = append(m.opts.Notes, words.TrialUnchecked.With(words.Some(unsure, 10), err))
 		return nil
 	}
 	if len(stacks) > 0 && stacks[0].Busy() { // It may be about to create them.

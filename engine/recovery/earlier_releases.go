@@ -3,6 +3,7 @@ package recovery
 import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
 )
 
 // SchemaFor returns the schema by which a record's object is recognized. r may be nil.
@@ -20,4 +21,9 @@ func SchemaFor(r *record.Record, s *resource.Schema) *resource.Schema {
 	untagged.Tags = resource.NoTags
 	untagged.TagParam = ""
 	return &untagged
+}
+
+// disownedByEarlierRelease stands in for Tombstone.Disowned, which releases up to f96a5876 expressed only in the note.
+func disownedByEarlierRelease(t *record.Tombstone) bool {
+	return words.CodeOfOldNote(t.Note) == words.Disowned
 }

@@ -112,7 +112,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 		o := OrphanOf(t)
 		o.StackLeft = record.CustodyOf(runs).IsLeftToCloudFormation()
 		switch {
-		case words.Disowned.IsSentence(t.Note):
+		case t.Disowned || disownedByEarlierRelease(t):
 			o.Why = t.Note
 		case t.Why == record.WhyRetained && record.EndsTrial(runs, t.DroppedBy()):
 			o.AddedInTrial = true

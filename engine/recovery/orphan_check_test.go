@@ -128,8 +128,10 @@ func TestCheckingAnUnfinishedCreateGivesItsVerdict(t *testing.T) {
 
 func TestARetainedObjectIsUnprovenOnlyWithoutEvidenceAgainstIt(t *testing.T) {
 	for _, c := range []struct {
-		class, why, was, is string
-		want                bool
+		class   string
+		why     record.DropReason
+		was, is string
+		want    bool
 	}{
 		{"Named untaggable", record.WhyRetained, "", "", true},
 		{"Named untaggable", record.WhyRetained, "X1", "X2", false},

@@ -119,7 +119,7 @@ func TestANoteThatWatchesForALateCreateSaysSo(t *testing.T) {
 }
 
 func TestANoteThatNobodyChoseBlamesNobody(t *testing.T) {
-	for why, want := range map[string]words.Code{
+	for why, want := range map[record.DropReason]words.Code{
 		record.WhyRetained: words.OrphanRetained, record.WhyStoreLost: words.OrphanRebuilt, record.WhyAfterRestore: words.OrphanLater,
 	} {
 		if got := OrphanOf(&record.Tombstone{Why: why, Who: "ann"}).Why; got != want.With().String() {

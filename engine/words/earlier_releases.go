@@ -1,8 +1,50 @@
 package words
 
-// formerSentences has the wordings with which earlier releases stored these messages as a plan's notes. A saved plan keeps its
-// notes as text, so [Code.IsSentence] must still recognize those wordings. Add the old sentence here when you reword a message
-// that IsSentence is called on.
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// CodeOfOldNote returns the code of a plan's or a tombstone's note that a release up to f96a5876 stored as text only.
+// It recognizes the notes that Reclaim treats specially, and returns "" for any other.
+func CodeOfOldNote(text string) Code {
+	matchesText := func(sentence string) bool { return matchesSentence(sentence, text) }
+	for _, code := range oldNotes {
+		if matchesText(sentences[code]) || slices.ContainsFunc(formerSentences[code], matchesText) {
+			return code
+		}
+	}
+	return ""
+}
+
+// oldNotes are the messages that [CodeOfOldNote] recognizes. When you first reword one of them, add its old sentence to
+// formerSentences.
+var oldNotes = []Code{
+	AssemblyNewer, AssemblyTopics, AssetsCollectable, AssetsToUpload, ChangeTogether, Disowned, ForecastNoDrift,
+	ImportLettingGo, ImportUnfinished, IsThrowaway, LeaveAlready, NoBootstrap, NoRefresh, ParametersImported,
+	ParametersKept, PlanAwaits, RevisionStaysBehind, RouteStaysServed, StageStaysBehind, TrialEnds, TrialUnfinishedHeld,
+	VersionKept, WatchesAfter, Watches, AssemblyWarning,
+}
+
+var argument = regexp.MustCompile(`%[1-9]`)
+
+// matchesSentence reports whether a text is the sentence, with any arguments.
+func matchesSentence(sentence, text string) bool {
+	fixed := argument.Split(sentence, -1)
+	text, found := strings.CutPrefix(text, fixed[0])
+	if len(fixed) == 1 {
+		return found && text == ""
+	}
+	for _, part := range fixed[1 : len(fixed)-1] {
+		if found {
+			_, text, found = strings.Cut(text, part)
+		}
+	}
+	return found && strings.HasSuffix(text, fixed[len(fixed)-1])
+}
+
+// formerSentences has the wordings that earlier releases stored, where those differ from the current ones.
 var formerSentences = map[Code][]string{
 	AssetsCollectable: {
 		"cdk gc knows only CloudFormation's stacks, so it would delete assets that are in use " +

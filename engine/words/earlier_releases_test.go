@@ -3,22 +3,15 @@ package words
 import "testing"
 
 func TestANoteInAnEarlierReleasesPlanIsStillRecognized(t *testing.T) {
-	stored := "shop has been handed to CloudFormation already"
-	if !LeaveAlready.IsSentence(stored) || TrialEnds.IsSentence(stored) {
-		t.Errorf("%q is not recognized as exactly its own message", stored)
+	for _, code := range oldNotes {
+		for _, wording := range append([]string{sentences[code]}, formerSentences[code]...) {
+			stored := code.With("first", "second").fill(wording)
+			if got := CodeOfOldNote(stored); got != code {
+				t.Errorf("%q is recognized as %q, want %s", stored, got, code)
+			}
+		}
 	}
-	for code, wordings := range formerSentences {
-		message := code.With("first", "second")
-		if !code.IsSentence(message.String()) {
-			t.Errorf("%s is not recognized in its current wording", code)
-		}
-		for _, former := range wordings {
-			if !code.IsSentence(message.fill(former)) {
-				t.Errorf("%s is not recognized as %q", code, former)
-			}
-			if former == sentences[code] {
-				t.Errorf("%s was not reworded", code)
-			}
-		}
+	if got := CodeOfOldNote("some other note"); got != "" {
+		t.Errorf("an unknown note is recognized as %s", got)
 	}
 }

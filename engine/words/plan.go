@@ -7,10 +7,12 @@ var SecondOne = define("plan.second-one",
 
 // Notes and errors of a whole plan.
 var (
-	BadRecord   = define("plan.bad-record", "record %1 cannot be used: %2")
-	PlanLocked  = define("plan.locked", "locked by %3 on %4 (%2 %1, pid %5)")
-	NotAPlan    = define("plan.not-aplan", "read plan: this is not a plan file")
-	PlanVersion = define("plan.version",
+	BadRecord       = define("plan.bad-record", "record %1 cannot be used: %2")
+	EntryUnmatched  = define("plan.entry-unmatched", "%1")
+	AssetsUnchecked = define("plan.assets-unchecked", "%1")
+	PlanLocked      = define("plan.locked", "locked by %3 on %4 (%2 %1, pid %5)")
+	NotAPlan        = define("plan.not-aplan", "read plan: this is not a plan file")
+	PlanVersion     = define("plan.version",
 		"read plan: the file has format version %1, but this program reads %2; make the plan again")
 	PlanDamaged = define("plan.damaged",
 		"read plan %1: the file does not match its fingerprint, so it was changed or damaged; make the plan again")

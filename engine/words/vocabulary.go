@@ -49,7 +49,7 @@ func Choice(code string) string { return cmp.Or(choices[code], code) }
 func DecidedBy(by string) string { return strings.Replace(by, "beyond doubt", "automatically", 1) }
 
 // WhyDropped is what people call a record.Tombstone's reason.
-func WhyDropped(code string) string { return cmp.Or(drops[code], code) }
+func WhyDropped[Reason ~string](why Reason) string { return cmp.Or(drops[string(why)], string(why)) }
 
 // Stopping says why a run starts nothing new, given the code of its Draining event.
 func Stopping(code string) string {

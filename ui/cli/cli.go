@@ -86,7 +86,7 @@ func (a *App) newSession() *session {
 	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), notes: &noteWriter{stderr: a.Stderr}}
 	s.interrupt = &interrupts{stderr: s.notes}
 	s.app = app.New(&workspace.Workspace{Env: a.Env, Options: workspace.Options{ReadOnly: true}, Notify: s.notify,
-		WatchApp: s.watchApp, Tracer: trace.New(a.Build.Version)})
+		WatchApp: s.watchApp, WatchUploads: s.reportUpload, Tracer: trace.New(a.Build.Version)})
 	return s
 }
 
@@ -136,10 +136,13 @@ func (s *session) isBrief() bool {
 	return s.Terminal.Out && !s.json && !s.plain && s.Getenv("CI") == ""
 }
 
-// notify passes on what the engine has to say. On a terminal, an upload gets one line, at its start.
-func (s *session) notify(message string) {
-	if !s.isBrief() || !words.AssetUploaded.IsSentence(message) {
-		s.note("%s", message)
+// notify prints a remark of the engine.
+func (s *session) notify(message string) { s.note("%s", message) }
+
+// reportUpload prints the progress of an upload. On a terminal, an upload gets one line, at its start.
+func (s *session) reportUpload(progress words.Message) {
+	if !s.isBrief() || progress.Code != words.AssetUploaded {
+		s.app.Tell(progress)
 	}
 }
 

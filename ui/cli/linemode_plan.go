@@ -135,6 +135,7 @@ func (s *session) showItem(ctx context.Context, p *plan.Plan) error {
 	ids := p.Names().Lookup(typed)
 	part := p.Filter(func(it *plan.Item) bool { return slices.Contains(ids, it.ID) })
 	part.Notes = nil
+	part.NoteCodes = nil
 	part.Outputs = nil
 	if len(part.Items) == 0 {
 		return fmt.Errorf("the plan has no resource %s", typed)

@@ -23,7 +23,8 @@ import (
 func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	const evil = "a\x1b[2Jb\u202ec\u009b1m"
 	p := samplePlan()
-	p.Notes, p.Template.Path = []string{evil}, evil
+	p.Note(words.Code(evil).With())
+	p.Template.Path = evil
 	for i := range p.Items {
 		it := &p.Items[i]
 		it.ID, it.Type, it.Physical, it.Name, it.Detail, it.Loss, it.OldFate = evil, evil, evil, evil, evil, evil, evil

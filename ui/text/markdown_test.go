@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -60,7 +61,8 @@ func TestMarkdownAndTextShowTheSameWarnings(t *testing.T) {
 func TestMarkdownEscapesOutsideText(t *testing.T) {
 	evil := "|`` ` </details></code> <img src=x onerror=y> @team #12 **b** [l](http://x) ![i](y) ~~s~~ :tada: " +
 		"www.x.org a@b.c &lt; \\| <!-- \x1b[2J\r\n# h\n\n- x\n---\u202e $$"
-	p := &plan.Plan{Fingerprint: evil, Verb: plan.Verb(evil), Stack: record.StackID{Name: evil}, Notes: []string{evil}}
+	p := &plan.Plan{Fingerprint: evil, Verb: plan.Verb(evil), Stack: record.StackID{Name: evil}}
+	p.Note(words.Code(evil).With())
 	for _, a := range plan.Actions() {
 		p.Items = append(p.Items, plan.Item{ID: evil, Type: evil, Action: a, Physical: evil, Detail: evil + " why", Reason: verdict.Kind(evil),
 			Loss: evil, OldFate: evil,

@@ -25,7 +25,8 @@ var (
 func samplePlan() *plan.Plan {
 	p := &plan.Plan{Schema: 1, Fingerprint: strings.Repeat("7f3a91c2", 8), Stack: stack, Verb: plan.VerbDeploy,
 		MadeAt: noon.Add(-38 * time.Second), Template: plan.TemplateRef{Path: "/srv/orders.yaml", SHA256: strings.Repeat("ab12", 16)},
-		Notes: []string{"record OrdersOld cannot be used: its key and body disagree on scope"},
+		Notes:     []string{"record OrdersOld cannot be used: its key and body disagree on scope"},
+		NoteCodes: []words.Code{words.BadRecord},
 		Items: []plan.Item{
 			{ID: "OrdersTick", Type: "AWS::Events::Rule", Action: action.Create, Gen: 1, Name: "orders-prod-OrdersTick-51c0aa01",
 				Needs: []plan.Grant{plan.GrantChange},

@@ -99,7 +99,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 		f.toned(warn, "export", "unfinished: no other command can change this stack")
 	}
 	if s.HandedOver {
-		f.add("export", record.WhyHandedOver)
+		f.add("export", string(record.WhyHandedOver))
 	}
 	switch {
 	case s.Unlisted:

@@ -196,7 +196,7 @@ func (v *Review) Compare(ctx context.Context) (*Review, error) {
 	})
 	compared.forecast(ctx)
 	for _, forecast := range compared.Forecasts() {
-		v.handover.adviser.TellOfExport(ctx, forecast.Plan.Stack, forecast.Plan.Note)
+		v.handover.adviser.TellOfExport(ctx, forecast.Plan.Stack, func(note words.Message) { forecast.Plan.Note(note) })
 		v.handover.noteTrialUpdates(ctx, forecast.Plan)
 	}
 	return compared, ctx.Err()

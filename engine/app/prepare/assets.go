@@ -37,12 +37,12 @@ func (pl *Planner) missingAssets(ctx context.Context, w *workspace.Stack, p *pla
 }
 
 // planAssets hashes what the deploy will upload, and notes that or why it cannot. Another machine may run that deploy.
-func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []string) {
+func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []words.Message) {
 	w := c.Stack
 	missing, err := pl.missingAssets(ctx, w, p)
 	if err != nil {
 		_, c.LacksBucket = errors.AsType[asset.NoBootstrapError](err)
-		return asset.Hashes(assetsFor(w, p)), []string{err.Error()}
+		return asset.Hashes(assetsFor(w, p)), []words.Message{words.AssetsUnchecked.With(err)}
 	}
 	var stores []string
 	for _, a := range missing {
@@ -53,18 +53,18 @@ func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (has
 	if stores == nil {
 		return nil, nil
 	}
-	return asset.Hashes(missing), []string{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")).String()}
+	return asset.Hashes(missing), []words.Message{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", "))}
 }
 
 // leftOutNotes name the files that local code goes without, since only their form says that they are Reclaim's.
-func leftOutNotes(w *workspace.Stack) (notes []string) {
+func leftOutNotes(w *workspace.Stack) (notes []words.Message) {
 	for _, a := range w.Graph.Assets {
 		if a.LeftOut != "" {
-			notes = append(notes, words.AssetLeftOut.With(strconv.Quote(a.Name), a.LeftOut).String())
+			notes = append(notes, words.AssetLeftOut.With(strconv.Quote(a.Name), a.LeftOut))
 		}
 	}
-	slices.Sort(notes)
-	return slices.Compact(notes)
+	slices.SortFunc(notes, func(a, b words.Message) int { return slices.Compare(a.Args, b.Args) })
+	return slices.CompactFunc(notes, words.Message.Equal)
 }
 
 // PublishFiles uploads a stack's file assets. It runs before the stack is locked, so a kill leaves nothing to recover (S51).

@@ -40,8 +40,8 @@ type Renaming struct {
 // Move is the value of --move that keeps its resources.
 func (r Renaming) Move() string { return move.WholeStack(r.from, r.to).String() }
 
-func (r Renaming) note() string {
-	return words.StackRenamed.With(r.from, r.to, command.Shell("--move", r.Move())).String()
+func (r Renaming) note() words.Message {
+	return words.StackRenamed.With(r.from, r.to, command.Shell("--move", r.Move()))
 }
 
 // blocks reports whether one of the former stack's resources cannot be created again, because its name is taken.

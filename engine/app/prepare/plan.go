@@ -133,7 +133,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 		return nil, err
 	}
 	if outdated != nil {
-		o.Notes = []string{outdated.String()}
+		o.Notes = []words.Message{*outdated}
 	}
 	if _, err := pl.selector.Waits(); err != nil { // so that a typo shows before the approval
 		return nil, err
@@ -157,12 +157,12 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	renamed := lists.Map(c.Renamings, Renaming.note)
 	o.Notes = append(o.Notes, renamed...)
 	if len(o.Selected) > 0 {
-		o.Notes = append(o.Notes, words.PlanOnlySome.With(workspace.ShortList(o.Selected)).String())
+		o.Notes = append(o.Notes, words.PlanOnlySome.With(workspace.ShortList(o.Selected)))
 	}
 	o.Set = slices.Collect(maps.Keys(t.Params.Values))
 	o.Template.Listed = append(o.Template.Listed, t.Params.ListedArgs(w.Graph.Parameters)...)
 	o.Notes = append(o.Notes, leftOutNotes(w)...)
-	o.Uploads = func(p *plan.Plan) (map[string]string, []string) { return pl.planAssets(ctx, c, p) }
+	o.Uploads = func(p *plan.Plan) (map[string]string, []words.Message) { return pl.planAssets(ctx, c, p) }
 	o.NoRefresh = pl.Asked.NoRefresh
 	o.Template.Expansions = t.Expansions
 	o.CDK = t.CDKBasis()
@@ -176,13 +176,11 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Template.Tags = t.TagArgs
 	o.Tags = t.StoredTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	for _, note := range slices.Concat(t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCleanUp()) {
-		o.Notes = append(o.Notes, note.String())
-	}
+	o.Notes = slices.Concat(o.Notes, t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCleanUp())
 	pl.addCloudFormationOptions(&o, w)
 	if err := pl.makePlan(ctx, c, t, moves, o); err != nil {
 		for _, note := range renamed { // The former stack may be why, as when it has the exports.
-			pl.PassOn(note)
+			pl.Tell(note)
 		}
 		return nil, err
 	}

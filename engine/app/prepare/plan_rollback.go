@@ -122,7 +122,7 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	var notes []string
+	var notes []words.Message
 	way.Requested = !r.automatic
 	if r.ofRelease != nil {
 		return pl.planPartOfRelease(ctx, w, way, r)
@@ -133,7 +133,7 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 		if !ok {
 			return c, err
 		}
-		notes = []string{words.BackNoSource.With(way.Target.ID, lacking, r.run).String()}
+		notes = []words.Message{words.BackNoSource.With(way.Target.ID, lacking, r.run)}
 		way.Target = nil
 	}
 	p, err := planner.MakeUndoCreates(ctx, env, w.ID, way, notes)
@@ -174,7 +174,7 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	}
 	o := s.Options(w)
 	o.Others = w.Others
-	o.Notes = append(o.Notes, lists.Map(notes, words.Message.String)...)
+	o.Notes = append(o.Notes, notes...)
 	way.BindWith = func(ctx context.Context, answer resource.Answered) (*template.Graph, error) {
 		other := basis
 		other.Answers = append(lists.Filter(basis.Answers, func(a resource.Answered) bool { return a.Lookup != answer.Lookup }), answer)

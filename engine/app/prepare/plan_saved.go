@@ -214,7 +214,7 @@ func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan
 	pl.addCloudFormationOptions(&o, w)
 	notes, err := planner.RecheckCloudFormation(ctx, pl.PlanEnv(w), w.Graph, p, o)
 	for _, note := range notes {
-		pl.PassOn(note)
+		pl.Tell(note)
 	}
 	return changed, err
 }

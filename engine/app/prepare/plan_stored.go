@@ -22,7 +22,6 @@ import (
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
@@ -33,7 +32,7 @@ type StoredTarget struct {
 	Run      *record.Execution
 	Source   *template.Source
 	Withheld value.Map // the hashes of its secret parameters, also of defaults
-	notes    []string
+	notes    []words.Message
 	app      *plan.AppRef // nil unless the run's plan names a CDK app
 }
 
@@ -120,7 +119,7 @@ func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secret
 		if i >= 0 {
 			s.Params.Values[p.Name] = candidates[i]
 		} else if known.Typed[p.Name] != "" {
-			s.notes = append(s.notes, words.SecretNotTheOld.With(p.Name, s.Run.ID).String())
+			s.notes = append(s.notes, words.SecretNotTheOld.With(p.Name, s.Run.ID))
 		}
 	}
 }
@@ -234,7 +233,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	o := s.Options(w)
-	o.Notes = append(o.Notes, lists.Map(ofPipeline, words.Message.String)...)
+	o.Notes = append(o.Notes, ofPipeline...)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {
 		r.Only, err = pl.withoutRemoved(ctx, w, r.Only)

@@ -26,7 +26,7 @@ func (sl *Selector) addThrowawayOptions(o *planner.Options, stack record.StackID
 	if sl.declaresThrowaway(stack) {
 		o.Throwaway = true
 	} else if sl.Asked.Throwaway != "" {
-		o.Notes = append(o.Notes, words.ThrowawayMisses.With(sl.Asked.Throwaway, stack.Name).String())
+		o.Notes = append(o.Notes, words.ThrowawayMisses.With(sl.Asked.Throwaway, stack.Name))
 	}
 }
 

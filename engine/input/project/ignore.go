@@ -48,7 +48,7 @@ func (i Ignore) selects(id, construct, typ string) bool {
 
 // Check refuses a path that none of its resources has. It warns of a target that the template lacks, which is no error because
 // a condition may leave it out.
-func (all Ignores) Check(g *template.Graph) (warnings []string, err error) {
+func (all Ignores) Check(g *template.Graph) (warnings []words.Message, err error) {
 	return checkEntries(all, g, "ignored", misfit)
 }
 
@@ -56,7 +56,7 @@ func (all Ignores) Check(g *template.Graph) (warnings []string, err error) {
 type pathCheck func(schema *resource.Schema, path value.Path) (text, hint string)
 
 // checkEntries checks the entries of one key against a template. effect is what the key does to a path, such as "ignored".
-func checkEntries(all []Ignore, g *template.Graph, effect string, check pathCheck) (warnings []string, err error) {
+func checkEntries(all []Ignore, g *template.Graph, effect string, check pathCheck) (warnings []words.Message, err error) {
 	var problems template.Problems
 	for _, ignore := range all {
 		selected := slices.DeleteFunc(slices.Clone(g.Resources), func(r *template.Resource) bool {
@@ -65,13 +65,13 @@ func checkEntries(all []Ignore, g *template.Graph, effect string, check pathChec
 		if len(selected) > 0 {
 			problems = append(problems, ignore.checkPath(selected, check)...)
 		} else if warning := ignore.unmatched(g, effect); warning != "" {
-			warnings = append(warnings, warning)
+			warnings = append(warnings, words.EntryUnmatched.With(warning))
 		}
 	}
 	if len(problems) > 0 {
 		return nil, problems
 	}
-	return slices.Compact(warnings), nil
+	return slices.CompactFunc(warnings, words.Message.Equal), nil
 }
 
 // unmatched warns that a target selects nothing. An entry for every stack gets a warning only if it looks like a typing error.

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 )
 
 var serviceSchema = &resource.Schema{Type: "Test::Web::Service", Params: []resource.Field{
@@ -101,7 +102,7 @@ func TestAnIgnoreThatSelectsNothingIsNoted(t *testing.T) {
 		"ignore: {Database: Count}":                               "", // it may be in another stack
 	} {
 		warnings, err := ignoresOf(t, text).Check(g)
-		got := strings.Join(warnings, "\n")
+		got := words.Messages(warnings).String()
 		if err != nil || len(warnings) != min(len(want), 1) || !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, %v; want %q", text, got, err, want)
 		}

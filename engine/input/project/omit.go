@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 )
 
 // Omits are the paths under omit: that apply to one stack. The key has the shape of ignore:.
@@ -29,7 +30,7 @@ func (all Omits) For(id, construct string, schema *resource.Schema) []value.Path
 }
 
 // Check is like Ignores.Check, and also refuses a path that no update can omit.
-func (all Omits) Check(g *template.Graph) (warnings []string, err error) {
+func (all Omits) Check(g *template.Graph) (warnings []words.Message, err error) {
 	return checkEntries(all, g, "omitted", whyNotOmitted)
 }
 

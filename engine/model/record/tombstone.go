@@ -2,7 +2,6 @@ package record
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"reclaim/engine/model/resource"
@@ -21,7 +20,7 @@ type Tombstone struct {
 	Identity resource.Identity `json:"identity,omitzero"`
 	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
 	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
-	Why      string            `json:"why"`              // "deleted", or one of the constants below
+	Why      DropReason        `json:"why"`
 	Note     string            `json:"note,omitempty"`
 	Who      string            `json:"who"`
 	At       time.Time         `json:"at"`
@@ -45,6 +44,9 @@ type Tombstone struct {
 	MovedFrom   []Departure `json:"movedFrom,omitempty"`
 	DroppedFrom []Departure `json:"droppedFrom,omitempty"`
 
+	// Disowned is set if CloudFormation's stack gave the object up during a trial.
+	Disowned bool `json:"disowned,omitempty"`
+
 	// Transit is set while the resource moves between stacks.
 	Transit *Transit `json:"transit,omitempty"`
 }
@@ -62,21 +64,27 @@ func (t *Tombstone) Clone() Tombstone {
 	return c
 }
 
-// Values of Tombstone.Why that change how a tombstone is treated.
+// DropReason says why a record became a tombstone. The values are stored, so they must never change.
+type DropReason string
+
 const (
-	WhyRetained     = "retained"                 // a policy kept the object
-	WhyLetGo        = "abandoned"                // a person gave the object up (S18)
-	WhyNotChosen    = "not chosen"               // a recovery chose another candidate (S18)
-	WhyElsewhere    = "left in another checkout" // a local file, after a deploy from another checkout (S58)
-	WhyUnconfirmed  = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
-	WhyStoreLost    = "lost with its store"      // a rebuild cannot tell whether this resource exists (S59)
-	WhyAfterRestore = "newer than its store"     // a run after the time of a store restore recorded it (S59)
-	WhyNotFound     = "not found when given up"  // an uncertain create, which may still run late (S21)
-	WhyMoving       = "moving between stacks"    // it has a Transit
-	WhyHandedOver   = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated or renamed it
-	WhyLeftByExport = "left by an export"        // neither CloudFormation's stack nor a record has the object (S82)
-	WhyOldDefaultID = "old default ID"           // a handler replaced an ID that was a log stream's name, and got no Delete (S48)
-	WhyLate         = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
+	WhyDeleted          DropReason = "deleted"                  // the object was deleted, but a duplicate may exist or the delete may have failed
+	WhyDeletedAsDecided DropReason = "deleted as decided"       // a person chose the delete in a recovery
+	WhyLeftToExpire     DropReason = "left to expire"           // the object has no delete, and the service removes it later
+	WhyNoLongerOurs     DropReason = "not ours any more"        // the object has another owner
+	WhyRetained         DropReason = "retained"                 // a policy kept the object
+	WhyLetGo            DropReason = "abandoned"                // a person gave the object up (S18)
+	WhyNotChosen        DropReason = "not chosen"               // a recovery chose another candidate (S18)
+	WhyElsewhere        DropReason = "left in another checkout" // a local file, after a deploy from another checkout (S58)
+	WhyUnconfirmed      DropReason = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
+	WhyStoreLost        DropReason = "lost with its store"      // a rebuild cannot tell whether this resource exists (S59)
+	WhyAfterRestore     DropReason = "newer than its store"     // a run after the time of a store restore recorded it (S59)
+	WhyNotFound         DropReason = "not found when given up"  // an uncertain create, which may still run late (S21)
+	WhyMoving           DropReason = "moving between stacks"    // it has a Transit
+	WhyHandedOver       DropReason = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated or renamed it
+	WhyLeftByExport     DropReason = "left by an export"        // neither CloudFormation's stack nor a record has the object (S82)
+	WhyOldDefaultID     DropReason = "old default ID"           // a handler replaced an ID that was a log stream's name, and got no Delete (S48)
+	WhyLate             DropReason = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 
 // NoteUnanswered is the Note of a tombstone that remains only because a request may still run late.
@@ -134,7 +142,9 @@ func (t Tombstone) LetsGo(typ string, key resource.Key) bool {
 }
 
 // Deleted reports whether the record was dropped because its object was deleted.
-func (t Tombstone) Deleted() bool { return strings.HasPrefix(t.Why, "deleted") }
+func (t Tombstone) Deleted() bool {
+	return t.Why == WhyDeleted || t.Why == WhyDeletedAsDecided || t.Why == WhyUnconfirmed
+}
 
 // PlaceOf returns a tombstone's Place for a request of the record. in may be nil.
 func (r *Record) PlaceOf(in *Intent, s *resource.Schema) resource.Key {

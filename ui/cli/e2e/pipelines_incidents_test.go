@@ -53,11 +53,11 @@ func (p *cdkProject) undoRelease() {
 
 func (p *cdkProject) passRemovedGuard() {
 	p.job(0, "maintain", createStore)
-	write(p.t, p.repository, "reclaim.yaml", "guards: {Data: {never: {update: [Audit]}}}\n")
+	write(p.t, p.repository, "reclaim.yaml", "stacks: {Data: {never: {update: [Audit]}}}\n")
 	p.commitResources(logGroupJSON("Audit", "audit", 7))
 	p.planAndDeploy(0, nil)
 
-	write(p.t, p.repository, "reclaim.yaml", "guards: {Data: {never: {update: []}}}\n")
+	write(p.t, p.repository, "reclaim.yaml", "stacks: {Data: {never: {update: []}}}\n")
 	p.commitResources(logGroupJSON("Audit", "audit", 14))
 	log := p.planAndDeploy(4, nil)
 	p.planAndDeploy(0, inputs{"unguarded": p.printed(log, "--allow-unguarded", ",")})

@@ -27,6 +27,8 @@ type Change struct {
 
 	steps []value.Step // of Field.Path, with names for the items that have one
 	gaps  gaps
+
+	oldIsRecorded bool // Old comes from the record, because no read shows the property
 }
 
 // Changes lists what an item changes. For a create, these are all its settings.
@@ -259,6 +261,7 @@ func changeOf(f *diff.Field, steps []value.Step, g gaps) Change {
 	}
 	if f.Code == words.FieldChanged && IsSet(f.Recorded) && !IsSet(f.Observed) { // the diff is sound, so why no read shows it would only worry
 		c.Why = words.FieldFromRecord.With().String()
+		c.oldIsRecorded = true
 	}
 	switch f.Verdict {
 	case diff.Unverified:

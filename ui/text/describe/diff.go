@@ -71,7 +71,9 @@ func (d *differ) change(c Change) {
 		d.fold(1, words.Plural(len(following), "value follows ", "values follow ")+d.sources(following))
 	}
 	if c.Why != "" {
-		d.lines = append(d.lines, Line{Kind: Remark, Depth: len(d.open) + 1, Pieces: unmarked(c.Why)})
+		remark := Line{Kind: Remark, Depth: len(d.open) + 1, Pieces: unmarked(c.Why)}
+		remark.OnlyNamesSource = c.oldIsRecorded && !c.Drift
+		d.lines = append(d.lines, remark)
 	}
 }
 

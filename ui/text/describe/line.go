@@ -5,7 +5,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
 )
 
@@ -19,6 +18,9 @@ type Line struct {
 	Column int    // the width that Label is padded to, so that values line up
 	Pieces []Piece
 	Note   string // "all actions"
+
+	// OnlyNamesSource marks a remark that says no more than that the old value is the recorded one.
+	OnlyNamesSource bool
 }
 
 // LineKind says what a line holds.
@@ -105,11 +107,6 @@ func (l Line) Text(write func(Piece) string) string {
 		b.WriteString("  (" + l.Note + ")")
 	}
 	return b.String()
-}
-
-// OnlyNamesItsSource reports a remark that says no more than that the old value is the recorded one.
-func (l Line) OnlyNamesItsSource() bool {
-	return l.Kind == Remark && words.FieldFromRecord.IsSentence(l.Text(Piece.String))
 }
 
 // String is the whole line.

@@ -1,7 +1,6 @@
 package describe
 
 import (
-	"slices"
 	"strings"
 
 	"reclaim/engine/plan"
@@ -59,7 +58,7 @@ func (r *Review) parameters(p *plan.Plan, names []string) string {
 				assignments = append(assignments, plan.Assignments(p.Template.Parameters, []string{name}))
 			}
 		}
-		if o.origin == plan.FromLastDeploy && slices.ContainsFunc(p.Notes, words.ParametersImported.IsSentence) {
+		if o.origin == plan.FromLastDeploy && p.HasNote(words.ParametersImported) {
 			o.words = "from CloudFormation"
 		}
 		if len(assignments) > 0 {

@@ -159,15 +159,17 @@ func TestARevisionIsNotHiddenUnderAnotherConstruct(t *testing.T) {
 }
 
 func TestWhatIsNoNewsTakesOneLine(t *testing.T) {
-	notes := []string{words.NoRefresh.With().String(), words.AssemblyWarning.With("Api/Fn", "old runtime").String(), "a second one exists"}
+	notes := words.Messages{words.NoRefresh.With(), words.AssemblyWarning.With("Api/Fn", "old runtime"), words.SecondOne.With("Jobs")}
 	stack := func(path string, a action.Kind) plan.Entry {
-		return plan.Entry{Path: path, Plan: &plan.Plan{Verb: plan.VerbDeploy, Notes: notes, Items: []plan.Item{construct("Fn", "Lambda::Function", a)}}}
+		p := &plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{construct("Fn", "Lambda::Function", a)}}
+		p.Note(notes...)
+		return plan.Entry{Path: path, Plan: p}
 	}
 	r := NewReview(PlanSet{Plans: plan.Bundle{stack("Data", action.Noop), stack("Api", action.Update), stack("Jobs", action.Noop)}})
 	if got, want := r.Rest(r.NotesOf(Repeats)), "no changes in Data, Jobs; did not check for drift; 1 CDK warning"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
-	if news := r.NotesOf(News); len(news) != 1 || r.Sentence(news[0]) != notes[2] {
+	if news := r.NotesOf(News); len(news) != 1 || r.Sentence(news[0]) != notes[2].String() {
 		t.Errorf("the news are %+v", news)
 	}
 }
@@ -178,12 +180,13 @@ func TestWarningsLeadTheNotesAndAMissingBootstrapIsQuiet(t *testing.T) {
 		words.StageStaysBehind.With("Deployment", "Fn"),
 		words.RouteStaysServed.With("Method", "Deployment"),
 	} {
-		notes := []string{words.NoBootstrap.With().String(), "a second one exists", warning.String()}
-		r := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Notes: notes}))
-		if news := r.NotesOf(News); len(news) != 2 || news[0].Text != notes[2] || !news[0].Warns || news[1].Warns {
+		p := &plan.Plan{Verb: plan.VerbDeploy}
+		p.Note(words.NoBootstrap.With(), words.SecondOne.With("Jobs"), warning)
+		r := NewReview(Alone(p))
+		if news := r.NotesOf(News); len(news) != 2 || news[0].Text != p.Notes[2] || !news[0].Warns || news[1].Warns {
 			t.Errorf("the news are %+v", news)
 		}
-		if quiet := r.NotesOf(Explains); len(quiet) != 1 || quiet[0].Text != notes[0] || !quiet[0].Minor {
+		if quiet := r.NotesOf(Explains); len(quiet) != 1 || quiet[0].Text != p.Notes[0] || !quiet[0].Minor {
 			t.Errorf("the quiet notes are %+v", quiet)
 		}
 	}

@@ -94,7 +94,8 @@ func (f following) causesOf(e *Entry) (ids []string) {
 
 // onlyRecordsDependencies reports whether all that happens to a resource is that its record gets other dependencies.
 func onlyRecordsDependencies(it *plan.Item) bool {
-	return it.Action == action.Update && it.Detail == words.NotedOnly.With(words.ItsDependencies.With()).String()
+	onlyReason := len(it.Why) == 1 && it.Why[0].Equal(words.NotedOnly.With(words.ItsDependencies.With()))
+	return it.Action == action.Update && onlyReason
 }
 
 // changedDependencies returns the IDs of an item's dependencies that come or go. For example, the CDK makes a function depend on its

@@ -27,22 +27,23 @@ type Note struct {
 	// Warns is set if it says that the deploy may break something, or leaves a deleted route in service.
 	Warns bool
 
+	code  words.Code
 	short string   // of one that repeats; "" if it is only counted
 	paths []string // of the stacks that have it
 }
 
 // IsAppWarning reports whether the note is a warning of the CDK app about one of its constructs.
-func (n Note) IsAppWarning() bool { return words.AssemblyWarning.IsSentence(n.Text) }
+func (n Note) IsAppWarning() bool { return n.code == words.AssemblyWarning }
 
 // IsAboutUploads reports whether the note only announces the upload of assets.
-func (n Note) IsAboutUploads() bool { return words.AssetsToUpload.IsSentence(n.Text) }
+func (n Note) IsAboutUploads() bool { return n.code == words.AssetsToUpload }
 
 // ListsKeptParameters reports whether the note lists the parameters that keep their values, which is no change.
 func (n Note) ListsKeptParameters() bool {
-	return words.ParametersKept.IsSentence(n.Text) || words.ParametersImported.IsSentence(n.Text)
+	return n.code == words.ParametersKept || n.code == words.ParametersImported
 }
 
-// quietNotes are the notes that are no news. Plans store their notes as sentences, so they are known by those.
+// quietNotes are the notes that are no news.
 var quietNotes = []struct {
 	code  words.Code
 	kind  NoteKind
@@ -72,17 +73,16 @@ var (
 	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed}
 )
 
-func (r *Review) newNote(s *Stack, text string) Note {
-	note := Note{Stack: s, Text: s.Names.In(text), paths: []string{s.Path}}
+func (r *Review) newNote(s *Stack, text string, code words.Code) Note {
+	note := Note{Stack: s, Text: s.Names.In(text), code: code, paths: []string{s.Path}}
 	for _, quiet := range quietNotes {
-		if quiet.code.IsSentence(text) {
+		if quiet.code == code {
 			note.Kind = quiet.kind
 			note.short = quiet.short
 		}
 	}
-	isItsCode := func(code words.Code) bool { return code.IsSentence(text) }
-	note.Minor = slices.ContainsFunc(minorNotes, isItsCode)
-	note.Warns = slices.ContainsFunc(warningNotes, isItsCode)
+	note.Minor = slices.Contains(minorNotes, code)
+	note.Warns = slices.Contains(warningNotes, code)
 	// A first plan repeats nothing yet, and before a destroy it matters again that a stack is throwaway.
 	isRelease := r.Size.Edits > 0 || r.Size.Resources == 0
 	if note.Kind == Repeats && !isRelease {
@@ -101,14 +101,14 @@ func (r *Review) notes() (notes []Note) {
 	}
 	at := map[string]int{}
 	for _, s := range r.Stacks {
-		for _, text := range s.Plan.Notes {
+		for n, text := range s.Plan.Notes {
 			if i, seen := at[text]; seen {
 				notes[i].Stack = nil
 				notes[i].paths = append(notes[i].paths, s.Path)
 				continue
 			}
 			at[text] = len(notes)
-			notes = append(notes, r.newNote(s, text))
+			notes = append(notes, r.newNote(s, text, s.Plan.NoteCodes[n]))
 		}
 	}
 	r.foldTrialNotes(notes)
@@ -120,12 +120,12 @@ func (r *Review) notes() (notes []Note) {
 // foldTrialNotes only names the stacks on trial, unless all notes are asked for. Except in a release, the first keeps its long note.
 func (r *Review) foldTrialNotes(notes []Note) {
 	ofTrials := lists.Where(notes, func(n *Note) bool {
-		isOfTrial := words.ImportUnfinished.IsSentence(n.Text) || words.TrialEnds.IsSentence(n.Text)
+		isOfTrial := n.code == words.ImportUnfinished || n.code == words.TrialEnds
 		return isOfTrial && n.Stack != nil
 	})
 	paths := lists.Map(ofTrials, func(n *Note) string { return n.Stack.Path })
 	for i, n := range ofTrials {
-		endsTrial := words.TrialEnds.IsSentence(n.Text)
+		endsTrial := n.code == words.TrialEnds
 		isOfRelease := r.Size.Resources > 0 && !endsTrial
 		if i == 0 && !isOfRelease {
 			continue
@@ -148,7 +148,7 @@ func (r *Review) Sentence(n Note) string {
 	if n.ListsKeptParameters() && len(n.paths) < len(r.Stacks) { // The others may keep other values.
 		return words.Some(n.paths, 4) + ": " + n.Text
 	}
-	namesItsPlace := n.IsAppWarning() || words.LeaveAlready.IsSentence(n.Text)
+	namesItsPlace := n.IsAppWarning() || n.code == words.LeaveAlready
 	if n.Stack == nil || !r.Several() || namesItsPlace {
 		return n.Text
 	}
