@@ -37,7 +37,7 @@ func (w *walker) leftExactEcho(f *resource.Field, want, then, read value.Value) 
 
 // itemLeftExactEcho is leftExactEcho for one item of a list, which may have any position in the echo and in the read.
 func (w *walker) itemLeftExactEcho(f *resource.Field, want value.Value, then, read []value.Value) bool {
-	i := w.findShown(f, want, then)
+	i := w.findEcho(f, want, then)
 	return i >= 0 && !slices.ContainsFunc(read, func(item value.Value) bool {
 		return w.mayShow(f, want, item) && !w.leftExactEcho(f, want, then[i], item)
 	})

@@ -69,15 +69,26 @@ func (p place) itemEchoes() (paired, gone []value.Value) {
 	return items[:n], items[n:]
 }
 
-// echoOfItem returns the echo of an item that the template declares. If the item has changed so much that its read was
-// taken for a new item, the deployed item finds the echo.
+// findEcho is findShown for the items of an echo. An echo has only the hash of a string that the service respelled, so
+// the most similar item serves if none matches.
+func (w *walker) findEcho(item *resource.Field, declared value.Value, echoes []value.Value) int {
+	if i := w.findShown(item, declared, echoes); i >= 0 {
+		return i
+	}
+	return mostSimilar(echoes, declared)
+}
+
+// echoOfItem returns the echo of an item that the template declares. That is normally the echo of the item's read. But
+// if the item has changed beyond recognition, or another item has taken its position, its echo is among those that the
+// read no longer has.
 func (w *walker) echoOfItem(list, item place) value.Value {
-	if item.then.IsSet() || item.last.IsNil() {
+	_, gone := list.itemEchoes()
+	if len(gone) == 0 || item.last.IsNil() || w.mayShow(item.f, item.last, item.then) {
 		return item.then
 	}
-	_, gone := list.itemEchoes()
-	if i := w.findShown(item.f, item.last, gone); i >= 0 {
-		return w.echo.align(item.f, gone[i], item.read)
+	candidates := append([]value.Value{item.then}, gone...)
+	if i := w.findEcho(item.f, item.last, candidates); i > 0 {
+		return w.echo.align(item.f, unaligned(candidates[i]), item.read)
 	}
-	return value.Value{}
+	return item.then
 }
