@@ -193,6 +193,9 @@ func (s *Subject) planForcedDeployment(it *plan.Item) {
 		it.Block(verdict.Unsupported, words.CannotDo.With(err))
 		return
 	}
+	if len(it.SideEffects) == 0 { // Otherwise the calls for the edits have listed the omitted values.
+		s.noteOmitted(it, preview.omitted)
+	}
 	it.Calls = preview.names
 	it.StartsWork = true
 	it.Also(words.ForcesDeployment.With())
