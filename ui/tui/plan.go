@@ -94,7 +94,9 @@ func (s *planScreen) tick() {
 }
 
 func (s *stackPlan) hasTicksByHand() bool {
-	return s.plan.Any(func(it *plan.Item) bool { return (s.ticked[it] && !s.startsTicked(it)) || s.mayReplace[it] })
+	return s.plan.Any(func(it *plan.Item) bool {
+		return (s.ticked[it] && !s.startsTicked(it)) || s.mayReplace[it] || s.acceptsFailure[it]
+	})
 }
 
 // pollSince keeps the review up to date with what others deploy.

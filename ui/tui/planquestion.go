@@ -104,6 +104,7 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 	}
 	for _, st := range sending {
 		q.dangers = append(q.dangers, st.splitWarning()...)
+		q.dangers = append(q.dangers, st.acceptedFailures()...)
 		if st.onlyOutputs {
 			q.dangers.Section(s.whole.Qualified(st.outline, "OUTPUTS"), outputText(st.plan.Outputs))
 		}

@@ -172,6 +172,7 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 			s.declined[it] = true
 		}
 		s.mayReplace[it] = on && s.mayReplace[it]
+		s.acceptsFailure[it] = on && s.acceptsFailure[it]
 		s.chosen[it] = on && s.chosen[it]
 	}
 	s.ticksChanged()
@@ -252,13 +253,16 @@ func sameChange(a, b *plan.Item) bool {
 	})
 }
 
-// waysOut are the numbered choices for a name that is taken, or for a change that may need a replacement.
+// waysOut are the numbered choices for a name that is taken, a failed request, or a change that may need a replacement.
 func (s *stackPlan) waysOut(it *plan.Item) []choice {
 	if s.whole.IsForecast() {
 		return nil
 	}
 	if len(it.LooksMoved) > 0 {
 		return s.moveChoices(it)
+	}
+	if it.MayAcceptFailure() && s.plan.Verb == plan.VerbDeploy {
+		return s.failureChoices(it)
 	}
 	if it.ReplacementGrants() != nil {
 		return s.replacementChoices(it)
@@ -283,6 +287,7 @@ func (s *stackPlan) waysOut(it *plan.Item) []choice {
 func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 	allow := func(on bool) {
 		s.mayReplace[it] = on
+		s.acceptsFailure[it] = false
 		s.setTicks([]*plan.Item{it}, on || s.ticked[it])
 	}
 	return []choice{
@@ -316,5 +321,5 @@ func (s *stackPlan) replacementCost(it *plan.Item) string {
 
 // chosenRows returns what D would send of the stack.
 func (s *stackPlan) chosenRows() runner.Ticked {
-	return runner.Ticked{Step: s.step, Items: s.selection.Ready, MayReplace: s.mayReplace}
+	return runner.Ticked{Step: s.step, Items: s.selection.Ready, MayReplace: s.mayReplace, AcceptsFailure: s.acceptsFailure}
 }

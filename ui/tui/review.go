@@ -43,6 +43,8 @@ type review struct {
 
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
 	changesAccess bool
+
+	acceptsFailure map[*plan.Item]bool // see failureChoices
 }
 
 func itemID(it *plan.Item) string { return it.ID }
@@ -86,6 +88,8 @@ func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, re
 		mayReplace: map[*plan.Item]bool{},
 		byRename:   map[*plan.Item]bool{},
 		was:        map[*plan.Item]string{},
+
+		acceptsFailure: map[*plan.Item]bool{},
 	}
 	for i := range records {
 		if records[i].Current() {

@@ -165,6 +165,8 @@ type Ticked struct {
 	Step       *prepare.Step
 	Items      []*plan.Item
 	MayReplace map[*plan.Item]bool // allowed in case it turns out to be needed
+	// AcceptsFailure has the items that count as deployed even if their last request has failed.
+	AcceptsFailure map[*plan.Item]bool
 }
 
 // Approvals gives each ticked item what its row has shown.
@@ -173,6 +175,9 @@ func (t Ticked) Approvals() []plan.Approval {
 		grants := slices.Clone(it.Needs)
 		if t.MayReplace[it] {
 			grants = append(grants, it.ReplacementGrants()...)
+		}
+		if t.AcceptsFailure[it] {
+			grants = append(grants, plan.GrantReclaim)
 		}
 		return plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants}
 	})

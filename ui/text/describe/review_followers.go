@@ -166,7 +166,7 @@ func mayBeFolded(e *Entry) bool {
 	it := e.Item()
 	mayDestroy := it.Loss != "" || it.MayBeReplaced()
 	hasOwnRisk := e.broad || mayDestroy || reachesFurther(it)
-	hasOwnNews := hasForecastNews(it) || e.Unreadable > 0 || makesSecondOne(it)
+	hasOwnNews := hasForecastNews(it) || e.Unreadable > 0 || makesSecondOne(it) || it.MayAcceptFailure()
 	switch {
 	case hasOwnRisk, hasOwnNews:
 		return false

@@ -1,0 +1,46 @@
+package tui
+
+import (
+	"reclaim/engine/plan"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// failureChoices are the choices for a resource whose last request has failed or may have failed. Only the user's own
+// choice accepts the failure: a ticked row does not, and the choice is not saved (S88).
+func (s *stackPlan) failureChoices(it *plan.Item) []choice {
+	choose := func(accepts bool) {
+		s.acceptsFailure[it] = accepts
+		s.mayReplace[it] = false
+		s.setTicks([]*plan.Item{it}, accepts || s.ticked[it])
+	}
+	isDefault := !s.acceptsFailure[it] && !s.mayReplace[it]
+	first := choice{number: 1, name: "as planned", effect: "only a success counts as deployed", chosen: isDefault,
+		do: func() { choose(false) }}
+	if it.CannotRetry() {
+		first.effect = "it ends as blocked"
+	}
+	choices := []choice{first}
+	if it.ReplacementGrants() != nil {
+		choices = append(choices, s.replacementChoices(it)[1:]...)
+	}
+	accept := choice{number: len(choices) + 1, name: "accept it", effect: "only if you have checked that it works", risky: true,
+		chosen: s.acceptsFailure[it], do: func() { choose(true) }}
+	if needsName(it) { // Accepting also ticks the row.
+		accept.do = func() {
+			s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), func() { choose(true) })
+		}
+	}
+	return append(choices, accept)
+}
+
+// acceptedFailures lists the resources that the run would count as deployed although their requests have failed.
+func (s *stackPlan) acceptedFailures() (out widget.Text) {
+	accepted := s.itemsWhere(func(it *plan.Item) bool { return s.acceptsFailure[it] && s.sends(it) })
+	var lines widget.Text
+	for _, it := range accepted {
+		entry(&lines, theme.Warn, s.outline.Entry(it).Sign, s.qualified(it), "counts as deployed despite a failed request")
+	}
+	titled(&out, theme.Warn, "FAILURE ACCEPTED", len(accepted), lines)
+	return out
+}
