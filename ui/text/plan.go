@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -218,7 +220,10 @@ func (r review) startedByYes() (started []*describe.Stack) {
 		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
 	}
 	importerStays := slices.ContainsFunc(r.Stacks, staysBehind)
-	wouldBeRefused := r.Refused || r.failsWhole || importerStays
+	_, splitsMove := runner.UnansweredMove(r.Plans, func(stack record.StackID, it *plan.Item) bool {
+		return slices.ContainsFunc(r.Stacks, func(s *describe.Stack) bool { return s.Plan.Stack == stack && r.approved(s, it) })
+	})
+	wouldBeRefused := r.Refused || r.failsWhole || importerStays || splitsMove
 	if wouldBeRefused || r.yesOnlyLetsGo() {
 		return nil
 	}

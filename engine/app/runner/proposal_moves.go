@@ -1,6 +1,8 @@
 package runner
 
 import (
+	"slices"
+
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -9,30 +11,34 @@ import (
 	"reclaim/engine/words"
 )
 
-// checkMovesAnswered refuses to create a resource that may have moved from another stack of the plan set, unless that
-// stack's delete is approved. Within one stack the create just waits, but no run sees the approvals of another (S67).
+// checkMovesAnswered refuses a proposal with an UnansweredMove.
 func (p *Proposal) checkMovesAnswered() error {
-	for _, part := range p.Parts {
-		for _, s := range lists.Filter(part.Plan.Suggestions(), plan.Suggestion.BetweenStacks) {
-			it := part.Plan.Item(s.To.ID, 0)
-			creates := s.To.Stack == part.Plan.Stack.Name && it != nil && it.Action == action.Create
-			source := record.StackID{Name: s.From.Stack, Scope: part.Plan.Stack.Scope}
-			if creates && p.approves(part.Plan.Stack, it) && p.leavesOutDelete(source, s.From.ID) {
-				return workspace.BlockedBy(words.MoveUnanswered.With(s.Typed.From, s.Typed.To))
-			}
-		}
+	if move, found := UnansweredMove(p.PlanSet.Selected(), p.approves); found {
+		return workspace.BlockedBy(words.MoveUnanswered.With(move.From, move.To))
 	}
 	return nil
 }
 
-// leavesOutDelete reports whether a selected plan deletes a resource, and that delete is not approved.
-func (p *Proposal) leavesOutDelete(stack record.StackID, id string) bool {
-	for _, e := range p.PlanSet.Selected() {
-		if it := e.Plan.Item(id, 0); e.Plan.Stack == stack && it != nil {
-			return it.DeletesObject() && !p.approves(stack, it)
+// UnansweredMove returns a suspected move between two of the plans, if its create is approved and its delete is not.
+// Within one stack the create just waits, but no run sees the approvals of another, so nothing may start (S67).
+func UnansweredMove(plans plan.Bundle, approves func(record.StackID, *plan.Item) bool) (_ record.Move, found bool) {
+	leavesOutDelete := func(stack record.StackID, id string) bool {
+		return slices.ContainsFunc(plans, func(e plan.Entry) bool {
+			it := e.Plan.Item(id, 0)
+			return e.Plan.Stack == stack && it != nil && it.DeletesObject() && !approves(stack, it)
+		})
+	}
+	for _, e := range plans {
+		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.Action == action.Create }) {
+			for _, s := range lists.Filter(it.LooksMoved, plan.Suggestion.BetweenStacks) {
+				source := record.StackID{Name: s.From.Stack, Scope: e.Plan.Stack.Scope}
+				if approves(e.Plan.Stack, it) && leavesOutDelete(source, s.From.ID) {
+					return s.Typed, true
+				}
+			}
 		}
 	}
-	return false
+	return record.Move{}, false
 }
 
 func (p *Proposal) approves(stack record.StackID, it *plan.Item) bool {
