@@ -2,8 +2,12 @@ package describe
 
 import (
 	"encoding/base64"
+	"fmt"
+	"reflect"
+	"strings"
 	"testing"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 )
@@ -31,5 +35,21 @@ func TestPrivateValuesAreMaskedInEveryForm(t *testing.T) {
 		if got, want := mask.value(c.in).Parts()[0].Text, c.want.Parts()[0].Text; got != want {
 			t.Errorf("%s: got %q, want %q", name, got, want)
 		}
+	}
+}
+
+// A value that is added to diff.Field must be added to the mask, or a comment would publish it.
+func TestEveryValueOfAFieldIsMasked(t *testing.T) {
+	key := value.Of("swordfish")
+	var field diff.Field
+	members := reflect.ValueOf(&field).Elem()
+	for i := range members.NumField() {
+		if members.Field(i).Type() == reflect.TypeOf(key) {
+			members.Field(i).Set(reflect.ValueOf(key))
+		}
+	}
+	mask := newParameterMask(plan.Bundle{{Plan: &plan.Plan{Template: plan.TemplateRef{FormerPrivate: value.Map{"Key": key}}}}})
+	if masked := fmt.Sprintf("%+v", mask.field(field)); strings.Contains(masked, "swordfish") {
+		t.Errorf("the field still has the value: %s", masked)
 	}
 }
