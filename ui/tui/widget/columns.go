@@ -165,8 +165,8 @@ func (c columns) head(r *Row) Line {
 	return L(spans...)
 }
 
-// oneWord is the least room that an aside leaves to a row's text.
-const oneWord = 5
+// leastText is the least room that an aside leaves to a row's text.
+const leastText = 4
 
 // beside lays out a row's text, with its aside and the sign of its fold at the right edge. rest is for further lines.
 func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest string) {
@@ -176,7 +176,7 @@ func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest strin
 	if left(aside) < Width(r.Text) && !cutAnyway {
 		aside = r.Aside.Short
 	}
-	if left(aside) < min(Width(r.Text), oneWord) { // The text says what happens, so it matters more.
+	if left(aside) < min(Width(r.Text), leastText) { // The text says what happens, so it matters more.
 		aside = ""
 	}
 	width := left(aside)
