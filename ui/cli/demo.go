@@ -31,6 +31,9 @@ Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
 // demoStack is the template that the demo deploys.
 const demoStack = "checkout.yaml"
 
+// demoDelayScale shortens the simulated cloud's delays, because the user waits for three deploys before the tour begins.
+const demoDelayScale = 0.1
+
 // demoRun is the demo's folder and its simulated cloud.
 type demoRun struct {
 	dir, self string
@@ -130,7 +133,7 @@ func (s *session) prepareDemo(dir string) (*demoRun, error) {
 	if err := cmp.Or(err, os.MkdirAll(dir, 0o755)); err != nil {
 		return nil, err
 	}
-	cloud, err := s.Sim(SimOptions{Address: anyPort, Region: simRegion, StateFile: filepath.Join(dir, "cloud.json"), DelayScale: 1})
+	cloud, err := s.Sim(SimOptions{Address: anyPort, Region: simRegion, StateFile: filepath.Join(dir, "cloud.json"), DelayScale: demoDelayScale})
 	return &demoRun{dir, self, cloud}, err
 }
 
