@@ -75,8 +75,8 @@ func TestACandidateOfAnotherRecordIsRuledOut(t *testing.T) {
 	w.killed(text, sending("Twin"))
 	w.elapse()
 	w.wantRow("Twin", "14")
-	if got := strikes(w.findings()["Twin"]); got[has] != "a" {
-		t.Errorf("the strikes are %v", got)
+	if got := w.findings()["Twin"].Candidates; len(got) > 0 {
+		t.Errorf("the candidates are %v", got)
 	}
 	f := w.entered("Twin", has)
 	if _, adopt := f.Option(action.Adopt, has); f.Row != "a" || f.Verdict != verdict.Foreign || adopt {

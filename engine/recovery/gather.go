@@ -222,8 +222,8 @@ func sameParent(e *Evidence, o record.Record) bool {
 	})
 }
 
-// findClaims finds the other records that claim what was found. If the service assigns the ID, they include the other
-// generations of this resource. Otherwise a generation at the same key is the one being replaced: see ReplacedVersion.
+// findClaims finds the other records that claim what was found. If the service assigns the ID, they include the later
+// generations of this resource. An earlier generation is ruled out as a ReplacedVersion instead.
 func findClaims(v record.View, e *Evidence) error {
 	e.Claims = map[string]record.Record{}
 	keys := slices.Clone(e.Unread)
@@ -236,8 +236,8 @@ func findClaims(v record.View, e *Evidence) error {
 			return err
 		}
 		isOtherResource := by.Stack != e.Record.Stack || by.ID != e.Record.ID
-		isOtherGeneration := by.Gen != e.Record.Gen && e.Schema.Identity == resource.Assigned
-		if ok && (isOtherResource || isOtherGeneration) {
+		isLaterGeneration := by.Gen > e.Record.Gen && e.Schema.Identity == resource.Assigned
+		if ok && (isOtherResource || isLaterGeneration) {
 			e.Claims[e.Schema.Physical(key)] = by
 		}
 	}

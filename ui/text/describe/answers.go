@@ -33,7 +33,7 @@ var answerOrder = []action.Kind{
 // A choice among several objects keeps its own line.
 func AnswerLines(answers []Answered) []AnswerLine {
 	onlyRecorded := func(a Answered) bool {
-		return a.Option.Choice == action.Reclaim && a.Option.Call == recovery.NoCall && len(a.Finding.Candidates) < 2
+		return a.Option.Choice == action.Reclaim && a.Option.Call == recovery.NoCall && len(Contenders(a.Finding)) < 2
 	}
 	changing := slices.DeleteFunc(slices.Clone(answers), onlyRecorded)
 	slices.SortStableFunc(changing, func(a, b Answered) int {
@@ -88,7 +88,7 @@ func answerLine(a Answered) AnswerLine {
 		}
 	}
 	chosen := slices.IndexFunc(f.Candidates, func(c recovery.Candidate) bool { return c.Physical == o.Physical })
-	if len(f.Candidates) > 1 && chosen >= 0 {
+	if len(Contenders(f)) > 1 && chosen >= 0 {
 		l.Name += fmt.Sprintf(" no. %d", f.Candidates[chosen].N)
 	}
 	return l
