@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// CarriedBy returns the records whose objects keep a link from being taken apart: see resource.Schema.Carries.
-// objectOf gives what is known of a record's object, or nil if there is none.
+// CarriedBy returns the records whose objects prevent a link from being detached (see resource.Schema.Carries). A link
+// is a resource that connects two others, such as a gateway attachment. objectOf returns a record's object, or nil if
+// the record has none.
 func (s *Stack) CarriedBy(cloud resource.Cloud, link *record.Record, objectOf func(*record.Record) *resource.Observation) []record.Ref {
 	p, known := cloud.Provider(link.Type)
 	if !known || p.Schema().Carries == nil || objectOf(link) == nil {
@@ -34,7 +35,7 @@ func (s *Stack) CarriedBy(cloud resource.Cloud, link *record.Record, objectOf fu
 	return carried
 }
 
-// RecordedObject returns a record's object as far as the record knows it.
+// RecordedObject builds an observation from a record's params and outputs, without reading AWS.
 func RecordedObject(r *record.Record) *resource.Observation {
 	return &resource.Observation{Params: SentParams(r), Output: r.Output}
 }

@@ -5,9 +5,9 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Respell brings what an earlier release recorded into the form that its type has today, such as a rule's protocol 6 into tcp.
-// A template is given that form too, so the old one would count as an edit. The store follows with the record's next write.
-// It changes the records in place, so call it right after Read.
+// Respell normalizes the values that an earlier version of Reclaim recorded, such as a rule's protocol 6 into tcp.
+// Template values are normalized too, so the old form would look like an edit. The store is updated when the record is
+// next written. Respell modifies the records in place, so call it right after Read.
 func (s *Stack) Respell(provider func(typ string) (resource.Provider, bool)) {
 	for r := range s.All {
 		p, supported := provider(r.Type)
@@ -21,8 +21,9 @@ func (s *Stack) Respell(provider func(typ string) (resource.Provider, bool)) {
 	}
 }
 
-// respelled only rewrites values. It adds none and drops none, since a record may have just a part of the params. A value also stays if
-// normalize has lost one of its hashes, because it cannot have known what that stands for.
+// respelled returns the recorded params with normalized values. It adds and drops no params, because a record may
+// contain only some of them. It keeps a value if normalizing changes its number of hashed secrets, because normalize
+// cannot know what a hash stands for.
 func respelled(recorded value.Map, normalize func(value.Map) value.Map) value.Map {
 	if len(recorded) == 0 {
 		return recorded

@@ -13,44 +13,45 @@ import (
 type FateKind int
 
 const (
-	Unknown    FateKind = iota // The store knows nothing of it. That is no proof of a delete.
+	Unknown    FateKind = iota // The store has no trace of the object, which does not prove a delete.
 	Here                       // Its record is at this address.
 	Moved                      // Its record is at another address.
-	Retained                   // A policy has kept it, and it has a note.
-	LetGo                      // A person gave it up. It has a note, unless the record was forgotten.
-	Deleted                    // The journal has its delete.
-	CannotTell                 // It has left for a stack that cannot be read, or its move is unfinished.
-	HandedOver                 // It has moved to another stack, which CloudFormation has now.
+	Retained                   // A Retain policy kept the object, which has a tombstone.
+	LetGo                      // The user stopped managing it. It has a tombstone, unless the record was forgotten.
+	Deleted                    // The journal shows that the object was deleted.
+	CannotTell                 // It moved to a stack that cannot be read, or its move is unfinished.
+	HandedOver                 // It moved to another stack, which CloudFormation now manages.
 )
 
 // Fate is what became of the object that a stack had under a logical ID.
 type Fate struct {
 	Kind   FateKind
-	Record *record.Record    // of Here and Moved; that of HandedOver has only the address, type and key
-	Note   *record.Tombstone // of Retained and LetGo; it may belong to another stack
-	Run    string            // the run with which it left the address, if that is known
-	// Undone is set if that run is among those that the history was asked to look behind.
+	Record *record.Record    // set for Here and Moved; for HandedOver, only the address, type and key are set
+	Note   *record.Tombstone // set for Retained and LetGo; the tombstone may belong to another stack
+	Run    string            // the run that moved or dropped the record, if known
+	// Undone is set if Run is one of the undone runs that were passed to ReadHistory.
 	Undone bool
 }
 
-// History answers "what became of it?" from the records, notes and moves of all stacks in a scope. A missing record alone says
-// nothing, so whoever would call an object deleted, or create it again, asks here (S72).
+// History determines what happened to a resource, from the records, tombstones and moves of all stacks in a scope. A
+// missing record does not prove a delete, so callers must check the history before they report an object as deleted or
+// create it again (S72).
 type History struct {
 	stack  *Stack
 	undone map[string]int // the position of each run
 
-	traces   map[string][]Fate      // by ID: the objects that have ever left it
-	earlier  map[string]Fate        // by ID: the object that had it before the undone runs, if it has left since
-	lastStep map[string]record.Step // by ID; only read where it matters
-	retained []*record.Tombstone    // of all stacks
+	traces   map[string][]Fate      // by logical ID: the objects that were ever moved or dropped from that ID
+	earlier  map[string]Fate        // by logical ID: its original object, if an undone run moved or dropped it
+	lastStep map[string]record.Step // by logical ID; only loaded if undone or unread is set
+	retained []*record.Tombstone    // the tombstones of retained objects, in all stacks
 	trials   []*record.Tombstone    // see LeftByTrials
-	unread   bool                   // another stack may have records or notes that are not known
+	unread   bool                   // some records or tombstones of another stack could not be read
 
-	runs map[record.StackID][]record.Execution // only of the stacks whose notes need them
+	runs map[record.StackID][]record.Execution // loaded only where needed to interpret a tombstone
 }
 
-// ReadHistory reads what the stack's records do not tell. undone are the runs since an earlier deploy, oldest first. With them,
-// the answers are about the objects of that deploy.
+// ReadHistory loads the tombstones, runs and journal steps that a History needs. undone lists the runs since an earlier
+// deploy, oldest first. If undone is not empty, the history describes the objects of that deploy.
 func ReadHistory(ctx context.Context, st record.Store, s *Stack, undone []string) (*History, error) {
 	h := &History{stack: s, undone: map[string]int{}, traces: map[string][]Fate{}, earlier: map[string]Fate{}, unread: s.OthersBad}
 	h.runs = map[record.StackID][]record.Execution{}
@@ -94,7 +95,8 @@ func (h *History) read(v record.View) error {
 	return h.readHandovers(v, notes)
 }
 
-// readRuns reads a stack's runs once. Without them its notes still hold, so a damaged stack does not stop the plans of others.
+// readRuns loads and caches a stack's runs. It ignores damaged runs, because the stack's tombstones are valid without
+// them, and one damaged stack must not stop the plans of others.
 func (h *History) readRuns(v record.View, stack record.StackID) (err error) {
 	if _, isRead := h.runs[stack]; !isRead {
 		h.runs[stack], err = v.Executions(stack)
@@ -102,12 +104,13 @@ func (h *History) readRuns(v record.View, stack record.StackID) (err error) {
 	return record.SkipDamaged(err)
 }
 
-// KeptByTrial reports whether an object was retained by the end of a trial, in whichever stack had it by then.
+// KeptByTrial reports whether an object was retained by the run that ended its stack's trial.
 func (h *History) KeptByTrial(f Fate) bool {
 	return f.Kind == Retained && record.EndsTrial(h.runs[f.Note.Stack], f.Note.DroppedBy())
 }
 
-// readHandovers takes in the notes of what was left to CloudFormation. Those are never dropped, so later runs say whether they hold.
+// readHandovers indexes the tombstones of objects that were exported or returned to CloudFormation. Such tombstones are
+// never dropped, so the stack's later runs determine whether they still apply.
 func (h *History) readHandovers(v record.View, notes []record.Tombstone) error {
 	for i := range notes {
 		note := &notes[i]
@@ -120,7 +123,7 @@ func (h *History) readHandovers(v record.View, notes []record.Tombstone) error {
 		var isBack, isRedeployed bool
 		for _, run := range h.runs[note.Stack] {
 			if run.Began.After(note.At) {
-				isBack = isBack || (run.EndsImport() && run.Verb == record.VerbLetGo) // The end of a trial leaves it there.
+				isBack = isBack || (run.EndsImport() && run.Verb == record.VerbLetGo) // Only a finished import counts.
 				isRedeployed = isRedeployed || run.DeploysAll()
 			}
 		}
@@ -135,11 +138,11 @@ func (h *History) readHandovers(v record.View, notes []record.Tombstone) error {
 	return nil
 }
 
-// LeftByTrials returns the notes of the objects that may still have what an ended trial has deployed, in all stacks of the scope.
-// No record tells that, since an import records the values of CloudFormation's template.
+// LeftByTrials returns the tombstones, from all stacks in the scope, of objects that may still have values deployed by
+// an ended trial. Records do not show those values, because an import records the values of CloudFormation's template.
 func (h *History) LeftByTrials() []*record.Tombstone { return h.trials }
 
-// otherNotes returns the notes of the other stacks in the scope.
+// otherNotes returns the tombstones of the other stacks in the scope.
 func (h *History) otherNotes(v record.View) (notes []record.Tombstone, _ error) {
 	stacks, err := v.Stacks()
 	for _, other := range stacks {
@@ -153,7 +156,8 @@ func (h *History) otherNotes(v record.View) (notes []record.Tombstone, _ error) 
 	return notes, err
 }
 
-// readJournal finds the last step of each resource. It also dates the notes of earlier releases, which do not name their run.
+// readJournal finds the last journal step of each resource. It also fills in the dropping run of tombstones written by
+// earlier versions of Reclaim, which did not store that run.
 func (h *History) readJournal(v record.View, notes []record.Tombstone) error {
 	steps, err := v.Steps(h.stack.ID, 0, 0)
 	droppedBy := map[uint64]string{}
@@ -179,9 +183,9 @@ func (h *History) traceNote(note *record.Tombstone) {
 	case note.Transit != nil && note.Transit.Record != nil:
 		r := note.Transit.Record
 		h.trace(Fate{Kind: CannotTell}, r.CreatedBy, r.MovedFrom, r.DroppedFrom)
-	case len(note.Key) == 0: // Its create was never answered, so nothing says that there is an object.
+	case len(note.Key) == 0: // The create got no response, so there is no evidence of an object.
 	case note.Why == record.WhyRetained, note.Why == record.WhyLetGo:
-		if !h.isUndone(note.DroppedBy()) && h.hasMovedOn(note) { // Its record tells the rest.
+		if !h.isUndone(note.DroppedBy()) && h.hasMovedOn(note) { // The object's record is traced instead.
 			return
 		}
 		fate := Fate{Kind: Retained, Note: note}
@@ -191,13 +195,13 @@ func (h *History) traceNote(note *record.Tombstone) {
 		if fate.Kind == Retained && !h.isRecorded(note) {
 			h.retained = append(h.retained, note)
 		}
-		// A note follows a rename of its resource, so its own address may be none of those that it has left.
+		// A tombstone is renamed along with its resource, so DroppedFrom may lack its current address.
 		present := []record.Departure{{From: note.Address(), Execution: note.DroppedBy()}}
 		h.trace(fate, note.CreatedBy, note.MovedFrom, slices.Concat(note.DroppedFrom, present))
 	}
 }
 
-// recordOf returns the record that has a note's object again, as after a take-over, or nil.
+// recordOf returns the record that manages a tombstone's object again, as after a take-over, or nil.
 func (h *History) recordOf(note *record.Tombstone) *record.Record {
 	for r := range h.stack.All {
 		if r.Type == note.Type && r.Key.Equal(note.Key) {
@@ -209,15 +213,15 @@ func (h *History) recordOf(note *record.Tombstone) *record.Record {
 
 func (h *History) isRecorded(note *record.Tombstone) bool { return h.recordOf(note) != nil }
 
-// hasMovedOn reports whether a note's object has come back to its address, and has then moved to another.
+// hasMovedOn reports whether a tombstone's object was recorded at its old address again, and then moved.
 func (h *History) hasMovedOn(note *record.Tombstone) bool {
 	r := h.recordOf(note)
 	return r != nil && r.Address() != note.LastAddress() && r.WasAt(note.LastAddress())
 }
 
-// trace files an object under each address of this stack that it has left.
+// trace indexes an object's fate under each logical ID of this stack from which the object was moved or dropped.
 func (h *History) trace(fate Fate, createdBy string, moves, drops []record.Departure) {
-	var first *record.Departure                     // among the undone runs
+	var first *record.Departure                     // the earliest departure among the undone runs
 	for _, d := range slices.Concat(moves, drops) { // A run moves before it drops.
 		if d.From.Stack != h.stack.ID.Name {
 			continue
@@ -245,19 +249,20 @@ func (h *History) isUndone(run string) bool {
 	return undone
 }
 
-// Retained returns the notes of the objects that a policy has kept and no record has, in all stacks of the scope.
+// Retained returns the tombstones of retained objects that no record manages, from all stacks in the scope.
 func (h *History) Retained() []*record.Tombstone { return h.retained }
 
-// Assign makes a retained object the fate of a new resource that stands for it. runs are those of the note's stack.
+// Assign associates a new logical ID with a retained object, so that Fate finds the object under that ID. runs are the
+// runs of the tombstone's stack.
 func (h *History) Assign(id string, note *record.Tombstone, runs []record.Execution) {
 	h.traces[id] = append(h.traces[id], Fate{Kind: Retained, Note: note, Run: note.DroppedBy()})
 	h.runs[note.Stack] = runs
 }
 
-// AnyType asks about an object of whatever type.
+// AnyType makes Fate match an object of any type.
 const AnyType = ""
 
-// Fate says what became of a resource. An object of another type does not count.
+// Fate returns what happened to the object with a logical ID. It ignores former objects of another type.
 func (h *History) Fate(id, typ string) Fate {
 	here := h.stack.Peek(id)
 	earlier, left := h.earlier[id]
@@ -268,7 +273,7 @@ func (h *History) Fate(id, typ string) Fate {
 	if here != nil {
 		return Fate{Kind: Here, Record: here}
 	}
-	// Among equals, the last in the list is the newest.
+	// If weights are equal, the last fate wins, because it is the newest.
 	var best Fate
 	for _, fate := range h.traces[id] {
 		if fate.isOf(typ) && h.weight(fate) >= h.weight(best) {
@@ -276,7 +281,7 @@ func (h *History) Fate(id, typ string) Fate {
 		}
 	}
 	logged := h.logged(id)
-	if logged.Undone && best.Note != nil { // The note is of another object than the one that those runs removed.
+	if logged.Undone && best.Note != nil { // The tombstone is not for the object that the undone runs removed.
 		return logged
 	}
 	return cmp.Or(best, logged)
@@ -294,7 +299,8 @@ func (f Fate) isOf(typ string) bool {
 	return true
 }
 
-// weight orders several objects that have left one address by how much they matter to a create there.
+// weight ranks the former objects of one address. Fate returns the highest, which matters most to a new create at that
+// address.
 func (h *History) weight(f Fate) int {
 	switch {
 	case f.Kind == CannotTell:
@@ -309,7 +315,7 @@ func (h *History) weight(f Fate) int {
 	return 0
 }
 
-// logged returns what the journal says of a resource that has left no record and no note.
+// logged derives a resource's fate from its last journal step, for use when no record or tombstone explains it.
 func (h *History) logged(id string) Fate {
 	step, found := h.lastStep[id]
 	if !found {

@@ -6,20 +6,22 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// InCloudFormation reports whether the stack was imported, and CloudFormation has not let go of it yet.
+// InCloudFormation reports whether the stack is on trial: it was imported, but its CloudFormation stack still manages
+// the resources too.
 func (s *Stack) InCloudFormation() bool { return len(s.openImports) > 0 }
 
-// CloudFormationHas reports whether a record's object is also in CloudFormation's stack. What a deploy has added since is not.
+// CloudFormationHas reports whether a record's object also belongs to the CloudFormation stack. Resources that Reclaim
+// added after the import do not.
 func (s *Stack) CloudFormationHas(r *record.Record) bool {
 	addedBeforeRebuild := s.TrialRebuilt && r.Origin != record.ByAdopt
 	_, isImported := s.openImports[r.CreatedBy]
-	hasNewID := r.Custom != nil && r.Gen > 1 // A handler's answer gives the imported record to another object.
+	hasNewID := r.Custom != nil && r.Gen > 1 // The handler has returned a new physical ID since the import.
 	wasThere := (isImported && !addedBeforeRebuild && !hasNewID) || len(s.ImportedAs(r)) > 0
 	return wasThere && !slices.Contains(s.Disowned, r.Ref())
 }
 
-// ImportedAs returns what the open imports have seen under a record's ID and name. CloudFormation knows only that name, so it also has
-// an object that a deploy has made again after somebody deleted it.
+// ImportedAs returns the objects of unfinished imports that match a record's logical ID, type and physical ID.
+// CloudFormation tracks only the physical ID, so it also owns an object that a deploy recreated under the same name.
 func (s *Stack) ImportedAs(r *record.Record) (seen []record.ImportedObject) {
 	if !s.InCloudFormation() || r.Status == record.Creating { // An unfinished create may have made nothing.
 		return nil
@@ -35,7 +37,7 @@ func (s *Stack) ImportedAs(r *record.Record) (seen []record.ImportedObject) {
 	return seen
 }
 
-// SucceedsImported reports whether a record has the ID of an imported object that no record has any more.
+// SucceedsImported reports whether a record has taken the logical ID of an imported object that is no longer recorded.
 func (s *Stack) SucceedsImported(r *record.Record) bool {
 	isPredecessor := func(o record.ImportedObject) bool {
 		hasRecord := func(other record.Record) bool { return other.Type == o.Type && other.Physical == o.Physical }
@@ -49,7 +51,7 @@ func (s *Stack) SucceedsImported(r *record.Record) bool {
 	return false
 }
 
-// openImports returns the stack's imports with their objects, if CloudFormation has not let go since the last one.
+// openImports returns the objects of each import, by run ID. It omits imports that were finished or whose trial ended.
 func openImports(runs []record.Execution) map[string][]record.ImportedObject {
 	imports := map[string][]record.ImportedObject{}
 	for _, run := range runs {

@@ -26,7 +26,7 @@ func templateDirs(runs []record.Execution, records []record.Record) map[string]s
 
 func isLocalFile(r record.Record) bool { return r.Key.Machine() != "" }
 
-// OnAnotherMachine reports whether a record is of a local file that another machine wrote.
+// OnAnotherMachine reports whether a record describes a local file that another machine wrote.
 func OnAnotherMachine(r *record.Record, machine string) bool {
 	at := RecordedKey(r).Machine()
 	return at != "" && at != machine

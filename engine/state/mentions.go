@@ -41,7 +41,7 @@ func (ids Identifiers) ARNs() []string {
 // Mentions reports whether a value refers to a record's object.
 func Mentions(v value.Value, r *record.Record) bool { return IdentifiersOf(r).In(v) }
 
-// MentionsID is Mentions for an object of which only one identifier is known.
+// MentionsID reports whether a value refers to the object with the given identifier.
 func MentionsID(v value.Value, id string) bool { return Identifiers{id}.In(v) }
 
 // In reports whether a value refers to the object. It checks every occurrence of each identifier, also in strings that
@@ -52,7 +52,8 @@ func (ids Identifiers) In(v value.Value) bool {
 	return ids.find(v, func(o occurrence) bool { return o.isWhole() && !o.isByChance(knowsARN) })
 }
 
-// InDependent is In for a value of something that is known to depend on the object, so that no match is by chance.
+// InDependent is like In, but skips the check for accidental matches. Use it if the value's resource is known to depend
+// on the object.
 func (ids Identifiers) InDependent(v value.Value) bool { return ids.find(v, occurrence.isWhole) }
 
 func (ids Identifiers) find(v value.Value, counts func(occurrence) bool) bool {

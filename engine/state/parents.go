@@ -15,8 +15,8 @@ import (
 // ParentIndex finds the resources that AWS deletes with their parent. AWS deletes an API's integrations and routes, whatever their policies say.
 type ParentIndex struct {
 	provider     func(typ string) (resource.Provider, bool)
-	parentParams map[string][]string // by type: the params that name its parent
-	namesParent  map[string]bool     // all those params, so that most objects need no search
+	parentParams map[string][]string // by type: the params that identify a resource's parent
+	namesParent  map[string]bool     // the set of all such params, to rule out most objects quickly
 	state        *Stack
 	byName       func() map[string][]*record.Record
 }
@@ -46,10 +46,11 @@ func (n *ParentIndex) addType(typ string) {
 	}
 }
 
-// KeptChildren names the children of r that a policy keeps or another stack owns, but that AWS deletes with their parent.
-// For example, deleting an API deletes its stages, even those with DeletionPolicy: Retain (S25).
-// now has the present records, and wanted reports whether the template still has a resource. goesFirst reports whether another
-// stack will have deleted its child by then.
+// KeptChildren lists the children of r that are retained or owned by another stack, but that AWS would delete along
+// with r. For example, deleting an API deletes its stages, even those with DeletionPolicy: Retain (S25).
+//
+// now holds the current records. wanted reports whether the template still declares a resource. goesFirst reports
+// whether another stack deletes its child before r is deleted.
 func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id string) bool, goesFirst func(record.Record) bool) []string {
 	if r == nil || len(r.Key) != 1 || !n.mayBeParent(r.Key) {
 		return nil
@@ -101,7 +102,8 @@ func IsVersionOf(typ string, key resource.Key, parent *record.Record) bool {
 	return false
 }
 
-// isRecorded reports whether any stack has the object. If one has taken a retained object over, its record counts and not the note.
+// isRecorded reports whether any stack has a record of the object. If a stack has taken over a retained object, that
+// record overrides the tombstone.
 func (n *ParentIndex) isRecorded(typ string, key resource.Key) bool {
 	for r := range n.state.All {
 		if r.Type == typ && r.Key.Equal(key) {
@@ -111,7 +113,7 @@ func (n *ParentIndex) isRecorded(typ string, key resource.Key) bool {
 	return false
 }
 
-// mayBeParent reports whether the key may be a parent's.
+// mayBeParent reports whether the key contains a param that some type uses to identify its parent.
 func (n *ParentIndex) mayBeParent(key resource.Key) bool {
 	for param := range key {
 		if n.namesParent[param] {
@@ -121,7 +123,8 @@ func (n *ParentIndex) mayBeParent(key resource.Key) bool {
 	return false
 }
 
-// ParentsOf returns the records of a child's service that a fixed part of its address names, such as a policy's role.
+// ParentsOf returns the records of a child's parents, such as a policy's role. A parent belongs to the same service,
+// and an immutable part of the child's key refers to it.
 func (n *ParentIndex) ParentsOf(child *record.Record) (parents []*record.Record) {
 	p, ok := n.provider(child.Type)
 	if !ok || child.Refused() {
@@ -145,10 +148,10 @@ func (n *ParentIndex) ParentsOf(child *record.Record) (parents []*record.Record)
 	return parents
 }
 
-// pointsTo reports whether one part of a child's address means a record whose object has that name.
+// pointsTo reports whether one part of a child's address refers to r, given that r's object has the same name.
 //
-// An equal name alone says nothing: an instance profile often has that of its role. The registry's schemas do not say which type a
-// property refers to, and a template may give the parent in plain text, so this goes by three signs.
+// An equal name is not enough: an instance profile is often named like its role. Registry schemas do not say which type
+// a property refers to, and a template may specify the parent as a literal, so this uses three heuristics.
 func pointsTo(address resource.Key, part, name string, r *record.Record) bool {
 	isARN := strings.HasPrefix(name, "arn:")
 	noun := r.Type[strings.LastIndexByte(r.Type, ':')+1:]

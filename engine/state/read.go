@@ -11,10 +11,11 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// ErrBadRecords refuses a changing verb while records cannot be used (S1).
+// ErrBadRecords stops a command from changing a stack that has unusable records (S1).
 var ErrBadRecords = errors.New("records that cannot be used")
 
-// Read reads a stack from the store. Times after now count as now: waits would otherwise grow when the clock is set back.
+// Read loads a stack from the store. It clamps future timestamps to now, because waits would otherwise grow when the
+// clock is set back.
 func Read(ctx context.Context, st record.Store, id record.StackID, now time.Time) (*Stack, error) {
 	var s *Stack
 	err := st.Read(ctx, func(v record.View) (err error) {
@@ -76,7 +77,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	return s, s.readOthers(v)
 }
 
-// readTrial reads what it takes to end the trial of a stack that CloudFormation still has.
+// readTrial loads the fields that are needed to end the stack's trial.
 func (s *Stack) readTrial(v record.View) (err error) {
 	s.TrialRebuilt = record.TrialRebuilt(s.runs)
 	s.TrialImporters, err = record.TrialImporters(v, s.ID)
@@ -91,11 +92,12 @@ func (s *Stack) readTrial(v record.View) (err error) {
 	return err
 }
 
-// needsRuns reports whether a record may be of an unfinished import, or is of a local file. Only the runs tell which
-// objects CloudFormation still has, and which folder a file's template was in.
+// needsRuns reports whether a record cannot be interpreted without the stack's runs. Only the runs show whether
+// CloudFormation still manages an imported object, and which folder a local file's template was in.
 func needsRuns(r record.Record) bool { return r.Origin == record.ByAdopt || isLocalFile(r) }
 
-// ReadOthers returns a stack that has only what Read tells of the other stacks, with every commit that they have made so far.
+// ReadOthers returns a Stack in which only the ID and the fields about other stacks are set. It sees the latest commits
+// of those stacks.
 func ReadOthers(ctx context.Context, st record.Store, id record.StackID) (*Stack, error) {
 	var s *Stack
 	err := st.Read(record.LatestOfAll(ctx), func(v record.View) error {

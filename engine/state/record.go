@@ -33,8 +33,8 @@ func SentParams(r *record.Record) value.Map {
 	return JoinMembers(r.Params, r.Pending)
 }
 
-// NextPending returns what is pending once a write of desired begins. An earlier unfinished write may have been applied too (S31),
-// so a value that only returns to the deployed one does not take the place of that write's.
+// NextPending returns the pending params to record when a write of desired begins. An earlier unfinished write may have
+// been applied, so its pending value is kept where desired merely restores the deployed value (S31).
 func NextPending(r *record.Record, desired value.Map) value.Map {
 	if len(r.Pending) > 0 {
 		desired = departures(desired, r.Params, r.Pending)
@@ -48,7 +48,7 @@ func departures(desired, deployed, pending value.Map) value.Map {
 	for name, v := range desired {
 		switch {
 		case value.Equal(v, deployed[name]):
-			// This is no departure.
+			// Unchanged values are omitted.
 		case v.Kind() == value.Object && pending[name].Kind() == value.Object:
 			out[name] = value.OfMap(departures(v.Fields(), deployed[name].Fields(), pending[name].Fields()))
 		default:
@@ -58,7 +58,8 @@ func departures(desired, deployed, pending value.Map) value.Map {
 	return out
 }
 
-// JoinMembers merges recorded and pending params. After an interrupted write, the members of both are ours (S26).
+// JoinMembers merges recorded and pending params, taking the union of maps and lists. After an interrupted write, AWS
+// may have the entries of either, and the stack owns them all (S26).
 func JoinMembers(recorded, pending value.Map) value.Map {
 	out := value.Map{}
 	maps.Copy(out, recorded)

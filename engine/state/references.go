@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// ByText indexes all records by the texts in their values, in lower case.
+// ByText indexes all records by each string in their physical ID, params and outputs, in lower case.
 func (s *Stack) ByText() map[string][]*record.Record {
 	out := map[string][]*record.Record{}
 	for r := range s.All {
@@ -20,7 +20,7 @@ func (s *Stack) ByText() map[string][]*record.Record {
 	return out
 }
 
-// NamesOf returns the texts by which others may refer to a record's object.
+// NamesOf returns the strings by which other resources may refer to a record's object.
 func NamesOf(r *record.Record) []string {
 	return Scalars(value.ListOf(value.Of(r.Physical), value.OfMap(r.Output)))
 }
@@ -34,7 +34,7 @@ func values(r *record.Record) value.Value {
 	return value.ListOf(all...)
 }
 
-// NamedIn returns a test for the texts in v. It ignores case, as IAM does.
+// NamedIn returns a function that reports whether a string is one of the strings in v. It ignores case, as IAM does.
 func NamedIn(v value.Value) func(string) bool {
 	names := Scalars(v)
 	return func(text string) bool {
@@ -42,18 +42,18 @@ func NamedIn(v value.Value) func(string) bool {
 	}
 }
 
-// RefersTo reports whether a resource of another type names the holder.
+// RefersTo reports whether the record by has a different type than holder, and contains one of holder's names.
 func RefersTo(by, holder *record.Record) bool {
 	return by.Type != holder.Type && slices.ContainsFunc(NamesOf(holder), NamedIn(values(by)))
 }
 
-// AddsMember reports whether a resource of the same service names both the holder and its member,
-// as a role's policy or a topic's subscription does.
+// AddsMember reports whether the record by accounts for a member of one of holder's lists, as a subscription does for
+// its topic. The record must belong to the same service, and refer to both the holder and the member.
 func AddsMember(by, holder *record.Record, member value.Value) bool {
 	if Service(by.Type) != Service(holder.Type) || !RefersTo(by, holder) {
 		return false
 	}
-	if by.Uncertain() && by.Physical == "" { // The member may be the ID that its create never answered.
+	if by.Uncertain() && by.Physical == "" { // The create got no response, so the member may be its unknown ID.
 		return true
 	}
 	known := values(by)
@@ -65,14 +65,14 @@ func AddsMember(by, holder *record.Record, member value.Value) bool {
 	return !slices.ContainsFunc(parts, func(text string) bool { return !named(text) })
 }
 
-// Service returns the middle part of a type's name: "IAM" for a role.
+// Service returns the middle part of a type's name, such as "IAM" for AWS::IAM::Role.
 func Service(typ string) string {
 	_, rest, _ := strings.Cut(typ, "::")
 	name, _, _ := strings.Cut(rest, "::")
 	return name
 }
 
-// Scalars returns the readable texts in a value.
+// Scalars returns all readable, non-empty strings in a value, at any depth.
 func Scalars(v value.Value) []string {
 	if text, ok := v.Str(); ok && text != "" {
 		return []string{text}

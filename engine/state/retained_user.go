@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// RetainedUser returns the ID of a retained resource of the stack that names a record's object, or "".
+// RetainedUser returns the logical ID of a retained resource of this stack that refers to r's object, or "".
 func (s *Stack) RetainedUser(r *record.Record) string {
 	for _, note := range s.Tombstones() {
 		if note.Why == record.WhyRetained && slices.Contains(note.DependsOn, r.Ref()) && Mentions(value.OfMap(note.Params), r) {

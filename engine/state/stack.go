@@ -1,6 +1,8 @@
-// Package state keeps one stack's records in memory, and answers questions about them.
+// Package state keeps one stack's records in memory, and answers questions about them. A record is the stored state of
+// one physical resource, which is called its object. A tombstone describes an object whose record was dropped.
 //
-// It never reads the cloud and never writes the store. Start at [Stack]. A plan only reads it; a run's journal tells it of each commit.
+// The package never reads the cloud and never writes the store. Start at [Stack]. Planning uses a Stack for lookups,
+// and a run's journal updates it after each commit.
 package state
 
 import (
@@ -13,9 +15,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// Stack is one stack's records and notes. It is safe for concurrent use.
+// Stack holds one stack's records and tombstones. It is safe for concurrent use.
 //
-// A method that returns records of one resource returns copies, which the caller may change. Only Peek does not.
+// Except for Peek, methods that return the records of one resource return copies, which the caller may change.
 type Stack struct {
 	ID     record.StackID
 	Stores []string           // our store ID, then its ancestors
@@ -23,23 +25,25 @@ type Stack struct {
 	Lock   *record.Lock       // nil if no run has the stack's lock
 	// Others are the records of other stacks in the same scope, which may own children of our objects.
 	Others []record.Record
-	// OthersRetained are their notes of retained objects.
+	// OthersRetained are the other stacks' tombstones of retained objects.
 	OthersRetained []record.Tombstone
-	// OthersBad is set if one of those stacks has records that cannot be used.
+	// OthersBad is set if another stack in the scope has unusable records.
 	OthersBad bool
-	// Unconfirmed are acknowledged deletes that no read has confirmed. Tombstones leaves them out.
+	// Unconfirmed are the deletes that AWS accepted but that no read has confirmed. The Tombstones method omits them.
 	Unconfirmed []record.Tombstone
-	// Moving are the unfinished moves to and from other stacks. While there is one, the records do not say what the stack has.
+	// Moving lists the unfinished moves to and from other stacks. Until they finish, the records may not reflect which
+	// resources the stack owns.
 	Moving []record.Move
-	// Leaving is the last run of an unfinished export, or nil.
+	// Leaving is the last run of an unfinished export to CloudFormation, or nil.
 	Leaving *record.Execution
-	// HandedOver says that an export has finished, and that the stack has not come back since.
+	// HandedOver is set if the stack was exported to CloudFormation, and Reclaim has not managed it since.
 	HandedOver bool
-	// LeftToCloudFormation says the same of an export or of the end of a trial.
+	// LeftToCloudFormation is like HandedOver, but is also set if the stack's trial has ended.
 	LeftToCloudFormation bool
 	// Removes has the generations that the user removes by name; see plan.Plan.
 	Removes []record.Ref
-	// Disowned has the imported objects that CloudFormation's stack no longer lists. Only the end of a trial asks for them.
+	// Disowned lists the imported objects that the CloudFormation stack no longer contains. It is filled in only when a
+	// trial ends.
 	Disowned []record.Ref
 	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
 	TrialImporters []string
@@ -59,18 +63,18 @@ type Stack struct {
 	list       []record.Record                // what Records returns; nil after a change
 	lastGen    map[string]int                 // by ID
 	dependents map[string]map[record.Ref]bool // ID → records that depend on any of its generations
-	passedOver map[record.Ref]bool            // see RuleOutReturn
+	passedOver map[record.Ref]bool            // generations that must not become current; see RuleOutReturn
 	tombstones []record.Tombstone
 }
 
-// New returns a stack with these records and notes, and no store behind it.
+// New returns an in-memory stack with the given records and tombstones.
 func New(records []record.Record, notes []record.Tombstone) *Stack {
 	s := &Stack{}
 	s.Reset(records, notes)
 	return s
 }
 
-// Reset replaces all records and notes. It keeps records; do not change them afterwards.
+// Reset replaces all records and tombstones. It takes ownership of records, so do not change them afterwards.
 func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -88,7 +92,7 @@ func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
 	s.list = records
 }
 
-// Snapshot returns the stack as it is now. Later changes do not reach it.
+// Snapshot returns a copy of the stack that later changes do not affect.
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
@@ -124,7 +128,7 @@ func (s *Stack) All(yield func(*record.Record) bool) {
 	}
 }
 
-// Tombstones returns the stack's notes, oldest first. They are shared: do not change them.
+// Tombstones returns the stack's tombstones, oldest first. They are shared: do not change them.
 func (s *Stack) Tombstones() []record.Tombstone {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -134,7 +138,7 @@ func (s *Stack) Tombstones() []record.Tombstone {
 // Empty reports whether the stack has no record, not even an unusable one.
 func (s *Stack) Empty() bool { return len(s.Records())+len(s.Bad) == 0 }
 
-// Find returns copies of the records that fit, in no order.
+// Find returns copies of the matching records, in no particular order.
 func (s *Stack) Find(fits func(*record.Record) bool) []record.Record {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -149,15 +153,15 @@ func (s *Stack) Find(fits func(*record.Record) bool) []record.Record {
 	return found
 }
 
-// Current returns the record that stands for a resource, or nil. That is the newest one that is not replaced.
-// Where a replacement was given up or is rolled back, the newest replaced one is current again (S23).
+// Current returns a resource's newest generation that has not been replaced, or nil. If a replacement was abandoned or
+// rolled back, the newest replaced generation is current again (S23).
 func (s *Stack) Current(id string) *record.Record {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.current(id).Clone()
 }
 
-// Peek is Current without the copy, for what only reads and runs for every resource. The record is shared: do not change it.
+// Peek is like Current, but avoids the cost of a copy. The record is shared: do not change it.
 func (s *Stack) Peek(id string) *record.Record {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -190,7 +194,8 @@ func (s *Stack) current(id string) *record.Record {
 		if s.passedOver[r.Ref()] {
 			continue
 		}
-		// A replaced version loses the status Retired when its delete begins, but the newer version still shows what it is.
+		// A replaced generation changes from Retired to Deleting when its delete begins. From then on, only the
+		// existence of a newer generation shows that it was replaced.
 		hasSuccessor := newest != nil && !newest.RolledBack
 		isOldVersion := r.Status == record.Deleting && hasSuccessor
 		if r.Current() && !isOldVersion {
@@ -201,8 +206,9 @@ func (s *Stack) current(id string) *record.Record {
 	return newest
 }
 
-// RuleOutReturn keeps the other generations of a resource from becoming current when this one is dropped ahead of its successor.
-// It is not stored: if the successor never comes, the next run has only those to start from (S23).
+// RuleOutReturn prevents a resource's other generations from becoming current when the given one is dropped before its
+// replacement exists. This is not stored: if the replacement is never created, the next run must be able to use those
+// generations (S23).
 func (s *Stack) RuleOutReturn(leaving record.Ref) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -247,7 +253,8 @@ func (s *Stack) Generations(id string) []record.Record {
 	return out
 }
 
-// Replaced returns the generations of a resource that await their removal, newest first. It never has the current one.
+// Replaced returns the generations of a resource that are waiting to be removed, newest first. It never includes the
+// current generation.
 func (s *Stack) Replaced(id string) []record.Record {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -285,8 +292,9 @@ func (s *Stack) Users(of record.Ref) []record.Ref {
 	return users
 }
 
-// NamesReplaced reports whether a resource names a replaced version, although it was deployed with no dependency on it. It then has
-// the name from a plain text, or from an import before a move brought the two into one stack.
+// NamesReplaced reports whether the resource id refers to a replaced generation without a recorded dependency on it.
+// The reference then comes from a literal string, or from a value that was imported before a move put both resources in
+// one stack.
 func (s *Stack) NamesReplaced(id string, version record.Ref) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -305,13 +313,13 @@ func (s *Stack) IsProvisional(r *record.Record) bool {
 	return sent != nil && slices.Contains(s.unreleased, sent.Execution)
 }
 
-// OverridesPolicy reports whether r is deleted although its policy retains it. That is so if the user has asked to delete a retained
-// object, whose tombstone became this record for just that purpose (S23).
+// OverridesPolicy reports whether r is to be deleted despite its Retain policy. This happens when the user asks to
+// delete a retained object, whose tombstone is turned back into a record for that purpose (S23).
 func (s *Stack) OverridesPolicy(r *record.Record) bool {
 	return r.ToDelete && slices.Contains(s.Removes, r.Ref())
 }
 
-// Put takes note of a committed record. It keeps r; do not change it afterwards.
+// Put adds or replaces a record in memory. It takes ownership of r, so do not change r afterwards.
 func (s *Stack) Put(r *record.Record) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -319,14 +327,14 @@ func (s *Stack) Put(r *record.Record) {
 	s.link(r)
 }
 
-// Drop takes note of a dropped record.
+// Drop removes a record from memory after the store has dropped it.
 func (s *Stack) Drop(ref record.Ref) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.unlink(ref)
 }
 
-// AddTombstone takes note of a committed tombstone.
+// AddTombstone adds a tombstone in memory after the store has committed it.
 func (s *Stack) AddTombstone(t record.Tombstone) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -334,7 +342,7 @@ func (s *Stack) AddTombstone(t record.Tombstone) {
 	s.lastGen[t.ID] = max(s.lastGen[t.ID], t.Gen)
 }
 
-// DropTombstone takes note of a dropped tombstone.
+// DropTombstone removes a tombstone from memory after the store has dropped it.
 func (s *Stack) DropTombstone(t record.Tombstone) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -4,13 +4,14 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Disposable reports whether a record's object was created in its stack under the declaration that the stack is throwaway (S25).
+// Disposable reports whether a record's own stack created the object while that stack was declared throwaway (S25).
 func Disposable(r *record.Record) bool {
 	madeByStack := r.Origin == record.ByCreate || r.Origin == record.ByShare
 	return r.Throwaway && madeByStack && !r.MovedIn()
 }
 
-// Throwaway reports whether the stack was declared throwaway. The declaration lives in the records, so it ends with the last of them.
+// Throwaway reports whether the stack was declared throwaway. The flag is stored in the records, so it disappears when
+// the last record is dropped.
 func (s *Stack) Throwaway() bool {
 	records := s.Records()
 	for i := range records {
@@ -21,5 +22,6 @@ func (s *Stack) Throwaway() bool {
 	return false
 }
 
-// MayBeThrowaway reports whether a deploy may declare the stack throwaway: it is the first one, or an earlier one has.
+// MayBeThrowaway reports whether a deploy may declare the stack throwaway. The stack must be empty or already
+// throwaway.
 func (s *Stack) MayBeThrowaway() bool { return s.Empty() || s.Throwaway() }

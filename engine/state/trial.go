@@ -8,9 +8,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// TrialObstacles names the imports that keep some stacks, and their importers on trial, from ending their trials. Each stack takes
-// a destroy of its own, so without this check the refusal of a later one would leave the app half in CloudFormation.
-// It skips damaged entries.
+// TrialObstacles lists the imported values that prevent the given stacks, and their importers on trial, from ending
+// their trials. Each stack needs a separate destroy, so without this check a later refusal would leave only part of the
+// app in CloudFormation. Damaged store entries are skipped.
 func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messages, _ error) {
 	ending := slices.Clone(ids)
 	for _, id := range ids {

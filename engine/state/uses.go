@@ -15,44 +15,47 @@ import (
 	"reclaim/engine/words"
 )
 
-// An export is a name for new importers. What a stack has imported is in that stack's own runs, and stays there until a deploy of it
-// has moved on. So an export can change at once, and only the delete of its old object has to wait (S62).
+// This file tracks the values that stacks read from each other. An imported value is stored in the importer's runs
+// until a later deploy stops using it. An exported output can therefore change immediately, and only the delete of its
+// old object has to wait (S62).
 
-// A Use is a value that one stack has from another: by an import, by Fn::GetStackOutput, or from before a move parted the two.
+// A Use is a value that the stack By got from the stack Of: through Fn::ImportValue, Fn::GetStackOutput, or a direct
+// reference between two resources that a move has since separated.
 type Use struct {
 	By, Of   record.StackID
-	Lookup   resource.Lookup // empty if a move has parted them
+	Lookup   resource.Lookup // empty if the use results from a move between stacks
 	Value    value.Value
 	Standing Standing
-	// OutlastsTrial says that Of is on trial, and that CloudFormation's stack puts out the same value.
+	// OutlastsTrial is set if the stack Of is on trial, and its CloudFormation stack outputs the same value.
 	OutlastsTrial bool
-	// MovedOut says that the value is made of an object which has moved from Of to the stack that UsesOf was asked about.
+	// MovedOut is set if the value refers to an object that has moved from Of to the stack passed to UsesOf.
 	MovedOut bool
 
-	origins []origin // several if Of has only passed the value on
+	origins []origin // more than one if Of read the value from yet another stack
 }
 
-// Standing says whether a stack still puts out a value.
+// Standing says whether a stack still outputs a value.
 type Standing int
 
 const (
 	Offered   Standing = iota
-	Withdrawn          // by a run that has not stored what became of it
+	Withdrawn          // a run has marked the output stale, and has not stored its new value
 	Ended              // the output is gone, or has another value
 )
 
-// An origin is the last run that put out a value.
+// An origin describes the last run that output a value, and the resources that the value came from.
 type origin struct {
 	stack   string
 	text    string
 	sources []record.Ref
 	guessed bool     // the run stored no sources
-	later   []string // the stack's runs since
-	// unseen are those among them whose moves the sources do not show. A move rewrites only the sources of the newest outputs.
+	later   []string // the IDs of the stack's later runs
+	// unseen lists the later runs whose moves are not reflected in sources. A move rewrites only the sources of the
+	// newest outputs.
 	unseen []string
 }
 
-// IsWeak reports whether the value is had without an import, which leaves it free to change.
+// IsWeak reports whether the value was obtained without Fn::ImportValue, in which case the output is free to change.
 func (u *Use) IsWeak() bool { return u.Lookup.Kind != resource.LookupExport }
 
 // IsOutdatedImportFrom reports whether the use is an import of a value that a stack no longer exports.
@@ -60,12 +63,14 @@ func (u *Use) IsOutdatedImportFrom(exporter record.StackID) bool {
 	return u.Of == exporter && !u.IsWeak() && u.Standing == Ended
 }
 
-// HoldsObject reports whether only a deploy of the user frees the value's object, whatever that object's own stack puts out.
+// HoldsObject reports whether the value's object must be kept until the dependent stack is deployed again, regardless
+// of the current outputs of the object's stack.
 func (u *Use) HoldsObject() bool { return u.Standing == Ended || u.MovedOut }
 
 func (u *Use) isPartedByMove() bool { return u.Lookup == resource.Lookup{} }
 
-// Interruption says that the user is without an object for a moment, because that is deleted before its successor is made.
+// Interruption returns the warning that the dependent stack briefly loses an object, because the object is deleted
+// before its replacement is created.
 func (u *Use) Interruption(object string) words.Message {
 	if u.isPartedByMove() {
 		return words.FormerInterrupted.With(u.By.Name, object)
@@ -73,7 +78,7 @@ func (u *Use) Interruption(object string) words.Message {
 	return words.UserInterrupted.With(u.Lookup, u.By.Name, object)
 }
 
-// WhyKept explains why an object that the value is made of cannot go yet.
+// WhyKept explains why the object that the value refers to cannot be removed yet.
 func (u *Use) WhyKept() words.Message {
 	if u.isPartedByMove() {
 		return words.UsedByFormerStack.With(u.By.Name)
@@ -81,7 +86,7 @@ func (u *Use) WhyKept() words.Message {
 	return words.UsedByOtherStack.With(u.Lookup, u.By.Name)
 }
 
-// In returns the output among those of u.Of that the use refers to.
+// In finds the output that the use refers to. outputs must belong to the stack u.Of.
 func (u *Use) In(outputs []record.Output) (record.Output, bool) {
 	for _, o := range outputs {
 		if u.refersTo(o) {
@@ -91,7 +96,8 @@ func (u *Use) In(outputs []record.Output) (record.Output, bool) {
 	return record.Output{}, false
 }
 
-// isInCloudFormation reports whether u.Of is on trial after some runs, and CloudFormation's stack has the value.
+// isInCloudFormation reports whether the runs leave u.Of on trial, with a CloudFormation stack that outputs the same
+// value.
 func (u *Use) isInCloudFormation(runs []record.Execution) bool {
 	o, has := u.In(record.TrialOutputs(runs))
 	return has && value.Equal(o.Value, u.Value)
@@ -104,38 +110,38 @@ func (u *Use) refersTo(o record.Output) bool {
 	return o.Export == u.Lookup.Name
 }
 
-// IsAmong reports whether some answers have this very value for the lookup.
+// IsAmong reports whether answers contains the use's lookup with the same value.
 func (u *Use) IsAmong(answers []resource.Answered) bool {
 	return slices.ContainsFunc(answers, func(a resource.Answered) bool { return a.Lookup == u.Lookup && value.Equal(a.Value, u.Value) })
 }
 
-// Same reports whether two readings of the store mean one use.
+// Same reports whether two uses have the same dependent stack, lookup and value.
 func (u *Use) Same(other Use) bool {
 	return u.By == other.By && u.Lookup == other.Lookup && value.Equal(u.Value, other.Value)
 }
 
-// Names reports whether the value is made of a record's object, wherever the record has moved since.
+// Names reports whether the value was derived from a record's object, even if the record has since moved.
 func (u *Use) Names(r *record.Record) bool {
 	inScope := r.Stack.Scope == u.Of.Scope
 	return inScope && r.Stack != u.By && slices.ContainsFunc(u.origins, func(o origin) bool { return o.names(r, u.Standing) })
 }
 
-// AsEnded returns a use as it will be once its output has gone, or has another value.
+// AsEnded returns a copy of the use as it will be after its output is removed or changed.
 func AsEnded(u Use) Use {
 	u.Standing = Ended
 	return u
 }
 
 func (o origin) names(r *record.Record, standing Standing) bool {
-	if slices.Contains(o.later, r.CreatedBy) { // It is not the object that was meant, but a repair may have given it that one's name.
+	if slices.Contains(o.later, r.CreatedBy) { // A newer object, but it may have been recreated under the same name.
 		hasItsAddress := slices.ContainsFunc(o.sources, func(source record.Ref) bool { return source.ID == r.ID })
 		return hasItsAddress && o.spells(r)
 	}
 	at, next := r.Address(), r.Address()
 	for _, d := range slices.Backward(r.MovedFrom) {
-		isPlanned := d.Execution == "" // A plan takes its moves as done.
+		isPlanned := d.Execution == "" // A plan treats its moves as done.
 		hasMoved := r.Gen <= d.Gen && (isPlanned || slices.Contains(o.later, d.Execution))
-		if hasMoved && d.From.Stack == o.stack && next.Stack != o.stack { // It has left the stack, and so dropped out of the sources.
+		if hasMoved && d.From.Stack == o.stack && next.Stack != o.stack { // The move removed the record from the sources.
 			return o.spells(r)
 		}
 		if hasMoved && (isPlanned || slices.Contains(o.unseen, d.Execution)) {
@@ -150,8 +156,8 @@ func (o origin) names(r *record.Record, standing Standing) bool {
 		return Mentions(value.Of(o.text), r)
 	}
 	if len(o.sources) == 0 {
-		// The output may spell a name out, as "!Sub arn:…:${Name}" does. A likeness can be chance, so it counts only where the
-		// user's next deploy ends it.
+		// The output may build the name without a reference, as "!Sub arn:…:${Name}" does. A name can match by
+		// accident, so this applies only to an ended output, whose use stops with the dependent's next deploy.
 		return standing == Ended && o.spells(r)
 	}
 	return slices.Contains(o.sources, record.Ref{ID: at.ID, Gen: r.Gen})
@@ -167,8 +173,9 @@ func OwnName(physical string) string {
 	return physical[strings.LastIndexAny(physical, idSeparators)+1:]
 }
 
-// usesObject reports whether a user's params name a record's object. A small number names nothing by itself, since many things have
-// a version 1. It counts only beside what it numbers: an alias names function:shop:1 by "shop" and "1".
+// usesObject reports whether the params of user refer to r's object. A small number alone is not a reference, because
+// many resources have a version 1. The params must also contain the versioned name: an alias refers to function:shop:1
+// with "shop" and "1".
 func usesObject(user, r *record.Record) bool {
 	params := value.OfMap(user.Params)
 	ids := lists.Filter(IdentifiersOf(r), func(name string) bool {
@@ -183,10 +190,10 @@ func usesObject(user, r *record.Record) bool {
 	return Identifiers(ids).In(params)
 }
 
-// Uses are what stacks have from each other.
+// Uses is a list of values that stacks read from other stacks.
 type Uses []Use
 
-// Has reports whether one of the uses is of this very value.
+// Has reports whether any use has the same lookup and value as a.
 func (all Uses) Has(a resource.Answered) bool {
 	return slices.ContainsFunc(all, func(u Use) bool { return u.IsAmong([]resource.Answered{a}) })
 }
@@ -202,8 +209,8 @@ func (all Uses) Importers(of record.StackID, o record.Output) (stacks []record.S
 	return stacks
 }
 
-// Keep returns which of some versions must stay, each with the use that it stays for. With a used object stay those among them that
-// depend on it, since a queue is of no use without its policy.
+// Keep returns which of the generations being removed must stay, each with the use that requires it. Generations that
+// depend on a kept object stay too, because a queue, for example, is useless without its policy.
 func (all Uses) Keep(leaving []*record.Record) map[record.Ref]Use {
 	kept := map[record.Ref]Use{}
 	var open []record.Ref
@@ -224,7 +231,8 @@ func (all Uses) Keep(leaving []*record.Record) map[record.Ref]Use {
 	return kept
 }
 
-// OfNote returns a use of the object that a note stands for. A value that is still offered is made of objects with records.
+// OfNote returns a use of a tombstone's object. It skips values that are still output, because those come from objects
+// that have records.
 func (all Uses) OfNote(t *record.Tombstone, physical string) (Use, bool) {
 	r := &record.Record{Stack: t.Stack, ID: t.ID, Gen: t.Gen, Physical: physical}
 	r.Inherit(t)
@@ -236,7 +244,7 @@ func (all Uses) OfNote(t *record.Tombstone, physical string) (Use, bool) {
 	return Use{}, false
 }
 
-// ReadUses is UsesOf in a transaction of its own.
+// ReadUses calls UsesOf in a new read transaction.
 func ReadUses(ctx context.Context, st record.Store, stack record.StackID) (uses Uses, _ error) {
 	err := st.Read(ctx, func(v record.View) (err error) {
 		uses, err = UsesOf(v, stack)
@@ -248,8 +256,8 @@ func ReadUses(ctx context.Context, st record.Store, stack record.StackID) (uses 
 	return uses, nil
 }
 
-// UsesOf returns what the other stacks of an account have from any of its stacks. It reads none of them for a stack that can have no
-// users.
+// UsesOf returns the cross-stack values that all other stacks in the account use, whichever stack they come from. It
+// returns nil without reading those stacks if the given stack cannot have dependents.
 func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
 	if !l.mayHaveUsers(stack) {
@@ -284,8 +292,8 @@ func cameFrom(r *record.Record, former record.StackID) bool {
 	return slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return d.From.Stack == former.Name })
 }
 
-// partedByMove returns the uses of a stack's objects by records that a move has put into another stack than theirs. Until their next
-// deploy, those name the objects without an import.
+// partedByMove returns the uses of stack's objects by records in other that a move has separated from them. Until their
+// next deploy, those records refer to the objects without an import.
 func (l *runReader) partedByMove(stack, other record.StackID, known Uses) (uses Uses) {
 	theirs := l.recordsOf(other)
 	departed := lists.Filter(theirs, func(r record.Record) bool {
@@ -313,8 +321,8 @@ func (l *runReader) hasExchanged(stack record.StackID) bool {
 	return hasMoveRun || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
 }
 
-// UsesBy returns what a stack has from others, the newest first. A run counts once it has ended with results: until then, nothing
-// says that its imports were still to be had.
+// UsesBy returns the values that a stack uses from other stacks, newest first. It considers only runs that ended with
+// results, because other runs may not have verified that their imports were still available.
 func UsesBy(v record.View, stack record.StackID) (Uses, error) {
 	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
 	checked := lists.Filter(l.runsOf(stack), func(e record.Execution) bool { return !e.Ended.IsZero() && (e.Exit == 0 || len(e.Counts) > 0) })
@@ -373,7 +381,8 @@ func (l *runReader) usesBy(stack record.StackID, runs []record.Execution) (all U
 	return all
 }
 
-// isInForce counts a lock too, because a stack's first deploy may be using an import before it has any record.
+// isInForce reports whether a stack is deployed or locked. The lock matters because a first deploy may be using an
+// import before the stack has any record.
 func (l *runReader) isInForce(stack record.StackID) bool {
 	_, locked, lockErr := l.view.Lock(stack)
 	stands, err := record.Stands(l.view, stack, l.runsOf(stack))
@@ -381,7 +390,7 @@ func (l *runReader) isInForce(stack record.StackID) bool {
 	return locked || stands
 }
 
-// stillInRecords keeps the answers that a record of the stack was deployed with.
+// stillInRecords returns the lookup results that still occur in the params of one of the stack's records.
 func (l *runReader) stillInRecords(stack record.StackID, answers []resource.Answered) []resource.Answered {
 	if len(answers) == 0 {
 		return nil
@@ -400,10 +409,11 @@ func isMadeOf(text string, part value.Value) bool {
 	return Identifiers{name}.InDependent(value.Of(text))
 }
 
-// longestChain ends the search through stacks that pass a value on in a circle.
+// longestChain limits the depth of trace, in case stacks forward a value in a cycle.
 const longestChain = 8
 
-// trace finds the run that put out an answer. It returns false for one that is not from a stack of this store.
+// trace builds the Use for a lookup result by finding the run that output the value. It returns false if the value does
+// not come from a stack in this store.
 func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Use, bool) {
 	if !a.IsFromStack() || depth == longestChain {
 		return Use{}, false
@@ -443,7 +453,7 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 	return Use{}, false
 }
 
-// passedOn returns the origins of the values that a run has imported, and made a part of an output.
+// passedOn returns the origins of the values that a run read from other stacks and included in an output.
 func (l *runReader) passedOn(stack record.StackID, run *record.Execution, output string, depth int) (origins []origin) {
 	for _, a := range lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return isMadeOf(output, a.Value) }) {
 		u, _ := l.trace(stack, a, depth+1)
