@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// check refuses the moves that do not fit the records or the templates.
+// check returns an error if a move conflicts with the records or the templates.
 func (c *chooser) check(moves []record.Move) error {
 	if err := c.records.check(moves, c.typed); err != nil {
 		return err
@@ -29,9 +29,10 @@ func (c *chooser) check(moves []record.Move) error {
 	return nil
 }
 
-// checkLeaving refuses to take a resource from a stack that still needs it.
+// checkLeaving refuses to move a resource out of a stack that still declares it, or that uses it without an import.
 //
-// Records of one stack cannot depend on another's. Only an import keeps the new stack from deleting what the old one uses (S62).
+// Records cannot depend on records in another stack, so only an import keeps the target stack from deleting a resource
+// that the source stack uses (S62).
 func (c *chooser) checkLeaving(m record.Move) error {
 	source := c.stack(m.From.Stack)
 	if source.Graph.Resource(m.From.ID) != nil {

@@ -10,14 +10,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// Choice is the answer to a Request, for one stack.
+// Choice is the result of Choose: the moves to apply for one stack, and the moves to suggest.
 type Choice struct {
-	Moves    []record.Move // to carry out
-	Matches  []Match       // what still looks moved after them
-	Switches []Switch      // the data whose users go to another resource after them
-	// Unapplied are the moves of entries under moved: whose source has a record, and stays where it is.
+	Moves    []record.Move // the moves to apply
+	Matches  []Match       // resources that still appear to have moved after Moves
+	Switches []Switch      // stateful resources whose dependents switch to another resource after Moves
+	// Unapplied are the moves listed under moved: in reclaim.yaml that are skipped although their source has a record.
 	Unapplied []record.Move
-	// Tentative are the moves of revisions that are left out, unless Request.Confirmed has them.
+	// Tentative are moves of revisions, such as Lambda versions, that are skipped until Request.Confirmed lists them.
 	Tentative []record.Move
 	Doubts    []Doubt
 	Notes     words.Messages
@@ -25,7 +25,7 @@ type Choice struct {
 	chooser *chooser
 }
 
-// Doubt is a resource of the stack that may belong to a move which cannot be carried out.
+// Doubt is a resource of the stack that may be part of a move which cannot be applied.
 type Doubt struct {
 	ID  string
 	Why words.Message
@@ -41,7 +41,7 @@ func (c Choice) Typed(m record.Move) record.Move {
 	return c.chooser.typed(m)
 }
 
-// Declared returns the names in the template of one of the stacks, or nil if it was not read.
+// Declared returns the resource names in a stack's template, or nil if the template was not read.
 func (c Choice) Declared(stack string) *names.Table {
 	if c.chooser == nil || len(c.chooser.named(stack)) == 0 {
 		return nil
@@ -49,13 +49,14 @@ func (c Choice) Declared(stack string) *names.Table {
 	return c.chooser.stack(stack).declared()
 }
 
-// IsOfFormerStack reports whether a move takes from a stack that has left the app. Such a move must be named.
+// IsOfFormerStack reports whether a move's source stack is no longer in the app. The user must request such a move
+// explicitly.
 func (c Choice) IsOfFormerStack(m record.Move) bool {
 	return c.chooser != nil && c.chooser.stack(m.From.Stack).Left
 }
 
-// Choose decides which moves a stack's deploy carries out. The first of the stacks is that one, and the others are of its app and scope.
-// elsewhere names the rest of the app's stacks: a pair that is meant for one of them is passed over.
+// Choose decides which moves the deploy of stacks[0] applies. The other stacks belong to the same app and scope.
+// elsewhere lists the app's remaining stacks, and pairs that concern only those are ignored.
 func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere []string) (Choice, error) {
 	c := newChooser(stacks, r)
 	for place, p := range r.Pairs {
@@ -92,7 +93,8 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	return choice, c.check(choice.Moves)
 }
 
-// findMatches returns what seems moved in some stacks, whose records are those after the chosen moves.
+// findMatches detects the resources that appear to have moved. The stacks' records must already reflect the chosen
+// moves.
 func (c *chooser) findMatches(ctx context.Context, env Env, stacks []Stack) []Match {
 	if !slices.ContainsFunc(stacks, Stack.losesResource) {
 		return nil
@@ -100,18 +102,18 @@ func (c *chooser) findMatches(ctx context.Context, env Env, stacks []Stack) []Ma
 	return c.withoutTrialOrphans(withRivals(env, stacks, c.withMissedEntries(ctx, newDetector(env, stacks))))
 }
 
-// Reverse is Choose for a rollback, which makes only the moves back and suggests none.
+// Reverse returns the Choice for a rollback, which applies only the given reverse moves and suggests none.
 func Reverse(env Env, s Stack, back []record.Move) Choice {
 	s.Records = recordsAfter(s.Records, back)
 	return Choice{Moves: back, Switches: findSwitches(env, []Stack{s}, nil)}
 }
 
-// chooser collects the moves of one Choose.
+// chooser holds the state of one call to Choose.
 type chooser struct {
 	stacks      []*namedStack
 	records     index
 	pairs       []Pair
-	entriesFrom map[Name][]int // the places of the entries among the pairs, by their source; see byStackName
+	entriesFrom map[Name][]int // by source: the indexes in pairs of the moved: entries; see byStackName
 	declared    map[Name]bool  // see declares
 	moves       []record.Move
 	open        []openEntry
@@ -142,7 +144,7 @@ func newChooser(stacks []Stack, r Request) *chooser {
 	return c
 }
 
-// byStackName spells a name with its stack's name in the account, since one entry may have that where the next has the path.
+// byStackName replaces a CDK stack path in name with the deployed stack name, because entries may use either form.
 func (c *chooser) byStackName(name Name) Name {
 	if i := slices.IndexFunc(c.stacks, func(s *namedStack) bool { return s.Path != "" && s.Path == name.Stack }); i >= 0 {
 		name.Stack = c.stacks[i].ID.Name
@@ -152,8 +154,8 @@ func (c *chooser) byStackName(name Name) Name {
 
 func (c *chooser) own() *namedStack { return c.stacks[0] }
 
-// isForOthers reports whether a pair names only stacks that this plan knows nothing about. Their own plans see to it.
-// Later entries may take an entry's resource further, so the end of its chain counts too.
+// isForOthers reports whether a pair concerns only stacks whose templates this plan has not loaded. The plans of those
+// stacks handle the pair. For a chain of moved: entries, the final target must be in such a stack too.
 func (c *chooser) isForOthers(p Pair, place int, elsewhere []string) bool {
 	isOther := func(name string) bool {
 		unreadable := slices.ContainsFunc(c.stacks, func(s *namedStack) bool { return s.Graph == nil && s.isCalled(name) })
@@ -173,7 +175,8 @@ func (c *chooser) typed(m record.Move) record.Move {
 	return m
 }
 
-// stacksAfterMoves leaves out the stacks that cannot be read.
+// stacksAfterMoves returns the stacks with readable templates, with their records as they will be after the chosen
+// moves.
 func (c *chooser) stacksAfterMoves() []Stack {
 	stacks := lists.Map(c.named(""), func(s *namedStack) Stack { return s.Stack })
 	if len(c.moves) == 0 {
@@ -202,7 +205,7 @@ func (c *chooser) add(p Pair, place int) error {
 	return c.addTyped(p)
 }
 
-// pairUp returns the moves from some addresses to others, apart by whether they stay within a stack.
+// pairUp returns a move from each old address to each new address, split into moves within and between stacks.
 func (c *chooser) pairUp(olds, news []record.Address) (inside, between []record.Move) {
 	for _, from := range olds {
 		for _, to := range news {
@@ -216,7 +219,7 @@ func (c *chooser) pairUp(olds, news []record.Address) (inside, between []record.
 	return inside, between
 }
 
-// addUnlessTaken adds those moves whose addresses no chosen move has.
+// addUnlessTaken adds each move, unless an already chosen move has the same source or target.
 func (c *chooser) addUnlessTaken(moves []record.Move) {
 	asked := slices.Clone(c.moves)
 	for _, m := range moves {
@@ -226,8 +229,8 @@ func (c *chooser) addUnlessTaken(moves []record.Move) {
 	}
 }
 
-// acceptDetected adds the moves that are certain, and returns the other matches.
-// A stack that has left the app may be another environment, so it gives up nothing unless a pair names it.
+// acceptDetected adds the moves that are certain, and returns the other matches. It moves nothing out of a stack that
+// is no longer in the app unless a pair names that stack, which may be another environment.
 func (c *chooser) acceptDetected(matches []Match, pairs []Pair) (rest []Match) {
 	mayGiveUp := func(stack string) bool {
 		return !c.stack(stack).Left || slices.ContainsFunc(pairs, func(p Pair) bool { return p.Old.Stack == stack })
@@ -248,13 +251,13 @@ func (c *chooser) leaves(at record.Address) bool {
 	return leaves
 }
 
-// stillWanted reports whether a template has an address.
+// stillWanted reports whether a template still declares a resource at the address.
 func (c *chooser) stillWanted(at record.Address) bool {
 	return c.stack(at.Stack).Graph.Resource(at.ID) != nil
 }
 
-// isRepeated reports whether a move is chosen already, or was done and its source has been used again. Moving once more would
-// swap two resources back.
+// isRepeated reports whether a move is already chosen, or was applied earlier and its source ID has been reused.
+// Applying it again would undo a swap of two resources.
 func (c *chooser) isRepeated(m record.Move) bool {
 	if slices.Contains(c.moves, m) {
 		return true
@@ -277,7 +280,7 @@ func (c *chooser) find(name Name, among func(*namedStack) *names.Table) (found [
 	return found
 }
 
-// named returns the stacks of a name whose templates can be read. No name means all.
+// named returns the stacks that have the given name and a readable template. An empty name matches every stack.
 func (c *chooser) named(name string) []*namedStack {
 	return lists.Filter(c.stacks, func(s *namedStack) bool { return s.Graph != nil && s.isCalled(name) })
 }

@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// splitByConstruct tells look-alikes apart by the construct that holds them. Route tables are all alike, but if db1/Subnet becomes
-// data1/Subnet, then db1/RouteTable becomes data1/RouteTable. Among resources with data, the choice stays with a person.
+// splitByConstruct resolves ambiguous matches by their enclosing CDK construct. Route tables all look the same, but if
+// db1/Subnet becomes data1/Subnet, then db1/RouteTable becomes data1/RouteTable. Matches of stateful resources are left
+// for the user to decide.
 func (d *detector) splitByConstruct(matches []Match) (split []Match) {
 	renamed := d.renamedConstructs(matches)
 	for _, m := range matches {
@@ -39,7 +40,8 @@ func (d *detector) splitByConstruct(matches []Match) (split []Match) {
 	return split
 }
 
-// renamedConstructs lists, by the path of a construct, those that its certainly paired resources go to. Each path ends in a slash.
+// renamedConstructs maps each old construct path to the new paths that its unambiguously matched resources move to.
+// Each path ends in a slash.
 func (d *detector) renamedConstructs(matches []Match) map[string][]string {
 	renamed := map[string][]string{}
 	for _, m := range lists.Filter(matches, Match.Certain) {

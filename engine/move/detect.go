@@ -15,43 +15,43 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Match has removed and new resources that nothing tells apart.
+// Match groups removed resources with the new resources that they may have been renamed or moved to.
 type Match struct {
 	Old, New []record.Address
 	Evidence Evidence
-	Entry    string // of MissedEntry: the entry under moved:
+	Entry    string // the entry under moved: that targets the new resource but whose source has no record, if any
 }
 
-// Evidence is what speaks for a move.
+// Evidence is the reason to believe that a resource has moved.
 type Evidence int
 
 const (
 	SameSettings  Evidence = iota
-	SameKey                // The new resource names the very object.
+	SameKey                // The new resource identifies the same physical resource.
 	FormerAddress          // The record has moved away from the new resource's address. Only this is a proof.
-	SameUsers              // The users of the old resource switch to the new one.
+	SameUsers              // The dependents of the old resource switch to the new one.
 	MissedEntry            // An entry under moved: leads to the new resource, and its source has no record.
 	SameID                 // Another stack has gained the logical ID, and an update would turn the one into the other.
 	OtherTags              // Only the tags differ, which an edit of the stack changes on all resources.
 	SameParts              // The resources differ, but the parts of their constructs are alike.
-	SameType               // Nothing else explains the two. Only MatchOrphans goes by so little.
+	SameType               // Only the type matches. Only MatchOrphans accepts such weak evidence.
 )
 
-// Guessed reports whether neither the record nor the settings tie the resources together.
+// Guessed reports whether the evidence is indirect, rather than the record's history, its key or equal properties.
 func (e Evidence) Guessed() bool {
 	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags, SameParts}, e)
 }
 
-// Certain reports whether each of the two resources fits only the other.
+// Certain reports whether the match has exactly one removed and one new resource.
 func (m Match) Certain() bool { return len(m.Old) == 1 && len(m.New) == 1 }
 
-// Env is what detection needs from outside.
+// Env holds the dependencies of move detection.
 type Env struct {
 	Cloud  resource.Cloud
 	Sealer value.Sealer
 }
 
-// side is a removed or a new resource, with all that it can be recognized by.
+// side is a removed or a new resource, with the signatures by which it can be matched.
 type side struct {
 	at       record.Address
 	stage    string
@@ -66,7 +66,7 @@ type side struct {
 	pathless pathless
 }
 
-// likenesses are the ways in which two sides can be alike, strongest first. An empty text is like nothing.
+// likenesses lists the signatures by which two sides can match, strongest first. An empty signature never matches.
 var likenesses = []struct {
 	of       func(side) string
 	evidence Evidence
@@ -85,7 +85,7 @@ var likenesses = []struct {
 	{func(s side) string { return within(s.at.Stack, s.untagged) }, OtherTags},
 }
 
-// within limits a likeness to one stack, stage or type.
+// within prefixes a signature, so that it matches only within one stack, stage or type. An empty signature stays empty.
 func within(place, likeness string) string {
 	if likeness == "" {
 		return ""
@@ -93,10 +93,10 @@ func within(place, likeness string) string {
 	return place + " " + likeness
 }
 
-// detect pairs the records that their templates have lost with the resources that have no record.
+// detect matches records that are no longer in their templates with declared resources that have no record.
 //
-// A new resource can be compared only once it is known what its references mean. So each round resolves the templates as if the
-// certain pairs of the round before had moved, until that finds no others.
+// A new resource can be compared only once its references are resolved. Each round therefore resolves the templates as
+// if the previous round's certain matches had moved, until the matches stop changing.
 func (d *detector) detect(ctx context.Context) []Match {
 	proven := d.returns()
 	matches := proven
@@ -114,8 +114,8 @@ func (d *detector) detect(ctx context.Context) []Match {
 	return d.judgeByOwners(matches)
 }
 
-// returns pairs each record that its template has lost with the latest of its former addresses that a template has again.
-// A reverted rename looks like this, whatever else was edited.
+// returns matches each removed record with its most recent former address that a template declares again. This detects
+// a reverted rename, even if properties were edited too.
 func (d *detector) returns() (matches []Match) {
 	for _, r := range d.left {
 		for _, m := range d.wayBack(r, map[*record.Record]bool{}) {
@@ -132,7 +132,8 @@ func (d *detector) returns() (matches []Match) {
 	return matches
 }
 
-// wayBack returns the move of a record to a former address. If another record has that, it must go back too.
+// wayBack returns the moves that return a record to a former address, or nil. If another record occupies that address,
+// that record must be able to move back too.
 func (d *detector) wayBack(r *record.Record, tried map[*record.Record]bool) []record.Move {
 	if tried[r] {
 		return nil
@@ -173,10 +174,10 @@ func (d *detector) declared(at record.Address) *template.Resource {
 type detector struct {
 	env     Env
 	stacks  []Stack
-	current map[record.Address]*record.Record // the current version of each resource
-	left    []*record.Record                  // the records with an object that their templates have lost
-	removed []side                            // those of them that can be recognized by likeness
-	types   map[string]bool                   // the types of those
+	current map[record.Address]*record.Record // the current generation of each resource
+	left    []*record.Record                  // records that have an object but are no longer in their templates
+	removed []side                            // the records in left that can be matched by signature
+	types   map[string]bool                   // the resource types in removed
 	assumed map[record.Address]*record.Record // the records that the last round paired, by their new address
 	trees   map[string]*constructTree         // by stack; see tree
 }
@@ -213,15 +214,16 @@ func (d *detector) isNewElsewhere(r *record.Record) bool {
 	})
 }
 
-// asRevision limits a side to those with its logical ID and settings. A function's version goes along to another stack, but a new
-// logical ID asks for a new one.
+// asRevision restricts a side to matching on both logical ID and properties. A Lambda version can move to another stack
+// with its function, but a new logical ID requests a new version.
 func (s side) asRevision() side {
 	return side{at: s.at, stage: s.stage, settings: within(s.at.ID, s.settings)}
 }
 
 func hasObject(r *record.Record) bool { return !r.Refused() && !r.DeleteBegun() }
 
-// KeepsItsObject is false for the types whose new logical ID is how a template asks for a new object.
+// KeepsItsObject reports whether a resource of this type is meant to survive a change of logical ID. For revisions and
+// custom resources, a new logical ID is how a template requests a new object.
 func KeepsItsObject(schema *resource.Schema) bool {
 	return !schema.Revision && !resource.IsCustom(schema.Type)
 }
@@ -251,7 +253,8 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 	return s
 }
 
-// namesakeOf is a likeness that outlasts an edit, and the tags and parameters of another stack. It is "" unless data is at stake.
+// namesakeOf returns a signature of the logical ID and the create-only properties, which is unaffected by edits to tags
+// or other mutable properties. It returns "" for types that hold no data.
 func namesakeOf(id string, schema *resource.Schema, sealed value.Map) string {
 	if !holdsData(schema) {
 		return ""
@@ -259,12 +262,13 @@ func namesakeOf(id string, schema *resource.Schema, sealed value.Map) string {
 	return within(id, digest(schema.Type, schema.CreateOnly(sealed)))
 }
 
-// unhashedOf is like a side's settings, without derived values. An import cannot record the hash of a function's inline code.
+// unhashedOf returns a signature of the params without derived values, because an import cannot record the hash of a
+// function's inline code.
 func unhashedOf(schema *resource.Schema, sealed value.Map) string {
 	return digest(schema.Type, sealed.Without(slices.Collect(maps.Keys(schema.Derived))...))
 }
 
-// untaggedOf is like a side's settings, without the tags. It is "" unless data is at stake.
+// untaggedOf returns a signature of the params without tags. It returns "" for types that hold no data.
 func untaggedOf(schema *resource.Schema, sealed value.Map) string {
 	if !holdsData(schema) {
 		return ""
@@ -288,7 +292,7 @@ func digest(typ string, sealed value.Map) string {
 	return typ + " " + string(sum[:])
 }
 
-// added returns the resources without a record that have the type of a removed one.
+// added returns a side for each new resource that has the same type as a removed resource.
 func (d *detector) added(ctx context.Context) (sides []side) {
 	for _, s := range d.stacks {
 		for r, params := range d.unrecorded(ctx, &s) {
@@ -347,8 +351,8 @@ func (d *detector) unrecorded(ctx context.Context, s *Stack) iter.Seq2[*template
 	}
 }
 
-// resolve returns a resource's params. If the recorded attributes do not fit, it takes their lists as unknown, since the same deploy may
-// add to them: a subnet selects from the IPv6 ranges that its VPC is about to get.
+// resolve returns a resource's params. If resolving fails, it retries with list attributes treated as unknown, because
+// the same deploy may extend them. For example, a subnet may select an IPv6 range that its VPC is about to get.
 func resolve(r *template.Resource, known *plan.Known) (value.Map, error) {
 	params, err := r.Resolve(known.Attribute)
 	if err == nil {
@@ -360,7 +364,8 @@ func resolve(r *template.Resource, known *plan.Known) (value.Map, error) {
 	})
 }
 
-// match adds to the proven matches, by grouping the other sides by their strongest likeness. Each is in one match at most.
+// match returns the proven matches, plus the remaining sides grouped by their strongest common signature. Each side is
+// in at most one match.
 func match(proven []Match, removed, added []side) []Match {
 	matches := slices.Clone(proven)
 	matched := endsOf(proven)
@@ -396,7 +401,7 @@ func match(proven []Match, removed, added []side) []Match {
 	return matches
 }
 
-// endsOf returns the addresses in some matches.
+// endsOf returns the set of all old and new addresses in the matches.
 func endsOf(matches []Match) map[record.Address]bool {
 	ends := map[record.Address]bool{}
 	for _, m := range matches {

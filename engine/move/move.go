@@ -1,9 +1,10 @@
-// Package move finds and checks moves: a resource gets another logical ID or another stack, and its object stays.
+// Package move detects and validates moves. A move gives a resource another logical ID or stack, and keeps the physical
+// resource.
 //
-// [Choose] turns what the user asked for into moves, and says which others the templates suggest. [Preview] shows the store as it will be
-// after them, so that an ordinary plan does the rest. Package deploy commits the same changes, which [Record] and [Note] compute.
-// Nothing here may read the cloud or write the store. Start with Choose in choose.go. standing.go has the rules for reclaim.yaml,
-// detect.go finds the suggestions, and users.go finds the data that its users would leave behind.
+// Start at [Choose], which turns the user's request into moves and suggests others from the templates. It also finds
+// dependents that would switch to a new resource and leave data behind. [Preview] shows the store as it will be after
+// the moves, so that an ordinary plan does the rest. Package deploy commits the same changes, which [Record] and [Note]
+// compute. This package must not read the cloud or write the store.
 package move
 
 import (
@@ -16,7 +17,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// destination returns the move that takes a resource from its address.
+// destination finds the move whose source is the given address.
 func destination(moves []record.Move, from record.Address) (record.Move, bool) {
 	i := slices.IndexFunc(moves, func(m record.Move) bool { return m.From == from })
 	if i < 0 {
@@ -43,7 +44,8 @@ func Record(r *record.Record, moves []record.Move, execution string) (after *rec
 	return after, by, moved || !slices.Equal(after.DependsOn, r.DependsOn)
 }
 
-// Note is Record for one of a stack's notes. Notes stay in their stack, so only a move within it changes them.
+// Note returns a tombstone as it is after the moves. Tombstones never change stacks, so only a move within the stack
+// renames one.
 func Note(t record.Tombstone, all []record.Tombstone, moves []record.Move) (after record.Tombstone, changed bool) {
 	after = t
 	if by, moved := destination(moves, t.Address()); moved && !by.BetweenStacks() && !hasReusedID(t, all) {
@@ -53,7 +55,8 @@ func Note(t record.Tombstone, all []record.Tombstone, moves []record.Move) (afte
 	return after, after.ID != t.ID || !slices.Equal(after.DependsOn, t.DependsOn)
 }
 
-// Refs returns the references of something that goes from one stack to another, or stays. Those that would cross stacks are dropped.
+// Refs rewrites the dependencies of a resource that is in fromStack before the moves and in toStack afterwards. It
+// drops the dependencies that end up in a different stack.
 func Refs(refs []record.Ref, fromStack, toStack string, moves []record.Move) []record.Ref {
 	var after []record.Ref
 	for _, ref := range refs {
@@ -71,7 +74,7 @@ func Refs(refs []record.Ref, fromStack, toStack string, moves []record.Move) []r
 	return after
 }
 
-// index has the versions of each resource, oldest first.
+// index maps each address to its generations, oldest first.
 type index map[record.Address][]*record.Record
 
 func (x index) add(records []record.Record) {
@@ -81,7 +84,7 @@ func (x index) add(records []record.Record) {
 	}
 }
 
-// newest returns the newest version of a resource, or nil.
+// newest returns the newest generation of a resource, or nil.
 func (x index) newest(at record.Address) *record.Record {
 	if versions := x[at]; len(versions) > 0 {
 		return versions[len(versions)-1]
@@ -89,19 +92,20 @@ func (x index) newest(at record.Address) *record.Record {
 	return nil
 }
 
-// arrived reports whether a resource's last move was this one.
+// arrived reports whether m has been applied: the record at its target last moved there from its source.
 func (x index) arrived(m record.Move) bool {
 	r := x.newest(m.To)
 	return r != nil && r.LastAddress() == m.From
 }
 
-// pinned returns the move of the version that is the newest now.
+// pinned returns a move that records the source's newest generation and physical ID, so that a later change is
+// detected.
 func (x index) pinned(from, to record.Address) record.Move {
 	r := x.newest(from)
 	return record.Move{From: from, To: to, Gen: r.Gen, Physical: r.Physical}
 }
 
-// check refuses moves that would lose track of an object. shown returns a move as the refusal names it.
+// check refuses moves that would lose track of an object. shown converts a move to the form used in error messages.
 func (x index) check(moves []record.Move, shown func(record.Move) record.Move) error {
 	for i, m := range moves {
 		for _, other := range moves[:i] {
@@ -121,11 +125,11 @@ func (x index) check(moves []record.Move, shown func(record.Move) record.Move) e
 	return nil
 }
 
-// Unfinished reports whether nobody knows yet if a record has an object. It cannot move, because a recovery searches for that object
-// by the tags of the old address.
+// Unfinished reports whether a record has a create or delete whose outcome is unknown. Such a record cannot move,
+// because recovery searches for its object by the tags of the old address.
 func Unfinished(r *record.Record) bool { return (r.Uncertain() && !r.Refused()) || r.DeleteBegun() }
 
-// Pending returns those of a plan's moves that no run has carried out yet. It refuses them if their records have changed since.
+// Pending returns the planned moves that no run has applied yet. It fails if their records have changed since planning.
 func Pending(v record.View, scope resource.Scope, moves []record.Move) ([]record.Move, error) {
 	records := index{}
 	for _, stack := range Stacks(scope, moves) {
@@ -147,7 +151,7 @@ func Pending(v record.View, scope resource.Scope, moves []record.Move) ([]record
 	return pending, records.check(pending, func(m record.Move) record.Move { return m })
 }
 
-// Stacks returns the stacks that moves change, by name.
+// Stacks returns the source and target stacks of the moves, sorted by name.
 func Stacks(scope resource.Scope, moves []record.Move) []record.StackID {
 	var names []string
 	for _, m := range moves {
@@ -157,7 +161,8 @@ func Stacks(scope resource.Scope, moves []record.Move) []record.StackID {
 	return lists.Map(slices.Compact(names), func(name string) record.StackID { return record.StackID{Name: name, Scope: scope} })
 }
 
-// Back returns the moves that take a stack's resources back to where they were before some runs. What came from another stack stays.
+// Back returns the moves that restore the logical IDs from before the undone runs. It does not reverse moves between
+// stacks.
 func Back(records []record.Record, undone func(execution string) bool) []record.Move {
 	all := index{}
 	all.add(records)

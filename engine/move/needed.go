@@ -7,8 +7,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Needed returns the moves without which some of a stack's resources cannot change as planned: those from and to their logical IDs,
-// those that rewrite their records, and what must happen together with these. The records are from before the moves.
+// Needed returns the moves that must be applied for the changing resources to deploy as planned: moves from or to their
+// logical IDs, moves of their dependencies, and any moves that those require. records must be from before the moves.
 func Needed(moves []record.Move, stack string, records []record.Record, changing map[string]bool) []record.Move {
 	used := map[string]bool{}
 	for i := range records {
@@ -35,8 +35,8 @@ func Needed(moves []record.Move, stack string, records []record.Record, changing
 	return lists.Filter(moves, func(m record.Move) bool { return slices.Contains(needed, m) })
 }
 
-// bringsAlong reports whether a move cannot happen without another: that one frees its new address, or goes between the same two stacks.
-// Resources that went there one by one would lose their dependencies on each other.
+// bringsAlong reports whether m requires other, either because other frees m's target or because both go between the
+// same two stacks. Resources that changed stacks one at a time would lose their dependencies on each other.
 func bringsAlong(m, other record.Move) bool {
 	sameRoute := m.BetweenStacks() && m.From.Stack == other.From.Stack && m.To.Stack == other.To.Stack
 	return sameRoute || other.From == m.To

@@ -9,23 +9,25 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// A retained object has no record, so it cannot move. A new resource may still stand for it, and must not start empty unnoticed (S74).
+// This file matches new resources with retained objects. A retained object has no record and cannot move, but the user
+// must be told if a new, empty resource is about to take its place (S74).
 
-// OrphanMatch has the retained objects that a new resource may stand for under another address.
+// OrphanMatch lists the objects, retained under other addresses, that a new resource may be meant to use.
 type OrphanMatch struct {
 	Notes []*record.Tombstone
-	// Certain is set if there is one, and it would move to this resource if it had a record.
+	// Certain is set if exactly one object matches, and it would move to the new resource if it still had a record.
 	Certain bool
 }
 
-// MatchOrphans returns the matches of the first stack's new resources, by logical ID. The stacks' records are those after the moves.
+// MatchOrphans returns the retained objects that match each new resource of stacks[0], by logical ID. The stacks'
+// records must already reflect the moves.
 func MatchOrphans(ctx context.Context, env Env, r Request, stacks []Stack, retained []*record.Tombstone) map[string]OrphanMatch {
 	own := stacks[0]
 	revived, notes := withOrphans(env, stacks, retained)
 	c := newChooser(revived, r)
 	for place, p := range r.Pairs {
 		if p.Standing {
-			optional.Step(c.add(p, place)) // An entry that fits no orphan matches none.
+			optional.Step(c.add(p, place)) // An entry that fails just produces no match.
 		}
 	}
 	found := map[string]OrphanMatch{}
@@ -51,7 +53,8 @@ func MatchOrphans(ctx context.Context, env Env, r Request, stacks []Stack, retai
 	return found
 }
 
-// withOrphans returns the stacks as if the newest retained object at each free address had its record again, and the notes of those.
+// withOrphans returns copies of the stacks with a synthetic record for the newest retained object at each free address.
+// It also returns the tombstones of those objects.
 func withOrphans(env Env, stacks []Stack, retained []*record.Tombstone) ([]Stack, map[record.Address]*record.Tombstone) {
 	stacks = slices.Clone(stacks)
 	notes := map[record.Address]*record.Tombstone{}
@@ -75,14 +78,15 @@ func withOrphans(env Env, stacks []Stack, retained []*record.Tombstone) ([]Stack
 	return stacks, notes
 }
 
-// isFreshFromTrial reports whether the end of a trial has retained an object, and the planned stack has had no complete deploy since.
-// Such a deploy shows that it does without the object. Guessing any longer would hold up each new resource of that type.
+// isFreshFromTrial reports whether an object was retained when a trial ended, and the planned stack has had no complete
+// deploy since. Such a deploy shows that the stack does not need the object, and further guessing would hold up every
+// new resource of that type.
 func (c *chooser) isFreshFromTrial(note *record.Tombstone) bool {
 	deployedSince := slices.ContainsFunc(c.own().Runs, func(run record.Execution) bool { return run.Began.After(note.At) && run.DeploysAll() })
 	return !deployedSince && record.EndsTrial(c.stack(note.Stack.Name).Runs, note.DroppedBy())
 }
 
-// matchByType pairs what other matches have left of a stack's new and removed resources.
+// matchByType matches a stack's remaining new and removed resources by type alone.
 func (d *detector) matchByType(s Stack, others []Match) (matches []Match) {
 	explained := endsOf(others)
 	for _, r := range s.Graph.Resources {

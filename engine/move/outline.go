@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// Outline returns what a template stands for, as items with only ID, type and key. It reads no resource.
-// A removed resource that looks moved is among them. It fails if a name that it cannot resolve may be that of a removed one.
+// Outline lists a template's resources as items with only ID, type and key, without reading AWS. It includes removed
+// resources that appear to have moved. It fails if a new resource's name cannot be resolved and could be the name of a
+// removed resource.
 func Outline(ctx context.Context, env Env, s Stack) ([]plan.Item, error) {
 	d := newDetector(env, []Stack{s})
 	var items []plan.Item

@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// The owner of a resource in a CDK app is the resource one level above it: a function owns its ServiceRole. The roles
-// of all functions are alike, so equal settings say little about a role. Its owner says more.
+// This file matches CDK resources by their owners. The owner is the resource one level up in the construct tree: a
+// function owns its ServiceRole. The roles of different functions often have equal properties, so the owner is better
+// evidence.
 
 // A constructTree has the removed and the new resources of one stack of a CDK app, by their paths.
 type constructTree struct {
@@ -21,7 +22,7 @@ type constructTree struct {
 	removed            map[string]*record.Record
 	added              map[string]*template.Resource
 	addedStems         map[string]bool             // see names.Stem
-	dependents         map[string][]*record.Record // of the removed resources at or below a path
+	dependents         map[string][]*record.Record // by path: the dependents of removed resources at or below it
 }
 
 // tree returns the constructs of a stack. It builds them on first use.
@@ -86,7 +87,7 @@ func (t *constructTree) hasCounterpart(removed *record.Record, rename names.Rena
 	return ok && t.hasCounterpart(removed, outer)
 }
 
-// owners are those of a removed resource and of a new resource. The first is removed too, and the second is new.
+// owners holds the removed owner of a removed resource, and the new owner of a new resource.
 type owners struct {
 	tree     *constructTree
 	old      *record.Record
@@ -94,7 +95,7 @@ type owners struct {
 	from, to string // their paths
 }
 
-// ownersOf returns the owners of two resources. ok is false unless both have one, of a type that keeps no data.
+// ownersOf returns the owners of a removed and a new resource. ok is false unless both owners exist and hold no data.
 func (d *detector) ownersOf(old, new record.Address) (o owners, ok bool) {
 	if old.Stack != new.Stack || d.current[old].Construct == "" {
 		return o, false
@@ -114,10 +115,10 @@ func (o owners) mayBeOne() bool {
 	return o.old.Type == o.new.Type && o.tree.explains(names.NewRename(o.from, o.to))
 }
 
-// isPart reports whether a match is of resources that are recognized only by their settings, and that have no data.
+// isPart reports whether a match is based only on equal properties, and its resources hold no data.
 func (d *detector) isPart(m Match) bool { return m.Evidence == SameSettings && !d.holdsData(m.Old[0]) }
 
-// splitByOwner tells look-alikes apart by their owners, as when two functions are renamed in one release.
+// splitByOwner resolves ambiguous matches by the resources' owners, as when two functions are renamed in one release.
 func (d *detector) splitByOwner(matches []Match) (split []Match) {
 	for _, m := range matches {
 		if m.Certain() || !d.isPart(m) {
@@ -147,8 +148,8 @@ func (d *detector) splitByOwner(matches []Match) (split []Match) {
 	return split
 }
 
-// withLikeOwner returns the new resources whose owner may be that of a removed resource. An owner that has kept its own
-// name, while a construct above it was renamed, is preferred.
+// withLikeOwner returns the new resources whose owner may be the renamed owner of old. It prefers owners that kept
+// their own name while an enclosing construct was renamed.
 func (d *detector) withLikeOwner(old record.Address, news []record.Address) []record.Address {
 	namesakes := lists.Filter(news, func(at record.Address) bool {
 		o, ok := d.ownersOf(old, at)
@@ -160,9 +161,9 @@ func (d *detector) withLikeOwner(old record.Address, news []record.Address) []re
 	})
 }
 
-// judgeByOwners looks at each pair of parts whose owners have different settings. If the owners may be one, that owner
-// was renamed and edited, and gets a match too. Otherwise one construct goes and another comes, and the likeness of
-// their parts is no sign of a move. A part with an address, such as an IP address, keeps its match in any case.
+// judgeByOwners checks each match of construct parts whose owners are unmatched. If the new owner may be the old one,
+// renamed and edited, it adds a match for the owners. Otherwise it drops the match, because the constructs are
+// unrelated. A part that has an address, such as an IP address, always keeps its match.
 func (d *detector) judgeByOwners(matches []Match) (judged []Match) {
 	matched := endsOf(matches)
 	for _, m := range matches {

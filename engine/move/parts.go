@@ -8,10 +8,11 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// acceptParts adds the moves that belong to a chosen move of a construct, and reports whether there were any.
+// acceptParts adds moves for the children of each construct that a chosen move renames, and reports whether it added
+// any.
 //
-// A user who says that the function Report is now Daily has also said that Report/ServiceRole is now Daily/ServiceRole.
-// A part moves along only if its settings match too, so an edited part still gets a question of its own (S67).
+// Renaming the function Report to Daily implies that Report/ServiceRole becomes Daily/ServiceRole. A child moves only
+// if its properties match too, so the user is still asked about an edited child (S67).
 func (c *chooser) acceptParts(matches []Match) (accepted bool) {
 	alike := lists.Filter(matches, func(m Match) bool { return !m.Evidence.Guessed() })
 	if len(alike) == 0 {
@@ -44,7 +45,7 @@ func (c *chooser) renameOf(m record.Move) (_ names.Rename, ok bool) {
 	return names.NewRename(s.recorded().Path(m.From.ID), s.declared().Path(m.To.ID)), ok
 }
 
-// partsOf returns the moves within a match that a rename in a stack explains.
+// partsOf returns the moves from a match whose old and new paths follow from renaming a construct in stack s.
 func (c *chooser) partsOf(rename names.Rename, s *namedStack, m Match) (parts []record.Move) {
 	for _, from := range m.Old {
 		if from.Stack != s.ID.Name || len(rename.Apply(s.recorded().Path(from.ID))) == 0 {

@@ -9,11 +9,11 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// pathless has the likenesses of a resource whose Name tag is a path. The CDK tags a network's resources with that of their construct,
-// so the tag changes with the very rename that is to be recognized. Both are "" without such a tag.
+// pathless holds signatures that ignore a Name tag containing a path. The CDK tags VPC resources with their construct
+// path, so a rename also changes the tag. Both fields are "" if there is no such tag.
 type pathless struct {
-	settings     string // without the tag
-	withLastPart string // also has the end of the path, which tells the addresses of two subnets apart
+	settings     string // a digest of the params without the tag
+	withLastPart string // also includes the last path element, which distinguishes the Elastic IPs of two subnets
 }
 
 func pathlessOf(schema *resource.Schema, sealed value.Map) pathless {

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Preview returns a store whose reads show records, notes and claims as they will be after the moves.
+// Preview returns a store whose reads show records, tombstones and claims as they will be after the moves.
 func Preview(ctx context.Context, st record.Store, scope resource.Scope, moves []record.Move) (record.Store, error) {
 	p := &preview{Store: st, moves: moves, scope: scope, records: map[record.StackID][]record.Record{}}
 	err := st.Read(ctx, func(v record.View) error {
@@ -31,7 +31,7 @@ func Preview(ctx context.Context, st record.Store, scope resource.Scope, moves [
 	return p, err
 }
 
-// recordsAfter returns records as the store will have them after the moves, by ID and version.
+// recordsAfter returns the records as they will be after the moves, sorted by ID and generation.
 func recordsAfter(records []record.Record, moves []record.Move) []record.Record {
 	after := lists.Map(records, func(r record.Record) record.Record { return recordAfter(r, moves) })
 	slices.SortFunc(after, func(a, b record.Record) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Gen, b.Gen)) })
@@ -41,7 +41,7 @@ func recordsAfter(records []record.Record, moves []record.Move) []record.Record 
 func recordAfter(r record.Record, moves []record.Move) record.Record {
 	after, _, changed := Record(&r, moves, "")
 	if changed {
-		after.Rev++ // as the write will
+		after.Rev++ // Committing the move will increment the revision too.
 	}
 	return *after
 }

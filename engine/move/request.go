@@ -11,23 +11,25 @@ import (
 	"reclaim/engine/words"
 )
 
-// Request is what the user says about moves.
+// Request holds the moves asked for with --move or in reclaim.yaml, and those that the planner adds.
 type Request struct {
 	Pairs    []Pair
 	Detected bool // accept every certain match
 	None     bool // suggest nothing
-	// Back reverses the moves since an earlier deploy. A pair that names one of the same addresses takes its place.
+	// Back reverses the moves made since an earlier deploy. A pair with the same source or target takes precedence.
 	Back []record.Move
-	// Confirmed are those of Choice.Tentative whose new revision the service would refuse.
+	// Confirmed lists the moves from Choice.Tentative to apply, because AWS would refuse to publish their new revision.
 	Confirmed []record.Move
-	// Implied keep the revisions of unchanged resources. As with Back, a pair that names one of the same addresses takes precedence.
+	// Implied lists the moves that keep the revisions of unchanged resources. A pair with the same source or target
+	// takes precedence.
 	Implied []record.Move
 }
 
-// Pair is one OLD=NEW.
+// Pair is one requested move, written as OLD=NEW.
 type Pair struct {
 	Old, New Name
-	// Standing is set for an entry of reclaim.yaml. It is there for every environment and every later deploy, so it need not fit.
+	// Standing is set for an entry under moved: in reclaim.yaml. Such an entry applies to every environment and every
+	// later deploy, so it is not an error if it matches nothing.
 	Standing bool
 }
 
@@ -38,7 +40,7 @@ func (n Name) String() string { return strings.TrimPrefix(n.Stack+":"+n.Resource
 
 func (p Pair) String() string { return p.Old.String() + "=" + p.New.String() }
 
-// everything stands for each resource of a stack, on both sides of a pair.
+// everything is the wildcard for all resources of a stack. It must appear on both sides of a pair.
 const everything = "*"
 
 // WholeStack returns the pair that moves all resources of a stack to another one, under the same logical IDs.

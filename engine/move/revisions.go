@@ -8,11 +8,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// A name without its hash fits the revision of every release, so a pair that stays in a job or in reclaim.yaml matches again and again.
-// Moving the old revision would stand in for publishing the new one. Such a move is tentative until a plan shows that the service
-// would refuse the new one (S67).
+// This file handles moves of revisions, such as Lambda versions. A name without its hash matches the revision of every
+// release, so a pair left in a CI job or in reclaim.yaml matches on every deploy. Moving the old revision would prevent
+// the new one from being published. Such a move is therefore tentative until a plan shows that AWS would refuse the new
+// revision (S67).
 
-// accept adds the move that a pair stands for, unless it is tentative.
+// accept adds a pair's move, or sets it aside as tentative if it could prevent a new revision from being published.
 func (c *chooser) accept(p Pair, m record.Move) {
 	namesBoth := names.Pins(p.Old.Resource, m.From.ID) && names.Pins(p.New.Resource, m.To.ID)
 	replacesPublishing := !m.BetweenStacks() && c.isPublished(m.To) && c.records[m.To] == nil
@@ -28,12 +29,14 @@ func (c *chooser) isPublished(at record.Address) bool {
 	return c.stack(at.Stack).Graph.Resource(at.ID).Schema.Captures
 }
 
-// isForEveryRelease reports whether a pair leads from a revision to its successor of the same name. Often it has nothing to move.
+// isForEveryRelease reports whether a pair has the same revision name, without a hash, on both sides. Such a pair
+// applies to every release, and often has nothing to move.
 func (c *chooser) isForEveryRelease(p Pair, to record.Address) bool {
 	return p.Old == p.New && c.isPublished(to) && !names.Pins(p.New.Resource, to.ID)
 }
 
-// noteTentative passes on the planned stack's tentative moves that no other move has overtaken.
+// noteTentative adds the planned stack's tentative moves to choice, except those whose source or target a chosen move
+// uses.
 func (c *chooser) noteTentative(choice *Choice) {
 	for _, m := range c.tentative {
 		isOvertaken := slices.ContainsFunc(c.moves, func(other record.Move) bool { return other.From == m.From || other.To == m.To })
@@ -45,7 +48,7 @@ func (c *chooser) noteTentative(choice *Choice) {
 	}
 }
 
-// noteImplied explains the moves that nobody has asked for.
+// noteImplied adds a plan note for each implied move, because the user did not request it.
 func (c *chooser) noteImplied(choice *Choice) {
 	for _, m := range c.moves {
 		if m.Implied {

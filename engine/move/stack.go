@@ -11,40 +11,43 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Stack is a template with what the store has of its stack.
+// Stack combines a stack's template with its stored records and runs.
 type Stack struct {
 	ID      record.StackID
 	Graph   *template.Graph // nil if the template cannot be read
 	Records []record.Record
 	Runs    []record.Execution
-	// Path is its name in a CDK app, which --move takes too. It may be "".
+	// Path is the stack's path in a CDK app, or "". --move accepts it instead of the stack name.
 	Path string
-	// Stage keeps the environments of one app apart: equal settings suggest a move only between stacks of one stage.
+	// Stage separates the environments of one app. Equal properties suggest a move only between stacks of the same
+	// stage.
 	Stage string
 	// Left is set if the app no longer has the stack. Its graph is empty then.
 	Left bool
 
-	// These are read only for a typed move, or if the stack has been exported or has ended a trial.
+	// The following fields are loaded only if --move specifies a pair, or if the stack was exported to CloudFormation
+	// or has ended a trial.
 	Notes    []record.Tombstone
-	MovedIDs []string // those that have ever taken part in a move
+	MovedIDs []string // the logical IDs that have ever taken part in a move
 }
 
 func (s *Stack) address(id string) record.Address { return record.Address{Stack: s.ID.Name, ID: id} }
 
-// isCalled reports whether a stack's name in a pair means this one. No name means all.
+// isCalled reports whether name is the stack's name or CDK path. An empty name matches every stack.
 func (s *Stack) isCalled(name string) bool { return name == "" || name == s.ID.Name || name == s.Path }
 
-// losesResource reports whether a recorded resource is not in the stack's template. Otherwise nothing can have moved from it.
+// losesResource reports whether a recorded resource is missing from the stack's template, and so may have moved.
 func (s Stack) losesResource() bool {
 	return slices.ContainsFunc(s.Records, func(r record.Record) bool { return s.Graph.Resource(r.ID) == nil })
 }
 
-// outputs returns the template's outputs. Each waits for all the resources that it is made of, which names them.
+// outputs resolves the template's outputs with all attributes unknown, so that each value lists the resources it refers
+// to.
 func (s *Stack) outputs() []template.ResolvedOutput {
 	return optional.Value(s.Graph.ResolveOutputs(plan.NewKnown().Attribute))
 }
 
-// importsFrom returns the outputs of another stack that the template reads. Those that it has read before do not count.
+// importsFrom returns the outputs of exporter that this template reads, excluding the lookups listed in before.
 func (s *Stack) importsFrom(exporter *Stack, before []resource.Answered) (read []template.ResolvedOutput) {
 	lookups := slices.Clone(s.Graph.Lookups)
 	for _, a := range s.Graph.Answers {
@@ -82,7 +85,7 @@ func (s *namedStack) recorded() *names.Table {
 	return s.recordNames
 }
 
-// declared is nil if the template cannot be read.
+// declared returns the resource names in the template, or nil if the template cannot be read.
 func (s *namedStack) declared() *names.Table {
 	if s.templateNames == nil && s.Graph != nil {
 		s.templateNames = plan.TemplateNames(s.Graph)

@@ -10,10 +10,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// An entry under moved: in reclaim.yaml is there for every environment and every later deploy, so one whose source has no record
-// is mostly silent. One whose source has a record never lapses without a word, because the plan would remove what it should keep (S67).
+// This file applies the entries under moved: in reclaim.yaml. An entry applies to every environment and every later
+// deploy, so it is usually ignored if its source has no record. If the source has a record, skipping the entry must be
+// reported, because the plan would remove a resource that the user wants to keep (S67).
 
-// openEntry is an entry that concerns a resource of the planned stack, and is not carried out.
+// openEntry is a moved: entry that concerns a resource of the planned stack but cannot be applied.
 type openEntry struct {
 	Doubt
 	source record.Address
@@ -25,7 +26,7 @@ type missedEntry struct {
 	target record.Address
 }
 
-// addEntry adds the moves of the entry at a place in the list.
+// addEntry adds the moves for one moved: entry. place is the entry's index in c.pairs.
 func (c *chooser) addEntry(p Pair, place int) {
 	olds := c.find(p.Old, (*namedStack).recorded)
 	last, news := c.followChain(p, place)
@@ -34,7 +35,7 @@ func (c *chooser) addEntry(p Pair, place int) {
 	switch {
 	case len(inside) > 0:
 		c.acceptEntry(p, inside)
-	case p.Old.Stack == "" && goesOn >= 0: // A later entry names the stack that this one leaves open.
+	case p.Old.Stack == "" && goesOn >= 0: // This entry has no stack name, but the next in its chain does.
 		c.addEntry(p.within(olds[goesOn].Stack), place)
 		return
 	case len(between) > 0 && p.Old.Stack != "": // Without stacks, an entry must not pair one environment's resource with another's.
@@ -47,8 +48,8 @@ func (c *chooser) addEntry(p Pair, place int) {
 	}
 }
 
-// followChain finds the new resource of an entry. Entries may form a chain, for an environment that has missed a rename.
-// It also returns the last entry that it has followed.
+// followChain follows entries such as A=B and B=C to a declared resource, for an environment that missed a rename. It
+// returns the last entry followed and the addresses of its target.
 func (c *chooser) followChain(p Pair, place int) (Pair, []record.Address) {
 	for range c.pairs {
 		next, goesOn := c.nextEntry(p.New, place)
@@ -65,8 +66,8 @@ func (c *chooser) followChain(p Pair, place int) (Pair, []record.Address) {
 	return p, c.find(p.New, (*namedStack).declared)
 }
 
-// nextEntry returns the place of the entry that moves a resource on. An ID may be used and moved again, so that is the first one after
-// the given place, if there is any. An entry that names no stack is for every stack.
+// nextEntry returns the index of the entry that moves source. A logical ID can be reused and moved again, so it prefers
+// the first such entry after the given index. An entry without a stack name applies to every stack.
 func (c *chooser) nextEntry(source Name, after int) (place int, found bool) {
 	places := c.entriesFrom[c.byStackName(source)]
 	if source.Stack != "" {
@@ -113,14 +114,15 @@ func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 	}
 }
 
-// hasArrived reports whether a move's target came from its source. What has that ID now is a later resource.
+// hasArrived reports whether the record at a move's target came from its source. Any record now at the source is then a
+// newer resource that reuses the ID.
 func (c *chooser) hasArrived(m record.Move) bool {
 	there := c.records.newest(m.To)
 	return there != nil && !c.leaves(m.To) && slices.ContainsFunc(there.Arrivals(), func(d record.Departure) bool { return d.From == m.From })
 }
 
-// makesRoom reports whether a move frees its ID for another entry, whose source is deployed and leaves the template.
-// No new environment has that source.
+// makesRoom reports whether m frees its source ID for another entry, whose own source is deployed but no longer
+// declared. That cannot happen in a new environment, which never deployed that source.
 func (c *chooser) makesRoom(m record.Move) bool {
 	if c.records[m.To] != nil || m.BetweenStacks() {
 		return false
@@ -137,7 +139,7 @@ func (c *chooser) makesRoom(m record.Move) bool {
 	return false
 }
 
-// noteUnapplied passes on the entries that are not carried out, and mentions those whose target is still to be created.
+// noteUnapplied adds the skipped entries to choice, with a plan note for each whose target has yet to be created.
 func (c *chooser) noteUnapplied(choice *Choice) {
 	for _, m := range c.unapplied {
 		if c.leaves(m.From) || slices.Contains(choice.Unapplied, m) {
@@ -150,7 +152,7 @@ func (c *chooser) noteUnapplied(choice *Choice) {
 	}
 }
 
-// leaveOpen notes an entry that is not carried out, if the planned stack is about to remove its source.
+// leaveOpen remembers an entry that cannot be applied, if the planned stack is about to remove the entry's source.
 func (c *chooser) leaveOpen(source record.Address, d Doubt) {
 	if source.Stack == c.own().ID.Name && !c.stillWanted(source) {
 		d.ID = source.ID
@@ -158,7 +160,8 @@ func (c *chooser) leaveOpen(source record.Address, d Doubt) {
 	}
 }
 
-// noteWithoutTarget handles an entry that leads nowhere. That is no error, since a later release may have dropped the resource.
+// noteWithoutTarget handles an entry whose target is in no template. This is not an error, because a later release may
+// have removed the resource.
 func (c *chooser) noteWithoutTarget(p Pair, target Name, olds []record.Address) {
 	stacks := c.named(target.Stack)
 	for _, source := range olds {
@@ -205,7 +208,8 @@ func (c *chooser) whyOutOfReach(p Pair, source Name) words.Message {
 	return words.Message{}
 }
 
-// doubts returns the open entries whose source no other move takes, and what may be wanted back by a stack that cannot be read.
+// doubts returns the resources of open entries whose source no other move uses. It also returns removed resources that
+// came from a stack whose template is unreadable, because that stack may declare them again.
 func (c *chooser) doubts() (doubts []Doubt) {
 	for _, entry := range c.open {
 		if !c.leaves(entry.source) {
@@ -225,12 +229,12 @@ func (c *chooser) doubts() (doubts []Doubt) {
 	return doubts
 }
 
-// withMissedEntries detects moves, and adds those that a misspelt entry may have meant: its target is to be created, while a resource
-// of that type leaves the app.
+// withMissedEntries detects moves, and adds matches for moved: entries whose source may be misspelt. That is suspected
+// if the entry's target is about to be created while a resource of the same type is removed.
 func (c *chooser) withMissedEntries(ctx context.Context, d *detector) []Match {
 	matches := d.detect(ctx)
 	for _, entry := range c.missed {
-		if d.current[entry.target] != nil { // Another move brings it.
+		if d.current[entry.target] != nil { // Another move already fills the target.
 			continue
 		}
 		if i := slices.IndexFunc(matches, func(m Match) bool { return slices.Contains(m.New, entry.target) }); i >= 0 {
@@ -253,8 +257,8 @@ func (c *chooser) withMissedEntries(ctx context.Context, d *detector) []Match {
 	return matches
 }
 
-// CheckTargets names the entries that lead to no resource of the stacks, although they are meant for one of them.
-// It needs no records, and so no store.
+// CheckTargets reports the moved: entries whose target stack or resource does not exist. It uses only the templates,
+// and needs no store.
 func CheckTargets(entries []Pair, stacks []Stack) (problems words.Messages) {
 	c := newChooser(stacks, Request{Pairs: entries})
 	for place, p := range entries {

@@ -6,10 +6,10 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// A resource that an ended trial has added looks new after the next import, but has an object with its own data. No guess may put
-// another in its place (S67).
+// A resource added during a trial is retained when the trial ends. After the next import it looks new, but its object
+// still exists and holds data. Move detection must not suggest another object for it (S67).
 
-// HasTrialOrphan reports whether an ended trial has left an object at an address, and no record has that again.
+// HasTrialOrphan reports whether an ended trial retained an object at the address, and the object is still unrecorded.
 func (c Choice) HasTrialOrphan(at record.Address) bool {
 	return c.chooser != nil && c.chooser.hasTrialOrphan(at)
 }
@@ -23,7 +23,7 @@ func (c *chooser) hasTrialOrphan(at record.Address) bool {
 	})
 }
 
-// withoutTrialOrphans takes those addresses out of the matches that only go by likeness.
+// withoutTrialOrphans removes the targets that have a trial orphan from the matches that are based only on similarity.
 func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 	for _, m := range matches {
 		if slices.Contains([]Evidence{SameSettings, SameID, OtherTags, SameParts}, m.Evidence) {
@@ -36,8 +36,8 @@ func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 	return kept
 }
 
-// hasReusedID reports whether a trial has added a noted object under the ID of an imported resource that it had renamed. The next import
-// gives that resource its old ID again, but the noted object is no version of it.
+// hasReusedID reports whether a trial renamed an imported resource, and then created the tombstone's object under the
+// old ID. The next import restores that ID to the imported resource, but the tombstone does not belong to it.
 func hasReusedID(note record.Tombstone, all []record.Tombstone) bool {
 	hasLeftID := func(d record.Departure) bool { return d.From == note.Address() }
 	return note.Why == record.WhyRetained && slices.ContainsFunc(all, func(other record.Tombstone) bool {

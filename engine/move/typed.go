@@ -12,11 +12,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// A typed move is carried out, or was done before, or is an error. It is never passed over, since "no changes" would read as "moved" (S67).
-// revisions.go has the one exception.
+// This file applies the pairs passed with --move. Each pair is applied, was applied earlier, or causes an error. It is
+// never ignored, because the user would take "no changes" to mean "moved" (S67). revisions.go has the one exception.
 
-// addTyped adds the moves of a --move. Without a stack's name that is one in each stack that has both resources, or else the only one
-// between two stacks.
+// addTyped adds the moves for one --move pair. A pair without stack names applies within each stack that has both
+// resources. If there is no such stack, the pair must identify exactly one move between stacks.
 func (c *chooser) addTyped(p Pair) error {
 	news := c.find(p.New, (*namedStack).declared)
 	inside, between := c.pairUp(c.find(p.Old, (*namedStack).recorded), news)
@@ -25,7 +25,7 @@ func (c *chooser) addTyped(p Pair) error {
 		return c.acceptTyped(p, inside)
 	case len(between) == 1 && p.Old.Stack != "":
 		return c.acceptTyped(p, between)
-	case c.isDone(p, news): // A command line can be repeated (S63). Another stack's namesake is not meant then.
+	case c.isDone(p, news): // The command was repeated (S63), so ignore the same name in other stacks.
 		return nil
 	case len(between) > 1:
 		return words.MoveWhichStack.With(p)
@@ -66,8 +66,8 @@ func (c *chooser) isDone(p Pair, news []record.Address) bool {
 	})
 }
 
-// mayBeDone reports whether a pair can have been carried out although no record says so. Its run may have gone on to delete the
-// resource ahead of its replacement, and been killed. Only the journal has the two IDs then.
+// mayBeDone reports whether the journal suggests that a pair was applied, although no record shows it. This happens if
+// a run moved the resource, deleted it in order to replace it, and was then killed.
 func (c *chooser) mayBeDone(p Pair, news []record.Address) bool {
 	sourceMoved := slices.ContainsFunc(c.stacks, func(s *namedStack) bool {
 		return slices.ContainsFunc(s.MovedIDs, func(id string) bool { return c.means(p.Old, s.address(id), "") })
@@ -79,14 +79,15 @@ func (c *chooser) mayBeDone(p Pair, news []record.Address) bool {
 	})
 }
 
-// means reports whether a typed name stands for an address that has no record any more.
+// means reports whether a name from a pair matches an address that no longer has a record.
 func (c *chooser) means(name Name, at record.Address, construct string) bool {
 	inStack := name.Stack == "" || name.Stack == at.Stack ||
 		slices.ContainsFunc(c.stacks, func(s *namedStack) bool { return s.ID.Name == at.Stack && s.Path == name.Stack })
 	return inStack && names.New(maps.All(map[string]string{at.ID: construct})).Lookup(name.Resource) != nil
 }
 
-// explainUnmatched says why a pair stands for no move. It returns nil if the journal shows that none is left to make.
+// explainUnmatched returns the error for a pair that matches nothing, or nil if the journal suggests that it was
+// already applied.
 func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
 	if err := c.checkStacks(p); err != nil {
 		return err
@@ -117,7 +118,8 @@ func (c *chooser) checkStacks(p Pair) error {
 	return nil
 }
 
-// explainRetained says how to get the object back that a move came too late for.
+// explainRetained returns the error for a move whose source was already retained. The error says how to get the object
+// back.
 func (c *chooser) explainRetained(p Pair, note *record.Tombstone, to record.Address) error {
 	if c.records[to] != nil {
 		return words.MoveTooLate.With(p, p.Old.Resource, cmp.Or(note.DroppedBy(), "RUN"), p.New.Resource).AsRefusal()
@@ -155,7 +157,8 @@ func (c *chooser) addWholeStack(p Pair) error {
 	return c.explainWholeStack(p, words.MoveNothing.With(p, p.New.Stack, p.Old.Stack))
 }
 
-// explainWholeStack returns why a whole stack does not move, or nil if it has moved or need not.
+// explainWholeStack returns the error why, unless the stack has already moved or the pair is a moved: entry whose
+// source stack has no records.
 func (c *chooser) explainWholeStack(p Pair, why error) error {
 	cameFromSource := func(r record.Record) bool {
 		return slices.ContainsFunc(r.Arrivals(), func(d record.Departure) bool {

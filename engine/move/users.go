@@ -14,38 +14,39 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Switch says that the users of a resource with data go over to a new resource of its type. For the app that is a loss, whether or
-// not the old one is deleted (S74). Outputs count as users.
+// Switch describes a stateful resource whose dependents, including outputs, switch to a new resource of the same type.
+// The app loses access to the data, even if the old resource is not deleted (S74).
 type Switch struct {
 	Old record.Address
-	New []record.Address // several, if nothing tells which of them takes its place
+	New []record.Address // more than one if the successor is ambiguous
 	// Leaves is set if the old resource is no longer in its template.
 	Leaves bool
-	// Auxiliary is set if the old resource only serves others, so that nothing waits for its sake.
+	// Auxiliary is set if the old resource holds only supporting data, such as logs. No change is held back for it.
 	Auxiliary bool
-	// Unsure is set if no user connects the two: one that was in use goes, and one of its type comes.
+	// Unsure is set if the only evidence is that a resource in use is removed and another of its type is added.
 	Unsure bool
 }
 
-// SurelyLeaves reports whether the old resource leaves its template, and its users are known to switch.
+// SurelyLeaves reports whether the old resource is removed from its template, and its dependents are known to switch.
 func (s Switch) SurelyLeaves() bool { return s.Leaves && !s.Unsure }
 
-// switchFinder compares who used what at the last deploy with what the templates say now.
+// switchFinder compares the deployed dependencies with those in the current templates.
 type switchFinder struct {
 	env    Env
 	stacks []*usedStack
 	found  []Switch
 }
 
-// usedStack is a stack with the indexes that tell who uses what.
+// usedStack is a stack with indexes of its deployed dependencies.
 type usedStack struct {
 	Stack
 	state   *state.Stack
-	sources map[string][]record.Ref // by deployed output
+	sources map[string][]record.Ref // by output name: the resources that the deployed output refers to
 	recent  map[string]bool         // the runs since the last complete deploy
 }
 
-// findSwitches goes from the strongest evidence to the weakest. A weaker one pairs only what the stronger ones have left over.
+// findSwitches returns the stateful resources whose dependents switch to a new resource. It applies the strongest
+// evidence first, and weaker evidence only to the resources that are still unpaired.
 func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	f := &switchFinder{env: env}
 	for _, s := range stacks {
@@ -61,7 +62,7 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	unpaired := endsOf(lists.Filter(matches, func(m Match) bool { return m.Evidence == SameKey }))
 	for _, m := range matches {
 		goesToDeployed := m.Evidence == FormerAddress && !f.stack(m.New[0].Stack).isNew(m.New[0].ID)
-		if goesToDeployed { // It is known where it belongs, so no new resource takes its place.
+		if goesToDeployed { // The record belongs at a former address, so no new resource replaces it.
 			maps.Copy(unpaired, endsOf([]Match{m}))
 		}
 	}
@@ -69,7 +70,8 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	for _, pairs := range f.traces() {
 		f.addLeftOver(pairs, unpaired)
 	}
-	// Likeness may have given a new resource to another old one. What the users or the ID say of this one still holds.
+	// Equal properties may have paired a new resource with a different old one. An old resource that is still unpaired
+	// gets a switch anyway if its dependents or its logical ID point to that new resource.
 	isPaired := func(pair record.Move) bool {
 		return unpaired[pair.From] || unpaired[pair.To] || slices.ContainsFunc(f.found, func(s Switch) bool { return s.Old == pair.From })
 	}
@@ -84,12 +86,13 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	return f.found
 }
 
-// traces returns the pairs that users and IDs show, whatever the settings are. The strongest kind of evidence comes first.
+// traces returns the pairs suggested by dependents and logical IDs, regardless of properties. It returns one list for
+// each kind of evidence, strongest first.
 func (f *switchFinder) traces() [][]record.Move {
 	return [][]record.Move{f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()}
 }
 
-// tracedTo returns where the strongest evidence about a resource leads.
+// tracedTo returns the targets of old in the first list of traces that contains it.
 func tracedTo(traces [][]record.Move, old record.Address) []record.Address {
 	for _, pairs := range traces {
 		its := lists.Filter(pairs, func(pair record.Move) bool { return pair.From == old })
@@ -100,7 +103,8 @@ func tracedTo(traces [][]record.Move, old record.Address) []record.Address {
 	return nil
 }
 
-// withRivals adds to each likeness the new resources that the old one's users or ID go to instead. Then only the user can choose (S67).
+// withRivals extends each match of equal properties with other new resources that the old resource's dependents or
+// logical ID point to. The match is then ambiguous, and the user must choose (S67).
 func withRivals(env Env, stacks []Stack, matches []Match) []Match {
 	alike := lists.Where(matches, func(m *Match) bool { return m.Evidence == SameSettings })
 	if len(alike) == 0 {
@@ -114,7 +118,7 @@ func withRivals(env Env, stacks []Stack, matches []Match) []Match {
 		for _, old := range m.Old {
 			rivals := tracedTo(traces, old)
 			traceAgrees := slices.ContainsFunc(rivals, func(at record.Address) bool { return slices.Contains(m.New, at) })
-			if traceAgrees { // A user that gains a like resource may still follow the old one to another stack.
+			if traceAgrees { // A dependent may use a similar new resource and also follow the old one to another stack.
 				rivals = tracedTo(abroad, old)
 			}
 			for _, at := range rivals {
@@ -128,7 +132,7 @@ func withRivals(env Env, stacks []Stack, matches []Match) []Match {
 	return matches
 }
 
-// addLeftOver adds the pairs of which neither end is in a switch already, or has to stay unpaired.
+// addLeftOver adds each pair, unless its source or target is already in a switch or is listed in unpaired.
 func (f *switchFinder) addLeftOver(pairs []record.Move, unpaired map[record.Address]bool) {
 	taken := maps.Clone(unpaired)
 	for _, s := range f.found {
@@ -146,7 +150,7 @@ func (f *switchFinder) addLeftOver(pairs []record.Move, unpaired map[record.Addr
 
 func holdsData(schema *resource.Schema) bool { return schema.DataBearing && KeepsItsObject(schema) }
 
-// HoldsAppData reports whether an app keeps data in objects of a type, and would miss it in a new one.
+// HoldsAppData reports whether a type holds application data, which would be missing from a new resource.
 func HoldsAppData(schema *resource.Schema) bool { return holdsData(schema) && !schema.Auxiliary }
 
 func newUsedStack(s Stack) *usedStack {
@@ -163,7 +167,8 @@ func newUsedStack(s Stack) *usedStack {
 	return u
 }
 
-// sourcesOf goes by the outputs' values where a run has stored no sources, as the imports of earlier releases have not.
+// sourcesOf returns the resources that each of a run's outputs refers to. Imports by earlier versions of Reclaim did
+// not store them, so in that case they are inferred from the output values.
 func sourcesOf(run *record.Execution, records []record.Record) map[string][]record.Ref {
 	if run.OutputSources != nil {
 		return run.OutputSources
@@ -193,7 +198,7 @@ func (f *switchFinder) add(pair record.Move) {
 	}
 }
 
-// isNew reports whether a resource with data is still to be created, or was created by a deploy that did not get through.
+// isNew reports whether a stateful resource has yet to be created, or was created since the last complete deploy.
 func (s *usedStack) isNew(id string) bool {
 	declared := s.Graph.Resource(id)
 	if declared == nil || !holdsData(declared.Schema) {
@@ -209,7 +214,7 @@ func (s *usedStack) hasMovedIn(id string) bool {
 	return r != nil && len(r.MovedFrom) > 0
 }
 
-// withData returns the records among some references that have an object of a type.
+// withData returns the addresses of the referenced records that have the given type and an object.
 func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Address) {
 	for _, ref := range refs {
 		if r := s.state.Peek(ref.ID); r != nil && r.Type == typ && hasObject(r) {
@@ -219,8 +224,8 @@ func (s *usedStack) withData(refs []record.Ref, typ string) (found []record.Addr
 	return found
 }
 
-// uses reports whether a record or a deployed output of the stack uses a resource. Records depend only on those of their own stack,
-// so what was imported, or was used before one of the two moved here, shows only in the values.
+// uses reports whether a record or deployed output of the stack uses r. Dependencies are recorded only within a stack,
+// so it searches the params if r is in another stack or has moved in from one.
 func (s *usedStack) uses(r *record.Record) bool {
 	namesIt := func(user record.Record) bool {
 		return user.Address() != r.Address() && state.Mentions(value.OfMap(user.Params), r)
@@ -239,7 +244,7 @@ func (s *usedStack) uses(r *record.Record) bool {
 	return len(s.state.Users(r.Ref())) > 0
 }
 
-// leaving returns the used resources with data that the template has dropped.
+// leaving returns the stateful resources that are in use but were removed from the template.
 func (f *switchFinder) leaving(s *usedStack) []*record.Record {
 	return lists.Where(s.Records, func(r *record.Record) bool {
 		if s.Graph.Resource(r.ID) != nil || !s.state.IsCurrent(r.Ref()) || !hasObject(r) {
@@ -250,7 +255,7 @@ func (f *switchFinder) leaving(s *usedStack) []*record.Record {
 	})
 }
 
-// matched pairs what seems moved anyway.
+// matched returns the pairs that move detection has already found for removed stateful resources.
 func (f *switchFinder) matched(matches []Match) (pairs []record.Move) {
 	for _, s := range f.stacks {
 		for _, old := range f.leaving(s) {
@@ -263,17 +268,17 @@ func (f *switchFinder) matched(matches []Match) (pairs []record.Move) {
 	return pairs
 }
 
-// user is a resource or an output of a template that refers to a new resource with data.
+// user is a dependent: a resource or output in a template that refers to a new stateful resource.
 type user struct {
 	kind     string       // its type, or "" for an output
 	uses     []string     // all that it depends on now
 	fresh    []string     // the new resources with data whose values it uses
 	deployed bool         // it was there at the last deploy
-	used     []record.Ref // what it depended on then
+	used     []record.Ref // its dependencies at the last deploy
 	params   value.Map    // what it was deployed with
 }
 
-// usersOfNew returns the users of a stack's new resources with data.
+// usersOfNew returns the dependents of a stack's new stateful resources.
 func (s *usedStack) usersOfNew() (users []user) {
 	for _, r := range s.Graph.Resources {
 		if !slices.ContainsFunc(r.DependsOn, s.isNew) {
@@ -296,7 +301,7 @@ func (s *usedStack) usersOfNew() (users []user) {
 	return users
 }
 
-// bySameUser pairs what a user stops using with the new resource of that type that it starts to use.
+// bySameUser pairs a resource that a dependent stops using with a new resource of the same type that it starts using.
 func (f *switchFinder) bySameUser() (pairs []record.Move) {
 	for _, s := range f.stacks {
 		for _, u := range s.usersOfNew() {
@@ -312,7 +317,8 @@ func (f *switchFinder) bySameUser() (pairs []record.Move) {
 	return pairs
 }
 
-// byUserElsewhere is bySameUser for a user in another stack than the one where the old resource is, or was.
+// byUserElsewhere is like bySameUser, for an old resource that is in a different stack than its dependent, or came from
+// one.
 func (f *switchFinder) byUserElsewhere() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		for _, u := range to.usersOfNew() {
@@ -324,7 +330,7 @@ func (f *switchFinder) byUserElsewhere() (pairs []record.Move) {
 	return pairs
 }
 
-// successors pairs a resource with those of its type among some of the template's.
+// successors pairs old with each resource in ids that has the same type.
 func (s *usedStack) successors(old *record.Record, ids []string) (pairs []record.Move) {
 	for _, id := range ids {
 		if r := s.Graph.Resource(id); r != nil && r.Type == old.Type {
@@ -344,7 +350,8 @@ func (f *switchFinder) bySameID() (pairs []record.Move) {
 	return pairs
 }
 
-// byNewImport pairs a resource that leaves its stack with one of its type that a stack of its users begins to import.
+// byNewImport pairs a removed resource with a resource of the same type that one of its dependent stacks starts to
+// import.
 func (f *switchFinder) byNewImport() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
 		for _, importer := range lists.Filter(f.stacks, func(s *usedStack) bool { return s.uses(old) }) {
@@ -372,8 +379,9 @@ func (s *usedStack) deployedAnswers() []resource.Answered {
 	return nil
 }
 
-// byLikeUser pairs resources whose users are renamed or moved along with them, as when all are put into a new construct:
-// a user of the old one leaves, and a new user of the same type has the new one, or is in a stack that begins to import it.
+// byLikeUser pairs resources whose dependents are renamed or moved too, as when all are put into a new construct. A
+// dependent of the old resource must be removed. A new dependent of the same type must use the new resource, or be in a
+// stack that starts to import it.
 func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		kinds := from.leavingUsers(old)
@@ -394,12 +402,12 @@ func (f *switchFinder) byLikeUser() (pairs []record.Move) {
 	return pairs
 }
 
-// gainsAnyOf reports whether the template has a resource of one of some types that is not deployed yet.
+// gainsAnyOf reports whether the template declares an undeployed resource of one of the given types.
 func (s *usedStack) gainsAnyOf(types map[string]bool) bool {
 	return slices.ContainsFunc(s.Graph.Resources, func(r *template.Resource) bool { return types[r.Type] && s.state.Peek(r.ID) == nil })
 }
 
-// bySameType pairs a used resource that leaves with each new one of its type that has a user.
+// bySameType pairs each removed resource that is in use with each new resource of its type that has a dependent.
 func (f *switchFinder) bySameType() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(_ *usedStack, old *record.Record, to *usedStack) {
 		for _, u := range to.usersOfNew() {
@@ -409,13 +417,14 @@ func (f *switchFinder) bySameType() (pairs []record.Move) {
 	return pairs
 }
 
-// hadEarlierObject reports whether a resource was replaced or created again, and so takes only its own place.
+// hadEarlierObject reports whether a resource was replaced or recreated, in which case it is not another resource's
+// successor.
 func (s *usedStack) hadEarlierObject(id string) bool {
 	r := s.state.Peek(id)
 	return r != nil && r.Gen > 1
 }
 
-// leavingUsers returns the kinds of a resource's users that the template has dropped.
+// leavingUsers returns the types of old's dependents that were removed from the template. The type "" means an output.
 func (s *usedStack) leavingUsers(old *record.Record) map[string]bool {
 	kinds := map[string]bool{}
 	for _, ref := range s.state.Users(old.Ref()) {
@@ -433,7 +442,8 @@ func (s *usedStack) leavingUsers(old *record.Record) map[string]bool {
 	return kinds
 }
 
-// eachLeavingAndStack visits each used resource with data that leaves a stack, together with each stack of the same stage.
+// eachLeavingAndStack calls visit for each removed stateful resource that is in use, once for each stack in the same
+// stage.
 func (f *switchFinder) eachLeavingAndStack(visit func(from *usedStack, old *record.Record, to *usedStack)) {
 	for _, from := range f.stacks {
 		for _, old := range f.leaving(from) {
@@ -446,8 +456,8 @@ func (f *switchFinder) eachLeavingAndStack(visit func(from *usedStack, old *reco
 	}
 }
 
-// isAuxiliary reports whether a resource is of such a type, or only receives logs. Its own policy, and a custom resource that empties
-// it, are no users for that.
+// isAuxiliary reports whether a resource has an auxiliary type, or is used only as a log destination. It ignores
+// dependents such as the resource's own policy, or a custom resource that empties it.
 func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
 	if p, known := f.env.Cloud.Provider(old.Type); known && p.Schema().Auxiliary {
 		return true
@@ -466,7 +476,7 @@ func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
 	return receivesLogs
 }
 
-// onlyLogsTo reports whether a record names an object only as the place for its logs.
+// onlyLogsTo reports whether r refers to sink only as a log destination.
 func (f *switchFinder) onlyLogsTo(r, sink *record.Record) bool {
 	p, known := f.env.Cloud.Provider(r.Type)
 	if !known {
