@@ -20,7 +20,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// findAccess applies the rules of the item's type to what the template changes, and to the drift that the item undoes.
+// findAccess sets an item's access changes, such as new permissions or open ports. It applies the type's exposure rules
+// to the template's edits, and to the drift that the item reverts.
 func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	rules := s.Provider.Schema().Exposure
 	if len(rules) == 0 || it.Action == action.Noop {
@@ -34,7 +35,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 		live = nil
 	case recorded:
 		r.Old = s.Record.Params
-	case live != nil: // It is taken over, or its create was never answered.
+	case live != nil: // The object is being taken over, or its create got no response.
 		r.Old = withLive(r.New, it.Fields, live)
 	}
 	r.TakenAway = s.TakenAway(it)
@@ -45,12 +46,13 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	if live != nil && recorded {
 		it.Access = append(it.Access, reopened(rules, r, it, withLive(r.New, it.Fields, live))...)
 	}
-	if it.Action == action.Wait && recorded && s.Record.Pending != nil { // No read can tell yet what that write has closed.
+	if it.Action == action.Wait && recorded && s.Record.Pending != nil { // Reads may not show the pending write yet.
 		it.Access = append(it.Access, reopened(rules, r, it, s.Record.Pending)...)
 	}
 }
 
-// reopened returns what the item opens again, if the object has other params than the recorded ones.
+// reopened returns the additional access that an item opens because the object's actual params differ from the recorded
+// ones.
 func reopened(rules []exposure.Rule, r exposure.Resource, it *plan.Item, actual value.Map) []exposure.Change {
 	r.Old = actual
 	return slices.DeleteFunc(exposure.Compare(rules, r), func(c exposure.Change) bool {
@@ -59,7 +61,8 @@ func reopened(rules []exposure.Rule, r exposure.Resource, it *plan.Item, actual 
 	})
 }
 
-// withLive returns params with the live values of those that differ. A read shows secrets in the clear, so their params stay out.
+// withLive returns params with each differing value replaced by its live value. It skips params that contain secrets,
+// because a read returns those in plain text.
 func withLive(params value.Map, fields []diff.Field, live *resource.Observation) value.Map {
 	secret := map[string]bool{}
 	for _, f := range fields {
@@ -75,7 +78,7 @@ func withLive(params value.Map, fields []diff.Field, live *resource.Observation)
 	return params
 }
 
-// findEndOfRetain counts it as a dropped protection if a resource with data is no longer retained.
+// findEndOfRetain reports the removal of a Retain policy from a stateful resource as a loss of protection.
 func findEndOfRetain(it *plan.Item, s *decide.Subject) {
 	schema := s.Provider.Schema()
 	holdsData := schema.DataBearing && !schema.Revision
@@ -92,7 +95,8 @@ func findEndOfRetain(it *plan.Item, s *decide.Subject) {
 	compare("UpdateReplacePolicy", s.Record.UpdateReplacePolicy, s.Policies.UpdateReplace)
 }
 
-// findLostAccess applies the rules to a resource that the template no longer has. A destroy takes away all that it protects too.
+// findLostAccess sets the access changes caused by removing a resource from the template. It skips destroy plans, which
+// also remove everything that the resource protects.
 func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource.Schema) {
 	leaves := m.graph != nil && !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref())
 	if !leaves || it.Action == action.Retain || len(r.Params) == 0 {
@@ -102,7 +106,7 @@ func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource
 	it.Access = slices.DeleteFunc(it.Access, func(c exposure.Change) bool {
 		subject, ours := exposure.Mentioned(c.Subject)
 		gone := ours && !m.inTemplate(subject) && m.isDeletedWithRecord(subject)
-		return c.Deny && gone // A denial that goes away opens nothing if nothing is left to reach.
+		return c.Deny && gone // Removing a Deny opens nothing if its subject is deleted too.
 	})
 }
 
@@ -112,7 +116,7 @@ func (m *maker) isDeletedWithRecord(id string) bool {
 	return r != nil && !state.Keeps(r.DeletionPolicy)
 }
 
-// aliases returns the names and ARNs of a resource, of those that it uses in the template, and of those that it used before.
+// aliases maps physical names and ARNs to logical IDs, for a resource and for its current and former dependencies.
 func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 	aliases := maps.Clone(m.importAliases())
 	add := func(id string, v value.Value) {
@@ -145,8 +149,8 @@ func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 // identifiers are the attributes that stand for a resource as a whole. The empty one is Ref.
 var identifiers = []string{"", "Arn"}
 
-// standIn is the text for an attribute that is not known yet, "Orders.Arn". A replacement rarely changes a port, say, so an attribute
-// that the last deploy knew keeps its value.
+// standIn returns the string to use for an attribute that is not known yet, such as "Orders.Arn". It prefers the last
+// deployed value, because a replacement rarely changes an attribute such as a port.
 func (m *maker) standIn(awaited string) string {
 	id, attribute, _ := strings.Cut(awaited, ".")
 	deployed, _ := decide.RecordedFact(m.env.Cloud, m.state.Current(id), attribute)
@@ -163,7 +167,8 @@ func (m *maker) standIn(awaited string) string {
 	return exposure.Mention(id) + "." + attribute
 }
 
-// relateAccess adds to the items' changes what only the rest of the stack can say.
+// relateAccess completes the items' access changes with details that depend on other items, such as whether a new
+// resource gets access to existing data.
 func (m *maker) relateAccess(items []plan.Item) {
 	guarded := sync.OnceValue(m.guardedBy)
 	var all []*exposure.Change
@@ -190,7 +195,8 @@ func (m *maker) relateAccess(items []plan.Item) {
 	m.settleRevoked(items)
 }
 
-// settleRevoked keeps the sheet from saying that a permission ends, if an unchanged or blocked resource goes on giving it.
+// settleRevoked keeps the plan from reporting a permission as revoked if an unchanged or blocked resource still grants
+// it.
 func (m *maker) settleRevoked(items []plan.Item) {
 	standing := sync.OnceValue(func() []exposure.Change { return m.standingAccess(items) })
 	for i := range items {
@@ -204,7 +210,7 @@ func (m *maker) settleRevoked(items []plan.Item) {
 	}
 }
 
-// standingAccess returns what the resources declare that the plan leaves as they are.
+// standingAccess returns the access declared by the deployed resources that the plan does not change.
 func (m *maker) standingAccess(items []plan.Item) (declared []exposure.Change) {
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return !it.CanRun() }) {
 		r := m.state.Generation(it.Ref())
@@ -218,7 +224,7 @@ func (m *maker) standingAccess(items []plan.Item) (declared []exposure.Change) {
 	return declared
 }
 
-// isNew reports whether the plan brings a resource into being, or finishes the create that an earlier run began.
+// isNew reports whether the plan creates a resource for the first time, or finishes such a create from an earlier run.
 func (m *maker) isNew(id string) bool {
 	it := m.items[id]
 	r := m.state.Current(id)
@@ -245,7 +251,7 @@ func (m *maker) existsAlready(pattern string, items []plan.Item) bool {
 
 var cdkAssets = lazy.Regexp(`:s3:::cdk-\w+-assets-`)
 
-// guardedBy maps each resource to those that use it and are no rules of a firewall themselves.
+// guardedBy maps each resource, such as a security group, to its dependents, excluding those that are firewall rules.
 func (m *maker) guardedBy() map[string][]string {
 	isFirewall := func(rule exposure.Rule) bool {
 		_, ok := rule.(exposure.Firewall)

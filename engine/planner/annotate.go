@@ -12,7 +12,8 @@ import (
 	"reclaim/engine/plan"
 )
 
-// annotate adds what a reader of the diffs needs: where each change is written, and what its gaps stand for. No decision rests on it.
+// annotate adds display details to each changed item: its location in the template, and descriptions of its unknown
+// values. No decision depends on them.
 func (m *maker) annotate(p *plan.Plan) {
 	var table *names.Table
 	var t tracer
@@ -26,14 +27,15 @@ func (m *maker) annotate(p *plan.Plan) {
 			table = p.Names()
 			t = tracer{m, wantedByID(p.Items)}
 		}
-		if !m.graph.Stored() { // A stored source is not the file, and has lost its lines.
+		if !m.graph.Stored() { // A stored template lacks the original line numbers.
 			it.Source = m.sourceOf(it, r)
 		}
 		it.Gaps = t.gapsOf(it, table)
 	}
 }
 
-// sourceOf returns the place of the item's first edit, or else of its first change, or else of the resource.
+// sourceOf returns the file and line of the item's first edited property. It falls back to the first changed property,
+// and then to the resource.
 func (m *maker) sourceOf(it *plan.Item, r *template.Resource) plan.Source {
 	var edit, change value.Path
 	for _, f := range it.Fields {
@@ -51,7 +53,8 @@ func (m *maker) sourceOf(it *plan.Item, r *template.Resource) plan.Source {
 	return plan.Source{File: file, Line: line}
 }
 
-// gapsOf describes the values that the item waits for, as far as there is more to say than their references.
+// gapsOf describes the item's values that are unknown until deploy, by reference. It omits references that have no
+// further details.
 func (t tracer) gapsOf(it *plan.Item, table *names.Table) map[string]plan.Gap {
 	refs := value.OfMap(it.Desired).Waits()
 	for _, f := range it.Fields {

@@ -13,11 +13,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// Settle fills in the imports that a plan waits for, once the plans that bring them have run. The items and the fingerprint stay those
-// that were reviewed: the run treats such an import like any other value that the plan did not know (S17).
-// The plan that it returns is for one run, and must not be saved.
+// Settle fills in a plan's pending imports after the exporting stacks have been deployed. The reviewed items and
+// fingerprint do not change: the run treats such an import like any other value that was unknown in the plan (S17). The
+// returned plan is for one run, and must not be saved.
 func Settle(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, p *plan.Plan) (*plan.Plan, *template.Graph, error) {
-	env.Earlier = nil // From here on only the store counts.
+	env.Earlier = nil // Use the stored outputs, not those that earlier plans predicted.
 	if err := checkAwaited(ctx, env, p); err != nil {
 		return nil, nil, err
 	}
@@ -37,13 +37,15 @@ func Settle(ctx context.Context, env decide.Env, t *template.Template, in templa
 	return &settled, g, nil
 }
 
-// ReshapedError means that the awaited values give the template other resources than its plan has, for example through a condition.
+// ReshapedError means that the actual imported values change which resources the template declares, for example through
+// a condition.
 type ReshapedError struct{ words.Message }
 
 // Unwrap returns the message.
 func (e ReshapedError) Unwrap() error { return e.Message }
 
-// plansExactly reports whether a plan has a graph's resources and no others. An import may decide a condition.
+// plansExactly reports whether a plan and a graph declare the same resources. They can differ if a condition depends on
+// an import.
 func plansExactly(p *plan.Plan, g *template.Graph) bool {
 	planned := map[string]bool{}
 	for i := range p.Items {
@@ -54,8 +56,8 @@ func plansExactly(p *plan.Plan, g *template.Graph) bool {
 	return len(planned) == len(g.Resources) && !slices.ContainsFunc(g.Resources, func(r *template.Resource) bool { return !planned[r.ID] })
 }
 
-// checkAwaited refuses a plan that waits for another one which has not run and does not come first.
-// The store might have an export of that name already, but not with the value that the review assumed.
+// checkAwaited refuses a plan that imports a value from another plan which has neither run nor been scheduled before
+// it. The store may already have an export of that name, but not with the value that was reviewed.
 func checkAwaited(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	for _, a := range p.Basis.Answers {
 		comesFirst := slices.ContainsFunc(env.Earlier, func(earlier *plan.Plan) bool { return earlier.Fingerprint == a.Version })

@@ -18,8 +18,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// Bind builds a stack's graph and answers the template's lookups. The stack ID and zones stay as in the last of
-// the stack's runs. planned is the basis of a saved plan, or nil for a new plan.
+// Bind builds a stack's resource graph and resolves the template's lookups, such as imports and SSM parameters. It
+// reuses the stack ID and Availability Zones from the stack's runs. planned is the basis of a saved plan, or nil for a
+// new plan.
 func Bind(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, stack record.StackID,
 	runs []record.Execution, planned *record.Basis) (*template.Graph, error) {
 	if stack.Scope.IsLocal() {
@@ -33,7 +34,7 @@ func Bind(ctx context.Context, env decide.Env, t *template.Template, in template
 	return bindTo(ctx, env, t, in, stack, basisOf(stack, runs, planned))
 }
 
-// bindTo builds a graph with the stack ID and the answers of a basis, and answers the remaining lookups.
+// bindTo builds a graph with the stack ID and lookup results from basis, and resolves any remaining lookups.
 func bindTo(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, stack record.StackID,
 	basis record.Basis) (*template.Graph, error) {
 	in.StackID = basis.StackID
@@ -43,7 +44,7 @@ func bindTo(ctx context.Context, env decide.Env, t *template.Template, in templa
 			in.Answers[a.Lookup] = a.Answer
 		}
 	}
-	// An answer may decide a condition or a name, and so bring further lookups.
+	// A lookup's result may determine a condition or a name, and so require further lookups.
 	for {
 		g, err := t.Bind(in)
 		if err != nil {
@@ -60,7 +61,8 @@ func bindTo(ctx context.Context, env decide.Env, t *template.Template, in templa
 	}
 }
 
-// checkHidden refuses a saved plan if a lookup with a secret name has another answer now. The plan has only a hash of its own answer.
+// checkHidden refuses a saved plan if the result of a lookup with a secret name has changed. The plan stores only a
+// hash of that result.
 func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error {
 	for _, was := range planned.Answers {
 		same := func(a resource.Answered) bool {
@@ -73,9 +75,11 @@ func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error 
 	return nil
 }
 
-// WithPresentOutputs returns an earlier deploy's basis with what other stacks put out now. A rollback does not take those stacks back,
-// so an old value may name an object that is gone or unused. An output that has ended keeps its old value. So does one
-// whose old object has stayed for this stack, since going back must not finish the release that it undoes.
+// WithPresentOutputs returns an earlier deploy's basis with the current values of its Fn::GetStackOutput lookups. Other
+// stacks may not be rolled back, so an old value may refer to a deleted or unused object.
+//
+// The old value is kept if the output no longer exists. It is also kept if its object was preserved for this stack,
+// because a rollback must not complete the release that it undoes.
 func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	basis.Answers = slices.Clone(basis.Answers)
 	outputs := lists.Where(basis.Answers, func(a *resource.Answered) bool { return a.Kind == resource.LookupOutput })
@@ -106,9 +110,10 @@ func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackI
 	return basis, nil
 }
 
-// checkNotDeleted refuses the old value of an output that has ended, if its stack has since deleted a resource that it was made of.
+// checkNotDeleted refuses the old value of a removed output if its stack has since deleted a resource that the value
+// came from.
 func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, old resource.Answered) error {
-	if old.From == "" { // CloudFormation gave that value.
+	if old.From == "" { // The value came from a CloudFormation stack.
 		return nil
 	}
 	scope.Region = cmp.Or(old.Region, scope.Region)
@@ -135,8 +140,8 @@ func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, 
 	})
 }
 
-// Overtaken lists the lookups whose answers changed since the plan was made. It refuses a plan whose exports, imports or creates
-// no longer fit.
+// Overtaken checks a saved plan against the current state, and returns the lookups whose results have changed. It
+// refuses a plan whose exports, imports or creates are no longer valid.
 func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.Answered, error) {
 	if err := CheckMadeSinceHandover(ctx, env, p); err != nil {
 		return nil, err
@@ -150,7 +155,7 @@ func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.An
 	return MovedAnswers(ctx, env, p)
 }
 
-// basisOf returns the stack ID and the answers that a run must reuse.
+// basisOf returns the stack ID and the lookup results that a run must reuse.
 func basisOf(stack record.StackID, runs []record.Execution, planned *record.Basis) record.Basis {
 	if planned != nil && planned.StackID != "" {
 		return *planned
@@ -164,7 +169,8 @@ func basisOf(stack record.StackID, runs []record.Execution, planned *record.Basi
 	}
 }
 
-// newStackID includes a UUID like CloudFormation's, because templates cut names out of it.
+// newStackID returns a stack ID in CloudFormation's format. It includes a UUID, because templates derive names from
+// that part.
 func newStackID(stack record.StackID) string {
 	at := stack.Scope
 	return fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/%s", at.Partition, at.Region, at.Account, stack.Name, NewUUID())
@@ -179,7 +185,7 @@ func NewUUID() string {
 	return fmt.Sprintf("%x-%x-%x-%x-%x", b[:4], b[4:6], b[6:8], b[8:10], b[10:])
 }
 
-// answer asks our own stacks for their exports and outputs, and the cloud for the rest.
+// answer resolves lookups from the earlier plans of this deploy, then from the store, and then from AWS.
 func answer(ctx context.Context, env decide.Env, stack record.StackID, questions []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
 	own, err := ownAnswers(ctx, env, stack.Scope, questions)
 	if err != nil {
@@ -216,7 +222,8 @@ func answer(ctx context.Context, env decide.Env, stack record.StackID, questions
 	return own, answerFromKept(ctx, env, stack, own)
 }
 
-// answerFromKept gives a stack the values that it had of exports and outputs which have gone. No other stack gets them (S62).
+// answerFromKept fills in missing exports and outputs with the values that this stack was deployed with. Only a stack
+// that already uses such a value can still get it (S62).
 func answerFromKept(ctx context.Context, env decide.Env, stack record.StackID, answers map[resource.Lookup]resource.Answer) error {
 	isMissing := func(q resource.Lookup) bool {
 		a, asked := answers[q]
@@ -234,7 +241,7 @@ func answerFromKept(ctx context.Context, env decide.Env, stack record.StackID, a
 	return err
 }
 
-// ownAnswers answers the lookups that the store knows.
+// ownAnswers resolves the lookups of exports and outputs that belong to stacks in this store.
 func ownAnswers(ctx context.Context, env decide.Env, sc resource.Scope, questions []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
 	out := map[resource.Lookup]resource.Answer{}
 	err := env.Store.Read(ctx, func(v record.View) error {

@@ -17,10 +17,12 @@ import (
 	"reclaim/engine/state"
 )
 
-// traceCauses tells edits from their consequences. No action rests on that, only which changes wait for each other.
+// traceCauses distinguishes direct edits from changes caused by other resources. The result affects which changes wait
+// for each other, but not their actions.
 //
-// It evaluates each changed resource once more, with its references answering as they did at its last deploy. What then equals the record
-// was not edited, and changes only because of the resources whose answers have moved. In doubt a change counts as an edit.
+// It evaluates each changed resource again, with the values that its references had at its last deploy. A property that
+// then equals the record was not edited, and changes only because a referenced resource does. An unclear case is
+// treated as an edit.
 func (m *maker) traceCauses(ctx context.Context, items []plan.Item) {
 	if len(m.subjects) == 0 {
 		return
@@ -35,7 +37,8 @@ func (m *maker) traceCauses(ctx context.Context, items []plan.Item) {
 	m.traceImports(ctx, items)
 }
 
-// changedSubject is nil unless an item updates or replaces a finished resource.
+// changedSubject returns the subject of an item that updates or replaces a fully created resource, or nil for any other
+// item.
 func (m *maker) changedSubject(it *plan.Item) *decide.Subject {
 	s := m.subjects[it.Ref()]
 	changes := !it.Removal && (it.Intended() == action.Update || it.Intended() == action.Replace)
@@ -56,7 +59,8 @@ type tracer struct {
 	wanted map[string]*plan.Item
 }
 
-// wantedByID indexes the template's items as they are after the checks that compare them.
+// wantedByID indexes the items of the template's resources by logical ID. Unlike maker.items, the result reflects the
+// checks that compare items.
 func wantedByID(items []plan.Item) map[string]*plan.Item {
 	wanted := make(map[string]*plan.Item, len(items))
 	for i := range items {
@@ -67,15 +71,16 @@ func wantedByID(items []plan.Item) map[string]*plan.Item {
 	return wanted
 }
 
-// movedAnswer is a reference that gives another value than at the last deploy.
+// movedAnswer is a Ref or Fn::GetAtt whose value differs from its value at the last deploy.
 type movedAnswer struct {
 	id          string
 	before, now value.Value
-	// predecessor is the removed resource that was used instead, if the one with this ID is new.
+	// predecessor is the removed resource that the reference used to point to, if the resource id is new.
 	predecessor string
 }
 
-// traceCause sets Follows on the item's changed fields, and on the item itself if none of them is an edit.
+// traceCause sets Follows on each field that changes because of another resource. If the item has no direct edit, it
+// also sets the item's CausedBy.
 func (t tracer) traceCause(ctx context.Context, it *plan.Item, s *decide.Subject) {
 	moved := t.movedAnswers(s)
 	unedited := t.uneditedParams(ctx, s, moved)
@@ -100,15 +105,15 @@ func (t tracer) traceCause(ctx context.Context, it *plan.Item, s *decide.Subject
 	}
 	switch {
 	case edited:
-		// It changes in its own right.
+		// The item has an edit of its own.
 	case len(causes) > 0:
 		it.CausedBy = sortedSet(causes)
-	default: // No value changes, but the item goes with the object that it depends on.
+	default: // No property changes, so the cause is a dependency that gets a new object.
 		it.CausedBy = t.renewedDependencies(s)
 	}
 }
 
-// movedAnswers returns the references to changing resources that may answer differently than at the subject's last deploy.
+// movedAnswers returns the subject's references whose values may have changed since its last deploy.
 func (t tracer) movedAnswers(s *decide.Subject) map[template.Use]movedAnswer {
 	changes := func(id string) bool { return t.wanted[id].Action != action.Noop }
 	if !slices.ContainsFunc(s.DependsOn, changes) {
@@ -138,8 +143,8 @@ func (t tracer) movedAnswers(s *decide.Subject) map[template.Use]movedAnswer {
 	return moved
 }
 
-// usedBefore returns the record that the subject used for a dependency at its last deploy, or nil. For a new resource, that is the only
-// one of its type that the subject used and the template has dropped.
+// usedBefore returns the record that the subject used for the dependency id at its last deploy, or nil. If id is new,
+// it returns the subject's removed dependency of the same type, provided that there is exactly one.
 func (t tracer) usedBefore(s *decide.Subject, id string) *record.Record {
 	var dropped []*record.Record
 	for _, ref := range s.Record.DependsOn {
@@ -158,7 +163,8 @@ func (t tracer) usedBefore(s *decide.Subject, id string) *record.Record {
 	return dropped[0]
 }
 
-// uneditedParams returns the params that have a moved answer, and that equal the record without the move.
+// uneditedParams reports, for each param affected by a changed reference, whether the param would equal the record if
+// the reference had kept its old value.
 func (t tracer) uneditedParams(ctx context.Context, s *decide.Subject, moved map[template.Use]movedAnswer) map[string]bool {
 	if len(moved) == 0 {
 		return nil
@@ -181,8 +187,8 @@ func (t tracer) uneditedParams(ctx context.Context, s *decide.Subject, moved map
 	return unedited
 }
 
-// explains reports whether the answer is a reason why a field changes, and nothing in the field is edited.
-// In a param with an edit, the field must be the answer and nothing else.
+// explains reports whether a field changes because of this reference, and not because of an edit. If the enclosing
+// param was edited, the field must consist of the reference alone.
 func (a movedAnswer) explains(f *diff.Field, paramUnedited bool) bool {
 	if !paramUnedited && !value.Equal(f.Recorded, a.before) {
 		return false
@@ -193,11 +199,11 @@ func (a movedAnswer) explains(f *diff.Field, paramUnedited bool) bool {
 	if !paramUnedited {
 		return value.Equal(f.Desired, a.now)
 	}
-	// Where a list has no order, the old answer goes in one field and the new one comes in another.
+	// In an unordered list, one field removes the old value and another adds the new one.
 	return mentions(f.Desired, a.now) || (f.Edited && mentions(f.Recorded, a.before))
 }
 
-// mentions reports whether a value has the text of an answer in it.
+// mentions reports whether any string in v contains one of the strings in answer.
 func mentions(v, answer value.Value) bool {
 	texts := state.Scalars(v)
 	return slices.ContainsFunc(state.Scalars(answer), func(part string) bool {
@@ -205,7 +211,8 @@ func mentions(v, answer value.Value) bool {
 	})
 }
 
-// noteSuccessor makes a new resource follow the removal of the one whose place it takes, so that the two count as one edit.
+// noteSuccessor marks a new resource as caused by the removal of its predecessor, so that the two are treated as one
+// edit.
 func (t tracer) noteSuccessor(a movedAnswer) {
 	if successor := t.wanted[a.id]; a.predecessor != "" && len(successor.CausedBy) == 0 {
 		successor.CausedBy = []string{a.predecessor}

@@ -18,14 +18,15 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// A renewal is a resource of an earlier stack whose new object takes the place of another, or whose outputs wait for its update.
+// A renewal is a resource in an earlier stack of this deploy whose exported values may change, because it gets a new
+// object or because an output depends on its update.
 type renewal struct {
 	at       record.Address
 	oldID    string   // the physical ID of the old object
 	newTexts []string // one of them is the new object's name, if that is known
 }
 
-// mark stands for any value of either object.
+// mark returns the placeholder that is substituted for values of both the old and the new object.
 func (r renewal) mark() string { return exposure.Awaited(plan.Qualified(r.at.Stack, r.at.ID)) }
 
 func renewalsOf(earlier plan.Earlier) (all []renewal) {
@@ -45,7 +46,7 @@ func renewalsOf(earlier plan.Earlier) (all []renewal) {
 	return all
 }
 
-// formerObject returns the physical ID of the object whose place an item's new one takes, or "".
+// formerObject returns the physical ID of the object that an item's new object replaces, or "".
 func formerObject(p *plan.Plan, it *plan.Item) string {
 	for _, id := range it.CausedBy {
 		if former := p.Item(id, 0); former != nil && former.Removal {
@@ -63,13 +64,14 @@ func newTexts(it *plan.Item) []string {
 	return state.Scalars(value.ListOf(values...))
 }
 
-// An importMask hides the difference between the imports of a renewal's old object and those of its new one.
+// An importMask replaces the imported values of a renewal's old and new object with one placeholder, so that they
+// compare equal.
 type importMask struct {
 	renewals []renewal
 	texts    *strings.Replacer
 }
 
-// newImportMask takes the answers that a stack was deployed with, and those that it gets now.
+// newImportMask builds a mask from the lookup results of the stack's last deploy and those of the current plan.
 func newImportMask(renewals []renewal, before, now []resource.Answered) importMask {
 	marks := map[string]string{}
 	var texts []string
@@ -81,7 +83,7 @@ func newImportMask(renewals []renewal, before, now []resource.Answered) importMa
 			}
 			return slices.Contains(r.newTexts, state.OwnName(text))
 		})
-		// The ARN of an alias also has the name of its function, so the whole ID counts before a name.
+		// An alias ARN also contains its function's name, so prefer a match of the whole ID.
 		if exact := slices.IndexFunc(renewals, func(r renewal) bool { return r.oldID == text }); exact >= 0 {
 			i = exact
 		}
@@ -94,7 +96,7 @@ func newImportMask(renewals []renewal, before, now []resource.Answered) importMa
 			texts = append(texts, name)
 		}
 	}
-	slices.SortFunc(texts, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // or jobs would be found in jobs-2
+	slices.SortFunc(texts, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // longest first: jobs-2 before jobs
 	var pairs []string
 	for _, text := range texts {
 		pairs = append(pairs, text, marks[text])
@@ -127,7 +129,8 @@ func (k importMask) apply(params value.Map) value.Map {
 	}).Fields()
 }
 
-// traceImports sets FollowsAcross on the items that change only because other stacks bring new objects. In doubt a change is an edit.
+// traceImports sets FollowsAcross on the items that change only because objects in other stacks change. An unclear case
+// is treated as an edit.
 func (m *maker) traceImports(ctx context.Context, items []plan.Item) {
 	renewals := renewalsOf(m.env.Earlier)
 	if len(renewals) == 0 {
@@ -143,7 +146,8 @@ func (m *maker) traceImports(ctx context.Context, items []plan.Item) {
 	}
 }
 
-// renewalsBehind returns the renewals that explain all of an item's changes which its own stack does not explain, or else none.
+// renewalsBehind returns the resources in other stacks that cause an item's changes. It returns nil if any change is
+// explained neither by them nor by a resource in the item's own stack.
 func (m *maker) renewalsBehind(ctx context.Context, it *plan.Item, s *decide.Subject, mask importMask) (causes []record.Address) {
 	now := resource.Normalized(ctx, m.env.Cloud, it.Type, mask.apply(s.Desired))
 	before := resource.Normalized(ctx, m.env.Cloud, it.Type, mask.apply(state.SentParams(s.Record)))
@@ -162,8 +166,8 @@ func (m *maker) renewalsBehind(ctx context.Context, it *plan.Item, s *decide.Sub
 	return lists.Unique(causes)
 }
 
-// replacedImports gives one alias, such as Data/Jobs, to both values of each import that names a resource which this deploy replaces.
-// A grant that follows it is then the same grant, as it is within a stack.
+// replacedImports maps the old and new imported values of each replaced resource to one alias, such as Data/Jobs. A
+// permission that switches to the replacement is then not reported as new access.
 func (m *maker) replacedImports() exposure.Aliases {
 	aliases := exposure.Aliases{}
 	for _, p := range m.env.Earlier {
@@ -176,7 +180,8 @@ func (m *maker) replacedImports() exposure.Aliases {
 	return aliases
 }
 
-// importedNames returns the old and the new text of each import that goes from a replaced object to its successor.
+// importedNames returns the old and the new value of each import that switches from a replaced object to its
+// replacement.
 func (m *maker) importedNames(p *plan.Plan, replaced *plan.Item) (texts []string) {
 	before, _ := record.UsedApart(m.runs)
 	for _, was := range before {

@@ -14,7 +14,8 @@ import (
 	"reclaim/engine/state"
 )
 
-// blockClaimed blocks creates of a physical key that another live record, or another item of this plan, has.
+// blockClaimed blocks a create if its physical key is already claimed by another record, or by another item of this
+// plan.
 func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 	first := make(map[string]int, len(items)) // by claim: the index of the first item that has it
 	err := m.env.Store.Read(ctx, func(v record.View) error {
@@ -26,7 +27,7 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 			if !ok || leaves || it.Action == action.Blocked {
 				continue
 			}
-			if p.Schema().Sharing != nil { // Several items may have its key, and one that another stack has is blocked already.
+			if p.Schema().Sharing != nil { // Several items may share this key. Conflicts with other stacks are already blocked.
 				continue
 			}
 			claim := claimOf(p.Schema(), m.stack.Scope, it.Key, it.Desired)
@@ -58,8 +59,8 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 	return nil
 }
 
-// blockNamedElsewhere blocks the create of an object that another stack has under an assigned key, so that no claim shows it.
-// The service would refuse that create. Within one stack, makeWay sees to it.
+// blockNamedElsewhere blocks a create whose unique name is taken by another stack's object, because AWS would refuse
+// it. Claims do not reveal this conflict if AWS assigns the key. makeWay handles conflicts within one stack.
 func (m *maker) blockNamedElsewhere(items []plan.Item) {
 	holders := sync.OnceValue(m.othersByUniqueName)
 	for i := range items {
@@ -88,7 +89,8 @@ func (m *maker) othersByUniqueName() map[string]*record.Record {
 	return holders
 }
 
-// claimOf returns a key as a claim, or the natural key of params if there is no ID yet. It is "" while neither is known.
+// claimOf returns the claim for key, or for the natural key in params if AWS has not assigned an ID yet. It returns ""
+// if neither is known.
 func claimOf(schema *resource.Schema, scope resource.Scope, key resource.Key, params value.Map) string {
 	if len(key) > 0 {
 		return schema.Claim(scope, key)

@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Neither a read nor the store shows that two stacks want the same name while neither has created its object. So each plan of an app
-// is compared with the plans before it (S3).
+// This file compares each plan of an app with the plans before it, to find two stacks that want the same name. Until
+// one of them creates its object, neither AWS nor the store shows the conflict (S3).
 
 // TakesNameOf reports whether a plan would create an object under a name that one of the other plans takes too.
 func TakesNameOf(cloud resource.Cloud, p *plan.Plan, others plan.Earlier) bool {
@@ -59,8 +59,8 @@ func findNameClashes(cloud resource.Cloud, scope resource.Scope, items []plan.It
 type newName struct {
 	item   *plan.Item
 	schema *resource.Schema
-	space  string // equal for two objects whose names can collide: those of roles do so across Regions, for example
-	claim  string // of the key; "" if the service assigns the key
+	space  string // the namespace in which names can collide; for IAM roles it spans Regions
+	claim  string // the key's claim; "" if AWS assigns the key
 	unique string // see resource.Schema.UniqueName
 }
 
@@ -90,8 +90,8 @@ func (a newName) clashesWith(b newName) bool {
 	return sameKey || sameUniqueName || contestsWholeSpace(a.schema, a.item.Desired, b.item.Desired)
 }
 
-// contestsWholeSpace reports whether two objects exclude each other by a rule that no parent limits, as CloudFront's cache policies
-// do by the name inside their configuration.
+// contestsWholeSpace reports whether two objects violate a uniqueness rule that is not scoped to a parent resource. For
+// example, CloudFront cache policies need unique names inside their configuration.
 func contestsWholeSpace(schema *resource.Schema, a, b value.Map) bool {
 	hasParent := slices.ContainsFunc(schema.Exclusive, func(e resource.Exclusive) bool { return len(e.Within) > 0 })
 	return len(schema.Exclusive) > 0 && !hasParent && schema.Contested(a, b) != ""

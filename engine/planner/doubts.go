@@ -12,7 +12,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// questionMoves marks what may only have moved, and holds back what would lose it.
+// questionMoves runs package movecheck, which flags suspected moves and holds back the changes that would lose data. It
+// also saves the revision moves that require planning again.
 func (m *maker) questionMoves(ctx context.Context, items []plan.Item) error {
 	in := m.doubtInput()
 	isDropped := func(it plan.Item) bool { return it.Removal && !m.inTemplate(it.ID) }

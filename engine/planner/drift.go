@@ -78,8 +78,9 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	return it
 }
 
-// allowForExport keeps an unfinished export's own work from being blamed on others. Its copy of a policy may be all that gives a role
-// its rights, so nobody must be told to remove that (S83).
+// allowForExport keeps the changes made by an unfinished export to CloudFormation from being reported as outside
+// changes. The export's copy of a policy may be a role's only source of permissions, so the user must not be told to
+// remove it (S83).
 func (m *maker) allowForExport(it *plan.DriftItem) {
 	if m.state.Leaving == nil {
 		return
@@ -92,7 +93,8 @@ func (m *maker) allowForExport(it *plan.DriftItem) {
 	}
 }
 
-// concludeDrift settles what was set outside and what that opens, which takes the reads of all records.
+// concludeDrift finalizes which fields were changed outside Reclaim, and what access those changes open. It must run
+// after all objects have been read.
 func (m *maker) concludeDrift(records []record.Record, items []plan.DriftItem) {
 	all := make([]comparison, len(items))
 	for i := range items {
@@ -113,8 +115,8 @@ func (m *maker) concludeDrift(records []record.Record, items []plan.DriftItem) {
 	}
 }
 
-// openedByOthers returns the access that somebody has opened since the last deploy. It goes by the fields that drifted and not by the
-// whole read, which also has what other resources of the stack have added.
+// openedByOthers returns the access that changes outside Reclaim have opened since the last deploy. It uses only the
+// drifted fields, because the full read also contains what other resources of the stack added.
 func openedByOthers(r *record.Record, schema *resource.Schema, fields []diff.Field) []exposure.Change {
 	drifted := lists.Where(fields, func(f *diff.Field) bool { return f.Outside || f.Verdict == diff.Differs })
 	if len(drifted) == 0 {
@@ -128,7 +130,8 @@ func openedByOthers(r *record.Record, schema *resource.Schema, fields []diff.Fie
 	return lists.Filter(changes, exposure.Change.Opens)
 }
 
-// withObserved returns the value at a path with a field inside it as it was read. A field inside a list's item is left as recorded.
+// withObserved returns v, which is the value at path at, with the field f set to its observed value. A field nested
+// inside a list item is left unchanged.
 func withObserved(v value.Value, at value.Path, f *diff.Field) value.Value {
 	rest := strings.TrimPrefix(string(f.Path), string(at))
 	switch {

@@ -14,11 +14,12 @@ import (
 	"reclaim/engine/support/trace"
 )
 
-// earlyLife is how long an early read can stand for a plan's own (S45).
+// earlyLife is the maximum age of an early read that a plan may reuse (S45).
 const earlyLife = time.Minute
 
-// EarlyReads are reads of one stack's recorded objects that are made before its template is known, such as while a CDK app runs.
-// They only spare a plan calls: it reads by itself whatever they lack, and whatever may have changed since.
+// EarlyReads holds reads of a stack's recorded objects that are made before its template is known, such as while a CDK
+// app synthesizes. They are only an optimization: the plan reads any object that is missing here or may have changed
+// since.
 type EarlyReads struct {
 	env    decide.Env
 	stack  record.StackID
@@ -33,14 +34,15 @@ type earlyRead struct {
 	result   *decide.Prefetched // nil unless the read has shown an object that is ready
 }
 
-// A lastWrite changes whenever its record does.
+// A lastWrite identifies a record's latest write, so that a later change can be detected.
 type lastWrite struct {
 	stack    record.StackID
 	ref      record.Ref
 	rev, seq uint64
 }
 
-// lastWrites has the other stacks' records too, since these can write into our objects, as a policy does into a role.
+// lastWrites returns the latest write of every record in the scope. Other stacks are included because their resources
+// can modify this stack's objects, as a policy modifies a role.
 func lastWrites(records *state.Stack) (writes []lastWrite) {
 	for r := range records.All {
 		writes = append(writes, lastWrite{stack: r.Stack, ref: r.Ref(), rev: r.Rev, seq: r.Seq})
@@ -68,13 +70,14 @@ func PrepareEarlyReads(ctx context.Context, env decide.Env, stack record.StackID
 	return e, nil
 }
 
-// atRest reports whether a read surely shows a record's last write. Of any other object, a later read tells more (S12).
+// atRest reports whether a record's last write is finished and its eventual-consistency window has passed. Otherwise an
+// early read could be outdated (S12).
 func atRest(r *record.Record, schema *resource.Schema, now time.Time) bool {
 	finished := r.Status == record.Created && r.Pending == nil && r.InFlight == nil && r.Running == ""
 	return finished && !now.Before(r.TouchedAt.Add(crash.Scale(schema.Window)))
 }
 
-// ReadEarly makes the reads of some stacks until all are done or ctx ends. It returns when no call is under way any more.
+// ReadEarly performs the prepared reads until all are done or ctx ends. It returns only when no call is in flight.
 func ReadEarly(ctx context.Context, stacks []*EarlyReads, parallel int) {
 	var all []*earlyRead
 	for _, e := range stacks {
@@ -87,16 +90,17 @@ func ReadEarly(ctx context.Context, stacks []*EarlyReads, parallel int) {
 	})
 }
 
-// make keeps only what is plain to see. An error, a missing object or one that is changing is for the plan to find out.
+// make performs the read, and keeps the result only if the object exists and is ready. In all other cases the plan
+// reads the object again.
 func (r *earlyRead) make(ctx context.Context) {
 	read := decide.Prefetch(trace.WithResource(ctx, r.record.ID), r.of.env, r.provider, r.of.stack.Scope, r.record.Key, r.record)
-	cutShort := ctx.Err() != nil // A provider may have put a gap in place of a part that it could not read.
+	cutShort := ctx.Err() != nil // A cancelled read may return a partial result.
 	if obs := read.Look.Obs; obs != nil && obs.Ready && !cutShort {
 		r.result = read
 	}
 }
 
-// usable returns, by ID, the reads that can stand for a plan's own. e may be nil.
+// usable returns the early reads that are still valid for a plan, by logical ID. e may be nil.
 func (e *EarlyReads) usable(env decide.Env, records *state.Stack) map[string]*decide.Prefetched {
 	usable := map[string]*decide.Prefetched{}
 	if e == nil || e.stack != records.ID || !slices.Equal(e.writes, lastWrites(records)) {

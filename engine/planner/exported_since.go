@@ -13,17 +13,19 @@ import (
 	"reclaim/engine/words"
 )
 
-// A copy of the store from before an export still has the stack's records. Only the objects' tags show whose they are now (S4).
+// This file detects stacks that were exported to CloudFormation through another copy of the store. An older copy still
+// has the stack's records, so only the objects' tags show the current owner (S4).
 
 // A loss is a recorded object that a plan removes or replaces.
 type loss struct {
 	id       string
-	deletes  bool   // otherwise only its record goes
-	taggedBy string // the ID of CloudFormation's stack, if its tag has taken the place of ours
+	deletes  bool   // if false, only the record is dropped
+	taggedBy string // the CloudFormation stack ID, if that stack's tag has replaced Reclaim's tags
 	untagged bool   // it was imported or taken over, and lacks our tags
 }
 
-// lossOf is zero for an item that keeps its object, and for a nil subject.
+// lossOf describes the object that an item removes or replaces. It returns the zero value if the item keeps its object,
+// or if s is nil.
 func lossOf(it *plan.Item, s *decide.Subject) loss {
 	if s == nil {
 		return loss{}
@@ -46,8 +48,8 @@ func (m *maker) lossesOfTemplate() (losses []loss) {
 	return losses
 }
 
-// checkNotExported refuses to delete anything if one of the objects is CloudFormation's now. It refuses the whole plan, since
-// an object without tags, such as a policy, cannot show that it has gone the same way.
+// checkNotExported refuses a plan with deletes if CloudFormation now owns one of the affected objects. It refuses the
+// whole plan, because objects without tags, such as policies, may have been exported too.
 func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
 	cloud, canAsk := m.env.Cloud.(resource.StackFinder)
 	bothHaveIt := m.state.InCloudFormation() || m.opts.importing || m.opts.Exporting

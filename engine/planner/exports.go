@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// basis returns the graph's stack ID and sealed lookup answers.
+// basis returns the graph's stack ID and lookup results, with secrets replaced by hashes.
 func basis(env decide.Env, g *template.Graph) record.Basis {
 	out := record.Basis{StackID: g.StackID}
 	for _, a := range g.Answers {
@@ -26,7 +26,7 @@ func basis(env decide.Env, g *template.Graph) record.Basis {
 	return out
 }
 
-// checkExports refuses a plan that would make an export which another stack has.
+// checkExports refuses a plan that declares an export name which another stack already exports.
 func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
 	exports := lists.Filter(p.Outputs, func(o plan.Output) bool { return o.Export != "" })
 	if m.stack.Scope.IsLocal() || len(exports) == 0 {
@@ -70,7 +70,8 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 	return err
 }
 
-// outputsSince returns the stored outputs, and a test for those that a run or a later one added or changed.
+// outputsSince returns the stack's current outputs, and a function that reports whether the given run or a later one
+// added or changed an output.
 func outputsSince(runs []record.Execution, execution string) (now []plan.Output, changed func(plan.Output) bool) {
 	var before []plan.Output
 	for _, e := range runs {
@@ -108,10 +109,11 @@ type StaleImportError struct {
 	Import resource.Answered
 }
 
-// Unwrap returns the sentence.
+// Unwrap returns the underlying message.
 func (e StaleImportError) Unwrap() error { return e.Message }
 
-// CheckImportedValues is the part of RecheckImports that concerns the values which the plan knew. It refuses with a StaleImportError.
+// CheckImportedValues returns a StaleImportError if an imported or predicted value that was known at planning time has
+// changed.
 func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	if err := checkPredictedParameters(ctx, env, p); err != nil {
 		return err
@@ -125,7 +127,7 @@ func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) erro
 		return err
 	}
 	var kept state.Uses
-	if p.Basis.AsOf != "" { // A stack that has not moved on may go back to the values that it still has.
+	if p.Basis.AsOf != "" { // An earlier template may use outdated values that the stack still imports.
 		kept, err = keptImports(ctx, env, p.Stack)
 	}
 	for _, a := range imports {
@@ -156,8 +158,9 @@ func (m *maker) checkCloudFormationExports(ctx context.Context, names []resource
 	return nil
 }
 
-// checkRepairedExports notes the imported exports whose resources were deleted and are created again. No importer need follow those,
-// so it refuses one that the template has edited too, unless the importer is in the deploy.
+// checkRepairedExports adds a note for each imported export whose resource was deleted and is being recreated. Such a
+// repair does not require deploying the importers. It is refused if the template also edits the export, unless the
+// importer is part of this deploy.
 func (m *maker) checkRepairedExports(ctx context.Context, p *plan.Plan) error {
 	repaired := lists.Filter(p.Outputs, func(o plan.Output) bool { return o.Export != "" && isRecreated(p, o.Value) })
 	if len(repaired) == 0 {
@@ -179,7 +182,7 @@ func (m *maker) checkRepairedExports(ctx context.Context, p *plan.Plan) error {
 	return err
 }
 
-// isEdited reports whether an export would have another value than before even with the objects that are gone.
+// isEdited reports whether an export would differ from its old value even if its deleted objects still existed.
 func (m *maker) isEdited(export plan.Output, was value.Value) bool {
 	before := plan.NewKnown()
 	for _, id := range plan.Awaited(export.Value) {

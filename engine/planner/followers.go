@@ -15,9 +15,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// An export and its importers change in one deploy, so they go back in one rollback too. Neither could go first alone (S62).
+// This file finds the importing stacks that must be rolled back with an exporter. An exported output and its importers
+// change in one deploy, and neither can be rolled back before the other (S62).
 
-// RunsToRollBack returns, by stack, a run and those that must be rolled back with it, because they have followed its exports.
+// RunsToRollBack returns, by stack, the given run and the runs that must be rolled back with it because they switched
+// to its new exports, directly or indirectly.
 func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record.StackID]string, error) {
 	found := map[record.StackID]string{stack: run}
 	for todo := []record.StackID{stack}; len(todo) > 0; todo = todo[1:] {
@@ -35,7 +37,7 @@ func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record
 	return found, nil
 }
 
-// RunThatWithdrew returns the newest of an exporter's deploys whose rollback would offer an imported value again, or "".
+// RunThatWithdrew returns the exporter's newest deploy whose rollback would export the imported value again, or "".
 func RunThatWithdrew(runs []record.Execution, imported resource.Answered) string {
 	for i, e := range slices.Backward(runs) {
 		if e.Verb != record.VerbDeploy || e.Refused {
@@ -50,7 +52,8 @@ func RunThatWithdrew(runs []record.Execution, imported resource.Answered) string
 	return ""
 }
 
-// lastJointRelease returns, by stack, the runs of the newest release in which an importer has followed an exporter, or nil.
+// lastJointRelease returns, by stack, the runs of the newest release in which the importer switched to the exporter's
+// new values, or nil.
 func lastJointRelease(v record.View, exporter, importer record.StackID) (map[record.StackID]string, error) {
 	runs, err := v.Executions(exporter)
 	for _, e := range slices.Backward(runs) {
@@ -65,7 +68,7 @@ func lastJointRelease(v record.View, exporter, importer record.StackID) (map[rec
 	return nil, err
 }
 
-// ImportersBehind returns the stacks that still have a value which an exporter no longer offers.
+// ImportersBehind returns the stacks that still import a value which the exporter no longer exports.
 func ImportersBehind(v record.View, exporter record.StackID) (behind []record.StackID, _ error) {
 	uses, err := state.UsesOf(v, exporter)
 	for _, u := range uses {
@@ -76,8 +79,9 @@ func ImportersBehind(v record.View, exporter record.StackID) (behind []record.St
 	return behind, err
 }
 
-// unfinishedRelease returns the exporter's deploy that an importer last set out to follow, or "" if it has completed a deploy since.
-// However often the app was tried since, that run's rollback is the way back to the last release that all of it had.
+// unfinishedRelease returns the exporter's deploy whose new values the importer last attempted to switch to, or "" if
+// the importer has completed a deploy since. Rolling back that run restores the last release that both stacks
+// completed, however many attempts came after it.
 func unfinishedRelease(v record.View, exporter, importer record.StackID) (string, error) {
 	together, err := lastJointRelease(v, exporter, importer)
 	if together == nil {
@@ -91,7 +95,8 @@ func unfinishedRelease(v record.View, exporter, importer record.StackID) (string
 	return together[exporter], nil
 }
 
-// noteUnfinishedRelease points further back if the deploy that a rollback returns to has never reached all importers.
+// noteUnfinishedRelease suggests rolling back an earlier run if the rollback's target deploy never reached all
+// importers.
 func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
 		behind, err := ImportersBehind(v, m.stack)
@@ -108,18 +113,21 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 	})
 }
 
-// ImporterAheadError means that a stack cannot go back, because another imports a value that would change or go.
+// ImporterAheadError means that a stack cannot be rolled back, because another stack imports a value that the rollback
+// would change or remove.
 type ImporterAheadError struct {
 	words.Message
 	Export, Importer string
-	// Run is the deploy whose rollback would take the importer off that value: together with the exporter, or else alone.
+	// Run is the deploy to roll back so that the importer stops using the value. It is the exporter's run if both
+	// stacks changed together, and otherwise the importer's.
 	Run string
 }
 
-// Unwrap returns the sentence.
+// Unwrap returns the underlying message.
 func (e ImporterAheadError) Unwrap() error { return e.Message }
 
-// refuseGoingBack is for a plan that would change an imported output. target is the run that it returns to, or "" if it only removes.
+// refuseGoingBack returns the error for a rollback that would change an imported output. target is the run that the
+// rollback returns to, or "" if the rollback only removes resources.
 func (m *maker) refuseGoingBack(ctx context.Context, target string, imported record.Output, importer record.StackID) error {
 	export := imported.Export
 	return m.env.Store.Read(ctx, func(v record.View) error {
@@ -136,7 +144,7 @@ func (m *maker) refuseGoingBack(ctx context.Context, target string, imported rec
 			return words.ExportMoves.With(export, importer.Name).AsRefusal()
 		}
 		run := cmp.Or(together[m.stack], RunThatBeganToUse(theirs, resource.Lookup{Kind: resource.LookupExport, Name: export}))
-		if run == "" { // The stack has had the import since it was taken over.
+		if run == "" { // The stack already used the value when it was imported from CloudFormation.
 			return words.ExportInUse.With(export, importer.Name).AsRefusal()
 		}
 		why := words.ExportNeedsTemplates.With(export, importer.Name).AsRefusal()
@@ -144,7 +152,8 @@ func (m *maker) refuseGoingBack(ctx context.Context, target string, imported rec
 	})
 }
 
-// RunThatBeganToUse returns the newest deploy whose rollback takes a stack off another's value. A rollback that only removed has not done that.
+// RunThatBeganToUse returns the newest deploy that started to use a lookup or got a new value for it, or "". It ignores
+// rollbacks, because one that only removed resources leaves the value in use.
 func RunThatBeganToUse(runs []record.Execution, used resource.Lookup) string {
 	imported := func(e *record.Execution) value.Value {
 		for _, a := range e.Basis.Answers {
@@ -166,8 +175,8 @@ func RunThatBeganToUse(runs []record.Execution, used resource.Lookup) string {
 	return ""
 }
 
-// followersOf returns the runs with which other stacks have exchanged an import for one that the rollback of a run takes away.
-// The run is "" for a stack that has such an import, and has given up none for it.
+// followersOf finds the stacks that import a value which rolling back run would withdraw. It maps each to the run that
+// switched to that value, or to "" if the stack only added the import and gave up no older one.
 func followersOf(v record.View, stack record.StackID, run string) (map[record.StackID]string, error) {
 	runs, err := v.Executions(stack)
 	target := record.CompleteBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run }))
@@ -196,7 +205,7 @@ func followersOf(v record.View, stack record.StackID, run string) (map[record.St
 	return followers, nil
 }
 
-// exportsOf is what a stack once exported.
+// exportsOf holds a stack's outputs as of an earlier deploy.
 type exportsOf struct {
 	stack   string
 	outputs []record.Output
@@ -210,8 +219,8 @@ func (x exportsOf) importsIn(e *record.Execution) []resource.Answered {
 	return lists.Filter(e.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.From == x.stack })
 }
 
-// runThatLeft returns the deploy after the last complete one that needed no other exports. It is "" if the importer has only added
-// imports since: then it can go back alone, and nobody has asked for that.
+// runThatLeft returns the importer's deploy that switched from the exports in x to newer ones. It returns "" if the
+// importer only added imports. Such an importer can be rolled back separately, which the user has not requested.
 func (x exportsOf) runThatLeft(runs []record.Execution) string {
 	isNewer := func(a resource.Answered) bool { return !x.has(a.Lookup, a.Value) }
 	for i, e := range slices.Backward(runs) {

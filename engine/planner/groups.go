@@ -15,10 +15,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// groupChanges finds the changes that must run together or not at all (S61).
+// groupChanges groups the changes that must run together or not at all, because they stop using the same object (S61).
 //
-// They are those that leave the same object. If a function moves to another table and its policy does too, either one alone
-// leaves the function with a table that it may not read.
+// For example, if a function and its policy both switch to another table, applying only one change leaves the function
+// without access to its table.
 func (m *maker) groupChanges(items []plan.Item) {
 	leavers := map[record.Ref][]*plan.Item{}
 	leaves := map[*plan.Item][]record.Ref{}
@@ -52,10 +52,11 @@ func (m *maker) groupChanges(items []plan.Item) {
 	}
 }
 
-// removedWholes returns a function that gives one name to removed objects that use each other. Any other object keeps its own.
+// removedWholes returns a function that maps removed objects which depend on each other to one representative. Any
+// other object maps to itself.
 //
-// A subnet, its route table and their association are such a whole. An endpoint that left the table alone would be lost to a function
-// that is still in the subnet.
+// For example, a subnet, its route table and their association form one unit. If only a VPC endpoint left the route
+// table, a function that is still in the subnet would lose access to the endpoint.
 func (m *maker) removedWholes(items []plan.Item) func(record.Ref) record.Ref {
 	removed := map[record.Ref]bool{}
 	for i := range items {
@@ -87,7 +88,7 @@ func (m *maker) removedWholes(items []plan.Item) func(record.Ref) record.Ref {
 	return wholeOf
 }
 
-// leftBy returns the objects that a change stops using, or deletes before the others have moved.
+// leftBy returns the objects that a change stops using, or that it deletes first.
 func (m *maker) leftBy(it *plan.Item) []record.Ref {
 	if it.Removal {
 		return nil
@@ -110,7 +111,8 @@ func (m *maker) leftBy(it *plan.Item) []record.Ref {
 	return left
 }
 
-// outdatedImports returns the values from other stacks that the stack was deployed with, and no longer gets.
+// outdatedImports returns the values from other stacks that the stack was deployed with, but that this plan no longer
+// uses.
 func (m *maker) outdatedImports() []resource.Answered {
 	before, _ := record.UsedApart(m.runs)
 	if len(before) == 0 {
@@ -124,7 +126,8 @@ func hasValue(answers []resource.Answered, v value.Value) bool {
 	return slices.ContainsFunc(answers, func(a resource.Answered) bool { return value.Equal(a.Value, v) })
 }
 
-// importsLeftBy is leftBy for the objects of other stacks. Each goes by its own name, which its ARN and its URL have in common.
+// importsLeftBy is like leftBy, for objects in other stacks. It identifies each object by its name, so that its ARN and
+// its URL are treated as the same object.
 func importsLeftBy(it *plan.Item, outdated []resource.Answered) (left []record.Ref) {
 	for _, a := range importsDroppedBy(it, outdated) {
 		left = append(left, record.Ref{ID: plan.Qualified(a.From, state.OwnName(a.Value.Reveal()))})
@@ -132,7 +135,7 @@ func importsLeftBy(it *plan.Item, outdated []resource.Answered) (left []record.R
 	return lists.Unique(left)
 }
 
-// importsDroppedBy returns the outdated imports that an item's changed fields had.
+// importsDroppedBy returns the outdated imports that occur in the recorded values of an item's changed fields.
 func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.Answered {
 	return lists.Filter(outdated, func(a resource.Answered) bool {
 		dropsIt := func(f diff.Field) bool {
@@ -170,13 +173,14 @@ func isReplacementToApprove(it *plan.Item) bool {
 	return it.Intended() == action.Replace && !it.NeedsOnlyYes()
 }
 
-// forcingUpdates returns the updates that change the values for which an item is replaced.
+// forcingUpdates returns the updates of other resources that force an item's replacement.
 func forcingUpdates(it *plan.Item, wanted map[string]*plan.Item) []*plan.Item {
 	causes := lists.Filter(it.Fields, func(f diff.Field) bool { return slices.ContainsFunc(it.Cause, f.Path.Overlaps) })
 	return lists.Filter(sourcesOf(causes, wanted), func(source *plan.Item) bool { return source.Action == action.Update })
 }
 
-// noteGroups names the groups of which one member may be left out while another could run.
+// noteGroups adds a plan note for each group in which a member needs approval or is held back, to explain that the
+// members change together.
 func noteGroups(p *plan.Plan) {
 	members := lists.Where(p.Items, func(it *plan.Item) bool { return it.Group != "" && len(it.LooksMoved) == 0 })
 	if len(members) == 0 {
@@ -198,5 +202,5 @@ func noteGroups(p *plan.Plan) {
 	}
 }
 
-// maxNamed is how many members of a group a note names.
+// maxNamed is the maximum number of names that a message lists.
 const maxNamed = 10

@@ -7,7 +7,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteInit names the resources with metadata for cfn-init. No item shows an edit of that, so nothing else would say that it is in vain.
+// noteInit warns about resources with cfn-init metadata. Editing that metadata has no effect and produces no plan item,
+// so the user would not otherwise find out.
 func noteInit(p *plan.Plan, g *template.Graph) {
 	users := lists.Filter(g.Resources, (*template.Resource).UsesInit)
 	if len(users) > 0 {
@@ -16,8 +17,9 @@ func noteInit(p *plan.Plan, g *template.Graph) {
 	}
 }
 
-// noteLostPolicies names the policies that the last deploy's source had. No record has them, so no item shows their loss.
-// packed is nil if the store lacks that source.
+// noteLostPolicies warns about CreationPolicy and UpdatePolicy keys that the last deployed template had and this one
+// lacks. Records do not store them, so no item shows their removal. packed is the last deployed template, or nil if it
+// is not stored.
 func (m *maker) noteLostPolicies(p *plan.Plan, packed []byte) {
 	if packed == nil {
 		return

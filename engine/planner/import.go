@@ -20,17 +20,17 @@ import (
 	"reclaim/engine/words"
 )
 
-// Import is the take-over of a CloudFormation stack (S50). Make fills in Records and Plan.
+// Import describes the import of a stack from CloudFormation (S50). Make fills in Records and Plan.
 type Import struct {
 	Stacks     []*cfn.Stack
 	Files      []string // their saved templates
 	Graph      *template.Graph
 	Options    Options
-	Attributes map[string]string // of custom resources, by ID.NAME
+	Attributes map[string]string // attribute values of custom resources, by ID.NAME
 	AllowDrift []string          // IDs that the next deploy may update
-	FlagPrefix string            // stands before an ID in a suggested flag
+	FlagPrefix string            // is prepended to each ID in a suggested flag
 
-	// Records are those to write. Only those of custom resources are not sealed yet.
+	// Records are the records to write. Their secrets are already hashed, except in the records of custom resources.
 	Records []record.Record
 	// Plan is what a deploy would do after the import.
 	Plan *plan.Plan
@@ -77,7 +77,7 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 	return nil
 }
 
-// Objects returns what the import's run keeps of CloudFormation's resources.
+// Objects returns the list of imported resources to store with the import's run.
 func (im *Import) Objects() []record.ImportedObject {
 	return lists.Map(im.Records, func(r record.Record) record.ImportedObject {
 		_, listed := im.source(r.ID)
@@ -86,7 +86,7 @@ func (im *Import) Objects() []record.ImportedObject {
 	})
 }
 
-// planWith plans a deploy as if the store had these records. With nil, it takes the store's own.
+// planWith plans a deploy as if the store contained the given records. If records is nil, it uses the stored ones.
 func (im *Import) planWith(ctx context.Context, env decide.Env, stack record.StackID, records []record.Record) (*plan.Plan, error) {
 	o := im.Options
 	o.importing = true
@@ -134,11 +134,12 @@ func (im *Import) source(id string) (*cfn.Stack, cfn.Resource) {
 	return nil, cfn.Resource{}
 }
 
-// match refuses unless the template and the stack have the same resources. Any other would be let go of and recorded nowhere.
+// match refuses the import unless the template and the CloudFormation stack have the same resources. Otherwise
+// CloudFormation could release a resource that Reclaim has not recorded.
 func (im *Import) match() error {
 	var unmatched []string
 	for _, r := range im.Graph.Resources {
-		if im.Graph.WholeOf(r.ID) != "" { // CloudFormation lists only the whole.
+		if im.Graph.WholeOf(r.ID) != "" { // CloudFormation lists only the API, not the parts of its Body.
 			continue
 		}
 		_, listed := im.source(r.ID)
@@ -167,7 +168,8 @@ func (im *Import) match() error {
 	return nil
 }
 
-// addNotes names what the import could not check, what later deploys cannot carry out, and the stack's tags.
+// addNotes adds plan notes about properties that the import could not verify, template features that later deploys do
+// not support, and the stack's tags.
 func (im *Import) addNotes() {
 	p := im.Plan
 	var unchecked []string
@@ -202,7 +204,8 @@ func (im *Import) addNotes() {
 	}
 }
 
-// driftedPlaces are unchecked too, since no read shows the template's value there.
+// driftedPlaces returns the drifted properties as ID.Property. They are unverified, because no read confirms the
+// template's value.
 func (im *Import) driftedPlaces() (places []string) {
 	for _, it := range im.Plan.Items {
 		for _, f := range lists.Filter(it.Fields, diff.Field.Changes) {
@@ -212,7 +215,8 @@ func (im *Import) driftedPlaces() (places []string) {
 	return places
 }
 
-// noteQuestionMarks warns of the unchecked places that have a ?, and keeps their counts for later reviews.
+// noteQuestionMarks warns about unverified properties that contain "?", which CloudFormation substitutes for non-ASCII
+// characters in a stored template. It saves the counts for later plans.
 func (im *Import) noteQuestionMarks(unchecked []string) {
 	counts := map[string]int{}
 	for _, place := range unchecked {
@@ -226,19 +230,22 @@ func (im *Import) noteQuestionMarks(unchecked []string) {
 	}
 }
 
-// differsInPlace reports whether an item is the template's object with other settings. That includes an update that cannot be sent, as
-// to a table that has got an index: the user's own template may fit it.
+// differsInPlace reports whether an item's object differs from the template only in ways that need no replacement. This
+// includes an update that cannot be sent, as for a table that has gained an index, because the user's own template may
+// match the object.
 func differsInPlace(it *plan.Item) bool {
 	cannotBeSent := it.Why.Has(words.CannotDo) && !slices.ContainsFunc(it.Fields, diff.Field.Replaces)
 	return it.Action == action.Update || cannotBeSent
 }
 
-// hasSecrets reports whether the user had to give a value. A mistyped one shows as drift.
+// hasSecrets reports whether the stack has NoEcho parameters, whose values the user had to supply. A mistyped value
+// appears as drift.
 func (im *Import) hasSecrets() bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(im.Stacks[0].Parameters)), isMasked)
 }
 
-// waysPast says what to do about the resources that differ. No flag accepts the unfit ones.
+// waysPast returns advice for the resources that differ from the template. --allow-drift can accept the drifted
+// resources, but not those in unfit.
 func (im *Import) waysPast(drifted, unfit []string) (ways words.Messages) {
 	if im.hasSecrets() {
 		ways = append(ways, words.ImportCheckSecrets.With())
@@ -257,7 +264,8 @@ func (im *Import) waysPast(drifted, unfit []string) (ways words.Messages) {
 	return ways
 }
 
-// differences names the resources that a plan changes without consent: in place, and otherwise.
+// differences lists the resources that a plan would change without approval. Those in drifted need an in-place update,
+// and those in unfit need any other action.
 func (im *Import) differences(p *plan.Plan) (drifted, unfit []string) {
 	table := p.Names()
 	for _, it := range p.Items {
@@ -272,8 +280,8 @@ func (im *Import) differences(p *plan.Plan) (drifted, unfit []string) {
 	return drifted, unfit
 }
 
-// DriftToAllow returns the further values of --allow-drift that the plan needs. It is nil if they would not be enough,
-// or if the user must check a secret first.
+// DriftToAllow returns the resources that must be added to --allow-drift for the import to succeed. It returns nil if
+// that would not be enough, or if the user must check a secret first.
 func (im *Import) DriftToAllow() []string {
 	drifted, unfit := im.differences(im.Plan)
 	secretDiffers := func(it *plan.Item) bool {
@@ -285,7 +293,7 @@ func (im *Import) DriftToAllow() []string {
 	return drifted
 }
 
-// Check refuses a plan that changes anything but the allowed drift, and the stack's tags where they are missing.
+// Check refuses a plan that does anything other than revert allowed drift and add missing stack tags.
 func (im *Import) Check(p *plan.Plan) error {
 	drifted, unfit := im.differences(p)
 	if len(drifted)+len(unfit) > 0 {

@@ -13,7 +13,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// handoverNotes returns the notes of the objects that a stack has left to CloudFormation, newest first.
+// handoverNotes returns the tombstones of the objects that a stack exported or returned to CloudFormation, newest
+// first.
 func handoverNotes(ctx context.Context, st record.Store, stack record.StackID) (notes []record.Tombstone, _ error) {
 	err := st.Read(ctx, func(v record.View) error {
 		all, err := v.Tombstones(stack)
@@ -45,8 +46,9 @@ func isNoteOf(note record.Tombstone, rec *record.Record) bool {
 	return note.Type == rec.Type && note.Key.Equal(rec.Key) && !note.Identity.Differs(rec.Identity)
 }
 
-// recallMoves gives an object the addresses that it had before it was left to CloudFormation, since a template may still use one (S72).
-// If CloudFormation knows it by another ID than its last, as after a rename on trial, the import is one more move.
+// recallMoves restores a re-imported object's move history from its tombstone, because a template may still use a
+// former address (S72). If CloudFormation's logical ID differs from Reclaim's last one, as after a rename during a
+// trial, the import is recorded as one more move.
 func (im *importer) recallMoves(rec *record.Record) {
 	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool {
 		hasPast := len(t.DroppedFrom) > 0
@@ -63,11 +65,12 @@ func (im *importer) recallMoves(rec *record.Record) {
 	}
 }
 
-// recallTrial records what an ended trial has deployed in place of the template's values, unless a read shows a later change.
-// For example, a function keeps the trial's code, of which CloudFormation knows nothing. The plan then shows an update, and no drift.
+// recallTrial records the values that an ended trial deployed instead of the template's values, unless a read shows a
+// later change. For example, a function still runs the trial's code, which CloudFormation does not know about. The plan
+// then shows an update rather than drift.
 func (im *importer) recallTrial(rec *record.Record, schema *resource.Schema, desired value.Map, obs *resource.Observation) {
 	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool { return isNoteOf(t, rec) })
-	if i < 0 || len(im.handedOver[i].Params) == 0 { // An export leaves none, since CloudFormation takes the deployed template.
+	if i < 0 || len(im.handedOver[i].Params) == 0 { // An export stores no params, because CloudFormation gets the deployed template.
 		return
 	}
 	deployed := im.handedOver[i].Params

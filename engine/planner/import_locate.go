@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// locate finds a resource of the stack, and refuses the import without it.
+// locate reads the object for one of the stack's resources. It refuses the import if the object is not found.
 func (im *importer) locate(ctx context.Context, p resource.Provider, id string, res decide.Resolved) (*resource.Observation, error) {
 	if im.Graph.WholeOf(id) != "" {
 		return im.locatePart(ctx, im.Graph.Resource(id))
@@ -39,11 +39,12 @@ func (im *importer) reader(p resource.Provider) resource.Reader {
 // Located is the result of Locate.
 type Located struct {
 	Object *resource.Observation // nil if it was not found
-	Gone   bool                  // a read at its very key found nothing. A guess or a search never proves that (S12)
+	Gone   bool                  // a read by exact key found nothing; a guess or search cannot prove this (S12)
 	Err    error                 // the first read that failed, if there is no Object
 }
 
-// Locate finds a resource by the ID that CloudFormation lists. That is what Ref gives, which may be a key, a part of one, or neither.
+// Locate finds an object by the physical ID that CloudFormation lists. That ID is the value of Ref, which may be the
+// object's key, a part of the key, or neither.
 func Locate(ctx context.Context, from resource.Reader, physical string, res decide.Resolved) Located {
 	schema := from.Provider.Schema()
 	params := res.Desired
@@ -58,11 +59,11 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	var failure error
 	sawAny := false
 	answered := false // whether a read has said if there is an object at its key
-	// only reads the keys, and returns the one object that goes by the physical ID. It returns nil if there are none or several.
+	// only reads each key, and returns the object that has the physical ID. It returns nil unless exactly one does.
 	only := func(keys []resource.Key, guessed bool) (found *resource.Observation) {
 		for _, key := range keys {
 			a := from.Read(ctx, key)
-			// Once the service has taken one spelling of the ID, its rejection of another, such as the end of an ARN, says nothing.
+			// Once AWS has accepted one form of the ID, ignore its rejection of other guessed forms.
 			isWrongGuess := guessed && answered && resource.Is(a.Err, resource.Rejected)
 			if isWrongGuess {
 				continue
@@ -87,7 +88,7 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	if res.Generated {
 		params = params.With(schema.Name.Param, value.Of(lastPart(physical)))
 	}
-	// Without a key, search first among the objects whose ID has the physical one in it, and then among all.
+	// Without a key, first search the objects whose ID contains the physical ID, and then search all objects.
 	for _, part := range []string{physical, ""} {
 		if obs == nil && !keyed {
 			a := from.Find(ctx, resource.Query{Key: schema.Place(params), Like: params, Part: part})
@@ -128,7 +129,7 @@ func guessKeys(schema *resource.Schema, params value.Map, physical string) (keys
 // lastPart returns the end of an ARN, a path or a composite ID, which is mostly the object's name.
 func lastPart(id string) string { return id[strings.LastIndexAny(id, "|/:")+1:] }
 
-// HasID reports whether an object goes by a physical ID.
+// HasID reports whether the physical ID matches an object's key, its Ref value or one of its outputs.
 func HasID(schema *resource.Schema, o *resource.Observation, physical string) bool {
 	if o.Output[schema.Ref].Reveal() == physical { // It may be a secret, which the test below would skip.
 		return true
@@ -137,7 +138,7 @@ func HasID(schema *resource.Schema, o *resource.Observation, physical string) bo
 	return state.NamedIn(names)(physical)
 }
 
-// checkOwner refuses what another stack or store has (S3, S4).
+// checkOwner refuses to import an object that another stack or store owns (S3, S4).
 func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *resource.Observation) error {
 	stack, _ := im.source(cmp.Or(im.Graph.WholeOf(rec.ID), rec.ID))
 	by, err := record.ClaimantIn(ctx, im.env.Store, rec.Claim)

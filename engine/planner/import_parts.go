@@ -13,10 +13,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// CloudFormation lists an HTTP API with a Body as one resource, and Reclaim has a record for each part of it. The API's own ID proves
-// that those are the stack's. A route is found by its key and an authorizer by its name. An integration has neither, so its route tells.
+// This file imports the parts of an HTTP API that is defined by a Body. CloudFormation lists only the API, whereas
+// Reclaim records each route, authorizer and integration. The API's ID proves that the parts belong to the stack. A
+// route is found by its key, an authorizer by its name, and an integration through its route.
 
-// locatePart finds a part, and refuses the import without it.
+// locatePart reads one part of an API. It refuses the import if the part is not found.
 func (im *importer) locatePart(ctx context.Context, part *template.Resource) (*resource.Observation, error) {
 	find := im.findThroughUser
 	if len(part.Schema.Natural) > 0 {
@@ -32,7 +33,8 @@ func (im *importer) locatePart(ctx context.Context, part *template.Resource) (*r
 	return obs, nil
 }
 
-// findByNaturalKey returns nil if there is no such object. It needs none of the other parts to be found yet.
+// findByNaturalKey finds a part by its route key or name, independently of the other parts. It returns nil unless
+// exactly one object matches.
 func (im *importer) findByNaturalKey(ctx context.Context, part *template.Resource) (*resource.Observation, error) {
 	p, _ := im.env.Cloud.Provider(part.Type) // The graph has only supported types.
 	params := part.Sketch(im.known.Attribute)
@@ -44,7 +46,8 @@ func (im *importer) findByNaturalKey(ctx context.Context, part *template.Resourc
 	return &matching[0].Observation, nil
 }
 
-// findThroughUser takes a part's ID from the read of the part that refers to it. It returns nil if that names no such object.
+// findThroughUser finds a part by reading its ID from the part that refers to it. It returns nil if there is no such
+// object.
 func (im *importer) findThroughUser(ctx context.Context, part *template.Resource) (*resource.Observation, error) {
 	user, param := im.userOf(part)
 	if user == nil {
@@ -59,7 +62,7 @@ func (im *importer) findThroughUser(ctx context.Context, part *template.Resource
 	return found.Object, found.Err
 }
 
-// userOf returns the part that refers to another, with the property that does.
+// userOf returns the part that refers to the given part, and the property that contains the reference.
 func (im *importer) userOf(part *template.Resource) (user *template.Resource, param string) {
 	for _, r := range im.Graph.Resources {
 		if im.Graph.WholeOf(r.ID) == "" || !slices.Contains(r.DependsOn, part.ID) {

@@ -30,7 +30,7 @@ type importer struct {
 	handedOver []record.Tombstone // see handoverNotes
 }
 
-// records finds every resource after those that it refers to. It returns their records by ID, and the first error.
+// records locates every resource in dependency order. It returns their records, sorted by ID, and the first error.
 func (im *importer) records(ctx context.Context) (out []record.Record, first error) {
 	var nodes []schedule.Node
 	for _, r := range im.Graph.Resources {
@@ -50,7 +50,8 @@ func (im *importer) records(ctx context.Context) (out []record.Record, first err
 	return out, first
 }
 
-// record takes the template's values for the recorded ones, because CloudFormation has applied them.
+// record builds the record of one imported resource. It records the template's values, because CloudFormation has
+// applied them.
 func (im *importer) record(ctx context.Context, r *template.Resource) (record.Record, error) {
 	rec := record.Record{Stack: im.stack, ID: r.ID, Type: r.Type, Gen: 1, Status: record.Created, Origin: record.ByAdopt,
 		DeletionPolicy: r.DeletionPolicy, UpdateReplacePolicy: r.UpdateReplacePolicy, Construct: r.Construct(), HandsOver: r.HandedOver()}
@@ -84,7 +85,8 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	return rec, im.checkOwner(ctx, &rec, obs)
 }
 
-// AsDeployed gives params CloudFormation's generated name. It drops a hash that differs: CloudFormation zips inline code its own way.
+// AsDeployed returns the params as CloudFormation deployed them, with its generated name. It drops derived hashes that
+// differ from the observed ones, because CloudFormation zips inline code differently.
 func AsDeployed(schema *resource.Schema, res decide.Resolved, obs *resource.Observation) value.Map {
 	params := res.Desired
 	if res.Generated {
@@ -99,7 +101,8 @@ func AsDeployed(schema *resource.Schema, res decide.Resolved, obs *resource.Obse
 	return params
 }
 
-// recordCustom never calls the handler. Attributes come from the stack's outputs and from the user.
+// recordCustom fills in a custom resource's record without invoking its handler. The attributes come from the stack's
+// outputs and from the user.
 func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, properties value.Map) {
 	stack, listed := im.source(rec.ID)
 	rec.Physical = listed.Physical
@@ -110,8 +113,8 @@ func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, p
 	if resource.HandledByReclaim(properties) {
 		maps.Copy(rec.Output, handler.Attributes(properties))
 	}
-	// Each attribute is resolved to its own name between two marks. An output that is exactly that has the attribute's deployed value.
-	// An error does not matter here: without outputs, the user is asked for the attributes.
+	// Resolve each attribute to a marker, to find the outputs that consist of just one attribute. Such an output
+	// reveals the attribute's deployed value. Errors are ignored, because the user is asked for missing attributes.
 	const mark = "\x00"
 	outputs := optional.Value(im.Graph.ResolveOutputs(func(id, attr string) (value.Value, bool) {
 		return value.Of(mark + attr + mark), id == rec.ID && attr != ""

@@ -11,10 +11,10 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// CloudFormation does not pass a stack's tags on to every type that can have tags, and Reclaim does. So a stack's tag that an object
-// lacks is no drift: it stays out of the record, and the next deploy adds it.
+// Reclaim propagates stack tags to every taggable type, but CloudFormation does not. A missing stack tag is therefore
+// not drift: the import omits the tag from the record, and the next deploy adds it.
 
-// withoutMissingStackTags returns the params that CloudFormation has applied to an object.
+// withoutMissingStackTags returns params without the stack tags that CloudFormation did not apply to the object.
 func (im *Import) withoutMissingStackTags(schema *resource.Schema, params value.Map, obs *resource.Observation) value.Map {
 	if !schema.HasTags() {
 		return params
@@ -41,7 +41,7 @@ func (im *Import) withoutMissingStackTags(schema *resource.Schema, params value.
 	return params.With(schema.TagParam, value.OfMap(wanted))
 }
 
-// tagsByKey takes tags as a map, or as a list of keys and values.
+// tagsByKey converts tags to a map. It accepts a map, or a list of Key and Value pairs.
 func tagsByKey(tags value.Value) value.Map {
 	if tags.Kind() != value.List {
 		return tags.Fields()
@@ -53,7 +53,7 @@ func tagsByKey(tags value.Value) value.Map {
 	return byKey
 }
 
-// onlyAddsStackTags reports whether an item does nothing but add what withoutMissingStackTags has left out of its record.
+// onlyAddsStackTags reports whether an item only adds the tags that withoutMissingStackTags omitted from its record.
 func (im *Import) onlyAddsStackTags(it *plan.Item) bool {
 	r := im.Graph.Resource(it.ID)
 	if it.Action != action.Update || r == nil || len(im.Stacks[0].Tags) == 0 {

@@ -14,9 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// UnfinishedImport says that CloudFormation still has a stack, and names the two ways to end that.
-// If that stack may be deleted already, only finishing is sure to work.
-// A saved plan can outlast the trial, so the sentence says how long its destroy is harmless.
+// UnfinishedImport returns the message that a stack is on trial, with the commands that finish the import or end the
+// trial. If the CloudFormation stack may already be deleted, it suggests only finishing. A saved plan can outlive the
+// trial, so the message says for how long the suggested destroy is harmless.
 func UnfinishedImport(flags command.Flags, stack record.StackID, importers []string, obstacles words.Messages, lettingGo bool) words.Message {
 	finish := decide.ImportCommand(flags, stack, importers...)
 	if lettingGo {
@@ -28,12 +28,13 @@ func UnfinishedImport(flags command.Flags, stack record.StackID, importers []str
 	return words.ImportUnfinished.With(finish, endTrialCommand(flags, stack, importers))
 }
 
-// IsOfTrial reports whether a plan has the note of UnfinishedImport.
+// IsOfTrial reports whether a plan was made during a trial, by looking for the note from UnfinishedImport.
 func IsOfTrial(p *plan.Plan) bool {
 	return p.HasNote(words.ImportUnfinished) || p.HasNote(words.TrialUnfinishedHeld) || p.HasNote(words.ImportLettingGo)
 }
 
-// endTrialCommand ends the trials of a stack's importers, and then its own.
+// endTrialCommand returns the shell command that ends the trials of a stack's importers, and then the stack's own
+// trial.
 func endTrialCommand(flags command.Flags, stack record.StackID, importers []string) string {
 	var destroys []string
 	for _, name := range append(slices.Clip(importers), stack.Name) {
@@ -48,12 +49,12 @@ func (m *maker) endsTrial() bool {
 	return destroys && m.state.InCloudFormation()
 }
 
-// GivesBack reports whether a plan ends a trial after which another stack still gets a value, from CloudFormation.
+// GivesBack reports whether a plan ends a trial, and CloudFormation continues to provide the value that u uses.
 func GivesBack(p *plan.Plan, u state.Use) bool {
 	return p.DestroysStack() && u.Of == p.Stack && u.OutlastsTrial
 }
 
-// noteInCloudFormation adds to a plan of removals that CloudFormation still has the stack, if it does.
+// noteInCloudFormation adds a note to a destroy plan if CloudFormation still manages the stack.
 func (m *maker) noteInCloudFormation(p *plan.Plan) {
 	switch {
 	case !m.state.InCloudFormation():

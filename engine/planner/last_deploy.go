@@ -28,7 +28,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		if mayLosePolicies && last != nil && last.Basis.Source != "" {
 			var sourceErr error
 			source, sourceErr = v.Source(m.stack, last.Basis.Source)
-			err = cmp.Or(err, record.SkipDamaged(sourceErr)) // Only a note depends on it, so a damaged one must stop no plan.
+			err = cmp.Or(err, record.SkipDamaged(sourceErr)) // The source is only needed for a note, so ignore damage.
 		}
 		if err == nil && len(p.Template.Parameters) > 0 {
 			previous, err = plan.LastParameters(v, runs)
@@ -45,7 +45,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.TrialObstacles, m.state.LettingGo))
 	}
 	p.Basis.AppStacks = m.opts.AppStacks
-	if m.opts.Stored != nil && last != nil { // Going back reads no app, and takes the stack out of none.
+	if m.opts.Stored != nil && last != nil { // A stored template has no app, so keep the last list of stacks.
 		p.Basis.AppStacks = last.Basis.AppStacks
 	}
 	m.checkSource(p, last)
@@ -84,7 +84,8 @@ func compareParameters(v record.View, now *plan.TemplateRef, last *record.Execut
 	return nil
 }
 
-// noteParameters records which are set, and notes those that are kept and those that go back to their defaults.
+// noteParameters stores the explicitly set parameters in the plan. It adds notes about parameters that keep their
+// previous values or revert to their defaults.
 func (m *maker) noteParameters(p *plan.Plan, last *record.Execution, previous value.Map) {
 	now := p.Template.Parameters
 	if len(now) == 0 {
@@ -115,7 +116,7 @@ func (m *maker) noteParameters(p *plan.Plan, last *record.Execution, previous va
 	}
 }
 
-// Encrypted returns record.Basis.Encrypted for the parameters that are set.
+// Encrypted encrypts the values of the set parameters that are listed in g.ImpliedSecrets, for record.Basis.Encrypted.
 func Encrypted(g *template.Graph, set value.Map, sealer value.Sealer) map[string][]byte {
 	encrypted := map[string][]byte{}
 	for _, name := range g.ImpliedSecrets {

@@ -12,7 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// CheckNotLeaving refuses a stack with an unfinished export. CloudFormation may count on its resources as they are (S82).
+// CheckNotLeaving refuses to change a stack during an unfinished export to CloudFormation, which may rely on the
+// resources staying unchanged (S82).
 func CheckNotLeaving(flags command.Flags, s *state.Stack) error {
 	if s.Leaving == nil {
 		return nil
@@ -22,7 +23,8 @@ func CheckNotLeaving(flags command.Flags, s *state.Stack) error {
 	return words.LeaveBegun.With(s.ID.Name, flags.Line(export.Args(stack, false)...), flags.Line(export.Args(stack, true)...)).AsRefusal()
 }
 
-// CheckNotHandedOver refuses to go back to the first of some runs if one of them has finished an export. It would create all again.
+// CheckNotHandedOver refuses to return to runs[0] if one of the runs finished an export to CloudFormation. Doing so
+// would create every resource again.
 func CheckNotHandedOver(runs []record.Execution) error {
 	if slices.ContainsFunc(runs, func(e record.Execution) bool { return e.HandsOver() }) {
 		return words.LeaveSince.With(runs[0].ID).AsRefusal()
@@ -30,8 +32,9 @@ func CheckNotHandedOver(runs []record.Execution) error {
 	return nil
 }
 
-// CheckMadeSinceHandover refuses a plan that is older than the stack's export, or than the end of its trial.
-// Its creates would fit the empty stack, which would pass for Reclaim's with their records.
+// CheckMadeSinceHandover refuses a plan that was made before the stack was exported to CloudFormation or its trial
+// ended. The plan's creates would still look valid, and their records would make the stack appear to be managed by
+// Reclaim.
 func CheckMadeSinceHandover(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	return env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(p.Stack)

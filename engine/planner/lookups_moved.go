@@ -47,7 +47,7 @@ func checkPredictedParameters(ctx context.Context, env decide.Env, p *plan.Plan)
 	return nil
 }
 
-// isSameAnswer reports whether a lookup still has the value of a plan, which may have only its hash.
+// isSameAnswer reports whether a lookup still returns the planned value. For a secret, the plan may have only a hash.
 func isSameAnswer(env decide.Env, planned, now resource.Answer) bool {
 	switch {
 	case !planned.Found() || !now.Found():

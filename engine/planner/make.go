@@ -31,9 +31,10 @@ import (
 // Options are what a caller adds to a deploy's plan.
 type Options struct {
 	Adopt map[string]string // ID → physical ID, or "" for what is at the key
-	// Template says how the template and its parameters were given. The plan adds what the graph knows, and the assets.
+	// Template describes how the user specified the template and its parameters. The planner adds the resolved values
+	// and the assets.
 	Template plan.TemplateRef
-	// Set names the parameters that are not left to their defaults.
+	// Set lists the parameters that have explicit values instead of their defaults.
 	Set []string
 	// Source says where the template is kept.
 	Source Source
@@ -41,9 +42,9 @@ type Options struct {
 	Throwaway bool
 	// Notes are added to Plan.Notes.
 	Notes []words.Message
-	// Selected is copied into the plan. The other resources are read only as far as these need it.
+	// Selected lists the resources passed to --only. Other resources are read only if the selected ones need them.
 	Selected []string
-	// NoRefresh takes the resources that the template has not edited to be as their records say.
+	// NoRefresh skips reading unedited resources, and assumes that they match their records.
 	NoRefresh bool
 	// Early has reads that were made before the template was known. It may be nil.
 	Early *EarlyReads
@@ -57,23 +58,25 @@ type Options struct {
 	Stored *Stored
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
-	// CloudFormation tells what its stack has gained during a trial. Nil skips that check.
+	// CloudFormation returns the client used to check whether the CloudFormation stack has changed during a trial. Nil
+	// skips that check.
 	CloudFormation func() cfn.Service
 	// Others names the stacks that are deployed together with this one.
 	Others []string
-	// Move is what the user says about moves.
+	// Move holds the moves that the user requested.
 	Move move.Request
 	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.
 	Neighbours func(context.Context, NeighbourQuery) (Neighbours, error)
 
-	// Exporting says that the plan only serves an export, as the proof that nothing differs.
+	// Exporting is set if the plan only verifies, for an export to CloudFormation, that nothing differs from the
+	// template.
 	Exporting bool
 
 	// importing says that CloudFormation is expected to have the stack and its exports still.
 	importing bool
 }
 
-// maker is the state of making one plan.
+// maker holds the state needed to build one plan.
 type maker struct {
 	env       decide.Env
 	stack     record.StackID
@@ -83,23 +86,23 @@ type maker struct {
 	known     *plan.Known
 	search    *search // nil without a template
 	graph     *template.Graph
-	undo      *rollback // of a rollback; nil otherwise
-	back      *back     // of one that returns to an earlier deploy
+	undo      *rollback // set only for a rollback
+	back      *back     // set only for a rollback to an earlier deploy's template
 
 	since   []string             // the runs after the deploy that a rollback or --as-of goes back to
 	history *state.History       // see readHistory
 	stuck   map[string]stuckMove // by ID: the objects that cannot move back to it
 
 	moves      move.Choice
-	confirmed  []record.Move               // those of moves.Tentative with which the plan is made again
-	implied    []record.Move               // likewise; see movecheck.Input.ImpliedMoves
+	confirmed  []record.Move               // tentative moves that were confirmed, which requires planning again
+	implied    []record.Move               // implied moves, which require it too; see movecheck.Input.ImpliedMoves
 	orphans    map[string]move.OrphanMatch // by logical ID
-	departures []plan.Item                 // of the resources that go to other stacks
-	unmoved    record.Store                // env.Store shows the moves as done
+	departures []plan.Item                 // the items of resources that move to other stacks
+	unmoved    record.Store                // the real store; env.Store shows the moves as done
 
 	guards *stackGuards
 
-	reading    *reading                      // nil if all is read
+	reading    *reading                      // nil if every resource is read
 	prefetched map[string]*decide.Prefetched // by ID
 	items      map[string]*plan.Item         // by ID; each is complete before its dependents are planned
 	runs       []record.Execution            // of the stack; only a deploy reads them
@@ -110,7 +113,7 @@ type maker struct {
 
 	mu          sync.Mutex
 	restored    map[record.Ref]bool            // replaced generations that are current again; see decide.Observed.RefusedCreate
-	subjects    map[record.Ref]*decide.Subject // by item, of those that change a recorded resource
+	subjects    map[record.Ref]*decide.Subject // the subjects of the items that change a recorded resource
 	writes      map[string]bool                // see writers
 	memberTypes map[string]bool                // see findMemberTypes
 	desired     map[string]value.Map           // by ID: the params of resources of these types, since items drop them
@@ -195,7 +198,8 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 	return m.assemble(ctx, append(items, m.departures...))
 }
 
-// deployItems decides about each resource alone, and then makes the checks that compare items. Their order matters.
+// deployItems plans each resource individually, and then runs the checks that compare items. The order of the checks
+// matters.
 func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.decisions.AwaitUsers(m.awaitedUsers(ctx))
 	if err := m.readHistory(ctx); err != nil {
@@ -235,7 +239,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		m.keepWhole(items, m.since...)
 	}
 
-	// These only say how the items belong together.
+	// These steps only group and annotate the items.
 	m.groupChanges(items)
 	m.relateAccess(items)
 	m.traceCauses(ctx, items)
@@ -342,7 +346,7 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 	return m, err
 }
 
-// use makes the plan go by these records.
+// use sets the records on which the plan is based, and rebuilds the state derived from them.
 func (m *maker) use(records *state.Stack) {
 	records.Respell(m.env.Cloud.Provider)
 	m.state = records
@@ -358,7 +362,8 @@ func (m *maker) use(records *state.Stack) {
 	m.importAliases = sync.OnceValue(m.replacedImports)
 }
 
-// readHistory lets the plan ask what became of an object. It comes after the moves, which it takes as done.
+// readHistory loads the history of moved, retained and deleted objects. Call it after choosing the moves, which it
+// treats as done.
 func (m *maker) readHistory(ctx context.Context) (err error) {
 	m.history, err = state.ReadHistory(ctx, m.env.Store, m.state, m.since)
 	m.decisions.UseHistory(m.history)
@@ -381,7 +386,7 @@ func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Re
 
 func (m *maker) address(id string) record.Address { return record.Address{Stack: m.stack.Name, ID: id} }
 
-// schemaOf is for the type of an item that has been decided, which is always known.
+// schemaOf returns a type's schema. The type must be supported, as that of a decided item always is.
 func (m *maker) schemaOf(typ string) *resource.Schema {
 	p, _ := m.env.Cloud.Provider(typ)
 	return p.Schema()
@@ -410,7 +415,8 @@ func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 	return p
 }
 
-// label gives an item what its record must know of the template, even if nothing changes.
+// label sets an item's Construct and HandsOver from the template, or else from its record. A run stores them even if
+// the resource is unchanged.
 func (m *maker) label(it *plan.Item) {
 	if m.inTemplate(it.ID) {
 		r := m.graph.Resource(it.ID)
@@ -435,5 +441,5 @@ func (m *maker) finish(p *plan.Plan) (*plan.Plan, error) {
 // PartialError means that some nested templates could not be read.
 type PartialError struct{ words.Message }
 
-// Unwrap returns the sentence.
+// Unwrap returns the underlying message.
 func (e PartialError) Unwrap() error { return e.Message }

@@ -20,22 +20,23 @@ import (
 	"reclaim/engine/words"
 )
 
-// WayBack says where the rollback of a run leads.
+// WayBack describes the rollback of a run: the deploy that it returns to, and the runs that it undoes.
 type WayBack struct {
 	Run    string
-	Runs   []record.Execution // all of the stack
-	Target *record.Execution  // the last complete deploy before it; nil if there is none
+	Runs   []record.Execution // all runs of the stack
+	Target *record.Execution  // the last complete deploy before Run, or nil
 	Undone []record.Execution // all runs after Target
 	// Requested is set if a person or a script asks for the rollback. Only then does it recreate revisions (S24).
 	Requested bool
-	// BindWith binds the target's source again, with another answer to one lookup. A requested rollback needs it.
+	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
 	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
 
-	run   *record.Execution // of Run
+	run   *record.Execution // the execution whose ID is Run
 	since []string          // Run, and the runs after it
 }
 
-// FindWayBack refuses a run that cannot be rolled back.
+// FindWayBack finds the deploy that rolling back a run returns to. It returns an error if the run cannot be rolled
+// back.
 func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, execution string) (WayBack, error) {
 	var all []record.Execution
 	err := env.Store.Read(ctx, func(v record.View) (err error) {
@@ -68,7 +69,8 @@ func FindWayBack(ctx context.Context, env decide.Env, stack record.StackID, exec
 	return way, nil
 }
 
-// refuseDestroy explains that the first of runs cannot be rolled back. It suggests a destroy only to finish one of the whole stack.
+// refuseDestroy returns the error for rolling back runs[0], which is a destroy. It suggests finishing the destroy only
+// if that covered the whole stack and no deploy has run since.
 func refuseDestroy(env decide.Env, stack record.StackID, runs []record.Execution) error {
 	destroy := &runs[0]
 	deployedSince := record.LastDeploy(runs) != nil
@@ -89,20 +91,22 @@ func runIDs(runs []record.Execution) []string {
 type back struct {
 	WayBack
 	touched  map[string]bool // the IDs in the journal of the undone runs
-	restores map[string]int  // by ID: the replaced version that becomes current again
+	restores map[string]int  // by ID: the replaced generation that becomes current again
 	started  startedItems    // only for an automatic rollback
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
 }
 
-// MakeBack plans a rollback to way.Target, whose stored source g is. It is a deploy of that source which changes only what the undone
-// runs touched, creates nothing but revisions, and removes only what they created (S23, S24).
+// MakeBack plans a rollback to way.Target. g is the graph of that deploy's stored template. Unlike an ordinary deploy,
+// the rollback changes only what the undone runs touched, creates only revisions, and removes only what those runs
+// created (S23, S24).
 func MakeBack(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, way WayBack, o Options) (*plan.Plan, error) {
 	return makeBack(ctx, env, g, stack, &back{WayBack: way}, o)
 }
 
-// makeBack plans a second time if the first plan would publish drift, since only a snapshot's item tells that it is recreated.
+// makeBack implements MakeBack. If a recreated snapshot, such as a Lambda version, would publish drift, it plans again
+// to overwrite that drift. Only the first plan reveals which snapshots are recreated.
 func makeBack(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, b *back, o Options) (*plan.Plan, error) {
 	way := b.WayBack
 	m, err := newTemplateMaker(ctx, env, g, stack, o)
@@ -160,8 +164,8 @@ func makeBack(ctx context.Context, env decide.Env, g *template.Graph, stack reco
 	return m.finish(p)
 }
 
-// assumeRestored lets the plan go by the records as they will be once the replaced versions are current again.
-// Dependents are then planned with the old objects' values.
+// assumeRestored makes the replaced generations current again in the in-memory records, so that dependents are planned
+// with the old objects' values.
 func (m *maker) assumeRestored() {
 	for _, r := range m.graph.Resources {
 		versions := m.state.Generations(r.ID)
@@ -169,7 +173,7 @@ func (m *maker) assumeRestored() {
 		if i < 1 || !versions[i].Restorable() || versions[i].Type != r.Type {
 			continue
 		}
-		if versions[i].Custom != nil { // Only its handler can go back to an ID.
+		if versions[i].Custom != nil { // Only the handler can restore an earlier physical ID.
 			continue
 		}
 		for _, newer := range versions[:i] {
@@ -180,10 +184,11 @@ func (m *maker) assumeRestored() {
 		m.state.Put(&versions[i])
 		m.back.restores[r.ID] = versions[i].Gen
 	}
-	m.use(m.state) // The indexes go by the current versions, so they are built again.
+	m.use(m.state) // Rebuild the indexes, which depend on the current generations.
 }
 
-// createdSince keeps the unwanted records that the undone runs created. All others stay, such as what was taken over.
+// createdSince returns the unwanted records that the undone runs created, and marks them for removal. A rollback keeps
+// all others, such as resources that were taken over.
 func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
 	made := lists.Filter(unwanted, m.decisions.MadeByUndone)
 	for _, r := range made {
@@ -192,7 +197,8 @@ func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
 	return made
 }
 
-// fitToRollback adapts the item of a resource that the target has.
+// fitToRollback adjusts the item of a resource in the target's template for a rollback. It leaves untouched resources
+// alone, requires approval to overwrite drift, and restores replaced generations.
 func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subject) {
 	if it.TakesBack {
 		return
@@ -228,14 +234,16 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 	}
 }
 
-// renumbersOnly reports whether an item sends nothing, and records other versions of its dependencies. A version that a deploy has
-// returned to has a new number. Until its users record that, they seem to use every version, and none can be removed.
+// renumbersOnly reports whether an item makes no calls, and only records new generation numbers for its dependencies. A
+// restored generation gets a new number. Until its dependents record that number, they appear to use every generation,
+// so none can be removed.
 func renumbersOnly(it *plan.Item, s *decide.Subject) bool {
 	sendsNothing := it.Action == action.Update && len(it.Calls) == 0
 	return sendsNothing && !slices.Equal(s.Record.DependsOn, s.Refs)
 }
 
-// thirdValue says that a field has somebody else's value. Of code, no read shows which.
+// thirdValue returns the message that a field was changed outside Reclaim. It omits the value for code, which a read
+// does not return.
 func thirdValue(f diff.Field, schema *resource.Schema) words.Message {
 	if schema.Witness.HasSource(f.Path) && f.Observed.IsNil() {
 		return words.BackThirdContent.With(f.Path)
@@ -243,10 +251,11 @@ func thirdValue(f diff.Field, schema *resource.Schema) words.Message {
 	return words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed))
 }
 
-// guardRepairs asks for an approval by name before a value goes back that the undone runs did not write.
+// guardRepairs requires approval by name before a rollback overwrites a value that the undone runs did not write.
 func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subject) {
 	for _, f := range s.ChangedSince(it) {
-		// A record remembers only its last unfinished write, but several runs may have failed at it.
+		// Check the earlier plans, because a record keeps only its last unfinished write, and several runs may have
+		// failed.
 		isExplained := func(p *plan.Plan, earlier *plan.Item) bool { return explains(p, earlier, f) }
 		if !m.plannedEarlier(ctx, it.ID, isExplained) {
 			it.Need(plan.GrantOverwrite)
@@ -284,7 +293,8 @@ func (m *maker) plannedEarlier(ctx context.Context, id string, match func(*plan.
 	return found
 }
 
-// explains reports whether an item of an earlier plan was to write a field's present value, or had found it to be ours.
+// explains reports whether an earlier plan's item accounts for a field's live value: it planned to write that value, or
+// it was a rollback that attributed the value to Reclaim.
 func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
 	foundOurs := p.Verb == plan.VerbRollback && it.CanRun() && !slices.Contains(it.Needs, plan.GrantOverwrite)
 	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
@@ -295,7 +305,8 @@ func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
 	})
 }
 
-// noteWayBack names the other deploys that are undone, and what stays.
+// noteWayBack adds plan notes about the rollback's target, the other deploys that it undoes, and the records that it
+// keeps.
 func (m *maker) noteWayBack(p *plan.Plan) {
 	var others []string
 	for _, run := range m.back.Undone {
@@ -310,11 +321,13 @@ func (m *maker) noteWayBack(p *plan.Plan) {
 	m.noteKeptRecords(p)
 }
 
-// noteKeptRecords names the records that a deploy of the same template would remove, and the rollback does not.
+// noteKeptRecords adds plan notes about the records that the rollback keeps, although a deploy of the same template
+// would remove them.
 func (m *maker) noteKeptRecords(p *plan.Plan) {
 	var foreign, replaced []string
 	for _, r := range m.state.Records() {
-		// A custom resource's handler may answer an Update with the replaced version's ID, which makes that version current again.
+		// A custom resource's handler may respond to an Update with a replaced generation's physical ID, which makes
+		// that generation current again.
 		it := m.items[r.ID] // nil if the template lacks the resource
 		mayComeBack := r.Custom != nil && it != nil && it.CanRun()
 		switch {
@@ -333,8 +346,9 @@ func (m *maker) noteKeptRecords(p *plan.Plan) {
 	}
 }
 
-// guardQuestionMarks warns before an import's ? goes back. Code has many real ones, so it needs an approval only if it would
-// overwrite a character that CloudFormation loses.
+// guardQuestionMarks warns before a rollback restores an imported value containing "?", which CloudFormation may have
+// substituted for a non-ASCII character. Code has many real question marks, so approval is required only if the
+// deployed value contains such a character.
 func (m *maker) guardQuestionMarks(it *plan.Item) {
 	counts := m.back.Target.Basis.QuestionMarks
 	for _, f := range lists.Filter(it.Fields, diff.Field.Changes) {

@@ -18,7 +18,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// templateItems decides about the template's resources in dependency order. The items count only if m.err is nil.
+// templateItems plans the template's resources in dependency order. The items are valid only if m.err is nil.
 func (m *maker) templateItems(ctx context.Context, planOne func(context.Context, *template.Resource) (plan.Item, error)) []plan.Item {
 	g := m.graph
 	nodes := make([]schedule.Node, len(g.Resources))
@@ -48,7 +48,7 @@ func (m *maker) templateItems(ctx context.Context, planOne func(context.Context,
 	return items
 }
 
-// planResource reads one resource of the template, if it must, and decides about it.
+// planResource plans one resource of the template, and reads its object if necessary.
 func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.Item, error) {
 	in, err := m.input(ctx, r, m.attributesFor(r), m.planned)
 	if err != nil {
@@ -66,7 +66,8 @@ func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.It
 
 func (m *maker) planned(id string) *plan.Item { return m.items[id] }
 
-// input resolves a resource's params. planned gives the items of its dependencies; if it is nil, their records stand for them.
+// input resolves a resource's params into the input for package decide. planned returns the items of its dependencies.
+// If planned is nil, their records are used instead.
 func (m *maker) input(ctx context.Context, r *template.Resource, attributes template.AttributeFunc, planned func(string) *plan.Item) (decide.Input, error) {
 	p, ok := m.env.Cloud.Provider(r.Type)
 	if !ok {
@@ -104,7 +105,7 @@ func (m *maker) observeInput(ctx context.Context, in decide.Input) (*decide.Subj
 	return s, nil
 }
 
-// goal returns what the template and the user ask of a resource.
+// goal returns a resource's desired state, including a generated name and any requested take-over.
 func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
 	g := &decide.Goal{Resolved: res}
 	if res.Generated {
@@ -116,7 +117,8 @@ func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
 	return g
 }
 
-// makeItem decides about a subject, and fits the item to the rest of the plan.
+// makeItem decides the action for a subject, and then adjusts the item for rollbacks, dependencies, secrets and access
+// changes.
 func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, error) {
 	it, err := m.search.decide(ctx, s)
 	if err != nil {
@@ -150,7 +152,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	return it, nil
 }
 
-// keepSubject keeps what an item was decided on, for the checks that compare items.
+// keepSubject saves the subject of an item that changes a recorded resource, for the checks that compare items.
 func (m *maker) keepSubject(it *plan.Item, s *decide.Subject) {
 	isCompared := m.graph != nil || len(it.Leaves) > 0
 	if !isCompared || s.Record == nil || it.Action == action.Noop {
@@ -193,8 +195,9 @@ func (m *maker) inheritBlock(it *plan.Item) {
 	}
 }
 
-// blockDependents passes late blocks on to dependents; items are in dependency order. It also keeps an old generation whose successor must
-// itself be replaced, until a plan shows that.
+// blockDependents blocks the dependents of items that were blocked after their own decision. items must be in
+// dependency order. It also blocks the removal of an old generation whose successor must itself be replaced by a later
+// plan.
 func blockDependents(items []plan.Item) {
 	blocked := map[string]bool{}
 	replacedNext := map[string]bool{}
@@ -218,13 +221,14 @@ func blockDependents(items []plan.Item) {
 	}
 }
 
-// trim keeps plans small. A create keeps Desired, other items keep Fields, and unchanged items only the notable ones.
+// trim drops unneeded data from an item to keep plans small. A create keeps Desired, other changes keep Fields, and an
+// unchanged item keeps only the fields worth showing.
 func trim(it *plan.Item, schema *resource.Schema) {
 	if it.Action == action.Create {
 		it.Fields = nil
 		return
 	}
-	if it.Action == action.Blocked && schema.Sharing != nil { // A list must know what the item asks for, to hold that for it (S81).
+	if it.Action == action.Blocked && schema.Sharing != nil { // A list needs Desired to keep the shared member (S81).
 		return
 	}
 	it.Desired = nil
@@ -279,8 +283,9 @@ func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 	}
 }
 
-// attributesFor returns the facts for a resource's params or, if user is nil, for the stack's outputs.
-// An attribute is unknown if a resource that fills it in changes first, as an address block does a network's list of blocks.
+// attributesFor returns the function that resolves Ref and Fn::GetAtt for a resource or, if user is nil, for the
+// stack's outputs. An attribute is unknown if a resource that contributes to it changes first. For example, a new
+// VPCCidrBlock extends its VPC's list of blocks.
 func (m *maker) attributesFor(user *template.Resource) template.AttributeFunc {
 	changesFirst := func(filler string) bool {
 		first := user == nil || m.graph.Precedes(filler, user.ID)

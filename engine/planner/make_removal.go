@@ -16,7 +16,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// MakeDestroy plans the destruction of a stack, from records alone. For a stack on trial, present is what CloudFormation has now.
+// MakeDestroy plans the destruction of a stack from its records alone. For a stack on trial, present holds the current
+// CloudFormation stacks.
 func MakeDestroy(ctx context.Context, env decide.Env, stack record.StackID, present ...*cfn.Stack) (*plan.Plan, error) {
 	return makeRemovals(ctx, env, stack, nil, present)
 }
@@ -57,7 +58,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	blockDependents(items)
 	p := m.newPlan(plan.VerbDestroy, items)
 	p.Removes = only
-	if m.state.HandedOver && len(items) == 0 { // Its guards and exports are CloudFormation's, and this plan ends none of them.
+	if m.state.HandedOver && len(items) == 0 { // CloudFormation now owns the stack's guards and exports.
 		p.Note(words.LeaveAlready.With(stack.Name))
 		return m.finish(p)
 	}
@@ -109,7 +110,8 @@ func (m *maker) unwanted() []*record.Record {
 	return out
 }
 
-// removals decides about records to remove, dependents first. It comes after the decisions about the template's resources.
+// removals plans the removal of the given records, and orders dependents first. Call it after the template's resources
+// have been planned.
 func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.Item {
 	m.users = m.usersByID()
 	items := make([]*plan.Item, len(records))
@@ -171,7 +173,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	return &it, s, nil
 }
 
-// dependents returns the IDs that must be deleted or updated before r can go.
+// dependents returns the IDs of the resources that must be deleted or updated before r can be removed.
 func (m *maker) dependents(r *record.Record) []string {
 	out := slices.DeleteFunc(slices.Clone(m.users[r.ID]), func(id string) bool { return id == r.ID })
 	if m.inTemplate(r.ID) {
@@ -211,7 +213,8 @@ func (m *maker) userTest() func(user, used *plan.Item) bool {
 	}
 }
 
-// afterDependents sorts removals so that each comes after the ones that it waits for and that use it; ties keep the newest first.
+// afterDependents sorts removals so that each comes after the removals of its dependents. Unrelated items appear in
+// reverse input order.
 func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) []plan.Item {
 	byID := map[string][]int{}
 	for i, it := range items {
@@ -240,8 +243,8 @@ func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) [
 	return out
 }
 
-// keepParts blocks the deletes that would strip an object which cannot be deleted, such as that of a full bucket's policy (S42).
-// items[i] is about records[i].
+// keepParts blocks the deletes of resources attached to an object that cannot be deleted, such as the policy of a
+// non-empty bucket (S42). items[i] belongs to records[i].
 func keepParts(records []*record.Record, items []*plan.Item) {
 	for i, holder := range records {
 		if items[i] == nil || items[i].Reason != verdict.Unsupported {
@@ -259,7 +262,8 @@ func keepParts(records []*record.Record, items []*plan.Item) {
 	}
 }
 
-// noteLost names the lost resources that a plan's deletes pass over. A custom resource may lose its handler that way (S48).
+// noteLost warns, in a plan with deletes, about resources that will not be deleted because their records were lost. The
+// plan may delete the handler that such a custom resource needs (S48).
 func (m *maker) noteLost(p *plan.Plan) {
 	if !p.Any(func(it *plan.Item) bool { return it.Action == action.Delete }) {
 		return

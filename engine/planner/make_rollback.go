@@ -24,24 +24,24 @@ import (
 // rollback is the state of planning one rollback.
 type rollback struct {
 	execution string
-	made      map[record.Ref]bool // the versions that it removes, since the undone runs created them
+	made      map[record.Ref]bool // the generations to remove, because the undone runs created them
 	onlyNoted map[string]bool     // see onlyNotedSince
 }
 
-// add notes and reports whether the run created a record.
+// add reports whether the run being rolled back created r, and saves the result in b.made.
 func (b *rollback) add(r *record.Record) bool {
 	b.made[r.Ref()] = r.Made() != nil && r.Made().Maker() == b.execution
 	return b.made[r.Ref()]
 }
 
-// undoneUsers are the resources that depend on a version which a rollback removes.
+// undoneUsers lists the dependents of a generation that a rollback removes.
 type undoneUsers struct {
-	first     []string     // those that the rollback deletes or updates before
-	onlyOrder []record.Ref // those that stay, and use nothing of it
-	staying   string       // one that stays and may use it
+	first     []string     // dependents that the rollback deletes or updates first
+	onlyOrder []record.Ref // dependents that stay, but depend on it only for ordering
+	staying   string       // a dependent that stays and may still use it
 }
 
-// usersInRollback sorts the users of a version by what the rollback does to them.
+// usersInRollback classifies the dependents of a generation by what the rollback does to them.
 func (m *maker) usersInRollback(r *record.Record) (users undoneUsers) {
 	for _, user := range m.state.Users(r.Ref()) {
 		switch {
@@ -54,16 +54,17 @@ func (m *maker) usersInRollback(r *record.Record) (users undoneUsers) {
 		}
 	}
 	if m.inTemplate(r.ID) {
-		users.first = append(users.first, r.ID) // This stands for the version that is current again.
+		users.first = append(users.first, r.ID) // Wait until the earlier generation is restored.
 	}
 	users.first = slices.Compact(users.first)
 	return users
 }
 
-// onlyWaitsFor reports whether a dependent's object is older than a version, and was not changed since. It cannot be using that version
-// then. A DependsOn on a nested stack makes such dependents for each resource that the stack gains.
+// onlyWaitsFor reports whether a dependent depends on r only for ordering. If its object is older than r and has not
+// changed since, it cannot be using r. A DependsOn on a nested stack creates such a dependency on every resource added
+// to that stack.
 func (m *maker) onlyWaitsFor(user, r *record.Record) bool {
-	// The version may have been created again under a name that the dependent has had all along.
+	// The object may have been recreated under a name that the dependent already referred to.
 	namesIt := state.RefersTo(user, r) || state.IdentifiersOf(r).InDependent(value.OfMap(user.Params))
 	return m.undo.onlyNoted[user.ID] && user.Status == record.Created && !namesIt
 }
@@ -89,7 +90,7 @@ func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, exe
 	return MakeUndoCreates(ctx, env, stack, way, nil)
 }
 
-// MakeUndoCreates is MakeRollback for a caller that has looked for the way back. notes are added to the plan's.
+// MakeUndoCreates is like MakeRollback, for a caller that has already called FindWayBack. It adds notes to the plan.
 func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, way WayBack, notes []words.Message) (*plan.Plan, error) {
 	m, err := newRollbackMaker(ctx, env, stack, way)
 	if err != nil {
@@ -198,7 +199,8 @@ var stayingSentences = map[lastingChange]words.Code{
 	lastingTakeOver:   words.StaysTakenOver,
 }
 
-// noteWhatStays names the run's changes that a rollback without a source does not undo, and what its earlier attempts have updated.
+// noteWhatStays adds plan notes about the changes that a rollback without a template does not undo, including updates
+// by the run's earlier attempts.
 func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step, updatedEarlier []string) {
 	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
 	if len(updatedEarlier) > 0 {
@@ -208,7 +210,7 @@ func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step, up
 	sentences := maps.Clone(stayingSentences)
 	if way.HasSource() && len(staying[lastingUpdate]) > 0 {
 		sentences[lastingUpdate] = words.StaysWithoutFlag
-		// --undo-updates is the better way back, so the advice to forget a record is taken out of the explanations.
+		// Remove the advice to forget a record, because --undo-updates is the better option.
 		for i := range p.Items {
 			if it := &p.Items[i]; it.Why.Has(words.BackByForgetting) {
 				it.Explain(it.Why.Without(words.BackByForgetting)...)
@@ -219,13 +221,14 @@ func (m *maker) noteWhatStays(p *plan.Plan, way WayBack, steps []record.Step, up
 		p.LeavesUpdates = true
 		p.Note(words.OutputsStayWithdrawn.With(strings.Join(withdrawn, ", "), movecheck.RollbackLine(m.env.Flags, way.Run)))
 	}
-	recorded := record.Names(m.state.Records()) // The plan has no item for what stays, so it cannot name that later.
+	recorded := record.Names(m.state.Records()) // These resources have no items, so take their names from the records.
 	for _, why := range slices.Sorted(maps.Keys(staying)) {
 		p.Note(sentences[why].With(strings.Join(recorded.OfEach(staying[why]), ", "), way.Run))
 	}
 }
 
-// withdrawnOutputs names the earlier deploy's outputs that have gone over to what a rollback removes. Only a template can set them again.
+// withdrawnOutputs lists the target deploy's outputs that now refer to objects which the rollback removes. Restoring
+// those outputs requires a template.
 func withdrawnOutputs(p *plan.Plan, way WayBack) (names []string) {
 	if !way.HasSource() {
 		return nil
@@ -241,7 +244,7 @@ func withdrawnOutputs(p *plan.Plan, way WayBack) (names []string) {
 	return names
 }
 
-// stepsOf returns the journal of some runs.
+// stepsOf returns the journal steps of the given runs.
 func stepsOf(ctx context.Context, st record.Store, stack record.StackID, executions ...string) ([]record.Step, error) {
 	var out []record.Step
 	err := st.Read(ctx, func(v record.View) error {
@@ -266,8 +269,9 @@ func sortByFirstStep(records []*record.Record, steps []record.Step) {
 	})
 }
 
-// keepUsed blocks the removal of what a retained resource depends on. A new retained resource then keeps its record too.
-// For example, a function that stays keeps its name, so the next deploy needs the very log group that is named after it.
+// keepUsed blocks the removal of a retained resource's dependencies. If the retained resource is new and its dependency
+// stays, it keeps its record too. For example, a function that stays keeps its name, so the next deploy needs the log
+// group that is named after it.
 func keepUsed(items []plan.Item, isNew func(id string) bool) {
 	retained := map[string]*plan.Item{}
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Retain }) {
@@ -286,7 +290,7 @@ func keepUsed(items []plan.Item, isNew func(id string) bool) {
 	}
 }
 
-// notUndone returns the IDs whose changes by the run stay, by the reason.
+// notUndone returns the IDs of the resources whose changes the rollback does not undo, grouped by kind of change.
 func (b *rollback) notUndone(records *state.Stack, history *state.History, steps []record.Step, items []plan.Item) map[lastingChange][]string {
 	ordersOnly := map[string]bool{}
 	for i := range items {

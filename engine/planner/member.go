@@ -15,8 +15,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// blockDoubleMembers guards an object that is both a resource and a member of another's list, such as a role's policy, or that moves
-// between the two. They would overwrite each other, and removing one would take it from the other (S26).
+// blockDoubleMembers blocks an object that is declared both as a resource and inline in another resource, such as a
+// role's policy, or that switches between the two forms. The declarations would overwrite each other, and removing one
+// would delete the other's object (S26).
 func (m *maker) blockDoubleMembers(items []plan.Item) {
 	owners := map[string][]*plan.Item{} // by physical ID in lower case
 	for i := range items {
@@ -44,7 +45,8 @@ func (m *maker) blockDoubleMembers(items []plan.Item) {
 	}
 }
 
-// blockDoubleMember checks one resource against one owner: it may be in the owner's list too, be moving into it, or be leaving it.
+// blockDoubleMember blocks a resource that is also in the owner's inline list, is moving into that list, or is moving
+// out of it.
 func (m *maker) blockDoubleMember(it, owner *plan.Item, schema *resource.Schema) {
 	param := schema.MemberOf.Param
 	listed := func(params, ownerParams value.Map) bool {
@@ -79,7 +81,8 @@ func (m *maker) recordedParams(it *plan.Item) value.Map {
 	return state.SentParams(r)
 }
 
-// findMemberTypes returns this stack's types that can be members, and the types that can list them.
+// findMemberTypes returns the stack's types that can also be declared inline, such as policies, and the types that can
+// contain them, such as roles.
 func (m *maker) findMemberTypes() map[string]bool {
 	out := map[string]bool{}
 	add := func(s *resource.Schema) {
@@ -99,7 +102,7 @@ func (m *maker) findMemberTypes() map[string]bool {
 	return out
 }
 
-// hasMember reports whether a list of owner has the object with these params and schema.
+// hasMember reports whether one of the owner's inline lists contains the object with the given schema and params.
 func (m *maker) hasMember(owner *plan.Item, list value.Value, s *resource.Schema, params value.Map) bool {
 	same := func(a, b value.Value) bool {
 		x, isText := a.Str()

@@ -17,7 +17,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// obeyGuardsOfMoves lets no move get around a guard (S80). Either stack's deploy may carry it out, so both plans ask.
+// obeyGuardsOfMoves blocks the moves that would bypass a stack guard (S80). Either stack's deploy can apply a move, so
+// both plans make this check.
 func (m *maker) obeyGuardsOfMoves(ctx context.Context, items []plan.Item) error {
 	guards, err := m.guardsAroundMoves(ctx)
 	if err != nil {
@@ -29,10 +30,11 @@ func (m *maker) obeyGuardsOfMoves(ctx context.Context, items []plan.Item) error 
 	return nil
 }
 
-// obeyNeverOfMoves counts a move as a delete in the stack that loses the name, and lets it take no resource out of another guard's reach.
+// obeyNeverOfMoves applies the never guards to moves. A move is treated as a delete of the old name, and must not take
+// a resource out of a guard against replacement or update.
 func (m *maker) obeyNeverOfMoves(items []plan.Item, guards map[string]*stackGuards) {
-	before := map[string]never{} // by the names before the moves
-	after := map[string]never{}  // by those of the templates too
+	before := map[string]never{} // by stack; matches the names from before the moves
+	after := map[string]never{}  // by stack; also matches the names in the templates
 	for stack, g := range guards {
 		before[stack] = g.never()
 		after[stack] = g.never(m.declaredNames(stack)...)
@@ -56,8 +58,8 @@ func (m *maker) obeyNeverOfMoves(items []plan.Item, guards map[string]*stackGuar
 	}
 }
 
-// obeyNeverOfNewPaths lets no new construct path take a resource out of a guard's reach. With the same logical ID that is no move,
-// and may be no change at all, but a deploy stores the path.
+// obeyNeverOfNewPaths blocks a change of construct path after which a never guard would no longer match the resource.
+// With an unchanged logical ID this is not a move, but the deploy still stores the new path.
 func (m *maker) obeyNeverOfNewPaths(items []plan.Item) {
 	if !m.guards.forbidAnything() || m.opts.importing {
 		return
@@ -88,8 +90,9 @@ func (m *maker) getsNewPath(it *plan.Item) bool {
 	return !keepsRecordedPath && declared.Construct() != recorded.Construct
 }
 
-// keepGuardsOfRenamedStacks blocks the moves that rename a stack, until the new name has the guards which concern the stack as a whole.
-// A run cannot just take them along: it moves before it stores its guards, so a kill would lose them.
+// keepGuardsOfRenamedStacks blocks the moves that rename a stack until the new stack has the old one's protection and
+// alarms. A run cannot copy those guards safely: it applies moves before it stores guards, so a crash in between would
+// lose them.
 func (m *maker) keepGuardsOfRenamedStacks(items []plan.Item, guards map[string]*stackGuards) {
 	routes := map[move.Pair][]record.Move{}
 	for _, mv := range lists.Filter(m.moves.Moves, record.Move.BetweenStacks) {
@@ -118,7 +121,8 @@ func (m *maker) renamesStack(whole move.Pair, moved int, source []record.Record)
 	return isAsked || 2*moved > len(resources)
 }
 
-// lackingSettings words the protection and the watch that one stack has and another lacks, as reclaim.yaml takes them. It may be "".
+// lackingSettings returns the protection and alarm settings that the guards in from have and those in to lack, in
+// reclaim.yaml syntax, or "".
 func lackingSettings(from, to record.Guards) string {
 	var settings []string
 	lacking := from.Without(to)
@@ -134,7 +138,8 @@ func lackingSettings(from, to record.Guards) string {
 	return strings.Join(settings, ", ")
 }
 
-// noteForbiddenMoves tells both ends of a suggested move that it is no way around the guard which has blocked the removal.
+// noteForbiddenMoves explains, on both items of a suggested move, that the guard which blocks the removal also forbids
+// the move.
 func (m *maker) noteForbiddenMoves(items []plan.Item) {
 	kept := map[record.Address]bool{}
 	for _, it := range lists.Where(items, (*plan.Item).Forbidden) {
@@ -149,7 +154,7 @@ func (m *maker) noteForbiddenMoves(items []plan.Item) {
 	}
 }
 
-// guardsAroundMoves finds the guards of the stacks that the moves concern, by their names.
+// guardsAroundMoves returns the guards of each stack involved in the moves, by stack name.
 func (m *maker) guardsAroundMoves(ctx context.Context) (map[string]*stackGuards, error) {
 	all := map[string]*stackGuards{}
 	for _, stack := range move.Stacks(m.stack.Scope, m.moves.Moves) {
@@ -168,7 +173,7 @@ func (m *maker) guardsAroundMoves(ctx context.Context) (map[string]*stackGuards,
 	return all, nil
 }
 
-// declaredNames returns the names in a stack's template, or none if that is not at hand.
+// declaredNames returns the resource names in a stack's template, or nothing if the template was not loaded.
 func (m *maker) declaredNames(stack string) []*names.Table {
 	if stack == m.stack.Name && m.graph != nil {
 		return []*names.Table{plan.TemplateNames(m.graph)}

@@ -9,14 +9,15 @@ import (
 	"reclaim/engine/move"
 )
 
-// matchOrphans tells the history which retained objects the template may mean under new addresses (S74).
+// matchOrphans matches new resources with objects that were retained under other addresses, and adds the matches to the
+// history (S74).
 func (m *maker) matchOrphans(ctx context.Context) (err error) {
 	retained := m.history.Retained()
 	mayMeanOne := func(r *template.Resource) bool {
 		isNew := m.state.Peek(r.ID) == nil && move.KeepsItsObject(r.Schema)
 		return isNew && slices.ContainsFunc(retained, func(note *record.Tombstone) bool { return note.Type == r.Type })
 	}
-	isEarlierTemplate := m.opts.Stored != nil // The history knows which objects that had.
+	isEarlierTemplate := m.opts.Stored != nil // The history already knows that template's objects.
 	if len(retained) == 0 || isEarlierTemplate || !slices.ContainsFunc(m.graph.Resources, mayMeanOne) {
 		return nil
 	}

@@ -19,19 +19,20 @@ import (
 
 // Neighbours are the other stacks of an app, to and from which a resource may move.
 type Neighbours struct {
-	Own       move.Stack   // only Path and Stage
+	Own       move.Stack   // the planned stack; only Path and Stage are set
 	Stacks    []move.Stack // those in the same scope, without their records; one that cannot be read has no graph
-	Elsewhere []string     // the names of the others
+	Elsewhere []string     // the names of the app's remaining stacks
 }
 
-// A NeighbourQuery says how far to look for Neighbours.
+// A NeighbourQuery specifies which Neighbours to load, and how.
 type NeighbourQuery struct {
-	Also []string // stacks that count even if they have left the app
-	// Expand has their macros expanded. That takes a call to CloudFormation, but without it such a template cannot be read.
+	Also []string // stacks to include even if they are no longer in the app
+	// Expand expands the macros in the neighbours' templates. This requires a call to CloudFormation, but such
+	// templates cannot be read otherwise.
 	Expand bool
 }
 
-// chooseMoves decides about moves. The rest of the plan is made as if they were done.
+// chooseMoves selects the moves to apply. The rest of the plan is made as if they were already done.
 func (m *maker) chooseMoves(ctx context.Context) error {
 	neighbours, err := m.neighbours(ctx)
 	if err != nil {
@@ -47,7 +48,7 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 		m.since = runsAfter(m.runs, m.opts.Stored.Run.ID)
 		request.Back = m.movesBack()
 	}
-	if request.None { // The user accepts the IDs as they are, where they cannot go back.
+	if request.None { // --move none accepts the current IDs where a move cannot be reversed.
 		m.stuck = nil
 	}
 	m.moves, err = move.Choose(ctx, m.moveEnv(), request, stacks, neighbours.Elsewhere)
@@ -64,12 +65,12 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 
 func (m *maker) moveEnv() move.Env { return move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer} }
 
-// runsAfter returns the IDs of the runs that came after one.
+// runsAfter returns the IDs of the runs that came after the given run.
 func runsAfter(runs []record.Execution, id string) []string {
 	return runIDs(runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })+1:])
 }
 
-// movableStacks returns this stack and then its neighbours, each with what the store has of it.
+// movableStacks returns this stack followed by its neighbours, each with its stored records and runs.
 func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]move.Stack, error) {
 	own := neighbours.Own
 	own.ID = m.stack
@@ -90,7 +91,8 @@ func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]mov
 	})
 }
 
-// readPast fills in a stack's runs, and what only a typed move, an export or an ended trial needs.
+// readPast loads a stack's runs. It also loads the tombstones and moved IDs if --move specifies a pair, or if the stack
+// was exported to CloudFormation or has ended a trial.
 func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 	s.Runs, err = v.Executions(s.ID)
 	hadTrial := slices.ContainsFunc(s.Runs, func(e record.Execution) bool { return e.Verb == record.VerbDestroy && record.EndsTrial(s.Runs, e.ID) })
@@ -108,7 +110,8 @@ func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 	return cmp.Or(journalErr, err)
 }
 
-// departure is the item of a resource that goes to another stack. Like a retained one, it leaves this stack and is not touched.
+// departure returns the item for a resource that moves to another stack. Its action is Retain, because this stack gives
+// up the record without changing the object.
 func departure(r *record.Record, to record.Address) plan.Item {
 	it := plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,
 		Construct: r.Construct, Removal: true, MovesTo: to}
@@ -121,7 +124,7 @@ func (m *maker) moveIsTyped() bool {
 	return slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.Standing })
 }
 
-// neighbours loads other templates only if something can have moved, which in most plans nothing has.
+// neighbours loads the app's other templates, but only if a resource may have moved. Most plans skip this work.
 func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	loses := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
 		p, known := m.env.Cloud.Provider(r.Type)
@@ -143,7 +146,8 @@ func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 	return m.opts.Neighbours(ctx, NeighbourQuery{Also: m.holdersOfWanted(), Expand: m.moveIsTyped() || !m.swapsOnlyRevisions()})
 }
 
-// swapsOnlyRevisions reports whether all that the template adds or drops are revisions, as in a release of code.
+// swapsOnlyRevisions reports whether the template adds and removes only revisions, as in a release that changes only
+// code.
 func (m *maker) swapsOnlyRevisions() bool {
 	dropsOther := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
 		p, known := m.env.Cloud.Provider(r.Type)
@@ -154,7 +158,8 @@ func (m *maker) swapsOnlyRevisions() bool {
 	return !dropsOther && !addsOther
 }
 
-// holdersOfWanted names the stacks to which a resource has moved that the template has again.
+// holdersOfWanted lists the stacks that hold a resource which moved out of this stack and which the template declares
+// again.
 func (m *maker) holdersOfWanted() (stacks []string) {
 	for i := range m.state.Others {
 		r := &m.state.Others[i]
@@ -166,7 +171,7 @@ func (m *maker) holdersOfWanted() (stacks []string) {
 	return stacks
 }
 
-// assumeMoved makes the plan go by the records as they will be after the moves.
+// assumeMoved switches the planner to a preview of the store in which the moves are already done.
 func (m *maker) assumeMoved(ctx context.Context, moves []record.Move) error {
 	if len(moves) == 0 {
 		return nil
@@ -205,8 +210,8 @@ func (m *maker) noteMoves(p *plan.Plan) {
 	}
 }
 
-// recheckCreates refuses a saved plan if another run has made one of its creates, and the object has moved on. The address is free again,
-// so a run would find nothing stale, and create a second one (S17).
+// recheckCreates refuses a saved plan if another run has since created one of its resources and that resource has
+// moved. The logical ID is free again, so the run would not see the plan as stale, and would create a duplicate (S17).
 func recheckCreates(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	creates := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Create })
 	if len(creates) == 0 {

@@ -21,7 +21,7 @@ type stuckMove struct {
 // The others are noted in m.stuck.
 func (m *maker) movesBack() []record.Move {
 	moves := move.Back(m.state.Records(), func(run string) bool { return slices.Contains(m.since, run) })
-	if m.back == nil { // A deploy removes a resource that the earlier template lacks under the ID that it has now.
+	if m.back == nil { // With --as-of, a resource that the earlier template lacks is removed under its current ID.
 		moves = slices.DeleteFunc(moves, func(mv record.Move) bool {
 			wanted := m.graph.Resource(mv.To.ID)
 			return wanted == nil || wanted.Type != m.state.Peek(mv.From.ID).Type
@@ -38,7 +38,7 @@ func (m *maker) movesBack() []record.Move {
 	return moves
 }
 
-// whyNotBack says why one of the moves back is impossible, if it is.
+// whyNotBack reports whether a reverse move is impossible, and why.
 func (m *maker) whyNotBack(mv record.Move, all []record.Move) (why words.Message, stuck bool) {
 	vacated := slices.ContainsFunc(all, func(other record.Move) bool { return other.From == mv.To })
 	unfinished := func(r record.Record) bool { return move.Unfinished(&r) }
@@ -73,7 +73,8 @@ func (m *maker) staysMoved(id string) bool {
 	return false
 }
 
-// assumeMovedBack makes a rollback go by the records as they will be once its moves are reversed.
+// assumeMovedBack chooses a rollback's reverse moves, and switches the planner to the records as they will be
+// afterwards.
 func (m *maker) assumeMovedBack(ctx context.Context) error {
 	stacks, err := m.movableStacks(ctx, Neighbours{})
 	if err != nil {

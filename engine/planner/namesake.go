@@ -14,19 +14,20 @@ import (
 	"reclaim/engine/words"
 )
 
-// namesakeGrace is how long a finished plan waits for CloudFormation, which a private network may not reach.
-// One lost packet costs a second, and must not switch the check off.
+// namesakeGrace is how long a plan waits for CloudFormation, which may be unreachable from a private network. It is
+// long enough that a lost packet, which costs a second, does not skip the check.
 const namesakeGrace = 5 * time.Second
 
-// mayHaveNamesake reports whether to ask CloudFormation before a stack gets resources. Records alone do not show that the stack is
-// Reclaim's: one that was left to CloudFormation gets a record when the delete of an orphan stops half way.
+// mayHaveNamesake reports whether to check for a CloudFormation stack of the same name before adding resources to s.
+// Having records does not prove that Reclaim manages a stack: one that was returned to CloudFormation gains a record if
+// the delete of an orphan is interrupted.
 func (m *maker) mayHaveNamesake(s *state.Stack) bool {
 	asks := m.opts.InCloudFormation != nil && !m.stack.Scope.IsLocal()
 	return asks && (s.Empty() || s.LeftToCloudFormation)
 }
 
-// checkMovesIntoNamesakes refuses to move a resource to a stack that only CloudFormation manages. With that record, the stack would
-// pass for Reclaim's, and could not be imported.
+// checkMovesIntoNamesakes refuses to move a resource into a stack that only CloudFormation manages. The new record
+// would make that stack appear to be managed by Reclaim, and would prevent importing it.
 func (m *maker) checkMovesIntoNamesakes(ctx context.Context, p *plan.Plan) error {
 	checked := map[string]bool{m.stack.Name: true}
 	for _, move := range m.moves.Moves {
@@ -57,7 +58,8 @@ func (m *maker) checkMovesIntoNamesakes(ctx context.Context, p *plan.Plan) error
 	return nil
 }
 
-// planFirstDeploy is planDeploy, but refuses a stack that CloudFormation has deployed (S5). It asks beside the plan's other reads.
+// planFirstDeploy is like planDeploy, but refuses a stack that CloudFormation has deployed (S5). It queries
+// CloudFormation in parallel with the plan's other reads.
 func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 	asking, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -80,10 +82,11 @@ func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 	return m.assemble(ctx, items)
 }
 
-// judgeNamesake turns CloudFormation's answer about the stack's name into a refusal, or into a note.
+// judgeNamesake refuses the plan if CloudFormation has a stack of the same name. A failed check normally only adds a
+// plan note.
 func (m *maker) judgeNamesake(found bool, err error) error {
 	switch {
-	case err != nil && m.state.LeftToCloudFormation: // What the store knows holds until CloudFormation says otherwise.
+	case err != nil && m.state.LeftToCloudFormation: // Assume that CloudFormation still has the stack, as the store says.
 		return words.LeftUnchecked.With(m.stack.Name, err).AsRefusal()
 	case err != nil:
 		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name))
@@ -93,8 +96,8 @@ func (m *maker) judgeNamesake(found bool, err error) error {
 	return nil
 }
 
-// RecheckCloudFormation refuses a saved plan if CloudFormation has its stack, or one of its unrecorded resources, by now (S5).
-// o has the ways to ask. The notes say what could not be checked.
+// RecheckCloudFormation refuses a saved plan if CloudFormation has since deployed its stack or one of its unrecorded
+// resources (S5). o supplies the CloudFormation clients. The returned notes say what could not be checked.
 func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Graph, p *plan.Plan, o Options,
 ) (notes []words.Message, err error) {
 	if !p.AsksCloudFormation {
@@ -122,7 +125,8 @@ func RecheckCloudFormation(ctx context.Context, env decide.Env, g *template.Grap
 	return m.opts.Notes, err
 }
 
-// firstImportCommand names the stack's CDK app if it has one, since the stacks of an app mostly cannot leave CloudFormation one by one.
+// firstImportCommand returns the import command to suggest. For a CDK stack it imports the whole app, because an app's
+// stacks usually cannot be imported one at a time.
 func (m *maker) firstImportCommand() string {
 	app := m.opts.Template.App
 	if app == nil {

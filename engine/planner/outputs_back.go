@@ -15,8 +15,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// A rollback reads other stacks' outputs again (WithPresentOutputs). A revision that it recreates from a changed output has the earlier
-// logical ID with the bad release's value, such as its layer. A revert then finds that ID, and publishes nothing (S24).
+// A rollback uses the current outputs of other stacks (see WithPresentOutputs). A revision recreated from a changed
+// output would have its earlier logical ID but the bad release's value, such as its layer. A later deploy of the
+// reverted template would find that ID and publish nothing, so this file refuses such a rollback (S24).
 
 // reviewChangedOutputs notes each output whose value differs from the one that the target read. It refuses the rollback if a recreated
 // revision would contain a value that one of the undone releases has set.
@@ -49,7 +50,7 @@ func (m *maker) reviewChangedOutputs(ctx context.Context, p *plan.Plan) error {
 	return nil
 }
 
-// runThatChangedOutput is release.RunThatChangedOutput for the first of some runs that has a result.
+// runThatChangedOutput calls release.RunThatChangedOutput for each undone run, and returns the first non-empty result.
 func runThatChangedOutput(ctx context.Context, env decide.Env, undone []record.Execution, present resource.Answered) (string, error) {
 	var run string
 	err := env.Store.Read(ctx, func(v record.View) (err error) {

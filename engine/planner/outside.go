@@ -18,7 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// attributeOutside clears Outside where we set the field after all, or the object is not ours yet.
+// attributeOutside clears the Outside flag of fields that Reclaim may have set itself, for example through another
+// resource. It also clears the flag if the object has no record yet.
 func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fields []diff.Field) {
 	m.markPutBack(r, schema, fields)
 	for i := range fields {
@@ -37,12 +38,13 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 	}
 }
 
-// setOutside reports whether a field seems to be set by somebody else, accepted or not. An accepted one may be ours all the same, since
-// a resource of the stack can have taken it over.
+// setOutside reports whether a field appears to have been set outside Reclaim. It includes accepted drift, because a
+// resource of the stack may have taken that value over since.
 func setOutside(f *diff.Field) bool { return f.Outside || f.Accepted }
 
-// markPutBack marks the items that an echo no longer vouches for. A group's echo is made before its first standalone outbound rule
-// revokes the default one. If both are there now, somebody has opened the group again.
+// markPutBack reports a default list item as drift if it was revoked and has reappeared. A security group's echo, the
+// read saved after its create, includes the default outbound rule, which the first standalone outbound rule then
+// revokes. If both rules exist now, somebody has reopened the group.
 func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []diff.Field) {
 	if r == nil {
 		return
@@ -59,8 +61,8 @@ func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []
 	}
 }
 
-// createdItem reports whether a record's own create has added an item to the holder's list. A take-over has revoked nothing, and nobody
-// knows what a create through Cloud Control did.
+// createdItem reports whether one of Reclaim's native providers created an item of the holder's list as a separate
+// resource. A take-over revokes no default item, and the effects of a Cloud Control create are unknown.
 func (m *maker) createdItem(holder *record.Record, list *resource.Field, item *diff.Field) bool {
 	siblings := m.declaringSiblings()
 	declarers := siblings.Declarers(holder, item, list)
@@ -75,14 +77,15 @@ func (m *maker) declaringSiblings() Siblings {
 	return Siblings{ByText: m.byText(), Cloud: m.env.Cloud, Sealer: m.env.Sealer}
 }
 
-// comparison is a record with the fields that its read gave.
+// comparison pairs a record with the fields of its diff against AWS.
 type comparison struct {
 	record *record.Record
 	fields []diff.Field
 }
 
-// attributeEdited clears Outside for the members of a list that are resources of the stack, and that somebody has edited.
-// Such a rule of a security group no longer fits its record, and its own resource reports the edit.
+// attributeEdited clears the Outside flag of list members that are drifted resources of the stack. For example, a
+// security group rule that was edited by hand no longer matches its record. The rule's own resource reports that drift,
+// so the group must not report it again.
 func (m *maker) attributeEdited(all []comparison) {
 	edited := Siblings{ByText: map[string][]*record.Record{}, Cloud: m.env.Cloud, Sealer: m.env.Sealer}
 	for _, c := range all {
@@ -111,7 +114,7 @@ func (m *maker) attributeEdited(all []comparison) {
 	}
 }
 
-// comparisonsOf returns those of the items that have a record.
+// comparisonsOf returns a comparison for each item that has a record and is not a removal.
 func (m *maker) comparisonsOf(items []plan.Item) []comparison {
 	all := make([]comparison, 0, len(items))
 	for i := range items {
@@ -122,10 +125,12 @@ func (m *maker) comparisonsOf(items []plan.Item) []comparison {
 	return all
 }
 
-// markDeclared says that other resources declare a field, which is compared as a part of those.
+// markDeclared marks a field as declared by other resources, so that it is compared there and not reported as drift
+// here.
 func markDeclared(f *diff.Field, by ...string) {
 	why := words.FieldDeclaredBy.With(strings.Join(by, ", "))
-	// An accept must not cover what the stack declares, or it would be no drift once the stack has dropped it and somebody puts it back.
+	// Accepting drift must not cover values that the stack declares. Otherwise, if the stack later removed such a value
+	// and somebody restored it, no drift would be reported.
 	hasAcceptedItems := len(f.Added) > 0 && len(f.Marks) > len(f.Added)
 	if !hasAcceptedItems {
 		f.Marks = nil
@@ -137,15 +142,16 @@ func markDeclared(f *diff.Field, by ...string) {
 	f.Reason = why.String()
 }
 
-// Siblings are the records of one stack.
+// Siblings finds the recorded resources that declare parts of another resource's object.
 type Siblings struct {
 	ByText map[string][]*record.Record // see state.Stack.ByText
 	Cloud  resource.Cloud
 	Sealer value.Sealer
 }
 
-// Declarers returns the IDs of the records that declare what was added to a record's object, as an ingress resource declares a rule of
-// its security group. It is nil unless they declare all of it. Using the object is not enough: that would hide a port that somebody opened.
+// Declarers returns the IDs of the resources that declare the values added to the holder's field, as an ingress
+// resource declares a rule of its security group. It returns nil unless every added value is declared. Merely referring
+// to the holder is not enough, because that would hide a port that somebody opened.
 func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resource.Field) []string {
 	var neighbours []*record.Record
 	for _, name := range state.NamesOf(holder) {
@@ -175,7 +181,8 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 	return adders(f.Added...)
 }
 
-// sharesItem reports whether a record has an item of the holder's list, although it may describe it in other words (S81).
+// sharesItem reports whether the record by declares an item of the holder's list, even in a different but equivalent
+// form (S81).
 func (s Siblings) sharesItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
 	p, ok := s.Cloud.Provider(by.Type)
 	if !ok || p.Schema().Sharing == nil {
@@ -186,7 +193,8 @@ func (s Siblings) sharesItem(by, holder *record.Record, list *resource.Field, it
 	return inThatList && decide.SameMember(p.Schema(), s.Sealer, by.Params, item.Fields())
 }
 
-// declaresItem reports whether a record's params are the fields of an item of the holder's list. The service may have filled in more.
+// declaresItem reports whether the params of the record by match an item of the holder's list. The item may have more
+// fields, which AWS filled in.
 func declaresItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
 	if state.Service(by.Type) != state.Service(holder.Type) || !state.RefersTo(by, holder) {
 		return false
@@ -206,22 +214,24 @@ func declaresItem(by, holder *record.Record, list *resource.Field, item value.Va
 	return common > 1
 }
 
-// memberOf returns what another record would have to name to have added the field, and whether any can have.
+// memberOf returns the value that another record must contain to account for the field. addable is false if no other
+// resource can have added the field.
 func memberOf(f *diff.Field, param *resource.Field) (_ value.Value, addable bool) {
 	if id := f.Observed.Get(param.ItemKey); param.ItemKey != "" && id.IsSet() {
 		return id, true
 	}
-	// A secret among our items hides the others, but not their paths.
+	// If the list contains a secret, the items' values are hidden, so take the ID from the path.
 	if id, ok := strings.CutPrefix(string(f.Path), param.Name+"["+param.ItemKey+"="); ok && f.Member == diff.OfShared {
 		return value.Of(strings.Trim(id, `"]`)), true
 	}
-	// Any record would fit a value without readable parts.
+	// A value without readable parts would match any record.
 	readable := len(state.Scalars(f.Observed)) > 0
 	sharedList := param.Shared && param.Type == resource.TList
 	return f.Observed, f.Member != diff.OfOwn && (readable || sharedList)
 }
 
-// noteNotKept names what was set outside and goes with a change: all of a replaced object, and parts of a list's rewritten item.
+// noteNotKept warns about values set outside Reclaim that a change discards. A replacement discards all of them, and an
+// update discards those inside a list item that it rewrites.
 func noteNotKept(it *plan.Item, schema *resource.Schema) {
 	var gone []string
 	for i := range it.Fields {
@@ -240,7 +250,8 @@ func noteNotKept(it *plan.Item, schema *resource.Schema) {
 	}
 }
 
-// nameOfLost names a firewall's rule by what it allows, since its index means nothing in the console. Other values may be secrets.
+// nameOfLost returns a label for a discarded field. A firewall rule is described by its ports and peer, because the
+// console does not show its index. Other fields are shown by path only, because their values may be secret.
 func nameOfLost(f *diff.Field, schema *resource.Schema) string {
 	if f.Member != diff.OfShared || f.Observed.HasSecret() {
 		return string(f.Path)

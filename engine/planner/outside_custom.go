@@ -53,7 +53,7 @@ func (s Siblings) paramsSetBy(by, holder *record.Record) value.Map {
 	return handler.TargetParams(properties)
 }
 
-// covers reports whether each member and item of a read is in one of the declared values.
+// covers reports whether every map entry and list item in read occurs in one of the declared values.
 func (s Siblings) covers(f *resource.Field, declared []value.Value, read value.Value) bool {
 	isAmong := func(f *resource.Field, candidates []value.Value, read value.Value) bool {
 		return slices.ContainsFunc(candidates, func(v value.Value) bool { return v.IsSet() && diff.Equal(f, v, read, s.Sealer) })

@@ -18,21 +18,21 @@ import (
 	"reclaim/engine/words"
 )
 
-// Going back uses the SSM values that the earlier deploy read. Unlike an import, such a value does not keep its resource from being
-// deleted, so it may name a layer's version that no longer exists (S24).
+// A rollback uses the SSM values that the earlier deploy read. Unlike an import, an SSM value does not protect its
+// resource from deletion. This file handles values that refer to a deleted object, such as a layer version (S24).
 
 // A deadValue is an earlier value of an SSM parameter that names an object which the parameter's stack has since deleted.
 type deadValue struct {
 	resource.Answered
 	writer   record.StackID
-	deleted  *plan.Item        // the item that gave up the object
-	ids      state.Identifiers // of that object
+	deleted  *plan.Item        // the item that deleted or replaced the object
+	ids      state.Identifiers // the deleted object's identifiers
 	run      *record.Execution // the first run whose plan had that item
 	isUndone bool              // a rollback has undone that run, or is planned to
 }
 
-// WithRecreatedParameters returns an earlier deploy's basis with the new value of each SSM parameter whose deleted revision the
-// writer's rollback has recreated, or is going to recreate.
+// WithRecreatedParameters returns an earlier deploy's basis with updated SSM values. A value is updated if it refers to
+// a deleted revision that the rollback of the parameter's stack has recreated or will recreate.
 func WithRecreatedParameters(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	dead, err := findDeadValues(ctx, env, stack, basis)
 	if err != nil {
@@ -65,7 +65,8 @@ func WithoutDeadParameters(ctx context.Context, env decide.Env, stack record.Sta
 	return basis, err
 }
 
-// checkSendsNoDeleted refuses a rollback that would send a dead value. A resource that still has the value may keep it.
+// checkSendsNoDeleted refuses a rollback that would send an SSM value which refers to a deleted object. A resource that
+// already has the value may keep it.
 func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	dead, err := findDeadValues(ctx, env, p.Stack, p.Basis)
 	for _, d := range dead {
@@ -95,7 +96,7 @@ func (d deadValue) isRecreatedByRollback(schema *resource.Schema) bool {
 	return schema.Revision && d.run.Verb == record.VerbDeploy
 }
 
-// findDeadValues is deadValuesIn for a plan.
+// findDeadValues calls deadValuesIn in a read transaction, unless the basis has no SSM values.
 func findDeadValues(ctx context.Context, env decide.Env, reader record.StackID, basis record.Basis) (dead []deadValue, _ error) {
 	if !slices.ContainsFunc(basis.Answers, isParameterValue) {
 		return nil, nil
@@ -111,7 +112,7 @@ func isParameterValue(a resource.Answered) bool {
 	return a.Kind == resource.LookupParameter && a.Value.IsScalar()
 }
 
-// deadValuesIn returns the dead values among the SSM values of a basis.
+// deadValuesIn returns the SSM values in basis that refer to objects which other stacks have deleted.
 func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earlier plan.Earlier) (dead []deadValue, _ error) {
 	read := lists.Filter(basis.Answers, isParameterValue)
 	stacks, err := v.Stacks()
@@ -183,7 +184,8 @@ func givenUp(it *plan.Item) string {
 	return ""
 }
 
-// isDeleteOf reports whether a step that deletes concerns the object that an item gives up. A replacement has the new generation.
+// isDeleteOf reports whether a delete step is for the object that an item deletes or replaces. A replacement's item
+// carries the new generation, so its step has a lower one.
 func isDeleteOf(it *plan.Item, s record.Step) bool {
 	if it.Action == action.Replace {
 		return s.ID == it.ID && s.Gen < it.Gen

@@ -37,7 +37,7 @@ func (m *maker) prefetch(ctx context.Context) map[string]*decide.Prefetched {
 	return reads
 }
 
-// knownKey returns the key of a cloud object if its record or the template alone gives it.
+// knownKey returns an object's key if the record or the template alone determines it, and otherwise nil.
 func (m *maker) knownKey(r *template.Resource) resource.Key {
 	switch rec := m.state.Peek(r.ID); {
 	case r.Schema.Local, resource.IsCustom(r.Type), recovery.NeedsVerdict(rec, r.Schema), rec != nil && rec.Type != r.Type:

@@ -20,7 +20,7 @@ import (
 //   - With --no-refresh it reads what is edited or about to be published, and what depends on that: of the selection, if there is one.
 type reading struct {
 	noRefresh  bool
-	selected   map[string]bool // with their dependencies; nil without --only
+	selected   map[string]bool // the selected IDs and their dependencies; nil without --only
 	othersWait bool            // edits outside the selection are not read
 
 	changing sync.Map // IDs of the planned items that change, or depend on one that does
@@ -56,7 +56,7 @@ func newReading(g *template.Graph, o Options) *reading {
 	return r
 }
 
-// widened returns a reading with the edits outside the selection too.
+// widened returns a reading that also reads the edited resources outside the selection.
 func (r *reading) widened() *reading { return &reading{noRefresh: r.noRefresh, selected: r.selected} }
 
 // needsOthers reports whether a plan's selection may depend on an edit outside it. That is so if it deletes, replaces or is blocked,
@@ -100,7 +100,8 @@ func (m *maker) mustRead(r *template.Resource, in decide.Input, follows bool) bo
 	return m.referenced[r.ID] && in.LacksOutputs()
 }
 
-// isAboutToBePublished reports whether a new version is to be made of a resource's code. Without a read, that could be a hotfix.
+// isAboutToBePublished reports whether the plan may publish a new version of a resource's code. The resource must then
+// be read, or the version could publish an unnoticed hotfix.
 func (m *maker) isAboutToBePublished(r *template.Resource) bool {
 	if r.Schema.Witness.Name == "" {
 		return false
@@ -114,10 +115,10 @@ func (m *maker) isAboutToBePublished(r *template.Resource) bool {
 	})
 }
 
-// costsNoCall reports whether a resource is planned without a call to the cloud anyway.
+// costsNoCall reports whether planning a resource needs no AWS call, so that skipping its read would save nothing.
 func costsNoCall(r *template.Resource) bool { return r.Schema.Local || resource.IsCustom(r.Type) }
 
-// skipsRead reports whether the plan takes a resource from its record.
+// skipsRead reports whether a resource is planned from its record, without reading AWS.
 func (m *maker) skipsRead(r *template.Resource, in decide.Input) bool {
 	return m.reading != nil && !costsNoCall(r) && !m.mustRead(r, in, m.reading.follows(r))
 }
@@ -129,7 +130,7 @@ func (r *reading) follows(dependent *template.Resource) bool {
 	})
 }
 
-// note keeps what the dependents of a planned resource need to know.
+// note remembers that a resource or one of its dependencies changes, so that its dependents are read.
 func (r *reading) note(planned *template.Resource, it *plan.Item) {
 	if r != nil && (it.Action != action.Noop || r.follows(planned)) {
 		r.changing.Store(planned.ID, true)
@@ -143,8 +144,8 @@ func (m *maker) unreadItem(in decide.Input) plan.Item {
 	return it
 }
 
-// likelyReads foresees from the records which resources the plan will read, so that these reads need not wait for each other.
-// The plan does not rely on it: one that is missed here is read when its turn comes.
+// likelyReads predicts from the records which resources the plan will read, so that they can be prefetched in parallel.
+// A resource that it misses is read when it is planned.
 func (m *maker) likelyReads(ctx context.Context) (likely []*template.Resource) {
 	if m.reading == nil {
 		return m.graph.Resources

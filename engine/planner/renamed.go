@@ -14,8 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// blockRenamed blocks the removal of an object that the template now has under another logical ID, unless it makes way (S3).
-// The new ID gets the same advice, because another name would give it an empty resource.
+// blockRenamed blocks the removal of an object that the template now declares under another logical ID, unless the new
+// item deletes it first (S3). Both items explain how to keep the object, because choosing another physical name would
+// create an empty resource.
 func (m *maker) blockRenamed(items []plan.Item) {
 	wanted := sync.OnceValue(func() map[string][]*plan.Item { return m.wantedByClaim(items) })
 	for i := range items {
@@ -45,8 +46,9 @@ func (m *maker) blockRename(from, to *plan.Item) {
 	}
 }
 
-// keepRenamed says how to keep an object under its new logical ID. It suggests the move, which detection misses if the name
-// comes from a take-over or from a read. A move cannot change the type, as two types for one kind of object would need.
+// keepRenamed returns advice on keeping an object under its new logical ID. It suggests a move, which detection misses
+// if the name comes from a take-over or a read. If a move is impossible, as when the type changes, it suggests
+// forgetting the record and taking the object over.
 func (m *maker) keepRenamed(from, to *plan.Item) words.Message {
 	mayMove := from.Type == to.Type && !m.inTemplate(from.ID) && m.state.Current(to.ID) == nil
 	if mayMove && m.back == nil && !m.opts.Move.None {

@@ -19,9 +19,9 @@ func (m *maker) foreseeReplacement(it *plan.Item, s *decide.Subject) {
 	}
 }
 
-// foreseeNewValue asks for the approvals at once if an immutable field takes a value that another change may move: an update does a
-// launch template's version, and a replacement under the same name does the ARN of a role with a new path.
-// Otherwise the run would stop half way (S63). The run uses them only if the value does move.
+// foreseeNewValue requires a replacement's approvals in advance if an immutable field refers to a value that another
+// change may alter. Examples are the version of an updated launch template, and the ARN of a role that gets a new path.
+// Otherwise the run would stop halfway (S63). The run uses the approvals only if the value does change.
 func (m *maker) foreseeNewValue(it *plan.Item, s *decide.Subject) {
 	replacement := s.AsReplacement(*it)
 	it.MayNeed = replacement.Needs

@@ -15,10 +15,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// A requested rollback recreates the revisions that the undone runs deleted (S24). This file has what follows from that for other
-// resources: for those that a new snapshot copies, and for the stacks that import a new revision.
+// A requested rollback recreates the revisions that the undone runs deleted (S24). This file handles the effects on the
+// resources that a recreated snapshot copies, such as a version's function, and on the stacks that import a recreated
+// revision.
 
-// createsObject reports whether an item gives its resource a new object, and not an earlier one.
+// createsObject reports whether an item creates a new object, rather than restoring an earlier one.
 func createsObject(it *plan.Item) bool {
 	return it.MayCreate() && it.Action != action.Wait
 }

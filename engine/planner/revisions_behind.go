@@ -12,12 +12,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteRevisionsBehind warns of each snapshot that stays in use while something that it has copied leaves a resource.
+// noteRevisionsBehind warns about each snapshot, such as a Lambda version, that stays in use with a reference that the
+// plan removes from the original resource.
 //
-// If a function follows a new queue, its version keeps the old one, and so the alias fails once that is deleted. A stage fails in the
-// same way if methods follow a new function. The CDK may create no new snapshot in either case, and CloudFormation has the same fault.
+// If a function switches to a new queue, its published version keeps the old queue, so the alias fails once that queue
+// is deleted. An API stage fails similarly if its methods switch to a new function. The CDK may create no new snapshot
+// in either case, and CloudFormation has the same problem.
 func (m *maker) noteRevisionsBehind(p *plan.Plan) {
-	if m.opts.Stored != nil { // Going back returns to what the revision was published with.
+	if m.opts.Stored != nil { // An earlier template restores the values that the revision was published with.
 		return
 	}
 	staying := lists.Where(p.Items, m.isServingSnapshot)
@@ -54,8 +56,8 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 	}
 }
 
-// nameOfImport names the resource behind an outdated import as its own stack does: Data:Jobs. If no plan of this deploy tells which
-// resource that is, the object's name in AWS stands in.
+// nameOfImport returns the stack-qualified name of the resource behind an outdated import, such as Data:Jobs. If no
+// plan in this deploy identifies the resource, it uses the object's name in AWS.
 func (m *maker) nameOfImport(a resource.Answered) string {
 	imported := a.Value.Reveal()
 	for _, p := range lists.Filter(m.env.Earlier, func(p *plan.Plan) bool { return p.Stack.Name == a.From }) {

@@ -13,18 +13,19 @@ import (
 	"reclaim/engine/words"
 )
 
-// PartialRollback is a rollback of which some steps may not run.
+// PartialRollback describes a rollback in which some items may not run.
 type PartialRollback struct {
 	Items   []plan.Item
 	Records *state.Stack
 	Undone  []string // the runs whose objects count as new
 	Runs    func(*plan.Item) bool
-	// RecordID returns an item's ID in Records. It may be nil if Records has the plan's moves.
+	// RecordID returns the ID that an item has in Records. It may be nil if Records already reflects the plan's moves.
 	RecordID func(*plan.Item) string
 }
 
-// Stripping returns the steps that would take something from a new object which stays in use, each with its anchor's ID.
-// A security group that stays without its rules, or a route table without its routes, works as in neither release (S24).
+// Stripping returns the items that would remove parts of a new object which stays in use, each with the ID of the
+// object to name as the reason. A security group without its rules, or a route table without its routes, would match
+// neither release (S24).
 func (b PartialRollback) Stripping() map[*plan.Item]string {
 	steps := b.steps()
 	stripping := map[*plan.Item]string{}
@@ -38,7 +39,8 @@ func (b PartialRollback) Stripping() map[*plan.Item]string {
 	return stripping
 }
 
-// keepWhole blocks the deletes that would strip a new object, if the plan already shows that this object stays in use.
+// keepWhole blocks a rollback's removal of a new object's parts, such as a security group's rules, if the object stays
+// in use.
 func (m *maker) keepWhole(items []plan.Item, undone ...string) {
 	back := PartialRollback{Items: items, Records: m.state, Undone: undone, Runs: (*plan.Item).CanRun}
 	for it, object := range back.Stripping() {
@@ -49,7 +51,7 @@ func (m *maker) keepWhole(items []plan.Item, undone ...string) {
 	blockDependents(items)
 }
 
-// backSteps are the items of a rollback, under the IDs that their records have.
+// backSteps indexes a rollback's items by the IDs of their records.
 type backSteps struct {
 	PartialRollback
 	changes  map[string]*plan.Item
@@ -75,21 +77,22 @@ func (b PartialRollback) steps() *backSteps {
 	return s
 }
 
-// onlyOrders reports whether a dependent merely waited for a new object, and uses nothing of it.
+// onlyOrders reports whether a dependent depends on a new object only for ordering, and uses none of its values.
 func (s *backSteps) onlyOrders(dependent, object record.Ref) bool {
 	removal := s.removals[object]
 	return removal != nil && slices.Contains(removal.OnlyOrders, dependent)
 }
 
-// keptObject is a new object that a rollback leaves. Its anchor is the first new object on the way from a resource that does not go back.
-// Reasons name the anchor, since a group and its rule would otherwise each be said to stay for the other.
+// keptObject is a new object that a rollback leaves in place. anchor is the first new object on the dependency path
+// from a resource that is not rolled back. Messages cite the anchor, because a security group and its rule would
+// otherwise each be given as the reason for the other.
 type keptObject struct {
 	record.Ref
 	anchor string
 }
 
-// leftInUse returns the undone runs' objects that serve a resource which does not go back. What such an object depends on serves it,
-// and so may what depends on it: a route table needs its route, and that its gateway.
+// leftInUse returns the objects created by the undone runs that are still needed by a resource which is not rolled
+// back. It follows both dependencies and dependents: a route table needs its route, and the route needs its gateway.
 func (s *backSteps) leftInUse() (objects []keptObject) {
 	seen := map[record.Ref]bool{}
 	var visit func(ref record.Ref, anchor string)
@@ -116,7 +119,8 @@ func (s *backSteps) leftInUse() (objects []keptObject) {
 	return objects
 }
 
-// staysInService reports whether a record is of a resource that was there before the undone runs, and stays as they left it.
+// staysInService reports whether a resource existed before the undone runs, and is not rolled back from the state they
+// left it in.
 func (s *backSteps) staysInService(r *record.Record) bool {
 	if r.Refused() || !s.Records.IsCurrent(r.Ref()) {
 		return false
@@ -128,14 +132,14 @@ func (s *backSteps) staysInService(r *record.Record) bool {
 	return !isNewResource && !s.runs[s.removals[r.Ref()]]
 }
 
-// created reports whether an undone run may have made the object of a version.
+// created reports whether an undone run may have created a generation's object.
 func (s *backSteps) created(ref record.Ref) bool {
 	r := s.Records.Generation(ref)
 	mayHaveObject := r != nil && !r.Refused()
 	return mayHaveObject && r.Made() != nil && slices.Contains(s.Undone, r.Made().Maker())
 }
 
-// undoing returns the steps that would delete a user of an object, or take it off that object.
+// undoing returns the runnable items that would delete a dependent of an object, or detach it from the object.
 func (s *backSteps) undoing(user, object record.Ref) []*plan.Item {
 	if s.Records.Generation(user).Refused() || s.onlyOrders(user, object) {
 		return nil

@@ -12,10 +12,12 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// shortestSecret keeps values such as "1" or "dev" from hiding half a plan.
+// shortestSecret is the minimum length of a secret to search for. Values such as "1" or "dev" would mask much of a
+// plan.
 const shortestSecret = 6
 
-// hideSecrets hides what was read and has the value of a NoEcho parameter. Without a record, nothing else says that it is secret (S32).
+// hideSecrets masks the observed values that contain the value of a NoEcho parameter. For an unrecorded object, nothing
+// else marks them as secret (S32).
 func (m *maker) hideSecrets(fields []diff.Field) {
 	for _, parameter := range m.graph.Parameters {
 		for _, v := range parameter.AsList() {
@@ -35,8 +37,9 @@ func (m *maker) hide(fields []diff.Field, secret string) {
 	}
 }
 
-// hideBorrowed hides the members that others have added to an object, if a resource that adds to it has a secret: a topic's read shows
-// the endpoints of its subscriptions. Neither drift nor a plan knows every secret's value, so they cannot tell which member has it (S32).
+// hideBorrowed masks the list members that other resources added to an object, if one of those resources has a secret.
+// For example, reading a topic returns the endpoints of its subscriptions. Reclaim does not know every secret's value,
+// so it masks all such members (S32).
 func (m *maker) hideBorrowed(r *record.Record, schema *resource.Schema, fields []diff.Field) {
 	borrowed := lists.Where(fields, func(f *diff.Field) bool {
 		param := schema.Param(f.Path.Top())

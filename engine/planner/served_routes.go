@@ -49,7 +49,7 @@ func (m *maker) deletedLast(it *plan.Item) *record.Record {
 	return nil
 }
 
-// copiesRoute reports whether the deployment that a resource has after the run contains a recorded route.
+// copiesRoute reports whether an API deployment will contain a recorded route after the run.
 func (m *maker) copiesRoute(deployment *template.Resource, route *record.Record) bool {
 	schema := deployment.Schema
 	if route.Type != schema.Copies.Route || route.Refused() {

@@ -11,10 +11,11 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// markServants finds the updates of resources that exist only for an edited one, such as its role and that role's policies (S61).
+// markServants sets Serves on the updates of resources that exist only to support an edited resource, such as a
+// function's role and that role's policies (S61).
 //
-// The two edits may be halves of one change: new code no longer reads a table, and the policy drops the permission. A resource that only
-// follows another change has no such half, so it holds nothing back.
+// The two edits may belong together: new code stops reading a table, and the policy drops the permission. A resource
+// that changes only because of another resource has no such edit, so it holds nothing back.
 func (m *maker) markServants(items []plan.Item) {
 	updates := lists.Where(items, func(it *plan.Item) bool {
 		return it.Action == action.Update && !it.Removal && slices.ContainsFunc(it.Fields, diff.Field.Changes)
@@ -35,10 +36,10 @@ func (m *maker) markServants(items []plan.Item) {
 	}
 }
 
-// purposes finds the resource for which alone another one exists: the nearest one through which all its uses go.
+// purposes finds the one resource that another exists to support: the nearest resource that all its uses pass through.
 type purposes struct {
-	// beneficiaries has who gains from a resource: those that refer to it, or the holder of a member that nothing refers to.
-	// For example, a role gains from its policy, and not the policy from the role.
+	// beneficiaries maps each resource to the resources that it supports. These are normally its dependents, but a
+	// member supports its holder: a policy supports its role, although the policy refers to the role.
 	beneficiaries map[string][]string
 	found         map[string]string
 	searching     map[string]bool
@@ -60,18 +61,18 @@ func newPurposes(g *template.Graph) *purposes {
 		p.beneficiaries[id] = append(p.beneficiaries[id], of...)
 	}
 	g.VisitOutputSources(func(id, _ string) (value.Value, bool) {
-		p.found[id] = "" // Others may use what an output names.
+		p.found[id] = "" // Other stacks may use a resource that an output refers to.
 		return value.Value{}, false
 	})
 	return p
 }
 
-// of returns the resource for which alone id exists, or "".
+// of returns the one resource that id exists to support, or "".
 func (p *purposes) of(id string) string {
 	if served, ok := p.found[id]; ok {
 		return served
 	}
-	if p.searching[id] { // This is a circle: a policy may name the function that uses its role.
+	if p.searching[id] { // This is a cycle: a policy may refer to the function that uses its role.
 		return ""
 	}
 	p.searching[id] = true
@@ -94,7 +95,7 @@ func (p *purposes) of(id string) string {
 	return p.found[id]
 }
 
-// chain returns a resource, the one that it exists for, and so on. It is empty if it leads back to start.
+// chain returns id, the resource that id supports, and so on. It returns nil if the chain leads back to start.
 func (p *purposes) chain(id, start string) (ids []string) {
 	for ; id != ""; id = p.of(id) {
 		if id == start {

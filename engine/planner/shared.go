@@ -14,8 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// settleShared corrects what an item is said to take away, if another resource or list keeps that (S81). Of several stacks that give it
-// up in one deploy, only the last knows the plans of all, so that one reports it.
+// settleShared keeps an item from reporting that it removes a shared member, such as a security group rule, that
+// another resource still declares (S81). If several stacks drop the member in one deploy, the last one reports the
+// removal, because only it sees all the plans.
 func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 	s := m.subjects[it.Ref()]
 	if s == nil {
@@ -52,7 +53,7 @@ func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 	}
 }
 
-// itemsByStack returns a lookup of what is planned so far for any stack. items are those of this one.
+// itemsByStack returns a function that looks up the items planned so far for any stack. items are this stack's items.
 func (m *maker) itemsByStack(items []plan.Item) func(record.StackID) []plan.Item {
 	return func(stack record.StackID) []plan.Item {
 		if stack == m.stack {
@@ -62,7 +63,8 @@ func (m *maker) itemsByStack(items []plan.Item) func(record.StackID) []plan.Item
 	}
 }
 
-// onlyHoldsForBlocked reports whether an update is done already, but for members whose heirs are blocked. It changes its copy of the subject.
+// onlyHoldsForBlocked reports whether an update is complete, except for removing members that blocked items are to take
+// over. It takes the subject by value because it modifies the subject.
 func onlyHoldsForBlocked(s decide.Subject, it *plan.Item, items []plan.Item) bool {
 	if it.Action != action.Update || len(it.Leaves) == 0 || s.Record.Status != record.Created {
 		return false

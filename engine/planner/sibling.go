@@ -12,7 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// siblings returns the unresolved creates that may equal that of id and so must come first. It leaves out dependents of id.
+// siblings returns the resources with an unresolved create that may be identical to the create of id, and that must
+// therefore be planned first. It excludes dependents of id.
 func (m *maker) siblings(id string) []string {
 	own := m.graph.Resource(id)
 	if !own.Schema.IdentifiedOnlyByParams() || m.state.Current(id) != nil {
@@ -39,7 +40,8 @@ func (m *maker) waitsFor(id, on string, seen map[string]bool) bool {
 	return r != nil && slices.ContainsFunc(r.DependsOn, func(d string) bool { return d == on || m.waitsFor(d, on, seen) })
 }
 
-// orderAfterSiblings orders a create behind equal unresolved ones, or blocks it if that is impossible.
+// orderAfterSiblings makes a create wait for unresolved creates with the same type and params, because recovery could
+// not tell their objects apart. It blocks the create if that order is impossible.
 func (m *maker) orderAfterSiblings(it *plan.Item, s *resource.Schema) {
 	if it.Action != action.Create || !s.IdentifiedOnlyByParams() || m.state.Current(it.ID) != nil {
 		return

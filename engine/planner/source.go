@@ -11,20 +11,22 @@ import (
 	"reclaim/engine/words"
 )
 
-// Source is where a template is kept. A stack belongs to its source, so that two projects in one store cannot overwrite each other's
-// stack of the same name. The zero value is an unknown source, which fits every stack.
+// Source identifies the repository and path of a template. A stack is tied to its source, so that two projects in one
+// store cannot overwrite each other's stack of the same name. The zero value is an unknown source, which matches every
+// stack.
 type Source struct {
-	Names []string // of the repository; the first is the one to record
-	Path  string   // of the template, in the repository
+	Names []string // the repository's names; the first one is recorded
+	Path  string   // the template's path in the repository
 	// BesideStore becomes Basis.Template.
 	BesideStore string
-	// IsCopyOf reports whether something other than a name shows that a run was of this project. It must be set if Path is.
+	// IsCopyOf reports whether evidence other than the repository name shows that a run deployed this project. It must
+	// be set if Path is.
 	IsCopyOf func(*record.Execution) bool
-	// Accepted says that the user has named the stack, and so means it whatever its source was.
+	// Accepted is set if the user named the stack explicitly, which allows deploying it from a different source.
 	Accepted bool
 }
 
-// Repository is what a run records of the source.
+// Repository returns the source in the form that a run stores.
 func (s Source) Repository() record.Repository {
 	if len(s.Names) == 0 {
 		return record.Repository{Path: s.Path}
@@ -62,7 +64,7 @@ func (m *maker) checkSource(p *plan.Plan, last *record.Execution) {
 	}
 }
 
-// displaces reports whether a plan is of another source than the last deploy.
+// displaces reports whether a plan appears to come from a different project than the last deploy.
 func (m *maker) displaces(p *plan.Plan, last *record.Execution) bool {
 	source := m.opts.Source
 	was := last.Basis.Repository
@@ -73,12 +75,13 @@ func (m *maker) displaces(p *plan.Plan, last *record.Execution) bool {
 		return true
 	case sameFile(last.Template, p.Template.Path):
 		return false
-	case last.Verb == record.VerbImport: // Its file may be a stand-in for the user's own, which can have any path and any edits.
+	case last.Verb == record.VerbImport: // The user's own template may differ from the imported one in path and content.
 		return m.affectsMost(p, goes)
 	case was.Path != source.Path && (bothNamed || neitherNamed): // A copy without git, such as a build's artifact, has paths of its own.
 		return m.affectsMost(p, goesOrChanges)
 	}
-	// Without names, two projects can have the same path. So a template elsewhere that drops most of the stack needs some other proof.
+	// Without repository names, two projects can have the same path. A different file that removes most of the stack
+	// therefore needs other evidence that it is the same project.
 	return !bothNamed && m.affectsMost(p, goes) && !source.IsCopyOf(last)
 }
 
@@ -86,7 +89,7 @@ func goes(it *plan.Item) bool { return it.Removal && it.MovesTo.ID == "" }
 
 func goesOrChanges(it *plan.Item) bool { return goes(it) || (!it.Removal && it.Action != action.Noop) }
 
-// affectsMost reports whether the plan has such an item for most of the resources that the stack has.
+// affectsMost reports whether most of the stack's recorded resources have an item for which affects is true.
 func (m *maker) affectsMost(p *plan.Plan, affects func(*plan.Item) bool) bool {
 	affected := map[string]bool{}
 	for _, it := range lists.Where(p.Items, affects) {
@@ -96,7 +99,7 @@ func (m *maker) affectsMost(p *plan.Plan, affects func(*plan.Item) bool) bool {
 	return lists.Most(m.state.Records(), func(r *record.Record) bool { return affected[r.ID] })
 }
 
-// sameFile follows links: one file may have several paths.
+// sameFile reports whether two paths refer to the same file, following links.
 func sameFile(a, b string) bool {
 	if a == b {
 		return true

@@ -16,18 +16,19 @@ import (
 	"reclaim/engine/words"
 )
 
-// A plan obeys a stack's stored guards and the new ones together. So a commit cannot both lift a guard and use that (S80).
+// A plan enforces both a stack's stored guards and the newly configured ones. One commit therefore cannot both remove a
+// guard and make the change that the guard forbids (S80).
 
 // stackGuards are the guards of one stack while a plan is made.
 type stackGuards struct {
 	stored, wanted, lifted record.Guards
 	given                  record.Guards
 	unwatched              *record.Execution // see record.Unwatched
-	// records are those from before the plan's moves.
+	// records are the stack's records before the plan's moves.
 	records []record.Record
 }
 
-// readGuards compares a stack's stored guards with what the user's files say.
+// readGuards loads a stack's stored guards, and compares them with the configured ones.
 func (m *maker) readGuards(stack *state.Stack) (*stackGuards, error) {
 	runs, err := stack.Runs()
 	if err != nil {
@@ -42,10 +43,12 @@ func (m *maker) readGuards(stack *state.Stack) (*stackGuards, error) {
 	return g, err
 }
 
-// never finds the guards under never that fit a resource: those that stay, and those that reclaim.yaml has lifted.
+// never looks up the guards under never: that match a resource. It returns those that remain configured, and those that
+// were removed from reclaim.yaml but are still in force.
 type never func(id, typ string, keys ...record.GuardKey) (staying, lifted record.Guards)
 
-// never goes by the recorded names too, or a new construct path would take a resource out of a pattern.
+// never returns the lookup for this stack's never guards. It also matches the recorded names, because a new construct
+// path would otherwise escape a pattern.
 func (g *stackGuards) never(more ...*names.Table) never {
 	patterns := g.wanted.And(g.lifted...).Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)
 	fitting := patterns.Fitting(append(more, record.Names(g.records))...)
@@ -60,8 +63,8 @@ func (g *stackGuards) forbidAnything() bool {
 	return len(slices.Concat(g.wanted, g.lifted).Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)) > 0
 }
 
-// obeyNever blocks the items whose steps a guard forbids. It notes on the others which guards a run must still obey, because an update
-// may turn out to be a replacement.
+// obeyNever blocks the items that a never guard forbids. It also attaches the matching guards to each item for the run
+// to enforce, because an update may turn out to be a replacement.
 func (m *maker) obeyNever(items []plan.Item) {
 	if !m.guards.forbidAnything() || m.opts.importing || m.endsTrial() {
 		return
@@ -93,7 +96,8 @@ func (m *maker) obeyNever(items []plan.Item) {
 	m.obeyNeverOfChildren(items, find)
 }
 
-// obeyNeverOfChildren counts the delete of a parent as that of the children which stay in it, as a log stream does in its group.
+// obeyNeverOfChildren blocks the delete of a parent if AWS would delete a guarded child with it, such as a log stream
+// in a log group.
 func (m *maker) obeyNeverOfChildren(items []plan.Item, find never) {
 	deletes := lists.Where(items, m.deletesObject)
 	if len(deletes) == 0 {
@@ -137,13 +141,14 @@ func keepsObject(it *plan.Item) bool {
 	return !it.CanRun() || (it.Action == action.Update && !it.MayBeReplaced())
 }
 
-// expectsReplacement reports whether an update needs the approval of a replacement in advance (see foreseeNewValue). Then it meets
-// that guard in advance too, or the run would stop half way. A rollback replaces nothing, so the doubt must not hold it up.
+// expectsReplacement reports whether an update needs a replacement's approval in advance (see foreseeNewValue). The
+// guard against replacement then applies in advance too, or the run would stop halfway. It returns false in a rollback,
+// which replaces nothing.
 func (m *maker) expectsReplacement(it *plan.Item) bool {
 	return m.undo == nil && it.Action == action.Update && slices.Contains(it.Needs, plan.GrantReplace)
 }
 
-// guardOfStep returns the key that can forbid what an item does, or "".
+// guardOfStep returns the kind of never guard that applies to an item's action, or "".
 func (m *maker) guardOfStep(it *plan.Item) record.GuardKey {
 	removesObject := it.Action == action.Retain || (it.Action == action.Delete && !it.DropsOnlyRecord())
 	switch {
@@ -157,7 +162,8 @@ func (m *maker) guardOfStep(it *plan.Item) record.GuardKey {
 	return ""
 }
 
-// guardOfRemoval counts the removal of one version as the end of a replacement, if the resource stays in the stack.
+// guardOfRemoval returns the kind of guard that applies to a removal: NeverReplace if the resource stays in the stack
+// with another generation, and otherwise NeverDelete.
 func (m *maker) guardOfRemoval(it *plan.Item) record.GuardKey {
 	removesSome := m.graph == nil && (m.undo != nil || len(m.state.Removes) > 0)
 	otherStays := slices.ContainsFunc(m.state.Generations(it.ID), func(r record.Record) bool {
@@ -170,7 +176,8 @@ func (m *maker) guardOfRemoval(it *plan.Item) record.GuardKey {
 	return record.NeverDelete
 }
 
-// forbid blocks an item. If all its guards are lifted, it asks for consent by name instead.
+// forbid blocks an item that has matching guards. If all of them were removed from reclaim.yaml, a deploy or rollback
+// requires --allow-unguarded for the item instead.
 func (m *maker) forbid(it *plan.Item, staying, lifted record.Guards) {
 	isRemovalPlan := m.graph == nil && m.undo == nil // Its command takes no --allow-unguarded.
 	switch all := slices.Concat(staying, lifted); {
@@ -188,7 +195,7 @@ func (m *maker) forbid(it *plan.Item, staying, lifted record.Guards) {
 	}
 }
 
-// noteGuards gives a plan the guards that its run stores, and a row for each change of them.
+// noteGuards sets the guards that the plan's run will store, and lists the guard changes for display.
 func (m *maker) noteGuards(p *plan.Plan) {
 	g := m.guards
 	p.Basis.Guards = g.wanted
@@ -209,8 +216,8 @@ func (m *maker) noteGuards(p *plan.Plan) {
 	m.noteWatch(p)
 }
 
-// noteIdlePatterns names what is written under never, and fits no resource. A typo there would guard nothing. A type may be
-// meant for later resources.
+// noteIdlePatterns warns about patterns under never: that match no resource, because a typo would protect nothing. It
+// skips type patterns, which may be meant for future resources.
 func (m *maker) noteIdlePatterns(p *plan.Plan) {
 	written := m.guards.given.Under(record.NeverUpdate, record.NeverReplace, record.NeverDelete)
 	idle := record.Guards(lists.Filter(written, func(g record.Guard) bool { return !names.IsType(g.Value) }))
@@ -223,7 +230,7 @@ func (m *maker) noteIdlePatterns(p *plan.Plan) {
 			idle = idle.Without(used)
 		}
 	}
-	for _, mv := range m.moves.Moves { // The guard still counts for the move.
+	for _, mv := range m.moves.Moves { // A pattern that matches the source of a move is in use.
 		idle = idle.Without(fitting(mv.From.ID, ""))
 	}
 	for _, g := range idle {
@@ -231,7 +238,7 @@ func (m *maker) noteIdlePatterns(p *plan.Plan) {
 	}
 }
 
-// noteWatch gives a deploy's plan its alarms.
+// noteWatch adds to a plan the alarms that the deploy will monitor, and notes about them.
 func (m *maker) noteWatch(p *plan.Plan) {
 	obeyed := p.Basis.Obeyed()
 	alarms := obeyed.Under(record.GuardAlarms)
@@ -260,11 +267,11 @@ func (m *maker) noteWatch(p *plan.Plan) {
 	}
 }
 
-// losesAlarm says whether the plan renames or removes the stack's own alarm that an entry means.
+// losesAlarm reports whether the plan renames or removes the stack's alarm that an entry under alarms: refers to.
 func (m *maker) losesAlarm(p *plan.Plan, table *names.Table, a plan.Alarm) bool {
 	versions := lists.Where(p.Items, func(it *plan.Item) bool { return it.ID == a.ID })
 	for _, it := range versions {
-		if m.isAlarmsOwnName(it, a.Name) { // That outlasts a rename and a retain.
+		if m.isAlarmsOwnName(it, a.Name) { // The CloudWatch name survives a rename or a retain.
 			return it.Action == action.Delete
 		}
 	}
@@ -278,8 +285,8 @@ func (m *maker) isAlarmsOwnName(it *plan.Item, entry string) bool {
 	return it.Physical != "" && (entry == it.Physical || entry == m.stack.Scope.AlarmARN(it.Physical))
 }
 
-// noteMissingAlarms names the missing alarms that would stop this deploy, and those that it adds to the guards. A deploy without
-// other changes would store a typo unread.
+// noteMissingAlarms warns about configured alarms that do not exist. It checks newly added alarms even if the plan has
+// no changes, because such a deploy would store a typo without noticing.
 func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
 	reader, hasAlarms := m.env.Cloud.(resource.AlarmReader)
 	watches := p.HasChanges() || p.Watch.Owed != ""
@@ -301,7 +308,7 @@ func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
 		return
 	}
 	found, err := reader.Alarms(ctx, needed)
-	if err != nil { // The deploy's own watch reports that.
+	if err != nil { // The deploy reports this error when it checks the alarms.
 		return
 	}
 	for _, name := range needed {
@@ -311,8 +318,8 @@ func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
 	}
 }
 
-// ownAlarm returns the ID of the stack's alarm that an entry means: by the resource's name, or by the alarm's own name or ARN.
-// It is "" for an alarm from elsewhere.
+// ownAlarm returns the logical ID of the alarm that an entry under alarms: refers to, by resource name, alarm name or
+// ARN. It returns "" for an alarm outside the stack.
 func (m *maker) ownAlarm(p *plan.Plan, table *names.Table, entry string) string {
 	ids := table.Lookup(entry)
 	recorded := record.Names(m.guards.records).Lookup(entry)

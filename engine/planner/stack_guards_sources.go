@@ -12,8 +12,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// holdSourcesOfGuarded groups a change that a guard stops with the changes that call for it, so that those wait too (S61). Once sent,
-// they may be past undoing: each edit of a launch template makes a new version, which its guarded group would have to take.
+// holdSourcesOfGuarded groups a change that a guard stops with the changes that cause it, so that those wait too (S61).
+// They may be irreversible: each edit of a launch template creates a new version, which its guarded Auto Scaling group
+// would have to use.
 func (m *maker) holdSourcesOfGuarded(items []plan.Item) {
 	guarded := lists.Where(items, func(it *plan.Item) bool { return len(m.guardedFields(it)) > 0 })
 	if len(guarded) == 0 {
@@ -36,7 +37,7 @@ func (m *maker) holdSourcesOfGuarded(items []plan.Item) {
 	}
 }
 
-// guardedFields returns the changed fields that a guard stops, be it the stack's or the template's.
+// guardedFields returns the changed fields that are stopped by a guard of the stack or of the template.
 func (m *maker) guardedFields(it *plan.Item) []diff.Field {
 	if it.Removal || it.Action == action.Noop || it.NeedsOnlyYes() {
 		return nil
@@ -52,7 +53,7 @@ func (m *maker) guardedFields(it *plan.Item) []diff.Field {
 	})
 }
 
-// sourcesOf returns the changes that could run and that some fields follow, directly or through each other.
+// sourcesOf returns the runnable items that cause the given fields to change, directly or indirectly.
 func sourcesOf(fields []diff.Field, wanted map[string]*plan.Item) (sources []*plan.Item) {
 	fields = slices.Clip(fields)
 	for i := 0; i < len(fields); i++ {
@@ -66,7 +67,7 @@ func sourcesOf(fields []diff.Field, wanted map[string]*plan.Item) (sources []*pl
 	return sources
 }
 
-// mergeGroups puts a newcomer into an item's group, with the rest of its own.
+// mergeGroups adds newcomer, and all other members of its group, to the item's group.
 func mergeGroups(items []plan.Item, it, newcomer *plan.Item) {
 	if it.Group == "" {
 		it.Group = it.ID
@@ -77,8 +78,8 @@ func mergeGroups(items []plan.Item, it, newcomer *plan.Item) {
 	}
 }
 
-// noteMovedSource warns if a forbidden field has another resource's attribute, and no change of this plan explains the difference.
-// Then an earlier deploy may have moved that attribute, and there is no edit left to undo.
+// noteMovedSource warns if a guarded field takes its value from another resource's attribute, and nothing in this plan
+// explains the difference. An earlier deploy may have changed that attribute, so the user has no edit to revert.
 func (m *maker) noteMovedSource(it *plan.Item, fields []diff.Field) {
 	r := m.graph.Resource(it.ID)
 	attributes := m.attributesFor(r)

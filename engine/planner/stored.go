@@ -15,14 +15,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// Stored is what a plan of a stored source needs beside its graph.
+// Stored holds the extra inputs for planning an earlier run's stored template.
 type Stored struct {
-	Run *record.Execution // whose source it is
-	// MissingAsset returns the name of an upload of that run which one of the texts mentions and which is gone, or "".
+	Run *record.Execution // the run that deployed the template
+	// MissingAsset returns the name of an asset of that run which one of the strings refers to and which no longer
+	// exists, or "".
 	MissingAsset func(ctx context.Context, texts []string) (string, error)
 }
 
-// describe makes a plan say which run's source it uses, in place of what this checkout would say.
+// describe sets a plan's source metadata from the earlier run instead of the current checkout.
 func (st *Stored) describe(p *plan.Plan) {
 	was := st.Run.Basis
 	p.Basis.AsOf = st.Run.ID
@@ -30,12 +31,13 @@ func (st *Stored) describe(p *plan.Plan) {
 	p.Basis.Template = was.Template
 	p.Basis.Repository = was.Repository
 	p.Basis.CDK = was.CDK
-	p.Basis.CDK.Protected = false // Going back changes no guard.
+	p.Basis.CDK.Protected = false // Deploying a stored template changes no guard.
 	p.Basis.Git = was.Git
 	p.Basis.Tags = was.Tags
 }
 
-// blockIfAssetGone blocks a change that would send an upload which no longer exists. No store keeps a copy of one (S51).
+// blockIfAssetGone blocks a change that refers to an uploaded asset which no longer exists. The store keeps no copies
+// of assets (S51).
 func (m *maker) blockIfAssetGone(ctx context.Context, it *plan.Item, s *decide.Subject) {
 	if m.opts.Stored == nil || !it.CanRun() {
 		return

@@ -18,7 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// surveyor is the state of one survey. It walks through the template as a plan does, with a wider search.
+// surveyor searches AWS for a stack's resources, for state rebuild. It walks the template as a plan does, but searches
+// more widely.
 type surveyor struct {
 	*maker
 	result *plan.Survey // guarded by mu
@@ -28,7 +29,7 @@ type surveyor struct {
 
 // MakeSurvey finds the objects of a stack that has no records. from is the ID of the lost store, or "" for any. It only reads.
 func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, from string) (*plan.Survey, error) {
-	// The CloudFormation stack that it was imported from may still have its exports.
+	// Plan as for an import, because the original CloudFormation stack may still have the same exports.
 	m, err := newTemplateMaker(ctx, env, g, stack, Options{importing: true})
 	if err != nil {
 		return nil, err
@@ -58,7 +59,7 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 	return sv, nil
 }
 
-// surveyResource is planResource with a wider search.
+// surveyResource is like planResource, but also searches under other names, and adds the outcome to the survey.
 func (su *surveyor) surveyResource(ctx context.Context, r *template.Resource) (plan.Item, error) {
 	s, err := su.observe(ctx, r)
 	if err != nil {
@@ -74,7 +75,8 @@ func (su *surveyor) surveyResource(ctx context.Context, r *template.Resource) (p
 	return it, su.add(s)
 }
 
-// add notes one resource. It fails rather than call something missing that it could not search for.
+// add adds one resource to the survey. If the search failed, it returns an error instead of reporting the resource as
+// missing.
 func (su *surveyor) add(s *decide.Subject) error {
 	schema := s.Provider.Schema()
 	obs := s.Look.Object()
@@ -123,19 +125,21 @@ func (su *surveyor) add(s *decide.Subject) error {
 			su.result.Unproven = append(su.result.Unproven, entry)
 		}
 	}
-	if entry.Physical != "" { // With its values, what refers to it is found too.
+	if entry.Physical != "" { // Its values are needed to find its dependents.
 		su.known.Set(s.ID, schema, s.Desired, obs.Output)
 	}
 	return nil
 }
 
-// searchFinds reports whether a survey finds every object of a type that has our tags, so that finding none means that there is none.
+// searchFinds reports whether a survey can find every object of a type by its tags, so that an empty result proves that
+// none exists.
 func searchFinds(schema *resource.Schema) bool {
 	reachable := !schema.Unlisted || schema.KeyByParams()
 	return schema.HasTags() && reachable
 }
 
-// addExports adds what the stack imports, and the outputs that the found objects prove. The others return with the next deploy.
+// addExports adds the stack's imports to the survey, and the outputs that can be resolved from the found objects. The
+// next deploy restores the other outputs.
 func (su *surveyor) addExports(ctx context.Context) error {
 	isImport := func(a resource.Answered) bool { return a.Kind == resource.LookupExport }
 	su.result.Basis.Answers = lists.Filter(su.graph.Answers, isImport)
@@ -147,7 +151,8 @@ func (su *surveyor) addExports(ctx context.Context) error {
 	return su.checkExports(ctx, &plan.Plan{Outputs: plan.AppendOutputs(nil, su.result.Outputs, su.env.Sealer)})
 }
 
-// addUnnamed adds the stack's other objects, so that none goes unmentioned.
+// addUnnamed lists the objects in the stack's inventory that match no resource found from the template, so that the
+// user learns of them.
 func (su *surveyor) addUnnamed() error {
 	for why := range su.search.failures {
 		return words.RebuildUnread.With(su.stack.Name, why)
@@ -167,13 +172,15 @@ func (su *surveyor) addUnnamed() error {
 	return nil
 }
 
-// lastParams returns the little that is known of what was last written to an object.
+// lastParams returns the few params of a rebuilt record that can be inferred: a generated name, confirmed immutable
+// values, and placeholders for secrets.
 func (su *surveyor) lastParams(s *decide.Subject, obs *resource.Observation) (last value.Map) {
 	schema := s.Provider.Schema()
 	if s.Generated {
 		last = last.With(schema.Name.Param, value.Of(s.Name))
 	}
-	// A service's spelling, such as the dot after a zone's name, matches only a recorded value. It must not cause a replacement (S28).
+	// Record the immutable values that match. A form that AWS normalized, such as a zone name with a trailing dot,
+	// matches only if the value is recorded, and would otherwise cause a replacement (S28).
 	for _, f := range diff.Compare(diff.Input{Schema: schema, Desired: s.Desired, Recorded: s.Desired, Observed: obs}).Fields {
 		v := s.Desired[string(f.Path)]
 		confirmed := f.Verdict == diff.Match && v.IsSet() && f.Observed.IsSet()
@@ -181,7 +188,7 @@ func (su *surveyor) lastParams(s *decide.Subject, obs *resource.Observation) (la
 			last = last.With(string(f.Path), v)
 		}
 	}
-	// A custom resource's answer may be secret, and only the lost record said so (S32).
+	// Treat values from a custom resource as secret, because only the lost record said whether they were (S32).
 	fromHandler := slices.ContainsFunc(s.DependsOn, func(id string) bool {
 		r := su.graph.Resource(id)
 		return r != nil && resource.IsCustom(r.Type)
@@ -201,7 +208,7 @@ func unknownAsSecret(v value.Value) value.Value {
 	return v
 }
 
-// rebuilt is the record of an object that was found by its tags.
+// rebuilt returns a new record for an object that was found by its tags.
 func rebuilt(s *decide.Subject, obs *resource.Observation, last value.Map) record.Record {
 	schema := s.Provider.Schema()
 	r := record.Record{Stack: s.Stack, ID: s.ID, Type: schema.Type, Gen: s.LastGen + 1, Status: record.Updating, Origin: record.ByCreate,

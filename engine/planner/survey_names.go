@@ -13,14 +13,17 @@ import (
 	"reclaim/engine/words"
 )
 
-// cfnNameKept is how much of a stack's name and of a logical ID is surely left in a role name that CloudFormation shortened.
+// cfnNameKept is how many characters of the stack name and of the logical ID always remain in a role name that
+// CloudFormation truncated.
 const cfnNameKept = 16
 
-// findUnderOtherNames searches a survey's inventory for a resource whose name the template does not give:
-// CloudFormation generated it, or it came from the lost AWS::StackId or from a custom resource. Only tags prove a find (S59).
+// findUnderOtherNames searches the inventory for a resource whose name cannot be derived from the template:
+// CloudFormation generated it, or it came from the lost AWS::StackId or a custom resource. Only tags prove a match
+// (S59).
 //
-// A moved resource has a name from its former address, so in the end every name counts that may have been generated. su.tagged keeps
-// the logical ID of each object that was read, by type and name, so that one resource after another does not read them all.
+// A moved resource is named after its former address, so the last resort is to read every name that looks generated.
+// su.tagged caches the logical ID of each object read, by type and name, to avoid repeating those reads for every
+// resource.
 func (su *surveyor) findUnderOtherNames(ctx context.Context, s *decide.Subject) error {
 	if err := su.findAmong(ctx, s, resembles); err != nil || !s.Generated {
 		return err
@@ -28,7 +31,8 @@ func (su *surveyor) findUnderOtherNames(ctx context.Context, s *decide.Subject) 
 	return su.findAmong(ctx, s, mayBeGenerated)
 }
 
-// findAmong reads the listed objects whose names are likely, unless the subject's is found already.
+// findAmong reads the inventory's objects with likely names, and stores those with the subject's tags in s.Look. It
+// does nothing if the subject's object was already found.
 func (su *surveyor) findAmong(ctx context.Context, s *decide.Subject, likely func(*decide.Subject, string) bool) error {
 	if su.search.inventory == nil || s.Look.Err != nil {
 		return nil
@@ -50,7 +54,7 @@ func (su *surveyor) findAmong(ctx context.Context, s *decide.Subject, likely fun
 		if err != nil {
 			return err
 		}
-		if at.Look.Err != nil && !resource.Is(at.Look.Err, resource.Rejected) { // A wrong guess may be no valid name.
+		if at.Look.Err != nil && !resource.Is(at.Look.Err, resource.Rejected) { // A guessed name may be invalid.
 			failure = at.Look.Err
 		}
 		obs := at.Look.Object()
@@ -69,13 +73,13 @@ func (su *surveyor) findAmong(ctx context.Context, s *decide.Subject, likely fun
 		s.Look = found
 	}
 	if len(found.Ours) == 1 && found.Obs != nil {
-		s.Look.Ours = nil // It counts as read at its name.
+		s.Look.Ours = nil // Treat a single match as a direct read by name.
 	}
 	s.Look.Err = failure
 	return nil
 }
 
-// nameParam returns the param that names an object with tags, or "".
+// nameParam returns the param that holds the name of a taggable type, or "".
 func nameParam(schema *resource.Schema) string {
 	switch {
 	case !schema.HasTags():
@@ -108,7 +112,8 @@ func namesIn(s *decide.Subject, listed []resource.Listed, likely func(s *decide.
 	return slices.Compact(names)
 }
 
-// resembles reports whether a name in lower case has the starts of the stack's name and of the logical ID.
+// resembles reports whether a lowercase name starts with the truncated stack name and contains the truncated logical
+// ID.
 func resembles(s *decide.Subject, name string) bool {
 	start := func(text string) string { return strings.ToLower(text[:min(len(text), cfnNameKept)]) }
 	return strings.HasPrefix(name, start(s.Stack.Name)) && strings.Contains(name, start(path.Base(s.ID)))
@@ -122,7 +127,8 @@ func mayBeGenerated(s *decide.Subject, name string) bool {
 	return generatedEnd.MatchString(name) || strings.HasPrefix(name, strings.ToLower(s.Stack.Name)+"-")
 }
 
-// namedByCloudFormation narrows resembles to STACK-ID-RANDOM, so that a plan of "shop" does not read the roles of "shop-test".
+// namedByCloudFormation reports whether a name has CloudFormation's form STACK-ID-RANDOM. It is stricter than
+// resembles, so that a plan of "shop" does not read the roles of "shop-test".
 func namedByCloudFormation(s *decide.Subject, name string) bool {
 	parts := strings.Split(name, "-")
 	if len(parts) < 3 || !resembles(s, name) {

@@ -14,7 +14,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteImportersInCloudFormation names the stacks that will not see what a trial does to an export, because only CloudFormation has them.
+// noteImportersInCloudFormation warns if a trial changes an exported output that stacks managed only by CloudFormation
+// import. Those stacks will not see the change.
 func (m *maker) noteImportersInCloudFormation(ctx context.Context, p *plan.Plan) {
 	if m.opts.CloudFormation == nil || !m.state.InCloudFormation() {
 		return
@@ -40,8 +41,8 @@ func (m *maker) noteImportersInCloudFormation(ctx context.Context, p *plan.Plan)
 	}
 }
 
-// noteImportsFromReclaim names the imports of an ending trial that CloudFormation cannot give.
-// The stack's resources go on using them, but no longer count as their importers.
+// noteImportsFromReclaim warns, when a trial ends, about imported values that Reclaim exports and CloudFormation does
+// not. The stack's resources continue to use those values, but the stack is no longer tracked as an importer.
 func (m *maker) noteImportsFromReclaim(ctx context.Context, p *plan.Plan) error {
 	if !m.endsTrial() {
 		return nil
@@ -72,7 +73,7 @@ func (m *maker) noteImportsFromReclaim(ctx context.Context, p *plan.Plan) error 
 	})
 }
 
-// changedExports names the exports that end, or may get another value.
+// changedExports lists the exports that are removed or whose values may change.
 func changedExports(before, after []plan.Output) (names []string) {
 	for _, old := range before {
 		stays := slices.ContainsFunc(after, func(o plan.Output) bool { return o.Export == old.Export && value.Equal(o.Value, old.Value) })

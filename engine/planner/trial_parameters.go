@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// leftByTrial returns the parameters that an ended trial has deployed, if the stack has only been imported since.
-// The resources still have those values, except where CloudFormation has got a new one meanwhile.
+// leftByTrial returns the parameter values that an ended trial deployed, if the stack has been imported again but not
+// deployed since. The resources still have those values. Parameters that were changed in CloudFormation meanwhile are
+// omitted.
 func leftByTrial(runs []record.Execution) value.Map {
 	imported := record.LastWithParameters(runs)
 	if imported == nil || imported.Verb != record.VerbImport {
@@ -31,7 +32,8 @@ func leftByTrial(runs []record.Execution) value.Map {
 	return left
 }
 
-// noteTrialParameters names the values of an ended trial that a plan would undo, although nobody has chosen others.
+// noteTrialParameters warns about parameter values from an ended trial that the plan would revert only because the user
+// did not specify them.
 func noteTrialParameters(p *plan.Plan, left value.Map) {
 	texts := params.Readable(left)
 	for _, name := range left.Keys() {

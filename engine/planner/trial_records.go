@@ -15,8 +15,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// checkTrialRecords refuses a stack on trial that has lost the record of an imported resource, as by a destroy that stopped half way.
-// CloudFormation still has the object, and a deploy would create a second one (S5).
+// checkTrialRecords refuses a stack on trial that has lost the record of an imported resource, as after an interrupted
+// destroy. CloudFormation still has the object, so a deploy would create a duplicate (S5).
 func (m *maker) checkTrialRecords(ctx context.Context) error {
 	mayAsk := m.opts.InCloudFormation != nil // It is nil for an import, an export or a rollback, and with --ignore-cloudformation.
 	goesBack := m.opts.Stored != nil && !m.opts.Exporting
@@ -33,7 +33,7 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 		asking, cancel := context.WithTimeout(ctx, namesakeGrace)
 		defer cancel()
 		found, err := m.opts.InCloudFormation(asking, m.stack.Name)
-		if err == nil && !found { // Both ways on need CloudFormation's stack.
+		if err == nil && !found { // The fixes suggested below both need the CloudFormation stack.
 			return nil
 		}
 	}
@@ -46,8 +46,8 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 // trialReadGrace is how long a plan waits for CloudFormation's stacks. Reading them takes several calls for each.
 const trialReadGrace = 6 * namesakeGrace
 
-// checkGainedOnTrial refuses to create what CloudFormation's stack has added or replaced since the import, as from a pipeline that
-// still runs. There would be two of it (S5).
+// checkGainedOnTrial refuses to create a resource that CloudFormation has added or replaced since the import, for
+// example through a pipeline that still runs. The create would produce a duplicate (S5).
 func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string, items []plan.Item) error {
 	if m.opts.CloudFormation == nil || !m.state.InCloudFormation() {
 		return nil
@@ -85,7 +85,8 @@ func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string, items [
 	return m.refuseUnrecorded(ctx, stacks[0].ID, gained)
 }
 
-// missingImported returns the records of imported objects that a deploy may create again. A wait can end in that too.
+// missingImported returns the records of imported objects that the deploy may recreate. It includes Wait items, which
+// can end in a create.
 func (m *maker) missingImported(items []plan.Item) (missing []*record.Record) {
 	mayCreate := func(it *plan.Item) bool {
 		return !it.Removal && (it.Action == action.Create || it.Action == action.Wait)
@@ -98,8 +99,8 @@ func (m *maker) missingImported(items []plan.Item) (missing []*record.Record) {
 	return missing
 }
 
-// disownedBy returns the imported objects that CloudFormation's stacks no longer list, as after an update there. The end of the trial
-// must keep notes of them (S50).
+// disownedBy returns the imported objects that the CloudFormation stacks no longer list, as after a stack update.
+// Ending the trial must keep tombstones for them (S50).
 func (m *maker) disownedBy(stacks []*cfn.Stack) (refs []record.Ref) {
 	if len(stacks) == 0 {
 		return nil
@@ -117,12 +118,13 @@ func (m *maker) disownedBy(stacks []*cfn.Stack) (refs []record.Ref) {
 	return refs
 }
 
-// DisownedIn returns the objects of which a plan says that CloudFormation has given them up.
+// DisownedIn returns the objects that a plan marks as no longer part of the CloudFormation stack.
 func DisownedIn(p *plan.Plan) []record.Ref {
 	return lists.Map(lists.Where(p.Items, func(it *plan.Item) bool { return it.Why.Has(words.Disowned) }), (*plan.Item).Ref)
 }
 
-// refuseUnrecorded names resources of CloudFormation's stack that have no record, and the way to record them.
+// refuseUnrecorded returns an error that lists the CloudFormation resources without a record, and explains how to
+// record them.
 func (m *maker) refuseUnrecorded(ctx context.Context, stackID string, ids []string) error {
 	wayOn := restartTrial(m.env, m.state)
 	if CanImport(ctx, m.unmoved, m.stack, stackID) == nil {
@@ -166,7 +168,7 @@ func droppedSinceImport(ctx context.Context, st record.Store, stack record.Stack
 	return stackID, dropped, nil
 }
 
-// unrecorded returns the IDs that no record has, or has had before a rename.
+// unrecorded returns the IDs that are neither a record's current logical ID nor one that it has had since the import.
 func unrecorded(ids []string, records []record.Record) []string {
 	recorded := map[string]bool{}
 	for _, r := range records {
@@ -180,7 +182,8 @@ func unrecorded(ids []string, records []record.Record) []string {
 	return slices.Compact(missing)
 }
 
-// checkCanRecord is CanImport, but knows that a stack on trial is no copy of CloudFormation's.
+// checkCanRecord calls CanImport. If that refuses a stack on trial, it returns advice on restarting the trial instead
+// of reporting a name conflict.
 func (im *Import) checkCanRecord(ctx context.Context, env decide.Env, stack record.StackID) error {
 	refusal := CanImport(ctx, env.Store, stack, im.Stacks[0].ID)
 	if refusal == nil {
@@ -198,7 +201,8 @@ func (im *Import) checkCanRecord(ctx context.Context, env decide.Env, stack reco
 	return words.TrialLacksRecords.With(words.Some(missing, 10), restartTrial(env, s)).AsRefusal()
 }
 
-// restartTrial is the way on where another import would overwrite what a deploy has recorded.
+// restartTrial returns the advice to end the trial and import again, for when a repeated import would overwrite what a
+// deploy recorded.
 func restartTrial(env decide.Env, s *state.Stack) words.Messages {
 	again := decide.ImportCommand(env.Flags, s.ID, s.TrialImporters...) + " --keep-stack"
 	restart := words.TrialRestart.With(endTrialCommand(env.Flags, s.ID, s.TrialImporters), again)

@@ -16,10 +16,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// search looks through the cloud's inventory for objects that no record knows, and keeps what a plan must say about that.
+// search looks for unrecorded objects in the cloud's inventory, and collects warnings for the plan.
 type search struct {
 	inventory    resource.Inventory // nil where there is none to use
-	ownStoreOnly bool               // the objects of other stores are passed over
+	ownStoreOnly bool               // ignore objects that other stores have tagged
 
 	mu       sync.Mutex
 	failures map[string]bool // the errors of searches
@@ -28,14 +28,15 @@ type search struct {
 
 func newSearch(ctx context.Context, cloud resource.Cloud, records *state.Stack) *search {
 	se := &search{failures: map[string]bool{}}
-	// An unusable record may claim what a search finds, and stops a deploy anyway.
+	// Skip the search if a record is unusable. That record may own what the search finds, and stops a deploy anyway.
 	if l, ok := cloud.(resource.Lister); ok && len(records.Bad) == 0 {
 		se.inventory = l.Inventory(ctx, records.ID.String())
 	}
 	return se
 }
 
-// decide is Decide, after a search for what an unknown run created under another generated name (S5).
+// decide calls decide.Decide. Before accepting a create with a generated name, it searches for an object that an
+// unrecorded run created for the same resource under another name (S5).
 func (se *search) decide(ctx context.Context, s *decide.Subject) (plan.Item, error) {
 	s.TakeFoundName()
 	it := decide.Decide(s)
@@ -59,7 +60,7 @@ func (se *search) decide(ctx context.Context, s *decide.Subject) (plan.Item, err
 	default:
 		s.Look = found
 		if len(found.Ours) == 1 && found.Obs != nil {
-			s.Look.Ours = nil // The deploy will see it at its name, and must find the same facts.
+			s.Look.Ours = nil // The deploy will read it by name, and must compute the same input hash.
 		}
 		s.TakeFoundName()
 		it = decide.Decide(s)
@@ -67,7 +68,8 @@ func (se *search) decide(ctx context.Context, s *decide.Subject) (plan.Item, err
 	return it, nil
 }
 
-// findUnrecorded reads the listed names. Ours of the result has this resource's objects that no record or tombstone explains.
+// findUnrecorded reads the candidate names from the inventory. found.Ours lists this resource's objects that have
+// neither a record nor a tombstone.
 func (se *search) findUnrecorded(ctx context.Context, s *decide.Subject) (found decide.Look, err error) {
 	generated, guessed := se.listedNames(s)
 	for i, name := range slices.Concat(generated, guessed) {
@@ -75,14 +77,14 @@ func (se *search) findUnrecorded(ctx context.Context, s *decide.Subject) (found 
 		if err != nil || (at.Look.Err != nil && i < len(generated)) {
 			return at.Look, err
 		}
-		if !resource.Is(at.Look.Err, resource.Rejected) { // A wrong guess may be no valid name.
+		if !resource.Is(at.Look.Err, resource.Rejected) { // A guessed name may be invalid.
 			se.noteFailure(at.Look.Err)
 		}
 		obs := at.Look.Object()
 		if obs == nil {
 			continue
 		}
-		anyOwner := s.Record == nil && !se.ownStoreOnly // The other store may be lost, and this one its successor.
+		anyOwner := s.Record == nil && !se.ownStoreOnly // This store may have replaced a lost one.
 		mayBeOurs := s.OwnTags(obs.Owner) || (anyOwner && s.TaggedByAStore(obs.Owner))
 		if !mayBeOurs {
 			continue
@@ -99,7 +101,8 @@ func (se *search) findUnrecorded(ctx context.Context, s *decide.Subject) (found 
 	return found, nil
 }
 
-// listedNames are the other names in the inventory that s may have: those that Reclaim generates, and those that an import kept.
+// listedNames returns the other names in the inventory that the subject's object may have: names that Reclaim
+// generated, and guesses at a name from before an import.
 func (se *search) listedNames(s *decide.Subject) (generated, guessed []string) {
 	schema := s.Provider.Schema()
 	listed, err := se.inventory(schema.Type)
@@ -123,7 +126,7 @@ func (se *search) listedNames(s *decide.Subject) (generated, guessed []string) {
 	return slices.Compact(generated), guessed
 }
 
-// noteFailure turns a failed search into a note.
+// noteFailure saves a search error, which addNotes later reports in the plan.
 func (se *search) noteFailure(err error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()

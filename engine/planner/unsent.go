@@ -13,8 +13,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// A deploy only records an edit that AWS already has, such as a console hotfix that was then written into the template.
-// An automatic rollback undoes such an edit only in the record, because the deploy did not make the change (S24).
+// If AWS already has an edited value, such as a console hotfix that was copied into the template, a deploy only updates
+// the record. An automatic rollback then reverts only the record too, because the deploy did not make the change (S24).
 
 // startedItem is a planned item that its run has worked on.
 type startedItem struct {
@@ -25,7 +25,8 @@ type startedItem struct {
 // startedItems are the items that the undone runs have worked on, by physical ID, since a move changes the logical ID.
 type startedItems map[string][]startedItem
 
-// readStartedItems returns no items if a plan is pruned or damaged, because that plan's run may have sent anything.
+// readStartedItems loads the items that the runs started. It returns none if a plan is pruned or damaged, because that
+// plan's run may have sent anything.
 func readStartedItems(ctx context.Context, st record.Store, runs []record.Execution, steps []record.Step) (startedItems, error) {
 	started := startedItems{}
 	err := st.Read(ctx, func(v record.View) error {

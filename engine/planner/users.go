@@ -21,22 +21,24 @@ import (
 	"reclaim/engine/words"
 )
 
-// An Impact is what a plan does to a value that another stack has. It is not saved, since that stack may be deployed at any time.
+// An Impact is a plan's effect on a value that another stack uses. It is not saved, because that stack may be deployed
+// at any time.
 type Impact struct {
 	state.Use
-	Changes   bool   // the output goes, or gets another value
-	Removes   bool   // an object that the value is made of leaves the stack
-	GoesFirst string // the name of such an object, if it is deleted before the other stack can move on
-	WayFor    string // the name of the resource for which that object makes way
+	Changes   bool   // the output is removed or gets a new value
+	Removes   bool   // an object that the value refers to is removed or replaced
+	GoesFirst string // that object's name, if it is deleted before the other stack can be updated
+	WayFor    string // the name of the resource that requires this early delete
 	Returns   bool   // an output will have the same value afterwards
-	Repairs   bool   // an object that the value is made of is gone, and its successor may give another value
-	GivenBack bool   // the plan ends a trial, and CloudFormation goes on putting out the value
+	Repairs   bool   // the value's object is gone, and recreating it may change the value
+	GivenBack bool   // the plan ends a trial, and CloudFormation continues to output the value
 }
 
-// NeedsFollower reports whether the plan may run only in a deploy that also moves the importer on.
+// NeedsFollower reports whether the plan may run only in a deploy that also updates the importer.
 func (i Impact) NeedsFollower() bool { return i.Changes && !i.IsWeak() }
 
-// Breaks reports whether an importer would have a value that names nothing, however soon it followed.
+// Breaks reports whether an imported value's object is deleted before the importer can be updated, and the value does
+// not become valid again.
 func (i Impact) Breaks() bool { return i.GoesFirst != "" && !i.Returns && !i.IsWeak() }
 
 // Refusal says why the plan cannot run while the importer stays as it is.
@@ -61,7 +63,7 @@ func (i Impact) Refusal(p *plan.Plan) words.Message {
 	return words.ExportMoves.With(name, importer).AsRefusal()
 }
 
-// Impacts returns what a plan does to the other stacks, as the store has them now.
+// Impacts returns a plan's effects on the values that other stacks currently use.
 func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []Impact, _ error) {
 	err := store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(p.Stack)
@@ -149,8 +151,8 @@ func changesOutput(p *plan.Plan, u *state.Use) bool {
 	return !stays || !(value.Equal(planned.Value, u.Value) || isRecreated(p, planned.Value))
 }
 
-// returns reports whether a plan will put out a value again. One that is not known yet does if it ends with the name of a resource
-// that is replaced under the same name, as its ARN or URL does.
+// returns reports whether a plan will output the old value again. An unknown output is assumed to do so if the old
+// value, such as an ARN or URL, ends with the name that the replacement keeps.
 func returns(p *plan.Plan, was value.Value) bool {
 	text, _ := was.Str()
 	keepsName := func(id string) bool {
@@ -181,7 +183,7 @@ func isRecreated(p *plan.Plan, planned value.Value) bool {
 	return len(ids) > 0 && !slices.ContainsFunc(ids, func(id string) bool { return !recreated(id) })
 }
 
-// awaitedUsers returns a test of whether a stack is in this deploy and uses a record's object.
+// awaitedUsers returns a function that reports whether a stack is part of this deploy and uses a record's object.
 func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.Record) bool {
 	readUses := sync.OnceValues(func() (state.Uses, error) { return state.ReadUses(ctx, m.env.Store, m.stack) })
 	return func(user record.StackID, r *record.Record) bool {
@@ -192,17 +194,17 @@ func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.R
 	}
 }
 
-// keepForOthers blocks the removals of what an earlier deploy has left for a stack that has not moved on, and is not in this deploy.
+// keepForOthers blocks the removal of objects that another stack still uses, unless that stack is part of this deploy.
 func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	removals := lists.Where(items, func(it *plan.Item) bool {
 		letsGo := it.Action == action.Retain && it.MovesTo.ID == ""
 		return it.Removal && (it.Action == action.Delete || letsGo) && it.Order != plan.DeleteFirst
 	})
-	if len(removals) == 0 || m.endsTrial() { // The end of a trial takes no object away.
+	if len(removals) == 0 || m.endsTrial() { // Ending a trial deletes no object.
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
-	removesOrphans := len(m.state.Removes) > 0 // Then no output changes, so whatever one names is in use.
+	removesOrphans := len(m.state.Removes) > 0 // Outputs do not change then, so every use applies.
 	uses = lists.Filter(uses, func(u state.Use) bool {
 		movesOn := slices.Contains(m.opts.Others, u.By.Name) || m.env.Earlier.Releases(u.By, u.Lookup)
 		return (u.HoldsObject() || removesOrphans) && !movesOn
@@ -219,20 +221,20 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	return err
 }
 
-// refusalAmong is Refusal with the other importers that would refuse the plan next.
+// refusalAmong returns Refusal. For a destroy, it also lists the other importers that prevent the plan.
 func (i Impact) refusalAmong(p *plan.Plan, all []Impact) error {
 	others := lists.Filter(all, func(other Impact) bool { return other.By != i.By && other.NeedsFollower() })
-	if len(others) == 0 || p.Verb != plan.VerbDestroy { // A rollback takes some importers along.
+	if len(others) == 0 || p.Verb != plan.VerbDestroy { // A rollback may include some of the importers.
 		return i.Refusal(p)
 	}
 	names := lists.Unique(lists.Map(others, func(other Impact) string { return other.By.Name }))
 	return fmt.Errorf("%w. %w", i.Refusal(p), words.OtherImporters.With(words.Some(names, maxNamed)))
 }
 
-// reviewUsers names the other stacks that a plan touches. It refuses a destroy or rollback that would change the import of a
-// stack which does not follow. For a deploy, the app decides that.
+// reviewUsers adds notes about the other stacks that a plan affects. It refuses a destroy or rollback that would change
+// a value imported by a stack that is not updated with it. For a deploy, package app makes that decision.
 func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
-	if m.opts.Exporting { // This plan never runs, so nobody has to follow it. The export lists what differs as obstacles.
+	if m.opts.Exporting { // This plan never runs. The export reports any differences itself.
 		return nil
 	}
 	impacts, err := Impacts(ctx, m.env.Store, p)
@@ -276,7 +278,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 func (m *maker) importsFrom(ctx context.Context, exporter record.StackID) bool {
 	reached := []record.StackID{exporter}
 	for i := 0; i < len(reached); i++ {
-		uses := optional.Value(state.ReadUses(ctx, m.env.Store, reached[i])) // it only chooses the words of a refusal
+		uses := optional.Value(state.ReadUses(ctx, m.env.Store, reached[i])) // An error only affects which message is shown.
 		for _, u := range uses {
 			if !u.IsWeak() && !slices.Contains(reached, u.By) {
 				reached = append(reached, u.By)
@@ -286,7 +288,7 @@ func (m *maker) importsFrom(ctx context.Context, exporter record.StackID) bool {
 	return slices.Contains(reached, m.stack)
 }
 
-// causeOf names the edit that changes an output.
+// causeOf returns the names of the resources whose changes alter an output, for use in a message.
 func (m *maker) causeOf(p *plan.Plan, i Impact) string {
 	planned, stays := i.In(p.Outputs)
 	ids := plan.Awaited(planned.Value)
@@ -302,8 +304,8 @@ func (m *maker) causeOf(p *plan.Plan, i Impact) string {
 	return words.Some(slices.Compact(slices.Sorted(slices.Values(lists.Map(ids, p.Names().Typed)))), 3)
 }
 
-// keptImports returns what a stack has from others that they no longer offer, or will not after their plans.
-// A weak reference counts while its object has a record.
+// keptImports returns the values that a stack still uses although their stacks no longer output them, or will not after
+// this deploy. An Fn::GetStackOutput value is included only while its object has a record.
 func keptImports(ctx context.Context, env decide.Env, stack record.StackID) (kept state.Uses, _ error) {
 	isPast := func(u state.Use) bool {
 		return u.Standing != state.Offered || env.Earlier.Ends(stack.Scope, u.Of.Name, u.Lookup)
@@ -327,7 +329,8 @@ func keptImports(ctx context.Context, env decide.Env, stack record.StackID) (kep
 	return kept, nil
 }
 
-// noteKeptImports says which of a plan's values the stack has only because it had them before.
+// noteKeptImports adds a note for each value that the plan reuses from an earlier deploy because the other stack no
+// longer outputs it.
 func (m *maker) noteKeptImports(ctx context.Context, p *plan.Plan) error {
 	if !slices.ContainsFunc(p.Basis.Answers, resource.Answered.IsFromStack) {
 		return nil

@@ -15,12 +15,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// ways finds the exceptions to "deletes come last": the deletes that free what another item needs (S60).
+// ways plans the deletes that must run early. Deletes normally come last, unless they free something that another item
+// needs, such as a name (S60).
 type ways struct {
 	*maker
 	remover func(record.Ref) *plan.Item
 	holders map[string][]*record.Record // by type: the objects that this plan deletes or changes
-	byClaim map[string]*record.Record   // of those, the ones that a removal deletes
+	byClaim map[string]*record.Record   // by claim: the holders that a removal deletes
 	waiters map[string][]string         // by ID: the items that run after it
 }
 
@@ -41,7 +42,7 @@ func (m *maker) makeWay(items []plan.Item) {
 	}
 }
 
-// index notes whom an item waits for, and the object that it has.
+// index adds an item's dependencies and its existing object to the indexes.
 func (w *ways) index(it *plan.Item) {
 	if !it.Removal {
 		for _, id := range it.DependsOn {
@@ -62,7 +63,7 @@ func (w *ways) index(it *plan.Item) {
 	}
 }
 
-// sealedParams returns what an item asks for, as a record would have it.
+// sealedParams returns an item's desired params with secrets hashed, so that they can be compared with a record.
 func (w *ways) sealedParams(it *plan.Item) value.Map {
 	if s := w.subjects[it.Ref()]; s != nil {
 		return w.env.Sealer.SealMap(s.Desired)
@@ -70,22 +71,23 @@ func (w *ways) sealedParams(it *plan.Item) value.Map {
 	return it.Desired
 }
 
-// way collects what must happen before one item can run. Nothing changes in the plan until all of it is known to work.
+// way collects the deletes and updates that must finish before one item, the successor, can run. The order is written
+// to the plan only when all of it is known to work.
 type way struct {
 	*ways
 	successor  *plan.Item
 	downstream map[string]bool // see waitsForSuccessor
 
 	seen    map[record.Ref]bool
-	first   []record.Ref // dependents before what they depend on
+	first   []record.Ref // the generations to delete first, dependents before their dependencies
 	after   []string
 	later   []*plan.Item // replacements that must wait for the successor, although the template does not say so
 	staying []string     // dependents that prevent a delete
 
-	optional bool // the delete at hand can wait until the end; see addDeleteIfFree
+	optional bool // the current delete can wait until the end; see addDeleteIfFree
 }
 
-// clear fits the plan to the successor's needs, or blocks the successor.
+// clear schedules the successor's prerequisites, or blocks the successor if they cannot be met.
 func (w *way) clear() {
 	it := w.successor
 	if s := w.subjects[it.Ref()]; s != nil && it.Order == plan.DeleteFirst && !s.IsCustom() {
@@ -111,14 +113,14 @@ func (w *way) clear() {
 	w.apply()
 }
 
-// contest is something that the successor needs and another object has.
+// contest is a conflict over a unique value, such as a name, that the successor needs and another object holds.
 type contest struct {
 	holder  *record.Record
 	what    string // for messages
-	sameKey bool   // the holder is the very object that the successor names
+	sameKey bool   // the successor identifies the same physical resource as the holder
 }
 
-// contests lists what the successor needs from other objects.
+// contests returns the successor's conflicts with objects that the plan deletes or changes.
 func (w *way) contests() (out []contest) {
 	it := w.successor
 	if it.Action != action.Create && it.Action != action.Replace && it.Action != action.Update {
@@ -146,7 +148,8 @@ func (w *way) contests() (out []contest) {
 		}
 		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // Then the template has it twice, which the service refuses.
 		if !keepsIt {
-			// To its callers, an alias of the same name is the same alias. A delete and a create would update it past its policy (S79).
+			// Callers see a Lambda alias with the same name as the same alias. Deleting and recreating it would bypass
+			// its UpdatePolicy (S79).
 			isSameObject := slices.Contains(schema.Natural, param) || w.graph.Resource(it.ID).HasUpdatePolicy()
 			out = append(out, contest{holder: r, what: param, sameKey: by.Removal && isSameObject})
 		}
@@ -154,7 +157,8 @@ func (w *way) contests() (out []contest) {
 	return out
 }
 
-// settle lets the holder give up what the successor needs. It reports false if it has blocked the successor instead.
+// settle resolves a conflict by scheduling the holder's update or delete before the successor. If that is impossible,
+// it blocks the successor and returns false.
 func (w *way) settle(c contest) bool {
 	it := w.successor
 	by := w.remover(c.holder.Ref())
@@ -206,7 +210,7 @@ func (w *way) retains(it *plan.Item) bool {
 	return state.Keeps(it.PolicyReplace) || state.Keeps(w.subjects[it.Ref()].Record.UpdateReplacePolicy)
 }
 
-// addDelete adds a version's delete, after those of its dependents.
+// addDelete schedules the early delete of a generation, after the deletes of its dependents.
 func (w *way) addDelete(ref record.Ref) {
 	if w.seen[ref] {
 		return
@@ -216,8 +220,9 @@ func (w *way) addDelete(ref record.Ref) {
 	w.first = append(w.first, ref)
 }
 
-// addDeleteIfFree is addDelete for a dependent that only waits for the deleted object. If something that stays needs the dependent, it is
-// left until the end. The CDK makes an API's deployment wait for its paths, for example, and the stage uses that deployment.
+// addDeleteIfFree is like addDelete, for a dependent that depends on the deleted object only for ordering. If a
+// remaining resource needs that dependent, its delete stays at the end. For example, the CDK makes an API deployment
+// depend on the API's paths, and the stage uses that deployment.
 func (w *way) addDeleteIfFree(ref record.Ref) {
 	before := *w // Its lists only grow, so they need no copy.
 	before.seen = maps.Clone(w.seen)
@@ -230,13 +235,15 @@ func (w *way) addDeleteIfFree(ref record.Ref) {
 	}
 }
 
-// uses reports whether a dependent does more than wait for an object. A custom resource's handler may use whatever it waits for.
+// uses reports whether a dependent uses an object's values, and does not depend on it only for ordering. A custom
+// resource is always assumed to, because its handler may use any dependency.
 func (w *way) uses(dependent *plan.Item, object *record.Record) bool {
 	s := w.subjects[dependent.Ref()]
 	return s.IsCustom() || state.IdentifiersOf(object).InDependent(value.OfMap(s.Record.Params))
 }
 
-// addDependents handles all that depends on an object which is deleted first.
+// addDependents schedules the deletes and updates of an object's dependents before its early delete. It adds the
+// dependents that prevent the delete to w.staying.
 func (w *way) addDependents(s *decide.Subject) {
 	w.addCarried(s)
 	isChild := map[record.Ref]bool{}
@@ -270,8 +277,8 @@ func (w *way) addDependents(s *decide.Subject) {
 	}
 }
 
-// deletedBefore reports whether a dependent's object is deleted before the one that it depends on.
-// Data is kept until the end where that is possible, and always if the resource may only have a new logical ID.
+// deletedBefore reports whether a dependent is deleted early along with its dependency. A dependent with data is kept
+// until the end if possible, and always if it may only have been renamed.
 func (w *way) deletedBefore(it *plan.Item, prevents, movesAway bool) bool {
 	hasData := slices.Contains(it.Needs, plan.GrantDataLoss)
 	switch {
@@ -341,7 +348,7 @@ func (w *way) apply() {
 			it.Order = plan.DeleteFirst
 			it.Also(words.MakesWay.With(successor.ID))
 		case it.Removal:
-			// It already makes way for another successor.
+			// The removal is already scheduled early for another successor.
 		case w.waitsForSuccessor(it.ID):
 			w.subjects[it.Ref()].DeleteFirstFor(it, successor.ID)
 			w.after = append(w.after, it.DependsOn...) // Its other dependencies come first, so that a failure there leaves no gap here.

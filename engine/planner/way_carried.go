@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/state"
 )
 
-// addCarried handles the objects that keep a link from being taken apart, as a NAT gateway does with its VPC's internet gateway.
-// The template need not tie them to the link at all.
+// addCarried schedules the deletes of objects that prevent a link from being detached. For example, a NAT gateway
+// prevents detaching its VPC's internet gateway, even if the template declares no dependency between them.
 func (w *way) addCarried(link *decide.Subject) {
 	carried := w.state.CarriedBy(w.env.Cloud, link.Record, w.objectOf)
 	for _, ref := range carried {
@@ -30,7 +30,8 @@ func (w *way) addCarried(link *decide.Subject) {
 	}
 }
 
-// objectOf returns what is known of a record's object, or nil if there is none. The record speaks for an object that does not change.
+// objectOf returns a record's object as the plan read it, or nil if there is none. For an unchanged resource, it uses
+// the recorded values.
 func (w *ways) objectOf(r *record.Record) *resource.Observation {
 	it := w.remover(r.Ref())
 	if it == nil || r.Refused() || it.FoundGone(r) {
@@ -42,8 +43,8 @@ func (w *ways) objectOf(r *record.Record) *resource.Observation {
 	return state.RecordedObject(r)
 }
 
-// postpone lets a replacement wait for the successor, since its new object needs the new link as the old one needed the old.
-// An order that the template asks for stays.
+// postpone schedules a replacement after the successor, because the new object needs the new link. It does nothing if
+// the two are already ordered.
 func (w *way) postpone(it *plan.Item) {
 	waiters := map[string]bool{}
 	w.markWaiters(it.ID, waiters)

@@ -11,14 +11,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteCodeThatStays names what goes on running other code than the template's after the deploy (S84).
+// noteCodeThatStays adds plan notes about resources whose code will still differ from the template after the deploy
+// (S84).
 func noteCodeThatStays(p *plan.Plan) {
 	for i := range p.Items {
 		it := &p.Items[i]
 		for _, note := range acceptedEarlier(it.ID, it.Fields) {
 			p.Note(note)
 		}
-		for _, why := range it.Why { // Nothing shows the reasons of an unchanged item.
+		for _, why := range it.Why { // Copy the warning to the plan, because unchanged items are not displayed.
 			if why.Code == words.RevisionKeepsCode {
 				p.Note(why)
 			}
@@ -26,7 +27,7 @@ func noteCodeThatStays(p *plan.Plan) {
 	}
 }
 
-// acceptedEarlier returns a note for each field whose change by hand an earlier release has let the user accept.
+// acceptedEarlier returns a note for each field whose drift the user accepted with an earlier version of Reclaim.
 func acceptedEarlier(id string, fields []diff.Field) (notes words.Messages) {
 	for _, f := range fields {
 		if f.AcceptedEarlier() {
@@ -36,8 +37,8 @@ func acceptedEarlier(id string, fields []diff.Field) (notes words.Messages) {
 	return notes
 }
 
-// noteUndoneCode says that a version has the code which the update of its function takes back. A version never changes, so its alias
-// goes on serving that code.
+// noteUndoneCode warns if a Lambda version contains the code that its function's update reverts. Versions are
+// immutable, so the version's alias continues to serve that code.
 func (m *maker) noteUndoneCode(version *plan.Item, s *decide.Subject) {
 	if version.Action != action.Noop || !s.Provider.Schema().Revision {
 		return

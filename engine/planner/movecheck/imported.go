@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// blockRenamesUndoneByImport is for a template that has both the ID which a trial gave an object, and the one which the next import has
-// given back to it. Nothing leaves that template, so no move is detected, and the users of each ID would get other data (S67).
+// blockRenamesUndoneByImport blocks a rename that a trial made and the next import reversed, if the template declares
+// both logical IDs. No resource is removed from such a template, so no move is detected, and the dependents of each ID
+// would get the wrong data (S67).
 func (in *Input) blockRenamesUndoneByImport(own ends) {
 	takesIDsAsTheyAre := in.IsImport || in.IsEarlierSource || in.NothingMoved
 	if takesIDsAsTheyAre {
@@ -49,8 +50,9 @@ func (in *Input) addressOnLastTrial(r *record.Record) (_ record.Address, found b
 	return record.Address{}, false
 }
 
-// blockTwinOnTrial blocks the new end of what looks moved, if a trial keeps the old one. Both would work side by side until the import is
-// finished, such as two consumers of a queue, and it would be too late for the move.
+// blockTwinOnTrial blocks the create in a suspected move if the old resource cannot be removed during a trial. Both
+// resources, such as two consumers of a queue, would run until the import is finished, and the move would no longer be
+// possible.
 func (in *Input) blockTwinOnTrial(own ends, match move.Match) {
 	staysForTrial := func(it *plan.Item) bool { return it.Why.Has(words.StillInCloudFormation) }
 	if !slices.ContainsFunc(own.among(match.Old...), staysForTrial) {

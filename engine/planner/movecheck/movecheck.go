@@ -1,9 +1,11 @@
-// Package movecheck marks the items of a plan that may only have moved, or whose users would leave data behind, and holds back what would
-// lose it (S67, S74). It reads nothing: all that it knows is in its [Input].
+// Package movecheck flags plan items that may be renames or moves, or whose dependents would leave data behind. It
+// holds back the changes that would lose that data (S67, S74). It uses only its [Input], and reads neither AWS nor the
+// store.
 //
-// Start with [Input.Question] in moves.go, which suggests moves and holds both their ends. starts_empty.go is about users that switch to a
-// new resource, and switched_settings.go about the switches that only single settings show. revisions.go and imported.go have the cases
-// of versions and of trials.
+// Start at [Input.Question] in moves.go, which suggests moves and holds back their removals and creates.
+// starts_empty.go handles dependents that switch to a new resource, and switched_settings.go handles switches that show
+// only in individual properties. revisions.go handles revisions, such as Lambda versions, and imported.go handles
+// trials.
 package movecheck
 
 import (
@@ -20,7 +22,7 @@ import (
 type Input struct {
 	Stack      record.StackID
 	Graph      *template.Graph
-	Items      map[string]*plan.Item // of the template's resources, by ID
+	Items      map[string]*plan.Item // the items of the template's resources, by logical ID
 	Referenced map[string]bool       // the IDs that another resource or an output refers to
 	Provider   func(typ string) (resource.Provider, bool)
 	Flags      command.Flags
@@ -36,21 +38,21 @@ type Input struct {
 	Stuck    []string                    // the IDs to which an object cannot move back
 	Withheld map[string]string           // see release.Withheld
 
-	NothingMoved    bool // the user has said so
+	NothingMoved    bool // the user passed --move none
 	IsEarlierSource bool // the template is that of an earlier deploy, as for a rollback or --as-of
 	IsRollback      bool
 	IsImport        bool
 }
 
-// maxNamed is how many objects a sentence names.
+// maxNamed is the maximum number of objects that a message lists.
 const maxNamed = 10
 
-// MoveFlag is the flag that asks for a move.
+// MoveFlag returns the --move flag that requests mv.
 func MoveFlag(moves *move.Choice, mv record.Move) string {
 	return command.Shell("--move", moves.Typed(mv).String())
 }
 
-// RollbackLine is the command that rolls a run back with its updates.
+// RollbackLine returns the command that rolls back a run, including its updates.
 func RollbackLine(flags command.Flags, run string) string {
 	return flags.Line("rollback", run, "--undo-updates")
 }
@@ -61,7 +63,7 @@ func (in *Input) address(id string) record.Address {
 
 func (in *Input) inTemplate(id string) bool { return in.Graph.Resource(id) != nil }
 
-// schemaOf is for the type of a match or a switch, which is always known.
+// schemaOf returns a type's schema. The type must be supported, as that of a match or a switch always is.
 func (in *Input) schemaOf(typ string) *resource.Schema {
 	p, _ := in.Provider(typ)
 	return p.Schema()

@@ -17,10 +17,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// ends has the items that can be one end of a move: the template's, and the removals of what it has dropped.
+// ends indexes the items that can be the source or target of a move: the template's resources, and the removals of
+// resources that it no longer declares.
 type ends map[record.Address]*plan.Item
 
-// among returns the items at some addresses. Those of other stacks have none.
+// among returns the items at the given addresses, skipping addresses in other stacks.
 func (e ends) among(addresses ...record.Address) (items []*plan.Item) {
 	for _, at := range addresses {
 		if it := e[at]; it != nil {
@@ -30,8 +31,9 @@ func (e ends) among(addresses ...record.Address) (items []*plan.Item) {
 	return items
 }
 
-// openTargets leaves out the targets of a move that get another object. One that takes its object over counts only if no other fits,
-// since the old resource would otherwise go without a question.
+// openTargets returns the targets that a move could still fill. It excludes those that take back a retained object.
+// Targets that take over an existing object are returned only if there are no others, because the old resource would
+// otherwise be removed without a warning.
 func (e ends) openTargets(targets []record.Address) []record.Address {
 	open := lists.Filter(targets, func(at record.Address) bool { return e[at] == nil || !e[at].TakesBack })
 	withoutObject := lists.Filter(open, func(at record.Address) bool { return !existsAlready(e[at]) })
@@ -51,7 +53,8 @@ func (in *Input) endsOf(items []plan.Item) ends {
 	return own
 }
 
-// Question marks what may only have moved, and holds back what would lose it (S67, S74).
+// Question flags the items that may be renames or moves, and holds back the changes that would lose their objects or
+// data (S67, S74).
 func (in *Input) Question(items []plan.Item) {
 	own := in.endsOf(items)
 	for _, match := range slices.Concat(in.Moves.Matches, in.matchesByUsers(own), in.matchesOfRevisions(items, own)) {
@@ -72,10 +75,10 @@ func (in *Input) Question(items []plan.Item) {
 	in.blockMovedAway(items)
 }
 
-// maxSuggestions limits how many of several fits one item lists.
+// maxSuggestions limits how many candidate moves one item lists.
 const maxSuggestions = 5
 
-// suggest gives each end of a match the moves that would keep the object.
+// suggest adds the suggested moves to both the removed and the new items of a match.
 func (in *Input) suggest(own ends, match move.Match) {
 	for _, it := range own.among(match.Old...) {
 		in.suggestTo(it, match, []record.Address{in.address(it.ID)}, match.New)
@@ -85,9 +88,10 @@ func (in *Input) suggest(own ends, match move.Match) {
 	}
 }
 
-// suggestTo gives an item the moves between two lists of addresses, of which one has only the item's own.
+// suggestTo adds to an item the suggested moves from olds to news. One of the two lists contains only the item's
+// address.
 func (in *Input) suggestTo(it *plan.Item, match move.Match, olds, news []record.Address) {
-	if slices.Contains(in.Stuck, it.ID) { // Its row says why that move would be refused.
+	if slices.Contains(in.Stuck, it.ID) { // The item already explains why the move is impossible.
 		return
 	}
 	var flags []string
@@ -135,7 +139,7 @@ func (in *Input) parentStays(mv record.Move) bool {
 	return len(parents) > 0 && !slices.ContainsFunc(parents, func(ref record.Ref) bool { return !in.inTemplate(ref.ID) })
 }
 
-// suggestionWords returns the sentences for the old and the new end of a move.
+// suggestionWords returns the message codes for the source item and the target item of a suggested move.
 func suggestionWords(evidence move.Evidence) (to, from words.Code) {
 	switch {
 	case evidence == move.FormerAddress:
@@ -146,7 +150,8 @@ func suggestionWords(evidence move.Evidence) (to, from words.Code) {
 	return words.MaybeRenamedTo, words.MaybeRenamedFrom
 }
 
-// flagsMakingRoom is moveFlag, after the flag of the suggested move that frees the target, if there is one.
+// flagsMakingRoom returns the --move flag for mv, preceded by the flags of any suggested moves that must free its
+// target.
 func (in *Input) flagsMakingRoom(mv record.Move) string {
 	for _, match := range in.Moves.Matches {
 		if match.Certain() && match.Old[0] == mv.To {
@@ -156,12 +161,13 @@ func (in *Input) flagsMakingRoom(mv record.Move) string {
 	return MoveFlag(in.Moves, mv)
 }
 
-// holdBothEnds keeps a deploy from putting an empty resource in the place of one that may only have moved. After that nothing would
-// look moved any more, and the next plan would offer to delete the old one.
+// holdBothEnds keeps a deploy from creating an empty resource instead of moving an existing one. After that create, the
+// move could no longer be detected, and the next plan would offer to delete the old resource.
 //
 // Within a stack, the create waits until the removal is approved, even without data, because two copies of a schedule
-// would both run (S61). Two stacks have no run in common, so both ends are blocked until the user decides. That is done
-// only if data is at stake, or if a former address or an entry under moved: says that the two resources are one.
+// would both run (S61). Different stacks deploy in separate runs, so both items are blocked until the user decides.
+// They are blocked only if data is at risk, or if a former address or a moved: entry shows that they are the same
+// resource.
 func (in *Input) holdBothEnds(own ends, match move.Match) {
 	declared := match.Evidence == move.FormerAddress || match.Entry != ""
 	startsEmpty := slices.ContainsFunc(match.New, func(at record.Address) bool { return !existsAlready(own[at]) })
@@ -197,7 +203,8 @@ func (in *Input) holdBothEnds(own ends, match move.Match) {
 	}
 }
 
-// joinGroup puts the ends of a move that have no group into one. An ID that one move frees for another ties the two moves together.
+// joinGroup puts the ungrouped, runnable items of a move into one group. If one move frees a logical ID for another,
+// that ID names the group, so that both moves share it.
 func joinGroup(items []*plan.Item) {
 	group := items[0].ID
 	if i := slices.IndexFunc(items, func(it *plan.Item) bool { return it.Status == record.Created && !it.Removal }); i >= 0 {
@@ -217,7 +224,7 @@ func aboutMove(it *plan.Item, match move.Match) words.Messages {
 	return it.Why[max(len(it.Why)-sentences, 0):]
 }
 
-// holdRetained keeps a plain yes from letting go of what may only have moved.
+// holdRetained prevents --yes alone from dropping the record of a retained resource that may have moved.
 func (in *Input) holdRetained(it *plan.Item) {
 	if schema := in.schemaOf(it.Type); schema.DataBearing {
 		needConsentToLeave(it, words.LeftUnused.With(schema.Data))
@@ -232,7 +239,8 @@ func (in *Input) deletesData(at record.Address) bool {
 	return r != nil && in.schemaOf(r.Type).DataBearing && !state.Keeps(r.DeletionPolicy)
 }
 
-// deletesAddress reports whether removing a resource would give up something that no new one gets, such as an IP address.
+// deletesAddress reports whether removing a resource would release an address that a new resource cannot get back, such
+// as an IP address.
 func (in *Input) deletesAddress(at record.Address) bool {
 	r := in.recordAt(at)
 	return r != nil && in.schemaOf(r.Type).Address != "" && !state.Keeps(r.DeletionPolicy)
@@ -248,7 +256,8 @@ func (in *Input) recordAt(at record.Address) *record.Record {
 	return nil
 }
 
-// raiseDoubts marks the removals that an entry under moved: should have kept, or that going back would take from another stack.
+// raiseDoubts flags the items affected by a moved: entry that could not be applied. When an earlier template is
+// deployed, it also flags the removal of resources that moved in from another stack.
 func (in *Input) raiseDoubts(own ends) {
 	for _, doubt := range in.Moves.Doubts {
 		for _, it := range own.among(in.address(doubt.ID)) {
@@ -278,7 +287,8 @@ func (in *Input) raiseDoubts(own ends) {
 	}
 }
 
-// recallDoubts marks the deletes that an earlier run has withheld. That run may have created the new resource, so nothing looks moved now.
+// recallDoubts flags the deletes that an earlier run withheld as possible moves. That run may have created the new
+// resource, so the move can no longer be detected.
 func (in *Input) recallDoubts(own ends) {
 	for id, run := range in.Withheld {
 		it := own[in.address(id)]
@@ -289,7 +299,8 @@ func (in *Input) recallDoubts(own ends) {
 	}
 }
 
-// hintAtMoves names the flag for a rename with an edit that nothing else points to. It does so only where data is at stake.
+// hintAtMoves suggests --move if a stateful resource is removed and exactly one unmatched resource of its type is
+// added. This catches a rename combined with an edit, which move detection misses.
 func (in *Input) hintAtMoves(items []plan.Item, own ends) {
 	unexplained := func(it *plan.Item) bool { return len(it.LooksMoved) == 0 }
 	added := map[string][]string{} // by type
@@ -328,14 +339,14 @@ func (in *Input) hintAtMoves(items []plan.Item, own ends) {
 	}
 }
 
-// awaitDecision holds back the new resources for which the plan names a move of data, until that is given or turned down. Once one
-// of them exists, no plan could name the move again, and the only command left would give the data up (S74).
+// awaitDecision holds back the targets of a suggested move of data until the user accepts or rejects the move. Once a
+// target exists, no plan could suggest the move again, and the only remaining option would abandon the data (S74).
 func (in *Input) awaitDecision(own ends, old *plan.Item, targets ...record.Address) {
 	if !in.isWorthWaitingFor(in.address(old.ID)) {
 		return
 	}
 	switch {
-	case old.Action != action.Retain: // Its delete is a loss already.
+	case old.Action != action.Retain: // A delete is already reported as data loss.
 	case old.LeavesData:
 		needLossInsteadOfYes(old)
 	default:
@@ -344,15 +355,16 @@ func (in *Input) awaitDecision(own ends, old *plan.Item, targets ...record.Addre
 	waitFor(old, lists.Filter(own.among(targets...), func(it *plan.Item) bool { return it.Action == action.Create }))
 }
 
-// isWorthWaitingFor reports whether a resource has an app's data. Log groups and the like only serve others, and a rollback cannot be
-// told what has moved.
+// isWorthWaitingFor reports whether creates should wait for a decision about moving a resource. That applies to
+// application data, but not to logs. It never applies in a rollback, which does not accept --move.
 func (in *Input) isWorthWaitingFor(at record.Address) bool {
 	r := in.recordAt(at)
 	onlyServes := slices.ContainsFunc(in.Moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Auxiliary })
 	return r != nil && in.holdsAppData(r.Type) && !onlyServes && !in.IsRollback
 }
 
-// couldBecome reports whether an update would turn a removed object with an app's data into a new resource.
+// couldBecome reports whether a removed resource with application data could be updated in place to match a new
+// resource.
 func (in *Input) couldBecome(removal, create *plan.Item) bool {
 	r := in.State.Generation(removal.Ref())
 	schema := in.schemaOf(removal.Type)
@@ -368,11 +380,11 @@ func (in *Input) couldBecome(removal, create *plan.Item) bool {
 	return value.Equal(value.OfMap(was), value.OfMap(wanted))
 }
 
-// blockMovedAway blocks the create of a resource that has gone to another stack, as the template of an old checkout would ask for.
+// blockMovedAway blocks the create of a resource that has moved to another stack, as when an old checkout is deployed.
 func (in *Input) blockMovedAway(items []plan.Item) {
 	for i := range items {
 		it := &items[i]
-		// An earlier deploy's template means that very object, so there --move none does not make it another one.
+		// An earlier deploy's template refers to the original data, so --move none does not allow an empty substitute.
 		isAnother := in.NothingMoved && (!in.IsEarlierSource || !in.holdsAppData(it.Type))
 		isNew := !it.Removal && in.State.Peek(it.ID) == nil
 		if !isNew || isAnother || len(it.LooksMoved) > 0 {

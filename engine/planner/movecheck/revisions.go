@@ -16,10 +16,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// A new logical ID asks for a new revision. But Lambda refuses a second version of an unchanged function, so there the version has only
-// been renamed, as it is along with its function. Only the plan's items tell whether the function stays unchanged (S67).
+// A new logical ID normally requests a new revision, such as a Lambda version. But Lambda refuses a second version of
+// an unchanged function, so in that case the new ID is only a rename. This check is made here because only the plan's
+// items show whether the function changes (S67).
 
-// matchesOfRevisions pairs each revision that leaves with the new one that the service would refuse in its place.
+// matchesOfRevisions matches each removed revision with a new revision that AWS would refuse as its duplicate.
 func (in *Input) matchesOfRevisions(items []plan.Item, own ends) (matches []move.Match) {
 	if in.NothingMoved || in.IsRollback {
 		return nil
@@ -37,14 +38,14 @@ func (in *Input) matchesOfRevisions(items []plan.Item, own ends) (matches []move
 	return matches
 }
 
-// newRevisions returns the first creates of the revisions that the service publishes only once for each edit.
+// newRevisions returns the items that create an unrecorded revision of a type that AWS publishes only once per edit.
 func (in *Input) newRevisions(items []plan.Item) []*plan.Item {
 	return lists.Where(items, func(it *plan.Item) bool {
 		return it.Action == action.Create && it.Status == "" && in.schemaOf(it.Type).OnePerEdit
 	})
 }
 
-// equalRevisions returns the revisions that leave the template, and that have the content which a create would publish.
+// equalRevisions returns the revisions removed from the template that have the same content as create would publish.
 func (in *Input) equalRevisions(own ends, create *plan.Item) []*record.Record {
 	return lists.Where(in.State.Records(), func(r *record.Record) bool {
 		leaves := r.Type == create.Type && r.Status == record.Created && !in.inTemplate(r.ID)
@@ -93,7 +94,8 @@ func (in *Input) isAsDeployed(r *record.Record, it *plan.Item) bool {
 	return !it.Unread && !leavesValuesAlone && !slices.ContainsFunc(it.Fields, mayDiffer)
 }
 
-// ConfirmTentative returns the tentative moves whose new revision the service would refuse, so that they keep nothing from being published.
+// ConfirmTentative returns the tentative moves that are safe to apply, because AWS would refuse to publish the new
+// revision anyway.
 func (in *Input) ConfirmTentative(items []plan.Item) []record.Move {
 	if len(in.Moves.Tentative) == 0 {
 		return nil
@@ -114,7 +116,8 @@ func (in *Input) isSameRevision(own ends, old *record.Record, create *plan.Item)
 	return in.unchangedSubject(own, old, create) != nil
 }
 
-// unchangedSubject returns the resource of which a record and a create are revisions, or nil if it has changed between the two.
+// unchangedSubject returns the record of the resource, such as a function, that both old and create are revisions of.
+// It returns nil if that resource changes between the two revisions.
 func (in *Input) unchangedSubject(own ends, old *record.Record, create *plan.Item) *record.Record {
 	// The records do not show a revision that a person or an ended trial has published since.
 	isSuperseded := create.NewestRevision != "" && create.NewestRevision != old.Physical
@@ -134,8 +137,8 @@ func (in *Input) unchangedSubject(own ends, old *record.Record, create *plan.Ite
 	return nil
 }
 
-// currentAt returns a time at which a revision had all edits of its resource. The CDK publishes one for each edit, so there that also
-// goes for the end of its import.
+// currentAt returns a time at which a revision included every edit of its resource, normally when it was created. For
+// an imported CDK revision it returns the end of the import, because the CDK publishes a revision for every edit.
 func (in *Input) currentAt(revision *record.Record) time.Time {
 	for _, run := range in.Runs {
 		if run.ID == revision.CreatedBy && run.Verb == record.VerbImport && revision.Construct != "" {
@@ -181,7 +184,8 @@ func (in *Input) wasRefusedAsSame(id string, subject *record.Record) bool {
 	return slices.ContainsFunc(in.Runs, func(run record.Execution) bool { return slices.ContainsFunc(run.Problems, isRefusal) })
 }
 
-// SubjectsOfRevision returns the IDs of those dependencies that a deployed revision is a version of.
+// SubjectsOfRevision returns the logical IDs of the resources that a deployed revision belongs to, such as a version's
+// function.
 func SubjectsOfRevision(records *state.Stack, schema *resource.Schema, it *plan.Item) []string {
 	r := records.Peek(it.ID)
 	if r == nil {

@@ -16,9 +16,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// For an app, starting empty is a loss of data, even if the old object is retained (S74).
+// This file flags dependents that switch to a new, empty resource. The app loses its data then, even if the old
+// resource is retained (S74).
 
-// matchesByUsers returns the moves that would keep the data whose users switch, where nothing else suggests one.
+// matchesByUsers suggests a move for each removed stateful resource whose dependents switch to a new one, unless a move
+// is already suggested.
 func (in *Input) matchesByUsers(own ends) (matches []move.Match) {
 	if in.NothingMoved || in.IsRollback {
 		return nil
@@ -27,7 +29,7 @@ func (in *Input) matchesByUsers(own ends) (matches []move.Match) {
 		suggested := slices.ContainsFunc(in.Moves.Matches, func(match move.Match) bool { return slices.Contains(match.Old, s.Old) })
 		news := lists.Filter(s.New, func(at record.Address) bool { return in.recordAt(at) == nil && !existsAlready(own[at]) })
 		news = slices.DeleteFunc(news, in.Moves.HasTrialOrphan)
-		goesAnyway := s.Auxiliary && in.deletesData(s.Old) // Its delete asks by name, and mostly the new one needs another name.
+		goesAnyway := s.Auxiliary && in.deletesData(s.Old) // Its delete needs approval, and the new one usually has another name.
 		isWorthKeeping := s.SurelyLeaves() && !goesAnyway && !isGone(own[s.Old])
 		if suggested || !isWorthKeeping || len(news) == 0 {
 			continue
@@ -42,12 +44,13 @@ func (in *Input) matchesByUsers(own ends) (matches []move.Match) {
 	return matches
 }
 
-// strandsData reports whether the users of a resource that leaves its template would switch to a new one, which must wait for that.
+// strandsData reports whether a resource with application data is removed while its dependents switch to a new
+// resource.
 func (in *Input) strandsData(at record.Address) bool {
 	return slices.ContainsFunc(in.Moves.Switches, func(s move.Switch) bool { return s.Old == at && s.SurelyLeaves() && !s.Auxiliary })
 }
 
-// existsAlready reports whether an item, which may be nil, gets an object that is older than this plan and has no record.
+// existsAlready reports whether an item reclaims or takes over an existing, unrecorded object. The item may be nil.
 func existsAlready(it *plan.Item) bool {
 	return it != nil && it.Status == "" && (it.Action == action.Reclaim || it.Action == action.Adopt)
 }
@@ -55,7 +58,8 @@ func existsAlready(it *plan.Item) bool {
 // isGone reports whether an item, which may be nil, only drops the record of an object that no longer exists.
 func isGone(it *plan.Item) bool { return it != nil && it.DropsOnlyRecord() }
 
-// guardData tells where users leave data behind. If the old resource leaves the template, the switch waits for consent.
+// guardData flags the items whose dependents would leave data behind. If the old resource is removed from the template,
+// the switch also needs approval.
 func (in *Input) guardData(own ends) {
 	for _, s := range in.Moves.Switches {
 		old := own[s.Old]
@@ -80,7 +84,7 @@ func (in *Input) guardData(own ends) {
 	in.guardSettings(own)
 }
 
-// guardPossibleSuccessor marks a retained resource beside a new one that may be meant to take its place.
+// guardPossibleSuccessor flags a retained resource if a new resource of its type may be intended to replace it.
 func (in *Input) guardPossibleSuccessor(own ends, s move.Switch) {
 	old := own[s.Old]
 	isRetained := old != nil && old.Action == action.Retain
@@ -93,7 +97,8 @@ func (in *Input) guardPossibleSuccessor(own ends, s move.Switch) {
 	in.awaitDecision(own, old, s.New...)
 }
 
-// guardLeaving marks the removal of a resource whose users switch, and makes them and the new resource wait for its approval.
+// guardLeaving flags the removal of a resource whose dependents switch to a new one. The dependents and the new
+// resource wait until the removal is approved.
 func (in *Input) guardLeaving(own ends, s move.Switch) {
 	old := own[s.Old]
 	data := in.schemaOf(old.Type).Data
@@ -101,7 +106,7 @@ func (in *Input) guardLeaving(own ends, s move.Switch) {
 	startsEmpty := slices.ContainsFunc(s.New, func(at record.Address) bool { return !existsAlready(own[at]) })
 	waits := startsEmpty && !s.Auxiliary && !in.IsRollback
 	switch {
-	case old.Action != action.Retain: // Its delete is a loss already.
+	case old.Action != action.Retain: // A delete is already reported as data loss.
 	case waits:
 		needConsentToLeave(old, words.StartsEmptyAs.With(successors, data))
 	case startsEmpty:
@@ -114,8 +119,8 @@ func (in *Input) guardLeaving(own ends, s move.Switch) {
 	}
 }
 
-// guardSuccessorsOfOtherStack marks the new resources to which this stack's users switch from another stack's. That stack's approvals
-// do not reach this one, so if the old resource leaves its template, the new one needs its own.
+// guardSuccessorsOfOtherStack flags the new resources that this stack's dependents use instead of a resource in another
+// stack. Approvals do not carry across stacks, so if the old resource is removed, the create needs its own approval.
 func (in *Input) guardSuccessorsOfOtherStack(own ends, s move.Switch) {
 	old := in.recordAt(s.Old)
 	for _, it := range lists.Filter(own.among(s.New...), func(it *plan.Item) bool { return it.Action == action.Create }) {
@@ -135,10 +140,10 @@ func (in *Input) guardSuccessorsOfOtherStack(own ends, s move.Switch) {
 	}
 }
 
-// usersAmong returns the items of the records that use an item's object.
+// usersAmong returns the items of the deployed resources that depend on used's object.
 func (in *Input) usersAmong(own ends, used *plan.Item) []*plan.Item {
 	users := lists.Map(in.State.Users(used.Ref()), func(ref record.Ref) record.Address { return in.address(ref.ID) })
-	if old := in.State.Generation(used.Ref()); old != nil && old.MovedIn() { // Those that it had here before are not its dependents yet.
+	if old := in.State.Generation(used.Ref()); old != nil && old.MovedIn() { // Dependencies on it are not recorded yet.
 		for _, r := range in.State.Records() {
 			if r.ID != old.ID && !slices.Contains(users, r.Address()) && state.Mentions(value.OfMap(r.Params), old) {
 				users = append(users, r.Address())
@@ -157,9 +162,10 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 	}
 }
 
-// guardSecondOne marks a create beside the retained object that the resource had before, as after the revert of its removal.
-// One with data waits if something still uses that object, or if only the end of a trial has dropped its record.
-// What a trial has added is also marked where it blocks the create, so that one command takes it all back.
+// guardSecondOne flags the create of a resource whose earlier object was retained, as when a removal is reverted. A
+// stateful create needs approval if something still uses the retained object, or if the object was retained only
+// because a trial ended. An object left by a trial is also flagged if its name blocks the create, so that one command
+// can take over all such objects.
 func (in *Input) guardSecondOne(own ends, it *plan.Item) {
 	creates := it.Action == action.Create
 	nameIsTaken := it.Action == action.Blocked && it.Reason == verdict.Foreign
@@ -193,13 +199,14 @@ func (in *Input) guardSecondOne(own ends, it *plan.Item) {
 	}
 }
 
-// addedByEndedTrial reports whether the end of a trial has retained an item's earlier object. No template has given that object up.
-// A custom resource does not count, since it cannot be taken over.
+// addedByEndedTrial reports whether an item's earlier object was retained because a trial ended, and not because a
+// template removed it. It excludes custom resources, which cannot be taken over.
 func (in *Input) addedByEndedTrial(it *plan.Item) bool {
 	return !resource.IsCustom(it.Type) && in.History.KeptByTrial(in.History.Fate(it.ID, it.Type))
 }
 
-// isStillNamed reports whether a setting names an object: as recorded, as this plan has read it, or as an ended trial has left it.
+// isStillNamed reports whether any property refers to the physical ID: in a record, in this plan's reads, or in the
+// values that an ended trial deployed.
 func (in *Input) isStillNamed(own ends, physical string) bool {
 	for r := range in.State.All {
 		if state.MentionsID(value.OfMap(r.Params), physical) {
@@ -216,7 +223,8 @@ func (in *Input) isStillNamed(own ends, physical string) bool {
 	})
 }
 
-// retainedBeside names the further objects that the stack has retained under an item's ID. Only a person knows which has the data.
+// retainedBeside lists the other objects that were retained under an item's logical ID. Only the user knows which of
+// them has the data.
 func (in *Input) retainedBeside(it *plan.Item, named string) (others []string) {
 	for _, note := range in.History.Retained() {
 		if note.Address() != in.address(it.ID) || note.Type != it.Type {
@@ -229,7 +237,8 @@ func (in *Input) retainedBeside(it *plan.Item, named string) (others []string) {
 	return others
 }
 
-// NoteEarlierObjects names the retained objects that an earlier template had, where a deploy of it does not use them.
+// NoteEarlierObjects adds a note to an --as-of plan for each stateful object that the earlier deploy used, that has
+// since been retained, and that this plan does not use.
 func (in *Input) NoteEarlierObjects(p *plan.Plan) {
 	if !in.IsEarlierSource || in.IsRollback {
 		return
@@ -242,7 +251,8 @@ func (in *Input) NoteEarlierObjects(p *plan.Plan) {
 	}
 }
 
-// wayBackTo names the object that a resource had until a run retained it, and the command that takes it back.
+// wayBackTo returns a message that identifies the object which a run retained and, if possible, the command that
+// restores it.
 func (in *Input) wayBackTo(note *record.Tombstone, id, run string) words.Message {
 	physical := in.schemaOf(note.Type).Physical(note.Key)
 	byRollback := slices.ContainsFunc(in.Runs, func(e record.Execution) bool { return e.ID == run && e.Of != "" })
@@ -260,7 +270,8 @@ func (in *Input) holdsAppData(typ string) bool {
 	return known && move.HoldsAppData(p.Schema())
 }
 
-// noteRetainedVersion marks a replacement whose users leave a retained object. The approval of the replacement covers that.
+// noteRetainedVersion flags a replacement whose dependents leave data behind in the retained object. Approving the
+// replacement also approves that.
 func (in *Input) noteRetainedVersion(it *plan.Item) {
 	if it.Action != action.Replace || !in.Referenced[it.ID] || it.OldType != "" {
 		return
@@ -269,7 +280,7 @@ func (in *Input) noteRetainedVersion(it *plan.Item) {
 	retained := state.Keeps(it.PolicyReplace) || state.Keeps(in.State.Peek(it.ID).UpdateReplacePolicy)
 	switch {
 	case !retained || !in.holdsAppData(it.Type):
-	case it.Old == "": // The version that it leaves is gone already.
+	case it.Old == "": // The old generation's object no longer exists.
 	case it.ReturnsTo > 0:
 		leaveData(it, words.UsersGoBack.With(it.Physical, schema.Data))
 	case it.Retained != "":
@@ -287,20 +298,22 @@ func (in *Input) noteRetainedVersion(it *plan.Item) {
 	}
 }
 
-// leaveData puts an item among those that lose data, although it deletes none.
+// leaveData marks an item as leaving data behind, so that the plan lists it as data loss although nothing is deleted.
 func leaveData(it *plan.Item, how words.Message) {
 	it.LeavesData = true
 	lost := it.Lost.Without(words.LeftUnused)
-	it.Lose(append(lost, how)...) // An update of the object that it returns to may lose data too.
+	it.Lose(append(lost, how)...) // Keep other losses: updating a restored object may lose data too.
 }
 
-// needConsentToLeave is leaveData for an item that a plain yes must not start.
+// needConsentToLeave calls leaveData, and makes the item require approval of data loss, so that --yes alone does not
+// run it.
 func needConsentToLeave(it *plan.Item, how words.Message) {
 	leaveData(it, how)
 	needLossInsteadOfYes(it)
 }
 
-// needLossInsteadOfYes leaves the consent to a loss as the only approval that can start an item. Beside another need, --yes alone would.
+// needLossInsteadOfYes replaces an item's required approvals with approval of data loss, keeping only GrantUnguarded.
+// If an ordinary approval remained in the list, --yes alone would start the item.
 func needLossInsteadOfYes(it *plan.Item) {
 	unguarded := slices.Contains(it.Needs, plan.GrantUnguarded)
 	it.Needs = []plan.Grant{plan.GrantDataLoss}
@@ -309,7 +322,8 @@ func needLossInsteadOfYes(it *plan.Item) {
 	}
 }
 
-// doubtOrphan keeps a take-over out of the suggested command, if it is only a guess that the item stands for a retained object.
+// doubtOrphan omits the take-over from the suggested command if the item's match with a retained object is only a
+// guess.
 func (in *Input) doubtOrphan(it *plan.Item) {
 	match, found := in.Orphans[it.ID]
 	if !found || match.Certain {

@@ -17,11 +17,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file finds the switches that only a user's single settings show: to an object that is deployed already, or by a user that keeps
-// the old object in another setting. Mostly they end a migration, and are only shown. But if a move connects the two IDs, made or
-// listed, the template probably means the old object (S74).
+// This file finds switches that show only in a dependent's individual properties: to an object that is already
+// deployed, or while another property still uses the old object. These usually complete a migration, so the plan only
+// reports them. But if a past move or a moved: entry connects the two logical IDs, the template probably means the old
+// object (S74).
 
-// guardSettings looks at each resource with data whose users change.
+// guardSettings flags or blocks the property changes that switch a dependent away from a stateful resource.
 func (in *Input) guardSettings(own ends) {
 	in.blockUnfollowedEntries(own)
 	for i := range in.State.Records() {
@@ -60,10 +61,10 @@ func (in *Input) guardSettings(own ends) {
 	in.markLeaversOfFormerStacks(own)
 }
 
-// markLeaversOfFormerStacks marks the users that switch away from a stack which has left the app, as when it was renamed. No plan of
-// that stack is made, so no other row says it.
+// markLeaversOfFormerStacks flags the dependents that switch away from a stack that is no longer in the app, as after a
+// stack rename. That stack gets no plan, so no other item reports the data left behind.
 func (in *Input) markLeaversOfFormerStacks(own ends) {
-	last := record.LastWithParameters(in.Runs) // A refused deploy has switched no user.
+	last := record.LastWithParameters(in.Runs) // This skips refused deploys, which changed nothing.
 	if last == nil || len(in.AppStacks) == 0 {
 		return
 	}
@@ -76,15 +77,15 @@ func (in *Input) markLeaversOfFormerStacks(own ends) {
 	}
 }
 
-// markSwitchOfVersion marks the users that switch between a replaced version and its successor later than the deploy which replaced it.
+// markSwitchOfVersion flags the dependents that switch to or from a generation that an earlier deploy replaced.
 func (in *Input) markSwitchOfVersion(own ends, old *record.Record) {
 	data := in.schemaOf(old.Type).Data
 	isOwn := old.Stack == in.Stack
-	isDeletedHere := isOwn && !state.Keeps(old.UpdateReplacePolicy) // That row is a loss already.
+	isDeletedHere := isOwn && !state.Keeps(old.UpdateReplacePolicy) // The delete already reports data loss.
 	if !isDeletedHere {
 		markLeavers(own, old, words.LeavesReplaced.With(old.Physical, data))
 	}
-	if isOwn || in.returnsWithLoss(old) { // The row of the version that comes back says it.
+	if isOwn || in.returnsWithLoss(old) { // The item that restores the generation reports this.
 		return
 	}
 	returns := func(f diff.Field) bool {
@@ -102,7 +103,8 @@ func (in *Input) markSwitchOfVersion(own ends, old *record.Record) {
 	}
 }
 
-// returnsWithLoss reports whether an earlier plan of this deploy goes back to a replaced version, in a row that is a loss.
+// returnsWithLoss reports whether another stack's plan in this deploy restores a replaced generation, and already
+// reports data loss for it.
 func (in *Input) returnsWithLoss(old *record.Record) bool {
 	returns := func(it *plan.Item) bool {
 		isLoss := it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss)
@@ -112,8 +114,8 @@ func (in *Input) returnsWithLoss(old *record.Record) bool {
 	return slices.ContainsFunc(in.Earlier, func(p *plan.Plan) bool { return p.Stack == old.Stack && p.Any(returns) })
 }
 
-// markStandInForOtherStack marks a new resource that a setting names in place of another stack's. It goes by the records alone, so that it
-// also works if that stack's template cannot be read.
+// markStandInForOtherStack flags a new resource that a dependent uses instead of another stack's resource. It uses only
+// records, so it works even if the other stack's template cannot be read.
 func (in *Input) markStandInForOtherStack(own ends, it *plan.Item) {
 	for other := range in.State.All {
 		if other.Stack != in.Stack && other.Type == it.Type && !it.LeavesData {
@@ -122,7 +124,8 @@ func (in *Input) markStandInForOtherStack(own ends, it *plan.Item) {
 	}
 }
 
-// markLeavers marks the users that switch away from an object which no row calls lost, unless a create stands beside it.
+// markLeavers flags the dependents that switch away from the given object. It does nothing if an item already reports
+// taking that object's place.
 func markLeavers(own ends, left *record.Record, how words.Message) {
 	var leavers []*plan.Item
 	for _, it := range own {
@@ -139,10 +142,11 @@ func markLeavers(own ends, left *record.Record, how words.Message) {
 	}
 }
 
-// markReturn marks an earlier object that is taken back or made current again, if its users leave another one for it.
+// markReturn flags an item that restores an earlier object, if dependents switch back to it and leave data behind in
+// another object.
 func (in *Input) markReturn(own ends, it *plan.Item) {
 	for other := range in.State.All {
-		isDeleted := other.Stack == in.Stack && !state.Keeps(other.DeletionPolicy) // That row is a loss already.
+		isDeleted := other.Stack == in.Stack && !state.Keeps(other.DeletionPolicy) // The delete already reports data loss.
 		isMarked := own[other.Address()] != nil && own[other.Address()].LeavesData
 		if other.Type != it.Type || isDeleted || isMarked {
 			continue
@@ -156,7 +160,7 @@ func (in *Input) markReturn(own ends, it *plan.Item) {
 	}
 }
 
-// markEmptyStandIns marks the new resources that a setting names in place of one which stays.
+// markEmptyStandIns flags each new resource that a dependent's property switches to while old stays in the template.
 func (in *Input) markEmptyStandIns(own ends, old *record.Record, users []*plan.Item) {
 	for _, user := range users {
 		for _, id := range user.DependsOn {
@@ -169,13 +173,14 @@ func (in *Input) markEmptyStandIns(own ends, old *record.Record, users []*plan.I
 	}
 }
 
-// namesObject reports whether a planned value has the object that an item creates or takes back.
+// namesObject reports whether a planned value refers to the object that an item creates or restores.
 func namesObject(v value.Value, it *plan.Item) bool {
 	return slices.Contains(plan.Awaited(v), it.ID) || state.MentionsID(v, it.Physical) || state.MentionsID(v, it.Name)
 }
 
-// blockUnfollowedEntries blocks the users that would follow an entry under moved: while their data does not. That happens in an
-// environment that has missed some releases, if the entry's source ID is in use again or its target is deployed.
+// blockUnfollowedEntries blocks the dependents that would switch to the target of an unapplied moved: entry while the
+// data stays at its source. This happens in an environment that missed some releases, if the source ID has been reused
+// or the target is already deployed.
 func (in *Input) blockUnfollowedEntries(own ends) {
 	if in.NothingMoved {
 		return
@@ -201,8 +206,8 @@ func (in *Input) blockUnfollowedEntries(own ends) {
 	}
 }
 
-// followersOf returns the users with a setting that goes from a move's source to its target. What another stack has yet to create is
-// not known here, so there any new value counts.
+// followersOf returns the dependents with a property that switches from a move's source to its target. If another stack
+// has yet to create the target, its ID is unknown, so any new value is treated as a switch.
 func (in *Input) followersOf(own ends, mv record.Move) []*plan.Item {
 	source := own[mv.From]
 	old := in.recordAt(mv.From)
@@ -220,14 +225,15 @@ func (in *Input) followersOf(own ends, mv record.Move) []*plan.Item {
 	})
 }
 
-// settingsLeaving returns the settings of a user that stop naming a record's object.
+// settingsLeaving returns the properties of a dependent that stop referring to old's object.
 func settingsLeaving(user *plan.Item, old *record.Record) []diff.Field {
 	return lists.Filter(user.Fields, func(f diff.Field) bool {
 		return f.Changes() && state.Mentions(present(f), old) && !state.Mentions(f.Desired, old)
 	})
 }
 
-// present returns what a setting is now. The read knows better than the record, as after an update that was not answered.
+// present returns a property's current value. It prefers the value read from AWS, because the record can be outdated,
+// as after an update that got no response.
 func present(f diff.Field) value.Value {
 	if f.Observed.IsNil() {
 		return f.Recorded
@@ -235,13 +241,14 @@ func present(f diff.Field) value.Value {
 	return f.Observed
 }
 
-// leaversOf returns the items with a setting that stops naming a record's object, whether or not their records say that they use it.
+// leaversOf returns the items with a property that stops referring to old's object, even without a recorded dependency.
 func (in *Input) leaversOf(own ends, old *record.Record) []*plan.Item {
 	items := own.among(lists.Map(in.Graph.Resources, func(r *template.Resource) record.Address { return in.address(r.ID) })...)
 	return lists.Filter(items, func(it *plan.Item) bool { return settingsLeaving(it, old) != nil })
 }
 
-// guardLetGo marks a retained resource that leaves its template while its users switch.
+// guardLetGo flags a retained resource that is removed from its template while its dependents switch to another
+// deployed resource.
 func (in *Input) guardLetGo(it *plan.Item, old *record.Record, users []*plan.Item) {
 	others := lists.Map(users, func(user *plan.Item) *record.Record { return in.switchedTo(user, old) })
 	others = slices.DeleteFunc(others, func(r *record.Record) bool { return r == nil })
@@ -267,7 +274,8 @@ func (in *Input) switchesToNew(r *record.Record) bool {
 	return slices.ContainsFunc(in.Moves.Switches, func(s move.Switch) bool { return s.Old == r.Address() && !s.Unsure })
 }
 
-// blockCrossing blocks the users that the revert of a swap would send to each other's object.
+// blockCrossing blocks the dependents that would end up using each other's object when a template reverts a swap of two
+// logical IDs.
 func (in *Input) blockCrossing(old *record.Record, users []*plan.Item) {
 	if in.NothingMoved || in.IsRollback || len(old.MovedFrom) == 0 {
 		return
@@ -293,7 +301,8 @@ func departureFrom(r *record.Record, at record.Address) *record.Departure {
 	return nil
 }
 
-// switchedTo returns a record of the same type, in any stack, whose object a user's setting names in place of the old one. It may be nil.
+// switchedTo returns the record, in any stack, that a dependent's property switches to from old. It returns nil if
+// there is none of the same type.
 func (in *Input) switchedTo(user *plan.Item, old *record.Record) *record.Record {
 	for _, f := range settingsLeaving(user, old) {
 		for r := range in.State.All {
@@ -305,7 +314,8 @@ func (in *Input) switchedTo(user *plan.Item, old *record.Record) *record.Record 
 	return nil
 }
 
-// withoutPolicies drops the users that only grant access, unless there are no others. Their rows have their own news.
+// withoutPolicies removes the dependents with access changes, such as IAM policies, unless no others remain. The plan
+// already reports those changes.
 func withoutPolicies(users []*plan.Item) []*plan.Item {
 	if others := lists.Filter(users, func(it *plan.Item) bool { return len(it.Access) == 0 }); len(others) > 0 {
 		return others
