@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Decide returns what to do with one resource, and why. It uses only the subject, makes no reads, and does not modify
-// the subject.
+// Decide returns what to do with one resource, and why. It uses only the subject, and makes no reads. It sets
+// s.NoLongerOurs if it leaves the object in place because the object now has another owner.
 func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)
