@@ -14,7 +14,7 @@ type Adviser struct {
 	planner   *prepare.Planner
 }
 
-// New builds on a workspace and the lower layers on it.
+// New returns an Adviser that uses the given workspace and lower layers.
 func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner) *Adviser {
 	return &Adviser{Workspace: ws, stackInfo: si, selector: sl, planner: pl}
 }

@@ -17,10 +17,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// OnEarlyAlarm continues after alarms have stopped a deploy before its first write. A new plan would lead to the same stop.
+// OnEarlyAlarm returns the commands to suggest after alarms stopped a deploy before its first write: a rollback, a deploy
+// that bypasses the alarms, or both. Planning again would only lead to the same stop.
 func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *Attempt) (advice command.Suggestions) {
 	c := at.Change
-	runs := optional.Value(a.Runs(ctx, c.Plan.Stack)) // The other way on does without them.
+	runs := optional.Value(a.Runs(ctx, c.Plan.Stack)) // Only the rollback suggestion needs the runs.
 	if suspect := record.Unwatched(runs); suspect != nil {
 		advice = a.onOwnRollback(ctx, c, stackinfo.Undoing(suspect.ID))
 	}
@@ -49,7 +50,7 @@ func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *
 	return advice
 }
 
-// invocationOfSamePlans deploys a saved plan again, with the others in its file.
+// invocationOfSamePlans returns the command that deploys a saved plan again, together with the other plans in its file.
 func (a *Adviser) invocationOfSamePlans(c *prepare.Change) command.Invocation {
 	inv := a.stackInfo.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
 	inv.Only = a.Asked.Only

@@ -14,9 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// The approvals in a suggested command, and what they give up.
+// This file adds approval flags to a suggested command, and lists the data and guards that approving would lose.
 
-// allowing is a command with the approvals that a plan needs, and with what those give up.
+// allowing returns a suggestion for inv that includes the approval flags that p needs, and lists what would be lost.
 func (a *Adviser) allowing(inv command.Invocation, p *plan.Plan) command.Suggestion {
 	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p)}
 }
@@ -38,7 +38,7 @@ func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.
 	advice.Add(stackinfo.Remarked(a.allowing(inv, &accepting), words.AcceptIfWorking, words.Some(failed, 3)))
 }
 
-// allowingParts is allowing without the approvals that reclaim.yaml gives.
+// allowingParts is like allowing for several plans, but omits the approvals that reclaim.yaml already grants.
 func (a *Adviser) allowingParts(inv command.Invocation, parts plan.Bundle) command.Suggestion {
 	open := slices.Clone(parts)
 	for i, e := range parts {
@@ -49,10 +49,11 @@ func (a *Adviser) allowingParts(inv command.Invocation, parts plan.Bundle) comma
 	return a.allowing(inv, open.Merged()).Losing(stackinfo.Losses(parts.Merged()))
 }
 
-// maxNamedRevisions is how many revisions a command names. Their IDs change with every release, so more take the fixed flag.
+// maxNamedRevisions is the most revisions that a suggested command approves by name. Above that number the command uses
+// --allow-revisions, because the IDs change with every release.
 const maxNamedRevisions = 3
 
-// approvalFlags returns the flags that a plan needs beside those of an invocation.
+// approvalFlags returns the approval flags that must be added to inv for the whole plan to run.
 func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	p = withRemakes(p)
 	given := plan.Grants{}
@@ -75,9 +76,10 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	return words.Join(" ", plan.RevisionsFlag, given.MissingFlags(p))
 }
 
-// withRemakes returns a plan that asks to replace each failed object for which it has no other remedy, as the item's explanation
-// offers. Its deploy would otherwise fail again. It asks the same for a custom resource that gets a new ID, whose old one would
-// hold up the clean-up. Whether that is worth data or a guard is left to a person.
+// withRemakes returns a copy of p that also asks for approval to replace two kinds of resources. One is a failed resource
+// that no update would fix, because the deploy would fail again. The other is a custom resource that will get a new
+// physical ID, because the old ID would block the clean-up. Replacements that lose data or bypass a guard are not added,
+// since the user must decide on those.
 func withRemakes(p *plan.Plan) *plan.Plan {
 	remaking := *p
 	remaking.Items = slices.Clone(p.Items)

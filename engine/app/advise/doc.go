@@ -1,7 +1,7 @@
-// Package advise chooses the commands to suggest after a plan or a run. It may plan a variation to learn what that would need,
-// but it saves and runs nothing.
+// Package advise chooses the commands to suggest after a plan or a run. It may plan a variation to learn which approvals
+// the variation needs, but it saves and runs nothing.
 //
-// Start at plan.go, where a prospect is a plan with the command that would run it. run.go advises after a run, once for all its stacks.
-// The other files each add one kind of suggestion. The advice looks one step ahead: a suggested command may be refused, as long as
-// that changes nothing and says how to go on.
+// Start at plan.go, where a prospect is a plan with the command that would run it. run.go advises after a run, once for
+// all its stacks. The other files each add one kind of suggestion. The advice looks one step ahead: a suggested command
+// may be refused, as long as the refusal changes nothing and says how to continue.
 package advise

@@ -19,15 +19,15 @@ func (a *Adviser) DeployAlone(ctx context.Context, id record.StackID) command.Su
 	return command.Suggestions{status.Replan.As(command.Deploy).Suggest()}
 }
 
-// WarnIfExporting corrects the advice of an inspection, which knows only CloudFormation. For example, to create a failed stack again
-// would double the resources of an export.
+// WarnIfExporting warns if a stack of this name has an unfinished export to CloudFormation. "reclaim inspect" sees only
+// CloudFormation, so its advice could be wrong: recreating a failed stack would duplicate the exported resources.
 func (a *Adviser) WarnIfExporting(ctx context.Context, name string) {
 	for _, id := range optional.Value(a.StacksNamed(ctx, name)) {
 		a.TellOfExport(ctx, id, a.Tell)
 	}
 }
 
-// TellOfExport says if a stack's export is unfinished.
+// TellOfExport passes a warning to say if the stack has an unfinished export to CloudFormation.
 func (a *Adviser) TellOfExport(ctx context.Context, id record.StackID, say func(words.Message)) {
 	runs := optional.Value(a.Runs(ctx, id)) // An inspection and a review need no store.
 	if record.CustodyOf(runs).Holder == record.Leaving {

@@ -28,7 +28,8 @@ func (p prospect) looksMoved() bool {
 	return slices.ContainsFunc(p.plans(), func(part *plan.Plan) bool { return len(part.Suggestions()) > 0 })
 }
 
-// stackMoves returns the values of --move for the stacks that seem renamed, while those moves are still open.
+// stackMoves returns the --move values for stacks that appear to have been renamed. It returns nil if the deploy has
+// begun or the user passed --move none.
 func (p prospect) stackMoves() (values []string) {
 	if p.begun || slices.Contains(p.inv.Moves, plan.MoveNone) {
 		return nil
@@ -39,7 +40,8 @@ func (p prospect) stackMoves() (values []string) {
 	return values
 }
 
-// addStackMoves suggests the plan with some stackMoves. Taken names alone could also be a mistake in a second environment.
+// addStackMoves suggests planning again with the values from stackMoves. Unless the old stack is in use, the suggestion
+// is marked "if renamed", because name conflicts could also come from a misconfigured second environment.
 func (a *Adviser) addStackMoves(advice *command.Suggestions, p prospect, moves []string) {
 	p.inv.Moves = slices.Concat(p.inv.Moves, moves)
 	p.inv.Parameters = slices.Concat(p.inv.Parameters, p.formerParameters())
@@ -53,7 +55,8 @@ func (a *Adviser) addStackMoves(advice *command.Suggestions, p prospect, moves [
 	advice.Add(line)
 }
 
-// formerParameters returns the values of --parameters without which the stacks of stackMoves would go back to their defaults.
+// formerParameters returns the --parameters values that renamed stacks had under their old names. Without those values,
+// the parameters would revert to their defaults.
 func (p prospect) formerParameters() (values []string) {
 	for i, c := range p.changes {
 		for _, r := range c.LikelyRenamings() {
@@ -69,10 +72,11 @@ func (p prospect) formerParameters() (values []string) {
 	return values
 }
 
-// maxMoveRounds limits how often a suggested move is planned, and found to suggest further ones.
+// maxMoveRounds limits how often addMoving replans, since each new plan can suggest further moves.
 const maxMoveRounds = 3
 
-// addMovingOrImporters first brings in the importers of an export that goes, since no move would let the deploy run without them.
+// addMovingOrImporters suggests commands for a plan with suspected renames. If the plan removes an exported output that
+// other stacks import, it suggests including those stacks instead, because no move would let the deploy run without them.
 func (a *Adviser) addMovingOrImporters(ctx context.Context, advice *command.Suggestions, p prospect, run command.Invocation) {
 	before := len(*advice)
 	if slices.ContainsFunc(p.changes, (*prepare.Change).EndsImportedExport) {
@@ -113,8 +117,9 @@ func (p prospect) runsWithApprovals(run command.Invocation) bool {
 	return run.Verb == command.Deploy && !isRefused && !lacksPlanFile && p.parts.Merged().CountBlocked() == 0
 }
 
-// addMoving adds the deploy that keeps what looks moved. Its approvals come from the plan that it would make (S63). Where that plan
-// cannot be made here, the command has none. There is none if a guard forbids the move.
+// addMoving suggests the deploy with --move flags for the suspected renames. It replans with the moves to learn which
+// approvals that deploy needs (S63). If replanning fails, it suggests only the plan command. It suggests nothing if a
+// guard forbids a move.
 func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p prospect) {
 	var entries []string
 	unmoved := p.parts
@@ -139,7 +144,8 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 		if p.looksMoved() {
 			continue
 		}
-		if slices.ContainsFunc(p.plans(), TearsDownInVain) || p.hasBlockedFollower() { // Its plan says what is blocked.
+		if slices.ContainsFunc(p.plans(), TearsDownInVain) || p.hasBlockedFollower() {
+			// The suggested plan will show what is blocked.
 			break
 		}
 		a.addTakingBack(ctx, advice, p)
@@ -154,8 +160,9 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 	advice.Add(planning)
 }
 
-// retainedBehindMoves names the retained data of each resource to which a move gives another object, or is "". The plan with the moves
-// has no create, and so does not mention that data.
+// retainedBehindMoves describes the retained resources that stay unused because a move assigns a different physical
+// resource to their logical ID, or returns "". The plan with the moves has no create, and so does not warn about that
+// data.
 func retainedBehindMoves(unmoved, moved plan.Bundle) string {
 	var losses []string
 	for i, e := range unmoved {
@@ -170,15 +177,16 @@ func retainedBehindMoves(unmoved, moved plan.Bundle) string {
 	return strings.Join(losses, ", ")
 }
 
-// addNothingMoved is the way on where something is in doubt, and no single move fits. The rows name the moves that the user can choose.
-// A doubt that --move none does not settle takes an edit or an approval by name, and its row says which.
+// addNothingMoved suggests deploying with --move none when a rename is suspected but no single move matches. The plan's
+// rows list the possible moves. If --move none is not enough, nothing is suggested, and the affected row says which edit
+// or approval is needed.
 func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestions, p prospect) {
 	if p.inv.Verb != command.Deploy || slices.Contains(p.inv.Moves, plan.MoveNone) {
 		return
 	}
 	naming := p.namingPairs()
 	p.inv.Moves = slices.Concat(p.inv.Moves, []string{plan.MoveNone})
-	if err := p.planAgain(ctx); err != nil { // That plan says what it needs.
+	if err := p.planAgain(ctx); err != nil { // The suggested plan will report what is missing.
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.IfNothingMoved))
 		return
 	}
@@ -194,8 +202,8 @@ func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestio
 	advice.Add(stackinfo.Remarked(way, words.IfNothingMoved))
 }
 
-// namingPairs returns the plan to which the user adds the pairs, if several renames match. No command can name those
-// pairs, because a wrong guess would give a resource the data of another.
+// namingPairs suggests a plan command to which the user must add --move OLD=NEW pairs, if the renames are ambiguous.
+// Reclaim does not choose the pairs, because a wrong guess would give one resource the data of another.
 func (p prospect) namingPairs() command.Suggestions {
 	var olds, news []string
 	for _, part := range p.plans() {
@@ -215,7 +223,8 @@ func (p prospect) namingPairs() command.Suggestions {
 	return command.Suggestions{stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.NameThePairs, listed(olds), listed(news))}
 }
 
-// hasBlockedFollower reports whether a stack that must run whole has something blocked, so that the deploy would be refused (S62).
+// hasBlockedFollower reports whether an importing stack that must be deployed completely has a blocked resource. The
+// deploy would then be refused (S62).
 func (p prospect) hasBlockedFollower() bool {
 	planSet := p.changes[0].PlanSet
 	return planSet != nil && slices.ContainsFunc(p.parts, func(e plan.Entry) bool {
@@ -223,7 +232,8 @@ func (p prospect) hasBlockedFollower() bool {
 	})
 }
 
-// addHintedMoves offers the plan that keeps the data of what may have been renamed and edited. Only the user knows.
+// addHintedMoves suggests planning with --move for resources that may have been both renamed and edited, which would keep
+// their data. Only the user knows whether they were renamed.
 func (a *Adviser) addHintedMoves(advice *command.Suggestions, p prospect) {
 	values := HintedMoves(p.parts)
 	isOpen := p.inv.Verb == command.Deploy && !slices.Contains(p.inv.Moves, plan.MoveNone)
@@ -233,7 +243,7 @@ func (a *Adviser) addHintedMoves(advice *command.Suggestions, p prospect) {
 	}
 }
 
-// HintedMoves returns the values of --move for what may have been renamed and edited.
+// HintedMoves returns the --move values for resources that may have been both renamed and edited.
 func HintedMoves(parts plan.Bundle) (values []string) {
 	for _, e := range parts {
 		isOpen := func(it *plan.Item) bool { return it.MayBecome != "" && e.Plan.Item(it.MayBecome, 0) != nil }
@@ -245,7 +255,7 @@ func HintedMoves(parts plan.Bundle) (values []string) {
 	return values
 }
 
-// forbidsAMove reports whether a guard blocks one end of a plan's moves.
+// forbidsAMove reports whether a guard blocks the source or the destination of one of the plan's moves.
 func forbidsAMove(p *plan.Plan) bool {
 	return p.Any(func(it *plan.Item) bool {
 		at := record.Address{Stack: p.Stack.Name, ID: it.ID}
@@ -253,7 +263,8 @@ func forbidsAMove(p *plan.Plan) bool {
 	})
 }
 
-// planAgain replaces the parts by those of new plans with the invocation's moves, and with takesBack. It saves nothing.
+// planAgain replans every change with the invocation's moves and the take-overs in p.takesBack, and replaces p.parts with
+// the results. The new plans are not saved.
 func (p *prospect) planAgain(ctx context.Context) error {
 	parts := slices.Clone(p.parts)
 	var earlier plan.Earlier
@@ -276,10 +287,10 @@ func (p *prospect) planAgain(ctx context.Context) error {
 
 var errSavedPlan = errors.New("moves cannot be added to a saved plan")
 
-// maxNamedMoves is how many moves a suggested command spells out. For more it has --move detected.
+// maxNamedMoves is the most moves that a suggested command lists. Above that number it uses --move detected.
 const maxNamedMoves = 5
 
-// moveValues returns the values of --move that keep what certainly looks moved in some plans.
+// moveValues returns the --move values for the unambiguous renames that the plans have detected.
 func moveValues(plans ...*plan.Plan) []string {
 	alike, guessed := certainMoves(plans)
 	if len(alike) > maxNamedMoves {
@@ -288,13 +299,13 @@ func moveValues(plans ...*plan.Plan) []string {
 	return spellMoves(slices.Concat(alike, guessed), plans)
 }
 
-// movedEntries is moveValues for moved: in reclaim.yaml, which has to list every pair.
+// movedEntries returns the same moves as moveValues, as entries for "moved:" in reclaim.yaml, which must list every pair.
 func movedEntries(plans []*plan.Plan) []string {
 	alike, guessed := certainMoves(plans)
 	return spellMoves(slices.Concat(alike, guessed), plans)
 }
 
-// certainMoves returns the suggested moves whose ends match only each other, as a user would type them.
+// certainMoves returns the suggested moves whose source and destination match only each other, as a user would type them.
 func certainMoves(plans []*plan.Plan) (alike, guessed []record.Move) {
 	named := map[record.Move]bool{}
 	for _, p := range plans {
@@ -324,7 +335,7 @@ func spellMoves(moves []record.Move, plans []*plan.Plan) (values []string) {
 	return values
 }
 
-// partsOfRenames returns the suggested moves that need no flag, because the move of their construct takes them along.
+// partsOfRenames returns the suggested moves that need no flag, because the move of their CDK construct includes them.
 func partsOfRenames(p *plan.Plan) map[record.Move]bool {
 	table := p.Names()
 	ofConstructs := lists.Filter(p.Suggestions(), func(s plan.Suggestion) bool {
@@ -346,7 +357,8 @@ func partsOfRenames(p *plan.Plan) map[record.Move]bool {
 	return parts
 }
 
-// WithLastingSuggestions returns a plan without the suggestions that a run with these grants is about to overtake.
+// WithLastingSuggestions returns p without the suggested moves that a run with these grants would make obsolete by
+// creating the new resource.
 func WithLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
 	if len(p.Suggestions()) == 0 {
 		return p
@@ -363,12 +375,13 @@ func WithLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
 	return withoutSuggestions(p, overtaken)
 }
 
-// withoutAnswered returns a plan without the suggestions that the user has turned down, by allowing the removal by name.
+// withoutAnswered returns p without the suggested moves that the user has rejected by approving the removal by name.
 func withoutAnswered(p *plan.Plan, given plan.Grants) *plan.Plan {
 	return withoutSuggestionsOf(p, func(it *plan.Item) bool { return IsTurnedDown(it, given) })
 }
 
-// withoutSuggestionsOf drops the suggestions of some items, at both their ends.
+// withoutSuggestionsOf returns p without the suggested moves of the matching items. Each move is removed from both its
+// source item and its destination item.
 func withoutSuggestionsOf(p *plan.Plan, fits func(*plan.Item) bool) *plan.Plan {
 	dropped := map[record.Move]bool{}
 	for _, it := range lists.Where(p.Items, fits) {
@@ -379,7 +392,8 @@ func withoutSuggestionsOf(p *plan.Plan, fits func(*plan.Item) bool) *plan.Plan {
 	return withoutSuggestions(p, dropped)
 }
 
-// IsTurnedDown reports whether an approval names a removal, which answers the doubt that its resource may only have moved.
+// IsTurnedDown reports whether the user has approved an item's removal by name, which confirms that the resource was not
+// renamed.
 func IsTurnedDown(it *plan.Item, given plan.Grants) bool {
 	isNamed := given.Has(it.ID, plan.GrantDelete) || given.Has(it.ID, plan.GrantDataLoss)
 	return it.Removal && it.CanRun() && isNamed
@@ -397,8 +411,9 @@ func withoutSuggestions(p *plan.Plan, dropped map[record.Move]bool) *plan.Plan {
 	return kept
 }
 
-// MissingFlags returns the flags to name for the rest of a plan. While the user has not allowed the delete of what looks moved, those
-// are the moves alone, since only their plan knows the other approvals. No flag moves what a guard keeps.
+// MissingFlags returns the flags that the user must add to run the rest of a plan. If an unapproved delete looks like a
+// rename, it returns only the --move flags, because the other approvals depend on the plan with those moves. It suggests
+// no move for a resource whose removal a guard forbids.
 func MissingFlags(given plan.Grants, p *plan.Plan) string {
 	open := withoutSuggestionsOf(withoutAnswered(p, given), func(it *plan.Item) bool { return it.Removal && it.Forbidden() })
 	if !open.Any(func(it *plan.Item) bool { return it.Removal && len(it.LooksMoved) > 0 }) {

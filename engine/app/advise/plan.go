@@ -24,17 +24,18 @@ type prospect struct {
 	inv     command.Invocation
 	changes []*prepare.Change
 	parts   plan.Bundle
-	begun   bool // a part of it has run since it was planned
+	begun   bool // part of the plans has already run
 
-	heldUp    map[*prepare.Change]bool              // those that a blocked stack keeps from getting their turn
-	takesBack map[*prepare.Change]map[string]string // the retained objects that it is to take over, by logical ID
+	heldUp    map[*prepare.Change]bool              // changes that cannot start, because another stack is blocked
+	takesBack map[*prepare.Change]map[string]string // the retained resources to take over, by logical ID
 }
 
 func prospectOf(inv command.Invocation, c *prepare.Change, part *plan.Plan) prospect {
 	return prospect{inv: inv, changes: []*prepare.Change{c}, parts: plan.Bundle{{Plan: part}}}
 }
 
-// prospectOfPlanSet leaves out what the stacks' runs have done so far. reached is as in an aftermath, and nil before any run.
+// prospectOfPlanSet builds the prospect for a plan set, without the work that its runs have finished. reached is
+// Aftermath.Reached, or nil if nothing has run yet.
 func (a *Adviser) prospectOfPlanSet(r *prepare.PlanSet, reached []*prepare.Step) prospect {
 	p := prospect{inv: a.planner.InvocationOfPlanSet(r), parts: r.Selected()}
 	p.heldUp = a.heldUpByBlock(r, p.parts, reached)
@@ -47,8 +48,8 @@ func (a *Adviser) prospectOfPlanSet(r *prepare.PlanSet, reached []*prepare.Step)
 	return p
 }
 
-// heldUpByBlock returns the changes that a run did not reach, or would not, because it meets a blocked stack first. That stops all
-// further stacks, also those that need nothing from it.
+// heldUpByBlock returns the changes that did not start, or would not, because an earlier stack is blocked. A blocked
+// stack stops all later stacks, even those that do not depend on it.
 func (a *Adviser) heldUpByBlock(r *prepare.PlanSet, parts plan.Bundle, reached []*prepare.Step) map[*prepare.Change]bool {
 	heldUp := map[*prepare.Change]bool{}
 	steps := r.Planned()
@@ -75,7 +76,7 @@ func (a *Adviser) heldUpByBlock(r *prepare.PlanSet, parts plan.Bundle, reached [
 func (a *Adviser) OnPlan(ctx context.Context, c *prepare.Change, file string) command.Advice {
 	part, err := c.Plan.Select(nil)
 	if err != nil {
-		part = c.Plan // it is already a part
+		part = c.Plan // The plan is already a subset.
 	}
 	fresh := a.stackInfo.InvocationOf(c.Plan)
 	if c.Asked.Verb != "" {
@@ -103,7 +104,7 @@ func (a *Adviser) onPlanSet(ctx context.Context, r *prepare.PlanSet, file string
 	if r.Err() != nil {
 		return a.preparations(ctx, p)
 	}
-	if r.LacksApproval.Load() && !p.begun { // A saved plan still holds, and a new one would not be the reviewed one.
+	if r.LacksApproval.Load() && !p.begun { // Reuse the saved plan, which is still valid and has been reviewed.
 		file = r.Selection.File
 	}
 	run := p.inv
@@ -118,21 +119,22 @@ func (a *Adviser) onPlanSet(ctx context.Context, r *prepare.PlanSet, file string
 	return a.onProspect(ctx, p, run)
 }
 
-// suggestedPlanFile is for stacks that deploy only saved plans, where the user has named no file.
+// suggestedPlanFile is the file name to suggest if a stack deploys only saved plans and the user has not named a file.
 const suggestedPlanFile = "reclaim.plan"
 
-// onProspect orders the commands for a prospect. run carries out its very plans, which may be saved; a way that needs new ones is p.inv.
+// onProspect returns the commands to suggest for a prospect, in order. run is the command that applies the existing
+// plans, which may be saved plans. Suggestions that need new plans are based on p.inv.
 func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invocation) command.Suggestions {
 	if a.StoreAwaitsUpgrade() { // Every run would be refused, and no script should upgrade a team's store by following advice.
 		return nil
 	}
-	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other would be refused.
-		if p.inv.Verb == command.Deploy { // A recovery goes on with what the other run was asked for.
+	if unlocking := a.unlockCommands(ctx, p); len(unlocking) > 0 { // Any other command would be refused.
+		if p.inv.Verb == command.Deploy { // Recovery continues the other run's request, so also suggest the user's own plan.
 			unlocking = append(unlocking, stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.OwnAfterLock))
 		}
 		return unlocking
 	}
-	if prepare.WereDeployed(p.changes) { // Its approvals would warn of a loss that has happened.
+	if prepare.WereDeployed(p.changes) { // The old plan's approvals would warn of a loss that has already happened.
 		p.inv.Once = command.Once{}
 		return command.Suggestions{stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.PlanWasDeployed)}
 	}
@@ -142,17 +144,18 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	}
 	advice := a.preparations(ctx, p)
 	a.addTrialParameters(&advice, p)
-	if moves := p.stackMoves(); len(moves) > 0 { // Once the new stack has its own resources, it is too late for that.
+	if moves := p.stackMoves(); len(moves) > 0 {
+		// Suggest only the move, which is impossible once the new stack has its own resources.
 		a.addStackMoves(&advice, p, moves)
 		return advice
 	}
-	if p.begun && p.looksMoved() { // The run may have overtaken a suggestion.
+	if p.begun && p.looksMoved() { // The run may have made a suggested move obsolete.
 		if err := p.planAgain(ctx); err != nil {
 			advice.Add(p.inv.As(command.Plan).Suggest())
 			return advice
 		}
 	}
-	if p.looksMoved() { // The missing approvals would delete it (S67).
+	if p.looksMoved() { // Suggesting the missing approvals would delete a renamed resource (S67).
 		a.addMovingOrImporters(ctx, &advice, p, run)
 		return advice
 	}
@@ -173,12 +176,12 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
-	isStuck := len(advice) == 0 && p.isStuck() // A preparation may lift the block.
+	isStuck := len(advice) == 0 && p.isStuck() // A command suggested above may remove the block.
 	getsFurther := hasWork && !a.getsNowhere(run, merged) && !isStuck
 	if getsFurther {
 		a.addReaders(ctx, &advice, p)
 	}
-	if getsFurther || merged.Any(isBlockedByTrial) { // A trial allows the move for which the new resource waits.
+	if getsFurther || merged.Any(isBlockedByTrial) { // A trial allows moves, and a move may unblock the new resource.
 		a.addHintedMoves(&advice, p)
 	}
 	switch {
@@ -195,20 +198,22 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if len(advice) == 0 {
 		a.addStacksBehind(ctx, &advice, p)
 	}
-	if len(p.parts) == 1 { // One stack cannot go back without those that it takes along.
+	if len(p.parts) == 1 { // --as-of deploys one stack, so it cannot replace a rollback of several.
 		advice.Add(a.onRecreating(ctx, p.parts[0].Plan)...)
 	}
 	if len(advice) == 0 {
 		a.addFinishingTrials(ctx, &advice, p)
 	}
 	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
-	if stoppedAtBlock && len(advice) == 0 { // The same deploy would stop there again, and lifting the block changes the plan.
+	if stoppedAtBlock && len(advice) == 0 {
+		// The same deploy would stop at the same block, and removing the block changes the plan.
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterUnblocking, Blockers(merged)))
 	}
 	return advice
 }
 
-// needsPerson reports whether an item removes what may only have moved, so that no command may approve it without saying so.
+// needsPerson reports whether an item removes a resource that may only have been renamed. A suggested command must not
+// approve such a removal without a warning.
 func needsPerson(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }
 
 // Blockers names the blocked resources of a plan. It prefers those that do not merely wait for another.
@@ -222,14 +227,15 @@ func Blockers(p *plan.Plan) string {
 	return workspace.ShortList(slices.Compact(lists.Map(causes, func(it *plan.Item) string { return table.Typed(it.ID) })))
 }
 
-// addUndoingUpdates adds the rollback that goes further than one which only removes. It has a plan of its own, which may need other
-// approvals, or be blocked.
+// addUndoingUpdates suggests repeating a delete-only rollback with --undo-updates. It previews that rollback, whose plan
+// may need other approvals or be blocked.
 func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggestions, inv command.Invocation, p prospect) {
 	inv.UndoUpdates = true
 	c, part := p.changes[0], p.parts[0].Plan
 	if c.Stack != nil && len(inv.Only) == 0 {
 		further, err := a.planner.PreviewRollback(ctx, c, part.RolledBackRun, true)
-		if err == nil && !further.LeavesUpdates { // After an error, the command itself says what it lacks, such as a secret.
+		if err == nil && !further.LeavesUpdates {
+			// If the preview fails, the suggested command will report what is missing, such as a secret.
 			advice.Add(a.onProspect(ctx, prospectOf(inv, &prepare.Change{}, further), inv)...)
 			return
 		}
@@ -237,14 +243,15 @@ func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggest
 	advice.Add(a.allowing(inv, part))
 }
 
-// unlockCommands deal with the locks that the plans have met.
+// unlockCommands returns a command for each planned stack that another process has locked. The command watches or
+// recovers the run that holds the lock.
 func (a *Adviser) unlockCommands(ctx context.Context, p prospect) (lines command.Suggestions) {
 	for _, part := range p.plans() {
-		if !part.Locked { // A read after the plan was saved would copy the whole store again.
+		if !part.Locked { // Skip the read: after the plan was saved, it would copy the whole store again.
 			continue
 		}
 		lock := optional.Value(a.Lock(ctx, part.Stack))
-		// Our own runs of other stacks will have ended by then.
+		// Ignore this process's own locks, which are released before the user can run a command.
 		if lock != nil && lock.Owner != a.Owner() {
 			lines = append(lines, a.AfterLock(ctx, lock))
 		}
@@ -252,7 +259,8 @@ func (a *Adviser) unlockCommands(ctx context.Context, p prospect) (lines command
 	return lines
 }
 
-// preparations are the commands without which a plan cannot run whole.
+// preparations returns the commands that must run before the plans can be applied completely: "reclaim recover" and "cdk
+// bootstrap".
 func (a *Adviser) preparations(ctx context.Context, p prospect) (lines command.Suggestions) {
 	for i, c := range p.changes {
 		part := p.parts[i].Plan
@@ -266,8 +274,8 @@ func (a *Adviser) preparations(ctx context.Context, p prospect) (lines command.S
 	return lines
 }
 
-// needsRecovery reports whether a recovery can unblock a plan. An item is also uncertain if several objects have its tags, but a
-// recovery settles only what this store has begun.
+// needsRecovery reports whether "reclaim recover" can unblock a plan. That is not true of every uncertain item: an item
+// is also uncertain if several resources carry its tags, but recovery resolves only operations that this store started.
 func (a *Adviser) needsRecovery(ctx context.Context, p *plan.Plan) bool {
 	uncertain := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked && it.Reason == verdict.Uncertain })
 	if len(uncertain) == 0 {
@@ -283,7 +291,7 @@ func (a *Adviser) needsRecovery(ctx context.Context, p *plan.Plan) bool {
 	return hasBegunOne || err != nil // The recovery reports an unreadable store.
 }
 
-// getsNowhere reports whether a command would send nothing, even with all approvals, because of what is blocked.
+// getsNowhere reports whether blocked resources would keep a command from changing anything, even with every approval.
 func (a *Adviser) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	if p.CountBlocked() == 0 {
 		return false
@@ -294,7 +302,8 @@ func (a *Adviser) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 	return whole || (mayStall && AllWaitsForBlocked(p))
 }
 
-// isStuck reports whether what is blocked in one stack keeps all else from starting, whatever is approved, or makes a start harmful.
+// isStuck reports whether a blocked resource makes running the prospect pointless or harmful: either no change could
+// start, whatever is approved, or the deploy would delete a resource and then stop.
 func (p prospect) isStuck() bool {
 	if p.inv.Verb == command.Deploy && (p.allChangesWait() || slices.ContainsFunc(p.plans(), TearsDownInVain)) {
 		return true
@@ -304,13 +313,15 @@ func (p prospect) isStuck() bool {
 	}
 	first := p.parts[0].Plan
 	mayBePassed := p.changes[0].MayBePassed(first)
-	if first.Verb == plan.VerbRollback && AllWaitsForBlocked(first) && !mayBePassed { // The stacks that it takes along wait for it.
+	if first.Verb == plan.VerbRollback && AllWaitsForBlocked(first) && !mayBePassed {
+		// The other stacks of the rollback wait for the first.
 		return true
 	}
 	return !p.begun && slices.ContainsFunc(p.changes, (*prepare.Change).HasBlockedImporter)
 }
 
-// TearsDownInVain reports whether a plan that cannot get through deletes something first. Other deletes would wait (S60).
+// TearsDownInVain reports whether a plan has both a blocked change and a delete-first replacement. The deploy would
+// delete a resource although it cannot finish. Other deletes are safe, because they wait (S60).
 func TearsDownInVain(p *plan.Plan) bool {
 	return p.Any(prepare.IsBlockedChange) && p.Any(func(it *plan.Item) bool { return it.Action == action.Replace && it.Order == plan.DeleteFirst })
 }
@@ -329,18 +340,20 @@ func (p prospect) allChangesWait() bool {
 	return slices.ContainsFunc(p.plans(), (*plan.Plan).HasChanges)
 }
 
-// AllWaitsForBlocked reports whether no approval would let a step start.
+// AllWaitsForBlocked reports whether a plan has blocked resources and no step could start, even with every approval.
 func AllWaitsForBlocked(p *plan.Plan) bool {
 	approved := func(*plan.Item) bool { return true }
 	return p.CountBlocked() > 0 && len(p.Approve(approved, plan.NoneChosen).Ready) == 0
 }
 
-// addTakingBack offers to take over the retained objects that creates would stand beside, since that keeps their data.
-// Its approvals come from the plan that it would make (S63), or, where that cannot be made, from the rest of the plan at hand.
+// addTakingBack suggests taking over retained resources instead of creating new ones, because a take-over keeps their
+// data. It replans to learn which approvals the command needs (S63). If replanning fails, the approvals come from the
+// other items of the current plan.
 func (a *Adviser) addTakingBack(ctx context.Context, advice *command.Suggestions, p prospect) {
 	var taken []string
 	p.takesBack = map[*prepare.Change]map[string]string{}
-	// A take-over can bring more to light: a function is not decided while the name of the policy that it depends on is taken.
+	// Repeat, because one take-over can reveal another. For example, a function cannot be planned while a policy that it
+	// depends on has a name conflict.
 	for {
 		more := p.takeBackMore()
 		if len(more) == 0 {
@@ -361,7 +374,8 @@ func (a *Adviser) addTakingBack(ctx context.Context, advice *command.Suggestions
 	}
 }
 
-// takeBackMore adds a take-over for each item that stands beside a retained object and has none yet. It returns those objects.
+// takeBackMore adds a --take-over value for each item that has a retained resource and no take-over yet. It returns the
+// physical IDs that it added.
 func (p *prospect) takeBackMore() (added []string) {
 	for i, e := range p.parts {
 		objects := map[string]string{}
@@ -378,8 +392,8 @@ func (p *prospect) takeBackMore() (added []string) {
 	return added
 }
 
-// unsayLeaving drops an item's warning that it leaves retained objects which are taken over. It is still there if no new plan
-// could be made, as for a saved one.
+// unsayLeaving removes an item's warnings about abandoning the retained resources in taken. The warnings are still
+// present if replanning was impossible, as for a saved plan.
 func unsayLeaving(it *plan.Item, taken []string) {
 	it.Lost = lists.Filter(it.Lost, func(f words.Message) bool {
 		return f.Code != words.LeavesRetained || !slices.Contains(taken, f.Args[0])
@@ -387,7 +401,8 @@ func unsayLeaving(it *plan.Item, taken []string) {
 	it.LeavesData = it.LeavesData && len(it.Lost) > 0
 }
 
-// newWay is a command that needs another plan than the one at hand. Whoever has asked for a plan file gets a new file first.
+// newWay returns the command to suggest when the current plan cannot be reused. If the user asked for a plan file, the
+// command writes a new one.
 func (a *Adviser) newWay(inv command.Invocation, p *plan.Plan) command.Suggestion {
 	if inv.Out != "" {
 		return inv.As(command.Plan).Suggest()
@@ -395,7 +410,8 @@ func (a *Adviser) newWay(inv command.Invocation, p *plan.Plan) command.Suggestio
 	return a.allowing(inv, p)
 }
 
-// onRecreating suggests a deploy of a rollback's target. It is empty unless only such a deploy gets further than the rollback.
+// onRecreating suggests "deploy --as-of" for a rollback that is blocked because it would have to recreate a resource. It
+// returns nil for any other plan.
 func (a *Adviser) onRecreating(ctx context.Context, p *plan.Plan) command.Suggestions {
 	if !stackinfo.NeedsDeployAsOf(p) {
 		return nil
@@ -403,15 +419,16 @@ func (a *Adviser) onRecreating(ctx context.Context, p *plan.Plan) command.Sugges
 	var r prepare.Request
 	r.AsOf = p.Basis.AsOf
 	c, err := a.planner.MakeAsOf(ctx, r)
-	if prepare.LacksValue(err) || words.IsRefusal(err) { // It cannot go back without other stacks.
+	if prepare.LacksValue(err) || words.IsRefusal(err) { // The stack cannot be restored without other stacks.
 		return nil
 	}
-	if err != nil { // The command itself says what it lacks, such as a secret.
+	if err != nil { // The suggested command will report what is missing, such as a secret.
 		return command.Suggestions{command.Words("deploy", "--as-of", r.AsOf)}
 	}
-	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // The flags of a rollback do not fit a deploy.
+	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // A rollback's flags do not apply to a deploy.
 	isBackAlready := !c.Plan.HasChanges() && c.Plan.CountBlocked() == 0
-	if isBackAlready || c.OnlySaved { // The plan shows that another way has led there since, or is the one to deploy.
+	if isBackAlready || c.OnlySaved {
+		// Suggest a plan: it shows that the stack is already restored, or becomes the saved plan to deploy.
 		return command.Suggestions{inv.As(command.Plan).Suggest()}
 	}
 	return a.onProspect(ctx, prospectOf(inv, c, c.Plan), inv)

@@ -18,8 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// onFailedRelease offers the rollback of a release of several stacks, if an attempt, which may be nil, has failed before its release
-// was live. The command approves no delete but those of revisions, which is enough to restore the earlier code.
+// onFailedRelease suggests "rollback --release" if a deploy of several stacks failed before the release was live. at may
+// be nil. The command approves only the deletes of revisions, which is enough to restore the earlier code.
 func (a *Adviser) onFailedRelease(ctx context.Context, at *Attempt) command.Suggestions {
 	if at == nil || at.ending.Plan.Verb != plan.VerbDeploy {
 		return nil
@@ -39,8 +39,8 @@ func (a *Adviser) onFailedRelease(ctx context.Context, at *Attempt) command.Sugg
 	return command.Suggestions{suggestion}
 }
 
-// releaseRollback returns the command that rolls back the release of a run in a change's stack, and its merged plans. The command is
-// nil if the release had one stack, or if the rollback would be refused, blocked or empty.
+// releaseRollback returns the command that rolls back the release that run belongs to, and the merged plans of that
+// rollback. The command is nil if the release had one stack, or if the rollback would be refused, blocked or empty.
 func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run string) (*command.Invocation, *plan.Plan) {
 	offered := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (string, error) {
 		return release.RunToOffer(v, c.Plan.Stack, run), nil
@@ -57,7 +57,7 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 	switch {
 	case words.IsRefusal(err):
 		return nil, nil
-	case err != nil: // The command itself says what it lacks, such as a secret.
+	case err != nil: // The suggested command will report what is missing, such as a secret.
 		return &back, &plan.Plan{}
 	}
 	merged := r.Selected().Merged()
@@ -67,10 +67,12 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 	return &back, merged
 }
 
-// addRestOfRelease offers the rollback of a failed release, if other stacks still have that release after the rollback of one stack.
-// If there is none to offer, it names those stacks, or the app would seem to be restored. c is the change that led to the rollback.
+// addRestOfRelease suggests rolling back the whole release, if one stack was rolled back and others still run the failed
+// release. If that rollback is impossible, it lists those stacks, so that the user does not assume that the app is
+// restored. c is the change that led to the rollback.
 func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change, rollback *plan.Plan) (added bool) {
-	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) { // the rollback counts even if this read fails
+	// A failed read only omits advice.
+	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) {
 		return release.StillStanding(v, rollback), nil
 	}))
 	standing = slices.DeleteFunc(standing, func(run record.Execution) bool { return run.Stack == rollback.Stack || c.PlanSet.Undoes(run) })
@@ -87,7 +89,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 	return true
 }
 
-// isAllBack reports whether no stack of a rollback has work left, once some have finished. The plan set may be nil.
+// isAllBack reports whether every stack that a rollback changes is among the finished attempts. r may be nil.
 func isAllBack(r *prepare.PlanSet, finished []*Attempt) bool {
 	return r == nil || !slices.ContainsFunc(r.Planned(), func(s *prepare.Step) bool {
 		isBack := slices.ContainsFunc(finished, func(at *Attempt) bool { return at.Part.Stack == s.PlannedStack() })
@@ -95,10 +97,12 @@ func isAllBack(r *prepare.PlanSet, finished []*Attempt) bool {
 	})
 }
 
-// addImportersOfRenewed leads on if going back has given an export a third value, as it does for a table's stream. A rollback returns
-// an importer to the value that it had, and only a deploy asks again.
+// addImportersOfRenewed suggests replanning the importing stacks if a rollback gave an exported output a new value
+// instead of its earlier one, as happens with a table's stream ARN. A rollback restores an importer's stored value; only
+// a deploy looks the value up again.
 func (a *Adviser) addImportersOfRenewed(ctx context.Context, advice *command.Suggestions, c *prepare.Change) {
-	lines := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (lines command.Suggestions, _ error) { // the rollback counts even if this read fails
+	// A failed read only omits advice.
+	lines := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (lines command.Suggestions, _ error) {
 		importers, err := planner.ImportersBehind(v, c.Plan.Stack)
 		for _, importer := range append(importers, c.Plan.Stack) {
 			runs := optional.Value(v.Executions(importer))

@@ -10,9 +10,10 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// The advice on an earlier run that did not get through, from what the store has of it.
+// This file suggests how to resume an earlier, unfinished run, based on what the store has recorded.
 
-// addResumption continues after a run without a plan: with that run, with the one that it interrupted, or as the stack's status says.
+// addResumption adds suggestions after a run that had no plan. It suggests resuming an unfinished import, or the
+// interrupted run whose lock was taken. After a recovery, it falls back to the suggestions of the stack's status.
 func (a *Adviser) addResumption(ctx context.Context, advice *command.Suggestions, e deploy.Ending) {
 	stack := e.Run.Stack.String()
 	waitsForOther := len(*advice) > 0 && e.Renew == ""
@@ -31,9 +32,11 @@ func (a *Adviser) addResumption(ctx context.Context, advice *command.Suggestions
 	advice.Add(rest...)
 }
 
-// onDeadRun resumes a run. That command shows its plan, and advises if it cannot get further.
+// onDeadRun suggests the command that resumes a run whose process died. It makes no plan, because that command shows its
+// own plan and advice.
 func (a *Adviser) onDeadRun(ctx context.Context, dead *record.Execution) command.Suggestions {
-	advice := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (resuming command.Suggestions, _ error) { // the recovery counts even if this read fails
+	// A failed read only omits advice.
+	advice := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (resuming command.Suggestions, _ error) {
 		if resume := a.stackInfo.Resumption(v, dead, dead.Stack.String()); resume != nil {
 			resuming.Add(*resume)
 		}
@@ -42,7 +45,7 @@ func (a *Adviser) onDeadRun(ctx context.Context, dead *record.Execution) command
 	return advice
 }
 
-// recoveriesOfSame take the other locks of a dead run's process, which has worked on several stacks of an app.
+// recoveriesOfSame suggests recovering the other stacks that a dead run's process had locked.
 func (a *Adviser) recoveriesOfSame(ctx context.Context, dead *record.Execution) (lines command.Suggestions) {
 	locks := optional.Value(a.Locks(ctx, ""))
 	for _, lock := range locks {

@@ -18,10 +18,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// The command that goes on with a plan which has run in part.
+// This file suggests how to continue a plan that has partly run.
 
-// addRetry repeats a deploy or destroy without the flags whose work is done. A deploy is planned first if it lacked no approval, or if its
-// rollback has retained something. Only a new plan knows what the run has left, and so what the rest needs and loses.
+// addRetry suggests repeating a deploy or destroy, without the flags whose work is done. For a deploy that had all its
+// approvals, or whose rollback retained a resource, it suggests planning first. Only a new plan shows which approvals the
+// remaining work needs, and what would be lost.
 func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at *Attempt, reached []*prepare.Step) {
 	c := at.Change
 	left := at.left()
@@ -29,17 +30,18 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	retained := at.wasRolledBack() && slices.ContainsFunc(at.ending.Items, wasKept)
 	p := prospectOf(a.stackInfo.InvocationOf(left), c, left)
 	p.inv.TakeOver = stackinfo.TakeOverValues(c.TakeOversIn(left))
-	if p.looksMoved() && c.Asked.Verb != "" { // It is the command that the plan has suggested, too.
+	if p.looksMoved() && c.Asked.Verb != "" { // Use the same command that the plan suggested.
 		p.inv = c.Asked
 	}
 	p.inv.Only = stillNamed(at.Only, left)
 	isDeploy := left.Verb == plan.VerbDeploy
 	wasApproved := at.Grants.MissingFlags(left) == ""
-	if isDeploy && wasApproved && onlyAwaitsUsers(o) { // They are among what --only leaves out.
+	if isDeploy && wasApproved && onlyAwaitsUsers(o) { // --only excluded the dependents that must be updated.
 		p.inv.Only = nil
 	}
 	p.inv.Moves = a.openMoves(ctx, a.planner.Invocation(c).Moves, c)
-	// A pattern passes over a stack that has nothing left that it created (S25), so that stack must be named.
+	// A --throwaway pattern skips a stack once all resources that the stack created are gone, so the command must name
+	// the stack (S25).
 	leavesPattern := a.DestroysThrowaway() && !left.Any(func(it *plan.Item) bool { return it.Disposable })
 	if c.PlanSet != nil && !leavesPattern {
 		p = a.prospectOfPlanSet(c.PlanSet, reached)
@@ -47,11 +49,11 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 			p.inv.Moves = a.openMoves(ctx, p.inv.Moves, p.changes...)
 		}
 	}
-	p.inv.NoRefresh = false // What it did not read may be why it failed.
+	p.inv.NoRefresh = false // A skipped read may have caused the failure.
 	p.begun = true
 	planning := command.Suggestions{p.inv.As(command.Plan).Suggest()}
 	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.getsNowhere(p.inv, p.parts.Merged())
-	if isDeploy && onlyForbidden { // No command gets further until a person has edited a file, and the row says which.
+	if isDeploy && onlyForbidden { // No command helps until the user edits a file. The plan's row names that file.
 		return
 	}
 	if wasApproved && onlyRemovalsAreBlocked(left, o) {
@@ -66,13 +68,14 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	needsChoice := p.looksMoved() || p.parts.Merged().Any((*plan.Item).InDoubt)
 	switch {
 	case len(rest) > 0, onlyForbidden:
-	case !needsChoice: // Only what is blocked is left. This is the command to run once a person has changed that.
+	case !needsChoice: // Only blocked resources remain. Suggest the command to run after the user has unblocked them.
 		again := p.inv.Suggest()
 		if merged := p.parts.Merged(); merged.CountBlocked() > 0 {
 			again = stackinfo.Remarked(again, words.AfterUnblocking, Blockers(merged))
 		}
 		rest.Add(again)
-	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}): // Or a rollback would stand first, as if it were the way on.
+	case isDeploy && !slices.Equal(o.Exits, []int{deploy.ExitBlocked}):
+		// Otherwise a rollback would be the first suggestion, and look like the recommended step.
 		rest.Add(planning...)
 	}
 	advice.Add(rest...)
@@ -83,7 +86,7 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 
 func wasKept(it deploy.ItemResult) bool { return it.Result == event.Kept }
 
-// openMoves returns the values of --move that some changes were asked for, unless all their moves are carried out.
+// openMoves returns the given --move values if any move of the changes is still pending. Otherwise it keeps only "none".
 func (a *Adviser) openMoves(ctx context.Context, values []string, changes ...*prepare.Change) []string {
 	for _, c := range changes {
 		pending, err := workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Move, error) { return move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves) })
@@ -94,11 +97,11 @@ func (a *Adviser) openMoves(ctx context.Context, values []string, changes ...*pr
 	return lists.Filter(values, func(value string) bool { return value == plan.MoveNone })
 }
 
-// addRestOfRollback finishes a rollback, by hand or automatic.
+// addRestOfRollback suggests the command that finishes a manual or automatic rollback.
 func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggestions, at *Attempt, reached []*prepare.Step) {
 	c := at.Change
 	e := at.ending
-	if c.Plan.Verb == plan.VerbRollback && c.PlanSet != nil { // Its own rollback would forget the other stacks.
+	if c.Plan.Verb == plan.VerbRollback && c.PlanSet != nil { // A rollback of this stack alone would omit the other stacks.
 		p := a.prospectOfPlanSet(c.PlanSet, reached)
 		advice.Add(a.onProspect(ctx, p, p.inv)...)
 		return
@@ -107,7 +110,7 @@ func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggest
 	inv := a.stackInfo.InvocationOf(left)
 	inv.Only = stillNamed(e.Run.Only, left)
 	wasBlocked := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Result == event.Blocked })
-	if wasBlocked && len(inv.Only) == 0 { // The run may have met what its plan could not know, and the same command would stop there again.
+	if wasBlocked && len(inv.Only) == 0 { // Replan, because the run may have hit a block that its plan did not predict.
 		again, err := a.planner.PreviewRollback(ctx, c, left.RolledBackRun, inv.UndoUpdates)
 		if err == nil {
 			left = again
@@ -116,7 +119,8 @@ func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggest
 	advice.Add(a.onProspect(ctx, prospectOf(inv, &prepare.Change{Stack: c.Stack}, left), inv)...)
 }
 
-// orphansCommand continues a clean-up of orphans. If that has left only what is still in use, nothing but a deploy moves those users on.
+// orphansCommand returns the command that continues a clean-up of orphans. If all remaining orphans are still in use, it
+// suggests planning a deploy, because only a deploy updates their dependents.
 func (a *Adviser) orphansCommand(ctx context.Context, c *prepare.Change, o *deploy.Outcome) command.Suggestion {
 	if onlyAwaitsUsers(o) {
 		status, err := a.stackInfo.Status(ctx, c.Plan.Stack)
@@ -130,25 +134,26 @@ func (a *Adviser) orphansCommand(ctx context.Context, c *prepare.Change, o *depl
 	return command.Words("orphans", "--check", "--stack", c.Plan.Stack.String())
 }
 
-// onlyAwaitsUsers reports whether a run has left nothing but removals of what is still in use.
+// onlyAwaitsUsers reports whether a run's only remaining work is to remove resources that still have dependents.
 func onlyAwaitsUsers(o *deploy.Outcome) bool {
 	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
 	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused)
 }
 
-// onlyRemovalsAreBlocked reports whether a run has done all but some removals that it was refused.
+// onlyRemovalsAreBlocked reports whether a run finished everything except some blocked removals.
 func onlyRemovalsAreBlocked(p *plan.Plan, o *deploy.Outcome) bool {
 	isOtherBlock := func(it deploy.ItemResult) bool {
 		if it.Result != event.Blocked || it.Action == action.Delete || it.Action == action.Retain {
 			return false
 		}
-		planned := p.Item(it.ID, it.Gen) // What the plan had blocked already has no action that tells.
+		planned := p.Item(it.ID, it.Gen) // An item that was blocked in the plan has no action that marks it as a removal.
 		return planned == nil || !planned.Removal
 	}
 	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, isOtherBlock)
 }
 
-// stillNamed drops the --only IDs that are done, since a deleted one would be refused. It never returns none, which would mean all.
+// stillNamed returns the --only IDs that still have work left, because the ID of a deleted resource would be rejected. If
+// no ID has work left, it returns the list unchanged, since an empty list would select everything.
 func stillNamed(only []string, left *plan.Plan) []string {
 	if open := lists.Filter(only, func(id string) bool { return left.Item(id, 0) != nil }); open != nil {
 		return open
@@ -156,7 +161,8 @@ func stillNamed(only []string, left *plan.Plan) []string {
 	return only
 }
 
-// remaining returns the part of a plan that a run has not done. A replacement is done only when its old version is gone too (S63).
+// remaining returns the part of a plan that a run has not done. A replacement is done only when its old generation is
+// gone too (S63).
 func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 	done := map[record.Ref]bool{}
 	oldStays := map[string]bool{}
@@ -168,7 +174,7 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 		}
 	}
 	left := p.Filter(func(it *plan.Item) bool { return !done[it.Ref()] || (it.Action == action.Replace && oldStays[it.ID]) })
-	if len(o.Items) > 0 { // The run has stored the parameters without these.
+	if len(o.Items) > 0 { // The run has already stored the reset.
 		left.Template.Reset = nil
 	}
 	return left

@@ -20,7 +20,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// onWayBack offers the way back after a failure, unless it leads nowhere.
+// onWayBack suggests a rollback after a failed run, unless the rollback would achieve nothing. at may be nil.
 func (a *Adviser) onWayBack(ctx context.Context, e deploy.Ending, at *Attempt) command.Suggestions {
 	if whole := a.onFailedRelease(ctx, at); whole != nil {
 		return whole
@@ -33,7 +33,8 @@ func (a *Adviser) onWayBack(ctx context.Context, e deploy.Ending, at *Attempt) c
 	if at == nil {
 		return command.Suggestions{back.Suggest()}
 	}
-	if r := at.Change.PlanSet; r != nil && slices.ContainsFunc(r.Planned(), movesBetweenStacks) { // No rollback reverses that.
+	if r := at.Change.PlanSet; r != nil && slices.ContainsFunc(r.Planned(), movesBetweenStacks) {
+		// A rollback cannot reverse a move between stacks.
 		return nil
 	}
 	return a.onOwnRollback(ctx, at.Change, back)
@@ -41,21 +42,22 @@ func (a *Adviser) onWayBack(ctx context.Context, e deploy.Ending, at *Attempt) c
 
 func movesBetweenStacks(s *prepare.Step) bool { return prepare.MovesBetweenStacks(s.Change.Plan) }
 
-// mayHaveUpdated reports whether something may have begun to use what a run has created: an updated resource, or the outputs after a
-// replacement. Only a rollback to the earlier template undoes that.
+// mayHaveUpdated reports whether an item may have been updated or was replaced. Existing resources or outputs may then
+// refer to resources that the run created, and only a rollback with --undo-updates reverts those references.
 func mayHaveUpdated(it deploy.ItemResult) bool {
 	wasUpdated := it.Action == action.Update && (it.Result == event.Done || it.Result == event.Failed)
 	wasReplaced := it.Action == action.Replace && it.Result == event.Done
 	return wasUpdated || wasReplaced
 }
 
-// onOwnRollback offers no rollback that would be refused or empty, or could never finish. A deploy of its target may get there.
+// onOwnRollback previews the rollback of one stack, and suggests it unless it would be refused, empty or blocked. For a
+// blocked rollback it may suggest "deploy --as-of" instead.
 func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back command.Invocation) command.Suggestions {
 	p, err := a.planner.PreviewRollback(ctx, c, back.Targets[0], back.UndoUpdates)
 	switch {
 	case words.IsRefusal(err):
 		return nil
-	case err != nil: // The command itself says what it lacks.
+	case err != nil: // The suggested command will report what is missing.
 		return command.Suggestions{back.Suggest()}
 	case len(p.Items) == 0, p.Any(stackinfo.IsElsewhere):
 		return nil
@@ -65,8 +67,9 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 	return command.Suggestions{back.Suggest()}
 }
 
-// addRollbackAfterReaders leads on from a rollback that is left with an object whose value other stacks have read as an output.
-// It takes only importers along, so those stacks need rollbacks of their own.
+// addRollbackAfterReaders handles a rollback that cannot delete a resource because other stacks read its value with
+// Fn::GetStackOutput. It suggests rolling back those stacks, and then repeating the rollback. A rollback automatically
+// includes only the stacks that use Fn::ImportValue.
 func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.Suggestions, rollback command.Invocation, p *plan.Plan) {
 	uses := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) {
 		return state.UsesOf(v, p.Stack)

@@ -18,7 +18,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// An Attempt is the run of a change, with what it was allowed.
+// An Attempt is one run of a stack's change, with the approvals that the run had.
 type Attempt struct {
 	Change *prepare.Change
 	Part   *plan.Plan
@@ -29,7 +29,7 @@ type Attempt struct {
 	ending       deploy.Ending // of the run, or of its automatic rollback
 }
 
-// End keeps how a run has ended, and tells its plan set what is left.
+// End records how the run ended, and reports the remaining work to the plan set.
 func (at *Attempt) End(e deploy.Ending) {
 	at.ending = e
 	at.Change.PlanSet.NoteLeft(at.left())
@@ -37,7 +37,8 @@ func (at *Attempt) End(e deploy.Ending) {
 
 func (at *Attempt) wasRolledBack() bool { return at.ending.Plan.Verb != at.Part.Verb }
 
-// outcome is that of the change itself. However an automatic rollback has ended, the deploy has failed, and all of it is still to do.
+// outcome returns the outcome of the change itself. After an automatic rollback, successful or not, the deploy is treated
+// as failed with all of its work remaining.
 func (at *Attempt) outcome() *deploy.Outcome {
 	if at.wasRolledBack() {
 		return &deploy.Outcome{Exits: []int{deploy.ExitError}}
@@ -55,15 +56,15 @@ func (at *Attempt) hasStoppedShort() bool {
 
 func (at *Attempt) hasFailed() bool { return slices.Contains(at.outcome().Exits, deploy.ExitError) }
 
-// An Aftermath is what the stacks of one command have done.
+// An Aftermath summarizes the runs of all stacks of one command.
 type Aftermath struct {
 	Attempts []*Attempt      // in the order in which they have ended
-	Reached  []*prepare.Step // whose turn has come, even if they had nothing to run; nil for a single stack
-	// HasWorkLeft says that a stack has stopped short, or that an interrupt has kept one from its turn.
+	Reached  []*prepare.Step // the stacks that were started, even without changes; nil for a single stack
+	// HasWorkLeft is set if a stack did not finish, or if an interrupt kept a stack from starting.
 	HasWorkLeft bool
 }
 
-// OnRun is for a run without a plan, such as a recovery.
+// OnRun returns the commands to suggest after a run that had no plan, such as a recovery.
 func (a *Adviser) OnRun(ctx context.Context, e deploy.Ending) command.Suggestions {
 	advice := firstCommands(e)
 	if e.Exit == deploy.ExitStore {
@@ -74,8 +75,8 @@ func (a *Adviser) OnRun(ctx context.Context, e deploy.Ending) command.Suggestion
 	return append(advice, forgetCommands(e)...)
 }
 
-// OnEnding gives the advice of a run's last event. Among several stacks that is only the stack's own commands, since the others
-// are still to end; see OnApp.
+// OnEnding returns the suggestions for a run's final event. If the command has several stacks, it returns only those that
+// concern this stack, because other stacks may still be running. OnApp provides the rest.
 func (a *Adviser) OnEnding(ctx context.Context, at *Attempt) command.Suggestions {
 	if at.Change.PlanSet != nil {
 		return append(firstCommands(at.ending), forgetCommands(at.ending)...)
@@ -83,8 +84,8 @@ func (a *Adviser) OnEnding(ctx context.Context, at *Attempt) command.Suggestions
 	return a.onAftermath(ctx, Aftermath{Attempts: []*Attempt{at}})
 }
 
-// OnApp advises once for several stacks, after the last has ended.
-// Where no run leads on, as when a stack was left out or not reached, the plans do.
+// OnApp returns the suggestions for a command with several stacks, after the last stack has ended. If work remains that
+// no run accounts for, as when a stack was skipped or never started, the suggestions come from the plans.
 func (a *Adviser) OnApp(ctx context.Context, r *prepare.PlanSet, after Aftermath) command.Suggestions {
 	advice := a.onAftermath(ctx, after)
 	aRunLeadsOn := len(advice) > 0 && slices.ContainsFunc(after.Attempts, (*Attempt).hasStoppedShort)
@@ -109,7 +110,8 @@ func (a *Adviser) onAftermath(ctx context.Context, after Aftermath) (advice comm
 	var waysBack, forgetting command.Suggestions
 	for _, at := range after.Attempts {
 		back := a.onWayBack(ctx, at.ending, at)
-		if at.ending.AlarmStop != nil { // The release itself is in doubt, so the way back comes before another try of it.
+		if at.ending.AlarmStop != nil {
+			// An alarm suggests that the release is faulty, so list the rollback before the retry.
 			advice.Add(back...)
 		} else {
 			waysBack.Add(back...)
@@ -121,7 +123,8 @@ func (a *Adviser) onAftermath(ctx context.Context, after Aftermath) (advice comm
 	return slices.Concat(advice, waysBack, forgetting)
 }
 
-// firstCommands are those without which a stack gets no further.
+// firstCommands returns the commands that must run before a stack can continue: renewing credentials, recovering, or
+// checking a lock.
 func firstCommands(e deploy.Ending) (advice command.Suggestions) {
 	stack := e.Run.Stack.String()
 	if e.Renew != "" {
@@ -132,7 +135,7 @@ func firstCommands(e deploy.Ending) (advice command.Suggestions) {
 	}
 	if needsRecovering(e) {
 		recovery := command.Words("recover", stack)
-		if e.Run.Verb == record.VerbRecover { // It would look like the command that has just ended.
+		if e.Run.Verb == record.VerbRecover { // Add a remark, or the suggestion would look like the command that just ended.
 			recovery = stackinfo.Remarked(recovery, words.RecoverShowsChoices)
 		}
 		advice.Add(recovery)
@@ -147,8 +150,9 @@ func needsRecovering(e deploy.Ending) bool {
 	return slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain
 }
 
-// addGoingOn continues a deploy or destroy, once for all its stacks. It leaves that to a first command which says how to go on.
-// A stack that has failed counts before one that lacks an approval, since only a new plan knows what it has left.
+// addGoingOn suggests how to continue an unfinished deploy or destroy, once for all its stacks. It skips stacks that are
+// locked or need recovery, which firstCommands covers. A failed stack takes priority over one that lacks an approval,
+// because a failure requires a new plan.
 func (a *Adviser) addGoingOn(ctx context.Context, advice *command.Suggestions, after Aftermath) {
 	stopped := lists.Filter(after.Attempts, func(at *Attempt) bool {
 		waits := needsRecovering(at.ending) || slices.Contains(at.ending.Exits, deploy.ExitLocked)
@@ -166,7 +170,8 @@ func (a *Adviser) addGoingOn(ctx context.Context, advice *command.Suggestions, a
 	a.addRetry(ctx, advice, last, after.Reached)
 }
 
-// addGoingBack continues the rollbacks that have run. An automatic one is of its stack alone. One by hand goes on once for all stacks.
+// addGoingBack adds the suggestions that follow a rollback. Each automatic rollback covers one stack and gets its own
+// suggestion. An unfinished manual rollback gets one suggestion for all stacks.
 func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions, after Aftermath) {
 	var back, stopped []*Attempt
 	for _, at := range after.Attempts {
@@ -196,7 +201,8 @@ func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions,
 	}
 }
 
-// addAfterAutomatic continues an automatic rollback. The rollback of the whole release also finishes that of the failed stack.
+// addAfterAutomatic adds the suggestions that follow an automatic rollback. It prefers the rollback of the whole release,
+// which also finishes the failed stack's rollback.
 func (a *Adviser) addAfterAutomatic(ctx context.Context, advice *command.Suggestions, at *Attempt, isUnfinished bool) {
 	offeredRest := a.addRestOfRelease(ctx, advice, at.Change, at.ending.Plan)
 	switch {
@@ -208,7 +214,7 @@ func (a *Adviser) addAfterAutomatic(ctx context.Context, advice *command.Suggest
 	}
 }
 
-// forgetCommands offer a way out of failed deletes that may never succeed.
+// forgetCommands suggests "state forget" for failed deletes, in case they can never succeed.
 func forgetCommands(e deploy.Ending) (lines command.Suggestions) {
 	for _, it := range e.Items {
 		if it.Action == action.Delete && it.Result == event.Failed && len(lines) < workspace.MaxListed {
@@ -219,8 +225,8 @@ func forgetCommands(e deploy.Ending) (lines command.Suggestions) {
 	return lines
 }
 
-// OnIdle is for a change that had nothing to run. Only a blocked resource, or the limits of a rollback, leave something to do.
-// One of several stacks leaves that to OnApp.
+// OnIdle returns the suggestions for a change that had nothing to run. There are some only if a resource is blocked, or a
+// rollback leaves updates in place. For a stack of a plan set, OnApp makes the suggestions instead.
 func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Suggestions {
 	hasWorkLeft := part.CountBlocked() > 0 || part.LeavesUpdates
 	if !hasWorkLeft || c.PlanSet != nil {
@@ -231,7 +237,8 @@ func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan
 	return a.onRefusal(ctx, &idle, part)
 }
 
-// OnRefusal returns the commands that get further than one which sent nothing. part is what it selected of the change.
+// OnRefusal returns the suggestions after a command was refused before changing anything. part is the subset of the plan
+// that the command selected.
 func (a *Adviser) OnRefusal(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Advice {
 	return a.Advice(a.onRefusal(ctx, c, part)...)
 }
@@ -240,7 +247,7 @@ func (a *Adviser) onRefusal(ctx context.Context, c *prepare.Change, part *plan.P
 	switch {
 	case c.PlanSet != nil:
 		return a.onPlanSet(ctx, c.PlanSet, c.PlanSet.Selection.File, nil)
-	case len(part.Removes) > 0: // It removes orphans, and the refusal names the flags.
+	case len(part.Removes) > 0: // The plan removes orphans, and the refusal already lists the flags.
 		return nil
 	}
 	fresh := a.planner.Invocation(c)

@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// addFinishingTrials is the way on for plans that have nothing left but what their trials block.
+// addFinishingTrials suggests finishing the import of each stack whose trial blocks a change.
 func (a *Adviser) addFinishingTrials(ctx context.Context, advice *command.Suggestions, p prospect) {
 	var finished []record.StackID
 	for _, part := range p.plans() {
@@ -31,7 +31,8 @@ func (a *Adviser) addFinishingTrials(ctx context.Context, advice *command.Sugges
 	}
 }
 
-// addTrialParameters offers the plan that keeps the parameters of an ended trial, where this one would undo them.
+// addTrialParameters suggests planning with the parameter values of an ended trial, if the current plan would revert
+// them.
 func (a *Adviser) addTrialParameters(advice *command.Suggestions, p prospect) {
 	var values []string
 	for _, part := range p.parts {
@@ -65,7 +66,8 @@ func (a *Adviser) addEndingTrials(ctx context.Context, advice *command.Suggestio
 	}
 }
 
-// OfferEndOfTrial adds the line that ends the trials of some stacks, or says why a part of it would be refused.
+// OfferEndOfTrial suggests line, the command that ends the trials of some stacks. If part of that command would be
+// refused, it reports the obstacles instead.
 func (a *Adviser) OfferEndOfTrial(ctx context.Context, advice *command.Suggestions, ids []record.StackID, line string) {
 	obstacles := a.stackInfo.TrialObstacles(ctx, ids...)
 	for _, obstacle := range obstacles {

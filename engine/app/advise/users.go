@@ -20,15 +20,16 @@ import (
 	"reclaim/engine/words"
 )
 
-// The advice that brings in the stacks which use what a plan changes.
+// This file suggests commands that include the stacks which depend on a plan's changes.
 
-// addImporters reports whether a prospect is refused for the sake of an importer. If it only lacks some stacks of its own app, it
-// suggests the plan that has them, or the destroy of those that have left the app. Otherwise a template must change.
+// addImporters reports whether a prospect is refused because another stack imports a value that would change. If the
+// importer is in the same app, it suggests a plan that includes the importer. If the importer was removed from the app,
+// it suggests destroying the importer. Otherwise the user must edit a template.
 func (a *Adviser) addImporters(ctx context.Context, advice *command.Suggestions, p prospect) bool {
 	refused := lists.Filter(p.changes, func(c *prepare.Change) bool { return c.ImporterStays != nil })
 	var missing, obsolete []string
 	for _, c := range refused {
-		// A stack to which an importer passes the value on must follow too.
+		// A stack that imports the value indirectly must be deployed too.
 		mustFollow := func(i planner.Impact) bool { return i.NeedsFollower() || (i.Of != c.Plan.Stack && !i.IsWeak()) }
 		for _, i := range lists.Filter(c.Impacts, mustFollow) {
 			isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(i.Use) != nil
@@ -49,13 +50,15 @@ func (a *Adviser) addImporters(ctx context.Context, advice *command.Suggestions,
 	switch {
 	case len(missing) > 0 && !slices.Contains(missing, "") && !isOfOneStack:
 		advice.Add(a.planAlso(ctx, inv, refused[0], missing)...)
-	case len(obsolete) > 0 && inv.Verb == command.Deploy: // A destroy does not know which release has waited for it.
+	case len(obsolete) > 0 && inv.Verb == command.Deploy:
+		// Suggest the plan now, because the destroy cannot know which deploy was waiting.
 		advice.Add(stackinfo.Remarked(inv.As(command.Plan).Suggest(), words.AfterDestroy))
 	}
 	return len(refused) > 0
 }
 
-// addReaders suggests the plan that also has the app's stacks which would be left with the value of an object that is gone.
+// addReaders suggests a plan that also includes the app's stacks which would otherwise keep referring to a deleted
+// resource.
 func (a *Adviser) addReaders(ctx context.Context, advice *command.Suggestions, p prospect) {
 	mayGrow := p.inv.Verb == command.Deploy && p.inv.AsOf == "" && p.inv.Stack == "" && len(p.inv.Only) == 0 && !p.begun
 	if !mayGrow {
@@ -76,7 +79,7 @@ func (a *Adviser) addReaders(ctx context.Context, advice *command.Suggestions, p
 	}
 }
 
-// isObsolete reports whether a stack has left the app of a change, which wants none of its resources.
+// isObsolete reports whether a stack was removed from the change's app, and the app needs none of the stack's resources.
 func (a *Adviser) isObsolete(ctx context.Context, c *prepare.Change, stack record.StackID) bool {
 	if c.Target != nil && c.Target.CDK != nil {
 		return a.selector.IsDroppedFrom(ctx, c.Target.CDK.Assembly, stack)
@@ -84,7 +87,8 @@ func (a *Adviser) isObsolete(ctx context.Context, c *prepare.Change, stack recor
 	return a.selector.IsUnlisted(ctx, stack)
 }
 
-// addStacksBehind leads on from plans that are left with the removal of what other stacks still use.
+// addStacksBehind suggests how to update the dependent stacks, if a plan cannot remove a resource because those stacks
+// still use it.
 func (a *Adviser) addStacksBehind(ctx context.Context, advice *command.Suggestions, p prospect) {
 	isStillUsed := func(it *plan.Item) bool { return it.Removal && it.Reason == verdict.StillUsed }
 	for i, c := range p.changes {
@@ -107,7 +111,8 @@ func (a *Adviser) addStacksBehind(ctx context.Context, advice *command.Suggestio
 	}
 }
 
-// addDestroyAfterUsers plans the first stack that still has an old value, by its last deploy, since a destroy has no templates.
+// addDestroyAfterUsers suggests planning the first dependent stack that still uses an old value, and then repeating the
+// destroy. The plan command comes from that stack's last deploy, because a destroy has no templates.
 func (a *Adviser) addDestroyAfterUsers(ctx context.Context, advice *command.Suggestions, destroy command.Invocation, stack record.StackID) {
 	uses := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) {
 		return state.UsesOf(v, stack)
@@ -122,7 +127,8 @@ func (a *Adviser) addDestroyAfterUsers(ctx context.Context, advice *command.Sugg
 	}
 }
 
-// planWithStacksBehind is planAlso for the stacks for which a change keeps an old object, or nil if its app has none.
+// planWithStacksBehind suggests a plan that includes the app's stacks which still use an old resource of the change's
+// stack. It returns nil if there are none.
 func (a *Adviser) planWithStacksBehind(ctx context.Context, inv command.Invocation, c *prepare.Change) command.Suggestions {
 	if inv.Verb != command.Deploy || inv.AsOf != "" || inv.Stack != "" {
 		return nil
@@ -148,8 +154,9 @@ func (a *Adviser) planWithStacksBehind(ctx context.Context, inv command.Invocati
 	return a.planAlso(ctx, inv, c, behind)
 }
 
-// planAlso returns the commands that plan more stacks than a change's invocation does, and give them nothing that was meant for the
-// others. It drops --only, since those stacks move on only with a whole deploy.
+// planAlso returns the commands that plan additional stacks together with those of inv. It keeps inv's parameters and
+// tags from applying to the added stacks. It drops --only, because the added stacks switch to new values only in a full
+// deploy.
 func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepare.Change, stacks []string) command.Suggestions {
 	file := optional.Value(a.Project())
 	_, chosen, isCDK := file.FindCDK(inv.Targets)
@@ -170,18 +177,19 @@ func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepa
 	if len(stacks) == 0 || len(inv.Tags) == 0 {
 		return command.Suggestions{wider.Suggest()}
 	}
-	wider.Tags = nil // A tag cannot name a stack, since its key may have a colon.
+	wider.Tags = nil // A tag cannot take a STACK: prefix, because its key may contain a colon.
 	inv.Once = command.Once{}
 	return command.Suggestions{wider.Suggest(), stackinfo.Remarked(inv.Suggest(), words.TagsAfterwards)}
 }
 
-// givenAgain repeats the --parameters of a stack that keeps none by itself, because reclaim.yaml lists some for it.
+// givenAgain returns the --parameters values of a stack's last deploy, prefixed with the stack's name. A stack with
+// parameters in reclaim.yaml does not reuse earlier values automatically.
 func (a *Adviser) givenAgain(ctx context.Context, stack record.StackID) []string {
 	given := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]string, error) { return release.GivenAtDeploy(v, stack) }))
 	return lists.Map(given, func(value string) string { return plan.Qualified(stack.Name, value) })
 }
 
-// qualified puts a stack's path before the values that would otherwise count for any stack.
+// qualified prefixes inv's flag values with a stack's path, so that they apply only to that stack.
 func qualified(inv command.Invocation, path string) command.Invocation {
 	withPath := func(value string) string { return plan.Qualified(path, value) }
 	inv.Parameters = lists.Map(inv.Parameters, withPath)
@@ -196,7 +204,7 @@ func qualified(inv command.Invocation, path string) command.Invocation {
 	return inv
 }
 
-// pathInApp returns what a command calls another stack of a change's app, or "" if the app has no such stack.
+// pathInApp returns the command-line name of another stack of a change's app, or "" if the app has no such stack.
 func (a *Adviser) pathInApp(c *prepare.Change, stack string) string {
 	if c.Target == nil {
 		return ""
