@@ -19,24 +19,25 @@ import (
 	"reclaim/engine/words"
 )
 
-// An Export is one stack's way to CloudFormation, or the cancelling of that, ready for review.
+// An Export is the planned export of one stack to CloudFormation, or the cancellation of such an export.
 type Export struct {
-	// Route is nil if only the last step is left, and for a cancelling.
+	// Route is nil for a cancellation, or if only the export's last step remains.
 	*cfnexport.Route
-	Resumes        bool `json:"resumes,omitempty"` // an earlier run has begun it
+	Resumes        bool `json:"resumes,omitempty"` // an earlier run began this export
 	Cancels        bool `json:"cancels,omitempty"`
-	command.Advice      // of a review that does not run
+	command.Advice      // set if the export is only reviewed
 
 	Member *prepare.Member `json:"-"`
-	// FlagPrefix stands before its resources and parameters in flags.
+	// FlagPrefix is the prefix that flags need before this stack's resource and parameter names.
 	FlagPrefix string `json:"-"`
 
 	selection *prepare.Selection
 	opened    *workspace.Stack
 	request   deploy.ExportRequest
 	source    *prepare.StoredTarget // nil without a route
-	neededGap string                // of its run; see deploy.Outcome
-	// remedy has the commands that get past the obstacles without a flag: a deploy, after a cancelling if the export has begun.
+	neededGap string                // see deploy.Outcome.NeededGap
+	// remedy lists the commands that remove the obstacles which no flag can override: a deploy, preceded by a
+	// cancellation if the export has begun.
 	remedy command.Suggestions
 }
 
@@ -48,8 +49,9 @@ func (e *Export) Refusal() error {
 	return words.LeaveRefused.With(e.Member.Path, words.Count(len(e.Obstacles), "obstacle")).AsRefusal()
 }
 
-// OrderExports keeps the stacks that have something left to do. Producers go first, since CloudFormation cannot see the store.
-// A cancelling takes them in the other order.
+// OrderExports drops the selected stacks that have nothing to export or cancel, and sorts the rest. A stack goes before
+// the stacks that import its outputs, because CloudFormation cannot read values from the store. A cancellation uses the
+// reverse order.
 func (ho *Handover) OrderExports(ctx context.Context, s *prepare.Selection) error {
 	byID := map[record.StackID]*prepare.Member{}
 	var ids []record.StackID
@@ -83,7 +85,7 @@ func (ho *Handover) OrderExports(ctx context.Context, s *prepare.Selection) erro
 			ids = append(ids, id)
 		}
 	}
-	if undeployed == len(s.Members) { // This is mostly the wrong store, which a pipeline must not take for success.
+	if undeployed == len(s.Members) { // This usually means the wrong store, so a pipeline must not see a success.
 		return words.LeaveNoStacks.With(ho.Line("status"))
 	}
 	ids, err := ho.selector.ExportersFirst(ctx, ids)
@@ -96,7 +98,8 @@ func (ho *Handover) OrderExports(ctx context.Context, s *prepare.Selection) erro
 	return err
 }
 
-// distributeConsent goes by all stacks that were named, so that the same command works again after some have gone.
+// distributeConsent assigns the values of the approval flags to their stacks. It considers all named stacks, so that the
+// same command still works after some of them have been exported.
 func (ho *Handover) distributeConsent(ctx context.Context, s *prepare.Selection) error {
 	gaps, gapErr := ho.selector.ByResource(ctx, s, cfnexport.GapFlag, s.Asked.Gaps)
 	recreates, recreateErr := ho.selector.ByResource(ctx, s, cfnexport.RecreateFlag, s.Asked.Recreates)
@@ -109,8 +112,8 @@ func (ho *Handover) distributeConsent(ctx context.Context, s *prepare.Selection)
 	return cmp.Or(gapErr, recreateErr, overwriteErr)
 }
 
-// PlanExport reviews one stack of an ordered selection. It changes nothing.
-// A secret parameter that it lacks is an obstacle in a dry run, and otherwise a ParameterError.
+// PlanExport plans the export of one stack of a selection that OrderExports has sorted. It changes nothing. A missing
+// secret parameter is an obstacle in a dry run, and otherwise a ParameterError.
 func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *prepare.Member, dryRun bool) (*Export, error) {
 	if m.ID.Scope.IsLocal() {
 		return nil, words.LeaveLocal.With(m.Path)
@@ -161,8 +164,9 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 	return e, (&exportSurvey{Handover: ho, Export: e, runs: runs, dryRun: dryRun}).make(ctx)
 }
 
-// newestOnTrial returns the last deploy of a trial if its source is stored, or "". One blocked replacement keeps all deploys of a trial
-// incomplete, and the review must still show what they have put in the way back.
+// newestOnTrial returns the ID of a trial's last deploy if its templates are stored, or "". That deploy may be
+// incomplete: one blocked replacement keeps every deploy of a trial incomplete, and the review must still show the export
+// obstacles that those deploys added.
 func newestOnTrial(runs []record.Execution) string {
 	last := record.LastDeploy(runs)
 	isStored := last != nil && last.Basis.Source != "" && slices.Contains(record.KeptSources(runs), last.Basis.Source)
@@ -172,7 +176,8 @@ func newestOnTrial(runs []record.Execution) string {
 	return last.ID
 }
 
-// secretsOfExport names the parameters that a stack's export must be given, as STACK:NAME. That stack's own review reports any error.
+// secretsOfExport returns the secret parameters that a stack's export needs, as STACK:NAME. It ignores errors, which
+// PlanExport reports for that stack.
 func (ho *Handover) secretsOfExport(ctx context.Context, id record.StackID) []string {
 	runs := optional.Value(ho.Runs(ctx, id))
 	last := record.CompleteBefore(runs, len(runs))
@@ -187,8 +192,8 @@ func (ho *Handover) secretsOfExport(ctx context.Context, id record.StackID) []st
 	return lists.Map(s.Withheld.Keys(), func(name string) string { return plan.Qualified(id.Name, name) })
 }
 
-// recallSentTemplate lets a cancelling set Retain in the template as the export has sent it. Most need no template, and the change set
-// is checked anyway, so a source that cannot be used is passed over.
+// recallSentTemplate rebuilds the template that the export sent to CloudFormation, so that a cancellation can add Retain
+// policies to it. Errors are ignored, because most cancellations need no template, and the change set is checked anyway.
 func (ho *Handover) recallSentTemplate(ctx context.Context, e *Export, runs []record.Execution) {
 	i := slices.IndexFunc(runs, func(run record.Execution) bool { return run.ID == e.request.Leave.Of })
 	if i < 0 {
@@ -205,7 +210,8 @@ func (ho *Handover) recallSentTemplate(ctx context.Context, e *Export, runs []re
 	e.request.Service = cfn.Remembering{Service: e.request.Service, Originals: [][]byte{e.opened.Graph.Portable().JSON}}
 }
 
-// checkCanCancel refuses an export that was killed between its last commit and the end of its run.
+// checkCanCancel refuses to cancel an export that has already dropped all records. That happens if the process was killed
+// between its last commit and the end of its run.
 func (ho *Handover) checkCanCancel(ctx context.Context, e *Export) error {
 	id := e.Member.ID
 	state, err := ho.Records(ctx, id)
@@ -215,7 +221,8 @@ func (ho *Handover) checkCanCancel(ctx context.Context, e *Export) error {
 	return err
 }
 
-// Export carries out a review without obstacles. later are those that the same command is to carry out afterwards.
+// Export runs a planned export or cancellation, and fails if it has obstacles. later lists the exports that the same
+// command will run next.
 func (ho *Handover) Export(ctx context.Context, e *Export, ctl prepare.Control, later ...*Export) (runner.Result, error) {
 	if err := e.Refusal(); err != nil {
 		return runner.Result{}, err

@@ -15,8 +15,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// adviseOnLeaving offers both ways out of an export that has stopped. The first export is that one, and the others have not begun.
-// Only the command that was typed has their consent, so with any of those it is the way on.
+// adviseOnLeaving suggests both resuming and cancelling an export that has stopped. exports[0] is the stopped export, and
+// the others have not begun. If there are others, it suggests the original command, because their approvals are not
+// stored yet.
 func (ho *Handover) adviseOnLeaving(ctx context.Context, e deploy.Ending, exports []*Export) command.Suggestions {
 	advice := ho.adviser.OnRun(ctx, e)
 	if e.Exit == deploy.ExitDone || e.Exit == deploy.ExitStore {
@@ -43,8 +44,9 @@ func (ho *Handover) cancelCommand(ctx context.Context, e *Export) command.Sugges
 	return command.Words(e.request.Leave.Args(ho.ShortName(ctx, e.Member.ID), true)...)
 }
 
-// AdviseOnExports returns the command that carries out some reviews, with the flags that their obstacles ask for.
-// It is left out if a flag is not enough, except after the commands that get past the other obstacles.
+// AdviseOnExports suggests the command that runs the reviewed exports, with the flags that their obstacles require. If no
+// flag overrides an obstacle, the commands that remove the obstacle come first. If there are no such commands, the export
+// is not suggested.
 func (ho *Handover) AdviseOnExports(s *prepare.Selection, exports []*Export) command.Advice {
 	return ho.Advice(adviseOnExports(s, exports)...)
 }
@@ -80,7 +82,8 @@ func adviseOnExports(s *prepare.Selection, exports []*Export) (advice command.Su
 	return advice
 }
 
-// ProveExports returns the commands that show that CloudFormation has some exported stacks as their sources say.
+// ProveExports suggests commands, such as "cdk diff", that verify that the exported CloudFormation stacks match their
+// sources.
 func (ho *Handover) ProveExports(s *prepare.Selection, exports []*Export) command.Advice {
 	var advice command.Suggestions
 	var inApp []string

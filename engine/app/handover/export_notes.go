@@ -13,7 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// The notes of an export's review name what does not stop it, but would surprise the user afterwards.
+// This file adds warnings to an export's review, about things that do not block the export but could surprise the user
+// later.
 
 func (v *exportSurvey) addNotes(ctx context.Context) error {
 	if shown := v.opened.Graph.ImpliedSecrets; len(shown) > 0 {
@@ -31,7 +32,7 @@ func (v *exportSurvey) addNotes(ctx context.Context) error {
 	return v.noteTrialOrphans(ctx)
 }
 
-// noteUnreviewed says where the reviewed template is not what a trial has deployed.
+// noteUnreviewed warns if the reviewed template differs from what a trial has deployed.
 func (v *exportSurvey) noteUnreviewed() {
 	if v.exportedRun() != record.CompleteBefore(v.runs, len(v.runs)) {
 		v.Notes = append(v.Notes, words.LeaveOfIncomplete.With(v.request.Leave.Of).String())
@@ -43,7 +44,8 @@ func (v *exportSurvey) noteUnreviewed() {
 	}
 }
 
-// noteTrialOrphans names what an ended trial has added, and no deploy has taken back. The user's template may still have it.
+// noteTrialOrphans warns about resources that an ended trial added and that no deploy has reclaimed. The user's template
+// may still declare them.
 func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
 	orphans, err := v.trialOrphans(ctx, v.opened.ID)
 	var added []string
@@ -58,8 +60,8 @@ func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
 	return err
 }
 
-// notePendingMoves names the entries under moved: that would take a resource out of the stack, or into it. From the edited templates,
-// CloudFormation would remove that resource, or create an empty one.
+// notePendingMoves warns about "moved:" entries for this stack that no deploy has applied yet. Given the edited
+// templates, CloudFormation would delete such a resource, or create an empty one.
 func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 	request := optional.Value(v.planner.MoveRequest(nil))
 	if len(request.Pairs) == 0 {
@@ -84,7 +86,7 @@ func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 	return err
 }
 
-// isCalled reports whether a stack has a name, or has been deployed from that path of a CDK app.
+// isCalled reports whether name is the stack's name, or the stack's path in the CDK app that it was deployed from.
 func isCalled(v record.View, id record.StackID, name string) bool {
 	if name == id.Name {
 		return true
@@ -98,7 +100,7 @@ func isCalled(v record.View, id record.StackID, name string) bool {
 	return p != nil && p.Template.App != nil && p.Template.App.Stack == name
 }
 
-// isPendingIn reports whether an entry names a resource of a stack that no deploy has moved.
+// isPendingIn reports whether the source of a "moved:" entry is a resource of the stack that no deploy has moved yet.
 func isPendingIn(v record.View, stack record.StackID, entry move.Pair) bool {
 	if entry.Old.Stack != "" && !isCalled(v, stack, entry.Old.Stack) {
 		return false

@@ -27,7 +27,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// exportSurvey adds to the obstacles of a template those of the deployed stack.
+// exportSurvey finds the obstacles to exporting a stack, both in its template and in its deployed state.
 type exportSurvey struct {
 	*Handover
 	*Export
@@ -37,10 +37,11 @@ type exportSurvey struct {
 	records    *state.Stack
 	emptyPlan  *plan.Plan // nil if none was made
 	overwrites []string   // the logical IDs that --allow-overwrite names
-	// hasStack is set if CloudFormation has resources of an export that has begun. Policies may then be missing, so no plan is made.
+	// hasStack is set if an unfinished export has already put resources into the CloudFormation stack. Inline policies
+	// may then be missing, so the survey makes no plan.
 	hasStack    bool
-	lacking     map[string]words.Message // the secret parameters without their deployed values, and why
-	needsDeploy bool                     // only a deploy gets past some obstacle
+	lacking     map[string]words.Message // the obstacle for each secret parameter whose deployed value is unknown
+	needsDeploy bool                     // some obstacle can only be removed by a deploy
 	undeployed  int                      // how many obstacles need only a deploy of this stack, with no edit
 }
 
@@ -51,7 +52,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		return err
 	}
 	if v.Resumes && len(v.records.Records())+len(v.records.Bad) == 0 {
-		return nil // A kill has come between the last commit and the end of its run.
+		return nil // The export was killed between its last commit and the end of its run.
 	}
 	namesake, isOurs, err := v.findStack(ctx)
 	if err != nil {
@@ -70,7 +71,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	v.Route = cfnexport.Survey(w.Graph, v.records.Records(), types, consent)
 	v.request.Route = v.Route
 	v.CheckParameters(v.request.Parameters)
-	v.needsDeploy = slices.ContainsFunc(v.Obstacles, hasNoFlag) // So far, all are in the source.
+	v.needsDeploy = slices.ContainsFunc(v.Obstacles, hasNoFlag) // All obstacles so far are in the template.
 
 	switch {
 	case record.CustodyOf(v.runs).IsOnTrial() && v.stackInfo.LettingGo(ctx, w.ID):
@@ -87,11 +88,11 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 		return err
 	}
 	v.Route.Identify(ctx, v.PlanEnv(w), v.records.Records())
-	if v.emptyPlan != nil && !v.Resumes { // An export that has begun has had this consent, or had no need of it.
+	if v.emptyPlan != nil && !v.Resumes { // A resumed export passed this check when it began.
 		v.CheckOutside(v.emptyPlan, w.Ignores.For, v.overwrites)
 	}
 	if slices.ContainsFunc(v.Obstacles, func(o cfnexport.Obstacle) bool { return o.Code == words.LeaveGone }) {
-		v.needsDeploy = true // A resumed export makes no plan that would have found it.
+		v.needsDeploy = true // A resumed export may have no plan that would have found the missing resource.
 	}
 	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
 	switch {
@@ -129,7 +130,7 @@ func (v *exportSurvey) exportedRun() int {
 	return slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.Leave.Of })
 }
 
-// bind gives the stack the graph of the deploy that is exported.
+// bind loads the stored templates of the deploy to export, and builds the stack's resource graph from them.
 func (v *exportSurvey) bind(ctx context.Context) error {
 	w := v.opened
 	run := &v.runs[v.exportedRun()]
@@ -153,7 +154,7 @@ func (v *exportSurvey) bind(ctx context.Context) error {
 	return v.planner.BindStored(ctx, w, s, basis)
 }
 
-// takeSecrets checks the values of the parameters of which the store has only hashes.
+// takeSecrets collects the values of the secret parameters, and checks them against the hashes in the store.
 func (v *exportSurvey) takeSecrets() error {
 	s := v.source
 	given, err := params.Parse(v.Member.Request.Parameters)
@@ -192,7 +193,7 @@ func (v *exportSurvey) takeSecrets() error {
 	return nil
 }
 
-// consent adds what the flags name to what the export's earlier runs were given.
+// consent merges the approvals in the flags with those of the export's earlier runs.
 func (v *exportSurvey) consent(types cfnexport.Types) (cfnexport.Consent, error) {
 	g := v.opened.Graph
 	table := plan.TemplateNames(g)
@@ -219,13 +220,14 @@ func (v *exportSurvey) consent(types cfnexport.Types) (cfnexport.Consent, error)
 	return cfnexport.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr, overwriteErr)
 }
 
-// checkDeployed needs finished records and an empty plan. CloudFormation compares no values, so that plan is the only proof.
+// checkDeployed adds obstacles unless every record is complete and a new plan shows no changes. CloudFormation compares
+// no properties when it imports, so the empty plan is the only proof that the template matches the resources.
 func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	w := v.opened
 	if len(v.records.Bad) > 0 {
 		return fmt.Errorf("%w. See: %s", state.ErrBadRecords, v.Line("state", "check"))
 	}
-	if record.CustodyOf(v.runs).IsOnTrial() { // The way out of a trial needs no deploy, and the trial may block one.
+	if record.CustodyOf(v.runs).IsOnTrial() { // Ending a trial needs no deploy, and the trial may block one.
 		v.noteUnreviewed()
 		return nil
 	}
@@ -251,22 +253,24 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if run != "" && !p.Unchanged() { // A deploy like the last would bring that release back.
+	if run != "" && !p.Unchanged() { // Do not suggest a deploy, which would restore the release that is being rolled back.
 		v.Block("", words.LeaveHalfBack.With(run, v.Line("status", v.ShortName(ctx, w.ID))))
 		return nil
 	}
 	for i := range p.Items {
 		it := &p.Items[i]
-		// Only a plan may say how to get a removal done, since it shows what would be lost. What has left the stack needs only a deploy.
+		// Do not repeat the advice of a blocked removal, because only a plan shows what would be lost. A resource that
+		// has moved out of the stack needs only a deploy.
 		staysInStack := !it.Removal && v.records.Current(it.ID) != nil
 		switch {
 		case it.Action == action.Noop, named[it.ID]:
-		case it.Action == action.Blocked && len(v.lacking) > 0: // The secret may be all that it lacks.
-		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0: // The next review judges it, once the cause is gone.
+		case it.Action == action.Blocked && len(v.lacking) > 0: // The missing secret may be the only cause.
+		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0:
+			// The next review checks this item, once its dependency is unblocked.
 		case it.Action == action.Blocked && staysInStack:
 			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 			isUnread := it.Reason == verdict.Denied || it.Reason == verdict.ReadFailed
-			if v.Resumes && !isUnread { // What its text suggests would be refused until the export is cancelled.
+			if v.Resumes && !isUnread { // The item's advice would be refused until the export is cancelled.
 				v.needsDeploy = true
 			}
 		default:
@@ -299,7 +303,8 @@ func (v *exportSurvey) planExported(ctx context.Context) (*plan.Plan, error) {
 	return planner.Make(ctx, env, w.Graph, w.ID, o)
 }
 
-// whatDiffers names the properties that an item would change. Its advice is to deploy, which undoes a change by hand.
+// whatDiffers describes how a resource differs from the exported deploy. It lists the changed properties, because the
+// suggested deploy would revert manual changes to them.
 func whatDiffers(it *plan.Item) string {
 	changed := lists.Filter(it.Fields, diff.Field.Changes)
 	switch {
@@ -311,13 +316,14 @@ func whatDiffers(it *plan.Item) string {
 		return "AWS does not show it as deployed yet"
 	case it.Action == action.Blocked:
 		return "it has left the stack"
-	case len(changed) == 0: // The item's own text describes the way back to that deploy.
+	case len(changed) == 0: // The item's own text describes a return to that deploy, which would confuse here.
 		return "its policies or other attributes differ"
 	}
 	return workspace.ShortList(lists.Map(changed, func(f diff.Field) string { return string(f.Path) }))
 }
 
-// checkImportedValues refuses an imported export that would get another value in CloudFormation, as from an edited SSM parameter.
+// checkImportedValues adds an obstacle for each exported output that another stack imports and whose value would change
+// in CloudFormation, for example because an SSM parameter was edited.
 func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) error {
 	if v.needsDeploy { // That deploy brings the exports up to date too.
 		return nil
@@ -330,8 +336,9 @@ func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) er
 	return err
 }
 
-// checkExportsDeployed refuses the exports that a later, incomplete deploy has added or changed, which it can do without touching a
-// resource. The last step waits until CloudFormation lists the store's exports, and the exported template would never bring these.
+// checkExportsDeployed adds an obstacle for each exported output that a later, incomplete deploy added or changed. The
+// export's last step waits until CloudFormation lists all exported outputs in the store, and the older template would
+// never produce these.
 func (v *exportSurvey) checkExportsDeployed() {
 	deployed := record.LastOutputs(v.runs[:v.exportedRun()+1])
 	for _, stored := range record.LastOutputs(v.runs) {
@@ -345,8 +352,9 @@ func (v *exportSurvey) checkExportsDeployed() {
 	}
 }
 
-// checkSSMParameters refuses a parameter of an SSM type that names nothing. A deploy reads only those that it uses, but CloudFormation
-// reads all. For example, every CDK template has one for the bootstrap's version.
+// checkSSMParameters adds an obstacle for each SSM-typed template parameter whose SSM parameter does not exist. Reclaim
+// reads only the parameters that a template uses, but CloudFormation reads all of them, such as the bootstrap version in
+// every CDK template.
 func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, t *prepare.Target, route *cfnexport.Route) error {
 	questions := map[string]resource.Lookup{}
 	for _, p := range t.Template.Parameters() {
@@ -375,7 +383,7 @@ func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, 
 	return nil
 }
 
-// carryGuardsOut copies termination protection, and names the guards that end.
+// carryGuardsOut copies termination protection to the export request, and warns about the other guards, which are lost.
 func (v *exportSurvey) carryGuardsOut() error {
 	given, err := v.ListedGuards(v.opened.ID)
 	guards := record.StoredGuards(v.runs).And(given.Guards...)

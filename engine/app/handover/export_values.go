@@ -17,14 +17,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// checkOtherStacks looks at the values that the stack has from others, and gives to others.
+// checkOtherStacks checks the outputs that the stack reads from other stacks, and those that other stacks read from it.
 func (v *exportSurvey) checkOtherStacks(ctx context.Context) error {
 	going := lists.Map(v.selection.Members, func(m *prepare.Member) record.StackID { return m.ID })
 	earlier := going[:slices.Index(going, v.opened.ID)]
 	return errors.Join(v.checkProducers(ctx, earlier), v.checkConsumers(ctx, going))
 }
 
-// checkProducers refuses a stack whose values CloudFormation will not have once the earlier stacks are exported.
+// checkProducers adds an obstacle if the stack reads an output that CloudFormation will not have. earlier lists the
+// stacks that the same command exports first.
 func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.StackID) error {
 	var staying []record.StackID
 	var fromCloudFormation []resource.Answered
@@ -57,7 +58,8 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 	return v.checkValuesInCloudFormation(ctx, fromCloudFormation)
 }
 
-// checkStillOffered refuses a value that its producer has dropped. An empty plan does not show that, since the stack keeps it (S62).
+// checkStillOffered adds an obstacle if the stack uses an output that its producer has removed. The plan does not show
+// that, because the stack keeps the last known value (S62).
 func (v *exportSurvey) checkStillOffered(used resource.Answered, producer []record.Execution) {
 	use := state.Use{Lookup: used.Lookup}
 	_, isOffered := use.In(record.LastOutputs(producer))
@@ -72,8 +74,9 @@ func producerOf(used resource.Answered, reader record.StackID) record.StackID {
 	return id
 }
 
-// checkValuesInCloudFormation compares values of CloudFormation's stacks with its own answers. An empty plan does not prove them, because
-// it may take them from the store: CloudFormation does not see what a trial deploys, and keeps no value that has gone.
+// checkValuesInCloudFormation verifies that CloudFormation returns the values that this stack uses from CloudFormation
+// stacks. An empty plan does not prove that, because a plan may take the values from the store. CloudFormation sees
+// neither outputs that a trial deployed nor outputs that were removed.
 func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values []resource.Answered) error {
 	w := v.opened
 	cloud, canAnswer := v.PlanEnv(w).Cloud.(resource.Answerer)
@@ -100,7 +103,8 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 	return nil
 }
 
-// checkConsumers refuses an imported export that would change, and names the consumers that stay in Reclaim.
+// checkConsumers adds an obstacle if an output that another stack imports would change, and warns about dependent stacks
+// that stay in Reclaim.
 func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackID) error {
 	w := v.opened
 	uses, err := state.ReadUses(ctx, w.Store, w.ID)

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/app/workspace"
 )
 
-// Handover takes stacks from CloudFormation and gives them to it.
+// Handover imports stacks from CloudFormation and exports stacks to CloudFormation.
 type Handover struct {
 	*workspace.Workspace
 	stackInfo *stackinfo.Reader
@@ -20,7 +20,7 @@ type Handover struct {
 	repair    *repair.Repair
 }
 
-// New builds on a workspace and the lower layers on it.
+// New returns a Handover that uses the given workspace and lower layers.
 func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner, a *advise.Adviser, rn *runner.Runner, rp *repair.Repair) *Handover {
 	return &Handover{Workspace: ws, stackInfo: si, selector: sl, planner: pl, adviser: a, runner: rn, repair: rp}
 }

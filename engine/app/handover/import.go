@@ -29,27 +29,30 @@ import (
 	"reclaim/engine/words"
 )
 
-// An Import is the take-over of one stack, ready for review.
+// An Import is the planned import of one stack from CloudFormation.
 type Import struct {
-	Path  string         `json:"-"` // names it in flags and headings
+	Path  string         `json:"-"` // the stack's name in flags and headings
 	Stack record.StackID `json:"-"`
 	// Plan is what a deploy would do afterwards. It is nil if the resources are recorded already.
 	Plan  *plan.Plan `json:"plan,omitempty"`
-	Files []string   `json:"files,omitempty"` // the templates, the top one first
-	// Err says why the resources cannot be recorded. If there is a Plan, that is the cause.
+	Files []string   `json:"files,omitempty"` // the saved templates, the root stack's first
+	// Err says why the resources cannot be recorded. If Plan is set, the plan shows the cause.
 	Err error `json:"-"`
 	// Finished says that an earlier import has left nothing to do.
 	Finished bool `json:"finished,omitempty"`
 	// Gone says that CloudFormation no longer has the stack, although the import is unfinished. Its resources may have gone with it.
 	Gone bool `json:"gone,omitempty"`
-	// Stranded says why CloudFormation's stack must stay although the resources can be recorded. Stays is the same for JSON.
+	// Stranded lists the reasons why the CloudFormation stack cannot be deleted, although its resources can be recorded.
+	// Stays has the same reasons for JSON output.
 	Stranded words.Messages   `json:"-"`
 	Stays    []inspect.Remark `json:"stays,omitempty"`
 	// InvalidSources are those reasons in Stranded that come from validating the app. They also make a dry run fail.
 	InvalidSources words.Messages `json:"-"`
-	// WayBack has what would keep the stack from being exported later. Only a dry run with a Plan sets it, and then it is not nil.
+	// WayBack lists the obstacles to exporting the stack to CloudFormation later. It is non-nil only for a dry run that
+	// has a Plan.
 	WayBack []cfnexport.Obstacle `json:"wayBack,omitzero"`
-	// Guards are those of CloudFormation's stack. GuardLines has them for reclaim.yaml, and GuardNotes says how they differ there.
+	// Guards are the CloudFormation stack's termination protection, stack policy and rollback triggers. GuardLines
+	// formats them for reclaim.yaml, and GuardNotes explains how they behave differently in Reclaim.
 	Guards     record.Guards `json:"guards,omitempty"`
 	GuardLines []string      `json:"guardLines,omitempty"`
 	GuardNotes []string      `json:"guardNotes,omitempty"`
@@ -57,11 +60,11 @@ type Import struct {
 	LosesProtection bool `json:"-"`
 	// Advice is set only if the stack is not one of several.
 	command.Advice
-	// FlagPrefix stands before its resources and parameters in flags.
+	// FlagPrefix is the prefix that flags need before this stack's resource and parameter names.
 	FlagPrefix string `json:"-"`
 
 	member  *prepare.Member
-	flags   ImportFlags     // its share
+	flags   ImportFlags     // the flag values that apply to this stack
 	target  *prepare.Target // set by bindImport
 	opened  *workspace.Stack
 	service cfn.Service
@@ -70,11 +73,11 @@ type Import struct {
 	survey  *planner.Import     // nil if the resources are recorded already
 
 	consent      []string // the values of --allow-unguarded that deleting CloudFormation's stack needs
-	consentLoses string   // what that consent gives up
-	importers    []string // CloudFormation's stacks outside this import that must go first, in that order
+	consentLoses string   // the protection that those approvals give up
+	importers    []string // other CloudFormation stacks that must be imported first, in order
 }
 
-// qualify names a resource or a parameter as the flags of the import's command do.
+// qualify adds the stack's flag prefix to the name of a resource or parameter.
 func (im *Import) qualify(name string) string { return im.FlagPrefix + name }
 
 // openImport connects to a stack's account, and reads the stack. typed is its name or ID, and out the folder for its templates.
@@ -121,7 +124,8 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 	return err
 }
 
-// routeAsOnTrial lets a stack's name alone lead where the profile of its app has led the import that is to be finished.
+// routeAsOnTrial selects the AWS profile of the stack's CDK app, if the stack is on trial. The user can then finish the
+// import by stack name alone, and still reach the same account.
 func (ho *Handover) routeAsOnTrial(ctx context.Context, name string) error {
 	ids, err := ho.StacksNamed(ctx, name)
 	if err != nil || len(ids) != 1 || ho.Profile != "" {
@@ -153,7 +157,7 @@ func (ho *Handover) alreadyImported(ctx context.Context, im *Import, name string
 		return top == nil, err
 	}
 	sameStack := top.ID == imported[0].ID
-	if !sameStack || !top.Stable() { // one that is changing is taken for that import's work, which is to be finished
+	if !sameStack || !top.Stable() { // Assume that the unfinished import is what is changing the stack.
 		return sameStack, nil
 	}
 	stacks, err := cfn.Read(ctx, im.service, top.ID)
@@ -196,7 +200,7 @@ func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 	return im.survey.Check(p)
 }
 
-// surveyWayBack asks what an export would ask, of the records that the import would write.
+// surveyWayBack finds the obstacles to a later export to CloudFormation, using the records that the import would write.
 func (ho *Handover) surveyWayBack(ctx context.Context, im *Import) {
 	g := im.survey.Graph
 	route := cfnexport.Survey(g, im.survey.Records, cfnexport.ReadTypes(ctx, im.service, g), cfnexport.Consent{})
@@ -233,7 +237,7 @@ func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 	if _, err := ho.selector.CheckTemplate(ctx, t); err != nil {
 		return err
 	}
-	// The saved template is only a stand-in for the user's own, so the stack does not belong to its repository.
+	// Record no repository for the stack, because the saved template is only a stand-in for the user's source.
 	source := planner.Source{BesideStore: ho.selector.SourceOf(ctx, w, fileutil.Absolute(t.File)).BesideStore}
 	im.survey.Files = im.Files
 	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.Params.Values)), Tags: t.StoredTags()}
@@ -245,7 +249,8 @@ func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 	return err
 }
 
-// askForAttributes tells the user how to give the attributes of custom resources, which CloudFormation does not reveal.
+// askForAttributes tells the user how to specify the attributes of custom resources, which CloudFormation does not
+// reveal.
 func (im *Import) askForAttributes(err error) error {
 	problems, _ := errors.AsType[template.Problems](err)
 	for i := range problems {

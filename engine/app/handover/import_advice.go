@@ -18,7 +18,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// AdviseOnImport returns the commands that go on after a set's runs. results is nil if it was only reviewed.
+// AdviseOnImport returns the commands to suggest after an import. results is nil if the import was only reviewed.
 func (ho *Handover) AdviseOnImport(ctx context.Context, set *ImportSet, results ImportResults) command.Advice {
 	var advice command.Suggestions
 	r := set.request
@@ -28,7 +28,8 @@ func (ho *Handover) AdviseOnImport(ctx context.Context, set *ImportSet, results 
 	switch {
 	case len(set.readable()) < len(set.Stacks):
 		ho.addAllowingDrift(&advice, set)
-	case results == nil && !allRecorded: // Protection must not be lifted yet, or the store would never have it.
+	case results == nil && !allRecorded:
+		// Record first: if the user disabled termination protection now, it would never be stored.
 		advice.Add(ho.importAgain(set, true))
 	case !allRecorded, !results.Succeeded() && set.records():
 		advice.Add(ho.importAgain(set, r.KeepStack))
@@ -45,7 +46,8 @@ func (ho *Handover) AdviseOnImport(ctx context.Context, set *ImportSet, results 
 	return ho.Advice(advice...)
 }
 
-// addAllowingDrift has one command for all stacks, if only drift has them refused. Any other error has its own next step.
+// addAllowingDrift suggests one import command with --allow-drift for all stacks, if drift is the only reason for the
+// refusal. Other errors carry their own advice.
 func (ho *Handover) addAllowingDrift(advice *command.Suggestions, set *ImportSet) {
 	allowing := *set
 	for _, im := range lists.Filter(set.Stacks, func(im *Import) bool { return im.Err != nil }) {
@@ -62,7 +64,7 @@ func (ho *Handover) addAllowingDrift(advice *command.Suggestions, set *ImportSet
 	advice.Add(stackinfo.Remarked(ho.importAgain(&allowing, keepStack), words.ImportAcceptsDrift))
 }
 
-// importArgs name a set's stacks as the user did.
+// importArgs returns the start of an import command, with the stacks named as the user typed them.
 func (set *ImportSet) importArgs() []string {
 	return slices.Concat([]string{"import", "--from-cloudformation"}, set.request.Targets, set.contextArgs(), set.ignoringArgs())
 }
@@ -81,8 +83,8 @@ func (set *ImportSet) contextArgs() []string {
 	return command.Each("--context", stackinfo.PrintableContext(set.request.Context, conceals))
 }
 
-// recordingArgs repeat the flags that recording needs, with a prefix before each value.
-// The parameters are NoEcho ones, so none shows its value (S32).
+// recordingArgs returns the flags that are needed to record the resources, with prefix before each value. Parameter
+// values are replaced by placeholders, because the parameters are NoEcho (S32).
 func (f ImportFlags) recordingArgs(prefix string) []string {
 	parameters := lists.Map(f.Parameters, func(arg string) string {
 		if strings.Contains(command.NameOf(arg), params.FilePrefix) {
@@ -96,7 +98,7 @@ func (f ImportFlags) recordingArgs(prefix string) []string {
 	return slices.Concat(each("--parameters", parameters), each("--attribute", f.Attributes), each("--allow-drift", f.AllowDrift))
 }
 
-// importAgain repeats a request with all that recording needs.
+// importAgain returns the command that repeats an import, with all flags that are needed to record the resources.
 func (ho *Handover) importAgain(set *ImportSet, keepStack bool) command.Suggestion {
 	r := set.request
 	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), r.recordingArgs(""))
@@ -144,7 +146,8 @@ func (ho *Handover) unprotectCommand(im *Import) string {
 		command.Optional("--profile", profile))...)
 }
 
-// endOfTrial names the app only if that has nothing but stacks on trial, since a destroy would delete the resources of any other.
+// endOfTrial returns the destroy command that ends the trials. The command names the app only if all its stacks are on
+// trial, because destroying any other stack would delete real resources.
 func (ho *Handover) endOfTrial(ctx context.Context, set *ImportSet, onTrial []record.StackID) string {
 	ids := ho.adviser.WithTrialImporters(ctx, onTrial...)
 	isWholeApp := set.namesApp && set.isWhole
@@ -156,7 +159,8 @@ func (ho *Handover) endOfTrial(ctx context.Context, set *ImportSet, onTrial []re
 	return ho.adviser.DestroyEach(ctx, ids)
 }
 
-// wayOutOfTrial is for a user who wants to export a stack that is on trial.
+// wayOutOfTrial returns the message that tells a user who tries to export a stack on trial how to finish or end the
+// trial.
 func (ho *Handover) wayOutOfTrial(ctx context.Context, id record.StackID) words.Message {
 	obstacles := ho.stackInfo.TrialObstacles(ctx, id)
 	if len(obstacles) > 0 {
@@ -165,13 +169,14 @@ func (ho *Handover) wayOutOfTrial(ctx context.Context, id record.StackID) words.
 	return words.LeaveOnTrial.With(ho.stackInfo.FinishImportCommand(ctx, id), ho.adviser.DestroyEach(ctx, ho.adviser.WithTrialImporters(ctx, id)))
 }
 
-// plansAfterImport plan the app if one was named, and otherwise each stack by the source that its import has found.
+// plansAfterImport suggests planning the app, if the user named one. Otherwise it suggests planning each stack from the
+// source that the import found.
 func (ho *Handover) plansAfterImport(ctx context.Context, set *ImportSet) (lines command.Suggestions) {
 	if set.namesApp {
 		return command.Suggestions{ho.planOfImportedApp(ctx, set)}
 	}
 	for _, im := range set.Stacks {
-		status := optional.Value(ho.stackInfo.Status(ctx, im.Stack)) // The import counts even if this read fails.
+		status := optional.Value(ho.stackInfo.Status(ctx, im.Stack)) // A failed read only omits advice.
 		planning := cmp.Or(status.PresentPlan, status.Replan)
 		if planning == nil {
 			continue
@@ -192,7 +197,8 @@ func (ho *Handover) planOfImportedApp(ctx context.Context, set *ImportSet) comma
 	needsOthers := func(m *prepare.Member) bool {
 		return m.Request.CDK != nil && slices.ContainsFunc(m.Needs, func(path string) bool { return !slices.Contains(selected, path) })
 	}
-	if slices.ContainsFunc(set.Selection.Members, needsOthers) { // CloudFormation may still have those alone, which would refuse the plan.
+	if slices.ContainsFunc(set.Selection.Members, needsOthers) {
+		// Those dependencies may not be imported yet, and planning them would be refused.
 		args = append(args, "--exclusively")
 	}
 	for _, im := range set.Stacks {
@@ -201,8 +207,8 @@ func (ho *Handover) planOfImportedApp(ctx context.Context, set *ImportSet) comma
 	return command.Words(args...)
 }
 
-// secretsOfImport has a placeholder for each parameter of which the import, or a deploy on trial, has stored only a hash.
+// secretsOfImport returns a --parameters placeholder for each secret of which the store has only a hash.
 func (ho *Handover) secretsOfImport(ctx context.Context, im *Import) []string {
-	runs := optional.Value(ho.Runs(ctx, im.Stack)) // The import counts even if this read fails.
+	runs := optional.Value(ho.Runs(ctx, im.Stack)) // A failed read only omits advice.
 	return ho.stackInfo.SecretsToGive(runs)
 }

@@ -12,10 +12,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// The guards of CloudFormation's stack end with it, so an import stores them as the stack's own (S80).
+// Termination protection, the stack policy and rollback triggers disappear with the CloudFormation stack, so an import
+// stores them as guards of the Reclaim stack (S80).
 
-// carryGuards gives an import the guards of CloudFormation's stacks. Its lines include those that an earlier import has stored, since
-// the user may have turned them off in CloudFormation to let this one finish.
+// carryGuards copies the guards of the CloudFormation stacks to the import. GuardLines also includes the guards that an
+// earlier import stored, because the user may have disabled them in CloudFormation to let the import finish.
 func (ho *Handover) carryGuards(ctx context.Context, im *Import) error {
 	recorded, err := ho.Records(ctx, im.Stack)
 	if err != nil {
@@ -29,7 +30,7 @@ func (ho *Handover) carryGuards(ctx context.Context, im *Import) error {
 		return err
 	}
 	stored := record.StoredGuards(runs)
-	onlyLastStepIsLeft := im.survey == nil // It cannot begin until the protection is off.
+	onlyLastStepIsLeft := im.survey == nil // That step cannot begin until termination protection is off.
 	im.LosesProtection = onlyLastStepIsLeft && stacks[0].Protected && !slices.Contains(stored, record.Protection)
 	if all := stored.And(im.Guards...); len(all) > 0 {
 		im.GuardLines = project.GuardLines(im.Stack.Name, all)
@@ -43,7 +44,8 @@ func (ho *Handover) carryGuards(ctx context.Context, im *Import) error {
 	return nil
 }
 
-// underPresentIDs makes a stack policy's guards follow the renames of a trial, which CloudFormation has not seen.
+// underPresentIDs updates the logical IDs in a stack policy's guards for resources that were renamed during a trial.
+// CloudFormation still has the old IDs.
 func underPresentIDs(guards record.Guards, records []record.Record) record.Guards {
 	present := map[string]string{}
 	for _, r := range records {

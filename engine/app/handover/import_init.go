@@ -14,9 +14,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// cfn-init reads its configuration from CloudFormation's stack at each boot, so deleting that stack needs consent (S78).
+// cfn-init reads its configuration from CloudFormation's stack at each boot, so deleting that stack needs approval (S78).
 
-// checkInit keeps CloudFormation's stack unless the flags or reclaim.yaml consent for every resource with such metadata.
+// checkInit prevents deleting the CloudFormation stack unless the flags or reclaim.yaml approve every resource that has
+// cfn-init metadata.
 func (ho *Handover) checkInit(im *Import, stacks []*cfn.Stack, allowed []string) error {
 	p, err := initUsers(stacks)
 	if err != nil {
@@ -44,13 +45,14 @@ func (ho *Handover) checkInit(im *Import, stacks []*cfn.Stack, allowed []string)
 	return nil
 }
 
-// initUsers lists the resources of CloudFormation's stacks as a plan, so that names and patterns count as they do in a deploy.
-// It goes by the stacks' own templates, because an import that only has to let go binds none.
+// initUsers builds a plan in which each resource that uses cfn-init needs --allow-unguarded, so that names and patterns
+// match as they do in a deploy. It parses CloudFormation's templates, because an import with only its last step left has
+// no resource graph.
 func initUsers(stacks []*cfn.Stack) (*plan.Plan, error) {
 	p := &plan.Plan{Verb: plan.VerbDeploy}
 	for _, s := range stacks {
 		t, err := template.Parse(s.Name, s.Template)
-		if t == nil { // The import has judged the problems of a template that can be parsed.
+		if t == nil { // The import has already checked any template that parses.
 			return nil, fmt.Errorf("read the template of %s: %w", s.Name, err)
 		}
 		for _, id := range lists.SortedKeys(s.Resources) {

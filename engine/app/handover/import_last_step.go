@@ -17,7 +17,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// An import's last step deletes CloudFormation's stack. What stops only that is part of the review, and lets a trial go on.
+// An import's last step deletes the CloudFormation stack. This file finds the obstacles to that step. They appear in the
+// review, but do not prevent a trial.
 
 // strand adds a reason why CloudFormation's stack must stay.
 func (im *Import) strand(why words.Message) {
@@ -25,7 +26,8 @@ func (im *Import) strand(why words.Message) {
 	im.Stays = append(im.Stays, inspect.Remark{Code: why.Code, Text: why.String()})
 }
 
-// checkLastStep finds all such reasons. Consent to lose a policy that cannot be read names the stack.
+// checkLastStep finds all reasons why the CloudFormation stack cannot be deleted. The user approves the loss of an
+// unreadable stack policy by passing the stack's name to --allow-unguarded.
 func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Import) error {
 	top := im.stacks[0]
 	allowed := im.flags.AllowUnguarded
@@ -52,7 +54,8 @@ func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Impor
 	return ho.checkReaders(ctx, set, im)
 }
 
-// checkReaders strands a stack whose outputs are read by one that stays on trial. The update that sets Retain there would fail without them.
+// checkReaders prevents deleting a CloudFormation stack whose outputs are read by a stack that stays on trial. Without
+// those outputs, the later update that sets Retain on the reading stack would fail.
 func (ho *Handover) checkReaders(ctx context.Context, set *ImportSet, im *Import) error {
 	importers, err := ho.stackInfo.TrialImporters(ctx, im.Stack)
 	if err != nil {
@@ -83,14 +86,15 @@ func (ho *Handover) answersInCloudFormation(ctx context.Context, id record.Stack
 	return nil, err
 }
 
-// readsOutputOf reports whether a reader's answers have a Fn::GetStackOutput of a stack. CloudFormation does not list such readers.
+// readsOutputOf reports whether reader's lookups include a Fn::GetStackOutput of stack. CloudFormation does not list such
+// readers.
 func readsOutputOf(answers []resource.Answered, reader, stack record.StackID) bool {
 	return slices.ContainsFunc(answers, func(a resource.Answered) bool {
 		return a.Kind == resource.LookupOutput && producerOf(a, reader) == stack
 	})
 }
 
-// checkExports strands a stack whose export is imported by one that this import does not delete before it.
+// checkExports prevents deleting a CloudFormation stack if a stack outside this import uses one of its exported outputs.
 func (set *ImportSet) checkExports(ctx context.Context, im *Import) error {
 	goesFirst := func(name string) bool {
 		return slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other != im && other.has(name, im.Stack.Scope) })
@@ -110,7 +114,8 @@ func (set *ImportSet) checkExports(ctx context.Context, im *Import) error {
 	return err
 }
 
-// withTheirImporters returns the top stacks that must leave CloudFormation for the named ones to leave, in that order.
+// withTheirImporters returns the root stacks of the named stacks and of all their direct and indirect importers.
+// Importers come first, which is the order in which CloudFormation can delete them.
 func withTheirImporters(ctx context.Context, service cfn.Service, names []string) (_ []string, failure error) {
 	tops := func(names []string) (tops []string) {
 		for _, name := range names {

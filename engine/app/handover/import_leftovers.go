@@ -16,8 +16,8 @@ import (
 
 // CloudFormation does not know what an ended trial has added or updated, so only the store can warn of that.
 
-// trialOrphans returns what ended trials have added to a stack or moved out of it, and no deploy has taken back. Each has the logical ID
-// that it last had in that stack.
+// trialOrphans returns the resources that ended trials added to a stack or moved out of it, and that no deploy has
+// reclaimed. Each has the logical ID that it last had in that stack.
 func (ho *Handover) trialOrphans(ctx context.Context, id record.StackID) ([]recovery.Orphan, error) {
 	stacks, err := ho.StackIDs(ctx)
 	if err != nil {
@@ -27,7 +27,7 @@ func (ho *Handover) trialOrphans(ctx context.Context, id record.StackID) ([]reco
 	return workspace.Read(ctx, ho.Workspace, func(v record.View) (found []recovery.Orphan, _ error) {
 		for _, stack := range stacks {
 			orphans, err := ho.repair.StoredOrphans(v, stack, nil)
-			if err != nil && stack == id { // A damaged stack must not keep another from leaving.
+			if err != nil && stack == id { // Damage in another stack must not block this stack.
 				return nil, err
 			}
 			for _, o := range lists.Filter(orphans, func(o recovery.Orphan) bool { return o.AddedInTrial }) {
@@ -41,7 +41,7 @@ func (ho *Handover) trialOrphans(ctx context.Context, id record.StackID) ([]reco
 	})
 }
 
-// lastIDIn returns the logical ID that a noted object last had in a stack, or "" if it has never been there.
+// lastIDIn returns the logical ID that a tombstone's resource last had in a stack, or "" if it has never been there.
 func lastIDIn(stack string, note *record.Tombstone) string {
 	if note.Stack.Name == stack {
 		return note.ID
@@ -65,7 +65,8 @@ func (ho *Handover) leftByTrial(ctx context.Context, id record.StackID) (left []
 	return left, record.SkipDamaged(err)
 }
 
-// noteOrphansBeside adds a note to an import's plan for each resource that is another object than a trial's orphan with its ID.
+// noteOrphansBeside adds a warning to an import's plan for each logical ID under which an earlier trial left a different
+// physical resource.
 func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) error {
 	orphans, err := ho.trialOrphans(ctx, p.Stack)
 	for _, o := range orphans {
@@ -81,7 +82,8 @@ func (ho *Handover) noteOrphansBeside(ctx context.Context, p *plan.Plan) error {
 	return workspace.SkipNoStore(err) // A dry run needs no store.
 }
 
-// noteTrialUpdates tells a forecast what ended trials have deployed. No read would show that of a function's code.
+// noteTrialUpdates adds notes to a forecast about the resources that ended trials updated or renamed. Reading the
+// resources would miss some updates, such as a function's code.
 func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 	runs := optional.Value(ho.Runs(ctx, p.Stack)) // A review needs no store.
 	if record.CustodyOf(runs).Holder != record.TrialEnded {
@@ -108,7 +110,7 @@ func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 	}
 }
 
-// exportedSince reports whether CloudFormation has got the deployed template after a run.
+// exportedSince reports whether the stack was exported to CloudFormation after the given run.
 func exportedSince(runs []record.Execution, run string) bool {
 	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run })
 	return slices.ContainsFunc(runs[i+1:], func(e record.Execution) bool { return e.HandsOver() })

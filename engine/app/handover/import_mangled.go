@@ -19,9 +19,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// Only the user knows what a ? stands for in a value that no read shows, and may correct the saved template until the import's last step.
+// CloudFormation's GetTemplate replaces non-ASCII characters with "?". If the value cannot be read from AWS, only the
+// user knows the original. The user may correct the saved template until the import's last step.
 
-// splitDoubts sorts the places that the last import has recorded with a ? by whether the templates have fewer there now.
+// splitDoubts splits the template locations where the last import recorded a "?". A location is corrected if it has fewer
+// question marks now, and open otherwise.
 func splitDoubts(runs []record.Execution, stacks []*cfn.Stack) (corrected, open []string) {
 	run := record.CustodyOf(runs).Trial()
 	if run == nil {
@@ -49,7 +51,8 @@ func hasPassedCheck(runs []record.Execution, stacks []*cfn.Stack) bool {
 	return stacks[0].Retained() && slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Verb == record.VerbLetGo })
 }
 
-// warnOfQuestionMarks repeats the first review's warning, since the last step may delete other stacks before it is blocked.
+// warnOfQuestionMarks repeats the warning about possibly lost characters before the import's last step, because that step
+// may delete other stacks before this stack blocks it.
 func (ho *Handover) warnOfQuestionMarks(ctx context.Context, set *ImportSet, im *Import) {
 	runs := optional.Value(ho.Runs(ctx, im.Stack))
 	_, open := splitDoubts(runs, im.stacks)
@@ -63,7 +66,8 @@ func (ho *Handover) warnOfQuestionMarks(ctx context.Context, set *ImportSet, im 
 	ho.Tell(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(workspace.ShortList(files), "the saved template")))
 }
 
-// warnOfMangledLogic is for a refused import. A lost character in a condition shows as drift, or as a resource too many.
+// warnOfMangledLogic warns, after a refused import, about question marks in sections such as Conditions. A lost character
+// there can appear as drift or as an extra resource.
 func (ho *Handover) warnOfMangledLogic(im *Import, refusal error) {
 	suspects := []string{"Conditions", "Mappings"}
 	if _, isInvalid := errors.AsType[template.Problems](refusal); isInvalid {
@@ -77,6 +81,6 @@ func (ho *Handover) warnOfMangledLogic(im *Import, refusal error) {
 }
 
 func hasQuestionMark(file string) bool {
-	text := optional.Value(os.ReadFile(file)) // Nobody can correct an unreadable one.
+	text := optional.Value(os.ReadFile(file)) // Skip an unreadable file, which the user cannot correct.
 	return bytes.ContainsRune(text, '?')
 }

@@ -31,7 +31,7 @@ func (ho *Handover) originalsOf(ctx context.Context, im *Import, out string) (te
 	return append(templates, ho.importedTemplates(ctx, im)...)
 }
 
-// importedTemplates returns those that the last import has stored. Releases may have edited every file since.
+// importedTemplates returns the templates that the last import stored. The files on disk may have been edited since.
 func (ho *Handover) importedTemplates(ctx context.Context, im *Import) (templates [][]byte) {
 	runs := optional.Value(ho.Runs(ctx, im.Stack))
 	imports := lists.Where(runs, (*record.Execution).BeginsTrial)
@@ -39,7 +39,7 @@ func (ho *Handover) importedTemplates(ctx context.Context, im *Import) (template
 		return nil
 	}
 	s, err := ho.planner.LoadStored(ctx, im.opened, runs, imports[len(imports)-1])
-	if err != nil { // Most templates have lost nothing, and the files may do for the others.
+	if err != nil { // Most templates lose no characters, and the files on disk may cover the rest.
 		return nil
 	}
 	for _, prefix := range lists.SortedKeys(s.Source.Templates) {
@@ -69,7 +69,7 @@ func (im *Import) folderOfScope(folder string) string {
 	return filepath.Join(folder, im.Stack.Scope.Account+"-"+im.Stack.Scope.Region)
 }
 
-// firstAside numbers the first folder for templates whose usual files are taken.
+// firstAside is the number of the first fallback folder, STACK-2, which is used if a template's usual file name is taken.
 const firstAside = 2
 
 func (im *Import) folderAside(folder string, n int) string {

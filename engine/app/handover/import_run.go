@@ -13,10 +13,10 @@ import (
 	"reclaim/engine/support/fileutil"
 )
 
-// ImportResults has what the runs of each stack have done. It lacks the stacks that nothing was started for.
+// ImportResults has the combined result of each stack's runs. A stack that never started has no entry.
 type ImportResults map[*Import]*runner.Result
 
-// Succeeded reports whether every run has ended well.
+// Succeeded reports whether every run succeeded.
 func (results ImportResults) Succeeded() bool {
 	for _, r := range results {
 		if r.Exit != deploy.ExitDone {
@@ -26,9 +26,9 @@ func (results ImportResults) Succeeded() bool {
 	return true
 }
 
-// Import records all stacks, exporters first. Only then does it delete CloudFormation's stacks, importers first, if the set lets go
-// (S50). It stops at the first run that does not end well. The same command goes on from there.
-// controlOf gets the name that a run needs before its items in the lines of progress, or "".
+// Import records the resources of all stacks, exporters first. Then, if set.LetsGo, it deletes the CloudFormation stacks,
+// importers first (S50). It stops at the first unsuccessful run, and repeating the command resumes there. controlOf
+// receives the label for a run's progress lines, or "".
 func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(label string) prepare.Control) (ImportResults, error) {
 	results := ImportResults{}
 	recordStack := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
@@ -65,7 +65,8 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 	return results, nil
 }
 
-// namesBeside names the other open stacks that go on with one after a kill. A command with names reaches only one scope.
+// namesBeside returns the names of the set's other unfinished stacks, for the command that resumes a killed import. It
+// includes only stacks in the same account and Region, because stack names cannot select another.
 func (set *ImportSet) namesBeside(im *Import) (names []string) {
 	for _, other := range set.Open() {
 		if other != im && other.Stack.Scope == im.Stack.Scope {
@@ -75,7 +76,8 @@ func (set *ImportSet) namesBeside(im *Import) (names []string) {
 	return names
 }
 
-// flagsFrom returns the flags that a stack and those after it need after a kill. That command goes by names, not by an app's paths.
+// flagsFrom returns the flags that im and the later stacks need when a killed import is resumed. Values are prefixed with
+// stack names, because the resuming command does not use the app's paths.
 func (set *ImportSet) flagsFrom(im *Import) (args []string) {
 	namesSeveral := len(set.namesBeside(im)) > 0
 	for _, next := range set.Stacks[slices.Index(set.Stacks, im):] {
@@ -91,7 +93,7 @@ func (set *ImportSet) flagsFrom(im *Import) (args []string) {
 	return args
 }
 
-// add joins a run to the stack's earlier one, and reports whether it has ended well.
+// add merges a run's result into the stack's earlier result, and reports whether the run succeeded.
 func (results ImportResults) add(im *Import, r runner.Result, err error) bool {
 	if err != nil {
 		return false
@@ -100,7 +102,7 @@ func (results ImportResults) add(im *Import, r runner.Result, err error) bool {
 	if before := results[im]; before != nil {
 		earlier = before.Outcome
 	}
-	if r.Exit != deploy.ExitStore { // Any other advice is for this stack alone, and the set has its own.
+	if r.Exit != deploy.ExitStore { // Drop the advice for this stack, because AdviseOnImport covers the whole set.
 		r.Advice = command.Advice{}
 	}
 	r.Outcome = deploy.Join(earlier, r.Outcome)
@@ -108,8 +110,8 @@ func (results ImportResults) add(im *Import, r runner.Result, err error) bool {
 	return r.Exit == deploy.ExitDone
 }
 
-// linkToOwnTemplate makes an import's run name the user's own source in place of the saved file, so that all later advice does.
-// What the run stores as its template is still CloudFormation's.
+// linkToOwnTemplate records the path of the user's source instead of the saved template's path, so that later suggestions
+// name that source. The stored template text is still CloudFormation's.
 func (ho *Handover) linkToOwnTemplate(ctx context.Context, im *Import) {
 	p := im.survey.Plan
 	saved := p.Template.Path
@@ -128,8 +130,8 @@ func (ho *Handover) linkToOwnTemplate(ctx context.Context, im *Import) {
 	}
 }
 
-// stackOfNearbyApp finds a stack in the CDK app that was named, or else in that of the current folder. It is nil if it is in neither.
-// An app that cannot be run or read is none of the import's business.
+// stackOfNearbyApp finds the stack in the CDK app that the user named, or else in the current folder's app, or returns
+// nil. Errors are ignored, because the import does not need that app.
 func (ho *Handover) stackOfNearbyApp(ctx context.Context, im *Import) *assembly.Stack {
 	if s := im.member.Request.CDK; s != nil || !assembly.IsApp(".") {
 		return s

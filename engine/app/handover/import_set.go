@@ -24,7 +24,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// ImportRequest names CloudFormation's stacks to take over.
+// ImportRequest names the CloudFormation stacks to import.
 type ImportRequest struct {
 	// Targets are names or IDs of stacks. Or the first is a CDK app or a reclaim.yaml, and the rest select among its stacks.
 	Targets []string
@@ -33,21 +33,22 @@ type ImportRequest struct {
 	ImportFlags
 	DryRun    bool
 	KeepStack bool
-	// IgnoreCloudFormation takes over stacks that a pipeline of their app deploys.
+	// IgnoreCloudFormation allows importing stacks that a CDK pipeline deploys.
 	IgnoreCloudFormation bool
 }
 
-// ImportFlags are those that name something in a stack. Among several stacks, each value may begin with STACK:.
+// ImportFlags are the flags that name a stack's parameters or resources. With several stacks, a value may have a STACK:
+// prefix.
 type ImportFlags struct {
 	Parameters []string // the NoEcho ones: NAME=VALUE or file://FILE
 	Attributes []string // of custom resources: ID.NAME=VALUE
 	AllowDrift []string
 	// AllowUnguarded has the names and patterns of resources whose cfn-init may stop working. The stack's own name
-	// consents to the loss of a stack policy that cannot be read.
+	// approves the loss of a stack policy that cannot be read.
 	AllowUnguarded []string
 }
 
-// An ImportSet is the stacks that one command takes over. A single stack is a set of one.
+// An ImportSet is the stacks that one command imports. A single stack is a set of one.
 type ImportSet struct {
 	Stacks    []*Import // each after those that it imports from
 	Selection *prepare.Selection
@@ -101,7 +102,8 @@ func (ho *Handover) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet
 	return set, ctx.Err()
 }
 
-// selectImports takes a word that could be a stack's name for one, even if there is such a folder. It then runs no app.
+// selectImports resolves the request's targets to stacks. A target that could be a stack name is treated as one, even if
+// a folder has that name, and then no app is run.
 func (ho *Handover) selectImports(ctx context.Context, r ImportRequest) (_ *ImportSet, err error) {
 	inv := command.Invocation{Verb: command.Plan, Targets: r.Targets, Inputs: command.Inputs{Context: r.Context}}
 	namesStack := !strings.ContainsAny(r.Targets[0], "./*") || strings.HasPrefix(r.Targets[0], "arn:")
@@ -121,7 +123,8 @@ func (ho *Handover) selectImports(ctx context.Context, r ImportRequest) (_ *Impo
 	return set, nil
 }
 
-// openImports leaves out an app's stacks that CloudFormation lacks, unless it lacks them all.
+// openImports reads each selected stack from CloudFormation. It skips an app's stacks that CloudFormation does not have,
+// and fails if none remains.
 func (ho *Handover) openImports(ctx context.Context, set *ImportSet) error {
 	var absent []*Import
 	for _, m := range set.Selection.Members {
@@ -151,7 +154,8 @@ func (ho *Handover) openImports(ctx context.Context, set *ImportSet) error {
 	return nil
 }
 
-// order goes by what CloudFormation says about the imports, since the app may have changed since its last deploy.
+// order sorts the stacks so that each follows the stacks whose outputs it uses. The dependencies come from
+// CloudFormation, because the app may have changed since its last deploy.
 func (set *ImportSet) order() {
 	set.Stacks = lists.Postorder(set.Stacks, func(im *Import) []*Import {
 		return lists.Filter(set.Stacks, func(other *Import) bool {
@@ -161,7 +165,8 @@ func (set *ImportSet) order() {
 	set.Selection.Members = lists.Map(set.Stacks, func(im *Import) *prepare.Member { return im.member })
 }
 
-// isImportedBy reports whether another stack imports one of the exports in CloudFormation. Nested stacks count on both sides.
+// isImportedBy reports whether other imports an exported output of this stack in CloudFormation. Nested stacks are
+// included on both sides.
 func (im *Import) isImportedBy(other *Import) bool {
 	for _, s := range im.stacks {
 		for _, names := range s.Importers {
@@ -173,9 +178,9 @@ func (im *Import) isImportedBy(other *Import) bool {
 	return false
 }
 
-// has reports whether one of CloudFormation's stacks is this one, or nested in it.
+// has reports whether the named CloudFormation stack is the imported stack or one of its nested stacks.
 func (im *Import) has(name string, scope resource.Scope) bool {
-	isTop := im.Stack.Name == name // It counts even if it was refused before it could be read.
+	isTop := im.Stack.Name == name // This also matches a stack that was refused before it was read.
 	isNested := slices.ContainsFunc(im.stacks, func(s *cfn.Stack) bool { return s.Name == name })
 	return im.Stack.Scope == scope && (isTop || isNested)
 }
@@ -185,7 +190,8 @@ func (set *ImportSet) readable() []*Import {
 	return lists.Filter(set.Stacks, func(im *Import) bool { return im.Err == nil })
 }
 
-// saveTemplates gives stacks of one name a folder each. An app may have such stacks in several regions.
+// saveTemplates writes a stack's templates to files and returns the paths. Stacks that share a name, in different
+// accounts or Regions, each get their own folder.
 func (ho *Handover) saveTemplates(set *ImportSet, im *Import) (files []string, err error) {
 	folder := set.request.Folder
 	if slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other != im && other.Stack.Name == im.Stack.Name }) {
@@ -196,7 +202,7 @@ func (ho *Handover) saveTemplates(set *ImportSet, im *Import) (files []string, e
 	if !isTaken || set.request.Folder != "" {
 		return files, err
 	}
-	// The file may be an earlier import's, but the user may also have written or edited it, so it stays.
+	// Use another folder instead of overwriting the file, which the user may have written or edited.
 	for n := firstAside; isTaken; n++ {
 		files, err = cfn.SaveTemplates(im.folderAside(folder, n), im.stacks)
 		_, isTaken = errors.AsType[cfn.FileTakenError](err)
@@ -207,7 +213,8 @@ func (ho *Handover) saveTemplates(set *ImportSet, im *Import) (files []string, e
 	return files, err
 }
 
-// distributeImportFlags gives each stack its share of the flags. It goes by CloudFormation's templates, not by the app's.
+// distributeImportFlags assigns each flag value to the stack that it applies to, based on CloudFormation's templates
+// rather than the app's.
 func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) error {
 	s := set.Selection
 	unsaved := map[*prepare.Member]bool{}
@@ -249,7 +256,8 @@ func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) e
 	return cmp.Or(storeErr, parameterErr, attributeErr, driftErr, unguardedErr)
 }
 
-// reviewImport looks at the last step even if the first is refused, so that one review names all that is in the way.
+// reviewImport checks whether a stack's resources can be recorded, and whether its CloudFormation stack can be deleted.
+// The second check runs even if the first fails, so that one review lists every obstacle.
 func (ho *Handover) reviewImport(ctx context.Context, set *ImportSet, im *Import) error {
 	if len(im.stacks) == 0 {
 		return nil
@@ -293,19 +301,20 @@ func (set *ImportSet) Scopes() (scopes []resource.Scope) {
 	return scopes
 }
 
-// Open returns the stacks that CloudFormation has yet to let go of.
+// Open returns the stacks whose import is not finished.
 func (set *ImportSet) Open() []*Import {
 	return lists.Filter(set.Stacks, func(im *Import) bool { return !im.Finished })
 }
 
-// StaysOnTrial reports whether the import leaves a trial that can be ended. Once a stack is gone, it can only be finished.
+// StaysOnTrial reports whether the stacks remain on trial after the import. Once a CloudFormation stack is gone, the
+// import can only be finished.
 func (set *ImportSet) StaysOnTrial() bool {
 	return set.request.KeepStack && !slices.ContainsFunc(set.Stacks, func(im *Import) bool { return im.Gone })
 }
 
-// IsRefused reports whether nothing may be recorded. An import that is to go all the way does not begin while a stack outside it
-// imports an export, or while the app is invalid. The other reasons to stay let it record first, since that stores the guards which
-// the user is about to lift.
+// IsRefused reports whether the import must not start. Besides errors, an invalid app or an outside stack that uses an
+// exported output refuses an import that would delete the CloudFormation stacks. Other obstacles to that delete still
+// allow recording, which stores the guards before the user disables them.
 func (set *ImportSet) IsRefused() bool {
 	goesAllTheWay := !set.request.KeepStack && !set.request.DryRun
 	return slices.ContainsFunc(set.Stacks, func(im *Import) bool {
@@ -314,7 +323,8 @@ func (set *ImportSet) IsRefused() bool {
 	})
 }
 
-// LetsGo reports whether CloudFormation's stacks are to be deleted. If one must stay, all do: half an app is harder to give back.
+// LetsGo reports whether the import will delete the CloudFormation stacks. If one must stay, all stay, because a partly
+// imported app is harder to return to CloudFormation.
 func (set *ImportSet) LetsGo() bool {
 	mustStay := func(im *Import) bool { return im.Err != nil || len(im.Stranded) > 0 }
 	return !set.request.KeepStack && len(set.Open()) > 0 && !slices.ContainsFunc(set.Stacks, mustStay)

@@ -22,7 +22,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// A ReviewRequest names a deploy of CloudFormation's: by the templates of an invocation, or by a change set of its only target.
+// A ReviewRequest describes the CloudFormation deploy to forecast: either the invocation's templates, or a change set of
+// one stack.
 type ReviewRequest struct {
 	command.Invocation
 	ChangeSet   string
@@ -48,7 +49,7 @@ type ReviewStep struct {
 	target *prepare.Target // nil for a change set
 }
 
-// StacksAtOnce is low because CloudFormation throttles its reads early.
+// stacksAtOnce is how many stacks are reviewed concurrently. It is low because CloudFormation throttles reads early.
 const stacksAtOnce = 4
 
 // Review forecasts from the templates alone, which is quick. It sends nothing but reads, and needs no store.
@@ -116,7 +117,7 @@ func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare
 	return cmp.Or(listed.CheckScope(step.stack.Scope()), m.CheckScope(step.stack.Scope()))
 }
 
-// consultStore gives a forecast what ended trials have left, and refuses a stack that only Reclaim has. A review needs
+// consultStore adds the orphans of ended trials to a forecast, and refuses a stack that only Reclaim has. A review needs
 // no store, and its role may have no access to one, so consultStore does nothing if the store cannot be opened.
 func (ho *Handover) consultStore(ctx context.Context, r ReviewRequest, step *ReviewStep) (err error) {
 	if optional.Value(ho.Store()) == nil {
@@ -133,7 +134,8 @@ func (ho *Handover) consultStore(ctx context.Context, r ReviewRequest, step *Rev
 	return err
 }
 
-// throughLookupRole reaches a CDK stack in another account as cdk diff does. For any other it returns the cloud as it is.
+// throughLookupRole assumes the CDK lookup role if a CDK stack is in another account, as "cdk diff" does. Otherwise it
+// returns cloud unchanged.
 func (ho *Handover) throughLookupRole(ctx context.Context, cloud workspace.Cloud, t *prepare.Target, listed project.Stack) (workspace.Cloud, error) {
 	if t.CDK.Account == "" || t.CDK.LookupRole == "" {
 		return cloud, nil
@@ -153,7 +155,8 @@ func (ho *Handover) throughLookupRole(ctx context.Context, cloud workspace.Cloud
 	return assumed, nil
 }
 
-// planInsteadOfReview plans a stack of an app alone, since CloudFormation may have the others.
+// planInsteadOfReview returns the plan command to suggest for a stack that Reclaim manages. The command selects only that
+// stack, because CloudFormation may manage the app's other stacks.
 func (ho *Handover) planInsteadOfReview(ctx context.Context, r ReviewRequest, step *ReviewStep) string {
 	if s := step.target.CDK; s != nil {
 		file := optional.Value(ho.Project())
@@ -186,7 +189,8 @@ func (ho *Handover) reviewedTarget(ctx context.Context, m *prepare.Member) (*pre
 	return t, ho.selector.RouteTarget(ctx, t)
 }
 
-// Compare reads the resources, and returns the forecasts that have what those show. It leaves the plans of v as they are.
+// Compare reads the live resources, and returns a new Review whose forecasts take them into account. It does not change
+// the plans of v.
 func (v *Review) Compare(ctx context.Context) (*Review, error) {
 	compared := &Review{Selection: v.Selection, Steps: slices.Clone(v.Steps), Compared: true, handover: v.handover}
 	schedule.Each(ctx, len(v.Steps), stacksAtOnce, func(i int) {
@@ -202,8 +206,8 @@ func (v *Review) Compare(ctx context.Context) (*Review, error) {
 	return compared, ctx.Err()
 }
 
-// forecast goes through the stacks in their order, so that each gets the exports of those before it. A project file lists its stacks
-// in any order, so one that lacks a value then gets a second turn.
+// forecast forecasts the stacks in order, so that each sees the exported outputs of earlier stacks. A stack with an
+// unresolved value is forecast a second time, because reclaim.yaml may list stacks in any order.
 func (v *Review) forecast(ctx context.Context) {
 	for i := range v.Steps {
 		v.Steps[i].Plan = nil
@@ -244,7 +248,7 @@ func (v *Review) forecastStep(ctx context.Context, at int) {
 	}
 }
 
-// Forecasts returns the stacks that have one.
+// Forecasts returns the plans of the stacks that were forecast without an error.
 func (v *Review) Forecasts() plan.Bundle {
 	made := lists.Filter(v.Steps, func(s ReviewStep) bool { return s.Err == nil })
 	return lists.Map(made, func(s ReviewStep) plan.Entry { return plan.Entry{Path: s.Path, Plan: s.Plan} })
