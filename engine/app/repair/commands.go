@@ -16,13 +16,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// nextAfterCheck never suggests touching a resource that is not proven to be the orphan's. It calls deleting where a delete is a way on,
-// for the commands to offer in its place.
+// nextAfterCheck returns the commands to suggest for a checked orphan. It never suggests changing a resource that is not
+// proven to be the orphan. Each delete command is passed to deleting, which returns the commands to suggest in its place.
 func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(command.Suggestion) command.Suggestions) (next command.Suggestions) {
 	switch state := o.Seen.State; {
 	case o.neverClears():
 		forget := []string{"state", "forget", o.Stack.String(), o.ID, "--note"}
-		if o.IsOldDefaultID() { // Each update can leave one.
+		if o.IsOldDefaultID() { // Each update can leave such a tombstone, so name the generation.
 			forget = append(forget, "--gen", strconv.Itoa(o.Gen))
 		}
 		return command.Suggestions{command.Words(forget...)}

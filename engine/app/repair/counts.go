@@ -15,7 +15,8 @@ import (
 	"reclaim/engine/recovery"
 )
 
-// Counts are figures for a list of stacks that take longer to compute than Status. Their plan is stackinfo.Reader.CurrentPlan.
+// Counts are figures for a list of stacks that take longer to compute than Status. They are based on
+// stackinfo.Reader.CurrentPlan.
 type Counts struct {
 	Blocked   int       // in the plan, or in the last run if that is newer
 	BlockedAt time.Time // the time of that plan or run
@@ -27,7 +28,7 @@ type Counts struct {
 	PlannedAt       time.Time
 }
 
-// Counts reads only the store.
+// Counts counts a stack's blocked, missing and orphaned resources and its planned changes. It reads only the store.
 func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error) {
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (c Counts, _ error) {
 		last, planErr := rp.stackInfo.CurrentPlanIn(v, id)
@@ -51,11 +52,11 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 	})
 }
 
-// countMissing counts the resources that a plan wants and that do not exist for certain.
+// countMissing counts the resources that a plan declares and that have no record, or only an uncertain one.
 func countMissing(p *plan.Plan, records []record.Record) int {
 	missing := map[string]bool{}
 	for i := range p.Items {
-		// What the plan moves exists, under its old ID or its new one.
+		// A resource that the plan moves already exists, under its old or new ID.
 		if it := &p.Items[i]; !it.Removal && it.MovedFrom.ID == "" {
 			missing[it.ID] = true
 		}

@@ -28,7 +28,7 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 		return nil, nil, err
 	}
 	custody := record.CustodyOf(runs)
-	if custody.IsLeftToCloudFormation() { // A nightly check would stay green, and compare nothing.
+	if custody.IsLeftToCloudFormation() { // Fail, or a nightly check would pass without comparing anything.
 		return nil, nil, words.LeaveNoDrift.With(id, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...))
 	}
 	w, err := rp.Connect(ctx, id)
@@ -59,7 +59,7 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 	}
 	status, err := rp.stackInfo.Status(ctx, id)
 	switch {
-	case status.Unfinished != nil: // A plan would bring back what that rollback or destroy is taking away.
+	case status.Unfinished != nil: // A deploy would restore what the unfinished rollback or destroy is removing.
 		next = append(next, rp.Line("status", rp.ShortName(ctx, id)))
 	case status.Replan != nil:
 		next = append(next, rp.Command(*status.Replan))
@@ -70,8 +70,9 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 // twinTimeout is how long a check for drift waits for CloudFormation, which a private network may not reach.
 const twinTimeout = 5 * time.Second
 
-// hasTwin reports whether CloudFormation has a second stack of this name. During a trial or an export, its stack is the same one.
-// A role that only checks for drift may not be allowed to ask, so an error counts as no.
+// hasTwin reports whether CloudFormation has a separate stack with the same name. During a trial or an export, the
+// CloudFormation stack is not separate. An error is treated as false, because a role for drift checks may lack
+// CloudFormation permissions.
 func hasTwin(ctx context.Context, w *workspace.Stack, custody record.Custody) bool {
 	if w.ID.Scope.IsLocal() || custody.IsOnTrial() || custody.Holder == record.Leaving {
 		return false
@@ -92,7 +93,7 @@ func (rp *Repair) AcceptDrift(ctx context.Context, d *plan.Drift, ctl prepare.Co
 	return runner.Execute(ctx, rp.runner, w, ctl, deploy.Accept, d)
 }
 
-// Checked is Deployed with each resource compared with AWS. It changes nothing.
+// Checked returns a stack's deployed resources, each with the result of a drift check. It changes nothing.
 func (rp *Repair) Checked(ctx context.Context, id record.StackID) (*stackinfo.Deployed, error) {
 	drift, _, err := rp.Drift(ctx, id)
 	if err != nil {
@@ -110,7 +111,7 @@ func (rp *Repair) Checked(ctx context.Context, id record.StackID) (*stackinfo.De
 	}
 	for i := range d.Resources {
 		r := &d.Resources[i]
-		// What a run has written since the read must not pass for somebody's change.
+		// Skip records that a run changed after the check, so that the run's change is not reported as drift.
 		if it := found[r.Record.Ref()]; it != nil && (it.Rev == 0 || it.Rev == r.Record.Rev) {
 			r.Drift = it
 		}

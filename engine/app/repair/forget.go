@@ -23,8 +23,8 @@ import (
 type ForgetRequest struct {
 	Stack record.StackID
 	ID    string // a name or logical ID, or the key of an unreadable record
-	Gen   int    // needed if there are several versions
-	Note  bool   // the resource's notes instead of its record
+	Gen   int    // needed if there are several generations
+	Note  bool   // forget the resource's tombstones instead of its record
 	Why   string // for the journal
 }
 
@@ -42,16 +42,17 @@ type Forgetting struct {
 	request deploy.ForgetRequest
 }
 
-// Fact is one labelled thing that the store knows.
+// Fact is one labelled detail of a record or tombstone, such as its type.
 type Fact struct {
 	Name string `json:"name"`
 	Text string `json:"text"`
 }
 
-// PrepareForget finds what a request means. It changes nothing.
+// PrepareForget finds the record or tombstones that a request names, and describes what forgetting them would lose. It
+// changes nothing.
 func (rp *Repair) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, error) {
 	state, err := rp.State(ctx, r.Stack)
-	if err == nil && r.Note && r.Gen > 0 { // only a check lists these, and it names the version
+	if err == nil && r.Note && r.Gen > 0 { // Only "orphans --check" lists late requests, and its suggestion includes --gen.
 		var late []record.Tombstone
 		late, err = rp.lateNotes(ctx, r.Stack)
 		state.Notes = append(state.Notes, late...)
@@ -153,7 +154,7 @@ func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting
 		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
 	for _, t := range notes {
 		f.addFact("type", t.Type)
-		if t.Lost() || t.Why == record.WhyRetained { // nobody chose that
+		if t.Lost() || t.Why == record.WhyRetained { // No user chose to drop this record.
 			t.Who = ""
 		}
 		f.addFact("why", words.Join(", ", words.Join(", by ", words.WhyDropped(t.Why), t.Who), words.Stamp(t.At)))
@@ -175,7 +176,7 @@ func (f *Forgetting) addFact(name, what string) {
 	}
 }
 
-// Forget backs up the store and removes a record or notes from it. It changes nothing in AWS.
+// Forget backs up the store and removes a record or tombstones from it. It changes nothing in AWS.
 func (rp *Repair) Forget(ctx context.Context, f *Forgetting, ctl prepare.Control) (runner.Result, error) {
 	st, err := rp.Store()
 	if err != nil {
@@ -185,7 +186,7 @@ func (rp *Repair) Forget(ctx context.Context, f *Forgetting, ctl prepare.Control
 }
 
 func (rp *Repair) forget(ctx context.Context, w *workspace.Stack, f *Forgetting, ctl prepare.Control) (runner.Result, error) {
-	if w.Backup == "" { // one serves a whole batch
+	if w.Backup == "" { // One backup covers a whole batch.
 		if err := rp.runner.BackUp(ctx, w, "forget"); err != nil {
 			return runner.Result{}, err
 		}

@@ -11,9 +11,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// "state forget" and "recover" have no plan, so they meet the guards under never here (S80).
+// "state forget" and "recover" make no plan, so this file checks them against the "never:" guards of reclaim.yaml (S80).
 
-// guardOfRemoval returns the key that can forbid removing one version of a resource. If another stays, that ends a replacement.
+// guardOfRemoval returns the kind of guard that can forbid removing one generation of a resource. If another generation
+// remains, the removal is part of a replacement.
 func guardOfRemoval(records []record.Record, id string, gen int) record.GuardKey {
 	if slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == id && r.Gen != gen }) {
 		return record.NeverReplace
@@ -21,7 +22,8 @@ func guardOfRemoval(records []record.Record, id string, gen int) record.GuardKey
 	return record.NeverDelete
 }
 
-// checkMayForget treats forgetting a record as a retain. An object that has not joined the stack yet, or is on its way out, has no guard.
+// checkMayForget refuses to forget a record if a guard forbids removing the resource. Guards do not apply to a resource
+// that is still being created or taken over, or is already being deleted.
 func (rp *Repair) checkMayForget(ctx context.Context, f *Forgetting, records []record.Record) error {
 	i := slices.IndexFunc(records, func(r record.Record) bool { return r.ID == f.ID && r.Gen == f.Gen })
 	isRecord := i >= 0 && f.request.Unusable == "" && len(f.request.Tombstones) == 0
@@ -31,8 +33,8 @@ func (rp *Repair) checkMayForget(ctx context.Context, f *Forgetting, records []r
 	return rp.checkRepair(ctx, &records[i], records, guardOfRemoval(records, f.ID, f.Gen))
 }
 
-// checkMayDecide guards an object that is older than the unfinished create which has found it. After either answer, a new object
-// takes its place, so both keys count.
+// checkMayDecide applies the guards to a recovery decision that deletes or replaces a resource which existed before the
+// unfinished create. Either choice leads to a new resource, so the guards against both deletes and replacements apply.
 func (rp *Repair) checkMayDecide(ctx context.Context, d record.Decision) error {
 	deletes := d.Choice == action.Delete || d.Choice == action.Replace
 	if !deletes || d.Verdict != verdict.OtherAttempt {
@@ -46,8 +48,9 @@ func (rp *Repair) checkMayDecide(ctx context.Context, d record.Decision) error {
 	return rp.checkRepair(ctx, &found.Records[i], found.Records, record.NeverDelete, record.NeverReplace)
 }
 
-// checkRepair refuses a repair that a guard under one of the keys forbids. One that reclaim.yaml has lifted does not count: the user
-// names the resource anyway, and no deploy may be able to end well before the repair.
+// checkRepair refuses a repair that a guard of one of the given kinds forbids. A guard that was removed from reclaim.yaml
+// stops applying at once, because the user names the resource explicitly, and a deploy may be unable to succeed before
+// the repair.
 func (rp *Repair) checkRepair(ctx context.Context, r *record.Record, all []record.Record, keys ...record.GuardKey) error {
 	given, err := rp.ListedGuards(r.Stack)
 	if err != nil {

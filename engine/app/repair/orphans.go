@@ -36,7 +36,8 @@ type Orphan struct {
 	Next []string              // commands
 }
 
-// Cleared reports whether a check found nothing where a resource was deleted. Its note only watches for a late create.
+// Cleared reports whether a check found no trace of a deleted resource. The tombstone remains only to detect a create
+// request that AWS executes late.
 func (o Orphan) Cleared() bool {
 	if o.Tombstone == nil || !o.Tombstone.Deleted() || o.Seen == nil {
 		return false
@@ -47,7 +48,7 @@ func (o Orphan) Cleared() bool {
 // OrphanQuery selects orphans. The zero value selects all.
 type OrphanQuery struct {
 	Stack string
-	// File and Parameters say which resources are still wanted. Without a file, each stack's last deploy says it.
+	// File and Parameters say which resources are still wanted. Without a file, each stack's last deploy is used.
 	File       string
 	Parameters []string
 	Type       string
@@ -55,7 +56,7 @@ type OrphanQuery struct {
 	Age        time.Duration // the least time since the last change
 }
 
-// OrphanList is the answer to an OrphanQuery.
+// OrphanList is the result of an OrphanQuery.
 type OrphanList struct {
 	Orphans []Orphan
 	Hidden  int            // left out by Type, Status or Age
@@ -63,7 +64,7 @@ type OrphanList struct {
 
 	Unconfirmed []Orphan // accepted deletes that no read has confirmed; see ConfirmDeletes
 	Confirmed   int
-	Late        []Orphan // unanswered requests that a retry passed over; see FindDuplicates
+	Late        []Orphan // requests that got no response and were retried; see FindDuplicates
 
 	query OrphanQuery // with secrets redacted
 }
@@ -104,7 +105,7 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 	return list, err
 }
 
-// StoredOrphans is recovery.Orphans without what another stack has taken over.
+// StoredOrphans returns the result of recovery.Orphans, without the resources that another stack has taken over.
 func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recovery.Named) ([]recovery.Orphan, error) {
 	found, err := recovery.Orphans(v, id, named, rp.IsAlive)
 	if err != nil {
@@ -113,7 +114,8 @@ func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recover
 	return recovery.WithoutTakenOver(v, rp.Types.Lookup, found, func(o *recovery.Orphan) *record.Tombstone { return o.Tombstone })
 }
 
-// orphansOf includes unconfirmed deletes and late requests.
+// orphansOf returns the orphans of the given stacks, including unconfirmed deletes and requests that AWS may execute
+// late.
 func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
@@ -183,7 +185,8 @@ func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []reco
 	return named, nil
 }
 
-// namedByItems returns the logical IDs and the objects that a template's items stand for.
+// namedByItems returns the logical IDs and physical resources that a plan's items still use, and that are therefore not
+// orphans.
 func (rp *Repair) namedByItems(scope resource.Scope, items []plan.Item, source string) *recovery.Named {
 	wanted := lists.Where(items, func(it *plan.Item) bool { return !it.Removal })
 	ids := map[string]bool{}
@@ -209,7 +212,7 @@ func (rp *Repair) namedByItems(scope resource.Scope, items []plan.Item, source s
 		remover := (&plan.Plan{Items: items}).Remover()
 		for _, it := range wanted {
 			out[claim(it.Type, it.Key)] = it.ID
-			for _, ref := range it.DeletesFirst { // these go only together with their successor
+			for _, ref := range it.DeletesFirst { // These are deleted only as part of their successor's deploy.
 				if old := remover(ref); old != nil && old.Removal {
 					out[claim(old.Type, old.Key)] = it.ID
 				}
@@ -221,7 +224,9 @@ func (rp *Repair) namedByItems(scope resource.Scope, items []plan.Item, source s
 	return &recovery.Named{IDs: ids, Source: source, IDOf: func(typ string, key resource.Key) string { return byClaim()[claim(typ, key)] }}
 }
 
-// namedByFile takes parameters as a plan does: with their defaults, a condition could turn a resource in use into an orphan.
+// namedByFile returns the resources that the query's template file declares, and the parameters with secrets redacted. It
+// resolves parameters as a plan does, because with default values a condition could make a resource in use look like an
+// orphan.
 func (rp *Repair) namedByFile(ctx context.Context, id record.StackID, q OrphanQuery) (named *recovery.Named, redacted []string, _ error) {
 	values, parseErr := params.Parse(q.Parameters)
 	listed, err := rp.Listed(id.Name)
@@ -261,7 +266,7 @@ func (rp *Repair) namedByGraph(
 	if err := cmp.Or(openErr, err); err != nil {
 		return nil, err
 	}
-	// A secret's default may have switched a recorded resource off (S52).
+	// If a secret parameter fell back to its default, a condition may have excluded a recorded resource (S52).
 	if slices.ContainsFunc(state.Records, func(r record.Record) bool { return g.Resource(r.ID) == nil && t.Template.Line(r.ID) > 0 }) {
 		if needed, ok := errors.AsType[params.SecretNeededError](t.Params.CheckSecrets(t.Template.Parameters(), last, w.Sealer)); ok {
 			return nil, words.OrphanSecret.With(needed.Name)

@@ -69,11 +69,11 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 	if err != nil {
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
 	}
-	if !onTrial { // During a trial, both tools have the object.
+	if !onTrial { // During a trial, CloudFormation is expected to have the resource too.
 		rp.checkTakenByCloudFormation(ctx, w, o)
 	}
 	if seen.Duplicate {
-		o.Physical = seen.Physical // the note may name the one that was deleted
+		o.Physical = seen.Physical // The tombstone may name the deleted resource instead of the duplicate.
 	}
 	_, stays, err := rp.whyStays(ctx, &o.Orphan)
 	if err != nil {
@@ -89,7 +89,7 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		case stays != nil:
 			o.Seen.Summary = strings.TrimSuffix(o.Seen.Summary, ".") + ". " + stays.String()
 			return nil
-		case mayBeImported && onTrial: // it would be refused
+		case mayBeImported && onTrial: // The delete would be refused.
 			return command.Suggestions{stackinfo.Remarked(command.Verbatim(rp.stackInfo.FinishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
 		}
 		return command.Suggestions{deletion}
@@ -98,8 +98,9 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 	return nil
 }
 
-// checkTakenByCloudFormation corrects the check of a note whose object CloudFormation has imported since, which leaves our tags on it.
-// CloudFormation's own tag outlasts its stack, so it counts only while that stack exists.
+// checkTakenByCloudFormation corrects the check's result if CloudFormation has since imported a tombstone's resource,
+// which still carries Reclaim's tags. It verifies that the CloudFormation stack exists, because CloudFormation's tag
+// outlives the stack.
 func (rp *Repair) checkTakenByCloudFormation(ctx context.Context, w *workspace.Stack, o *Orphan) {
 	seen := o.Seen
 	if o.Tombstone == nil || seen.Object == nil {
@@ -133,7 +134,8 @@ func (rp *Repair) lastOwnerInCloudFormation(ctx context.Context, w *workspace.St
 	return w.Cloud.OwnerInCloudFormation(ctx, o.Type, o.Seen.Physical)
 }
 
-// exporterOf names the stack that has handed an orphan's object to CloudFormation since, or is "". Not every type gets that one's tags.
+// exporterOf returns the name of the stack that has since exported an orphan's resource to CloudFormation, or "". It
+// reads the store, because CloudFormation does not tag every type.
 func (rp *Repair) exporterOf(ctx context.Context, o *Orphan) (string, error) {
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (string, error) {
 		handovers, err := recovery.ReadHandovers(v)
@@ -141,7 +143,8 @@ func (rp *Repair) exporterOf(ctx context.Context, o *Orphan) (string, error) {
 	})
 }
 
-// neverClears reports a note that no check can ever resolve: that of a custom resource, or of a lost create whose name is unknown.
+// neverClears reports whether no check can ever resolve the orphan's tombstone. That is true for a custom resource, and
+// for a lost create whose name is unknown.
 func (o *Orphan) neverClears() bool {
 	if o.Tombstone == nil {
 		return false
@@ -150,8 +153,8 @@ func (o *Orphan) neverClears() bool {
 	return resource.IsCustom(o.Type) || nameless
 }
 
-// ConfirmDeletes reads the list's unconfirmed deletes. What still exists joins the orphans.
-// It does not write the store: the stack's next run drops the notes.
+// ConfirmDeletes checks the list's unconfirmed deletes in AWS, and adds resources that still exist to the orphans. It
+// does not write to the store: the stack's next run drops the tombstones.
 func (rp *Repair) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 	due := &OrphanList{query: list.query}
 	var open []Orphan
@@ -182,7 +185,7 @@ func (rp *Repair) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 	return nil
 }
 
-// AllOrphans lists the orphans of all stacks. Without check it reads only the store, and allows no answer.
+// AllOrphans lists the orphans of all stacks. Without check it reads only the store, and offers no action for any orphan.
 func (rp *Repair) AllOrphans(ctx context.Context, check bool) (all []*plan.CheckedOrphan, _ error) {
 	list, err := rp.Orphans(ctx, OrphanQuery{})
 	if err == nil && check {
@@ -211,7 +214,8 @@ func (rp *Repair) AllOrphans(ctx context.Context, check bool) (all []*plan.Check
 	return all, nil
 }
 
-// planRemovals finds out what deleting each orphan of a stack would cost. A note cannot be planned, so its type decides.
+// planRemovals sets each orphan's Removal to the plan item that would delete it. A tombstone cannot be planned, so its
+// required approvals are derived from its type.
 func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans []*plan.CheckedOrphan) {
 	records := map[record.Ref]*plan.CheckedOrphan{}
 	for _, o := range orphans {
@@ -245,7 +249,8 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 	}
 }
 
-// FindDuplicates searches for what the list's late requests have created. What exists joins the orphans.
+// FindDuplicates searches for resources that AWS created late, from requests that got no response, and adds them to the
+// orphans.
 func (rp *Repair) FindDuplicates(ctx context.Context, list *OrphanList) error {
 	late := &OrphanList{Orphans: list.Late, query: list.query}
 	if err := rp.CheckOrphans(ctx, late, nil); err != nil {
@@ -255,7 +260,8 @@ func (rp *Repair) FindDuplicates(ctx context.Context, list *OrphanList) error {
 		switch o.Seen.State {
 		case verdict.OrphanFound, verdict.OrphanSeveral:
 			list.Orphans = append(list.Orphans, o)
-		case verdict.Unknown: // no orphan: a stack that was ever retried would fail every check from another account
+		case verdict.Unknown:
+			// Only warn. Otherwise any stack with a retried create would fail every check from another account.
 			rp.Tell(words.OrphanLateUnchecked.With(o.ID, o.Stack.Name, o.Seen.Summary))
 		}
 	}
@@ -263,7 +269,7 @@ func (rp *Repair) FindDuplicates(ctx context.Context, list *OrphanList) error {
 	return nil
 }
 
-// lateNotes returns the notes that stand for a stack's late requests.
+// lateNotes returns the tombstones that represent a stack's create requests which AWS may execute late.
 func (rp *Repair) lateNotes(ctx context.Context, id record.StackID) ([]record.Tombstone, error) {
 	return workspace.Read(ctx, rp.Workspace, func(v record.View) (notes []record.Tombstone, _ error) {
 		late, err := recovery.LateRequests(v, id, rp.Types.Lookup)

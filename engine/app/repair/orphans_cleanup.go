@@ -20,7 +20,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Answer is what the user chose for an orphan. A delete runs only on the resource of its Removal, and with no more than those grants.
+// Answer is the action that the user chose for an orphan. A delete applies only to the resource in Removal, and only with
+// the approvals listed there.
 type Answer struct {
 	*plan.CheckedOrphan
 	To action.Kind
@@ -32,7 +33,8 @@ func (rp *Repair) CleanUp(ctx context.Context, answers []Answer, ctl prepare.Con
 	for _, own := range lists.GroupBy(answers, func(c Answer) record.StackID { return c.Stack }) {
 		began := event.Began{Stack: own[0].Stack}
 		for _, c := range own {
-			if c.To != action.Delete || c.Tombstone == nil { // a deleted note is reported under its new version
+			if c.To != action.Delete || c.Tombstone == nil {
+				// The delete of a tombstone's resource is reported under its new generation.
 				began.Items = append(began.Items, event.Item{ID: c.ID, Gen: c.Gen, Type: c.Type})
 			}
 		}
@@ -51,7 +53,7 @@ func (rp *Repair) CleanUp(ctx context.Context, answers []Answer, ctl prepare.Con
 	return all, failures
 }
 
-// A cleaner applies the answers for one stack: first unfinished creates, then notes, then all deletes in one plan.
+// A cleaner applies the answers for one stack: first unfinished creates, then tombstones, then all deletes in one plan.
 type cleaner struct {
 	*Repair
 	ctl      prepare.Control
@@ -77,7 +79,8 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer)
 		switch r, err := cl.resolveNotes(ctx, w, group); {
 		case err != nil:
 			cl.outcomes = append(cl.outcomes, notStarted(&first.Orphan, resultOf(err), workspace.ExitCode(err), err.Error()))
-		case first.To == action.Delete && r.Exit == deploy.ExitDone: // it is a record again, perhaps under a new version
+		case first.To == action.Delete && r.Exit == deploy.ExitDone:
+			// The tombstone is a record again, possibly with a new generation.
 			cl.deleteLater(first, r.Items[0].Gen)
 		default:
 			cl.outcomes = append(cl.outcomes, r.Outcome)
@@ -135,7 +138,8 @@ func (cl *cleaner) add(r runner.Result, err error) error {
 	return err
 }
 
-// resolveNotes acts only if AWS still shows what the user saw.
+// resolveNotes applies the user's answer to the tombstones of one generation, provided that AWS still shows what the user
+// saw.
 func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace.Stack, group []Answer) (runner.Result, error) {
 	notes, err := cl.currentNotes(ctx, group)
 	if err != nil {
@@ -157,7 +161,7 @@ func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace.Stack, group [
 	}
 }
 
-// currentNotes reads a group's notes again, and fails if they are not the ones that the user answered for (S17).
+// currentNotes reads a group's tombstones again, and fails if they are not the ones that the user answered for (S17).
 func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Orphan, _ error) {
 	first := group[0]
 	all, err := cl.orphansOf(ctx, nil, first.Stack)
@@ -175,7 +179,7 @@ func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Or
 			answered++
 		}
 	}
-	// The notes of one version are dropped together, so the answer must cover exactly those that are there now.
+	// The tombstones of one generation are dropped together, so the answer must cover exactly those that are there now.
 	coversAll := answered == len(notes) && answered == len(group)
 	if answered == 0 || (first.To == action.Forget && !coversAll) {
 		return nil, fmt.Errorf("the tombstones of %s changed after you answered: %w. Nothing was changed", first.ID, record.ErrConflict)
@@ -195,7 +199,8 @@ func resultOf(err error) event.Result {
 	}
 }
 
-// deleteAsConsented plans all deletes anew, and approves each only if it is still about what the user saw.
+// deleteAsConsented plans and runs the collected deletes. It approves a delete only if the physical resource and its
+// record are still the ones that the user saw.
 func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) error {
 	if len(cl.deletes) == 0 {
 		return nil
@@ -206,7 +211,7 @@ func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) err
 	}
 	var approvals []plan.Approval
 	for _, it := range c.Plan.Items {
-		// A newer revision means that a deploy has used the record since (S17). A note had none.
+		// A newer revision means that a deploy has used the record since (S17). A tombstone has no revision.
 		saw := cl.consents[record.Ref{ID: it.ID, Gen: it.Gen}]
 		if saw == nil || saw.Physical != it.Physical {
 			continue

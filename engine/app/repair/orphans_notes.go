@@ -19,21 +19,23 @@ import (
 	"reclaim/engine/words"
 )
 
-// A note (record.Tombstone) is what the store keeps of a resource that the user let go.
+// This file resolves orphans that have only a tombstone: the entry that the store keeps after dropping a resource's
+// record.
 
-// nameInNote returns the ID of a note's resource or, if its create was never answered, the name that was asked for.
+// nameInNote returns the physical ID of a tombstone's resource, or the requested name if the create got no response.
 func nameInNote(schema *resource.Schema, note *record.Tombstone) string {
 	return cmp.Or(schema.Physical(note.Key), words.Join("|", lists.Map(schema.Natural, func(part string) string { return note.Place[part] })...))
 }
 
-// NoteCheck says how to apply an answer for notes. Exactly one of Drop and Found is set.
+// NoteCheck says how to apply the user's answer to tombstones. Exactly one of Drop and Found is set.
 type NoteCheck struct {
-	Drop     *Forgetting      // for Forget: no note has a resource that is known to be ours
-	Found    *recovery.Orphan // for Restore: the note whose resource exists
+	Drop     *Forgetting      // for Forget: no tombstone has a resource that is known to be ours
+	Found    *recovery.Orphan // for Restore: the tombstone whose resource exists
 	stranger bool             // a resource that is not proven to be ours has the name now
 }
 
-// CheckNotes asks AWS about the notes of one version of a resource, and fills in their Seen. It fails if they do not allow the answer.
+// CheckNotes checks the tombstones of one generation of a resource against AWS, and sets their Seen. It fails if the
+// findings do not allow the chosen action.
 func (rp *Repair) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind) (c NoteCheck, _ error) {
 	w, err := rp.Connect(ctx, notes[0].Stack)
 	if err != nil {
@@ -58,7 +60,8 @@ func (rp *Repair) CheckNotes(ctx context.Context, notes []Orphan, to action.Kind
 			why = words.NoteCheckedStranger
 		}
 	}
-	// A delete of what is gone only drops the note. But with a stranger's in its place, that would pass for a delete.
+	// Deleting a resource that is already gone only drops its tombstone. If a resource that the stack does not own now
+	// has the name, the delete is refused, because the user would think that this resource was deleted.
 	onlyDrops := to == action.Forget || (to == action.Delete && !c.stranger)
 	switch {
 	case len(gone) == len(notes) && onlyDrops:
@@ -80,7 +83,8 @@ func refuseAnswer(note *Orphan, to action.Kind) error {
 	return workspace.BlockedBy(words.NoteAnswerRefused.With(to, note.ID, strings.TrimSuffix(note.Seen.Summary, "."), nextOf(note.Next)))
 }
 
-// wayBackTo returns the command that makes a retained object current again, if one is known. Whoever wants it back is offered no delete.
+// wayBackTo returns the rollback command that makes a retained resource current again, if the run that retained it is
+// known. It suggests no delete, because the user wants the resource back.
 func (rp *Repair) wayBackTo(note *Orphan) []string {
 	run := note.Tombstone.DroppedBy()
 	if run == "" {
@@ -89,7 +93,7 @@ func (rp *Repair) wayBackTo(note *Orphan) []string {
 	return []string{rp.Line("rollback", run, "--undo-updates")}
 }
 
-// nextOf ends a refusal with the commands that will work.
+// nextOf formats commands as the ". Next: ..." suffix of a refusal, or returns "" if there are none.
 func nextOf(commands []string) string {
 	if len(commands) == 0 {
 		return ""
@@ -97,7 +101,7 @@ func nextOf(commands []string) string {
 	return ". Next: " + strings.Join(commands, ", or: ")
 }
 
-// Restore turns a note back into a record, in order to reclaim or delete its resource.
+// Restore turns a tombstone back into a record, in order to reclaim or delete its resource.
 func (rp *Repair) Restore(ctx context.Context, note *recovery.Orphan, to action.Kind, ctl prepare.Control) (runner.Result, error) {
 	w, err := rp.Connect(ctx, note.Stack)
 	if err == nil && to == action.Delete {
@@ -111,7 +115,7 @@ func (rp *Repair) Restore(ctx context.Context, note *recovery.Orphan, to action.
 		if err != nil {
 			return runner.Result{}, err
 		}
-		if onTrial { // a note does not say whose its object was
+		if onTrial { // A tombstone does not say whether CloudFormation owns the resource.
 			finish := rp.stackInfo.FinishImportCommand(ctx, note.Stack)
 			return runner.Result{}, workspace.BlockedBy(words.NoteOfImported.With(note.Stack.Name, note.ID, finish))
 		}

@@ -13,7 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// whyStays says why an orphan's object must not be deleted, and what kind of block that is. It is nil if nothing speaks against it.
+// whyStays returns the kind of block and the reasons why an orphan must not be deleted. The reasons are nil if the delete
+// is allowed.
 func (rp *Repair) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kind, words.Messages, error) {
 	used, err := rp.whyUsed(ctx, o)
 	switch {
@@ -36,7 +37,7 @@ func (rp *Repair) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kin
 	return verdict.Forbidden, words.Messages{plan.WhyForbidden(guards[0]), words.LiftAndDeploy.With()}, err
 }
 
-// guardsOfOrphan returns those that the plan of its delete would meet. An unfinished create is no resource yet, so it has none.
+// guardsOfOrphan returns the guards that forbid deleting an orphan. Guards do not apply to an unfinished create.
 func (rp *Repair) guardsOfOrphan(ctx context.Context, o *recovery.Orphan) (record.Guards, error) {
 	if o.Kind == recovery.OrphanUnfinished {
 		return nil, nil
@@ -49,7 +50,7 @@ func (rp *Repair) guardsOfOrphan(ctx context.Context, o *recovery.Orphan) (recor
 	return guards.Fitting(record.Names(found.Records))(o.ID, o.Type), cmp.Or(listErr, runsErr, err)
 }
 
-// whyUsed says which other stack still has a value of an orphan's object. It is nil if none has.
+// whyUsed returns a message that names another stack which still uses a value of the orphan, or nil.
 func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan) (*words.Message, error) {
 	uses, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (state.Uses, error) { return state.UsesOf(v, o.Stack) })
 	var use state.Use

@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Policy returns the IAM policy that planning or deploying some stacks needs, with that of a team store.
+// Policy returns the IAM policy that planning or deploying some stacks needs, including access to a team store.
 func (rp *Repair) Policy(ctx context.Context, stacks []*prepare.Member, planOnly bool) (access.Policy, error) {
 	usage := access.Usage{PlanOnly: planOnly, Export: rp.Asked.ToCloudFormation}
 	for _, m := range stacks {
@@ -31,7 +31,8 @@ func (rp *Repair) Policy(ctx context.Context, stacks []*prepare.Member, planOnly
 	return access.NewPolicy(slices.Concat(rp.Types.Permissions(usage), forStore)), err
 }
 
-// addUsage asks AWS only for what a template cannot tell by itself: the result of its macros, and its parts in S3.
+// addUsage adds the resource types and AWS features that one stack uses to u. It calls AWS only if the template has
+// macros or parts in S3.
 func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, r prepare.Request) error {
 	t, err := rp.selector.ResolveTarget(ctx, r)
 	if err != nil {

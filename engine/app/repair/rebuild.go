@@ -22,10 +22,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// Rebuilding is a lost stack as its tags describe it.
+// Rebuilding describes a stack whose records were lost, as reconstructed from the tags on its resources.
 type Rebuilding struct {
 	*plan.Survey
-	next []string // plans the stack and takes over what tags do not prove, or begins its trial anew
+	next []string // commands that take over the untagged resources, or restart the stack's trial
 }
 
 // PrepareRebuild searches AWS for the objects of a template. from is the lost store's ID, or "". It creates no store.
@@ -77,8 +77,9 @@ func (rp *Repair) PrepareRebuild(ctx context.Context, m *prepare.Member, from st
 	return &Rebuilding{survey, []string{rp.Command(rp.selector.InvocationOfTarget(t, w, takeOver).As(command.Plan))}}, nil
 }
 
-// findTrial marks a survey and its records if CloudFormation's stack has some of the objects. Reclaim's tags do not show that an
-// object is Reclaim's alone: it has them during a trial too, and until the end of an export (S50).
+// findTrial marks the survey and its records as imported if a CloudFormation stack also has some of the resources.
+// Reclaim's tags do not prove sole ownership, because resources also carry them during a trial and until an export ends
+// (S50).
 func (rp *Repair) findTrial(ctx context.Context, w *workspace.Stack, survey *plan.Survey) error {
 	if w.ID.Scope.IsLocal() {
 		return nil
@@ -86,7 +87,7 @@ func (rp *Repair) findTrial(ctx context.Context, w *workspace.Stack, survey *pla
 	name := w.ID.Name
 	found, err := w.Cloud.InCloudFormation(ctx, name)
 	mayBeImported := slices.ContainsFunc(survey.Records, func(r record.Record) bool { return r.Origin == record.ByAdopt })
-	if err != nil && !mayBeImported { // Who has never imported needs no access to CloudFormation.
+	if err != nil && !mayBeImported { // A user who never imported a stack needs no CloudFormation permissions.
 		rp.Tell(words.NamesakeUnchecked.With(name))
 		return nil
 	}
@@ -107,7 +108,8 @@ func (rp *Repair) findTrial(ctx context.Context, w *workspace.Stack, survey *pla
 	return nil
 }
 
-// anyStackHas reports whether one of the stacks has a record's object. It goes by physical IDs, since a trial may have renamed resources.
+// anyStackHas reports whether one of the stacks has a record's object. It compares physical IDs, since a trial may have
+// renamed resources.
 func anyStackHas(stacks []*cfn.Stack, r *record.Record) bool {
 	goesBy := state.NamedIn(value.Of([]any{map[string]string(r.Key), r.Physical, r.Output}))
 	for _, s := range stacks {
@@ -120,8 +122,8 @@ func anyStackHas(stacks []*cfn.Stack, r *record.Record) bool {
 	return false
 }
 
-// withSomeStore returns the selector, or one on a temporary store if there is none.
-// A new store in its place would hide that one was lost (S35).
+// withSomeStore returns the selector, or a selector on a temporary store if no store exists. Creating the real store here
+// would hide the fact that a store was lost (S35).
 func (rp *Repair) withSomeStore() (_ *prepare.Selector, discard func(), err error) {
 	if _, err := rp.Store(); !errors.Is(err, record.ErrNoStore) && !errors.Is(err, record.ErrLost) {
 		return rp.selector, func() {}, err

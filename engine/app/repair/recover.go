@@ -66,7 +66,8 @@ func (rp *Repair) Identify(ctx context.Context, f *recovery.Finding, physical st
 	return judged, nil
 }
 
-// Decision binds one of a finding's options to the facts that the user saw. Recover refuses it if they change.
+// Decision builds the decision for one of a finding's options, with a hash of the evidence that the user saw. Recover
+// refuses the decision if that evidence changes.
 func (rp *Repair) Decision(f *recovery.Finding, o recovery.Option) record.Decision {
 	return record.Decision{Stack: f.Stack, ID: f.ID, Gen: f.Gen, Rev: f.Rev, InputHash: f.InputHash, Verdict: f.Verdict,
 		Choice: o.Choice, Physical: o.Physical, Entered: f.Entered, Who: rp.Who(), At: rp.Now().UTC(), Looks: f.Looks}
@@ -110,7 +111,8 @@ func (rp *Repair) Recover(ctx context.Context, r deploy.RecoverRequest, ctl prep
 	return result, err
 }
 
-// limitOlderCopy allows no retry or delete of a create that a missing run may have finished (S35). Taking the lock stays possible.
+// limitOlderCopy restricts recovery in a store that was restored from an old backup. It forbids retries, deletes and
+// replacements, because a run that the backup lacks may have finished the create (S35). Taking the lock is still allowed.
 func (rp *Repair) limitOlderCopy(ctx context.Context, w *workspace.Stack, r *deploy.RecoverRequest) error {
 	outdated, err := workspace.MissingRuns(ctx, w.Store, w.ID)
 	if outdated == nil {
@@ -140,7 +142,7 @@ func (rp *Repair) reportOvertaken(o deploy.Outcome, r deploy.RecoverRequest) dep
 	return o
 }
 
-// notStarted is the outcome of an answer that no run was begun for.
+// notStarted returns the outcome for a user's answer that was rejected or skipped before a run began.
 func notStarted(o *recovery.Orphan, r event.Result, exit int, why string) deploy.Outcome {
 	return deploy.Outcome{Exit: exit, Exits: []int{exit},
 		Items: []deploy.ItemResult{{ID: o.ID, Gen: o.Gen, Type: o.Type, Action: "resolve", Result: r, Reason: why}}}

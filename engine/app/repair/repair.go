@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/app/workspace"
 )
 
-// Repair checks and mends records outside a deploy.
+// Repair checks and fixes records outside a deploy.
 type Repair struct {
 	*workspace.Workspace
 	stackInfo *stackinfo.Reader
@@ -16,7 +16,7 @@ type Repair struct {
 	runner    *runner.Runner
 }
 
-// New builds on a workspace and the lower layers on it.
+// New returns a Repair that uses the given workspace and lower layers.
 func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner, rn *runner.Runner) *Repair {
 	return &Repair{Workspace: ws, stackInfo: si, selector: sl, planner: pl, runner: rn}
 }

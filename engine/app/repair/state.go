@@ -124,7 +124,8 @@ func (rp *Repair) ImportStore(ctx context.Context, file string) (*ImportedStore,
 	})
 }
 
-// keySuffix names the hash key beside an export or backup. It is a file of its own, so that the export can be shared (S32).
+// keySuffix is added to the path of a store export or backup to name its hash key file. The key is kept separate so that
+// the export can be shared (S32).
 const keySuffix = ".key"
 
 // SaveKey writes the store's hash key beside an export or backup, and returns the path. That is "" if there is no key.
