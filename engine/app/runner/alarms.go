@@ -15,21 +15,23 @@ import (
 	"reclaim/engine/words"
 )
 
-// A stack reads its alarms before its own first write. In an app that is too late, since the stacks before it have changed by then (S80).
-// It is too late for its moves as well, which are made before its run reads the records.
+// This file checks alarms before any stack starts. Each run also checks its alarms before its first write, but by then
+// the app's earlier stacks have changed, and the stack's own moves have been applied (S80).
 
 // foreseeAlarmStop says how a stack's alarms would stop its run before the first write, or returns nil.
 func (p *Proposal) foreseeAlarmStop(ctx context.Context, part *Part) (*deploy.AlarmStop, words.Messages) {
 	plans := lists.Map(p.Parts, func(other *Part) *plan.Plan { return other.Plan })
 	stop, why := deploy.ForeseeAlarmStop(ctx, part.Change.Stack.Cloud, part.Change.Plan, part.alarms, plans)
 	fires := stop != nil && len(stop.Passable) > 0
-	if !fires && slices.ContainsFunc(p.steps, func(s *prepare.Step) bool { return s.Deferred }) { // A stack without a plan may bring the alarm.
+	// A stack that is not planned yet may create the alarm.
+	if !fires && slices.ContainsFunc(p.steps, func(s *prepare.Step) bool { return s.Deferred }) {
 		return nil, nil
 	}
 	return stop, why
 }
 
-// heldByAlarm returns how a stack ends if its alarms would stop it, or nil. No stack has begun yet.
+// heldByAlarm returns a failed result if a stack's alarms would stop its run, or nil. In the first case it also calls
+// stopAlarmedWork for each stack. It is called before any stack starts.
 func (rn *Runner) heldByAlarm(ctx context.Context, p *Proposal, part *Part, ctl prepare.Control) *Result {
 	stop, why := p.foreseeAlarmStop(ctx, part)
 	if stop == nil {
@@ -53,8 +55,9 @@ func (rn *Runner) heldByAlarm(ctx context.Context, p *Proposal, part *Part, ctl 
 	}}
 }
 
-// stopAlarmedWork stops the rollouts that an earlier deploy has left running in a stack, if the stack's alarms fail the watch that it owes.
-// Its own run would do that, but no stack of a held app runs. It returns how each rollout has ended.
+// stopAlarmedWork stops the rollouts that an earlier deploy left running, if that deploy's alarm monitoring is unfinished
+// and the alarm check now fails. The stack's run would normally stop them, but no run starts once an alarm has stopped
+// the app. It returns how each rollout ended.
 func (rn *Runner) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, ctl prepare.Control) (ends []string, _ error) {
 	if part.Plan.Watch.Owed == "" {
 		return nil, nil
@@ -89,7 +92,8 @@ func (rn *Runner) stopAlarmedWork(ctx context.Context, p *Proposal, part *Part, 
 	return ends, err
 }
 
-// plannedID returns the ID of a record's item. A plan goes by the IDs after its renames, which a held deploy has not made.
+// plannedID returns the logical ID that a plan uses for a record. Plans use the IDs after renames, which a deploy that
+// never started has not applied.
 func plannedID(p *plan.Plan, at record.Address) string {
 	for _, m := range p.Moves {
 		if m.From == at && !m.BetweenStacks() {
@@ -99,8 +103,9 @@ func plannedID(p *plan.Plan, at record.Address) string {
 	return at.ID
 }
 
-// readsAlarmsFirst reports whether a stack's run watches alarms, and something must not happen unless it can start: its moves, the changes
-// of the stacks that it waits for, or under all or nothing those of any.
+// readsAlarmsFirst reports whether a stack's alarms must be checked before any stack starts. That is so if the stack
+// monitors alarms and has moves, waits for changes in other stacks, or is part of an all-or-nothing deploy of several
+// stacks.
 func (p *Proposal) readsAlarmsFirst(part *Part) bool {
 	isWatched := len(part.Plan.Watch.Alarms) > 0 && (part.Plan.HasChanges() || part.Plan.Watch.Owed != "")
 	goesWithOthers := p.whole && len(p.Parts) > 1

@@ -5,7 +5,7 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// RunsWhole reports whether a plan is all or nothing for this command, in order to show that.
+// RunsWhole reports whether this command applies a plan all-or-nothing. The result is only for display.
 func (rn *Runner) RunsWhole(p *plan.Plan) bool {
 	return optional.Value(rn.planner.MustRunWhole(rn.Asked.Run, p))
 }

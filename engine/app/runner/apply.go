@@ -34,7 +34,7 @@ func (rn *Runner) bind(ctx context.Context, part *Part) (*prepare.Change, error)
 	return c, nil
 }
 
-// apply runs what is approved of one stack's change.
+// apply runs the approved part of one stack's change.
 func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control) (Result, error) {
 	r := approved.Flags()
 	c, err := rn.bind(ctx, approved)
@@ -62,7 +62,7 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 				return false, err
 			}
 			needed, err := deploy.NeedsRun(v, runs, w.Cloud, c.Plan, rn.Now())
-			if needed || err != nil || len(only) > 0 { // Only the template of a whole deploy counts.
+			if needed || err != nil || len(only) > 0 { // Only a full deploy needs a run to store its template.
 				return needed, err
 			}
 			if completes, err := release.CompletesEarlierRequest(v, runs, c.Plan); completes || err != nil {
@@ -70,7 +70,8 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 			}
 			return deploy.HasUnstoredTemplate(v, runs, c.Plan, w.Graph, w.Sealer)
 		})
-		// An output may contain an awaited import. And a pending stack without a run would make its release look unfinished.
+		// Run anyway if an output may contain a newly resolved import, or if the release lists this stack as pending and
+		// would otherwise look unfinished.
 		isExpected := awaitsImports || approved.Change.Release.IsPending(c.Plan.Stack)
 		needed = needed || (isExpected && part.IsLive())
 		if !needed || err != nil {
@@ -127,7 +128,8 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	return Execute(ctx, rn, w, ctl, run, request)
 }
 
-// Refuse notes that a deploy was refused before it began, if it has moves: a plan without them would offer to delete what they keep.
+// Refuse records a deploy that was refused before it began, if the deploy had --move flags. Later suggestions must repeat
+// those flags, because a plan without them would offer to delete the renamed resources.
 func (rn *Runner) Refuse(ctx context.Context, c *prepare.Change, why error) error {
 	if c.Plan.Verb != plan.VerbDeploy || len(c.Plan.Moves) == 0 || len(rn.planner.Invocation(c).Moves) == 0 {
 		return nil
@@ -145,9 +147,10 @@ func (rn *Runner) recordRefusal(ctx context.Context, refused *prepare.Change, wh
 	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: rn.planner.StoredRequest(c), Release: refused.Release}, why)
 }
 
-// beforeFirstChange runs after approval and before the engine starts. An error leaves the stack untouched.
+// beforeFirstChange checks and backs up the store, and uploads file assets. It runs after approval and before the engine
+// starts, so an error leaves the stack untouched.
 func (rn *Runner) beforeFirstChange(ctx context.Context, c *prepare.Change, part *plan.Plan, grants plan.Grants, ctl prepare.Control) error {
-	c.Stack.Backup = "" // of an earlier try
+	c.Stack.Backup = "" // Forget the backup of an earlier attempt.
 	err := c.CheckStoreCurrent(ctx)
 	if err == nil && part.Any(func(it *plan.Item) bool { return grants.Covers(it) && prepare.DropsRecord(it) }) {
 		err = rn.BackUp(ctx, c.Stack, string(part.Verb))
@@ -161,7 +164,7 @@ func (rn *Runner) beforeFirstChange(ctx context.Context, c *prepare.Change, part
 // skippedWaits returns which types a run need not wait for, or nil if it waits for all.
 // A run that rolls back on a failure waits for all, because it would miss a failure otherwise.
 func (rn *Runner) skippedWaits(c *prepare.Change, r command.Run) (func(typ string) bool, error) {
-	onlyRemoves := c.Stack.Graph == nil // and a typo in reclaim.yaml must not stop a destroy
+	onlyRemoves := c.Stack.Graph == nil // A typo in reclaim.yaml must not stop a destroy.
 	if r.FullWait || r.RollsBack() || onlyRemoves {
 		return nil, nil
 	}

@@ -15,21 +15,22 @@ import (
 	"reclaim/engine/words"
 )
 
-// consent is what an invocation and reclaim.yaml approve of one plan.
+// consent holds the approvals that the flags and reclaim.yaml grant for one plan.
 type consent struct {
 	given    plan.Grants
-	standing plan.Grants // counts once a person says yes; with --yes it is a part of given
+	standing plan.Grants // from reclaim.yaml; applies once the user confirms, and --yes adds it to given
 	losses   []string    // the IDs that --allow-data-loss names
 	alarms   []string    // the entries under alarms that --allow-unguarded names
 }
 
-// Grants returns what an invocation and reclaim.yaml approve of a plan that is not to be run as a Proposal.
+// Grants returns the approvals that the flags and reclaim.yaml grant, for a plan that does not run through a Proposal.
 func (rn *Runner) Grants(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 	c, err := rn.consentTo(p, inv)
 	return c.given, err
 }
 
-// consentTo checks the flags against a plan. An unknown ID is an error, since it may be a typo for another.
+// consentTo checks the approval flags against a plan, and returns the approvals. An unknown ID is an error, because it
+// may be a typo.
 func (rn *Runner) consentTo(p *plan.Plan, inv command.Invocation) (consent, error) {
 	mayUse := func(id string, grant plan.Grant) bool {
 		return p.Any(func(it *plan.Item) bool { return it.ID == id && it.MayUse(grant) })
@@ -51,14 +52,14 @@ func (rn *Runner) consentTo(p *plan.Plan, inv command.Invocation) (consent, erro
 	return c, rn.giveByKind(p, inv.Allow, c)
 }
 
-// CheckFlags reports the mistakes that a deploy of a step would find in its approvals, and notes the needless ones.
+// CheckFlags validates a step's approval flags as a deploy would, and warns about flags that have no effect.
 func (rn *Runner) CheckFlags(s *prepare.Step) error {
 	_, err := rn.consentTo(s.Change.Plan, s.Request.Invocation)
 	return err
 }
 
-// ResolveNames puts logical IDs in place of the names in the flags that approve something. Of two resources at one path, a name
-// means the one that the approval can be about, so "--allow-delete Api/Deployment" fits every release.
+// ResolveNames replaces the names in the approval flags with logical IDs. If two resources share a path, it picks the one
+// that the approval can apply to, so that "--allow-delete Api/Deployment" works for every release.
 func ResolveNames(inv *command.Invocation, table *names.Table, mayUse func(id string, grant plan.Grant) bool) error {
 	for _, flag := range prepare.ApprovingFlags(inv) {
 		resolved := slices.Clone(*flag.Values)
@@ -75,7 +76,7 @@ func ResolveNames(inv *command.Invocation, table *names.Table, mayUse func(id st
 	return nil
 }
 
-// isPattern reports whether the value of an approving flag, NAME or NAME=VALUE, stands for a kind of resources.
+// isPattern reports whether an approval flag's value, NAME or NAME=VALUE, is a pattern rather than one resource's name.
 func isPattern(value string) bool { return names.IsPattern(command.NameOf(value)) }
 
 // grantsByName returns what --yes and the logical IDs in the flags approve.
@@ -189,9 +190,9 @@ func (rn *Runner) checkPatterns(grant plan.Grant, patterns []string) error {
 	return nil
 }
 
-// watchGrants returns what "reclaim watch" approves of a plan: creates, updates, safe recovery, and putting superseded revisions away.
-// Nobody reviews these plans, and a file may be saved half way through an edit. So it removes nothing else, not even a record
-// whose object would be retained, and the standing approvals of reclaim.yaml do not count (S70).
+// watchGrants returns what "reclaim watch" approves of a plan: creates, updates, safe recovery, and removing superseded
+// revisions. Nobody reviews these plans, and a file may be saved half way through an edit. So it removes nothing else,
+// not even a record whose object would be retained, and the approvals in reclaim.yaml do not apply (S70).
 func (rn *Runner) watchGrants(p *plan.Plan) plan.Grants {
 	grants := plan.Grants{}
 	grants.GiveAll(p, plan.GrantChange)

@@ -20,11 +20,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// Pipelines repeat their flags, and a killed command is typed again. So a flag whose work is done, or that has none, is no error.
-// If the store cannot show that the work is done, the flag stays, and is refused like a typo.
+// This file tolerates flags whose work is already done or that have no effect, because pipelines reuse their flags and
+// users repeat killed commands. An unknown name is still rejected as a typo, unless the store shows that the resource was
+// removed.
 
-// withoutSpentApprovals drops the approvals of what is gone. A typo stays an error, except for a throwaway stack, whose deploy may
-// have ended early. This can only approve less.
+// withoutSpentApprovals removes approvals for resources that were already removed. It never adds an approval. An unknown
+// name remains an error, except when destroying a throwaway stack, whose deploy may not have created every resource.
 func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) (command.Invocation, error) {
 	var readErr error
 	present := sync.OnceValue(p.Names)
@@ -66,7 +67,7 @@ func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv c
 	return inv, readErr
 }
 
-// withoutSpentSelection takes what an earlier run has removed out of --only.
+// withoutSpentSelection returns the --only names without the resources that an earlier run has removed.
 func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []string) ([]string, error) {
 	if len(only) == 0 {
 		return nil, nil
@@ -109,7 +110,8 @@ func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) (map[record.Re
 	})
 }
 
-// toApprove is the plan without the deletes that have happened. Nobody is asked about those, and that does not approve them.
+// toApprove returns the plan without the deletes that have already happened. The user is not asked about those deletes,
+// and they stay unapproved.
 func (p *Part) toApprove() *plan.Plan {
 	if len(p.deleted) == 0 {
 		return p.Plan
@@ -122,7 +124,7 @@ var grantEffects = map[plan.Grant]string{
 	plan.GrantUnguarded: "change it without a guard",
 }
 
-// needless names the approvals that have no effect.
+// needless returns a warning for each approval that has no effect.
 func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Message) {
 	takeOvers := optional.Value(workspace.Assignments("--take-over", inv.TakeOver))
 	used := usedGrants(p, given)
@@ -159,7 +161,7 @@ func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
 	for i := range p.Items {
 		it := &p.Items[i]
 		for _, grant := range given[it.ID] {
-			// --allow-replace also finishes a replacement, and is how delete-first is given.
+			// --allow-replace also approves deleting the old generation, and is the flag that approves delete-first.
 			viaReplace := (it.MayUse(plan.GrantDelete) && given.Has(it.ID, plan.GrantDelete)) || it.MayUse(plan.GrantDeleteFirst)
 			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace)
 			if hasUse && grant != plan.GrantChange {

@@ -18,18 +18,19 @@ import (
 	"reclaim/engine/words"
 )
 
-// outputsFiles has what this process has written to each outputsFile: stack → name → value. One deploy may take several rounds.
+// outputsFiles remembers what this process wrote to each CDK outputsFile (stack → name → value), because one deploy may
+// call Run several times.
 type outputsFiles struct {
 	mu     sync.Mutex
 	byPath map[string]map[string]map[string]string
 }
 
-// writeOutputs gives the outputsFile of an app the outputs that the deploy's stacks have now. One that has failed keeps its entry,
-// since its last release is still there.
+// writeOutputs writes the current outputs of the deployed stacks to the CDK app's outputsFile. A failed stack keeps its
+// entry, because its previous release is still deployed.
 func (rn *Runner) writeOutputs(ctx context.Context, runs []*StackRun) {
 	rn.outputs.mu.Lock()
 	defer rn.outputs.mu.Unlock()
-	withheld := map[string][]string{} // by each file that is due
+	withheld := map[string][]string{} // the omitted outputs of each file to write
 	for _, r := range runs {
 		path := rn.outputsFileOf(r)
 		if path == "" {
@@ -72,7 +73,7 @@ func (f *outputsFiles) set(path, stack string, values map[string]string) {
 	f.byPath[path][stack] = values
 }
 
-// outputsFileOf is "" unless a run was to deploy a stack of an app that has an outputsFile.
+// outputsFileOf returns the outputsFile of the stack's CDK app, or "" if there is none or the run is not a deploy.
 func (rn *Runner) outputsFileOf(r *StackRun) string {
 	if r.Part == nil || r.Part.Plan.Verb != plan.VerbDeploy {
 		return ""
@@ -83,7 +84,8 @@ func (rn *Runner) outputsFileOf(r *StackRun) string {
 	return ""
 }
 
-// printableOutputs leaves out the secrets (S32) and what is not known, and names those.
+// printableOutputs returns the outputs as strings. It omits secret and unknown values, and lists their names in lacking
+// (S32).
 func printableOutputs(id record.StackID, outputs []record.Output) (values map[string]string, lacking []string) {
 	values = map[string]string{}
 	for _, o := range outputs {

@@ -16,26 +16,28 @@ import (
 	"reclaim/engine/words"
 )
 
-// A Proposal is a plan set as far as it is selected and approved. A UI may ask for more approvals, and then gives it to Run.
+// A Proposal is the selected part of a plan set, with the approvals collected so far. A UI may add approvals before
+// passing the proposal to Run.
 type Proposal struct {
 	PlanSet *prepare.PlanSet
 	Parts   []*Part
 	Plan    *plan.Plan  // all parts as one; see plan.Bundle.Merged
 	Given   plan.Grants // by the IDs of Plan
 
-	steps    []*prepare.Step // that are to run, with those that have no plan yet
+	steps    []*prepare.Step // the stacks to run, including those without a plan yet
 	standing plan.Grants     // what reclaim.yaml approves once a person says yes
 	whole    bool            // all or nothing (S61)
 	picked   bool
 }
 
-// A Part is what a proposal has of one stack.
+// A Part is one stack's share of a Proposal.
 type Part struct {
 	*prepare.Step
 	Plan          *plan.Plan // what --only selects
 	Spent         bool       // all that --only names is removed already
 	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
-	// UpdatedEarlier names what earlier tries of the same release have updated, if that rollback would undo it too.
+	// UpdatedEarlier lists the resources that earlier attempts of this release updated, if an automatic rollback would
+	// revert them too.
 	UpdatedEarlier []string
 
 	bound   *prepare.Change     // see Runner.bind; nil until first used
@@ -43,7 +45,7 @@ type Part struct {
 
 	only        []string
 	alarms      []string        // see deploy.Request.PassedAlarms
-	approvals   []plan.Approval // set by ticks, or else when it runs
+	approvals   []plan.Approval // set by ProposeTicked, or else by Run
 	leftOut     bool            // see StackRun.LeftOut
 	picked      bool            // see deploy.Request, also for the next three
 	others      []string
@@ -52,11 +54,11 @@ type Part struct {
 	attempt     *advise.Attempt // nil until it runs
 }
 
-// Flags say how the part is carried out.
+// Flags returns the flags that control how the part runs.
 func (p *Part) Flags() command.Run { return p.Request.Run }
 
-// Propose applies --only, the approving flags and reclaim.yaml to the plans of a plan set. It asks nothing.
-// It refuses at once what would stop a later stack, since by then an earlier one has changed.
+// Propose applies --only, the approving flags and reclaim.yaml to the plans of a plan set. It asks nothing. It reports
+// problems of later stacks now, before any stack has changed.
 func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, error) {
 	if err := rn.checkAllPlanned(ctx, r); err != nil {
 		return nil, err
@@ -160,16 +162,16 @@ func (rn *Runner) updatedEarlier(ctx context.Context, part *Part) ([]string, err
 	return deploy.UpdatedByEarlierTries(ctx, env, deploy.Request{Plan: part.Change.Plan, Graph: w.Graph})
 }
 
-// Ticked is what a person has chosen of one stack's plan, row by row.
+// Ticked holds the items of one stack's plan that the user selected in the UI.
 type Ticked struct {
 	Step       *prepare.Step
 	Items      []*plan.Item
-	MayReplace map[*plan.Item]bool // allowed in case it turns out to be needed
+	MayReplace map[*plan.Item]bool // items that may be replaced if the run finds that necessary
 	// AcceptsFailure has the items that count as deployed even if their last request has failed.
 	AcceptsFailure map[*plan.Item]bool
 }
 
-// Approvals gives each ticked item what its row has shown.
+// Approvals returns, for each selected item, the approvals that its row displayed.
 func (t Ticked) Approvals() []plan.Approval {
 	return lists.Map(t.Items, func(it *plan.Item) plan.Approval {
 		grants := slices.Clone(it.Needs)
@@ -183,8 +185,8 @@ func (t Ticked) Approvals() []plan.Approval {
 	})
 }
 
-// ProposeTicked proposes only the given stacks, and of those only what is ticked. A person who has chosen each row has chosen a part
-// knowingly, so all or nothing does not apply (S61).
+// ProposeTicked builds a proposal from the items that the user selected in the UI. All-or-nothing does not apply, because
+// the user chose the subset deliberately (S61).
 func ProposeTicked(r *prepare.PlanSet, stacks []Ticked) *Proposal {
 	p := &Proposal{PlanSet: r, picked: true}
 	for _, t := range stacks {
@@ -213,8 +215,8 @@ func (p *Proposal) Approvals(part *Part) []plan.Approval {
 	return own.Approvals(part.Plan)
 }
 
-// UpToYes returns the items of the first question, if there is one. What the flags approve is among them, since a person who says no
-// to a deploy does not expect its deletes to run (S25).
+// UpToYes returns the items that the first confirmation prompt covers, or nil if no prompt is needed. They include items
+// that flags already approve, because a user who declines a deploy does not expect its deletes to run (S25).
 func (p *Proposal) UpToYes() []*plan.Item {
 	covered := p.CoveredByYes()
 	if len(covered) == 0 {
@@ -226,7 +228,7 @@ func (p *Proposal) UpToYes() []*plan.Item {
 	})
 }
 
-// SayYes approves some of the items of UpToYes, and takes the flags' approvals from the others.
+// SayYes approves the picked items of UpToYes, and withdraws all approvals from its other items.
 func (p *Proposal) SayYes(picked []*plan.Item) {
 	covered := p.CoveredByYes()
 	approved := plan.Grants{}
@@ -239,8 +241,8 @@ func (p *Proposal) SayYes(picked []*plan.Item) {
 	maps.Copy(p.Given, approved)
 }
 
-// CoveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what reclaim.yaml approves.
-// It has only the resources that need nothing else, or need an ordinary change too.
+// CoveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what
+// reclaim.yaml approves. For a resource that needs a further approval, it includes at most the ordinary change.
 func (p *Proposal) CoveredByYes() plan.Grants {
 	revisions := plan.Grants{}
 	revisions.Allow(p.Plan, plan.Allowance{Revisions: true})

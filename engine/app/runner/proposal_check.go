@@ -18,10 +18,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// ErrNotApproved means that nothing which is worth a run is approved.
+// ErrNotApproved means that too little is approved to start a run.
 var ErrNotApproved = workspace.Sentinel(words.NotApproved)
 
-// Check fails if nothing would run, only a part where all must, or one side of an export without the other. Run calls it too.
+// Check fails if nothing would run, if an all-or-nothing deploy would run only in part, or if only one of an exporting
+// and an importing stack would change. Run also calls Check.
 func (p *Proposal) Check() error {
 	if err := p.checkEnoughApproved(); err != nil {
 		return err
@@ -56,8 +57,9 @@ func isWorthARun(g plan.Grants, p *plan.Plan) bool {
 	return len(approved) > 0 && !p.OnlyLetsGo(approved)
 }
 
-// CheckNoneBlocked is the part of all or nothing that no answer can change, so a UI can spare its questions.
-// Neither can one help a plan whose importers stay as they are, or that would start a renamed stack empty.
+// CheckNoneBlocked runs the checks that no approval can satisfy, so that a UI can fail before prompting. It refuses a
+// plan that would recreate a renamed stack empty, a plan that omits a required importing stack, and an all-or-nothing
+// plan with blocked resources.
 func (p *Proposal) CheckNoneBlocked() error {
 	if err := p.checkNoneRenamed(); err != nil {
 		return err
@@ -73,7 +75,7 @@ func (p *Proposal) CheckNoneBlocked() error {
 	return nothingSent(words.WholeBlocked.With(words.Plural(len(ids), "resource is", "resources are"), workspace.ShortList(ids)))
 }
 
-// checkAllApproved is the part of all or nothing that further flags can mend.
+// checkAllApproved refuses an all-or-nothing run that has unapproved changes, and lists the missing flags.
 func (p *Proposal) checkAllApproved() error {
 	left := p.unapproved()
 	if len(left) == 0 {
@@ -112,7 +114,7 @@ func (p *Proposal) unapproved() []*plan.Item {
 	return lists.Where(p.Plan.Items, func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
 }
 
-// LeftOut says what a run would leave out for want of an approval, or is "".
+// LeftOut returns a message about the changes that a run would skip because they are not approved, or "".
 func (p *Proposal) LeftOut() string {
 	if p.PlanSet.Selection.Asked.Verb == command.Watch && len(p.unapproved()) > 0 {
 		return p.leftForDeploy().String()
@@ -160,7 +162,8 @@ func (p *Proposal) HowToAllow() string {
 	return how + "\n" + words.MoveInstead.With(moves).String()
 }
 
-// howToAllow names the fixed flag for revisions too, since a pipeline cannot know their IDs in advance.
+// howToAllow returns the flags that a plan lacks, with a hint where one applies. For revisions it also mentions
+// --allow-revisions, because a pipeline cannot know their IDs in advance.
 func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	missing := advise.MissingFlags(p.Given, merged)
 	if p.needsMove(merged) && p.PlanSet.Selection.IsSaved() {
@@ -180,12 +183,12 @@ func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	return missing
 }
 
-// needsMove reports whether the flags to name are moves, and no approvals.
+// needsMove reports whether the flags to suggest are --move flags instead of approvals.
 func (p *Proposal) needsMove(merged *plan.Plan) bool {
 	return advise.MissingFlags(p.Given, merged) != p.Given.MissingFlags(merged)
 }
 
-// checkAllPlanned is all or nothing for stacks that have no plan yet, or a saved one.
+// checkAllPlanned refuses an all-or-nothing deploy if a stack cannot be planned yet, or has a stale saved plan.
 func (rn *Runner) checkAllPlanned(ctx context.Context, r *prepare.PlanSet) error {
 	for _, step := range r.Steps {
 		if !step.Deferred && step.Saved == nil {
@@ -205,7 +208,8 @@ func (rn *Runner) checkAllPlanned(ctx context.Context, r *prepare.PlanSet) error
 	return nil
 }
 
-// checkNotOvertaken refuses a plan of which a run would leave a part out as stale, as far as the store can tell.
+// checkNotOvertaken refuses a saved plan if records have changed since it was made, because the run would skip those
+// resources as stale.
 func (rn *Runner) checkNotOvertaken(ctx context.Context, c *prepare.Change, file string) error {
 	since, err := rn.stackInfo.ChangedSince(ctx, c.Plan)
 	if len(since.Changed) == 0 || err != nil {

@@ -28,7 +28,8 @@ func (p *Proposal) checkImportersFollow() error {
 	return nil
 }
 
-// checkValuesTicked refuses ticks that would run an importer without the changes that make its new values.
+// checkValuesTicked refuses a UI selection that includes an importing stack, but not the changes that produce the values
+// it imports.
 func (p *Proposal) checkValuesTicked() error {
 	if !p.picked {
 		return nil
@@ -43,7 +44,7 @@ func (p *Proposal) checkValuesTicked() error {
 	return nil
 }
 
-// untickedSource names the stack or the resource for whose run an imported value would wait in vain, or is "".
+// untickedSource returns the unselected stack or resource that must be deployed to produce an imported value, or "".
 func (p *Proposal) untickedSource(answer resource.Answered) string {
 	i := slices.IndexFunc(p.Parts, func(part *Part) bool { return part.Plan.Stack.Name == answer.From })
 	switch {

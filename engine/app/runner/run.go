@@ -29,7 +29,7 @@ type Hooks struct {
 	Stop <-chan struct{}
 }
 
-// report tells of a stack that has ended without a run.
+// report calls both hooks for a stack that ended without a run.
 func (h Hooks) report(r *StackRun) {
 	if h.Began != nil {
 		h.Began(r.Step)
@@ -50,15 +50,16 @@ type StackRun struct {
 	mayBePassed bool // Err only says that its clean-up is not approved
 }
 
-// Ran says how a proposal has ended as a whole.
+// Ran is the overall result of running a proposal.
 type Ran struct {
 	// Rest has the stacks that have not run, or is nil: those that need a new plan first, and all that a failure has held up.
 	Rest *prepare.Selection
-	// Advice is for all stacks. Their results have only their own commands; see StackRun.SharesAdvice.
+	// Advice covers all stacks. Each stack's Result has only the commands for that stack; see StackRun.SharesAdvice.
 	Advice command.Advice
 }
 
-// Run carries out what is approved of a proposal, independent stacks together. Its error says why nothing could start.
+// Run applies the approved part of a proposal, and runs independent stacks concurrently. It returns an error only if no
+// stack could start.
 func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	if err := p.Check(); err != nil {
 		return Ran{}, err
@@ -137,8 +138,8 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	return ran, nil
 }
 
-// isPending reports whether the release is unfinished until the stack has had a run. A stack does not count if a person has chosen
-// to leave it out, or if only its clean-up lacks an approval.
+// isPending reports whether the stack must run for the release to be complete. It is false if the user chose to skip the
+// stack, or if only the stack's clean-up lacks an approval.
 func (r *StackRun) isPending() bool {
 	switch {
 	case r.Part == nil:
@@ -166,8 +167,9 @@ func (p *Proposal) restAfter(stacks *prepare.Dispatcher, runs map[*prepare.Step]
 	}))
 }
 
-// SharesAdvice reports whether the stack's result is to get a copy of Ran.Advice. A script may read only the stack that has stopped, and a
-// rollback that ends well may leave other stacks to go back.
+// SharesAdvice reports whether the stack's result should get a copy of Ran.Advice. That is so for an unfinished stack,
+// whose result may be the only one that a script reads, and for a rollback, after which other stacks may still need
+// rolling back.
 func (r *StackRun) SharesAdvice() bool {
 	return r.Result != nil && (r.hasStoppedShort() || r.Part.Plan.Verb == plan.VerbRollback)
 }
@@ -176,8 +178,9 @@ func (r *StackRun) hasStoppedShort() bool {
 	return r.Err != nil || (r.Result != nil && r.Result.Exit != deploy.ExitDone)
 }
 
-// recordHoldUps notes the stacks that have stopped a deploy or destroy without a run, if others have run. The store would otherwise have only
-// successes, and a status would take half a release for a whole one.
+// recordHoldUps stores a refused run for each stack that stopped a deploy or destroy before its own run began, if other
+// stacks have run. Otherwise the store would contain only successes, and status would report a partial release as
+// complete.
 func (rn *Runner) recordHoldUps(ctx context.Context, runs []*StackRun) {
 	if !slices.ContainsFunc(runs, (*StackRun).hasRun) {
 		return
@@ -212,12 +215,13 @@ func (r *StackRun) holdUp() error {
 	return nil
 }
 
-// awaitedInVain reports whether the stack has left its clean-up for others that have not moved on.
+// awaitedInVain reports whether the stack succeeded but postponed deletes, because other stacks still use the old
+// resources.
 func (r *StackRun) awaitedInVain() bool {
 	return r.Result != nil && r.Result.Exit == deploy.ExitDone && len(r.Result.LeftToDelete) > 0
 }
 
-// aftermathOf takes the stacks whose turn has come, in the order of their ends.
+// aftermathOf summarizes the runs for the adviser. ended lists the started stacks in the order in which they ended.
 func aftermathOf(ended []*StackRun, wasInterrupted bool) advise.Aftermath {
 	after := advise.Aftermath{HasWorkLeft: wasInterrupted || slices.ContainsFunc(ended, (*StackRun).hasStoppedShort)}
 	for _, run := range ended {
@@ -229,7 +233,8 @@ func aftermathOf(ended []*StackRun, wasInterrupted bool) advise.Aftermath {
 	return after
 }
 
-// runStack fills in how a stack's run has ended. If a person's answers leave nothing of it, the others go on without it.
+// runStack runs one stack and stores the result in r. If the user declined all of its changes, the stack is skipped and
+// the other stacks continue.
 func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control) {
 	r.Outdated, r.Err = rn.planner.NeedsNewPlan(ctx, r.Step)
 	switch {
@@ -255,11 +260,11 @@ func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control
 	}
 }
 
-// LeftOut reports whether the stack has changes, and nothing that is worth a run is approved.
+// LeftOut reports whether the stack has changes, but is skipped because too little is approved.
 func (r *StackRun) LeftOut() bool { return r.Part.leftOut }
 
-// Succeeded reports whether the stacks after it may go on. They do not wait for a failed clean-up, a failed output, or what a
-// person has not ticked.
+// Succeeded reports whether later stacks may start. A failed clean-up, a failed output, or a change that the user
+// deselected does not stop them.
 func (r *StackRun) Succeeded() bool {
 	switch {
 	case r.Err != nil:
@@ -319,12 +324,13 @@ func (rn *Runner) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (*
 	return &Result{Outcome: deploy.Outcome{Items: []deploy.ItemResult{}, Summary: words.RemovedPlans.With(id).String()}}, nil
 }
 
-// leavesOnlyWhatMayStay reports whether a run has failed at nothing, and later stacks can do without what was blocked or not approved.
+// leavesOnlyWhatMayStay reports whether a run had no failure, and later stacks do not need its blocked or unapproved
+// changes.
 func (r *StackRun) leavesOnlyWhatMayStay() bool {
 	find := r.Part.Plan.Finder()
 	holdsUp := func(result deploy.ItemResult) bool {
 		left := *cmp.Or(find(result.ID, result.Gen), &plan.Item{})
-		left.Action = result.Action // The delete of a replaced version has no item of its own.
+		left.Action = result.Action // The delete of a replaced generation has no item of its own.
 		return !result.Result.Succeeded() && r.Step.Change.IsHeldUpBy(&left)
 	}
 	return r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, holdsUp)

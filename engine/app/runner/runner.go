@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/deploy"
 )
 
-// A Runner gathers consent, and runs what is approved.
+// A Runner collects approvals and runs the approved changes.
 type Runner struct {
 	*workspace.Workspace
 	stackInfo *stackinfo.Reader
@@ -23,7 +23,7 @@ type Runner struct {
 	backingUp sync.Mutex // stacks that run together must not pick the same name for their backups
 }
 
-// New builds on a workspace and the lower layers on it.
+// New returns a Runner that uses the given workspace and lower layers.
 func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner, a *advise.Adviser) *Runner {
 	return &Runner{Workspace: ws, stackInfo: si, selector: sl, planner: pl, adviser: a}
 }

@@ -14,7 +14,8 @@ import (
 	"reclaim/engine/support/fileutil"
 )
 
-// Only what the user unticked is saved. Ordinary changes start ticked, and a saved tick must never approve a loss a day later.
+// This file saves the user's checkbox choices for a plan. Only deselected resources are saved: ordinary changes start
+// selected, and a saved selection must never approve data loss on a later day.
 
 // SaveTicks remembers which resources this user left out of a plan.
 func (rn *Runner) SaveTicks(p *plan.Plan, unticked []string) error {
