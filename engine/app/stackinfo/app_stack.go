@@ -18,16 +18,17 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// A stack that has left its app may still have what the app needs. It seems renamed if a stack without records has its resources, as
-// after a move into a CDK Stage. Unless the app uses its data or needs its names, nothing waits for that, because a name that comes
-// from a context value looks the same (S67).
+// This file finds stacks that were removed from an app but may hold resources that the app needs. Such a stack looks
+// renamed if a new stack without records declares its resources, as after a move into a CDK Stage. A suspected rename
+// blocks a deploy only if the app uses the old stack's data or needs its physical names, because a stack name that
+// depends on a context value looks the same (S67).
 
-// AppStack is a stack of a CDK app or a reclaim.yaml, with what it takes to tell the app's former stacks.
+// AppStack is a stack of a CDK app or a reclaim.yaml, with the information needed to recognize the app's former stacks.
 type AppStack struct {
 	Name, File string
 	context    []string
 	IsListed   func(stack string) bool
-	isInside   func(template string) bool // a template at this path would be of the app
+	isInside   func(template string) bool // reports whether a template path belongs to the app
 }
 
 // StackOfAssembly describes a stack of a CDK app.
@@ -42,7 +43,7 @@ func StackOfAssembly(s *assembly.Stack) AppStack {
 	}
 }
 
-// StackOfProject takes a template for a stack of a reclaim.yaml, whether or not that lists it.
+// StackOfProject describes a template as a stack of a reclaim.yaml, whether or not the file lists that stack.
 func StackOfProject(file project.File, name, template string) AppStack {
 	return AppStack{
 		Name:     name,
@@ -52,7 +53,8 @@ func StackOfProject(file project.File, name, template string) AppStack {
 	}
 }
 
-// HasLeft reports whether a deploy was of a stack that this one's app had, and no longer has. It may have run in another checkout.
+// HasLeft reports whether last deployed a stack that belonged to this app and has since been removed from it. That deploy
+// may have run in another checkout.
 func (s AppStack) HasLeft(ctx context.Context, last *record.Execution) bool {
 	if last == nil || s.IsListed(last.Stack.Name) {
 		return false
@@ -105,8 +107,8 @@ func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackI
 	return s.Uses(v, old)
 }
 
-// mayNeed reports whether this stack may be another stack's successor, or wants one of its resources back.
-// It answers yes if the store cannot tell, so that no destroy is suggested.
+// mayNeed reports whether this stack may be old under a new name, or declares a resource that it had moved to old. It
+// returns true if the store cannot be read, so that destroying old is not suggested.
 func (s AppStack) mayNeed(ctx context.Context, v record.View, old record.StackID) bool {
 	if succeeds, err := s.Succeeds(ctx, v, old); succeeds || err != nil {
 		return true
@@ -121,8 +123,9 @@ func (s AppStack) hasOtherContext(v record.View, deploy *record.Execution) (bool
 	return p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context), err
 }
 
-// isOtherEnvironment reports whether another stack seems to belong to another environment of the app, as production does for a preview.
-// It was then deployed with none of the app's present stacks, and with another context or without being throwaway as they are.
+// isOtherEnvironment reports whether another stack appears to belong to a different environment of the app, such as
+// production seen from a preview. Such a stack was deployed with none of the app's current stacks, and differs in its
+// context values or in being throwaway.
 func (s AppStack) isOtherEnvironment(v record.View, other record.StackID) (bool, error) {
 	runs, err := v.Executions(other)
 	theirs := record.LastDeploy(runs)
@@ -137,7 +140,7 @@ func (s AppStack) isOtherEnvironment(v record.View, other record.StackID) (bool,
 	return ours != nil && ours.Basis.Throwaway != theirs.Basis.Throwaway, err
 }
 
-// wantsBack reports whether another stack has a resource that moved there from this one, and that this one's template has again.
+// wantsBack reports whether this stack's template again declares a resource that was moved from this stack to old.
 func (s AppStack) wantsBack(v record.View, old record.StackID) (bool, error) {
 	theirs, err := record.UsableRecords(v, old)
 	var movedOut []string
@@ -159,8 +162,8 @@ func (s AppStack) wantsBack(v record.View, old record.StackID) (bool, error) {
 	}), err
 }
 
-// StillNeeded reports whether a stack that is not in an assembly seems to be in use all the same. No destroy is suggested then.
-// It also answers yes if the store cannot tell.
+// StillNeeded reports whether a stack that is missing from a CDK assembly still appears to be in use, so that destroying
+// it must not be suggested. It also returns true if the store cannot be read.
 func StillNeeded(ctx context.Context, v record.View, old record.StackID, all *assembly.Assembly) bool {
 	return all != nil && slices.ContainsFunc(all.Stacks, func(s *assembly.Stack) bool {
 		own := StackOfAssembly(s)
@@ -169,14 +172,15 @@ func StillNeeded(ctx context.Context, v record.View, old record.StackID, all *as
 	})
 }
 
-// Uses reports whether a stack that is still in the app has a value of another. That one is then of the same environment.
+// Uses reports whether a current stack of the app uses an output of old, which shows that both belong to the same
+// environment.
 func (s AppStack) Uses(v record.View, old record.StackID) (bool, error) {
 	uses, err := state.UsesOf(v, old)
 	return slices.ContainsFunc(uses, func(u state.Use) bool { return u.Of == old && s.IsListed(u.By.Name) }), err
 }
 
-// SourcesOf returns the stacks from which pairs move something into the app. An entry under moved: that leads elsewhere is for
-// another environment, such as production as seen from a preview.
+// SourcesOf returns the source stacks of the moves that lead into this app. It skips "moved:" entries with a destination
+// outside the app, because those belong to another environment, such as production seen from a preview.
 func (s AppStack) SourcesOf(pairs []move.Pair) (stacks []string) {
 	for _, p := range slices.Backward(pairs) { // A chain of entries ends with the app's stack.
 		leadsHere := s.IsListed(p.New.Stack) || slices.Contains(stacks, p.New.Stack)

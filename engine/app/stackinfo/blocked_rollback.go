@@ -28,7 +28,7 @@ func NeedsDeployAsOf(p *plan.Plan) bool {
 	return hasTarget && p.Any(needsNewOne) && !p.Any(IsElsewhere)
 }
 
-// DeployAsOf returns the deploy of a rollback's target.
+// DeployAsOf returns the "deploy --as-of" command that deploys a rollback's target.
 func DeployAsOf(rollback *plan.Plan) command.Invocation {
 	return command.Invocation{Verb: command.Deploy, Inputs: command.Inputs{AsOf: rollback.Basis.AsOf}}
 }

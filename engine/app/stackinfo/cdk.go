@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/support/lazy"
 )
 
-// MovedPlan returns a copy of a plan in which the paths inside one folder are inside another.
+// MovedPlan returns a copy of p in which the paths under the folder from are relocated to the folder to.
 func MovedPlan(p *plan.Plan, from, to string) *plan.Plan {
 	move := func(path string) string {
 		if rel, err := filepath.Rel(from, path); err == nil && filepath.IsLocal(rel) {
@@ -36,7 +36,8 @@ func MovedPlan(p *plan.Plan, from, to string) *plan.Plan {
 	return &moved
 }
 
-// AsItRan returns a stored plan with the paths of the checkout in which a run used it as template. It is nil for nil.
+// AsItRan relocates a stored plan's paths to the checkout where it ran. template is the template path that the run
+// recorded. It returns nil if p is nil.
 func AsItRan(p *plan.Plan, template string) *plan.Plan {
 	if p == nil || p.Template.Path == template || filepath.Base(p.Template.Path) != filepath.Base(template) {
 		return p
@@ -50,7 +51,8 @@ func AsItRan(p *plan.Plan, template string) *plan.Plan {
 	return MovedPlan(p, from, to)
 }
 
-// withItsApp makes a plan of an app's finished output name the app, for a command that is run later, when that output is old.
+// withItsApp makes a plan of a synthesized assembly refer to the CDK app in the parent folder. A suggested command then
+// synthesizes again instead of using outdated output.
 func withItsApp(p *plan.Plan) *plan.Plan {
 	ref := p.Template.App
 	if ref == nil || assembly.IsApp(ref.Dir) || !assembly.IsApp(filepath.Dir(ref.Dir)) {
@@ -61,7 +63,8 @@ func withItsApp(p *plan.Plan) *plan.Plan {
 	return &later
 }
 
-// AppOf returns the CDK app that a plan's template came from, or nil. A plan of an earlier release says only whether Reclaim ran it.
+// AppOf returns the CDK app that a plan's template came from, or nil. Plans from older Reclaim versions record only
+// whether Reclaim ran the app, so the app is searched for above the template.
 func AppOf(p *plan.Plan) *plan.AppRef {
 	if p.Template.App != nil || !p.Basis.CDK.Rerun {
 		return p.Template.App
@@ -75,11 +78,12 @@ func AppOf(p *plan.Plan) *plan.AppRef {
 // secretContextKey matches the context keys that may have a secret. Nothing in a CDK app declares them.
 var secretContextKey = lazy.Regexp(`(?i)passw|secret|token|credential|key$`)
 
-// shortestSecret keeps values such as "2" or "prod" from counting as secrets because one happens to contain them.
+// shortestSecret is the minimum length at which a context value is compared with known secrets. Short values such as "2"
+// or "prod" would match by accident.
 const shortestSecret = 8
 
-// PrintableContext returns context of the form KEY=VALUE so that it is safe to print or store (S32).
-// isSecret knows further secrets by their values.
+// PrintableContext replaces the secrets in KEY=VALUE context pairs with placeholders, so that the pairs are safe to print
+// or store (S32). A secret is recognized by its key, or by calling isSecret on its value.
 func PrintableContext(context []string, isSecret func(text string) bool) (safe []string) {
 	for _, pair := range context {
 		key, text, _ := strings.Cut(pair, "=")

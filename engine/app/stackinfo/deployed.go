@@ -17,7 +17,7 @@ import (
 // Deployed is what a stack has in AWS, according to the store.
 type Deployed struct {
 	Stack      record.StackID     `json:"stack"`
-	Resources  []Resource         `json:"resources"` // by name, the newest version first
+	Resources  []Resource         `json:"resources"` // by name, the newest generation first
 	Outputs    []record.Output    `json:"outputs"`
 	Unreadable []record.BadRecord `json:"unusable"`
 	CheckedAt  time.Time          `json:"checkedAt,omitzero"` // when AWS was read; see Checked
@@ -26,7 +26,7 @@ type Deployed struct {
 	Names *names.Table `json:"-"`
 }
 
-// Resource is one recorded version of a resource.
+// Resource is one recorded generation of a resource.
 type Resource struct {
 	ID        string        `json:"id"`
 	Name      string        `json:"name"`
@@ -36,8 +36,8 @@ type Resource struct {
 	Status    record.Status `json:"status"`
 	Physical  string        `json:"physical,omitempty"`
 
-	Settings value.Map `json:"settings,omitempty"` // as last deployed; sealed
-	Outputs  value.Map `json:"outputs,omitempty"`  // what AWS gave it; sealed
+	Settings value.Map `json:"settings,omitempty"` // the properties as last deployed, with secrets hashed
+	Outputs  value.Map `json:"outputs,omitempty"`  // the attributes that AWS returned, with secrets hashed
 
 	Uses      []string      `json:"uses,omitempty"`   // logical IDs
 	UsedBy    []string      `json:"usedBy,omitempty"` // logical IDs
@@ -49,13 +49,14 @@ type Resource struct {
 	Record *record.Record `json:"-"`
 }
 
-// StackOutput is an output of the stack that a resource's values go into.
+// StackOutput is a stack output that refers to a resource.
 type StackOutput struct {
 	Name       string   `json:"name"`
 	ImportedBy []string `json:"importedBy,omitempty"` // names of stacks
 }
 
-// Deployed reads only the store. It leaves out the histories, which take a read of the whole journal.
+// Deployed returns a stack's recorded resources and outputs from the store. It omits the histories, which require reading
+// the whole journal.
 func (si *Reader) Deployed(ctx context.Context, id record.StackID) (*Deployed, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (*Deployed, error) {
 		records, bad, recordErr := v.Records(id)
@@ -77,7 +78,7 @@ func resourcesOf(records []record.Record, table *names.Table, inOutputs map[reco
 	users := map[record.Ref][]string{}
 	for i := range records {
 		for _, used := range records[i].DependsOn {
-			// The versions of one resource are neighbours.
+			// Generations of one resource are adjacent, so comparing with the last entry avoids duplicates.
 			if known := users[used]; len(known) == 0 || known[len(known)-1] != records[i].ID {
 				users[used] = append(known, records[i].ID)
 			}
@@ -108,7 +109,7 @@ func resourcesOf(records []record.Record, table *names.Table, inOutputs map[reco
 	return resources
 }
 
-// outputsByResource says which outputs each resource goes into. run is the one that stored them.
+// outputsByResource maps each resource to the outputs that refer to it. run is the run that stored the outputs.
 func outputsByResource(v record.View, id record.StackID, outputs []record.Output, run *record.Execution) (map[record.Ref][]StackOutput, error) {
 	if run == nil {
 		return nil, nil

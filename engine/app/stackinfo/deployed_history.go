@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Touch is what one run did to one version of a resource.
+// Touch is what one run did to one generation of a resource.
 type Touch struct {
 	Run     string       `json:"run"`
 	Verb    string       `json:"verb"`
@@ -20,9 +20,9 @@ type Touch struct {
 	Gen     int          `json:"gen"`
 	Create  bool         `json:"create,omitempty"`  // the run sent its create
 	Calls   []string     `json:"calls,omitempty"`   // the other changing calls that it sent
-	Refused string       `json:"refused,omitempty"` // AWS's answer, if it refused the last of them
+	Refused string       `json:"refused,omitempty"` // AWS's response, if AWS rejected the last call
 	Dropped bool         `json:"dropped,omitempty"` // the run removed its record
-	Note    string       `json:"note,omitempty"`    // of its last step that has one
+	Note    string       `json:"note,omitempty"`    // the latest detail text among its steps
 }
 
 // Histories returns what runs did to each resource of a stack, by logical ID and newest first. It reads only the store.
@@ -48,7 +48,7 @@ func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string]
 	})
 }
 
-// moveStep identifies the journal step that takes a record from an ID, or puts it there.
+// moveStep identifies a journal step that moves a record away from a logical ID, or to it.
 type moveStep struct {
 	run string
 	id  string
@@ -58,7 +58,7 @@ type moveStep struct {
 // renames carries histories from one ID to the next while a journal is read.
 type renames struct {
 	ahead    map[moveStep]string  // the new ID, by the step that leaves the old one
-	underway map[moveStep][]Touch // by the step that arrives; two resources can swap their IDs
+	underway map[moveStep][]Touch // histories in transit, by the step at the new ID; two resources can swap IDs
 }
 
 // renamesOf finds the moves of recorded resources within their stack.
@@ -97,7 +97,7 @@ func (r renames) carry(histories map[string][]Touch, step *record.Step) (left bo
 
 // withStep adds a step of a run to a resource's history, which has the oldest touch first.
 func withStep(history []Touch, step *record.Step, run *record.Execution) []Touch {
-	// These only keep the books on what another touch shows.
+	// Skip bookkeeping steps, whose effect another entry already shows.
 	if step.Name == record.StepRetired(step.ID, step.Gen) || step.Name == record.StepConfirmed(step.ID) {
 		return history
 	}

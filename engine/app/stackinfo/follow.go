@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// eachEvent visits the events that a run has written so far. Those of old runs are deleted.
+// eachEvent visits the events that a run has written so far. Old runs have none, because their event files are deleted.
 func (si *Reader) eachEvent(run string, visit func(event.Envelope)) error {
 	st, err := si.Store()
 	if err != nil {
@@ -35,8 +35,8 @@ func (si *Reader) addProgress(s *Status) (err error) {
 	return err
 }
 
-// Follow sends all events of another process's run to sink, and returns its outcome. It does not slow the run down.
-// If the process dies, the error is a *follow.DiedError and the outcome has the commands to run next.
+// Follow sends all events of another process's run to sink, and returns its outcome. It does not slow the run down. If
+// the process dies, the error is a *runevents.DiedError and the outcome has the commands to run next.
 func (si *Reader) Follow(ctx context.Context, lock record.Lock, sink event.Sink) (deploy.Outcome, error) {
 	o := deploy.Outcome{Execution: lock.Execution}
 	st, err := si.Store()
@@ -65,7 +65,7 @@ func (si *Reader) Follow(ctx context.Context, lock record.Lock, sink event.Sink)
 	return si.afterDeath(ctx, lock)
 }
 
-// afterDeath is what Watch returns for a run whose process is gone.
+// afterDeath builds Follow's result for a run whose process has died.
 func (si *Reader) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome, error) {
 	name := si.ShortName(ctx, dead.Stack)
 	o := deploy.Outcome{Execution: dead.Execution}

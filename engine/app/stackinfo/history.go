@@ -27,7 +27,7 @@ type Journal struct {
 	Decisions []record.Decision
 }
 
-// History reads only the store.
+// History returns a stack's runs and its lock. It reads only the store.
 func (si *Reader) History(ctx context.Context, id record.StackID) (History, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (History, error) {
 		runs, runErr := workspace.RunsOf(v, id)
@@ -51,7 +51,7 @@ func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error
 func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string]bool, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]bool, error) {
 		ids := map[string]bool{}
-		rolledBack := map[string]bool{} // an older version of these may stay
+		rolledBack := map[string]bool{} // an older generation of these may stay
 		runs, runErr := v.Executions(id)
 		stepErr := eachStep(v, id, func(step *record.Step) {
 			ids[step.ID] = step.ID != ""
@@ -115,7 +115,7 @@ type Outputs struct {
 	Since []record.Execution // later runs; they may have changed the stack
 }
 
-// Outputs reads only the store.
+// Outputs returns a stack's last stored outputs, or an error that explains why there are none. It reads only the store.
 func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (Outputs, error) {
 		runs, runErr := v.Executions(id)

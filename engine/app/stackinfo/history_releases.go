@@ -13,8 +13,8 @@ import (
 // A Release is one command in the history of an app, with what it set out to change.
 type Release struct {
 	*release.Entry
-	Plans plan.Bundle     // as far as the store still keeps them; without those of automatic rollbacks
-	Lock  *workspace.Lock // that one of its runs still has, or nil
+	Plans plan.Bundle     // the plans that the store still has, except those of automatic rollbacks
+	Lock  *workspace.Lock // a lock that one of its runs still holds, or nil
 	// Missing are the stacks that the command meant to run, and never started.
 	Missing []record.StackID
 }

@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// InferStack is FindStack for commands that change nothing. It also takes a stack's template file, and "" for the only stack.
+// InferStack is like FindStack, but also accepts a stack's template file, or "" if there is only one stack. It is meant
+// for read-only commands.
 func (si *Reader) InferStack(ctx context.Context, typed string) (record.StackID, error) {
 	id, notFound := si.FindStack(ctx, typed)
 	_, statErr := os.Stat(typed)

@@ -18,9 +18,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file has the only ways from a stored plan or run to the invocation that asks for it again. None has a secret (S32).
+// This file turns a stored plan or run back into the command that repeats it. The commands never contain secrets (S32).
 
-// Repeated returns the typed flags that hold for any source.
+// Repeated returns an invocation of verb with those of the user's flags that apply regardless of the template or app.
 func (si *Reader) Repeated(verb string) command.Invocation {
 	inv := command.Invocation{Verb: verb, Run: si.Asked.Run}
 	inv.IgnoreCloudFormation = si.Asked.IgnoreCloudFormation
@@ -30,7 +30,7 @@ func (si *Reader) Repeated(verb string) command.Invocation {
 	return inv
 }
 
-// InvocationOf makes a plan again, from any folder.
+// InvocationOf returns the command that makes and runs a plan like p. The command works from any folder.
 func (si *Reader) InvocationOf(p *plan.Plan) command.Invocation {
 	inv := si.Repeated(string(p.Verb))
 	switch p.Verb {
@@ -50,7 +50,7 @@ func (si *Reader) InvocationOf(p *plan.Plan) command.Invocation {
 	return inv
 }
 
-// InvocationOfDeploy deploys the template of a plan again, whatever that plan's own verb.
+// InvocationOfDeploy returns the command that deploys a plan's template again, regardless of the plan's own verb.
 func (si *Reader) InvocationOfDeploy(p *plan.Plan) command.Invocation {
 	inv := si.Repeated(command.Deploy)
 	si.nameSource(&inv, p)
@@ -61,7 +61,7 @@ func (si *Reader) InvocationOfDeploy(p *plan.Plan) command.Invocation {
 	inv.Transform = si.Asked.Transform && len(p.Template.Expansions) > 0
 	inv.NoRefresh = p.NoRefresh
 	inv.Throwaway = ""
-	if p.Basis.Throwaway { // No later deploy could make up for the declaration.
+	if p.Basis.Throwaway { // Keep the flag, because a later deploy cannot declare the stack throwaway.
 		inv.Throwaway = p.Stack.Name
 	}
 	return inv
@@ -72,7 +72,7 @@ func (si *Reader) PlanCommand(p *plan.Plan) string {
 	return si.Command(si.InvocationOfDeploy(p).As(command.Plan))
 }
 
-// nameSource names a plan's template and parameters. It leaves out what reclaim.yaml or samconfig.toml provides.
+// nameSource sets inv's targets and parameters from a plan. It omits what reclaim.yaml or samconfig.toml provides.
 func (si *Reader) nameSource(inv *command.Invocation, p *plan.Plan) {
 	inv.Parameters = p.Template.Given
 	if p.Basis.AsOf != "" {
@@ -99,7 +99,7 @@ func (si *Reader) nameSource(inv *command.Invocation, p *plan.Plan) {
 	}
 }
 
-// NameStackOfApp names one stack of a CDK app, so that the command runs the app again.
+// NameStackOfApp makes inv select one stack of the CDK app in dir, so that the command synthesizes the app again.
 func NameStackOfApp(inv *command.Invocation, ref *plan.AppRef, dir string) {
 	inv.Targets = []string{dir, ref.Stack}
 	inv.Stack = ""
@@ -107,7 +107,7 @@ func NameStackOfApp(inv *command.Invocation, ref *plan.AppRef, dir string) {
 	inv.Context = ref.Context
 }
 
-// InvocationOfSaved deploys a saved plan. name is its file or its fingerprint.
+// InvocationOfSaved returns the command that deploys a saved plan. name is its file or its fingerprint.
 func (si *Reader) InvocationOfSaved(p *plan.Plan, name string) command.Invocation {
 	inv := command.Invocation{Verb: command.Deploy, Run: si.Asked.Run}
 	inv.SavedPlan = name
@@ -116,11 +116,12 @@ func (si *Reader) InvocationOfSaved(p *plan.Plan, name string) command.Invocatio
 	return inv
 }
 
-// invocationOfRun repeats the stored request of a run, in this checkout. It has no verb if that takes a plan which is gone.
+// invocationOfRun returns the command that repeats a run's stored request, with this checkout's paths. It returns the
+// zero Invocation if it needs a plan that the store no longer has.
 func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.Invocation {
 	inv := *run.Request
 	asked := run.Stack.Scope
-	asked.Region = inv.Region // The stack may have a region of its own, which is not for the others.
+	asked.Region = inv.Region // Use the command's Region, because this stack's Region may not apply to the others.
 	inv.Region = si.RegionToName(asked)
 	p := deployPlanOf(v, run)
 	lacksSource := len(inv.Targets) == 0 && inv.AsOf == "" && inv.Verb == command.Deploy
@@ -141,7 +142,8 @@ func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.
 	return inv
 }
 
-// deployPlanOf returns the plan of a run or, if that is no deploy, of its stack's last one. It is nil if the store no longer has it.
+// deployPlanOf returns the plan of run if run is a deploy, and otherwise the plan of the stack's last deploy. It returns
+// nil if the store no longer has that plan.
 func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 	if run.Verb != command.Deploy {
 		runs := optional.Value(v.Executions(run.Stack))
@@ -162,8 +164,9 @@ func TakeOverValues(takeOver map[string]string) (values []string) {
 	return values
 }
 
-// preferSAMProject points a plan at the template of the samconfig.toml in this folder, if the stack has only been imported, and that
-// file names it. The import's run cannot name that template, because samconfig.toml is passed over for one that has a stack already.
+// preferSAMProject points p at the current folder's SAM template, if the stack has only been imported and samconfig.toml
+// names it. The import cannot record that template itself, because Reclaim ignores samconfig.toml for a template that
+// already has a stack.
 func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Execution) {
 	listed := optional.Value(si.Listed(p.Stack.Name))
 	path := samconfig.In(fileutil.Absolute("."))
@@ -195,13 +198,14 @@ func (si *Reader) SecretsToGive(runs []record.Execution) (args []string) {
 	return args
 }
 
-// Remarked gives a suggestion a comment. The sentence takes the command's line before its other arguments.
+// Remarked adds an explanatory remark to a suggestion. The message's first argument is the command line, followed by
+// args.
 func Remarked(s command.Suggestion, sentence words.Code, args ...any) command.Suggestion {
 	s.Remark = func(line string) string { return sentence.With(append([]any{line}, args...)...).String() }
 	return s
 }
 
-// Undoing is the rollback of a run with its updates.
+// Undoing returns the command "rollback RUN --undo-updates".
 func Undoing(run string) command.Invocation {
 	back := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
 	back.UndoUpdates = true

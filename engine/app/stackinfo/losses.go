@@ -15,7 +15,7 @@ import (
 // Losses names the data and the guards that a plan gives up once it has all its approvals, or is "".
 func Losses(p *plan.Plan) string { return words.Join(", ", LostData(p), LostGuards(p)) }
 
-// LostGuards names what a plan goes without once --allow-unguarded consents, or is "".
+// LostGuards lists the guards that a plan bypasses with --allow-unguarded, by resource, or returns "".
 func LostGuards(p *plan.Plan) string {
 	unguarded := lists.Where(p.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantUnguarded) })
 	if len(unguarded) == 0 {
@@ -52,7 +52,8 @@ func LostData(p *plan.Plan) string {
 	return strings.Join(lists.Unique(losses), ", ") // A shortened list could hide a table behind ten log groups.
 }
 
-// lossOfOther has the losses that a user's item tells of another object, each with the words that name that object once.
+// lossOfOther lists the warnings in which a dependent resource reports data left behind in another resource. Each maps to
+// a message that names only that other resource, so that duplicates can be merged.
 var lossOfOther = map[words.Code]words.Code{
 	words.LeavesFormerStack: words.OfFormerStack,
 	words.LeavesReplaced:    words.LeftByUsers,
@@ -60,7 +61,8 @@ var lossOfOther = map[words.Code]words.Code{
 	words.ReturnsToReplaced: words.LeftForEarlier,
 }
 
-// lossesOf words what one item loses. It leaves the deleted objects, by physical ID, to their own items.
+// lossesOf describes the data that one item loses. It skips other resources whose physical IDs are in deleted, because
+// their own items report the loss.
 func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losses []string) {
 	ofOthers := lists.Filter(it.Lost, func(lost words.Message) bool { return lossOfOther[lost.Code] != "" })
 	for _, lost := range ofOthers {
@@ -75,7 +77,7 @@ func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losse
 	if it.LeavesData {
 		what = it.Lost[len(it.Lost)-1].Row()
 	}
-	if it.MovedFrom.ID != "" { // The plan that the user has just read may call it new.
+	if it.MovedFrom.ID != "" { // Add the old name, because the plan that the user just read may show the resource as new.
 		what += "; it was " + it.MovedFrom.In(stack)
 	}
 	return append(losses, name+" ("+what+")")

@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Names returns the names of a stack's recorded resources. What cannot be read is left out, and so goes by its logical ID.
+// Names returns the names of a stack's recorded resources. Resources that cannot be read are displayed by logical ID.
 func (si *Reader) Names(ctx context.Context, id record.StackID) *names.Table {
 	state := optional.Value(si.State(ctx, id))
 	return state.Names()
@@ -33,7 +33,8 @@ func (si *Reader) RemovedNames(ctx context.Context, id record.StackID) (*names.T
 	}), err
 }
 
-// NamesWithOrphans returns the names of a stack's records and of the notes among its orphans, or nil if it has no orphans.
+// NamesWithOrphans returns the names of a stack's records and of the tombstones among its orphans, or nil if it has no
+// orphans.
 func NamesWithOrphans(records []record.Record, orphans []recovery.Orphan) *names.Table {
 	if len(orphans) == 0 {
 		return nil

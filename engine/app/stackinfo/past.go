@@ -19,7 +19,7 @@ type Past struct {
 	Plan   *plan.Plan // nil if the run had none, or the store no longer keeps it
 }
 
-// Past reads only the store.
+// Past returns the journal, events and plan of one run. It reads only the store.
 func (si *Reader) Past(ctx context.Context, run record.Execution) (Past, error) {
 	var written []event.Envelope
 	if err := si.eachEvent(run.ID, func(e event.Envelope) { written = append(written, e) }); err != nil {
@@ -52,7 +52,7 @@ func coversRun(events []event.Envelope, run record.Execution) bool {
 	return ends || run.Ended.IsZero()
 }
 
-// Timeline takes in all events.
+// Timeline builds a timeline from all of the run's events.
 func (p *Past) Timeline() *runevents.Timeline {
 	timeline := &runevents.Timeline{}
 	for _, e := range p.Events {

@@ -12,10 +12,11 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// A team store knows a template by its path within the project, because every machine has its own checkout.
-// Two projects can have the same path, so the template must also fit the stack.
+// A team store identifies a template by its path within the project, because every machine has its own checkout. Two
+// projects can have the same path, so the template must also match the stack.
 
-// InThisCheckout returns a teammate's plan with this checkout's paths, for planning again. If there are none, it returns p.
+// InThisCheckout returns a teammate's plan with its paths relocated to this checkout, for planning again. It returns p
+// unchanged if this checkout has no matching template.
 func (si *Reader) InThisCheckout(p *plan.Plan) *plan.Plan {
 	theirs, inProject := strings.CutSuffix(p.Template.Path, "/"+p.Basis.Template)
 	if si.TeamStore() == nil || !inProject {

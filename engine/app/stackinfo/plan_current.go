@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/support/fileutil"
 )
 
-// CurrentPlan returns the plan that tells how a stack stands, or nil. That is its last plan, unless this is of a branch or of
-// another template, and never ran. Then it is the plan that ran last.
+// CurrentPlan returns the plan that best describes a stack's current state, or nil. That is the stack's last plan if it
+// matches the template in this checkout. Otherwise, as for a plan of another branch, it is the last plan that ran.
 func (si *Reader) CurrentPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return si.CurrentPlanIn(v, id) })
 }
@@ -41,7 +41,8 @@ func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) (*plan.Plan, e
 	return nil, nil
 }
 
-// isOfThisCheckout reports whether a plan is of the stack's own template, as that file is here and now. deployed may be nil.
+// isOfThisCheckout reports whether a plan was made from the stack's own template, with the content that the file has in
+// this checkout now. deployed may be nil.
 func (si *Reader) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) bool {
 	switch {
 	case p.Verb != plan.VerbDeploy:

@@ -55,7 +55,8 @@ func (si *Reader) StalePlan(p *plan.Plan, why words.Message) error {
 	return workspace.BlockedBy(StalePlanError{words.SavedPlanStale.With(why, si.PlanCommand(p)), why})
 }
 
-// StalePlanError keeps the reason apart, so that a plan set can name another command.
+// StalePlanError refuses an outdated saved plan. Why has the reason alone, so that a plan set can suggest a different
+// command.
 type StalePlanError struct {
 	words.Message
 	Why words.Message

@@ -7,7 +7,7 @@ type Reader struct {
 	*workspace.Workspace
 }
 
-// New builds on a workspace.
+// New returns a Reader for a workspace.
 func New(ws *workspace.Workspace) *Reader {
 	return &Reader{Workspace: ws}
 }

@@ -13,8 +13,9 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// HasLeftList reports whether a stack was deployed or planned as one of the reclaim.yaml, and is no longer listed. isObsolete is set if
-// it has resources, and no listed stack seems to be the same one under a new name, or wants one of them back.
+// HasLeftList reports whether reclaim.yaml listed a stack at its last deploy or plan, and no longer does. isObsolete is
+// set if the stack also has resources, and no listed stack appears to be its renamed successor or to need one of those
+// resources.
 func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.StackID) (hasLeft, isObsolete bool, _ error) {
 	file := optional.Value(si.Project()) // A broken file lists no stacks, and must not stop a status.
 	if len(file.Stacks) == 0 || file.Stacks[id.Name].Name != "" {
@@ -53,7 +54,7 @@ func lastDeployedOrPlanned(v record.View, id record.StackID) (*record.Execution,
 	return &record.Execution{Stack: id, Template: p.Template.Path, Basis: p.Basis}, nil
 }
 
-// markUnlisted is markRemoved for a stack that has left a reclaim.yaml.
+// markUnlisted marks a stack that was removed from reclaim.yaml, and suggests destroying the stack if it is obsolete.
 func (si *Reader) markUnlisted(v record.View, s *Status) error {
 	hasLeft, isObsolete, err := si.HasLeftList(context.Background(), v, s.ID)
 	s.Removed = s.Removed || hasLeft
@@ -64,19 +65,22 @@ func (si *Reader) markUnlisted(v record.View, s *Status) error {
 	return err
 }
 
-// markRemoved offers a destroy in place of a plan, if the stack has left its CDK app.
+// markRemoved marks a stack that was removed from its CDK app, and suggests destroying the stack unless the app still
+// needs it.
 func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assembly.Cache) (err error) {
 	for _, r := range runs {
 		if r.Template == s.Template && r.Plan != "" {
 			s.Removed = r.Basis.CDK.Stack != "" && apps.Removed(r.Template, r.Basis.CDK.Stack)
 		}
 	}
-	if dir, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt { // the last one may have been of a branch
+	if dir, plansRewriteIt := assembly.AppAbove(s.Template); s.Removed && plansRewriteIt {
+		// The last plan may have synthesized another branch, so check the last deploy instead.
 		s.Replan = new(command.PlanOf(fileutil.Relative(dir), "")) // A plan that names the stack would not find it.
 		s.Removed, err = deployedWithout(v, s.ID.Name, assembly.Root(s.Template))
 	}
 	if s.Removed && len(s.Counts) > 0 && !StillNeeded(context.Background(), v, s.ID, apps[assembly.Root(s.Template)]) {
-		s.destroy = new(command.Words(command.Destroy, workspace.ShortName(v, s.ID))) // only a guess, so it never lifts termination protection
+		// The removal is only inferred, so the command does not override termination protection.
+		s.destroy = new(command.Words(command.Destroy, workspace.ShortName(v, s.ID)))
 	}
 	return err
 }

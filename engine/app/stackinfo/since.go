@@ -44,7 +44,8 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 	})
 }
 
-// changedRecords takes who wrote a record from the journal. The revision tells whether the plan already saw that write.
+// changedRecords returns the records that runs have changed since p was made. The journal shows which run wrote a record,
+// and the record's revision shows whether the plan already saw that write.
 func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]RecordChange, error) {
 	writers := map[string]*record.Execution{}
 	err := eachStep(v, p.Stack, func(step *record.Step) {
@@ -63,7 +64,7 @@ func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]Rec
 		it := cmp.Or(find(id, 0), &plan.Item{})
 		plannedGen := it.Gen
 		if it.Action == action.Replace {
-			plannedGen-- // the item has the number of the new one
+			plannedGen-- // The item has the replacement's generation.
 		}
 		if now := newest[id]; now.Rev != it.Rev || now.Gen > plannedGen {
 			changed = append(changed, RecordChange{id, writers[id]})
@@ -72,18 +73,19 @@ func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]Rec
 	return changed, errors.Join(err, recordErr)
 }
 
-// RunOf returns the newest run of a plan, or nil if it was never applied.
-// RunOf returns the first run of a plan, or nil.
+// RunOf returns the newest run of a plan, or nil if the plan was never applied.
 func (si *Reader) RunOf(ctx context.Context, p *plan.Plan) (*record.Execution, error) {
 	h, err := si.History(ctx, p.Stack)
 	return RunOf(h.Runs, p), err
 }
 
-// IsRunOf goes by the time too, because planning again can give the same fingerprint.
+// IsRunOf reports whether run e applied plan p. It also compares times, because planning again can produce the same
+// fingerprint.
 func IsRunOf(e *record.Execution, p *plan.Plan) bool {
 	return e.Plan == p.Fingerprint && !e.Began.Before(p.MadeAt)
 }
 
+// RunOf returns the first element of runs that applied p, or nil.
 func RunOf(runs []record.Execution, p *plan.Plan) *record.Execution {
 	for i := range runs {
 		if e := &runs[i]; IsRunOf(e, p) {

@@ -20,54 +20,55 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Status is how one stack stands, from the store alone.
+// Status summarizes the state of one stack, based only on the store.
 type Status struct {
 	ID       record.StackID
 	Lock     *workspace.Lock     // nil if it is not locked
 	Progress *runevents.Progress // of the run that has the lock, or nil
 	Last     *record.Execution
-	// StoppedShort is set if its last run has died or left work. A recovery does not count, since it finishes no release.
+	// StoppedShort is set if the stack's last run died or left work unfinished. A later recovery does not clear it,
+	// because a recovery does not finish a deploy.
 	StoppedShort bool
 	// Unfinished is the destroy or rollback that still has resources to delete, or nil.
 	Unfinished *record.Execution
-	// Pending are the stacks that an unfinished release of its app never started. It may be one of them.
+	// Pending lists the stacks that an unfinished release of the app never started. It may include this stack.
 	Pending []record.StackID
 
 	Counts      map[record.Status]int
 	Uncertain   []string     // logical IDs
 	Refused     []string     // those whose create was refused
 	Deleting    []string     // those whose delete has begun
-	Names       *names.Table // of these three; nil if they are empty
-	Uncompared  int          // of those that are updating; see record.Record.Uncompared
+	Names       *names.Table // for the three lists above; nil if they are empty
+	Uncompared  int          // how many updating records are uncompared; see record.Record.Uncompared
 	Notes       int
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
 	Moving      []record.Move // to and from other stacks, unfinished
 
-	HalfImported bool // CloudFormation has not let go yet
+	HalfImported bool // on trial: the import from CloudFormation is not finished
 	LettingGo    bool // it is HalfImported, but CloudFormation may have deleted its stack
 	Leaving      bool // its export to CloudFormation is unfinished
 	HandedOver   bool // that export has finished
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
-	TrialEnded   bool // a destroy has given it back to CloudFormation, and it has not been planned again
+	TrialEnded   bool // a destroy ended its trial, and it has not been planned again
 	Removed      bool // its app no longer has it
 	Unlisted     bool // it is Removed, and that app is a reclaim.yaml
 
 	Template string
-	Replan   *command.Invocation // plans it again; nil if no template is known
+	Replan   *command.Invocation // the command that plans it again; nil if no template is known
 	Resume   *command.Suggestion // resumes an unfinished destroy, rollback, import or export, or is nil
 	command.Advice
 
-	Suggestions command.Suggestions // what Advice is written from
+	Suggestions command.Suggestions // the commands behind Advice
 	PresentPlan *command.Invocation // plans the template in reclaim.yaml, if Replan plans a stored one
-	Retry       *command.Invocation // set if its last deploy, or a later one of its app, did not get through
+	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
 	Fingerprint string              // of the last plan of Template, or ""
 
-	givenUp        bool                // it was destroyed and not planned again, though it may have left notes
-	mayHaveOrphans bool                // it has a note that does more than watch for a late create of what was deleted
+	givenUp        bool                // it was destroyed and not planned again, though it may have left tombstones
+	mayHaveOrphans bool                // it has a tombstone, other than one that only detects a late create
 	finish         *command.Suggestion // finishes the import of a stack on trial
 	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
-	failedRelease  string              // the run by which it has a release that another stack has rolled back, or ""
+	failedRelease  string              // the run that deployed a release which another stack has rolled back, or ""
 	rollback       *command.Suggestion // undoes a failed or cancelled release
 	recreating     *command.Suggestion // deploys the target of a rollback that is blocked because a resource is gone
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
@@ -82,7 +83,7 @@ func (s *Status) IsPending() bool { return slices.Contains(s.Pending, s.ID) }
 // KeepsUndoneRelease reports whether the stack still has a failed release that another stack has rolled back.
 func (s *Status) KeepsUndoneRelease() bool { return s.failedRelease != "" }
 
-// IsRolledBack reports whether that deploy has undone its own work, or tried to.
+// IsRolledBack reports whether the unfinished deploy was followed by an automatic rollback, successful or not.
 func (s *Status) IsRolledBack() bool {
 	if !s.HasStoppedDeploy() {
 		return false
@@ -94,7 +95,8 @@ func (s *Status) IsRolledBack() bool {
 // Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
 func (si *Reader) Stacks(ctx context.Context) ([]Status, error) { return si.ListStacks(ctx, false) }
 
-// ListStacks is Stacks, but can include the mistakes: they are only a guess, which must not hide a stack from a script.
+// ListStacks is like Stacks, but includes the stacks that seem planned by mistake if mistakes is set. That classification
+// is a guess, which must not hide a stack from a script.
 func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
 	stacks, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]Status, error) {
 		all, err := v.Stacks()
@@ -114,7 +116,7 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 	return stacks, err
 }
 
-// runsReadOnce is a view for many statuses, each of which looks at the runs of all stacks of its app.
+// runsReadOnce is a view that caches each stack's runs, because every status reads the runs of all stacks of its app.
 type runsReadOnce struct {
 	record.View
 	runs map[record.StackID][]record.Execution
@@ -142,7 +144,7 @@ func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error)
 	return s, err
 }
 
-// status is Status without the progress, which is not in the store. apps spares reading one CDK app again for each of its stacks.
+// status is Status without the progress, which is not in the store. apps caches the CDK assemblies across stacks.
 func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) (Status, error) {
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := si.LockOf(v, id)
@@ -215,7 +217,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 		if r.Verb == record.VerbImport && !r.Refused { // An earlier plan's parameters would undo what CloudFormation has deployed since.
 			s.Fingerprint = ""
 		}
-		if r.Of != "" { // or the next plan would repeat what was rolled back
+		if r.Of != "" { // Use the rollback's target, or the next plan would repeat what was rolled back.
 			if last := basisAfterRollback(v, runs[:i+1]); last != nil && last.Template != "" {
 				s.Template = last.Template
 				s.Fingerprint = last.Plan
@@ -274,27 +276,29 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	return si.markUnlisted(v, s)
 }
 
-// addRestOfImport resumes an import only if it has stopped. A trial may last for many releases, and finishing it deletes
-// CloudFormation's stack, so that must not pass for the way to go on with another run.
+// addRestOfImport sets s.Resume if the stack's import was interrupted, and otherwise s.finish. They are separate because
+// a trial may last for many releases, and finishing it deletes the CloudFormation stack. The user must not mistake that
+// command for resuming a run.
 func (si *Reader) addRestOfImport(v record.View, s *Status, runs []record.Execution) {
 	importers := optional.Value(record.TrialImporters(v, s.ID))
 	finish := si.InRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, importers...))
 	stopped := stoppedImport(runs)
 	ofImporter := stoppedImportOfImporter(v, s.ID)
 	switch {
-	case s.LettingGo && stopped == nil && ofImporter != nil: // That command may have been meant to leave this stack on trial.
+	case s.LettingGo && stopped == nil && ofImporter != nil:
+		// Resume the importer's command, which may have meant to keep this stack on trial.
 		s.Resume = new(command.Words(si.InRegion(s.ID.Scope, ofImporter.ResumeArgs(ofImporter.Stack.Name))...))
 	case s.LettingGo:
 		s.Resume = new(command.Words(finish...))
 	case stopped != nil:
 		s.Resume = new(command.Words(si.InRegion(s.ID.Scope, stopped.ResumeArgs(s.ID.Name))...))
-	case ofImporter != nil: // The status of that stack says how to go on.
+	case ofImporter != nil: // The importer's status says how to continue.
 	case record.Imported(runs) != nil: // Otherwise records may be missing, and the plan says how to get them back.
 		s.finish = new(command.Words(finish...))
 	}
 }
 
-// stoppedImport returns the step of an import that did not get through, unless a plan has been run since. It may be nil.
+// stoppedImport returns the latest import run if it did not finish and no plan has run since. Otherwise it returns nil.
 func stoppedImport(runs []record.Execution) *record.Execution {
 	for i, r := range slices.Backward(runs) {
 		isOfImport := r.Verb == record.VerbImport || r.Verb == record.VerbLetGo
@@ -308,7 +312,7 @@ func stoppedImport(runs []record.Execution) *record.Execution {
 	return nil
 }
 
-// stoppedImportOfImporter is stoppedImport for the stacks on trial that import from one.
+// stoppedImportOfImporter returns an unfinished import run of a stack on trial that uses id's outputs, or nil.
 func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution {
 	for _, name := range optional.Value(record.TrialImporters(v, id)) {
 		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: id.Scope}))
@@ -319,8 +323,8 @@ func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution
 	return nil
 }
 
-// basisAfterRollback returns the run whose request a plan should repeat, or nil. The last of runs is the rollback.
-// One that is blocked for good never finishes, so its target stands in for it.
+// basisAfterRollback returns the run whose request a plan should repeat, or nil. The last of runs is the rollback. A
+// permanently blocked rollback never finishes, so its target is returned.
 func basisAfterRollback(v record.View, runs []record.Execution) *record.Execution {
 	rollback := &runs[len(runs)-1]
 	target := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == rollback.Basis.AsOf })
@@ -330,8 +334,8 @@ func basisAfterRollback(v record.View, runs []record.Execution) *record.Executio
 	return record.LastWithParameters(runs)
 }
 
-// addStoppedRequest notes a deploy that has stopped in this stack or elsewhere in its app, or a destroy that has not reached it.
-// It also notes the rollback of such a deploy.
+// addStoppedRequest sets the commands that retry or roll back an unfinished deploy of this stack or its app. It also sets
+// the command that finishes an app's destroy which has not reached this stack.
 func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) error {
 	stopped, err := release.StoppedInApp(v, s.ID, runs, appStacks)
 	switch {
@@ -351,7 +355,7 @@ func (s *Status) leavesNothing() bool {
 	return s.Lock == nil && !hasRecords && s.Notes == 0
 }
 
-// markEnded notes that the last run has destroyed the stack or ended its trial, unless a deploy was planned since.
+// markEnded records in s that the last run has destroyed the stack or ended its trial, unless a deploy was planned since.
 func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) error {
 	wasDestroyed := record.DestroyedLast(runs)
 	trialHasEnded := record.CustodyOf(runs).Holder == record.TrialEnded
@@ -369,7 +373,8 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 	return nil
 }
 
-// addRest notes what the last run of a plan has left to resume.
+// addRest records in s the work that r left unfinished, and the command that resumes it. r is the stack's last run that
+// had a plan.
 func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
 	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
@@ -388,8 +393,8 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	}
 }
 
-// Revision changes when a stack gets a new plan, run or lock. It reads no record, so a UI can poll it however large the stacks are.
-// It is "" while a run may be changing records.
+// Revision returns a digest that changes when a stack gets a new plan, run or lock. It reads no record, so a UI can poll
+// it however large the stacks are. It is "" while a run may be changing records.
 func (si *Reader) Revision(ctx context.Context) (string, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (string, error) {
 		var facts []byte
@@ -411,7 +416,8 @@ func (si *Reader) Revision(ctx context.Context) (string, error) {
 	})
 }
 
-// UndoneReleaseRun returns the run whose rollback takes a failed release out of the stack too. It is "" if that would be refused.
+// UndoneReleaseRun returns the run to roll back if this stack still has a release that another stack has rolled back. It
+// returns "" if no such rollback can be suggested.
 func (s *Status) UndoneReleaseRun() string {
 	if s.rollback == nil {
 		return ""

@@ -12,8 +12,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// replanning plans a stack again, and points s at this checkout's template. It is nil if no template is known.
-// onlyPlan stands in for a deploy that never ran, and may be nil. Unreadable plans are left for "state check" to report.
+// replanning returns the command that plans a stack again, or nil if no template is known. It also points s.Template at
+// this checkout. onlyPlan is the last plan of a stack that was never deployed, or nil. Unreadable plans are left for
+// "state check" to report.
 func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *command.Invocation {
 	if s.Template == "" {
 		if onlyPlan != nil && onlyPlan.Verb == plan.VerbDeploy {
@@ -35,7 +36,7 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	}
 	p = withItsApp(p)
 	s.Template = si.InThisCheckout(p).Template.Path
-	// These were for that run only.
+	// Clear the options that applied only to that run.
 	p.Template.Reset = nil
 	p.Selected = nil
 	p.NoRefresh = false
@@ -72,7 +73,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	case len(s.Uncertain) > 0, len(s.Moving) > 0:
 		advice.Add(command.Words("recover", name))
 	case s.Resume != nil:
-		if s.IsRolledBack() { // Nobody has asked for the rest of that rollback, which may lose data.
+		if s.IsRolledBack() { // Suggest the plan first, because finishing the automatic rollback may lose data.
 			advice.Add(s.Retry.As(command.Plan).Suggest())
 		}
 		advice.Add(*s.Resume)
@@ -94,7 +95,8 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 			advice.Add(Remarked(*s.recreating, words.BackNeedsDeploy))
 		}
 		planning := s.Replan.Suggest()
-		if s.failedRelease != "" && s.rollback == nil { // Its last run has succeeded, so nothing else would say so.
+		if s.failedRelease != "" && s.rollback == nil {
+			// This stack's last run succeeded, so nothing else would mention the failed release.
 			planning = Remarked(planning, words.ReleaseNeedsTemplates, name)
 		}
 		advice.Add(planning)
@@ -109,15 +111,16 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	return advice
 }
 
-// addUndoingFailedRelease comes after the plan, since the store alone cannot always tell whether the rollback gets through.
+// addUndoingFailedRelease suggests the rollback of a failed release, if there is one. Callers add it after the plan
+// command, because the store alone cannot always tell whether the rollback would succeed.
 func (s *Status) addUndoingFailedRelease(advice *command.Suggestions) {
 	if s.rollback != nil {
 		advice.Add(*s.rollback)
 	}
 }
 
-// retryOf returns what a run of a stopped deploy was asked for. It is nil if that takes a plan which is gone.
-// pending are the stacks that the deploy never started.
+// retryOf returns the command that repeats an unfinished deploy, or nil if that needs a plan which the store no longer
+// has. pending lists the stacks that the deploy never started.
 func (si *Reader) retryOf(v record.View, last *record.Execution, pending []record.StackID) *command.Invocation {
 	inv := si.invocationOfRun(v, last)
 	if inv.Verb == "" {
@@ -125,7 +128,7 @@ func (si *Reader) retryOf(v record.View, last *record.Execution, pending []recor
 	}
 	inv.NoRefresh = false
 	onlyCleanUpIsLeft := last.Complete() && len(pending) == 0
-	if onlyCleanUpIsLeft { // That may wait for weeks, and the flag would hide the renames of later releases.
+	if onlyCleanUpIsLeft { // Drop --move none: the clean-up may wait for weeks, and the flag would hide later renames.
 		inv.Moves = lists.Filter(inv.Moves, func(value string) bool { return value != plan.MoveNone })
 	}
 	hasStoredParameters := !last.Refused && !inv.RollsBack()
@@ -137,8 +140,8 @@ func (si *Reader) retryOf(v record.View, last *record.Execution, pending []recor
 	return &inv
 }
 
-// Resumption returns the command that resumes a run, with the data that it would leave behind without asking. It is nil for a deploy.
-// The command for a rollback has the approvals that its remaining steps need.
+// Resumption returns the command that resumes a run, with a warning about the data that resuming would lose. It is nil
+// for a deploy. The command for a rollback has the approvals that its remaining steps need.
 func (si *Reader) Resumption(v record.View, run *record.Execution, stack string) *command.Suggestion {
 	args := run.ResumeArgs(stack)
 	if args == nil {

@@ -13,11 +13,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// The rollbacks that a status suggests. A status makes no plan, so it takes their approvals from what the store has.
+// This file builds the rollback commands that a status suggests. A status makes no plan, so the approvals come from
+// stored data.
 
-// rollbackOfFailed returns the command that undoes a failed or cancelled release, or nil. That is the rollback of the whole release
-// if the store shows nothing against it. Otherwise it is the stack's own rollback, if another stack has rolled the release back, or if
-// this stack's automatic rollback did not run. stopped is a run of the app's unfinished deploy, or nil.
+// rollbackOfFailed returns the command that undoes a failed or cancelled release, or nil. That is the rollback of the
+// whole release if the store shows no obstacle. Otherwise it is the stack's own rollback, if another stack has rolled the
+// release back, or if this stack's automatic rollback did not run. stopped is a run of the app's unfinished deploy, or
+// nil.
 func rollbackOfFailed(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) *command.Suggestion {
 	own := cmp.Or(s.failedRelease, missedRollback(v, runs))
 	var whole string
@@ -55,8 +57,8 @@ func missedRollback(v record.View, runs []record.Execution) string {
 	return failed.ID
 }
 
-// restOfReleaseRollback is restOfRollback for all stacks of a release's rollback, as one merged plan. It goes by each stack's last
-// plan, because a stack that the command has not reached has no run.
+// restOfReleaseRollback is restOfRollback for all stacks of a release's rollback, as one merged plan. It uses each
+// stack's last plan, because a stack that the command has not reached has no run.
 func restOfReleaseRollback(v record.View, rollback *record.Release) *plan.Plan {
 	var rest plan.Bundle
 	for _, m := range rollback.Stacks {
@@ -78,8 +80,9 @@ func restOfRollback(v record.View, p *plan.Plan) *plan.Plan {
 	return p.Filter(func(it *plan.Item) bool { return isUnfinished(it, generations[it.ID]) })
 }
 
-// isUnfinished reports whether the records of an item's resource show that the item has work left. A removal has work left while its
-// record exists. Any other item has, until its generation was written, is complete, and has no predecessor left to delete.
+// isUnfinished reports whether the records of an item's resource show that the item has work left. A removal has work
+// left while its record exists. Any other item has work left until its generation was written, is complete, and has no
+// predecessor left to delete.
 func isUnfinished(it *plan.Item, records []record.Record) bool {
 	i := slices.IndexFunc(records, func(r record.Record) bool { return r.Gen == it.Gen })
 	if it.Removal {

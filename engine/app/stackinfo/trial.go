@@ -12,33 +12,37 @@ import (
 	"reclaim/engine/words"
 )
 
-// HalfImported reports whether CloudFormation has yet to let go of a stack.
+// HalfImported reports whether a stack is on trial, which means that its import from CloudFormation has begun but is not
+// finished.
 func (si *Reader) HalfImported(ctx context.Context, id record.StackID) (bool, error) {
 	runs, err := si.Runs(ctx, id)
 	return record.CustodyOf(runs).IsOnTrial(), err
 }
 
-// TrialImporters is record.TrialImporters.
+// TrialImporters returns the names of the stacks on trial that use a stack's outputs. See record.TrialImporters.
 func (si *Reader) TrialImporters(ctx context.Context, id record.StackID) ([]string, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) { return record.TrialImporters(v, id) })
 }
 
-// TrialObstacles is state.TrialObstacles, for advice.
+// TrialObstacles returns the reasons why the stacks' trials cannot be ended. It ignores read errors, because the result
+// is only used for advice.
 func (si *Reader) TrialObstacles(ctx context.Context, ids ...record.StackID) words.Messages {
 	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (words.Messages, error) { return state.TrialObstacles(v, ids...) }))
 }
 
-// LettingGo is record.LettingGo, to choose the wording of a message.
+// LettingGo reports whether an import's last step may already have deleted the CloudFormation stack. It ignores read
+// errors, because the result only selects the wording of a message.
 func (si *Reader) LettingGo(ctx context.Context, id record.StackID) bool {
 	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) { return record.LettingGo(v, id) }))
 }
 
-// FinishImportCommand ends a stack's trial by finishing its import, together with those of its importers.
+// FinishImportCommand returns the command that finishes the import of a stack on trial, and of the stacks on trial that
+// use its outputs.
 func (si *Reader) FinishImportCommand(ctx context.Context, id record.StackID) string {
 	return decide.ImportCommand(si.Flags(), id, optional.Value(si.TrialImporters(ctx, id))...)
 }
 
-// WarnIfHalfImported is for the commands whose plan has no note that says so, or that have no plan.
+// WarnIfHalfImported warns if a stack's import is unfinished. It is for commands that have no plan to carry that warning.
 func (si *Reader) WarnIfHalfImported(ctx context.Context, id record.StackID) {
 	if optional.Value(si.HalfImported(ctx, id)) {
 		importers := optional.Value(si.TrialImporters(ctx, id))
@@ -46,12 +50,13 @@ func (si *Reader) WarnIfHalfImported(ctx context.Context, id record.StackID) {
 	}
 }
 
-// WarnBeforeRecovery is WarnIfHalfImported, but names no command that would go another way than the run that has stopped.
+// WarnBeforeRecovery is like WarnIfHalfImported, but never suggests a command that contradicts the interrupted run. For
+// example, it does not suggest finishing an import while the trial is being ended.
 func (si *Reader) WarnBeforeRecovery(ctx context.Context, id record.StackID) {
 	runs := optional.Value(si.Runs(ctx, id))
 	stopped := stoppedImport(runs)
 	wasEndingTrial := len(runs) > 0 && runs[len(runs)-1].Verb == record.VerbDestroy
-	wasRecording := stopped != nil && stopped.Verb == record.VerbImport // It may be meant as a trial.
+	wasRecording := stopped != nil && stopped.Verb == record.VerbImport // The user may have wanted only a trial.
 	switch {
 	case wasEndingTrial, wasRecording:
 	case stopped != nil && si.LettingGo(ctx, id):
