@@ -62,12 +62,13 @@ type Stack struct {
 	Others    []string     // the stacks that are rolled back together with it
 	Project   project.File // reclaim.yaml, as it was when the stack was opened
 	Ignores   project.Ignores
-	Guards    record.GivenGuards // besides those of reclaim.yaml
+	Guards    record.GivenGuards // in addition to the guards in reclaim.yaml
 	Publisher asset.Publisher    // nil until first used
-	Backup    string             // the path of the first copy of the store that its runs have made
+	Backup    string             // the path of the first store backup that its runs made
 }
 
-// NewStack leaves the sealer to OpenNamed if the stack has no scope yet.
+// NewStack opens the store for a stack, without connecting to AWS. If id has no scope yet, Sealer stays unset until
+// OpenNamed sets it.
 func (ws *Workspace) NewStack(ctx context.Context, id record.StackID) (*Stack, error) {
 	st, err := ws.Store()
 	if err != nil {
@@ -89,7 +90,7 @@ func (ws *Workspace) PlanEnv(w *Stack) decide.Env {
 		Earlier: w.Earlier, Ignored: w.Ignores.For, Omitted: w.Omits().For, Guards: ws.givenGuards(w), Sleep: ws.sleep, Tell: ws.TellOnce}
 }
 
-// Gatherer collects the evidence on a stack's unfinished creates.
+// Gatherer returns the recovery.Gatherer that collects the evidence on a stack's unfinished creates.
 func (ws *Workspace) Gatherer(w *Stack) *recovery.Gatherer {
 	return &recovery.Gatherer{Parallel: ws.Parallel, Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now}
 }
@@ -132,8 +133,8 @@ func Verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 	return scope, nil
 }
 
-// OpenOffline opens a recorded stack in its own region. It calls AWS only to learn where the profile of a cdk.json leads.
-// It serves destroys and repairs too, so it tolerates errors in reclaim.yaml as ProjectForRemoval does.
+// OpenOffline opens a recorded stack in its own region. It calls AWS only to learn which account the profile in cdk.json
+// belongs to. It serves destroys and repairs too, so it tolerates errors in reclaim.yaml as ProjectForRemoval does.
 func (ws *Workspace) OpenOffline(ctx context.Context, id record.StackID) (*Stack, error) {
 	w, err := ws.NewStack(ctx, id)
 	if err != nil {
@@ -152,7 +153,7 @@ func (ws *Workspace) OpenOffline(ctx context.Context, id record.StackID) (*Stack
 	switch {
 	case ws.Region != "" && id.Scope.Region != "" && ws.Region != id.Scope.Region:
 		return nil, words.OtherRegion.With(id, id.Scope.Region, ws.Region)
-	case listed.CheckScope(id.Scope) != nil: // it describes another stack of this name
+	case listed.CheckScope(id.Scope) != nil: // The entry describes another stack with the same name.
 		listed = project.Stack{}
 	}
 	if ws.Profile+listed.Profile == "" {
@@ -166,7 +167,8 @@ func (ws *Workspace) OpenOffline(ctx context.Context, id record.StackID) (*Stack
 	return w, err
 }
 
-// openCloud takes profile, role and region from the flags, then from reclaim.yaml. region is the fallback.
+// openCloud connects to AWS. It takes the profile, role and region from the flags, then from reclaim.yaml. region is the
+// fallback.
 func (ws *Workspace) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (Cloud, error) {
 	config := CloudConfig{
 		Region:    cmp.Or(ws.Region, listed.Region, region),
@@ -191,14 +193,16 @@ func (ws *Workspace) openCloud(ctx context.Context, listed project.Stack, region
 	return shared.get(ctx, cloudKey{profile: config.Profile, role: config.Role, region: config.Region}, open)
 }
 
-// OpenCloudOf is openCloud for a stack that may be new. What was chosen from its cdk.json comes last.
+// OpenCloudOf connects to AWS for a stack that may be new. The profile and Region from cdk.json have the lowest
+// precedence.
 func (ws *Workspace) OpenCloudOf(ctx context.Context, stack string, listed project.Stack, region string, types []string) (Cloud, error) {
 	chosen := ws.RouteOf(stack, listed)
 	listed.Profile = cmp.Or(listed.Profile, chosen.Profile)
 	return ws.openCloud(ctx, listed, cmp.Or(region, chosen.Region), types)
 }
 
-// sharedPace makes --parallel one limit for all stacks, accounts and roles.
+// sharedPace returns the process's single request limiter, so that --parallel is one limit across all stacks, accounts
+// and roles.
 func (ws *Workspace) sharedPace() *pace.Control {
 	ws.pacing.Do(func() { ws.pace = pace.New(cmp.Or(ws.Parallel, pace.DefaultParallel)) })
 	return ws.pace
@@ -217,7 +221,7 @@ func (ws *Workspace) Locate(ctx context.Context, name, region string, types []st
 	return cloud, id, cmp.Or(err, listed.CheckScope(id.Scope))
 }
 
-// OpenNamed opens a stack that may be new, wherever calls go to.
+// OpenNamed opens a stack by name, in the account and Region that the credentials select. The stack may be new.
 func (ws *Workspace) OpenNamed(ctx context.Context, name, region string, types []string) (*Stack, error) {
 	w, openErr := ws.NewStack(ctx, record.StackID{})
 	ids, err := ws.StackIDs(ctx)
@@ -232,8 +236,8 @@ func (ws *Workspace) OpenNamed(ctx context.Context, name, region string, types [
 		return nil, err
 	}
 	w.Ignores = w.Project.Ignores(name)
-	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there.
-	// A template that creates nothing is one for AWS too, unless it empties a local stack.
+	// A stack stays in AWS even if its template now has only local types: its old resources must be deleted there. A
+	// template without resources also targets AWS, unless it empties a local stack.
 	if exists(false) || (len(types) == 0 && !exists(true)) {
 		types = slices.Concat(types, ws.Types.AnyCloudType())
 	}
@@ -244,7 +248,7 @@ func (ws *Workspace) OpenNamed(ctx context.Context, name, region string, types [
 	return w, err
 }
 
-// LocalScope is that of the stacks which have only this machine's files.
+// LocalScope returns the scope of stacks whose only resources are files on this machine.
 func (ws *Workspace) LocalScope() resource.Scope {
 	return resource.Scope{Partition: resource.LocalPartition, Account: ws.MachineID()}
 }

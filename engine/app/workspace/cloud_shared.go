@@ -5,8 +5,9 @@ import (
 	"sync"
 )
 
-// SharedClouds lets the stacks of one selection share a connection for each profile, role and region. The identity is then checked once,
-// and a role is assumed once. They last no longer than the selection, because a UI that stays open must notice new credentials.
+// SharedClouds lets the stacks of one selection share a connection for each profile, role and region. The identity is
+// then checked once, and a role is assumed once. The connections last no longer than the selection, because a UI that
+// stays open must notice new credentials.
 type SharedClouds struct {
 	mu   sync.Mutex
 	open map[cloudKey]*sharedCloud
@@ -24,25 +25,26 @@ type sharedCloud struct {
 
 type sharedCloudsKey struct{}
 
-// Attach returns a context in which all that connects to AWS uses these connections.
+// Attach returns a context in which every connection to AWS is shared through c.
 func (c *SharedClouds) Attach(ctx context.Context) context.Context {
 	return context.WithValue(ctx, sharedCloudsKey{}, c)
 }
 
-// SharedCloudsOf returns nil outside a selection.
+// SharedCloudsOf returns the connections that Attach added to ctx, or nil.
 func SharedCloudsOf(ctx context.Context) *SharedClouds {
 	clouds, _ := ctx.Value(sharedCloudsKey{}).(*SharedClouds)
 	return clouds
 }
 
-// get returns a verified cloud, and calls open only for the first stack that needs it. A failure is shared too,
-// or each stack in turn would wait for an endpoint that does not answer.
+// get returns a verified cloud, and calls open only for the first stack that needs it. A failure is shared too, or each
+// stack in turn would wait for an endpoint that does not respond.
 func (c *SharedClouds) get(ctx context.Context, key cloudKey, open func() (Cloud, error)) (Cloud, error) {
 	shared, isNew := c.entry(key)
 	if isNew {
 		shared.connect(ctx, open)
 		c.alias(key, shared)
-		if shared.err != nil && ctx.Err() != nil { // That says nothing about the endpoint, so whoever comes later tries again.
+		if shared.err != nil && ctx.Err() != nil {
+			// Do not cache a failure caused by cancellation, so that a later caller tries again.
 			c.forget(key)
 		}
 		close(shared.ready)
@@ -67,7 +69,8 @@ func (c *SharedClouds) forget(key cloudKey) {
 	delete(c.open, key)
 }
 
-// alias offers a connection to the profile's own region also to the stacks that name that region.
+// alias also registers a connection under its actual Region, so that stacks which name the profile's default Region share
+// the connection.
 func (c *SharedClouds) alias(key cloudKey, shared *sharedCloud) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -87,5 +90,5 @@ func (s *sharedCloud) connect(ctx context.Context, open func() (Cloud, error)) {
 	s.err = err
 }
 
-// NewSharedClouds has no connection yet.
+// NewSharedClouds returns an empty set of shared connections.
 func NewSharedClouds() *SharedClouds { return &SharedClouds{open: map[cloudKey]*sharedCloud{}} }

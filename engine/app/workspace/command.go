@@ -14,7 +14,8 @@ import (
 // Command formats an invocation for the user to copy.
 func (ws *Workspace) Command(inv command.Invocation) string { return ws.Line(inv.Args()...) }
 
-// RegionToName is "" unless the shell is set to another region than a stack's.
+// RegionToName returns the Region that a suggested command must add as --region to reach a scope. It returns "" for a
+// local stack, if the user passed --region, or if the environment already selects that Region.
 func (ws *Workspace) RegionToName(scope resource.Scope) string {
 	if scope.IsLocal() || ws.Region != "" || ws.ShellRegion() == scope.Region {
 		return ""
@@ -30,7 +31,7 @@ func (ws *Workspace) ShellRegion() string {
 // Line formats a command for the user to copy. It repeats the flags that select the store and the cloud.
 func (ws *Workspace) Line(args ...string) string { return ws.Flags().Line(args...) }
 
-// Flags are those that select the store and the cloud, as they were typed.
+// Flags returns the flags that select the store and the cloud, as the user typed them.
 func (ws *Workspace) Flags() command.Flags {
 	flags := slices.Concat(
 		command.Optional("--store", ws.StorePath),
@@ -57,12 +58,12 @@ func Assignments(flag string, given []string) (map[string]string, error) {
 	return out, nil
 }
 
-// Advice writes suggestions for the user.
+// Advice formats suggestions as command lines, with the flags that select the store and the cloud.
 func (ws *Workspace) Advice(suggestions ...command.Suggestion) command.Advice {
 	return ws.Flags().Advice(suggestions)
 }
 
-// InRegion adds the flag to a command's arguments that a stack outside the shell's region needs.
+// InRegion appends --region to a command's arguments if the stack is outside the shell's Region.
 func (ws *Workspace) InRegion(scope resource.Scope, args []string) []string {
 	return append(args, command.Optional("--region", ws.RegionToName(scope))...)
 }

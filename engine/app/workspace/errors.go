@@ -26,7 +26,8 @@ func Blocked(format string, args ...any) error { return BlockedBy(fmt.Errorf(for
 // BlockedBy gives an error the exit code for "blocked or stale".
 func BlockedBy(err error) error { return WithExit(deploy.ExitBlocked, err) }
 
-// Sentinel returns an error for errors.Is. A fact itself cannot be compared.
+// Sentinel returns a sentinel error for use with errors.Is. It wraps the message, because a words.Message is not
+// comparable.
 func Sentinel(c words.Code) error { return fmt.Errorf("%w", c.With()) }
 
 // ExitCode returns the exit code for an error.

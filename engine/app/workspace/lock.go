@@ -16,7 +16,7 @@ import (
 type Lock struct {
 	record.Lock
 	Alive     resource.Tri `json:"alive"`
-	LastWrite time.Time    `json:"lastWrite,omitzero"` // of its run, in a team store
+	LastWrite time.Time    `json:"lastWrite,omitzero"` // when its run last wrote to a team store
 }
 
 // Liveness says whether the lock's process is alive.
@@ -107,7 +107,7 @@ func (e *UnreadableLockError) Error() string {
 	return words.LockUnreadable.With(e.Stack, e.Err).String()
 }
 
-// Locks returns the locks of a run or stack, or all locks if typed is "". Another stack's unreadable lock is no error.
+// Locks returns the locks of a run or stack, or all locks if typed is "". Another stack's unreadable lock is ignored.
 func (ws *Workspace) Locks(ctx context.Context, typed string) ([]*Lock, error) {
 	return Read(ctx, ws, func(v record.View) (locks []*Lock, _ error) {
 		ids, err := v.Stacks()
@@ -135,7 +135,8 @@ func (ws *Workspace) ClearLock(ctx context.Context, id record.StackID, run strin
 	return left, cmp.Or(clearErr, err)
 }
 
-// NextAfterLock follows a run that is alive, and recovers any other.
+// NextAfterLock returns the command to suggest for a locked stack: "status --follow" if the run is known to be alive, and
+// otherwise "recover --take-lock".
 func NextAfterLock(stack string, lock *Lock) command.Suggestion {
 	if lock.Alive == resource.Yes {
 		return command.Words("status", stack, "--follow")
@@ -148,7 +149,7 @@ func (ws *Workspace) AfterLock(ctx context.Context, lock *Lock) command.Suggesti
 	return NextAfterLock(ws.ShortName(ctx, lock.Stack), lock)
 }
 
-// Runs reports whether a run has this lock and may still be going on. The lock may be nil.
+// Runs reports whether a run has this lock and may still be running. The lock may be nil.
 func (l *Lock) Runs(run *record.Execution) bool {
 	return l != nil && l.Execution == run.ID && l.Alive != resource.No
 }

@@ -29,7 +29,8 @@ func (ws *Workspace) ListedGuards(id record.StackID) (none record.GivenGuards, _
 	return listed.Guards, nil
 }
 
-// givenGuards returns decide.Env.Guards. It adds what only w's own stack has: its CDK app's setting, or an import's guards.
+// givenGuards returns the function for decide.Env.Guards, which reads a stack's guards from reclaim.yaml. For w's own
+// stack, it adds the guards from the CDK app or from an import.
 func (ws *Workspace) givenGuards(w *Stack) func(record.StackID) (record.GivenGuards, error) {
 	return func(id record.StackID) (record.GivenGuards, error) {
 		given, err := ws.ListedGuards(id)
@@ -55,5 +56,5 @@ func (ws *Workspace) entryOf(file project.File, stack string) project.Stack {
 	return entry
 }
 
-// SetSAMProfile notes the profile in a stack's samconfig.toml.
+// SetSAMProfile remembers the profile from a stack's samconfig.toml.
 func (ws *Workspace) SetSAMProfile(stack, profile string) { ws.samProfiles.Store(stack, profile) }

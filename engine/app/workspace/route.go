@@ -15,10 +15,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// cdk.json may name a profile and a region. But an app may have been deployed without them: by an earlier release, or by a pipeline
-// that lacks the profile. So they are one of two routes to AWS, and the place where the app is known to belong decides between them.
+// cdk.json may name a profile and a Region. But the app may have been deployed without them, by an older Reclaim version
+// or by a pipeline that lacks the profile. There are therefore two routes to AWS: the settings in cdk.json, and those of
+// the shell. Reclaim picks the route that reaches the account and Region where the app is known to belong.
 
-// A Route is what an app's settings add to the flags and the shell. The zero route adds nothing.
+// A Route is the profile and Region that a CDK app's settings add to the flags and the environment. The zero Route adds
+// nothing.
 type Route struct{ Profile, Region string }
 
 func (r Route) String() string {
@@ -32,13 +34,14 @@ func (r Route) String() string {
 	return strings.Join(parts, " and ")
 }
 
-// A RouteChoice is the route of a stack, with the note that names it.
+// A RouteChoice is the route chosen for a stack, with the messages that explain the choice.
 type RouteChoice struct {
 	Route
 	Notes words.Messages
 }
 
-// RouteOf returns what was chosen for a stack of a CDK app. A stack with a profile in reclaim.yaml takes nothing from cdk.json.
+// RouteOf returns the route chosen for a stack of a CDK app. A stack with a profile in reclaim.yaml takes nothing from
+// cdk.json.
 func (ws *Workspace) RouteOf(stack string, listed project.Stack) (c RouteChoice) {
 	if stored, ok := ws.cdkRoutes.Load(stack); ok && listed.Profile == "" {
 		c = stored.(RouteChoice)
@@ -46,7 +49,7 @@ func (ws *Workspace) RouteOf(stack string, listed project.Stack) (c RouteChoice)
 	return c
 }
 
-// SetRoute notes what was chosen for a stack of a CDK app.
+// SetRoute remembers the route chosen for a stack of a CDK app.
 func (ws *Workspace) SetRoute(stack string, chosen RouteChoice) { ws.cdkRoutes.Store(stack, chosen) }
 
 // HasRoute reports whether a route was chosen for a stack, even if that adds nothing.
@@ -55,7 +58,7 @@ func (ws *Workspace) HasRoute(stack string) bool {
 	return isChosen
 }
 
-// A Destination is where a route leads.
+// A Destination is the account and Region that a route reaches, or the error from connecting.
 type Destination struct {
 	Route
 	Cloud Cloud
@@ -80,7 +83,8 @@ func (d *Destination) String() string {
 	return d.Scope.Account + "/" + d.Scope.Region
 }
 
-// ProfileOfRecorded returns the profile in the settings of a recorded stack's app, if that leads to the stack. Otherwise it is "".
+// ProfileOfRecorded returns the profile in the CDK settings of a recorded stack's app, if that profile reaches the
+// stack's account. Otherwise it returns "".
 func (ws *Workspace) ProfileOfRecorded(ctx context.Context, id record.StackID, listed project.Stack) (string, error) {
 	runs, err := ws.Runs(ctx, id)
 	if err := record.SkipDamaged(err); err != nil { // A stack with a damaged run must still open for its repair.
@@ -105,7 +109,8 @@ func (ws *Workspace) ProfileOfRecorded(ctx context.Context, id record.StackID, l
 	return "", nil
 }
 
-// SettingsOf returns those of the CDK app that is in an absolute folder, or above it. It returns nil if there is no such app.
+// SettingsOf returns the settings of the CDK app that is in an absolute folder, or above it. It returns nil if there is
+// no such app.
 func (ws *Workspace) SettingsOf(path string) (*assembly.Settings, error) {
 	dir := path
 	if !assembly.IsApp(dir) {

@@ -26,7 +26,7 @@ func MissingRuns(ctx context.Context, st Store, stack record.StackID) (*words.Me
 	return new(words.OlderCopy.With(words.Count(len(files), "run"), whose, move)), nil
 }
 
-// CheckNoRunMissing is MissingRuns as a refusal.
+// CheckNoRunMissing returns an error with the "blocked" exit code if MissingRuns finds that the store is an old copy.
 func CheckNoRunMissing(ctx context.Context, st Store, stack record.StackID) error {
 	outdated, err := MissingRuns(ctx, st, stack)
 	if outdated == nil {
@@ -35,19 +35,19 @@ func CheckNoRunMissing(ctx context.Context, st Store, stack record.StackID) erro
 	return WithExit(deploy.ExitBlocked, *outdated)
 }
 
-// Runs returns the oldest run first.
+// Runs returns a stack's runs, oldest first.
 func (ws *Workspace) Runs(ctx context.Context, id record.StackID) ([]record.Execution, error) {
 	return Read(ctx, ws, func(v record.View) ([]record.Execution, error) { return v.Executions(id) })
 }
 
-// RunsOf returns the newest run first.
+// RunsOf returns a stack's runs, newest first.
 func RunsOf(v record.View, id record.StackID) ([]record.Execution, error) {
 	runs, err := v.Executions(id)
 	slices.Reverse(runs)
 	return runs, err
 }
 
-// LastDeploy returns an empty run for a stack that has none.
+// LastDeploy returns a stack's last deploy, or the zero Execution if there is none.
 func (ws *Workspace) LastDeploy(ctx context.Context, id record.StackID) (record.Execution, error) {
 	runs, err := ws.Runs(ctx, id)
 	return *cmp.Or(record.LastDeploy(runs), &record.Execution{}), err

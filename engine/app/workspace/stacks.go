@@ -21,8 +21,8 @@ func (ws *Workspace) StackIDs(ctx context.Context) ([]record.StackID, error) {
 	return Read(ctx, ws, record.View.Stacks)
 }
 
-// IsLeftToCloudFormation reports whether the stacks of a name were all exported, or given back after a trial.
-// It only chooses the wording of a message.
+// IsLeftToCloudFormation reports whether the stacks of a name were all exported to CloudFormation, or had their trials
+// ended. It only chooses the wording of a message.
 func (ws *Workspace) IsLeftToCloudFormation(ctx context.Context, name string) bool {
 	ids := optional.Value(ws.StacksNamed(ctx, name))
 	for _, id := range ids {
@@ -67,7 +67,7 @@ func (ws *Workspace) FindStack(ctx context.Context, typed string) (record.StackI
 	})
 }
 
-// SeveralStacks is the error for a name that fits more than one stack.
+// SeveralStacks is the error for a name that matches more than one stack.
 func SeveralStacks(typed string, ids []record.StackID) error {
 	list := strings.Join(fullNames(ids), ", ")
 	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Scope.Region != ids[0].Scope.Region }) {
@@ -90,8 +90,9 @@ func fullNames(ids []record.StackID) []string {
 	return names
 }
 
-// Narrow picks among stacks of one name: by --region and --scope, then live ones before destroyed ones before planned ones,
-// then those in this shell's cloud.
+// Narrow chooses among stacks that share a name. It first filters by --region and --scope. It then prefers live stacks to
+// destroyed stacks, and those to stacks that were only planned. Within that group it prefers stacks for which InThisCloud
+// is true.
 func (ws *Workspace) Narrow(v record.View, ids []record.StackID) ([]record.StackID, error) {
 	var live, deployed, selected []record.StackID
 	for _, id := range ids {
@@ -124,7 +125,8 @@ func (ws *Workspace) Narrow(v record.View, ids []record.StackID) ([]record.Stack
 	return ids, nil
 }
 
-// InThisCloud keeps a trial in a simulated cloud from making the real stack's name ambiguous, and the other way round.
+// InThisCloud reports whether a stack is in the cloud that the environment selects: AWS or a simulator. It keeps a
+// simulated stack from making a real stack's name ambiguous, and vice versa.
 func (ws *Workspace) InThisCloud(id record.StackID) bool {
 	if ws.Getenv("AWS_ENDPOINT_URL") == "" {
 		return !IsSimulated(id.Scope)
@@ -144,8 +146,8 @@ func OnlyPlanned(v record.View, id record.StackID) (bool, error) {
 	return len(runs)+len(records)+len(bad)+len(notes) == 0, errors.Join(err, recordErr, noteErr)
 }
 
-// PlannedByMistake reports whether a stack has only plans, and its deployed namesake in another region was planned since.
-// The plans stay, since a pipeline may still apply one.
+// PlannedByMistake reports whether a stack was never deployed, and a deployed stack with the same name in another Region
+// was planned more recently. The plans are kept, because a pipeline may still apply one.
 func PlannedByMistake(v record.View, id record.StackID, all []record.StackID) bool {
 	return slices.ContainsFunc(all, func(other record.StackID) bool {
 		if other == id || other.Name != id.Name || other.Scope.Account != id.Scope.Account {
@@ -161,7 +163,8 @@ func PlannedByMistake(v record.View, id record.StackID, all []record.StackID) bo
 	})
 }
 
-// DeployedBy returns the store whose tags for this stack a plan has found, or "".
+// DeployedBy returns the ID of another store that has deployed this stack, according to the tags that a plan found, or
+// "".
 func DeployedBy(p *plan.Plan) string {
 	if p == nil {
 		return ""

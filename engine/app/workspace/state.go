@@ -10,12 +10,12 @@ import (
 
 // State is what the store has on a stack's resources.
 type State struct {
-	Records    []record.Record // all versions, sorted by ID
+	Records    []record.Record // all generations, sorted by ID
 	Unreadable []record.BadRecord
 	Notes      []record.Tombstone
 }
 
-// State reads only the store.
+// State returns a stack's records and tombstones. It reads only the store.
 func (ws *Workspace) State(ctx context.Context, id record.StackID) (State, error) {
 	return Read(ctx, ws, func(v record.View) (State, error) {
 		records, bad, recordErr := v.Records(id)
@@ -24,7 +24,7 @@ func (ws *Workspace) State(ctx context.Context, id record.StackID) (State, error
 	})
 }
 
-// Records is State without the notes, so that a damaged note does not hide the records.
+// Records is State without the tombstones, so that a damaged tombstone does not hide the records.
 func (ws *Workspace) Records(ctx context.Context, id record.StackID) (State, error) {
 	return Read(ctx, ws, func(v record.View) (State, error) {
 		records, bad, err := v.Records(id)
@@ -32,7 +32,7 @@ func (ws *Workspace) Records(ctx context.Context, id record.StackID) (State, err
 	})
 }
 
-// Names returns the names of all that the store has on a stack: its records, readable or not, and its notes.
+// Names returns the names of all that the store has on a stack: its records, readable or not, and its tombstones.
 func (s State) Names() *names.Table {
 	return names.New(func(yield func(id, construct string) bool) {
 		for id, construct := range record.Constructs(s.Records) {

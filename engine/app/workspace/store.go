@@ -26,7 +26,7 @@ type Store interface {
 	Dir() string
 	// ReadAhead loads the records of the stacks with this name, so that a later Read is fast.
 	ReadAhead(ctx context.Context, stack string) error
-	// SealerOf hashes a stack's secrets. It has no key if the stack's key is missing.
+	// SealerOf returns the sealer that hashes a stack's secrets. The sealer has no key if the stack's key is missing.
 	SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error)
 	// ExportKeys returns the content of the key file, or nil.
 	ExportKeys(ctx context.Context) ([]byte, error)
@@ -53,8 +53,7 @@ type Store interface {
 	Close() error
 }
 
-// StoreOptions say how to open a store.
-// StoreOptions completes o with what the command's flags say.
+// StoreOptions say how to open a store. Workspace.StoreOptions fills in the fields that come from the command's flags.
 type StoreOptions struct {
 	Create   bool // create it if it does not exist (S35)
 	Import   bool // create it even where an earlier one was lost
@@ -64,7 +63,7 @@ type StoreOptions struct {
 
 	// For a team store:
 	Offline         bool   // read only this machine's copy
-	Background      bool   // open the copy at once and refresh it behind
+	Background      bool   // open the local copy at once, and refresh it in the background
 	Region, Profile string // unless its URL names them
 	Tracer          *trace.Tracer
 }
@@ -72,7 +71,7 @@ type StoreOptions struct {
 // Store returns the store, and opens it on first use. If there is none, the error is record.ErrNoStore.
 func (ws *Workspace) Store() (Store, error) { return ws.StoreWith(StoreOptions{}) }
 
-// StoreWith is the only place that opens a store.
+// StoreWith returns the workspace's store, and opens it with the given options on first use.
 func (ws *Workspace) StoreWith(o StoreOptions) (Store, error) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -105,7 +104,7 @@ func (ws *Workspace) StoreWith(o StoreOptions) (Store, error) {
 	}
 	if err != nil {
 		err = ws.explainOpen(location, err)
-		if team && !ws.StaysOpen { // a command waits for the bucket only once
+		if team && !ws.StaysOpen { // Cache the error, so that a command waits for the bucket only once.
 			ws.teamErr = err
 		}
 		return nil, err
@@ -117,7 +116,8 @@ func (ws *Workspace) StoreWith(o StoreOptions) (Store, error) {
 	return st, nil
 }
 
-// StoreAwaitsUpgrade reports whether a team store was opened that takes no plans from this version yet.
+// StoreAwaitsUpgrade reports whether the team store was opened read-only because its format is older. Plans cannot be
+// saved until the store is upgraded.
 func (ws *Workspace) StoreAwaitsUpgrade() bool { return ws.awaitsUpgrade.Load() }
 
 func (ws *Workspace) explainOpen(location string, err error) error {
@@ -134,6 +134,7 @@ func (ws *Workspace) explainOpen(location string, err error) error {
 	return fmt.Errorf("open store %s: %w", StoreName(location), err)
 }
 
+// StoreOptions returns o with the fields that come from the command's flags filled in.
 func (ws *Workspace) StoreOptions(o StoreOptions) StoreOptions {
 	o.ReadOnly = ws.ReadOnly
 	o.Offline = ws.Offline
@@ -178,7 +179,8 @@ func (ws *Workspace) CreateStore(evenIfLost bool) (Store, error) {
 	return ws.StoreWith(StoreOptions{Create: true, Import: evenIfLost})
 }
 
-// OpenStoreOrScratch is for a command that plans, but must not create a store. If there is none, an empty one stands in until Close.
+// OpenStoreOrScratch opens the store for a command that plans but must not create a store. If no store exists, it uses an
+// empty temporary store until Close.
 func (ws *Workspace) OpenStoreOrScratch() error {
 	if _, err := ws.Store(); !errors.Is(err, record.ErrNoStore) {
 		return err
@@ -197,7 +199,7 @@ func (ws *Workspace) OpenStoreOrScratch() error {
 	return nil
 }
 
-// A scratchStore lies in a temporary folder, which goes when it is closed.
+// A scratchStore is a store in a temporary folder, which Close deletes.
 type scratchStore struct {
 	Store
 	folder string

@@ -57,7 +57,8 @@ func (ws *Workspace) nearestStore() (dir string, found bool, err error) {
 	return filepath.Join(wd, storeFolder), false, err
 }
 
-// refuseSecondStore fails if reclaim.yaml hides a local store that is still in use. Its stacks would be created again.
+// refuseSecondStore fails if reclaim.yaml names a store while a different local store is still in use. A deploy would
+// otherwise create the local store's stacks again.
 func (ws *Workspace) refuseSecondStore(location string) error {
 	if ws.namedStore() != "" {
 		return nil

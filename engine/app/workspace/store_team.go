@@ -12,7 +12,7 @@ import (
 
 // StoreAdmin works on whole stores. A location is a folder or a URL.
 type StoreAdmin interface {
-	// Template returns a CloudFormation template with the bucket and who may use it.
+	// Template returns a CloudFormation template for the store's bucket and its access permissions.
 	Template(location string) ([]byte, error)
 	// Permissions returns what IAM must allow for plans or deploys that use the store.
 	Permissions(location string, planOnly bool) ([]access.Statement, error)
@@ -54,7 +54,8 @@ func (ws *Workspace) refreshCopy(ctx context.Context) error {
 	return ws.TeamStore().Refresh(ctx)
 }
 
-// CatchUpCopy follows a long wait, after which a copy is no longer as fresh as refreshCopy takes it to be.
+// CatchUpCopy refreshes the local copy of a team store after a long wait. It is needed because refreshCopy assumes that a
+// command's copy is still fresh from opening the store.
 func (ws *Workspace) CatchUpCopy(ctx context.Context) error {
 	if ws.TeamStore() == nil || !ws.reliesOnOpening() {
 		return nil
@@ -65,7 +66,8 @@ func (ws *Workspace) CatchUpCopy(ctx context.Context) error {
 // reliesOnOpening reports whether this is a command that has refreshed the copy of its team store by opening it.
 func (ws *Workspace) reliesOnOpening() bool { return !ws.StaysOpen && ws.StoreCopy().Problem == "" }
 
-// IsAlive reports whether a run's process still exists. CI runners share host names, so in a team another boot proves nothing.
+// IsAlive reports whether a run's process still exists. CI runners share host names, so with a team store a different
+// boot ID does not prove that the process has ended.
 func (ws *Workspace) IsAlive(o record.Owner) resource.Tri {
 	if ws.TeamStore() != nil && o.BootID != ws.Owner().BootID {
 		return resource.Perhaps

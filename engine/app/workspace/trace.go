@@ -8,8 +8,8 @@ import (
 	"reclaim/engine/state"
 )
 
-// ShowToTracer lets the tracer see whether a stack has secrets, before any of its resources is read. The other stacks of the scope count too,
-// because they can write into its objects.
+// ShowToTracer lets the tracer see whether a stack has secrets, before any of its resources is read. The other stacks of
+// the scope are included, because they can write into its objects.
 func (ws *Workspace) ShowToTracer(ctx context.Context, w *Stack) {
 	if !ws.Tracer.Writing() {
 		return

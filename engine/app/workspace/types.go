@@ -20,7 +20,7 @@ type Types struct {
 	Lookup func(typ string) (*resource.Schema, bool)
 	Names  func() []string // all, sorted
 	Native func() []string // those with their own provider, sorted
-	Slow   func() []string // those with a wait of their own, sorted
+	Slow   func() []string // those with a type-specific wait, sorted
 	Wait   func(typ string) resource.Wait
 	// Refused says why an existing type is not supported. It returns "" for an unknown type.
 	Refused func(typ string) string
@@ -58,7 +58,7 @@ func (t Types) Data(typ string) string {
 // Find searches by parts of a name, ignoring case: "bucket", "s3 bucket", "S3::Bucket".
 // best is "" unless one match stands out. others are the remaining matches, native types first.
 func (t Types) Find(query string) (best string, others []string) {
-	if resource.IsCustom(query) { // no list has these
+	if resource.IsCustom(query) { // Custom types are in no list.
 		return query, nil
 	}
 	parts := strings.FieldsFunc(strings.ToLower(query), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })

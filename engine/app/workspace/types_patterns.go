@@ -31,7 +31,8 @@ func (t Types) PatternProblems(patterns []project.Pattern, grant plan.Grant) (pr
 	return problems
 }
 
-// CheckPattern refuses a pattern of an approval that can never fit. One that merely fits nothing today is fine.
+// CheckPattern rejects an approval pattern that can never match. A pattern that merely matches no current resource is
+// valid.
 func (t Types) CheckPattern(entry string, grant plan.Grant) error {
 	pattern, order, ordered := strings.Cut(entry, "=")
 	switch {
@@ -48,7 +49,8 @@ func (t Types) CheckPattern(entry string, grant plan.Grant) error {
 	return nil
 }
 
-// AnyFits reports whether a pattern fits some type. No list has the custom ones, and a template may have one that is newer than the list.
+// AnyFits reports whether a pattern matches some resource type. Besides the built-in types, it accepts custom types and
+// the template's own types, which may be newer than the built-in list.
 func (t Types) AnyFits(pattern string, g *template.Graph) bool {
 	used := lists.Map(g.Resources, func(r *template.Resource) string { return r.Type })
 	return resource.IsCustom(pattern) || slices.ContainsFunc(slices.Concat(used, t.Names()), names.Glob(pattern))

@@ -27,14 +27,14 @@ type Workspace struct {
 	WatchApp func(announcement words.Message) AppWatcher
 	// WatchUploads receives the progress of uploads instead of Notify, from any goroutine. It may be nil.
 	WatchUploads func(progress words.Message)
-	// Tracer is the one that the requests' contexts carry. It may be nil.
+	// Tracer is the tracer that the request contexts carry. It may be nil.
 	Tracer *trace.Tracer
 
 	projects projectFiles
 
 	samProfiles sync.Map // stack name → the profile in its samconfig.toml
 	cdkRoutes   sync.Map // stack name → the choice between its cdk.json and the shell
-	said        sync.Map // has the lines of TellOnce
+	said        sync.Map // the lines that TellOnce has shown
 
 	notifying  sync.Mutex
 	warnedOfCI sync.Once
@@ -45,7 +45,7 @@ type Workspace struct {
 	mu      sync.Mutex
 	store   Store        // nil until first used
 	team    atomic.Value // the store again, if it is a team store
-	teamErr error        // why that did not open
+	teamErr error        // why the team store failed to open
 
 	awaitsUpgrade atomic.Bool
 }
@@ -73,18 +73,18 @@ type Env struct {
 type Options struct {
 	StorePath       string
 	ReadOnly        bool // never write to the store, not even a lock file
-	OnlyPlans       bool // nothing but plans is written, so a team store that awaits its upgrade will do
+	OnlyPlans       bool // the command only plans, so it can use a team store in an older format
 	Offline         bool // read a team store from this machine's copy only
 	StaysOpen       bool // a UI: reads never wait for a team store
 	Region          string
 	Profile         string
 	Role            string        // assumed for every stack, but not for the store
 	Scope           string        // ACCOUNT/REGION; picks among stacks of one name
-	VisibilityDelay time.Duration // the least time that AWS gets to show a new resource
+	VisibilityDelay time.Duration // the minimum wait for a new resource to become visible in AWS
 	Parallel        int           // the most calls that are under way at once; 0 for the default
-	// Timeouts replace the deadlines of types.
+	// Timeouts override the default timeouts of resource types.
 	Timeouts map[string]time.Duration
-	// Asked is the command line. Plans take their switches from it, and suggested commands repeat it.
+	// Asked is the user's command line. Plans take their options from it, and suggested commands repeat it.
 	Asked command.Invocation
 }
 
@@ -116,14 +116,14 @@ func (ws *Workspace) ReportUpload(progress words.Message) {
 	ws.Tell(progress)
 }
 
-// TellOnce is notify for what each plan of a command would repeat.
+// TellOnce is like Tell, but shows each message only once, even if several plans produce it.
 func (ws *Workspace) TellOnce(f words.Message) {
 	if _, isSaid := ws.said.LoadOrStore(f.String(), true); !isSaid {
 		ws.Tell(f)
 	}
 }
 
-// PassOn is notify for a line that somebody else has worded.
+// PassOn passes a line of text to Notify. Unlike Tell, it takes text that is already formatted.
 func (ws *Workspace) PassOn(line string) {
 	if ws.Notify != nil {
 		ws.notifying.Lock()
@@ -132,7 +132,8 @@ func (ws *Workspace) PassOn(line string) {
 	}
 }
 
-// mostStacksAtOnce keeps the progress of an app readable, and its runs well below the number of event files that a store keeps.
+// mostStacksAtOnce limits how many stacks run concurrently. The limit keeps the progress display readable, and is well
+// below the number of event files that a store keeps.
 const mostStacksAtOnce = 16
 
 // StacksAtOnce is how many stacks are planned or run together. With --parallel 1 they take turns.
