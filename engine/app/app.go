@@ -23,7 +23,7 @@ type App struct {
 	Handover  *handover.Handover
 }
 
-// New builds the layers on a workspace. The caller closes that.
+// New builds all layers on a workspace. The caller must close the workspace.
 func New(ws *workspace.Workspace) *App {
 	a := &App{Workspace: ws}
 	a.StackInfo = stackinfo.New(ws)
