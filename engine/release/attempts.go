@@ -14,8 +14,8 @@ import (
 
 // An attempt is one deploy command.
 type attempt struct {
-	members []record.StackID // all that it selected, in the order of its plans
-	pending []record.StackID // those that it meant to run
+	members []record.StackID // all selected stacks, in plan order
+	pending []record.StackID // the stacks that it meant to run
 	runs    []*record.Execution
 
 	// retries are the later attempts that deployed the same templates and parameters to a stack that this one left unfinished.
@@ -152,8 +152,8 @@ func haveSameCommit(x, y *record.Execution) bool {
 	return x.Basis.Git.Commit != "" && !x.Basis.Git.Dirty && x.Basis.Git == y.Basis.Git
 }
 
-// releaseOf returns all attempts of the release that one attempt belongs to, the oldest first. Those include the attempts that it
-// corrects, because the app never had one of those as a whole. A later correction is a new release.
+// releaseOf returns all attempts of the release that start belongs to, oldest first. They include the earlier attempts
+// that start corrects, because none of those was ever completely deployed. A later correction is a new release.
 func (l *deployLog) releaseOf(start *attempt) []*attempt {
 	found := lists.Postorder([]*attempt{start}, func(a *attempt) []*attempt {
 		continued := lists.Filter(l.attempts, func(earlier *attempt) bool { return slices.Contains(earlier.successors(), a) })

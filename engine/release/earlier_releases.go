@@ -10,14 +10,17 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Versions up to 9a74cc00 stored the request of a run, but not its record.Release. These guesses serve those runs alone.
+// Reclaim versions up to 9a74cc00 stored a run's request, but not its record.Release. This file has heuristics that apply
+// only to those runs.
 
-// wereOfOneProcess is right unless a screen has made several releases.
+// wereOfOneProcess reports whether the same process made two runs that have no record.Release. They then belong to one
+// command, unless a terminal UI session deployed several releases.
 func wereOfOneProcess(x, y *record.Execution) bool {
 	return x.Release == nil && y.Release == nil && x.Owner == y.Owner
 }
 
-// isSincePlanOf tells such a release from the earlier ones of its screen. It is false if the store no longer has the run's plan.
+// isSincePlanOf reports whether other began after run's plan was made, which separates run's release from earlier
+// releases of the same UI session. It returns false if the store no longer has that plan.
 func isSincePlanOf(v record.View, run, other *record.Execution) bool {
 	p := optional.Value(plan.Load(v, run.Plan))
 	return p != nil && !other.Began.Before(p.MadeAt)
@@ -26,7 +29,8 @@ func isSincePlanOf(v record.View, run, other *record.Execution) bool {
 // nameAtPath is the name that the CDK gives a stack unless the app chooses another.
 func nameAtPath(path string) string { return strings.ReplaceAll(path, "/", "-") }
 
-// targetsFit reports whether the targets of an app's deploy are the whole app, or fit a stack. An app may have other stages too.
+// targetsFit reports whether a deploy's targets select the whole app or match the named stack. A deploy may select only
+// some of an app's stages.
 func targetsFit(run *record.Execution, stack string) bool {
 	targets := run.Request.Targets
 	namesWholeApp := len(targets) == 1 && targets[0] != run.Stack.Name

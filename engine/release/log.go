@@ -10,7 +10,7 @@ import (
 // An Entry is one command in the history of some stacks.
 type Entry struct {
 	Runs       []record.Execution // the oldest first, with automatic rollbacks; never empty
-	Recoveries []record.Execution // that came right after one of them
+	Recoveries []record.Execution // the recoveries that directly followed one of Runs
 }
 
 // Log returns what has run in some stacks, the newest command first. A run that names no release is a command of its own.
@@ -48,13 +48,13 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 	return entries, nil
 }
 
-// turnOf is the place of a run's stack in its release.
+// turnOf returns the index of a run's stack in its release, or -1.
 func turnOf(run *record.Execution) int {
 	members := cmp.Or(run.Release, &record.Release{}).Stacks
 	return slices.IndexFunc(members, func(m record.Member) bool { return m.Stack == run.Stack })
 }
 
-// Undoable returns the deploys of the command that may have changed something, in the order in which to take them back: importers first.
+// Undoable returns the deploys of the command that may have changed something, in rollback order: importers first.
 func (e *Entry) Undoable() []record.Execution {
 	runs := slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Execution) bool { return run.Verb != record.VerbDeploy || run.Refused })
 	slices.Reverse(runs)

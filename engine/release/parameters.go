@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// WithNewerParameters gives the stacks that were deployed since a stopped run the values of those deploys, so that a hotfix stays.
+// WithNewerParameters updates the --parameters values of an unfinished deploy for each stack that was deployed again
+// since. Retrying the deploy then does not revert a hotfix.
 func WithNewerParameters(v record.View, stopped *record.Execution, values []string) []string {
 	var paths []string
 	for _, value := range values {
@@ -25,7 +26,7 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 		}
 		runs := optional.Value(v.Executions(stack))
 		last := record.LastDeploy(runs)
-		if last != nil && last.Of != "" { // A rollback brings no values of its own.
+		if last != nil && last.Of != "" { // A rollback uses its target's values.
 			last = OriginOf(last, runs)
 		}
 		if last == nil || areTogether(last, stopped) || !last.Began.After(stopped.Began) {
@@ -39,7 +40,8 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 	return values
 }
 
-// GivenAtDeploy returns the values of --parameters with which a stack was last deployed. Going back takes those of its target.
+// GivenAtDeploy returns the values of --parameters with which a stack was last deployed. After a rollback, they are the
+// values of the rollback's target.
 func GivenAtDeploy(v record.View, stack record.StackID) ([]string, error) {
 	runs, err := v.Executions(stack)
 	last := record.LastWithParameters(runs)
@@ -53,7 +55,8 @@ func GivenAtDeploy(v record.View, stack record.StackID) ([]string, error) {
 	return p.Template.Given, nil
 }
 
-// OriginOf returns a run, or the one that it has gone back to: a rollback or --as-of copies the settings of its source.
+// OriginOf returns the run whose templates and parameters run uses. For a rollback or a deploy with --as-of, that is the
+// original deploy. Otherwise it is run itself.
 func OriginOf(run *record.Execution, runs []record.Execution) *record.Execution {
 	for i := range slices.Backward(runs) {
 		if runs[i].ID == run.Basis.AsOf {

@@ -29,7 +29,7 @@ func StillPending(v record.View, run *record.Execution) ([]record.StackID, error
 	})
 }
 
-// stacksWithout returns those of some stacks that have no matching run. It skips damaged runs.
+// stacksWithout returns the stacks that have no matching run. It skips damaged runs.
 func stacksWithout(v record.View, stacks []record.StackID, match func(record.Execution) bool) (without []record.StackID, _ error) {
 	for _, stack := range stacks {
 		runs, err := v.Executions(stack)
@@ -47,7 +47,7 @@ func stacksWithout(v record.View, stacks []record.StackID, match func(record.Exe
 // stack's deploy has made.
 func ranPlan(run *record.Execution) bool { return run.Plan != "" }
 
-// isUnfinished reports whether a run has stopped short, or its command has left a stack pending.
+// isUnfinished reports whether a run has died or left work undone, or its command has left a stack pending.
 func isUnfinished(v record.View, run *record.Execution) (bool, error) {
 	if run.HasStoppedShort() {
 		return true, nil
@@ -56,8 +56,8 @@ func isUnfinished(v record.View, run *record.Execution) (bool, error) {
 	return len(pending) > 0, err
 }
 
-// endsPending reports whether a run of an unchanged stack settles what an earlier release has left pending. That is the stack itself,
-// or a stack that has left the app since.
+// endsPending reports whether storing a run of an unchanged stack would resolve a stack that an earlier release left
+// pending. That is so if the pending stack is this stack, or has since been removed from the app.
 func endsPending(v record.View, p *plan.Plan, runs []record.Execution) (bool, error) {
 	stopped, err := StoppedInApp(v, p.Stack, runs, p.Basis.AppStacks)
 	if !IsOfDeploy(stopped) {

@@ -34,7 +34,8 @@ type StackRollback struct {
 // IsAdded reports whether the release has added the stack, so that its rollback only deletes.
 func (s *StackRollback) IsAdded() bool { return s.target == nil }
 
-// FindRollback returns the rollback of the release that a run of a stack belongs to, or refuses it. A refusal's command has flags.
+// FindRollback returns the rollback of the release that a run of a stack belongs to, or refuses it. flags are added to
+// any command that a refusal suggests.
 func FindRollback(v record.View, flags command.Flags, stack record.StackID, run string) (*Rollback, error) {
 	l, err := readDeployLog(v, stack)
 	if err != nil {
@@ -131,7 +132,7 @@ func (l *deployLog) lastRunOf(attempts []*attempt, stack record.StackID) int {
 	return -1
 }
 
-// partOf returns what some attempts have done to a stack, or nil if they have not changed it.
+// partOf returns the rollback of the attempts' changes to one stack, or nil if they have not changed that stack.
 func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRollback {
 	runs := l.runs[stack]
 	isOfRelease := func(e record.Execution) bool { return slices.Contains(attempts, l.attemptOf[e.ID]) }

@@ -11,9 +11,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// inRollbackOrder reverses the deploy's order, so that code goes back before an index or a permission that it uses. But if the
-// release has changed a value that a stack's earlier deploy read, such as a layer's ARN, the value's producer goes just before that
-// stack. Deletes always follow the reversed order (S62).
+// inRollbackOrder sorts the stacks in reverse deploy order, so that code is rolled back before an index or permission
+// that it uses. There is one exception: if the release changed a value that a stack's earlier deploy read, such as a
+// layer's ARN, the value's producer is rolled back just before that stack. Deletes always use the reverse order (S62).
 func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback, error) {
 	reversed := lists.Postorder(deployed, func(reader *StackRollback) []*StackRollback {
 		return lists.Filter(deployed, reader.releaseReadsFrom) // The attempts may have had different orders.
@@ -47,8 +47,8 @@ func (s *StackRollback) releaseReadsFrom(producer *StackRollback) bool {
 	})
 }
 
-// needsValueOf reports whether the stack's target has read a value that a producer has since changed or removed.
-// parameters are the producer's writtenParameters.
+// needsValueOf reports whether the deploy that this stack returns to has read a value that a producer has since changed
+// or removed. parameters are the producer's writtenParameters.
 func (s *StackRollback) needsValueOf(producer *StackRollback, parameters []record.Record) bool {
 	if s.IsAdded() || producer.IsAdded() {
 		return false
@@ -80,8 +80,8 @@ func HasRewritten(records []record.Record, old resource.Answered) bool {
 	})
 }
 
-// hasChangedOutput reports whether any run since the target has changed, withdrawn or removed an output. The answer stays the same
-// after a partial rollback, so a repeated command keeps its order.
+// hasChangedOutput reports whether any run since the target has changed, withdrawn or removed an output. The result stays
+// the same after a partial rollback, so a repeated command keeps its order.
 func (s *StackRollback) hasChangedOutput(q resource.Lookup) bool {
 	was := outputOf(s.target, q)
 	return slices.ContainsFunc(s.since, func(e record.Execution) bool {
@@ -92,8 +92,8 @@ func (s *StackRollback) hasChangedOutput(q resource.Lookup) bool {
 	})
 }
 
-// RunThatChangedOutput returns the run to roll back in another stack, if the release of a reader's run has given one of that stack's
-// outputs its present value. Otherwise it returns "".
+// RunThatChangedOutput returns the run to roll back in the stack that produces an output, if run's release gave that
+// output its present value. Otherwise it returns "".
 func RunThatChangedOutput(v record.View, run *record.Execution, present resource.Answered) (string, error) {
 	l, err := readDeployLog(v, run.Stack)
 	if err != nil || l.attemptOf[run.ID] == nil {

@@ -9,10 +9,10 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// What is left of a failed release once one of its stacks has rolled back.
+// This file finds the stacks in which a failed release is still in effect after one of its stacks was rolled back.
 
-// LeftInFailed returns the run by which a stack still has a failed release that another stack has rolled back.
-// It is "" if there is none.
+// LeftInFailed returns the run that deployed a failed release to this stack, if that release is still in effect here and
+// another stack has rolled it back. Otherwise it returns "".
 func LeftInFailed(v record.View, stack record.StackID, runs []record.Execution) string {
 	runs = withoutRolledBack(runs)
 	if len(runs) == 0 {
@@ -32,15 +32,15 @@ func LeftInFailed(v record.View, stack record.StackID, runs []record.Execution) 
 	return ""
 }
 
-// StillStanding returns the deploys that ran together with those which a rollback undoes, and are still in effect in their stacks.
-// The oldest comes first. There are none unless that release has failed somewhere.
+// StillStanding returns the deploys that belong to the release which a rollback undoes, and that are still in effect in
+// their stacks, oldest first. It returns nil unless that release failed in some stack.
 func StillStanding(v record.View, rollback *plan.Plan) (standing []record.Execution) {
 	undone := undoneBy(v, rollback)
 	if undone == nil {
 		return nil
 	}
 	isUndone := func(e record.Execution) bool { return undone.have(v, e) }
-	// A stack that has failed twice goes back past both releases, so the others must go as far.
+	// A stack that failed twice is rolled back past both releases, so the other stacks must be too.
 	for _, other := range lastRollbacksInApp(v, &undone[0]) {
 		theirs := undoneBy(v, other)
 		if slices.ContainsFunc(theirs, isUndone) {
@@ -69,30 +69,30 @@ func StillStanding(v record.View, rollback *plan.Plan) (standing []record.Execut
 	return standing
 }
 
-// tries are one or more commands that have deployed an app, each as the run of one of its stacks.
+// tries lists deploy commands of an app. Each command is represented by the run of one of its stacks.
 type tries []record.Execution
 
-// have reports whether a run of any stack is a deploy of one of those commands.
+// have reports whether e, a run of any stack, is a deploy that belongs to one of the commands.
 func (t tries) have(v record.View, e record.Execution) bool {
 	return e.Verb == record.VerbDeploy && slices.ContainsFunc(t, func(try record.Execution) bool {
 		return areTogether(&try, &e) && (try.Release != nil || isSincePlanOf(v, &try, &e))
 	})
 }
 
-// undoneBy returns the deploys of an app that a rollback undoes, with their earlier tries.
+// undoneBy returns the deploys of an app that a rollback undoes, with their earlier attempts.
 func undoneBy(v record.View, rollback *plan.Plan) tries {
 	own := optional.Value(v.Executions(rollback.Stack))
 	undone := lists.Filter(own, func(e record.Execution) bool { return IsOfSeveral(&e) && IsUndoneBy(rollback, e) })
 	if len(undone) == 0 {
 		return nil
 	}
-	hadSameFlags := func(try record.Execution) bool { // Those of the other stacks count too.
+	hadSameFlags := func(try record.Execution) bool { // This also compares the other stacks' parameters.
 		return try.Request != nil && slices.Equal(try.Request.Parameters, undone[0].Request.Parameters)
 	}
 	return append(undone, lists.Filter(earlierTries(own, &undone[0]), hadSameFlags)...)
 }
 
-// IsUndoneBy reports whether the plan of a rollback takes a run back.
+// IsUndoneBy reports whether a rollback's plan undoes the given run.
 func IsUndoneBy(rollback *plan.Plan, run record.Execution) bool {
 	return run.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, run.ID)
 }
@@ -111,7 +111,8 @@ func lastRollbacksInApp(v record.View, deployed *record.Execution) (rollbacks []
 	return rollbacks
 }
 
-// withoutRolledBack cuts a stack's runs off after the deploy to which its last run has rolled back, if it has.
+// withoutRolledBack returns the runs up to and including the rollback's target, if the stack's last run is a rollback.
+// Otherwise it returns all runs.
 func withoutRolledBack(runs []record.Execution) []record.Execution {
 	if len(runs) == 0 || runs[len(runs)-1].Of == "" {
 		return runs
@@ -120,16 +121,17 @@ func withoutRolledBack(runs []record.Execution) []record.Execution {
 	return runs[:slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == origin.ID })+1]
 }
 
-// isAllCreatedBy reports whether a run has created all that its stack has, so that its rollback leaves nothing half. A resource that
-// was moved in or taken over would stay, and may need the others.
+// isAllCreatedBy reports whether one run created every resource of its stack, so that its rollback empties the stack. A
+// resource that was moved in or taken over would remain, and may depend on the deleted resources.
 func isAllCreatedBy(v record.View, run *record.Execution) bool {
 	records := optional.Value(record.UsableRecords(v, run.Stack))
 	cameOtherwise := func(r record.Record) bool { return r.CreatedBy != run.ID || r.Origin == record.ByAdopt }
 	return len(records) > 0 && !slices.ContainsFunc(records, cameOtherwise)
 }
 
-// firstStanding returns the index of a release's first run that no other complete run has followed, or -1. To go back further would
-// also undo a hotfix between two tries. A refused run has left nothing to undo.
+// firstStanding returns the index of a release's first run after the last complete run of any other release, or -1.
+// Rolling back further would also undo a hotfix between two attempts. Refused runs are skipped, because they changed
+// nothing.
 func firstStanding(runs []record.Execution, isOfRelease func(record.Execution) bool) int {
 	first := -1
 	for i, e := range slices.Backward(runs) {

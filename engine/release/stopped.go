@@ -10,10 +10,10 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// The request of a deploy that has stopped, as a status repeats it.
+// This file finds the unfinished deploy or destroy that a status suggests repeating.
 
-// lastAsked returns the last run that was asked to change a stack, or nil. An automatic rollback does not count, and neither does one that
-// leaves the stack behind its exporters, since the deploy is still to be finished.
+// lastAsked returns the last run in which the user asked to change a stack, or nil. It skips automatic rollbacks, and
+// rollbacks that leave the stack with outdated imported values, because the deploy before them is still unfinished.
 func lastAsked(v record.View, runs []record.Execution) (*record.Execution, error) {
 	for i, r := range slices.Backward(runs) {
 		wasAsked := r.Plan != "" || r.Request != nil // A move between stacks has the request of its deploy, but no plan.
@@ -75,8 +75,8 @@ func isStoppedDeploy(run *record.Execution) bool {
 	return IsOfDeploy(run) && run.HasStoppedShort()
 }
 
-// StoppedInApp returns a run of the newest request that is unfinished for a stack, or nil. That is its own stopped deploy, or a deploy
-// or destroy of the app that has stopped in another stack since.
+// StoppedInApp returns a run of the newest request that is unfinished for a stack, or nil. That is the stack's own
+// unfinished deploy, or a deploy or destroy of the app that has stopped in another stack since.
 func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution, _ error) {
 	own, err := lastAsked(v, runs)
 	if err != nil {
@@ -115,7 +115,8 @@ func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, 
 		if err != nil {
 			return nil, err
 		}
-		// The runs of earlier versions mark no stack as pending. There, an importer on an old value shows a stop between two stacks.
+		// Older Reclaim versions marked no stack as pending. For their runs, an outdated imported value shows that the
+		// deploy stopped between two stacks.
 		isOnOldValue := slices.ContainsFunc(outdated, func(u state.Use) bool { return u.Of == last.Stack })
 		if unfinished || (wasLeftBehind && IsOfDeploy(last) && isOnOldValue) {
 			newest = last
@@ -133,10 +134,11 @@ func lastAskedOf(v record.View, stack record.StackID) (*record.Execution, error)
 	return lastAsked(v, runs)
 }
 
-// StacksOfApp goes by a stack's last deploy, or by its plan if it has had none.
+// StacksOfApp returns the names of the stacks in a stack's app, as recorded by its last deploy. For a stack that was
+// never deployed it uses onlyPlan, which may be nil.
 func StacksOfApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
 	if deployed := record.LastDeploy(runs); deployed != nil {
-		if deployed.Verb == record.VerbImport { // It knows only the stacks that came with it.
+		if deployed.Verb == record.VerbImport { // An import records only the stacks imported with it.
 			return deployed.Basis.ImportedWith
 		}
 		return deployed.Basis.AppStacks

@@ -7,12 +7,13 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// IsOfDeploy reports whether a run, which may be nil, was asked for by a deploy. That may be one of its moves.
+// IsOfDeploy reports whether a run, which may be nil, belongs to a deploy command. That includes a move between stacks
+// that the deploy made.
 func IsOfDeploy(run *record.Execution) bool {
 	return run != nil && run.Request != nil && run.Request.Verb == command.Deploy
 }
 
-// IsOfSeveral reports whether a run's request concerns other stacks too, and so names its own source.
+// IsOfSeveral reports whether a run's command covered other stacks too. Only such a command stores its targets.
 func IsOfSeveral(run *record.Execution) bool {
 	return run.Request != nil && len(run.Request.Targets) > 0
 }
@@ -33,7 +34,7 @@ func selects(run *record.Execution, stack record.StackID) bool {
 	return run.Release.Has(stack)
 }
 
-// stackAt returns the stack that the flags of a run's command name by a path.
+// stackAt resolves a stack path, as used in the flags of a run's command, to the stack's ID.
 func stackAt(run *record.Execution, path string) (stack record.StackID, found bool) {
 	if run.Release == nil {
 		return record.StackID{Name: nameAtPath(path), Scope: run.Stack.Scope}, true

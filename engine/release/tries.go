@@ -9,11 +9,12 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Pipelines are cancelled and run again all the time. An earlier try of the same templates and parameters that failed, was killed or
-// was cancelled belongs to the same release (S24).
+// Pipelines are cancelled and run again all the time. An earlier attempt of the same templates and parameters that
+// failed, was killed or was cancelled belongs to the same release (S24).
 
-// earlierTries returns the stopped deploys of the same templates and parameters that came right before a run, the latest first.
-// They may have been rolled back in this stack, but not in the others, where the repeated deploy then had nothing to do.
+// earlierTries returns the unfinished deploys of the same templates and parameters that came right before a run, the
+// latest first. They may have been rolled back in this stack, but not in the others, where the repeated deploy then had
+// nothing to do.
 func earlierTries(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
 	for _, e := range slices.Backward(before(runs, run)) {
 		if e.Verb != record.VerbDeploy {
@@ -27,7 +28,7 @@ func earlierTries(runs []record.Execution, run *record.Execution) (tries []recor
 	return tries
 }
 
-// before returns the runs before one, or all if that has not begun.
+// before returns the runs that precede run, or all runs if run has not begun.
 func before(runs []record.Execution, run *record.Execution) []record.Execution {
 	if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.ID }); i >= 0 {
 		return runs[:i]
@@ -35,17 +36,18 @@ func before(runs []record.Execution, run *record.Execution) []record.Execution {
 	return runs
 }
 
-// EarlierWork is what the earlier tries of a deploy have done since the last complete one.
+// EarlierWork describes what the earlier attempts of a deploy have changed since the last complete deploy.
 type EarlierWork struct {
-	// Runs are those tries, and the recoveries that have finished their calls.
+	// Runs has the IDs of those attempts, and of the recoveries that finished their calls.
 	Runs []string
-	// ChangedAny is set if they have created or updated something.
+	// ChangedAny is set if those runs have created or updated something.
 	ChangedAny bool
-	// Updated names the resources that they have changed in place, and that no other run has changed. It is sorted.
+	// Updated names the resources that those runs have changed in place, and that no other run has changed. It is sorted.
 	Updated []string
 }
 
-// EarlierWorkOf looks at the tries before a deploy, which need not have begun. It finds none without a deploy to go back to.
+// EarlierWorkOf returns the work of the earlier attempts of a deploy, which need not have begun. The result is empty if
+// there is no complete deploy to roll back to.
 func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
 	all, err := v.Executions(run.Stack)
 	if err != nil || run.Verb != record.VerbDeploy {
@@ -91,7 +93,7 @@ func ChangedBy(steps []record.Step) map[string]bool {
 	changes := map[string]int{}
 	for _, s := range steps {
 		if s.IsCall() && strings.HasSuffix(s.Name, ":rejected") {
-			changes[s.ID]-- // This takes back the step that announced the call.
+			changes[s.ID]-- // Cancel out the step that announced the call.
 		} else {
 			changes[s.ID]++
 		}

@@ -10,8 +10,9 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// MayRollBack is false if the rollback of one of a stack's runs would run, and leave out what has moved to another stack since.
-// One that would only be refused is a detour, since its refusal says how to go on. It is also false if the store cannot tell.
+// MayRollBack reports whether it is safe to suggest rolling back a run. It returns false if a resource has since moved to
+// another stack, because the rollback would run without restoring that resource, and if the store cannot be read. It does
+// not check whether the rollback would be refused, because a refusal says how to continue.
 func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, run string) bool {
 	runs = withoutRolledBack(runs)
 	ids := lists.Map(runs, func(e record.Execution) string { return e.ID })
@@ -39,7 +40,7 @@ func MissedRollback(v record.View, runs []record.Execution) *record.Execution {
 	return last
 }
 
-// hasGivenAway reports whether another stack has an object that a stack had before some of its runs.
+// hasGivenAway reports whether one of the runs moved a resource that predates them from this stack to another stack.
 func hasGivenAway(v record.View, stack record.StackID, runs []string) (bool, error) {
 	isByRuns := func(d record.Departure) bool { return d.From.Stack == stack.Name && slices.Contains(runs, d.Execution) }
 	wasGiven := func(r record.Record) bool {
@@ -61,7 +62,8 @@ func hasGivenAway(v record.View, stack record.StackID, runs []string) (bool, err
 	return false, err
 }
 
-// IsBehindARollback reports whether a stack imports a value that its exporter has not got back by rolling back.
+// IsBehindARollback reports whether a stack imports an outdated value because the exporting stack's rollback did not
+// restore that value.
 func IsBehindARollback(v record.View, importer record.StackID) bool {
 	uses := optional.Value(state.UsesBy(v, importer))
 	return slices.ContainsFunc(uses, func(u state.Use) bool {

@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Withheld returns, by logical ID, a run that has withheld a removal in a stack because the resource may only have moved. That may be
-// a run of the app's stack which got the new one. A later complete deploy has settled the doubt: it has moved, removed or kept the resource.
+// Withheld returns the resources whose removal a run withheld because of a suspected rename, as a map from logical ID to
+// run ID. The run may belong to the app's stack that received the new resource. Runs before the last complete deploy are
+// ignored, because that deploy has moved, removed or kept the resource.
 func Withheld(v record.View, stack record.StackID, appStacks []string) (map[string]string, error) {
 	runs, err := v.Executions(stack)
 	if err != nil {
@@ -17,7 +18,7 @@ func Withheld(v record.View, stack record.StackID, appStacks []string) (map[stri
 	}
 	var settled time.Time
 	if last := record.CompleteBefore(runs, len(runs)); last >= 0 {
-		runs = runs[last:] // It may have left its clean-up.
+		runs = runs[last:] // Include that deploy, which may have skipped its clean-up.
 		settled = runs[0].Began
 	}
 	for _, name := range lists.Filter(appStacks, func(name string) bool { return name != stack.Name }) {
