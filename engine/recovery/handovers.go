@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Handovers are the notes of the objects that stacks have left to CloudFormation.
+// Handovers are the tombstones of the objects that stacks have left to CloudFormation.
 type Handovers []record.Tombstone
 
 // ReadHandovers returns the tombstones of all objects that were left to CloudFormation, in any stack. It skips damaged

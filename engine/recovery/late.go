@@ -18,7 +18,7 @@ func LateRequests(v record.View, stack record.StackID, lookup func(typ string) (
 	notes, err := v.Tombstones(stack)
 	notes, _ = record.SplitTombstones(notes)
 	last := map[string]int{}   // the highest version of each logical ID
-	noted := map[string]bool{} // the nonces on objects that a record or note has
+	noted := map[string]bool{} // the nonces on objects that a record or tombstone has
 	for i := range records {
 		r := &records[i]
 		last[r.ID] = max(last[r.ID], r.Gen)

@@ -92,7 +92,7 @@ func (s *OrphanCheck) qualifyByTombstone(t *record.Tombstone, e *Evidence) {
 	case verdict.OrphanAnother:
 		switch {
 		case t.Lost():
-			// "Another object" would let a clean-up drop this note, which is all that blocks a second create (S59).
+			// "Another object" would let a clean-up drop this tombstone, which is all that blocks a second create (S59).
 			s.State = verdict.Unknown
 			s.Summary = words.OrphanLostSeen.With(s.Physical).String()
 		case t.Why == record.WhyRetained && unprovable(e):

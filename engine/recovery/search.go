@@ -163,7 +163,7 @@ func (s *searcher) queries() []resource.Query {
 	}
 	var earlier []resource.Query
 	for _, f := range r.Former {
-		if len(f.Attempts) == 0 || f.MaybeExecuted() { // A note keeps the nonces without their attempts.
+		if len(f.Attempts) == 0 || f.MaybeExecuted() { // A tombstone keeps the nonces without their attempts.
 			earlier = append(earlier, resource.Query{Nonce: f.Nonce, Older: f.Preflight.Existing})
 		}
 	}

@@ -10,7 +10,8 @@ import (
 	"strings"
 )
 
-// ExportFormat is Export.Format of this program. Later formats only add members, such as the sources and the past of a note.
+// ExportFormat is Export.Format of this program. Later formats only add members, such as the sources and a tombstone's
+// history.
 const ExportFormat = 6
 
 // Export is a store's content without its plans. The same state always gives the same value. Secrets are keyed hashes.

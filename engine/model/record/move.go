@@ -83,14 +83,14 @@ func (r *Record) MovesSinceImport() []Departure {
 	return slices.DeleteFunc(slices.Clone(r.MovedFrom), func(d Departure) bool { return d.Gen == 0 })
 }
 
-// Transit is one stack's note of a move between stacks that has begun.
+// Transit describes an unfinished move between stacks, as stored in one stack's tombstone.
 type Transit struct {
 	Move Move `json:"move"`
 	// Record is set in the source, which has given it up. It has its new address already.
 	Record *Record `json:"record,omitempty"`
 }
 
-// Moving returns the unfinished moves that a stack's notes tell of.
+// Moving returns the unfinished moves that a stack's tombstones describe.
 func Moving(notes []Tombstone) (moves []Move) {
 	for _, note := range notes {
 		if note.Transit != nil && !slices.Contains(moves, note.Transit.Move) {
@@ -143,5 +143,5 @@ func (r *Record) MovedIn() bool {
 	return slices.ContainsFunc(r.MovedFrom, func(d Departure) bool { return d.From.Stack != r.Stack.Name && r.Gen <= d.Gen })
 }
 
-// StepMove is the step that takes a record or note from its address, or puts it at the new one.
+// StepMove is the step that takes a record or tombstone from its address, or puts it at the new one.
 func StepMove(id string) string { return "state:move:" + id }

@@ -49,7 +49,7 @@ func StepSettle(id string, n int) string { return fmt.Sprintf("state:persist:%s:
 // StepCall is a changing call other than a create, before and after.
 func StepCall(id, call, when string) string { return fmt.Sprintf("call:%s:%s:%s", id, call, when) }
 
-// StepConfirmed is the step that ends the note of a deleted object.
+// StepConfirmed is the step that removes the tombstone of a deleted object.
 func StepConfirmed(id string) string { return StepPersist(id) + ":confirmed" }
 
 // StepExport notes what the later runs of an export must know.

@@ -26,7 +26,7 @@ type Tombstone struct {
 	At       time.Time         `json:"at"`
 	Seq      uint64            `json:"seq"`
 
-	// Construct is the record's path in a CDK app, so that the note has the same name.
+	// Construct is the record's path in a CDK app, so that the tombstone has the same name.
 	Construct string `json:"construct,omitempty"`
 
 	// Params and DependsOn are those of a retained object's last deploy, so that reclaiming it leaves nothing to change.
@@ -90,10 +90,10 @@ const (
 // NoteUnanswered is the Note of a tombstone that remains only because a request may still run late.
 const NoteUnanswered = "an earlier create request was never answered"
 
-// Address returns where the note is.
+// Address returns the tombstone's stack name and logical ID.
 func (t Tombstone) Address() Address { return Address{Stack: t.Stack.Name, ID: t.ID} }
 
-// LastAddress returns where the object's record was when it was dropped. The note may have followed a rename since.
+// LastAddress returns where the object's record was when it was dropped. The tombstone may have followed a rename since.
 func (t Tombstone) LastAddress() Address {
 	if len(t.DroppedFrom) == 0 {
 		return t.Address()
@@ -101,7 +101,7 @@ func (t Tombstone) LastAddress() Address {
 	return t.DroppedFrom[len(t.DroppedFrom)-1].From
 }
 
-// DroppedBy returns the run that dropped the record, or "" if the note does not say.
+// DroppedBy returns the run that dropped the record, or "" if the tombstone does not say.
 func (t Tombstone) DroppedBy() string {
 	if len(t.DroppedFrom) == 0 {
 		return ""
@@ -109,14 +109,14 @@ func (t Tombstone) DroppedBy() string {
 	return t.DroppedFrom[len(t.DroppedFrom)-1].Execution
 }
 
-// Inherit gives a note the past of the record that a run drops.
+// Inherit copies the history of the record that a run drops to its tombstone.
 func (t *Tombstone) Inherit(r *Record, run string) {
 	t.CreatedBy = r.CreatedBy
 	t.MovedFrom = r.MovedFrom
 	t.DroppedFrom = append(slices.Clone(r.DroppedFrom), Departure{From: r.Address(), Gen: r.Gen, Execution: run})
 }
 
-// Inherit gives a record the past of the note that it is made from.
+// Inherit copies a tombstone's history to the record that is restored from it.
 func (r *Record) Inherit(t *Tombstone) {
 	r.CreatedBy = t.CreatedBy
 	r.MovedFrom = t.MovedFrom
@@ -157,7 +157,7 @@ func (r *Record) PlaceOf(in *Intent, s *resource.Schema) resource.Key {
 	return s.Place(r.Params)
 }
 
-// SplitTombstones separates orphans from unconfirmed deletes. The notes of a move and of an export are neither.
+// SplitTombstones separates orphans from unconfirmed deletes. The tombstones of a move and of an export are neither.
 func SplitTombstones(all []Tombstone) (orphans, unconfirmed []Tombstone) {
 	for _, t := range all {
 		switch {
