@@ -9,11 +9,12 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// An Allowance approves deletes, replacements and unguarded changes by their kind, so that one fixed line fits every release.
-// It never covers a loss of data, or the delete of what may only have moved (S25).
+// An Allowance approves deletes, replacements and unguarded changes by pattern, so that a pipeline can use the same
+// flags for every release. It never approves data loss, or the delete of a resource that may only have moved (S25).
 type Allowance struct {
 	Revisions bool // covers the items that are Superseded
-	// These are patterns; see names.Table.Matcher. One of Replaces may end in =delete-first.
+	// Deletes, Replaces and Unguarded hold name or type patterns; see names.Table.Matcher. A pattern in Replaces may end
+	// in =delete-first.
 	Deletes, Replaces, Unguarded []string
 }
 
@@ -41,7 +42,7 @@ func (a Allowance) Grants(p *Plan) map[string][]Grant {
 			}
 		}
 	}
-	// An approval counts for every version of a logical ID, so it must fit each of them.
+	// An approval applies to every generation of a logical ID, so drop it if it is withheld from any generation.
 	for id, grants := range given {
 		given[id] = slices.DeleteFunc(grants, func(g Grant) bool { return slices.Contains(withheld[id], g) })
 	}
@@ -65,8 +66,8 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	mayGoUnguarded := anyFits(table, a.Unguarded)
 	find := p.Finder()
 	return func(it *Item, g Grant) bool {
-		if g == GrantUnguarded { // It removes nothing, and a loss still needs its own approvals.
-			return len(it.Lifted) == 0 && mayGoUnguarded(it) // Only a name passes a lifted guard (S80).
+		if g == GrantUnguarded { // This grant deletes nothing. Data loss still needs its own approval.
+			return len(it.Lifted) == 0 && mayGoUnguarded(it) // A guard that was just removed needs an exact name (S80).
 		}
 		losesData := it.Asks(GrantDataLoss) || it.LeavesData
 		if losesData || it.hasDoubtfulMove() || it.InDoubt() {
@@ -75,7 +76,7 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 		revision := a.Revisions && it.Superseded
 		switch g {
 		case GrantDelete:
-			endsReplacement := !find(it.ID, 0).Removal // The resource stays, so this is its replaced version.
+			endsReplacement := !find(it.ID, 0).Removal // The resource stays, so this is its old generation.
 			finishesAllowed := endsReplacement && mayReplace(it)
 			return revision || mayDelete(it) || finishesAllowed
 		case GrantReplace:
@@ -85,7 +86,7 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	}
 }
 
-// anyFits returns a test for whether one of the patterns fits the object that an item removes.
+// anyFits returns a predicate that reports whether any pattern matches the object that an item removes.
 func anyFits(table *names.Table, patterns []string) func(*Item) bool {
 	var matchers []func(id, typ string) bool
 	for _, pattern := range patterns {
@@ -96,23 +97,23 @@ func anyFits(table *names.Table, patterns []string) func(*Item) bool {
 	}
 }
 
-// Routine reports whether a person approves the item without a question of its own: it is an ordinary change, or puts a superseded
-// revision away. Without a person, the latter takes RevisionsFlag.
+// Routine reports whether an interactive user approves the item without a separate prompt. That applies to an ordinary
+// change, and to deleting or replacing a superseded revision, for which an unattended run needs RevisionsFlag.
 func (i *Item) Routine() bool {
 	beyond := func(g Grant) bool { return g != GrantChange && g != GrantReplace && g != GrantDelete }
 	onlySupersedes := i.CanRun() && i.Superseded && !slices.ContainsFunc(i.Needs, beyond)
 	return i.NeedsOnlyYes() || onlySupersedes
 }
 
-// Allow adds what an allowance approves of a plan.
+// Allow adds the grants that the allowance provides for the plan's items.
 func (g Grants) Allow(p *Plan, a Allowance) {
 	for id, grants := range a.Grants(p) {
 		g.Give(id, grants...)
 	}
 }
 
-// GiveEveryDelete adds what --allow-delete '*' stands for. Like any pattern, that covers nothing which may only have moved,
-// unless the resource is named in the consent to its loss (S25).
+// GiveEveryDelete adds the grants for --allow-delete '*'. It skips a resource that may only have moved, unless the user
+// also named that resource in --allow-data-loss (S25).
 func (g Grants) GiveEveryDelete(p *Plan) {
 	inDoubt := map[string]bool{}
 	for _, it := range lists.Where(p.Items, (*Item).InDoubt) {
@@ -121,8 +122,9 @@ func (g Grants) GiveEveryDelete(p *Plan) {
 	g.GiveAll(p.Filter(func(it *Item) bool { return !inDoubt[it.ID] }), GrantDelete)
 }
 
-// GiveThrowaway adds what "destroy --throwaway" stands for: every delete, and the loss of what was declared throwaway (S25).
-// An approval counts for every version of a logical ID, so one version that was taken over withholds it from all.
+// GiveThrowaway adds the grants for "destroy --throwaway": every delete, and data loss for Disposable items (S25). An
+// approval applies to every generation of a logical ID, so data loss is approved only if all generations are
+// Disposable.
 func (g Grants) GiveThrowaway(p *Plan) {
 	g.GiveAll(p, GrantDelete)
 	kept := map[string]bool{}

@@ -16,9 +16,10 @@ func (s Source) String() string {
 	return s.File + ":" + strconv.Itoa(s.Line)
 }
 
-// Gap describes a value of another resource that an item's values wait for. It is only displayed.
+// Gap describes a Ref or attribute of another resource that an item needs and that is not known yet. It is only for
+// display.
 type Gap struct {
-	Name string `json:"name,omitempty"` // of that resource, if it is not the logical ID
-	New  bool   `json:"new,omitempty"`  // the value will be that of another object than before
+	Name string `json:"name,omitempty"` // the other resource's display name, if it differs from the logical ID
+	New  bool   `json:"new,omitempty"`  // the value will come from a new physical resource
 	Was  string `json:"was,omitempty"`  // the value at the item's last deploy, unless it is secret or not recorded
 }

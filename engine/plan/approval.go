@@ -8,8 +8,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Grant is one kind of approval. An item runs only when it has every grant that it needs.
-// It is a type of its own, so that planning an action can never pass for approving it.
+// Grant is one kind of approval. An item runs only when it has every grant that it needs. Grant is a separate type from
+// action.Kind, so that a planned action cannot be mistaken for an approved one.
 type Grant string
 
 const (
@@ -19,13 +19,13 @@ const (
 	GrantDelete      Grant = "delete"       // --allow-delete ID
 	GrantDataLoss    Grant = "data-loss"    // --allow-data-loss ID; never implied by anything
 	GrantAdopt       Grant = "adopt"        // --take-over ID
-	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim: keep an object where the evidence is too weak to do so unasked
+	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim: keep an object despite weak evidence of ownership
 	GrantPresumed    Grant = "presumed"     // delete, replace or change back an object that is only presumed ours (S19)
 	GrantOverwrite   Grant = "overwrite"    // --allow-overwrite ID: a rollback writes over a value that somebody has set since (S24)
-	GrantUnguarded   Grant = "unguarded"    // --allow-unguarded ID: go without what the template asks for and Reclaim cannot do (S78)
+	GrantUnguarded   Grant = "unguarded"    // --allow-unguarded ID: skip a safeguard that Reclaim does not support (S78)
 )
 
-// grantFlags is the one table of which flag gives which approval.
+// grantFlags maps each approval to the command-line flag that grants it.
 var grantFlags = map[Grant]string{
 	GrantChange:      "--yes",
 	GrantReplace:     "--allow-replace",
@@ -42,7 +42,7 @@ var grantFlags = map[Grant]string{
 // Flag is the command-line flag that gives the approval.
 func (g Grant) Flag() string { return grantFlags[g] }
 
-// Approval returns the flag and value that give the item one approval. It is nil for what --yes gives.
+// Approval returns the flag and value that grant g to the item. It returns nil for GrantChange, which --yes covers.
 func (i *Item) Approval(g Grant) []string {
 	arg := i.ID
 	switch g {
@@ -75,7 +75,7 @@ func (i *Item) Approvals(given []Grant) []string {
 	return args
 }
 
-// ApprovalLine is an approval for one object, quoted for a shell.
+// ApprovalLine returns the flag and value that grant g to one object, quoted for a shell.
 func ApprovalLine(g Grant, id, physical string) string {
 	return command.Shell((&Item{ID: id, Physical: physical}).Approval(g)...)
 }
@@ -99,7 +99,8 @@ func (i *Item) ReplacementGrants() []Grant {
 	return i.MayNeed
 }
 
-// MayUse reports whether an approval can matter for an item. AWS may refuse any update in place, and a wait may end in a delete.
+// MayUse reports whether the item needs the grant, or could need it during the run. For example, an update becomes a
+// replacement if AWS refuses to make it in place, and a wait may end in a delete.
 func (i *Item) MayUse(g Grant) bool {
 	switch {
 	case slices.Contains(i.Needs, g):

@@ -18,14 +18,14 @@ type Bundle []Entry
 
 // Entry is one stack of a Bundle.
 type Entry struct {
-	Path string `json:"path"` // names the stack in flags and headings
+	Path string `json:"path"` // identifies the stack in flags and headings
 	Plan *Plan  `json:"plan"`
-	// After has the paths of the stacks whose runs must have ended first. Nil means all that come before it.
-	// It is no part of the fingerprint, because a release that does not know it runs all stacks in turn, which is always right.
+	// After lists the paths of the stacks whose runs must finish first. Nil means all preceding entries. The fingerprint
+	// omits After, because an older Reclaim version that ignores it runs the stacks one at a time, which is always safe.
 	After []string `json:"after,omitzero"`
 }
 
-// Qualified names something of one stack among several, as flags take it: STACK:ID.
+// Qualified returns STACK:ID, the form in which flags identify a resource when there are several stacks.
 func Qualified(stack, id string) string { return stack + ":" + id }
 
 func allQualified(stack string, ids []string) (qualified []string) {
@@ -35,7 +35,7 @@ func allQualified(stack string, ids []string) (qualified []string) {
 	return qualified
 }
 
-// Qualify is Qualified for an entry, unless that is the only one.
+// Qualify returns id prefixed with the entry's stack path, or id alone if the bundle has only one stack.
 func (b Bundle) Qualify(e Entry, id string) string {
 	if len(b) == 1 {
 		return id
@@ -43,8 +43,8 @@ func (b Bundle) Qualify(e Entry, id string) string {
 	return Qualified(e.Path, id)
 }
 
-// Merged returns all items as one plan, with qualified IDs. It serves to count them and to ask for approvals, and cannot run.
-// Its Stack is the first one in a cloud.
+// Merged combines the items of all stacks into one plan, with IDs of the form STACK:ID. The result is for counting
+// items and asking for approvals, and cannot be run. Its Stack is the first stack that is not local.
 func (b Bundle) Merged() *Plan {
 	if len(b) == 1 {
 		return b[0].Plan
@@ -60,7 +60,7 @@ func (b Bundle) Merged() *Plan {
 		table := e.Plan.Names()
 		qualify := func(id string) string { return Qualified(e.Path, id) }
 		for _, it := range e.Plan.Items {
-			it.Construct = "App/" + qualify(table.Typed(it.ID)) // so its name, too, is one that flags take
+			it.Construct = "App/" + qualify(table.Typed(it.ID)) // so that flags accept the display name too
 			it.ID = qualify(it.ID)
 			it.DependsOn = allQualified(e.Path, it.DependsOn)
 			it.After = allQualified(e.Path, it.After)
@@ -78,7 +78,7 @@ func (b Bundle) Merged() *Plan {
 	return all
 }
 
-// Fingerprint covers the plans, their paths and their order.
+// Fingerprint returns a hash of the plans, their stack paths and their order.
 func (b Bundle) Fingerprint() string {
 	h := sha256.New()
 	for _, e := range b {
@@ -87,7 +87,8 @@ func (b Bundle) Fingerprint() string {
 	return fmt.Sprintf("%x", h.Sum(nil))
 }
 
-// bundleFile starts like a plan, so that a release without bundles names the version that it cannot read.
+// bundleFile is the JSON form of a Bundle. It starts with the same members as a plan, so that a Reclaim version without
+// bundles reports an unsupported format version.
 type bundleFile[E any] struct {
 	Schema      int    `json:"schema"`
 	Fingerprint string `json:"fingerprint"`

@@ -5,22 +5,24 @@ import (
 	"reclaim/engine/words"
 )
 
-// A release does not wait for its clean-up (S60). A delete can be blocked for weeks, and releases go on meanwhile.
+// Clean-up is the removal of old resources at the end of a deploy. A release does not wait for clean-up, because a
+// delete can stay blocked for weeks while further releases must continue (S60).
 
-// IsCleanUp reports whether later stacks can do without an item. They cannot if a guard forbids the removal, or if its resource moves
-// or may have moved, since one of them would create it again.
+// IsCleanUp reports whether the item is a removal that later stacks need not wait for. They must wait if a guard
+// forbids the removal, or if the resource moves or may have moved, because a later stack could then create a duplicate.
 func (it *Item) IsCleanUp() bool {
 	mayMove := it.InDoubt() || it.MovesTo.ID != ""
 	return it.Removal && !mayMove && !it.Forbidden()
 }
 
-// AwaitsImport reports whether an item is a removal that a trial blocks. No approval lets it run, so a release is complete without it.
-// For example, each release of a function would otherwise be incomplete because of its imported version.
+// AwaitsImport reports whether the item is a removal that is blocked because CloudFormation still manages the resource.
+// No approval unblocks it, so a release is complete without it. Otherwise, an imported Lambda version would make every
+// release of its function incomplete until the import is finished.
 func (it *Item) AwaitsImport() bool {
 	return it.Removal && it.Why.Has(words.StillInCloudFormation) && !it.InDoubt()
 }
 
-// IsLive reports whether a plan is unchanged, apart from a deploy's clean-up that is blocked.
+// IsLive reports whether the plan has nothing to do, except for clean-up removals that are blocked.
 func (p *Plan) IsLive() bool {
 	isOpen := func(it *Item) bool {
 		isBlockedCleanUp := p.Verb == VerbDeploy && it.Action == action.Blocked && it.IsCleanUp()
@@ -29,7 +31,8 @@ func (p *Plan) IsLive() bool {
 	return !p.Any(isOpen)
 }
 
-// IsComplete reports whether a plan is live, and its run would count as a complete deploy.
+// IsComplete reports whether the plan is a deploy with nothing to do, except for removals that wait for an import from
+// CloudFormation to finish.
 func (p *Plan) IsComplete() bool {
 	needsMending := func(it *Item) bool { return it.Action == action.Blocked && !it.AwaitsImport() }
 	return p.Verb == VerbDeploy && p.IsLive() && !p.Any(needsMending)

@@ -6,14 +6,17 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Deployed is what a stack's runs say about the resources that are wanted. A plan that never ran has no part in it.
+// Deployed describes the resources that a stack should have, according to its past runs. Plans that never ran are
+// ignored.
 type Deployed struct {
 	Run *record.Execution // the last deploy of the whole stack
-	// Items are those of that run's plan, and what later runs wanted: a deploy of some resources, or an unfinished rollback.
+	// Items holds the items of that run's plan, plus the items other than removals of later partial deploys and
+	// unfinished rollbacks.
 	Items []Item
 }
 
-// LastDeployed returns nil if a stack's runs include no such deploy, or the store no longer has a usable plan of it.
+// LastDeployed loads the items of the last whole-stack deploy and of the runs after it. It returns nil if there is no
+// such deploy, or if one of the plans is missing or unusable.
 func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 	run := record.LastWholeDeploy(runs)
 	if run == nil {
@@ -31,7 +34,7 @@ func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 			continue
 		}
 		p, err := LoadUsable(v, later.Plan)
-		if err != nil || p == nil { // it may have wanted anything
+		if err != nil || p == nil { // Without this plan, the wanted resources are unknown.
 			return nil, err
 		}
 		deployed.Items = append(deployed.Items, slices.DeleteFunc(p.Items, func(it Item) bool { return it.Removal })...)
@@ -39,7 +42,7 @@ func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 	return deployed, nil
 }
 
-// Dropped returns the IDs that the deployed template no longer has, and that its deploy was therefore to remove.
+// Dropped returns the logical IDs that the last deploy planned to remove because its template no longer declares them.
 func (d *Deployed) Dropped() map[string]bool {
 	dropped := map[string]bool{}
 	for i := range d.Items {

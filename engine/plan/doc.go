@@ -1,9 +1,10 @@
-// Package plan is the saved plan: what a run will do to each resource, which approvals that needs, and how it is stored.
+// Package plan defines the saved plan: what a run will do to each resource, which approvals the run needs, and how the
+// plan is stored.
 //
-// It only describes. Package decide fills in one [Item], package planner puts the [Plan] together, and package deploy carries it out.
-// The package must never read the cloud. It must also never change how an existing member is encoded: the [Fingerprint] hashes the JSON,
-// and a plan that an earlier release saved has to keep its fingerprint.
+// Package decide fills in each [Item], package planner assembles the [Plan], and package deploy runs it. This package
+// must never call AWS. It must also never change how an existing field is encoded: the [Fingerprint] hashes the JSON,
+// and a plan saved by an earlier Reclaim version has to keep its fingerprint.
 //
-// Start with [Plan] and [Item]. approval.go says which flag gives which [Grant], hold.go which approved items still wait for
-// one that is left out, and stale.go whether a later read still shows what was approved.
+// Start with [Plan] and [Item]. [Grant] lists the approvals and their flags. [Plan.HeldBack] finds approved items that
+// must wait for a blocked or unapproved item. [SameInputs] checks that a later read still matches what was approved.
 package plan

@@ -19,7 +19,7 @@ func DriftStates() []verdict.Kind {
 		verdict.DriftAnother, verdict.DriftDiffers, verdict.DriftOwesWork, verdict.DriftOutside, verdict.NotVisible, verdict.DriftNone}
 }
 
-// DriftItem is one record compared with its object.
+// DriftItem is the result of comparing one resource's record with its object in AWS.
 type DriftItem struct {
 	ID       string        `json:"id"`
 	Type     string        `json:"type"`
@@ -28,16 +28,16 @@ type DriftItem struct {
 	Status   record.Status `json:"status"`
 	Physical string        `json:"physical,omitempty"`
 	State    verdict.Kind  `json:"state"`
-	// Construct is its path in a CDK app.
+	// Construct is the resource's construct path in a CDK app.
 	Construct string         `json:"construct,omitempty"`
 	Detail    string         `json:"detail,omitempty"`
 	Why       words.Messages `json:"why,omitempty"` // Detail as codes
-	// Fields lists those that differ or could not be compared.
+	// Fields lists the properties that differ or could not be compared.
 	Fields  []diff.Field `json:"fields,omitempty"`
 	Matches int          `json:"matches"` // how many fields are the same
 	// Late is set if the read shows a value from before the last write, and it is too early to call that drift.
 	Late bool `json:"-"`
-	// Access has what the changes open.
+	// Access lists the access to the resource that the drift has opened.
 	Access []exposure.Change `json:"access,omitempty"`
 	ReadAt time.Time         `json:"readAt,omitzero"`
 }
@@ -70,7 +70,8 @@ func (d *Drift) Drifted() bool {
 	return slices.ContainsFunc(d.Items, func(it DriftItem) bool { return it.Drifted() })
 }
 
-// OwesWork reports whether a rollout has not succeeded. That is nobody's drift, but the stack is not as recorded either.
+// OwesWork reports whether any resource has a rollout, such as a traffic shift, that has not succeeded. That is not
+// drift, but the stack does not match its records either.
 func (d *Drift) OwesWork() bool {
 	return slices.ContainsFunc(d.Items, func(it DriftItem) bool { return it.State == verdict.DriftOwesWork })
 }
@@ -114,7 +115,7 @@ func (it *DriftItem) Also(why words.Message) {
 	it.Detail = it.Why.String()
 }
 
-// Outside returns the fields that somebody set where the template says nothing.
+// Outside returns the fields that the template does not set and that were set outside Reclaim.
 func Outside(fields []diff.Field) []diff.Field {
 	var out []diff.Field
 	for i := range fields {

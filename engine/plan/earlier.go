@@ -11,11 +11,12 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Earlier are plans of other stacks that will be deployed first. A plan that relies on them is refused as long as the store disagrees.
+// Earlier holds the plans of other stacks that will be deployed first. A plan that uses their predicted values cannot
+// run until the store has those values.
 type Earlier []*Plan
 
-// Answer returns the export, output or SSM parameter that one of the plans will leave.
-// If its value is not known yet, the answer's Version is the fingerprint of that plan.
+// Answer returns the value that an export, output or SSM parameter will have after the plans have run. If the value is
+// not known yet, the result's Version is the fingerprint of the plan that produces it.
 func (e Earlier) Answer(sc resource.Scope, q resource.Lookup) (resource.Answer, bool) {
 	sc.Region = cmp.Or(q.Region, sc.Region)
 	if q.Kind == resource.LookupParameter {
@@ -38,18 +39,19 @@ func (p *Plan) answer(v value.Value) resource.Answer {
 	if !v.HasUnknown() {
 		return resource.Answer{Value: v, From: p.Stack.Name}
 	}
-	// The importer may have a resource of the same logical ID, which the value does not wait for.
+	// Prefix the awaited IDs with the stack name, because the importing stack may use the same logical IDs.
 	waits := allQualified(p.Stack.Name, v.Waits())
 	return resource.Answer{Value: value.Wait(waits...), From: p.Stack.Name, Version: p.Fingerprint}
 }
 
-// AwaitedAddress returns the resource that an answer waits for, given as STACK:ID. Its stack is "" for a plain ID.
+// AwaitedAddress parses a STACK:ID reference to a resource that an unknown value depends on. For a plain ID, the
+// result's Stack is "".
 func AwaitedAddress(awaited string) record.Address {
-	parts := strings.Split(":"+awaited, ":") // Each stack that passes the value on has put its name in front.
+	parts := strings.Split(":"+awaited, ":") // Each stack that forwards the value has prepended its name.
 	return record.Address{Stack: parts[len(parts)-2], ID: parts[len(parts)-1]}
 }
 
-// Source returns the item of a resource that an answer waits for, or nil.
+// Source returns the plan item for a STACK:ID reference, or nil.
 func (e Earlier) Source(awaited string) *Item {
 	at := AwaitedAddress(awaited)
 	for _, p := range e {
@@ -60,7 +62,7 @@ func (e Earlier) Source(awaited string) *Item {
 	return nil
 }
 
-// NameOf returns what people call a resource that an answer waits for.
+// NameOf returns the display name for a STACK:ID reference, or the reference itself if the stack has no plan in e.
 func (e Earlier) NameOf(awaited string) string {
 	at := AwaitedAddress(awaited)
 	for _, p := range e {
@@ -71,7 +73,8 @@ func (e Earlier) NameOf(awaited string) string {
 	return awaited
 }
 
-// BringsNew reports whether a resource that an answer waits for will be an object under another name than any before it.
+// BringsNew reports whether the resource at a STACK:ID reference will get a new physical ID, because it is created for
+// the first time or is replaced by creating first.
 func (e Earlier) BringsNew(awaited string) bool {
 	at := AwaitedAddress(awaited)
 	isNew := func(it *Item) bool {
@@ -87,7 +90,7 @@ func (e Earlier) Deletes(r *record.Record) bool {
 	return slices.ContainsFunc(e.ItemsOf(r.Stack), func(it Item) bool { return it.Action == action.Delete && it.Ref() == r.Ref() })
 }
 
-// ItemsOf returns the items of a stack's plan, or nil if it is not among them.
+// ItemsOf returns the items of the stack's plan, or nil if e has no plan for the stack.
 func (e Earlier) ItemsOf(stack record.StackID) []Item {
 	for _, p := range e {
 		if p.Stack == stack {
@@ -97,13 +100,13 @@ func (e Earlier) ItemsOf(stack record.StackID) []Item {
 	return nil
 }
 
-// Releases reports whether a stack will have stopped asking for an export or output.
+// Releases reports whether e has a plan for the stack that does not import the export or output q.
 func (e Earlier) Releases(stack record.StackID, q resource.Lookup) bool {
 	asks := func(a resource.Answered) bool { return a.Lookup == q }
 	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack == stack && !slices.ContainsFunc(p.Basis.Answers, asks) })
 }
 
-// Ends reports whether the plan of a stack no longer has an export or output.
+// Ends reports whether e has a plan for the stack, and the export or output q will not exist after the plans have run.
 func (e Earlier) Ends(sc resource.Scope, stack string, q resource.Lookup) bool {
 	_, stays := e.Answer(sc, q)
 	sc.Region = cmp.Or(q.Region, sc.Region)

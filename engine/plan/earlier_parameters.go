@@ -45,7 +45,7 @@ func (p *Plan) selects(it *Item) bool {
 	if len(p.Selected) == 0 {
 		return true
 	}
-	selected, _ := p.WithDependencies(p.Selected) // Making the plan has refused unknown IDs.
+	selected, _ := p.WithDependencies(p.Selected) // The planner has already rejected unknown IDs.
 	return selected[it.ID]
 }
 

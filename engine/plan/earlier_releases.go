@@ -7,7 +7,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// showsUnnamedHotfix is for the plans of earlier releases, which say that they overwrite a hotfix, but not which one.
+// showsUnnamedHotfix reports whether the item warns that it overwrites a hotfix without identifying the hotfix. Only
+// plans saved by earlier Reclaim versions do that.
 func (i *Item) showsUnnamedHotfix() bool {
 	saysSo := func(why words.Message) bool {
 		return why.Code == words.OverwritesRelease || why.Code == words.UndoesRelease

@@ -10,18 +10,20 @@ import (
 	"reclaim/engine/words"
 )
 
-// One approval can stand for several effects on a resource: --allow-data-loss for a shorter retention as well as for a delete.
-// This file says which of them a plan has shown, since the approval covers no other (S25).
+// The same flag can approve different effects on a resource. For example, --allow-data-loss is needed both for a
+// shorter retention period and for a delete. An approval covers only the effects that the plan showed, and this file
+// determines which effects those are (S25).
 
-// Asks reports whether the item shows an effect that takes the approval, also as part of a replacement that it may turn into.
+// Asks reports whether the item needs the grant, either now or if its update turns into a replacement.
 func (i *Item) Asks(g Grant) bool {
 	return slices.Contains(i.Needs, g) || slices.Contains(i.MayNeed, g)
 }
 
-// destroys reports whether the item gives up its object, as opposed to changing it.
+// destroys reports whether the item deletes or replaces its object.
 func (i *Item) destroys() bool { return i.Action == action.Replace || i.Action == action.Delete }
 
-// Unshown returns the approvals that a later decision about the same resource needs for another effect than this item has shown.
+// Unshown compares the planned item with a later decision about the same resource. It returns the grants that the later
+// decision needs for effects that the plan did not show.
 func (i *Item) Unshown(later *Item) []Grant {
 	return lists.Filter(later.Needs, func(g Grant) bool {
 		switch g {
@@ -44,8 +46,8 @@ func (i *Item) showsLossOf(later *Item) bool {
 	case later.destroys() && slices.Contains(i.MayNeed, GrantDataLoss):
 		return true
 	case !slices.Contains(i.Needs, GrantDataLoss):
-		// No plan can show that AWS will refuse an update in place, or how a wait ends. The run asks for the approval then, and it must work
-		// in the next one, whose plan is the same (S63).
+		// A plan cannot predict that AWS will refuse an in-place update, or how a wait ends. The run then stops and asks
+		// for the approval. The next run has an identical plan, so it must accept that approval (S63).
 		return later.destroys() && !i.destroys()
 	case len(i.Lost) == 0: // A plan of an older version has no codes to compare.
 		return true
@@ -53,15 +55,15 @@ func (i *Item) showsLossOf(later *Item) bool {
 	return !slices.ContainsFunc(later.Lost, func(lost words.Message) bool { return !i.shows(lost) })
 }
 
-// shows reports whether a loss is among the item's, or a part of one.
+// shows reports whether the losses that the item lists include lost, either exactly or as part of a larger loss.
 func (i *Item) shows(lost words.Message) bool {
 	return lost.Code == words.LosesAddress || slices.ContainsFunc(i.Lost, func(shown words.Message) bool {
 		switch {
-		case isWholeData(shown) && isWholeData(lost): // AWS's count may have moved.
+		case isWholeData(shown) && isWholeData(lost): // Ignore AWS's count, which may have changed.
 			return shown.Args[0] == lost.Args[0]
-		case isWholeData(shown): // An update may do for a replacement. One that returns to an earlier version updates another object.
+		case isWholeData(shown): // A replacement's loss covers an update's, unless it reuses an earlier generation.
 			return lost.Code == words.LosesByUpdate && i.Action == action.Replace && i.ReturnsTo == 0
-		case shown.Code == words.LosesInside && lost.Code == words.LosesInside: // A child is worded anew once it is retained.
+		case shown.Code == words.LosesInside && lost.Code == words.LosesInside: // Only the counts are stable enough to compare.
 			return childrenLost(lost) <= childrenLost(shown)
 		}
 		return shown.Code == lost.Code && slices.Equal(shown.Args, lost.Args)
@@ -77,13 +79,14 @@ func childrenLost(inside words.Message) int {
 		return 0
 	}
 	n, err := strconv.Atoi(inside.Args[1])
-	if err != nil { // What is no number shows no child.
+	if err != nil { // Treat an invalid count as no children.
 		return 0
 	}
 	return n
 }
 
-// AskedForOther reports whether this plan asked for an approval of a resource, and for another effect than a newer plan's item does.
+// AskedForOther reports whether this plan asked for grant g on the resource of newer, but for a different effect or
+// object than newer needs it for.
 func (p *Plan) AskedForOther(newer *Item, g Grant) bool {
 	asks := func(it *Item) bool { return it.ID == newer.ID && it.Asks(g) }
 	return p.Any(asks) && !p.Any(func(it *Item) bool {
@@ -95,15 +98,16 @@ func (p *Plan) AskedForOther(newer *Item, g Grant) bool {
 	})
 }
 
-// UnusedLosses returns those of the resources named in --allow-data-loss for which the plan itself has no loss.
-// Only there the approval can be meant for an automatic rollback.
+// UnusedLosses returns the IDs passed to --allow-data-loss for which the plan shows no data loss. Only those approvals
+// can have been intended for an automatic rollback.
 func (p *Plan) UnusedLosses(ids []string) []string {
 	return lists.Filter(ids, func(id string) bool {
 		return !p.Any(func(it *Item) bool { return it.ID == id && it.Asks(GrantDataLoss) })
 	})
 }
 
-// MayCreate reports whether the plan shows that the item can make a new object. An automatic rollback deletes no others (S24).
+// MayCreate reports whether the plan shows that the item may create a new object. An automatic rollback deletes only
+// the objects of such items (S24).
 func (i *Item) MayCreate() bool {
 	switch {
 	case i.Removal || i.ReturnsTo > 0 || i.TakesBack:
@@ -114,8 +118,8 @@ func (i *Item) MayCreate() bool {
 	return slices.Contains(i.Needs, GrantReplace)
 }
 
-// WithdrawOutdated takes back the approvals that a stack's reviewed plan asked for, where its new plan needs them for another effect.
-// It returns their flags.
+// WithdrawOutdated removes the grants that the user gave for the reviewed plan, if the new plan p needs them for a
+// different effect. It returns the flags of the removed grants.
 func (g Grants) WithdrawOutdated(reviewed, p *Plan) (flags []string) {
 	for i := range p.Items {
 		it := &p.Items[i]

@@ -28,7 +28,7 @@ func Encode(p *Plan) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("encode plan: %w", err)
 	}
-	// A string value would have escaped quotes, so this can only match the member.
+	// Quotes inside a JSON string are escaped, so noItems cannot match part of a string value.
 	before, after, found := bytes.Cut(text, []byte(noItems))
 	if !found || len(p.Items) == 0 {
 		return append(text, '\n'), nil
@@ -76,17 +76,19 @@ func Decode(b []byte) (*Plan, error) {
 	return &p, nil
 }
 
-// chunkSize is how many items are hashed as one: part of the format.
+// chunkSize is the number of items that are hashed together. Changing it would change the fingerprints of saved plans.
 const chunkSize = 256
 
-// Fingerprint is a SHA-256 of the whole plan, except itself, read times and advice. Items are hashed in chunks so that all CPUs can help.
+// Fingerprint returns a SHA-256 hash of the plan, excluding the Fingerprint field, timestamps and advisory fields.
+// Items are hashed in parallel, in chunks.
 func Fingerprint(p *Plan) (string, error) {
 	c := *p
 	c.Fingerprint = ""
 	c.MadeAt = time.Time{}
 	c.Items = nil
-	c.NoRefresh = false // One of the notes says it too. So a release without this member can still show the plan, and run it.
-	// These change nothing that the plan does, and an earlier release would take the plan for damaged if they were hashed.
+	c.NoRefresh = false // A hashed note records this too, so versions without the field can still run the plan.
+	// These fields do not affect what the plan does. If they were hashed, earlier Reclaim versions would report the plan
+	// as damaged.
 	c.AsksCloudFormation = false
 	c.NoteCodes = nil
 	c.Template.Unchanged = nil
@@ -129,7 +131,7 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		it = items[i]
 		it.ReadAt = time.Time{}
 		it.Finding = nil // Item.InputHash covers it.
-		// These came after the first release, which would take the plan for damaged if they were hashed.
+		// These fields are newer than Reclaim's first version, which would report the plan as damaged if they were hashed.
 		it.MayNeed = nil
 		it.OldType = ""
 		it.Unread = false

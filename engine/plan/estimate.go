@@ -8,14 +8,15 @@ import (
 	"reclaim/engine/model/resource"
 )
 
-// perCall is a deliberately low guess for one changing call and the read before it.
+// perCall is a deliberately low estimate of the time for one mutating API call and the read before it.
 const perCall = 500 * time.Millisecond
 
 // Span bounds how long a plan takes. Throttling or a slow service can exceed Most.
 type Span struct{ Least, Most time.Duration }
 
-// Estimate counts the calls on the longest dependency chain, and all calls divided by parallel. Most adds each type's timeouts along that
-// chain. Local types need no credentials and do not count.
+// Estimate returns bounds on the time that a plan takes. Least is the time of the calls on the longest dependency
+// chain, or of all calls divided by parallel if that is longer. Most adds each type's timeouts along the chain. Local
+// resource types are ignored.
 func Estimate(p *Plan, schema func(typ string) (*resource.Schema, bool), parallel int) Span {
 	e := estimate{items: map[string][]*Item{}, schema: schema, done: map[string]Span{}}
 	for i := range p.Items {
@@ -40,12 +41,12 @@ type estimate struct {
 	done   map[string]Span // by ID, including its dependencies
 }
 
-// chain is the time of an ID plus that of its slowest dependency.
+// chain returns the estimated duration of a logical ID's items, plus that of its slowest dependency chain.
 func (e estimate) chain(id string) Span {
 	if s, ok := e.done[id]; ok {
 		return s
 	}
-	e.done[id] = Span{} // This ends a circle: the old generation of a replacement waits for the new one, which has the same ID.
+	e.done[id] = Span{} // Break the cycle in which an old generation waits for the new one, which has the same ID.
 	var before, own Span
 	for _, it := range e.items[id] {
 		s := e.item(it)
@@ -59,7 +60,7 @@ func (e estimate) chain(id string) Span {
 	return e.done[id]
 }
 
-// item is the time of one item alone.
+// item returns the estimated duration of one item, without its dependencies.
 func (e estimate) item(it *Item) Span {
 	s, ok := e.schema(it.Type)
 	if !ok || s.Local || !it.CanRun() {

@@ -8,34 +8,37 @@ import (
 	"reclaim/engine/words"
 )
 
-// VerbForecast is of a plan that says what CloudFormation would do. It is only shown, and never saved or run.
+// VerbForecast marks a plan that predicts what CloudFormation would do. Such a plan is displayed, but never saved or
+// run.
 const VerbForecast Verb = "forecast"
 
-// Forecast is what only such a plan has.
+// Forecast holds the additional data of a plan with VerbForecast.
 type Forecast struct {
-	Status    string `json:"status,omitempty"`    // of the stack in CloudFormation; "" if it would be created
-	ChangeSet string `json:"changeSet,omitempty"` // the ARN of the one that has the new template
-	// Obstacles are the rows that have a risk and are no resources: the stack itself, its nested stacks, exports and parameters.
+	Status    string `json:"status,omitempty"`    // the CloudFormation stack's status; "" if it would be created
+	ChangeSet string `json:"changeSet,omitempty"` // the ARN of the change set with the new template
+	// Obstacles lists the risks that belong to the stack itself, a nested stack, an export or a parameter, instead of to
+	// a resource.
 	Obstacles []Item `json:"obstacles,omitempty"`
-	// OnlyOutputs is set if no resource has an edit, but the stack's outputs, tags, parameters or protection do, or a nested stack's policy.
+	// OnlyOutputs is set if no resource changes, but the stack's outputs, tags, parameters or protection change, or a
+	// nested stack's policy does.
 	OnlyOutputs    bool     `json:"onlyOutputs,omitempty"`
 	RemovedOutputs []string `json:"removedOutputs,omitempty"`
-	Tags           []string `json:"tags,omitempty"` // the keys of the stack's tags that come, change or go
+	Tags           []string `json:"tags,omitempty"` // keys of added, changed or removed stack tags
 }
 
-// Outlook is what only an item of a forecast has.
+// Outlook holds a forecast's predictions for one item: risks, failures and drift.
 type Outlook struct {
 	Risks     []Risk         `json:"risks,omitempty"`
 	Fails     words.Messages `json:"fails,omitempty"`     // why the update would fail
 	MayFail   words.Messages `json:"mayFail,omitempty"`   // why it may fail, where only the deploy can tell
-	Unchecked words.Messages `json:"unchecked,omitempty"` // why only the two templates could be compared
+	Unchecked words.Messages `json:"unchecked,omitempty"` // why the live resource was not checked
 	Gone      bool           `json:"gone,omitempty"`      // the object no longer exists
 	Drift     []Drifted      `json:"drift,omitempty"`
 	// Opened is the access that the drift has opened.
 	Opened []exposure.Change `json:"opened,omitempty"`
 }
 
-// Drifted is a setting that is not as the deployed template says.
+// Drifted is a property whose live value differs from the deployed template.
 type Drifted struct {
 	Path     value.Path  `json:"path"`
 	Template value.Value `json:"template"`
@@ -52,7 +55,7 @@ const (
 	DriftMayBeOverwritten DriftFate = "may-be-overwritten"
 )
 
-// Risk is a kind of row on which a forecast can fail a pipeline.
+// Risk is a category of forecast findings. A pipeline can choose to fail on each category.
 type Risk string
 
 const (
@@ -63,7 +66,7 @@ const (
 	RiskDrift   Risk = "drift"
 )
 
-// Risks returns all of them, the gravest first.
+// Risks returns all risk categories, the most serious first.
 func Risks() []Risk { return []Risk{RiskFailure, RiskLoss, RiskDelete, RiskAccess, RiskDrift} }
 
 // Has reports whether the item has a risk, or could not be checked for it.
@@ -72,5 +75,5 @@ func (o *Outlook) Has(r Risk) bool { return o != nil && slices.Contains(o.Risks,
 // WouldFail reports whether the update would fail at the item.
 func (o *Outlook) WouldFail() bool { return o != nil && len(o.Fails) > 0 }
 
-// HasDrift reports whether the object is not as the deployed template says.
+// HasDrift reports whether the object is gone or differs from the deployed template.
 func (o *Outlook) HasDrift() bool { return o != nil && (o.Gone || len(o.Drift) > 0) }

@@ -72,7 +72,8 @@ func (g Grants) Covers(it *Item) bool {
 // CoversAny reports whether any item would run.
 func (g Grants) CoversAny(p *Plan) bool { return p.Any(g.Covers) }
 
-// Subtract returns a plan in which each item that the grants approve needs only --yes. It serves to list what is missing.
+// Subtract returns the plan with the grants in g removed from each item's Needs, without modifying p. Callers use the
+// result to list the missing approvals.
 func (g Grants) Subtract(p *Plan) *Plan {
 	if len(g) == 0 {
 		return p
@@ -95,7 +96,8 @@ func (p *Plan) OnlyLetsGo(approved []*Item) bool {
 	return onlyRemoves && p.Any(retains) && noDeleteApproved
 }
 
-// Approvals converts the grants for a run. It passes on those that the plan does not need too, since the run may turn out to.
+// Approvals converts the grants to the per-item approvals of a run. It includes grants that the plan does not need,
+// because the run may turn out to need them.
 func (g Grants) Approvals(p *Plan) []Approval {
 	out := make([]Approval, 0, len(g))
 	for i := range p.Items {
@@ -107,7 +109,8 @@ func (g Grants) Approvals(p *Plan) []Approval {
 	return out
 }
 
-// FinishReplacements lets the approval of a replacement cover its last step, the old version's delete, in a later run too.
+// FinishReplacements grants the delete of an old generation if the resource's replacement is approved. So
+// --allow-replace also finishes a replacement that an earlier run started.
 func (g Grants) FinishReplacements(p *Plan) {
 	remover := sync.OnceValue(p.Remover)
 	for _, it := range g.Lacking(p, GrantDelete) {

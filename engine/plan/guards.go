@@ -12,13 +12,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// A GuardChange is how a plan changes what stands under one key of a stack's guards.
+// A GuardChange describes how a plan changes one of the stack's guard settings, such as protect or alarms.
 type GuardChange struct {
 	Key record.GuardKey `json:"key"`
-	// Adds and Drops are values of record.Guard. For protect that is "", and for alarm-time they are the new time and the old one.
+	// Adds and Drops list the added and removed record.Guard values. For protect, the value is "". For alarm-time, Adds
+	// has the new duration and Drops has the old duration.
 	Adds  []string `json:"adds,omitempty"`
 	Drops []string `json:"drops,omitempty"`
-	// Loosens is set if the stack is guarded less afterwards. That takes effect only when a deploy of the whole stack has ended well.
+	// Loosens is set if the change relaxes the stack's protection. Such a change takes effect only after a deploy of the
+	// whole stack has succeeded.
 	Loosens bool `json:"loosens,omitempty"`
 }
 
@@ -44,24 +46,27 @@ func compareAlarmTimes(from, to time.Duration) GuardChange {
 	return GuardChange{Key: record.GuardAlarmTime, Adds: []string{to.String()}, Drops: []string{from.String()}, Loosens: to < from}
 }
 
-// A Watch has the alarms that fail a deploy.
+// A Watch lists the CloudWatch alarms that a deploy monitors. The deploy fails if one of them fires.
 type Watch struct {
 	Alarms []Alarm `json:"alarms,omitempty"`
-	// Owed is an earlier deploy that has not passed its watch. Then a deploy watches even if it changes nothing.
+	// Owed identifies an earlier deploy that has not passed its alarm monitoring. If Owed is set, this deploy monitors
+	// the alarms even if it changes nothing.
 	Owed string `json:"owed,omitempty"`
 }
 
-// An Alarm is one entry under alarms.
+// An Alarm is one entry of the alarms list in reclaim.yaml.
 type Alarm struct {
-	Name   string `json:"name"`             // as it is written there
-	ID     string `json:"id,omitempty"`     // of the stack's own resource that it means
-	Lifted bool   `json:"lifted,omitempty"` // reclaim.yaml has dropped it
+	Name   string `json:"name"`             // as written in reclaim.yaml
+	ID     string `json:"id,omitempty"`     // the logical ID, if the alarm is a resource of this stack
+	Lifted bool   `json:"lifted,omitempty"` // the alarm has been removed from reclaim.yaml
 }
 
-// ChangesGuards reports whether a run has something to do for the stack's guards, whatever its items are.
+// ChangesGuards reports whether a run must update the stack's guards or monitor its alarms, even if no resource
+// changes.
 func (p *Plan) ChangesGuards() bool { return len(p.Guards) > 0 || p.Watch.Owed != "" }
 
-// TightensGuards reports whether even a run that leaves items out would store a guard.
+// TightensGuards reports whether the plan adds a guard or lengthens the alarm time. Even a partial run stores such a
+// change.
 func (p *Plan) TightensGuards() bool {
 	return slices.ContainsFunc(p.Guards, func(c GuardChange) bool {
 		shortensTime := c.Key == record.GuardAlarmTime && c.Loosens
@@ -69,7 +74,7 @@ func (p *Plan) TightensGuards() bool {
 	})
 }
 
-// LoosensGuards reports whether a run that ends well would lift a guard.
+// LoosensGuards reports whether a successful run would remove or relax a guard.
 func (p *Plan) LoosensGuards() bool {
 	return slices.ContainsFunc(p.Guards, func(c GuardChange) bool { return c.Loosens })
 }
@@ -77,29 +82,31 @@ func (p *Plan) LoosensGuards() bool {
 // Forbidden reports whether one of the stack's guards blocks the item.
 func (i *Item) Forbidden() bool { return i.Action == action.Blocked && i.Reason == verdict.Forbidden }
 
-// Writes reports whether the item changes an existing object in place, and not only its record. Work that an earlier write has left
-// owed does so too, although no field differs any more.
+// Writes reports whether the item modifies an existing object in place, and not only its record. Starting a rollout
+// that is pending from an earlier write is a modification too, even if no field differs.
 func (i *Item) Writes() bool {
 	switch i.Action {
 	case action.Update, action.Adopt:
 		return i.StartsWork || slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Changes() })
-	case action.Wait: // Only edits count, since other differences may be the late read's own.
+	case action.Wait: // Consider only template edits, because a stale read may explain other differences.
 		return i.StartsWork || slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Edited && f.Changes() })
 	}
 	return false
 }
 
-// PassesLifted reports whether the item takes a step that only a lifted guard forbids. It must then be named in --allow-unguarded.
+// PassesLifted reports whether the item is forbidden only by a guard that was just removed from reclaim.yaml. The user
+// must then name the resource in --allow-unguarded.
 func (i *Item) PassesLifted() bool {
 	return len(i.Lifted) > 0 && slices.Contains(i.Needs, GrantUnguarded)
 }
 
-// WhyForbidden explains a guard under never.
+// WhyForbidden returns the message for an action that a "never" guard in reclaim.yaml forbids.
 func WhyForbidden(guard record.Guard) words.Message {
 	return words.Forbidden.With(guard.Key, guard.Value)
 }
 
-// MayBringAlarm reports whether one of the plans may create an alarm. Nobody knows what a custom resource's handler creates.
+// MayBringAlarm reports whether one of the plans may create the named alarm. Any new custom resource qualifies, because
+// its handler could create anything.
 func (e Earlier) MayBringAlarm(sc resource.Scope, name string) bool {
 	mayBring := func(it *Item) bool {
 		mayBeIt := resource.IsAlarm(it.Type) && (it.Physical == name || it.Physical == "")

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Ref names the version that the item is about. For a replacement that is the new one.
+// Ref returns the item's logical ID and generation. For a replacement, that is the new generation.
 func (i *Item) Ref() record.Ref { return record.Ref{ID: i.ID, Gen: i.Gen} }
 
 // RunsAfter returns the resources whose changes must succeed before the item starts.
@@ -21,7 +21,7 @@ func (i *Item) RunsAfter() []string {
 	return slices.Concat(i.DependsOn, i.After)
 }
 
-// BringsNew reports whether the item puts another object into the stack, or would if it were not blocked.
+// BringsNew reports whether the item adds a physical resource to the stack, or would if it were not blocked.
 func (i *Item) BringsNew() bool {
 	switch {
 	case i.Removal:
@@ -33,12 +33,14 @@ func (i *Item) BringsNew() bool {
 	return i.Action != action.Update && i.Action != action.Noop
 }
 
-// DelaysDeletes reports whether all deletes wait while the item is left out. A new object may be the successor of anything that the
-// plan deletes (S60). And an unguarded change leaves the earlier release in service, which may need any of it (S78).
+// DelaysDeletes reports whether the plan's deletes must wait if this item does not run. That holds for a new object,
+// which may be the successor of any deleted resource (S60). It also holds for an unguarded change, because the previous
+// release stays in service and may still use those resources (S78).
 func (i *Item) DelaysDeletes() bool { return i.BringsNew() || slices.Contains(i.Needs, GrantUnguarded) }
 
-// EarlyDeletes maps each item whose old object is deleted before the clean-up to the item that needs this, which may be itself.
-// An item's Order does not tell: a subnet that is replaced by creating first still goes early if another one needs its range.
+// EarlyDeletes finds the items whose old object is deleted before the final clean-up. It maps each to the item that
+// requires the early delete, which may be the same item. Item.Order is not enough to tell: a subnet that is replaced by
+// creating first is still deleted early if another subnet needs its CIDR range.
 func (p *Plan) EarlyDeletes() map[*Item]*Item {
 	neededBy := map[*Item]*Item{}
 	remover := p.Remover()
@@ -56,7 +58,8 @@ func (p *Plan) EarlyDeletes() map[*Item]*Item {
 	return neededBy
 }
 
-// Remover returns a function that finds the item which removes a version: its own removal, or else its replacement.
+// Remover returns a function that finds the item that removes a generation. If the generation has no removal item, the
+// function returns the template's item for that logical ID, such as a replacement.
 func (p *Plan) Remover() func(record.Ref) *Item {
 	removals := map[record.Ref]*Item{}
 	wanted := make(map[string]*Item, len(p.Items))
@@ -75,10 +78,12 @@ func (p *Plan) Remover() func(record.Ref) *Item {
 	}
 }
 
-// HeldBack returns the items of a deploy that are approved and still must not run, each with the resource that it waits for.
+// HeldBack returns the approved items of a deploy that must not run yet, each mapped to the logical ID that it waits
+// for.
 //
-// A change is held back whole: with an item go its dependents, the rest of its group and what exists only for it, and deletes wait for
-// what is new. chosen reports whether the user has picked an item knowingly. Then it only waits for what it depends on.
+// A blocked or unapproved item holds back its dependents, the rest of its Group, and the resources that exist only to
+// support it. It may also hold back deletes; see DelaysDeletes. chosen reports whether the user selected an item
+// explicitly. Such an item waits only for its dependencies.
 func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
 	return p.heldBackBy(p.leftOut(approved), approved, chosen)
 }
@@ -118,15 +123,15 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) ma
 	return held
 }
 
-// ties is how a plan's items hang together.
+// ties indexes the relationships through which one item can hold back another.
 type ties struct {
-	waiters  map[*Item][]*Item  // who cannot run without an item
-	groups   map[string][]*Item // the members that were not chosen
+	waiters  map[*Item][]*Item  // for each item, the items that cannot run without it
+	groups   map[string][]*Item // for each group, the members that the user did not select explicitly
 	removals []*Item
-	makeWay  map[record.Ref][]*Item // for whom a version is deleted first
+	makeWay  map[record.Ref][]*Item // for each generation, the items that need it deleted first
 }
 
-// ties goes through the items only once, since a screen asks at each tick.
+// ties builds the index in a single pass over the items, because the terminal UI calls it often.
 func (p *Plan) ties(chosen func(*Item) bool) ties {
 	t := ties{waiters: map[*Item][]*Item{}, groups: map[string][]*Item{}, makeWay: map[record.Ref][]*Item{}}
 	remover := sync.OnceValue(p.Remover)
@@ -159,19 +164,21 @@ func (p *Plan) ties(chosen func(*Item) bool) ties {
 	return t
 }
 
-// lastDeletes returns the removals that come at the end: all but those that make way for an item that starts.
+// lastDeletes returns the removals that run at the end of a deploy. It omits a removal that must precede an item for
+// which starts is true.
 func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
 	return lists.Filter(t.removals, func(it *Item) bool { return !slices.ContainsFunc(t.makeWay[it.Ref()], starts) })
 }
 
-// SplitBy reports whether running exactly the approved items takes a deliberate choice, because a deploy would hold some of them back.
+// SplitBy reports whether approving only these items splits changes that belong together. A deploy would then hold back
+// some of the approved work, unless the user selects it explicitly.
 func (p *Plan) SplitBy(approved func(*Item) bool) bool {
 	deletesWait := p.Any(func(it *Item) bool { return it.DelaysDeletes() && !approved(it) })
 	replaces := p.Any(func(it *Item) bool { return it.Action == action.Replace && approved(it) })
 	return (deletesWait && replaces) || len(p.HeldBack(approved, NoneChosen)) > 0
 }
 
-// NoneChosen is HeldBack's chosen where the user has picked nothing by hand.
+// NoneChosen is the chosen argument for HeldBack when the user has selected no item explicitly.
 func NoneChosen(*Item) bool { return false }
 
 // WhyHeld explains why an item waits for the resource that HeldBack names.

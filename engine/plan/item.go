@@ -25,16 +25,17 @@ func Actions() []action.Kind {
 		action.Delete, action.Update, action.Create, action.Retain, action.Noop}
 }
 
-// Order says whether a replacement creates or deletes first. A removal is DeleteFirst if it makes way for another resource.
+// Order says whether a replacement creates or deletes first. A removal is DeleteFirst if it must precede another
+// resource's change.
 type Order string
 
 const (
 	CreateFirst Order = "create-first" // the old object stays until its dependents have moved
-	DeleteFirst Order = "delete-first" // the two objects cannot exist together, so for a while there is none
+	DeleteFirst Order = "delete-first" // the two objects cannot coexist, so neither exists for a while
 )
 
-// Item is what a plan does with one version of a resource.
-// The fingerprint hashes its JSON, so its members must keep their names and their order, and a new one must be left out when empty.
+// Item is the planned action for one generation of a resource. The fingerprint hashes its JSON, so existing members
+// must keep their names and order, and a new member must be omitted when empty.
 type Item struct {
 	ID       string         `json:"id"`
 	Type     string         `json:"type"`
@@ -44,13 +45,14 @@ type Item struct {
 	Detail   string         `json:"detail"`           // why, in one line, and what to do next
 	Why      words.Messages `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
 	Physical string         `json:"physical,omitempty"`
-	// Construct is its path in a CDK app, by the template or else by its record. Plan.Names makes names from it.
+	// Construct is the resource's CDK construct path, from the template or else from the record. Plan.Names derives
+	// display names from it.
 	Construct string `json:"construct,omitempty"`
-	// Removal is set if the template no longer names it, or a later generation replaced it.
+	// Removal is set if the template no longer declares the resource, or a later generation has replaced this one.
 	Removal bool `json:"removal,omitempty"`
 
-	// Unread is set if the plan did not read the object; see Plan.NoRefresh and Plan.Selected. Unless such an item is unchanged,
-	// it lies outside the selection and only says that there is more to do.
+	// Unread is set if the planner did not read the object; see Plan.NoRefresh and Plan.Selected. An unread item that has
+	// a change is outside the selection, and only indicates that work remains.
 	Unread bool `json:"unread,omitempty"`
 
 	Name    string        `json:"name,omitempty"` // the generated name that the plan proposes
@@ -59,127 +61,145 @@ type Item struct {
 	Status  record.Status `json:"status,omitempty"` // the status of that record
 	Fields  []diff.Field  `json:"fields,omitempty"`
 	Desired value.Map     `json:"desired,omitempty"` // the template's params, with secrets as hashes; parts may be unknown
-	Calls   []string      `json:"calls,omitempty"`   // changing calls in order, if known
+	Calls   []string      `json:"calls,omitempty"`   // mutating API calls in order, if known
 
-	// CallsIfShared is what is left of Calls while other resources have the same object. It is nil if none does. It is only shown,
-	// because the others may have left by the time of the run (S81).
+	// CallsIfShared is the subset of Calls that is needed while other resources share the object, or nil if the object is
+	// not shared. It is only for display, because the sharing may end before the run (S81).
 	CallsIfShared []string `json:"callsIfShared,omitzero"`
 
-	// SideEffects are what those calls change beside the resource, and what they leave as it is.
+	// SideEffects lists the changes that the calls make, or deliberately skip, outside the resource itself.
 	SideEffects []SideEffect `json:"sideEffects,omitempty"`
 
 	Order        Order          `json:"order,omitempty"`        // of a replacement
-	Cause        []value.Path   `json:"cause,omitempty"`        // fields that force it
+	Cause        []value.Path   `json:"cause,omitempty"`        // fields that force the replacement
 	MaybeReplace []value.Path   `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
-	MayNeed      []Grant        `json:"mayNeed,omitempty"`      // what that replacement would need
-	Incomplete   string         `json:"incomplete,omitempty"`   // the service's reason, if the object is half made
+	MayNeed      []Grant        `json:"mayNeed,omitempty"`      // the grants that such a replacement would need
+	Incomplete   string         `json:"incomplete,omitempty"`   // the service's reason, if the create only partly succeeded
 	Old          string         `json:"old,omitempty"`          // physical ID of the replaced object, or of the one that a create leaves behind
-	OldType      string         `json:"oldType,omitempty"`      // its type, if the template has another
+	OldType      string         `json:"oldType,omitempty"`      // the old object's type, if the type changes
 	OldFate      string         `json:"oldFate,omitempty"`      // what becomes of the old object
-	Loss         string         `json:"loss,omitempty"`         // what is destroyed with it
+	Loss         string         `json:"loss,omitempty"`         // what the action destroys
 	Lost         words.Messages `json:"lost,omitempty"`         // Loss as codes
 
-	// ExpectsNewID is set if a custom resource's update changes the property that gives its ID. It only serves the suggested command.
+	// ExpectsNewID is set if a custom resource's update changes the property that determines its physical ID. It is used
+	// only to build the suggested command.
 	ExpectsNewID bool `json:"-"`
 
-	// Unguarded is what the template asks for around this change, and Reclaim cannot carry out.
+	// Unguarded lists the safeguards that the template requests for this change and that Reclaim does not support.
 	Unguarded words.Messages `json:"unguarded,omitempty"`
-	// Never are the stack's guards that fit the resource, and Lifted those that reclaim.yaml has dropped. A run checks each step by them.
+	// Never lists the stack's guards that match the resource. Lifted lists matching guards that were just removed from
+	// reclaim.yaml. A run checks each step against both.
 	Never  record.Guards `json:"never,omitempty"`
 	Lifted record.Guards `json:"lifted,omitempty"`
 
-	// Then says what the service does around the item's write, such as a shift of traffic. The run waits for all of it.
+	// Then describes the work that accompanies the item's write, such as a traffic shift. The run waits for that work.
 	Then words.Messages `json:"then,omitempty"`
-	// StartsWork is set if some of that takes a changing call. A run decides afresh, so a saved plan does without it.
+	// StartsWork is set if the work in Then requires a mutating call. It is not saved, because the run computes it again.
 	StartsWork bool `json:"-"`
 
-	// CausedBy names the resources whose changes alone make this one change. It is empty if the item has an edit of its own.
+	// CausedBy lists the resources whose changes are the only cause of this change. It is empty if the template edits
+	// this resource directly.
 	CausedBy []string `json:"follows,omitempty"`
-	// FollowsAcross is the same for resources of other stacks. It is only shown.
+	// FollowsAcross is like CausedBy, but lists resources of other stacks. It is only for display.
 	FollowsAcross []record.Address `json:"followsAcross,omitempty"`
-	// Superseded is set if what the item deletes, or may replace, is a revision whose place a newer one takes.
+	// Superseded is set if the item deletes or may replace a revision, such as a Lambda version, that a newer revision
+	// succeeds.
 	Superseded bool `json:"superseded,omitempty"`
-	// Disposable is set on a removal whose loss the declaration of a throwaway stack covers.
+	// Disposable is set on a removal whose data loss is acceptable because the stack was declared throwaway (ephemeral).
 	Disposable bool `json:"disposable,omitempty"`
 
-	// MayFollow names the attributes that an update waits for, if it has no edit of its own. The run skips it if they stay.
+	// MayFollow lists the unknown attributes that an update depends on, if the template does not edit the resource
+	// directly. The run skips the update if those attributes keep their values.
 	MayFollow []string `json:"mayFollow,omitempty"`
-	// Managed are the paths that something else moves. The run leaves them alone unless the template edits them.
+	// Managed lists the properties that another system, such as auto scaling, changes. The run leaves them alone unless
+	// the template edits them.
 	Managed []resource.Managed `json:"managed,omitempty"`
-	// HandsOver are those of them that its UpdatePolicy names, by the template or else by its record.
+	// HandsOver lists the Managed properties that come from the resource's UpdatePolicy, according to the template or
+	// else the record.
 	HandsOver []value.Path `json:"handsOver,omitempty"`
 
-	// Access is what the type's rules find changed in who can reach the resource, who may do what, and what protects its data.
+	// Access lists the detected changes to the resource's network exposure, permissions and data protection.
 	Access []exposure.Change `json:"access,omitempty"`
-	// Leaves is what the item gives up, of all that can be shared, and LeavesTo names the stacks that have some of it too (S81).
-	// They serve the plans that this process makes next.
+	// Leaves lists the shareable objects that the item stops using, and LeavesTo lists the other stacks that use any of
+	// them (S81). Neither is saved; they are inputs to later plans of the same process.
 	Leaves   []Member `json:"-"`
 	LeavesTo []string `json:"-"`
 
-	// Source is where the template has the first edit, or else the resource.
+	// Source is the template location of the first edited property, or else of the resource.
 	Source Source `json:"source,omitzero"`
-	// Gaps describes the values that the item waits for, by reference: "Orders.Arn".
+	// Gaps describes the unknown values that the item depends on, keyed by a reference such as "Orders.Arn".
 	Gaps map[string]Gap `json:"gaps,omitempty"`
 
 	DependsOn []string `json:"dependsOn,omitempty"` // the IDs that must be done first; for a removal, those are its dependents
 	Needs     []Grant  `json:"needs,omitempty"`     // the approvals without which it does not run
 
-	// DeletesFirst lists the versions that are deleted to make way for this item, in that order.
+	// DeletesFirst lists, in order, the generations that must be deleted before this item can run.
 	DeletesFirst []record.Ref `json:"deletesFirst,omitempty"`
-	// After names the resources besides DependsOn whose changes come first, because they move out of the way or a policy names them.
+	// After lists resources besides DependsOn that must change first, because they free something that this item needs,
+	// or because a policy refers to them.
 	After []string `json:"after,omitempty"`
 	// Group is shared by the changes that run together or not at all; see HeldBack.
 	Group string `json:"group,omitempty"`
-	// Serves names the edited resource for which alone this one exists. If that is held back, so is this update.
+	// Serves is the logical ID of an edited resource that this resource exists only to support. If that resource is held
+	// back, so is this update.
 	Serves string `json:"serves,omitempty"`
 	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
 	ReturnsTo int `json:"returnsTo,omitempty"`
 	// Restores is the replaced generation that a rollback makes current again. The newer one's removal is an item of its own.
 	Restores int `json:"restores,omitempty"`
-	// OnlyOrders lists the versions that stay although a rollback removes this one, since they only waited for it and use nothing of it.
+	// OnlyOrders lists the dependents that stay although a rollback removes this generation. They depend on it only for
+	// ordering, and use none of its values.
 	OnlyOrders []record.Ref `json:"onlyOrders,omitempty"`
 	// MovedFrom is the resource's former address, if this plan moves it or finishes its move.
 	MovedFrom record.Address `json:"movedFrom,omitzero"`
 	// MovesTo is set on the item of a resource that goes to another stack.
 	MovesTo record.Address `json:"movesTo,omitzero"`
-	// LooksMoved is set on a removal and on a new resource that may be one and the same.
+	// LooksMoved lists suggested moves. It is set on both a removal and a new resource that may be the same resource.
 	LooksMoved []Suggestion `json:"looksMoved,omitempty"`
-	// MayHaveMoved is set on a removal of which something else than likeness says so, such as an entry under moved:.
+	// MayHaveMoved is set on a removal if evidence other than similarity suggests a move, such as a "moved:" entry in
+	// reclaim.yaml.
 	MayHaveMoved bool `json:"mayHaveMoved,omitempty"`
-	// MayBecome is set on the only removal of a type with data, if the only new resource of that type could have its object.
+	// MayBecome identifies a new resource that could take over this removal's object. It is set only if the type holds
+	// data, and the plan has exactly one removal and one new resource of the type.
 	MayBecome string `json:"mayBecome,omitempty"`
-	// TakesBack is set if the resource gets back the object at Key, which a policy has retained.
+	// TakesBack is set if the resource resumes managing the object at Key, which a Retain policy left in AWS.
 	TakesBack bool `json:"takesBack,omitempty"`
-	// LeavesData is set if the users of an object with data switch to another, and the data stays behind. Lost says more.
+	// LeavesData is set if dependents switch from an object that holds data to another object, and the data is not
+	// copied. Lost has the details.
 	LeavesData bool `json:"leavesData,omitempty"`
-	// Retained is the object that a created resource had before, and that is still there. Only the planner reads it.
+	// Retained is the physical ID of an earlier object of this resource that still exists in AWS. Only the planner reads
+	// it.
 	Retained string `json:"-"`
-	// HasFailed is set on an update if the service has given its object up.
+	// HasFailed is set on an update if the service reports that the object is in a failed state.
 	HasFailed bool `json:"-"`
-	// RetainedDiffers is set if the template would replace that object, so that taking it over would keep nothing.
+	// RetainedDiffers is set if the template would force a replacement of the Retained object, so that taking it over is
+	// pointless.
 	RetainedDiffers bool `json:"-"`
 	// NewestRevision is the object that the service compares a new revision with, if a search has shown it. Only the planner reads it.
 	NewestRevision string `json:"-"`
-	// BesideRetained is set if a take-over would spare the item its new object; see RetainedObject.
+	// BesideRetained is set if the item creates an object although it could take over a retained object instead; see
+	// RetainedObject.
 	BesideRetained bool `json:"besideRetained,omitempty"`
-	// Succeeds lists the resources with data whose place this item gives to a new one. It waits until their removal is approved.
+	// Succeeds lists the data-holding resources for which this item substitutes a new resource. The item waits until
+	// their removal is approved.
 	Succeeds []record.Ref `json:"succeeds,omitempty"`
-	// OtherStore is the ID of another store whose tags claim the object for this very stack.
+	// OtherStore is set if the object's tags name this stack but a different store. It is that store's ID.
 	OtherStore string `json:"otherStore,omitempty"`
 
 	// Outlook is set on the items of a forecast.
 	Outlook *Outlook `json:"outlook,omitempty"`
 
 	Finding   *recovery.Finding `json:"finding,omitempty"`
-	InputHash string            `json:"facts,omitempty"` // a hash of what the decision rests on; an approval holds only while it stays the same
-	Seen      map[string]string `json:"seen,omitempty"`  // those facts other than fields, in readable form; see Moved
+	InputHash string            `json:"facts,omitempty"` // hash of the decision's inputs; a change voids the approval
+	Seen      map[string]string `json:"seen,omitempty"`  // those inputs, except fields, in readable form; see Moved
 	ReadAt    time.Time         `json:"readAt,omitzero"` // when the object was read, by the service's clock
 	// PolicyDelete and PolicyReplace are the DeletionPolicy and UpdateReplacePolicy of the template or record.
 	PolicyDelete  string `json:"deletionPolicy,omitempty"`
 	PolicyReplace string `json:"updateReplacePolicy,omitempty"`
 }
 
-// ExistingID names the existing object, which approvals of a loss refer to.
+// ExistingID returns the physical ID of the existing object, or else the logical ID. A data-loss approval refers to
+// this object.
 func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 
 // DropsOnlyRecord reports whether the item removes a record whose object is gone, or was never made.
@@ -205,7 +225,7 @@ func (i *Item) ExpectedCalls() []string {
 	return i.Calls
 }
 
-// SpareCall notes that sharing makes one of the item's calls needless.
+// SpareCall removes a call from the expected calls, because it is unnecessary while the object is shared.
 func (i *Item) SpareCall(name string) {
 	calls := i.ExpectedCalls()
 	if slices.Contains(calls, name) {
@@ -213,10 +233,11 @@ func (i *Item) SpareCall(name string) {
 	}
 }
 
-// InDoubt reports whether the item removes what may only have moved. Only an approval by name covers that (S25).
+// InDoubt reports whether the item removes a resource that may only have been moved or renamed. Such a removal must be
+// approved by name, not by a pattern (S25).
 func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || i.hasDoubtfulMove()) }
 
-// MayBeReplaced reports whether an update could use an approval to replace.
+// MayBeReplaced reports whether an update could turn into a replacement during the run.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }
 
 // Explain replaces the item's explanation.
@@ -235,7 +256,7 @@ func (i *Item) Act(a action.Kind, needs Grant, why ...words.Message) {
 	i.Explain(why...)
 }
 
-// Block refuses the item. It then needs no approval and sends no call.
+// Block marks the item as blocked, and clears its required approvals and planned calls.
 func (i *Item) Block(r verdict.Kind, why ...words.Message) {
 	if i.Action == action.Create {
 		i.Fields = nil // There is no object to compare them with.
@@ -265,7 +286,7 @@ func (i *Item) Lose(lost ...words.Message) {
 	i.Loss = LossText(lost)
 }
 
-// GivesUp names in a few words what the item goes without, or is "".
+// GivesUp returns a short list of the safeguards that the item skips, or "".
 func (i *Item) GivesUp() string {
 	return strings.Join(slices.Compact(lists.Map(i.Unguarded, words.Message.Row)), ", ")
 }
@@ -281,7 +302,7 @@ func (i *Item) BlockClaimedBy(schema *resource.Schema, by *record.Record, stack 
 	}
 }
 
-// InStack says that an object belongs to another resource, and what to do about that.
+// InStack returns the message that an object already belongs to another resource, with advice that suits its type.
 func InStack(schema *resource.Schema, physical, id, stack string) words.Message {
 	if schema.HasName() {
 		return words.InStack.With(physical, id, stack)
@@ -289,7 +310,7 @@ func InStack(schema *resource.Schema, physical, id, stack string) words.Message 
 	return words.InStackNameless.With(physical, id, stack)
 }
 
-// AskForAnother says what to do about a stranger's object that is in the way and cannot be taken over.
+// AskForAnother returns advice for a conflict with an object that this stack does not own and cannot take over.
 func AskForAnother(schema *resource.Schema) words.Message {
 	if schema.HasName() {
 		return words.ChooseAnotherName.With()
@@ -297,7 +318,8 @@ func AskForAnother(schema *resource.Schema) words.Message {
 	return words.RemoveOrChange.With()
 }
 
-// Collide resolves two items with one key. If just one of them has the key already, it keeps it. Otherwise both are blocked.
+// Collide handles two items that want the same key, and so the same object. If exactly one item already has the key,
+// only the other item is blocked. Otherwise both are blocked.
 func (i *Item) Collide(other *Item) {
 	keepsKey := !i.TakesKey() && other.TakesKey()
 	otherKeepsKey := !other.TakesKey() && i.TakesKey()
@@ -315,7 +337,7 @@ func (i *Item) FreesKey() bool {
 	return awaitsAbsence && (i.Status == record.Retired || i.Status == record.Deleting)
 }
 
-// TakesKey reports whether the item would take a key that it does not have.
+// TakesKey reports whether the item would claim a new key, through a create, a take-over or a create-first replacement.
 func (i *Item) TakesKey() bool {
 	if i.Action == action.Replace {
 		return i.Order == CreateFirst
@@ -355,8 +377,8 @@ func JoinPaths(ps []value.Path) string {
 	return strings.Join(out, ", ")
 }
 
-// FoundGone reports whether the item creates a resource again because the object of its record r is gone.
-// After our own delete, the item first waits until reads can be trusted.
+// FoundGone reports whether the item recreates a resource because the object of record r is gone. That includes an item
+// that first waits for reads to become consistent after Reclaim's own delete.
 func (i *Item) FoundGone(r *record.Record) bool {
 	seemsAbsent := i.Action == action.Wait && i.Seen[SeenObject] == ""
 	goneAfterDelete := seemsAbsent && !i.Removal && r.DeleteBegun()
@@ -384,13 +406,15 @@ func (i *Item) Intended() action.Kind {
 // OpensAccess reports whether the item is known to open access or to switch a protection off. False proves nothing.
 func (i *Item) OpensAccess() bool { return slices.ContainsFunc(i.Access, exposure.Change.Opens) }
 
-// Member is an object that resources and lists can share. Params are those that a resource of its own would have.
+// Member is an object that several resources can share, whether declared as a resource or as an entry of a list
+// property. Params are the properties that it would have as a standalone resource.
 type Member struct {
 	Type   string
 	Params value.Map
 }
 
-// RetainedObject returns the earlier object that a take-over would use again, or "". A saved plan has it only for a create.
+// RetainedObject returns the physical ID of the retained object that the item could take over, or "". A saved plan
+// stores this ID only for a create.
 func (i *Item) RetainedObject() string {
 	switch {
 	case !i.BesideRetained:

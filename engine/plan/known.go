@@ -63,7 +63,7 @@ func (k *Known) Has(id string) bool {
 	return ok
 }
 
-// Attribute is a template.AttributeFunc. It gives what AWS reported before what the template said.
+// Attribute implements template.AttributeFunc. It prefers the value that AWS reported to the template's value.
 func (k *Known) Attribute(id, attr string) (value.Value, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -74,12 +74,12 @@ func (k *Known) Attribute(id, attr string) (value.Value, bool) {
 	return e.fact(attr)
 }
 
-// FactOf is Facts for one resource with these params and outputs.
+// FactOf resolves a Ref or GetAtt like Known.Attribute, for a single resource with the given params and outputs.
 func FactOf(s *resource.Schema, params, output value.Map, attr string) (value.Value, bool) {
 	return known{s, params, output}.fact(attr)
 }
 
-// fact answers a GetAtt, or a Ref if attr is "". It returns false while the value is not known.
+// fact resolves a GetAtt, or a Ref if attr is "". It returns false while the value is not known.
 func (e known) fact(attr string) (value.Value, bool) {
 	if alias := e.schema.Alias(attr); alias != nil {
 		other, isKnown := e.fact(alias.Of)
@@ -91,10 +91,11 @@ func (e known) fact(attr string) (value.Value, bool) {
 	if attr == "" {
 		attr = e.schema.Ref
 	}
-	if resource.IsCustom(e.schema.Type) { // Its attributes are exactly what the handler answered.
+	if resource.IsCustom(e.schema.Type) { // The attributes come only from the handler's response.
 		return e.output[attr], e.output != nil
 	}
-	// AWS may have respelled a param, as RDS writes names in lower case. A sensitive one stays the template's, since a read may mask it.
+	// Prefer AWS's value, which may be normalized: RDS lowercases names, for example. For a sensitive param, prefer the
+	// template's value, because a read may mask it.
 	if v, ok := e.output[attr]; ok && !e.params[attr].HasSensitive() {
 		return v, true
 	}
@@ -137,7 +138,7 @@ func Readable(recorded value.Map) value.Map {
 	return out
 }
 
-// Awaited returns the resources that a value waits for.
+// Awaited returns the logical IDs of the resources that the unknown parts of v depend on.
 func Awaited(v value.Value) (ids []string) {
 	for _, ref := range v.Waits() {
 		id, _, _ := strings.Cut(ref, ".")

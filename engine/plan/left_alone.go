@@ -2,8 +2,8 @@ package plan
 
 import "reclaim/engine/model/value"
 
-// LeftAlone names the template's values that are ignored or that something else manages, unless a read shows them as written.
-// An empty plan proves nothing about them.
+// LeftAlone returns the properties that differ from the template, but that a deploy skips because they are ignored or
+// managed by another system. A plan without changes does not mean that these properties are deployed.
 func (p *Plan) LeftAlone() (paths []string) {
 	table := p.Names()
 	for i := range p.Items {

@@ -6,26 +6,26 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Suggestion is a move that nobody has asked for, although the plan looks like one.
+// Suggestion is a probable move or rename that the planner detected and the user has not requested.
 type Suggestion struct {
 	record.Move
 	// Typed is the move with the names that a user would type.
 	Typed record.Move `json:"typed"`
-	// Certain is set if each of the two resources fits only the other.
+	// Certain is set if each of the two resources matches only the other.
 	Certain bool `json:"certain,omitempty"`
-	// Guessed is set if the two are not alike, so that --move detected passes them over.
+	// Guessed is set if the two resources are not similar. "--move detected" skips such a suggestion.
 	Guessed bool `json:"guessed,omitempty"`
 	// ParentStays is set for an entry point, such as a route, whose API or function stays in the template. Deleting it
 	// loses nothing that its successor lacks, so a pattern can approve that (S25).
 	ParentStays bool `json:"parentStays,omitempty"`
 }
 
-// hasDoubtfulMove reports whether the item has a suggested move that no pattern can turn down.
+// hasDoubtfulMove reports whether the item has a suggested move that prevents approving the item by a pattern.
 func (i *Item) hasDoubtfulMove() bool {
 	return slices.ContainsFunc(i.LooksMoved, func(s Suggestion) bool { return !s.ParentStays })
 }
 
-// Suggestions returns those of all items, each once.
+// Suggestions returns the suggested moves of all items, without duplicates.
 func (p *Plan) Suggestions() []Suggestion {
 	var all []Suggestion
 	seen := map[record.Move]bool{}
@@ -40,11 +40,11 @@ func (p *Plan) Suggestions() []Suggestion {
 	return all
 }
 
-// MoveValues returns the values of --move that make the plan again.
+// MoveValues returns the --move values that reproduce the plan.
 func (p *Plan) MoveValues() []string {
 	var values []string
 	for _, m := range p.Moves {
-		if !m.Back && !m.Implied { // The plan finds those again by itself.
+		if !m.Back && !m.Implied { // The planner finds reverse and implied moves without a flag.
 			values = append(values, m.String())
 		}
 	}
@@ -57,5 +57,5 @@ func (p *Plan) MoveValues() []string {
 // The values of --move that name no resource.
 const (
 	MoveDetected = "detected" // accepts every certain suggestion
-	MoveNone     = "none"     // what looks moved is not: nothing is suggested
+	MoveNone     = "none"     // declares that nothing else has moved, which turns suggestions off
 )

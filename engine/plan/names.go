@@ -20,8 +20,8 @@ func (p *Plan) Names() *names.Table {
 	})
 }
 
-// Relabels reports whether the item's only news for its record is the construct path, or what its policy hands over.
-// That is no change, but a deploy stores it.
+// Relabels reports whether the item is unchanged except that its Construct or HandsOver differs from the record. The
+// plan shows no change for such an item, but a deploy updates the record.
 func (i *Item) Relabels(r *record.Record) bool {
 	newPath := i.Construct != "" && i.Construct != r.Construct
 	otherHandover := !slices.Equal(i.HandsOver, r.HandsOver)

@@ -10,19 +10,20 @@ import (
 	"reclaim/engine/recovery"
 )
 
-// CheckedOrphan is an orphan with all that an answer for it depends on.
+// CheckedOrphan is an orphan together with the information that the user needs to decide what to do with it.
 type CheckedOrphan struct {
 	recovery.Orphan
 	Seen    recovery.OrphanCheck
 	Removal *Item         // what deleting it would do
 	Users   []string      // live resources that still depend on it
-	Allowed []action.Kind // the answers that it takes
+	Allowed []action.Kind // the actions that the user may choose
 }
 
-// Name is its name or ID in AWS.
+// Name returns the orphan's name or ID in AWS.
 func (o *CheckedOrphan) Name() string { return cmp.Or(o.Seen.Physical, o.Physical) }
 
-// InputHash returns a text that changes when an earlier answer must no longer count, because people approve what they saw (S17).
+// InputHash returns a string that summarizes the orphan's state. If the string changes, the user's earlier choice no
+// longer applies, because an approval covers only what the user saw (S17).
 func (o *CheckedOrphan) InputHash() string {
 	return fmt.Sprintln(o.Seen.State, o.Name(), cmp.Or(o.Record, &record.Record{}).Rev,
 		cmp.Or(o.Seen.Finding, &recovery.Finding{}).InputHash, cmp.Or(o.Removal, &Item{}).Needs)
@@ -30,7 +31,8 @@ func (o *CheckedOrphan) InputHash() string {
 
 func (o *CheckedOrphan) ref() record.Ref { return record.Ref{ID: o.ID, Gen: o.Gen} }
 
-// AllowAnswers narrows what each orphan offers by what the rest of its stack needs.
+// AllowAnswers sets Users and Allowed on each orphan. It excludes actions that conflict with the rest of the stack,
+// such as deleting an orphan that still has dependents.
 func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 	orphaned := map[record.Ref]*CheckedOrphan{}
 	noteStays := map[record.Ref]bool{}
@@ -56,7 +58,7 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 		refused := map[action.Kind]bool{
 			action.Delete:  o.Removal == nil || !o.Removal.CanRun() || len(o.Users) > 0,
 			action.Reclaim: o.Tombstone != nil && recorded[o.ID],
-			action.Forget:  noteStays[o.ref()], // The notes of one version go together.
+			action.Forget:  noteStays[o.ref()], // A generation's tombstones are forgotten together.
 		}
 		o.Allowed = slices.DeleteFunc(o.Allowed, func(to action.Kind) bool { return refused[to] })
 	}

@@ -10,12 +10,12 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// SetParameters are the parameters that were not left to their defaults, sealed.
+// SetParameters returns the parameters that were set explicitly instead of left to their defaults. Secrets are hashed.
 func (p *Plan) SetParameters() value.Map {
 	if p.Basis.Parameters != nil {
 		return p.Basis.Parameters
 	}
-	out := value.Map{} // An older release's plan has only the words of the command line.
+	out := value.Map{} // A plan from an older Reclaim version has only the arguments that were passed.
 	for _, word := range slices.Concat(p.Template.Given, p.Template.Listed) {
 		if strings.HasPrefix(word, "file://") {
 			return p.Template.Parameters
@@ -26,7 +26,7 @@ func (p *Plan) SetParameters() value.Map {
 	return out
 }
 
-// LastParameters are the SetParameters of the last deploy or rebuild among a stack's runs.
+// LastParameters returns the explicitly set parameters of the stack's last deploy or rebuild.
 func LastParameters(v record.View, runs []record.Execution) (value.Map, error) {
 	last := record.LastWithParameters(runs)
 	if last == nil {
@@ -45,7 +45,7 @@ func LastParameters(v record.View, runs []record.Execution) (value.Map, error) {
 	return p.SetParameters(), nil
 }
 
-// LastBasis returns the basis of the run whose parameters a stack has, with its LastParameters.
+// LastBasis returns a Basis that holds only the stack's LastParameters and the encrypted parameters of the same run.
 func LastBasis(v record.View, runs []record.Execution) (record.Basis, error) {
 	last := record.LastWithParameters(runs)
 	if last == nil {

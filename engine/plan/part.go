@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Select returns the part of a plan with the given resources and their dependencies. No IDs select all that it was made for.
+// Select returns the part of the plan with the given resources and their dependencies. The plan's own Selected limit
+// always applies, even if ids is empty.
 func (p *Plan) Select(ids []string) (*Plan, error) {
 	for _, names := range [][]string{p.Selected, ids} {
 		if len(names) == 0 {
@@ -26,7 +27,7 @@ func (p *Plan) Select(ids []string) (*Plan, error) {
 	return p, nil
 }
 
-// partWith returns a copy of the plan with only the selected IDs, which says what these alone do to access.
+// partWith returns a copy of the plan with only the selected IDs. It recomputes the access changes for that subset.
 func (p *Plan) partWith(selected map[string]bool) *Plan {
 	part := p.Filter(func(it *Item) bool { return selected[it.ID] })
 	rest := p.Filter(func(it *Item) bool { return !selected[it.ID] && len(it.Access) > 0 })
@@ -111,12 +112,13 @@ func (p *Plan) NoSuchItem(flag, id string) error {
 	return fmt.Errorf("%s %s: the plan has no such resource%s", flag, id, template.DidYouMean(id, known))
 }
 
-// WithDependencies returns the IDs that --only selects: the named resources, all those inside a named nested stack or construct, and
-// what must change for them. unknown has the names that select nothing.
+// WithDependencies returns the IDs that --only selects: the named resources, the resources inside a named nested stack
+// or construct, and their dependencies. unknown lists the names that match nothing.
 func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unknown []string) {
 	selected = map[string]bool{}
 	find := p.Finder()
-	// Where a rollback restores a version, find returns the removal of the newer one, which has other dependencies.
+	// If a rollback restores an earlier generation, find returns the newer generation's removal. So collect the restored
+	// generation's dependencies separately.
 	restoredAfter := map[string][]string{}
 	for i := range p.Items {
 		if it := &p.Items[i]; it.Restores > 0 {

@@ -20,11 +20,11 @@ type Verb string
 const (
 	VerbDeploy  Verb = record.VerbDeploy
 	VerbDestroy Verb = record.VerbDestroy
-	// VerbRollback returns to an earlier deploy, or only removes what one execution made (S24).
+	// VerbRollback returns the stack to an earlier deploy, or only removes the resources that one run created (S24).
 	VerbRollback Verb = record.VerbRollback
 )
 
-// Plan says what a run will do to one stack. It is never changed once it is made, and its Fingerprint is its name.
+// Plan describes what a run will do to one stack. A finished plan is immutable, and is identified by its Fingerprint.
 type Plan struct {
 	Schema        int            `json:"schema"` // the FormatVersion of the program that made it
 	Fingerprint   string         `json:"fingerprint"`
@@ -34,44 +34,46 @@ type Plan struct {
 	RolledBackRun string         `json:"of,omitempty"` // the run that a rollback undoes
 	// Undone are all runs that a rollback undoes by returning to the deploy Basis.AsOf.
 	Undone []string `json:"undone,omitempty"`
-	// LeavesUpdates is set for a rollback that only removes, if one that returns to the earlier deploy would undo more.
+	// LeavesUpdates is set if this rollback only removes resources, and a full rollback to the earlier deploy would undo
+	// more.
 	LeavesUpdates bool `json:"leavesUpdates,omitempty"`
 	// Removes limits a removal to these generations. Empty means the whole stack.
 	Removes  []record.Ref `json:"only,omitempty"`
 	MadeAt   time.Time    `json:"madeAt"`
 	Template TemplateRef  `json:"template,omitzero"`
-	Items    []Item       `json:"items"` // in dependency order: what others wait for comes first (destroy: last)
+	Items    []Item       `json:"items"` // dependencies first, or last for a destroy
 	Outputs  []Output     `json:"outputs,omitempty"`
 	// Notes are warnings that belong to no item, such as a lock or unusable records.
 	Notes []string `json:"notes,omitempty"`
 	// NoteCodes has the message code of each note, in the same order. Use [Plan.Note] to add to both lists.
 	NoteCodes []words.Code `json:"noteCodes,omitempty"`
-	// Basis has the lookup answers that the deploy will use, even if they have changed since.
+	// Basis holds the lookup results, such as imported values, that the deploy will use even if they have changed since.
 	Basis record.Basis `json:"basis,omitzero"`
-	// Selected limits a deploy to these resources and their dependencies. Items still has all.
+	// Selected limits a deploy to these resources and their dependencies. Items still lists every resource.
 	Selected []string `json:"selected,omitempty"`
-	// NoRefresh says that the plan did not look for drift: it took what the template has not edited to be as its record says.
+	// NoRefresh is set if the planner did not check for drift, and assumed that unedited resources match their records.
 	NoRefresh bool `json:"noRefresh,omitempty"`
-	// AsksCloudFormation says that the user wants no second copy of what CloudFormation has, so the deploy asks there again.
-	// An earlier release's plan lacks it, and may have been made with --ignore-cloudformation.
+	// AsksCloudFormation makes the deploy check again that it would not duplicate a stack in CloudFormation. Plans from
+	// earlier Reclaim versions lack this field, and may have been made with --ignore-cloudformation.
 	AsksCloudFormation bool `json:"asksCloudFormation,omitempty"`
-	// Moves are carried out before any other change. The items are made as if they were done.
+	// Moves are applied before any other change. The items are planned as if the moves were already done.
 	Moves []record.Move `json:"moves,omitempty"`
-	// NothingElseMoved is set if the user has said so. Then no item looks moved.
+	// NothingElseMoved is set by "--move none". The plan then suggests no moves.
 	NothingElseMoved bool `json:"nothingElseMoved,omitempty"`
-	// Guards are the changes of the stack's guards. Basis has all that the run obeys.
+	// Guards lists the changes to the stack's guards. Basis holds the full set that the run enforces.
 	Guards []GuardChange `json:"guards,omitempty"`
 	Watch  Watch         `json:"watch,omitzero"`
 	// Forecast is set with VerbForecast.
 	Forecast *Forecast `json:"forecast,omitempty"`
 	// Locked says that a run had the stack's lock while this process made the plan.
 	Locked bool `json:"-"`
-	// TrialParameters are the values of --parameters that would keep what an ended trial has deployed.
+	// TrialParameters are the --parameters values that make CloudFormation keep what Reclaim deployed during a trial that
+	// this plan ends.
 	TrialParameters []string `json:"-"`
 }
 
-// FormatVersion is Plan.Schema of this program. Later versions only add members, such as the order of deletes or what waits for
-// consent to a loss, which an older release would pass over.
+// FormatVersion is the Plan.Schema that this program writes. Each new format only adds members that an older Reclaim
+// version must not ignore, such as the order of deletes.
 const FormatVersion = 4
 
 // oldestFormat is the first version that was released.
@@ -80,15 +82,15 @@ const oldestFormat = 2
 // Output is one stack output.
 type Output = record.Output
 
-// ReadsPart reports whether the plan was free to leave objects unread.
+// ReadsPart reports whether the planner was allowed to skip reading some objects, because of NoRefresh or Selected.
 func (p *Plan) ReadsPart() bool { return p.NoRefresh || len(p.Selected) > 0 }
 
-// HasTemplate reports whether the plan leads to a template's resources and outputs. Other plans only remove.
+// HasTemplate reports whether the plan was made from a template. Other plans only remove resources.
 func (p *Plan) HasTemplate() bool {
 	return p.Verb == VerbDeploy || p.Verb == VerbForecast || p.Basis.AsOf != ""
 }
 
-// UseFiles turns the plan of a stored source into a pattern for planning its template's files as they are now.
+// UseFiles changes a plan of a stored template so that planning again from it deploys the current template files.
 func (p *Plan) UseFiles() {
 	p.Verb = VerbDeploy
 	p.Basis.AsOf = ""
@@ -158,8 +160,8 @@ func (p *Plan) Note(messages ...words.Message) {
 // HasNote reports whether one of the plan's notes has the code.
 func (p *Plan) HasNote(code words.Code) bool { return slices.Contains(p.NoteCodes, code) }
 
-// Secrets returns the entries of Given or Listed that a deploy needs again, since plans store no secrets: secrets, and files that may have
-// them.
+// Secrets returns the entries of Given or Listed that must be supplied again at deploy time: secret parameters that the
+// plan has no encrypted copy of, and parameter files that may contain them.
 func (p *Plan) Secrets(entries []string) []string {
 	lacks := func(name string) bool {
 		return p.Template.Parameters[name].HasSensitive() && p.Basis.Encrypted[name] == nil
@@ -174,7 +176,7 @@ func (p *Plan) Secrets(entries []string) []string {
 	})
 }
 
-// CountBlocked is how many resources are blocked. Two versions of one count once.
+// CountBlocked returns the number of logical IDs that have a blocked item.
 func (p *Plan) CountBlocked() int {
 	ids := map[string]bool{}
 	for i := range p.Items {
@@ -188,7 +190,8 @@ func (p *Plan) CountBlocked() int {
 // DefaultParallel is the default number of resources to work on at once.
 const DefaultParallel = schedule.DefaultParallel
 
-// AppendOutputs appends a template's outputs, sealed. They go into the store, which keeps no parts of an unknown text.
+// AppendOutputs appends a template's outputs in their stored form: secrets are hashed, and a partly unknown string
+// loses its known parts.
 func AppendOutputs(out []Output, outputs []template.ResolvedOutput, sealer value.Sealer) []Output {
 	for _, o := range outputs {
 		out = append(out, Output{Name: o.Name, Value: sealer.Seal(o.Value.WithoutParts()), Description: o.Description, Export: o.Export})
@@ -196,7 +199,8 @@ func AppendOutputs(out []Output, outputs []template.ResolvedOutput, sealer value
 	return out
 }
 
-// ProposesNames reports whether the plan shows generated names that only a deploy of this very plan uses.
+// ProposesNames reports whether the plan shows generated resource names. Those names are used only if this exact plan
+// is deployed.
 func (p *Plan) ProposesNames() bool {
 	return p.Any(func(it *Item) bool {
 		firstCreate := it.Action == action.Create && it.Status == ""

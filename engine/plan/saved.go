@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Load returns nil if the store does not have the plan.
+// Load reads the saved plan with the given fingerprint. It returns nil if the store does not have the plan.
 func Load(v record.View, fingerprint string) (*Plan, error) {
 	if fingerprint == "" {
 		return nil, nil
@@ -32,7 +32,7 @@ func LoadUsable(v record.View, fingerprint string) (*Plan, error) {
 	return optional.Value(Decode(b)), nil
 }
 
-// LastUsable is Last with the tolerance of LoadUsable.
+// LastUsable is like Last, but returns nil for a plan that is damaged or has an unknown format.
 func LastUsable(v record.View, id record.StackID) (*Plan, error) {
 	fingerprint, err := v.LastPlan(id)
 	if err != nil {

@@ -9,24 +9,26 @@ import (
 
 // Selection is what a run would do with some of a plan's items approved.
 type Selection struct {
-	// Ready are the items that would be sent, in the plan's order.
+	// Ready lists the items that would run, in the plan's order.
 	Ready []*Item
-	// Waits has the approved items that would not.
+	// Waits maps each approved item that would not run to the reason.
 	Waits map[*Item]Wait
 	// LeftOut are the changes that are blocked or not approved, in the plan's order.
 	LeftOut []*Item
 }
 
-// Wait says why an approved item would not be sent.
+// Wait says why an approved item would not run.
 type Wait struct {
 	For     string // the resource that it waits for directly
-	LeftOut string // the one at the end of that chain, which is blocked or not approved
+	LeftOut string // the blocked or unapproved resource at the end of the chain of waits
 }
 
-// Approve divides the approved items into those that are ready and those that need something that is left out. See HeldBack for chosen.
+// Approve divides the approved items into those that can run and those that wait for a blocked or unapproved item. See
+// HeldBack for chosen.
 func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 	s := p.divide(approved, chosen)
-	// A removal that waits is not sent, and neither is the consent that its successor needs (S74).
+	// The run gets no approval for a removal that has to wait. If a successor needs that approval, divide the items again
+	// without it (S74).
 	stalled := maps.Clone(s.Waits)
 	maps.DeleteFunc(stalled, func(old *Item, _ Wait) bool {
 		return !old.LeavesData || !slices.ContainsFunc(s.Ready, func(it *Item) bool { return slices.Contains(it.Succeeds, old.Ref()) })
@@ -57,7 +59,7 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 		case len(leftOut) > 0 && leftOut[0] == it:
 			leftOut = leftOut[1:]
 			missing[it.ID] = true
-		case it.Action == action.Noop: // A run counts it as done, so it passes no wait on to its dependents.
+		case it.Action == action.Noop: // An unchanged resource never makes its dependents wait.
 		case waitsFor != "":
 			missing[it.ID] = true
 			next[it.ID] = waitsFor
@@ -72,13 +74,14 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	return s
 }
 
-// chainEnd follows next from an ID to the first one that it lacks. It shortens the chain on the way, so that long ones are walked once.
+// chainEnd follows next from id, and returns the first ID that has no entry. It compresses the path, so that a long
+// chain is walked only once.
 func chainEnd(next map[string]string, id string) string {
 	further, ok := next[id]
 	if !ok {
 		return id
 	}
-	delete(next, id) // Two versions of one resource can make a circle.
+	delete(next, id) // Break the cycle that two generations of one resource can form.
 	next[id] = chainEnd(next, further)
 	return next[id]
 }

@@ -2,10 +2,11 @@ package plan
 
 import "reclaim/engine/words"
 
-// SideEffect is a change that an item's calls make beside its own resource, or one that the item does not make.
+// SideEffect is a change outside an item's own resource that the item's calls make, skip or do not undo.
 type SideEffect struct {
 	Kind SideEffectKind `json:"kind"`
-	// Text says what is done or left, "revokes the default outbound rule of sg-1". For NotUndone, it is a sentence about what remains.
+	// Text describes the effect, as in "revokes the default outbound rule of sg-1". For NotUndone, it is a sentence about
+	// what remains.
 	Text string `json:"text"`
 	// Lasting is set if a rollback would not undo it.
 	Lasting bool `json:"lasting,omitempty"`
@@ -16,9 +17,9 @@ type SideEffectKind string
 
 const (
 	Sent          SideEffectKind = "sent"
-	SentAsRoutine SideEffectKind = "routine"    // it is what the type is for, or changes an object that this deploy creates
-	NotSent       SideEffectKind = "not-sent"   // the object that it would change is somebody else's
-	NotUndone     SideEffectKind = "not-undone" // an earlier run has had it, and this rollback leaves it
+	SentAsRoutine SideEffectKind = "routine"    // the effect is the type's purpose, or changes an object that this deploy creates
+	NotSent       SideEffectKind = "not-sent"   // skipped, because the stack does not own the affected object
+	NotUndone     SideEffectKind = "not-undone" // an earlier run caused the effect, and this rollback does not undo it
 )
 
 // Happens reports whether the item's calls make the change.

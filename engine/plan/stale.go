@@ -19,11 +19,12 @@ import (
 // Keys of Item.Seen. Saved plans contain these keys, so they must not change.
 const (
 	SeenObject = "the object"
-	// SeenHotfix identifies what the item overwrites of somebody else's, where only a witness shows that (S84).
+	// SeenHotfix identifies an outside change that the item overwrites, if only a resource.Witness, such as a code hash,
+	// reveals that change (S84).
 	SeenHotfix = "its hotfix"
 )
 
-// HotfixedSince reports whether a later decision would overwrite a hotfix that the planned one has not shown (S17).
+// HotfixedSince reports whether the later decision would overwrite a hotfix that the planned item did not show (S17).
 func HotfixedSince(planned, now *Item) bool {
 	hotfix := now.Seen[SeenHotfix]
 	return hotfix != "" && hotfix != planned.Seen[SeenHotfix] && !planned.showsUnnamedHotfix()
@@ -75,7 +76,7 @@ func candidates(f *recovery.Finding) string {
 	return "[" + strings.Join(out, ", ") + "]"
 }
 
-// movedFields compares what was observed of the fields that the template sets.
+// movedFields describes each template-set field whose live value has changed since the plan was made.
 func movedFields(planned *Item, now []diff.Field) []string {
 	before := map[value.Path]value.Value{}
 	for _, f := range planned.Fields {
@@ -120,14 +121,16 @@ func ValueWords(v value.Value) string {
 	return s
 }
 
-// Manages reports whether something else moves a path, or a part of it.
+// Manages reports whether another system, such as auto scaling, manages the property at path or a part of it.
 func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed, path) }
 
-// SameInputs reports whether a later decision rests on the facts of a planned one (S17).
+// SameInputs reports whether a later decision has the same inputs as the planned item, so that the approval still
+// applies (S17).
 //
-// A param is compared at other paths once its unknown parts are known: Policies[0] becomes Policies[PolicyName=jobs]. So there only the
-// paths that both decisions have must agree. And a policy is the same if it shows a principal as an ID now, since the deploy
-// itself may have deleted that role to replace it.
+// It tolerates two differences. First, a param's paths can change once its unknown parts are resolved: Policies[0]
+// becomes Policies[PolicyName=jobs]. For such a param, only the paths in both items must agree. Second, a policy may
+// now show a principal's unique ID instead of its ARN, because the deploy itself may have deleted that role to replace
+// it.
 func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	if planned.InputHash == now.InputHash {
 		return true
@@ -147,7 +150,8 @@ func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	return len(moved) == 0 && slices.Equal(comparedPaths(planned, awaited), comparedPaths(now, awaited))
 }
 
-// spelledAs returns the later item with the planned read of each policy that only spells a principal otherwise, and whether it has any.
+// spelledAs returns a copy of now that uses the planned observed value for each policy that differs only in showing a
+// principal as an ID or an ARN. respelled reports whether there was such a policy.
 func spelledAs(planned, now *Item) (spelled *Item, respelled bool) {
 	before := map[value.Path]value.Value{}
 	for _, f := range planned.Fields {
@@ -164,8 +168,8 @@ func spelledAs(planned, now *Item) (spelled *Item, respelled bool) {
 	return spelled, respelled
 }
 
-// hiddenAs returns the planned item with those of its reads sealed that are secret now. An unknown value may turn out to be a secret
-// reference, which hides all that was read of its param.
+// hiddenAs returns a copy of planned whose observed values are hashed wherever they are secret in now, so that the two
+// can be compared. An unknown value may resolve to a secret reference, which makes its whole param secret.
 func hiddenAs(now, planned *Item, sealer value.Sealer) *Item {
 	secret := map[value.Path]bool{}
 	for _, f := range now.Fields {
@@ -181,7 +185,8 @@ func hiddenAs(now, planned *Item, sealer value.Sealer) *Item {
 	return &hidden
 }
 
-// comparedPaths returns the sorted paths that an item's facts cover, outside some params.
+// comparedPaths returns the sorted paths of the fields that the template sets, without managed fields and the params in
+// except.
 func comparedPaths(it *Item, except map[string]bool) []value.Path {
 	var paths []value.Path
 	for _, f := range it.Fields {

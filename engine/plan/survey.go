@@ -7,21 +7,22 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Survey is what a stack's tags say after its store was lost (S59).
+// Survey is the result of searching AWS by tags for a stack's resources, in order to rebuild a lost store (S59).
 type Survey struct {
 	Stack    record.StackID `json:"stack"`
-	Stores   []string       `json:"stores"`           // IDs in the tags of Found
+	Stores   []string       `json:"stores"`           // the store IDs in the tags of Found
 	Found    []Surveyed     `json:"found"`            // newest first
-	Untagged []Surveyed     `json:"untagged"`         // no tags tell whose they are; Physical names an object that fits
-	Missing  []Surveyed     `json:"missing"`          // the next deploy creates them
-	Custom   []Surveyed     `json:"custom,omitempty"` // no search finds what their handlers made
+	Untagged []Surveyed     `json:"untagged"`         // no tags prove ownership; Physical is a matching object
+	Missing  []Surveyed     `json:"missing"`          // not found, so the next deploy creates them
+	Custom   []Surveyed     `json:"custom,omitempty"` // custom resources, which no search can find
 	Unnamed  []string       `json:"unnamed"`          // ARNs with the stack's tags that are not in Found
 
-	// Records stand for Found. The next deploy compares their objects with the template.
+	// Records are the rebuilt records of the Found resources. The next deploy compares their objects with the template.
 	Records []record.Record `json:"-"`
-	// Unproven are the resources that a create could double. Each gets a note that blocks it.
+	// Unproven lists the resources that a create could duplicate. Each gets a tombstone that blocks the create.
 	Unproven []Surveyed `json:"-"`
-	// Basis and Outputs are kept as after a deploy. They are not sealed, because the store that has the key may not exist yet.
+	// Basis and Outputs are stored as they would be after a deploy. Their secrets are not hashed yet, because the store
+	// that holds the hash key may not exist.
 	Basis   record.Basis              `json:"-"`
 	Outputs []template.ResolvedOutput `json:"-"`
 }

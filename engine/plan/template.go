@@ -8,9 +8,9 @@ import (
 type TemplateRef struct {
 	Path       string    `json:"path"` // absolute
 	SHA256     string    `json:"sha256"`
-	Parameters value.Map `json:"parameters,omitempty"` // sealed
-	// Given are the parameters as the command line gave them, Listed those of reclaim.yaml that it did not override:
-	// NAME=VALUE, file://PATH with an absolute path, or NAME=… for a secret.
+	Parameters value.Map `json:"parameters,omitempty"` // secrets are hashed
+	// Given holds the parameters from the command line, and Listed holds those from reclaim.yaml that were not
+	// overridden. Each entry is NAME=VALUE, file://PATH with an absolute path, or NAME=… for a secret.
 	Given  []string `json:"given,omitempty"`
 	Listed []string `json:"listed,omitempty"`
 	// Kept names the parameters that have the last deploy's value, and Reset those that go back to their defaults.
@@ -28,11 +28,12 @@ type TemplateRef struct {
 	ConfigEnv string `json:"configEnv,omitempty"`
 	// App is nil unless the template is of a CDK app.
 	App *AppRef `json:"app,omitempty"`
-	// Displaces is the source that the stack belongs to, if this template is of another, and nobody has accepted that.
+	// Displaces is the template or app that the stack currently belongs to. It is set if this template comes from a
+	// different source, and the user has not approved the switch.
 	Displaces string `json:"displaces,omitempty"`
 	// Sources is the digest of nested templates, included files, local code and stack tags.
 	Sources string `json:"sources,omitempty"`
-	// Assets has the hashes of the CDK assets that were still to upload, by destination.
+	// Assets maps the destination of each CDK asset that was not uploaded at plan time to the asset's hash.
 	Assets map[string]string `json:"assets,omitempty"`
 	// Expansions are the encrypted results of macros.
 	Expansions map[string][]byte `json:"expansions,omitempty"`
@@ -44,7 +45,7 @@ type AppRef struct {
 	Stack    string   `json:"stack"`              // its path in the app
 	HasNeeds bool     `json:"hasNeeds,omitempty"` // it depends on other stacks
 	Context  []string `json:"context,omitempty"`  // KEY=VALUE from the command line, or KEY=… for a secret
-	// Tags are those of cdk.json.
+	// Tags are the stack tags from cdk.json.
 	Tags map[string]string `json:"tags,omitempty"`
 }
 
@@ -52,7 +53,7 @@ type AppRef struct {
 type Origin string
 
 const (
-	FromCommandLine Origin = "command-line" // also a file that it names, or an answer to a question
+	FromCommandLine Origin = "command-line" // includes parameter files and answers to prompts
 	FromEnvironment Origin = "environment"
 	FromProject     Origin = "reclaim.yaml"
 	FromSAMConfig   Origin = "samconfig.toml"

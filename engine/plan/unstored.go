@@ -12,8 +12,8 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// OutputsDiffer reports whether a plan without changes must still run: a deploy to store new outputs or parameters, or a destroy to end
-// a stack that has no resources.
+// OutputsDiffer reports whether a plan without resource changes must still run. A deploy must run to store new outputs,
+// imports or parameters. A destroy must run to end a stack that has no resources.
 func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, error) {
 	if p.Verb == VerbDestroy && len(p.Items) == 0 && len(p.Removes) == 0 {
 		return record.DeployedLast(runs), nil
@@ -25,7 +25,7 @@ func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, erro
 		return true, nil
 	}
 	for i := len(runs) - 1; i >= 0 && runs[i].Outputs == nil; i-- {
-		if len(runs[i].StaleOutputs) > 0 { // An equal text may have marked an output as stale that is still valid.
+		if len(runs[i].StaleOutputs) > 0 { // A coincidental string match may have marked a valid output as stale.
 			return true, nil
 		}
 	}
@@ -33,7 +33,8 @@ func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, erro
 		return differ, nil
 	}
 	last, err := LastParameters(v, runs)
-	// A changed secret shows in the resource that uses it. An earlier release stored some of them in the clear.
+	// Ignore secret parameters, because a changed secret appears as a change of the resource that uses it. Earlier
+	// Reclaim versions stored some secrets in plain text.
 	same := func(was, is value.Value) bool {
 		secret := is.HasSensitive() && (was.HasSensitive() || p.Basis.Encrypted != nil)
 		return secret || value.Equal(was, is)
@@ -41,7 +42,8 @@ func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, erro
 	return !maps.EqualFunc(last, p.SetParameters(), same), err
 }
 
-// OnlyOutputsChange reports whether a deploy would change no resource, but an output or export, or would let go of an import.
+// OnlyOutputsChange reports whether a deploy would change no resource, but would change an output or export, or stop
+// importing a value.
 func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
 	var stored []record.Output
 	if last := LastWithOutputs(runs); last != nil && !record.DestroyedLast(runs) {
@@ -63,14 +65,15 @@ func LastWithOutputs(runs []record.Execution) *record.Execution {
 		if runs[i].Outputs != nil {
 			return &runs[i]
 		}
-		if runs[i].Verb == record.VerbImport && runs[i].Complete() { // CloudFormation's stack had none, whatever an earlier trial had.
+		if runs[i].Verb == record.VerbImport && runs[i].Complete() { // The imported stack had no outputs.
 			break
 		}
 	}
 	return nil
 }
 
-// sameOutputs ignores the order, which may differ between an imported template and the user's own.
+// sameOutputs compares two lists of outputs in any order, because an imported template may order them differently from
+// the user's template.
 func sameOutputs(x, y []record.Output) bool {
 	byName := func(a, b record.Output) int { return cmp.Compare(a.Name, b.Name) }
 	return slices.EqualFunc(slices.SortedFunc(slices.Values(x), byName), slices.SortedFunc(slices.Values(y), byName), sameOutput)
@@ -85,7 +88,8 @@ func sameOutput(x, y record.Output) bool {
 	return bytes.Equal(xJSON, yJSON) && value.Equal(x.Value, y.Value)
 }
 
-// basisDiffers reports a change that other commands go by: what the stack has from other stacks.
+// basisDiffers reports whether the values that the stack imports from other stacks have changed. Other commands rely on
+// the stored imports.
 func basisDiffers(was, is record.Basis) bool {
 	return importsMore(is.Answers, was.Answers) || importsMore(was.Answers, is.Answers)
 }
