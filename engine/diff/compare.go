@@ -11,8 +11,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// Compare compares what the template sets with the record and with a read. The read must be as the service gave it, with nothing filled
-// in from the template or the record. A nil Observed is a read that returned nothing.
+// Compare compares the template's properties with the record and with the live values in in.Observed. Those values must
+// be exactly what the service returned, with nothing filled in from the template or the record. A nil Observed is
+// treated as an empty read.
 func Compare(in Input) Result {
 	w := newWalker(in)
 	for i := range in.Schema.Params {
@@ -54,7 +55,7 @@ func newWalker(in Input) *walker {
 	}
 }
 
-// top returns the place of a param.
+// top returns the place for a top-level param, with its desired, recorded, observed and echo values.
 func (w *walker) top(f *resource.Field) place {
 	isKey := f.Mode == resource.KeyParam
 	p := place{
@@ -72,7 +73,7 @@ func (w *walker) top(f *resource.Field) place {
 		p.echoed = true
 		p.then = w.echo.align(f, echo, p.read)
 	}
-	// Where nobody else can have changed the value yet, the read is its own echo.
+	// If nobody else can have changed the value yet, use the current read as the echo (the baseline for drift).
 	if w.in.Own == OwnsAll || (w.in.Own == OwnsImmutable && p.immutable) {
 		p.echoed = true
 		p.then = p.read
@@ -96,7 +97,8 @@ func (w *walker) namesObject(f *resource.Field) bool {
 	return inDefaultParent != no
 }
 
-// visitParam compares one param. A read that is late is treated as no read at all, and not as drift.
+// visitParam compares one top-level param. A stale read, from before Reclaim's last write, is treated as unreadable
+// instead of as drift.
 func (w *walker) visitParam(p place) {
 	switch {
 	case w.isOnlyWitness(p):
@@ -120,8 +122,8 @@ func (w *walker) isLate(name string, read value.Value) bool {
 	return before != "" && before == w.echo.hashes.short(canonical(read))
 }
 
-// proveByDerived confirms a field that no read returns by a value that the template's side derives from it. For example, Lambda does
-// not return a function's inline code, but does return its hash. If the hash matches, so does the code.
+// proveByDerived verifies unreadable fields through a readable value that is derived from them. For example, Lambda
+// does not return a function's inline code, but does return its hash. If the hash matches, so does the code.
 func (w *walker) proveByDerived() {
 	for name, sources := range w.in.Schema.Derived {
 		matches := slices.ContainsFunc(w.fields, func(f Field) bool { return f.Path == value.Path(name) && f.Verdict == Match })
@@ -146,7 +148,8 @@ func setterOrder(f Field) int {
 	return 0
 }
 
-// emit adds one Field, with its values sealed. Where one side is sensitive, all are.
+// emit appends one Field to the result, with secrets hashed. If one of the compared values is sensitive, all are
+// treated as sensitive.
 func (w *walker) emit(p place, v Verdict, why reason) {
 	desired, observed, recorded := w.markSecrets(p)
 	seal := w.compare.sealer.Seal
@@ -200,11 +203,12 @@ func (w *walker) emitCloud(p place, why reason, folded bool) {
 	w.lastField().Folded = folded
 }
 
-// emitMember adds a member of a collection that the template does not name, and decides whether a person put it there.
+// emitMember adds a Field for a collection member that the template does not declare, and decides whether it is an
+// outside change.
 //
-// With an echo, it is somebody's if it has appeared or changed since. Without one, it is somebody's if only people add to such a
-// collection. That is so for tags, and for collections that our own schemas describe. A service may add members of its own to a Loose
-// one.
+// With an echo, the member is an outside change if it has appeared or changed since the echo. Without an echo, it is an
+// outside change if the service never adds to the collection. That holds for tags, and for collections in Reclaim's own
+// schemas. A service may add members to a Loose collection.
 func (w *walker) emitMember(p place, why reason) {
 	w.emitCloud(p, why, false)
 	onlyPeopleAdd := !p.loose || p.inTags()
@@ -222,12 +226,13 @@ func (w *walker) emitMember(p place, why reason) {
 	w.markKept(p)
 }
 
-// markKept decides whether a write must repeat the last field's value, although the template does not set it. For example, Lambda
-// replaces all of a function's environment at once, so an update would delete a variable that somebody added in the console.
+// markKept decides whether a write must resend the last field's live value, although the template does not set it. For
+// example, Lambda replaces a function's whole environment, so an update would delete a variable that was added in the
+// console.
 //
-// A value that is known to be somebody's is kept. Without an echo, the entries of a map are also taken to be somebody's, unless the
-// service is known to have added them. The service's own entries are not repeated, because it may derive them from ours, or refuse such a
-// write.
+// A known outside change is kept. Without an echo, map entries are kept too, unless the service is known to have added
+// them. The service's own entries are not resent, because the service may derive them from the template's entries, or
+// reject the write.
 func (w *walker) markKept(p place) {
 	writable := !p.immutable && !p.f.ReadOnly
 	if p.shared || !writable || p.read.IsNil() {
@@ -242,7 +247,7 @@ func (w *walker) markKept(p place) {
 	f.Keep = hasEntries && !p.echoed && !w.filledEntry(p)
 }
 
-// visit compares one place. The first of these steps that handles it ends the visit.
+// visit compares the values at one place, and descends into objects and lists where possible.
 func (w *walker) visit(p place) {
 	if p.f.ReadOnly { // no call sends it, so the template's value is irrelevant
 		p.want = value.Value{}
@@ -262,8 +267,8 @@ func (w *walker) visit(p place) {
 	}
 }
 
-// visitUnset handles a place that the template does not set. A collection that others add to is taken apart, so that only our members
-// count as removed.
+// visitUnset handles a place that the template does not set. A shared collection is compared member by member, so that
+// only the members that Reclaim added are reported as removed.
 func (w *walker) visitUnset(p place) {
 	_, gap := gapFor(w.gaps, p.path)
 	readable := !gap && !p.read.IsNil()
@@ -274,8 +279,9 @@ func (w *walker) visitUnset(p place) {
 	w.notSet(p)
 }
 
-// leaf compares one value as a whole. If the template has edited it, the comparison is strict. If it has not, and there is an echo, only
-// a change since the echo counts. Otherwise the template is compared with the read by meaning.
+// leaf compares one value as a whole. If the template has edited the value, the comparison is strict. Otherwise, if
+// there is an echo, only a change since the echo is a difference. Without an echo, the template and the read must be
+// equivalent.
 func (w *walker) leaf(p place) {
 	if p.hidden() {
 		p.read = p.read.AsSensitive()
@@ -297,8 +303,9 @@ func (w *walker) leaf(p place) {
 	}
 	p.echoed = p.echoed && !w.echo.lacks(p.path)
 	p = w.withoutManaged(p)
-	// The read right after our create is normally its own echo, so nothing in it would count as a difference. But where our own schema
-	// says that reads return a value, a missing one must not pass as the service's spelling: the read is late, or the value was lost.
+	// The first read after a create normally becomes the echo, so it shows no differences. But if Reclaim's own schema
+	// says that reads return the value, a missing value is not normalization: either the read is stale, or the service
+	// dropped the value.
 	missingAtFirst := w.in.Own == OwnsAll && p.read.IsNil() && !p.f.Loose
 	switch {
 	case w.edited(p):
@@ -310,7 +317,7 @@ func (w *walker) leaf(p place) {
 	}
 }
 
-// assumedLeaf compares the template with the read by meaning, because there is no echo.
+// assumedLeaf handles an unedited value that has no echo, by checking that the template and the read are equivalent.
 func (w *walker) assumedLeaf(p place) {
 	switch res, why := w.sameByMeaning(p); {
 	case res == yes && w.in.Deployed && w.onlyGuessed(p):
@@ -324,16 +331,17 @@ func (w *walker) assumedLeaf(p place) {
 	}
 }
 
-// sameByMeaning compares the template with the read, and forgives the ways in which a service may spell the same value.
+// sameByMeaning compares the template's value with the read, and tolerates the ways in which a service may normalize a
+// value.
 func (w *walker) sameByMeaning(p place) (answer, Caveat) {
 	c := w.compare
 	c.allowRespelling = w.mayBeRespelled(p)
 	return c.same(p.f, p.want, p.read)
 }
 
-// onlyGuessed reports whether a match rests on a guess about texts, such as that an ARN and its last part mean the same, and not on an
-// equivalence that is known for the property. Such a field is shown as unverified: earlier releases recorded an edit of that kind without
-// sending it, so the object may still have the old value. For an immutable field the guess is accepted.
+// onlyGuessed reports whether a match relies on a string heuristic, such as that an ARN equals its last segment,
+// instead of on a known equivalence for the property. Such a field is shown as unverified, because earlier Reclaim
+// versions recorded edits of that kind without sending them. For an immutable field, the heuristic is accepted.
 func (w *walker) onlyGuessed(p place) bool {
 	if p.immutable {
 		return false
@@ -345,8 +353,8 @@ func (w *walker) onlyGuessed(p place) bool {
 	return res == no
 }
 
-// matches adds a field whose read is what the template asks for. A value such as {{resolve:secretsmanager:…}} is only unverified, because
-// the read is masked there, so nobody can tell whether the object has that secret.
+// matches adds a field whose live value matches the template. A dynamic reference such as {{resolve:secretsmanager:…}}
+// is reported as unverified instead, because the secret is masked in the read and cannot be compared.
 func (w *walker) matches(p place) {
 	if p.want.HasReference() {
 		w.emit(p, Unverified, maskedSecret.reason())
@@ -375,5 +383,5 @@ func (w *walker) differs(p place) {
 	}
 }
 
-// waits says what an unknown value waits for.
+// waits returns a message that lists the references on which an unknown value depends.
 func waits(v value.Value) words.Message { return words.FieldWaits.With(strings.Join(v.Waits(), ", ")) }

@@ -31,8 +31,9 @@ func (w *walker) descend(p place) bool {
 	return false
 }
 
-// comparedWhole reports whether a value is a document, a secret, switched off, or another alternative than the read has.
-// The members of those mean nothing by themselves.
+// comparedWhole reports whether a value must be compared as a unit, because its members mean nothing separately. That
+// applies to a JSON document, a secret, a disabled configuration, and a union in which the template and the read use
+// different alternatives.
 func (p place) comparedWhole() bool {
 	wholeDocument := p.f.Equal == resource.IAMPolicy || p.f.Equal == resource.JSONDoc
 	secretBySchema := p.sensitive || p.f.Sensitive
@@ -59,7 +60,7 @@ func (w *walker) object(p place) bool {
 		c.f = inheritEmpty(p.f, c.f)
 		if c.want.IsNil() && (p.f.Type == resource.TMap || p.f.Lookup(k) == nil) {
 			c.shared = p.f.Shared
-			if p.hidden() && !c.ours() { // it may be our secret under another name
+			if p.hidden() && !c.ours() { // The member may hold the template's secret under another name.
 				c.sensitive = true
 			}
 			if !p.f.Shared && !c.ours() && c.read.IsSet() {
@@ -77,7 +78,8 @@ func (w *walker) object(p place) bool {
 	return true
 }
 
-// memberNames returns the schema's fields in order, then unknown ones.
+// memberNames returns the names of an object's members: first those in the schema, in order, then any others in the
+// compared values.
 func memberNames(p place) []string {
 	var out []string
 	for i := range p.f.Fields {
@@ -91,8 +93,8 @@ func memberNames(p place) []string {
 	return out
 }
 
-// matchWhole reports a collection that the template sets as matching, if no member of the template's was reported by itself, as with an
-// empty list. before is the number of fields that there were when the visit of the collection began.
+// matchWhole adds a Match for a collection that the template sets, if none of the template's members produced a Field,
+// as with an empty list. before is len(w.fields) at the start of the collection's visit.
 func (w *walker) matchWhole(p place, before int) {
 	if p.want.IsNil() || slices.ContainsFunc(w.fields[before:], func(f Field) bool { return f.By == ByConfig }) {
 		return
@@ -100,8 +102,9 @@ func (w *walker) matchWhole(p place, before int) {
 	w.emit(p, Match, reason{})
 }
 
-// members compares a set that others may add to, such as a role's ManagedPolicyArns, and reports whether it did. A member of the read
-// that the template lacks counts as removed only if we once sent it. Any other is somebody else's, and no update removes it (S26).
+// members compares a set that others may add to, such as a role's ManagedPolicyArns, and reports whether it handled the
+// place. A live member that the template lacks is reported as removed only if Reclaim once sent it. An update never
+// removes any other member (S26).
 func (w *walker) members(p place) bool {
 	if !fits(value.List, p.want, p.read, p.last, p.sent) {
 		return false
@@ -129,7 +132,7 @@ func (w *walker) members(p place) bool {
 		}
 		w.leaf(c)
 	}
-	// dropped returns the member that we wrote, that the template no longer has, and that a member of the read stands for.
+	// dropped returns the previously written member that corresponds to a live member that the template lacks, or Absent.
 	dropped := func(written, read value.Value) value.Value {
 		for _, m := range written.Items() {
 			stillWanted := slices.ContainsFunc(p.want.Items(), m.Equal)
@@ -141,7 +144,7 @@ func (w *walker) members(p place) bool {
 	}
 	for i, o := range rest {
 		if slices.ContainsFunc(p.want.Items(), func(d value.Value) bool { return isYes(compare.same(el, o, d)) }) {
-			continue // a repeat of what the template wants
+			continue // a duplicate of a member that the template declares
 		}
 		c := p.item(memberPath(p.path, i, o, hidden), value.Value{}, value.Value{}, value.Value{}, o)
 		c.shared = true
@@ -155,7 +158,8 @@ func (w *walker) members(p place) bool {
 	return true
 }
 
-// isInitial reports whether an item of a read is one that gives way, and all items of another kind are newer than the echo.
+// isInitial reports whether a live item is a default that the object was created with (see resource.Field.GivesWay),
+// and the list's non-default items were all added after the echo.
 func isInitial(list place, item value.Value) bool {
 	givesWay := list.f.GivesWay
 	if givesWay == nil || !givesWay(item.Fields()) {
@@ -166,8 +170,8 @@ func isInitial(list place, item value.Value) bool {
 	})
 }
 
-// pairMembers returns the read of each wanted member, absent if it has none, and the members of the read that are left.
-// Certain matches come first, so that a member with a write-only part cannot take the read of another.
+// pairMembers returns the matching live member for each wanted member, or Absent, and also the unmatched live members.
+// Certain matches are paired first, so that a member with a write-only part cannot take another member's match.
 func (c comparer) pairMembers(f *resource.Field, wanted, read []value.Value) (reads, rest []value.Value) {
 	reads = make([]value.Value, len(wanted))
 	rest = slices.Clone(read)
@@ -186,14 +190,16 @@ func (c comparer) pairMembers(f *resource.Field, wanted, read []value.Value) (re
 	return reads, rest
 }
 
-// mayStandFor reports whether a member of a read is a declared one, apart from what the service filled in and what no read returns.
-// For example, EC2 shows a rule for all protocols with the ports -1, and one that names its source group with that group's ID.
+// mayStandFor reports whether a live member matches a declared member, ignoring service defaults and write-only parts.
+// For example, EC2 returns the ports -1 for an all-protocols rule, and returns a group ID for a source group that was
+// specified by name.
 func (c comparer) mayStandFor(f *resource.Field, declared, read value.Value) bool {
 	got, why := c.same(f, declared, read)
 	return got == yes || (got == unsure && why == writeOnly)
 }
 
-// sameMember returns the member of a recorded set that is exactly the template's, or else one that means the same.
+// sameMember returns the member of a recorded set that is identical to want, or else an equivalent member, or else
+// Absent.
 func (w *walker) sameMember(f *resource.Field, want, set value.Value) (found value.Value) {
 	for _, m := range set.Items() {
 		if w.compare.identical(f, want, m) != no {
@@ -206,7 +212,8 @@ func (w *walker) sameMember(f *resource.Field, want, set value.Value) (found val
 	return found
 }
 
-// memberPath names a member of a set by its text, or by its position if the text may be secret.
+// memberPath returns the path of a set member. The path contains the member's string value, or its index if the member
+// is not a string or may be secret.
 func memberPath(list value.Path, i int, v value.Value, hidden bool) value.Path {
 	if text, ok := v.Str(); ok && !hidden {
 		return quoteItem(list, text)

@@ -16,8 +16,8 @@ func sameRead(then, read value.Value) bool {
 	return value.Equal(then, read) || (then.IsNil() && read.IsNil())
 }
 
-// thenOf returns the echo of one item of the list that was read, or Absent if the item is new. If it is given no item, it returns the
-// first item of the echo that the read no longer has, since align puts those after the read's.
+// thenOf returns the echo of one item of the live list, or Absent if the item is new. If read is Absent, it returns the
+// first echo item that is no longer in the live list; align puts such items last.
 func (p place) thenOf(read value.Value) value.Value {
 	i := len(p.read.Items())
 	if read.IsSet() {
@@ -35,7 +35,7 @@ func (w *walker) echoedLeaf(p place) {
 		w.unmovedLeaf(p)
 		return
 	}
-	// The read may have moved within what the template means, as from 8.0.45 to 8.0.46 for 8.0.
+	// The live value may have changed and still satisfy the template, such as 8.0.45 becoming 8.0.46 for "8.0".
 	c := w.compare
 	c.allowRespelling = true
 	c.literal = !p.immutable
@@ -49,15 +49,16 @@ func (w *walker) echoedLeaf(p place) {
 			w.emitCloud(p, appearedLater.reason(), false)
 			w.setOutside(p, nil)
 		}
-	case res == unsure && p.immutable: // a replacement destroys too much to rest on a guess
+	case res == unsure && p.immutable: // Never replace a resource because of an uncertain comparison.
 		w.emit(p, Unverified, why.reason())
 	default:
 		w.differs(p)
 	}
 }
 
-// unmovedLeaf handles a value that is still as the service showed it after our write. It never differs, because sending it again would
-// give the same result in every deploy. It matches only if we can explain the service's spelling, and is unverified otherwise.
+// unmovedLeaf handles a value that has not changed since the read after Reclaim's last write. It never reports a
+// difference, because resending the value would have the same result in every deploy. The verdict is Match if the value
+// is equivalent to the template's, and Unverified otherwise.
 func (w *walker) unmovedLeaf(p place) {
 	switch res, why := w.sameByMeaning(p); res {
 	case yes:
@@ -91,12 +92,12 @@ func gainedMember(f *resource.Field, then, read value.Value) bool {
 // change sums up how a value that the template does not set differs from its echo.
 type change struct {
 	added []value.Value // new items of lists
-	other bool          // anything else
+	other bool          // there is a difference other than new items
 }
 
 func (c *change) any() bool { return c.other || len(c.added) > 0 }
 
-// onlyAdded returns the new items if they are all of the change.
+// onlyAdded returns the new list items, or nil if anything else changed too.
 func (c *change) onlyAdded() []value.Value {
 	if c.other {
 		return nil
@@ -104,8 +105,8 @@ func (c *change) onlyAdded() []value.Value {
 	return c.added
 }
 
-// add notes the differences of one value. It skips lists that only shrank: a resource of the stack may remove what the service put there,
-// as an egress rule does with a group's default rule.
+// add records how a live value differs from its echo. It ignores removed list items, because another resource of the
+// stack may remove a default item. For example, an egress rule removes a security group's default rule.
 func (c *change) add(f *resource.Field, then, read value.Value) {
 	switch {
 	case f.ReadOnly, sameRead(then, read):
@@ -131,7 +132,7 @@ func (c *change) add(f *resource.Field, then, read value.Value) {
 	}
 }
 
-// markChanged marks the last field as set outside if it differs from its echo.
+// markChanged marks the last emitted field as an outside change if its live value differs from its echo.
 func (w *walker) markChanged(p place) {
 	var c change
 	if p.isItem && p.then.IsNil() && p.read.IsSet() {
@@ -144,11 +145,11 @@ func (w *walker) markChanged(p place) {
 	}
 }
 
-// setOutside marks the last field as set by somebody else, unless the user has accepted that very value. A record remembers accepted
-// values by their marks, which are hashes of path and value.
+// setOutside marks the last emitted field as an outside change, unless the user has accepted that exact value. A record
+// stores accepted values as marks, which are hashes of path and value.
 //
-// If the only change is that lists grew, added has the new items, and each is accepted by itself. So accepting one policy that somebody
-// attached to a role does not accept the next. Otherwise added is nil, and the whole value has one mark.
+// If the only change is that lists grew, added holds the new items, and each gets its own mark. So accepting one policy
+// that was attached to a role does not accept the next. Otherwise added is nil, and the whole value has one mark.
 func (w *walker) setOutside(p place, added []value.Value) { w.setFieldOutside(w.lastField(), p, added) }
 
 func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
@@ -178,7 +179,7 @@ func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
 	}
 }
 
-// mark is the hash by which a record remembers a value that was accepted.
+// mark returns the hash of a path and value that a record stores when the user accepts an outside change.
 func (w *walker) mark(path value.Path, v value.Value) string {
 	return w.echo.hashes.short(withoutSubscripts(path) + "=" + canonical(v))
 }
@@ -186,5 +187,5 @@ func (w *walker) mark(path value.Path, v value.Value) string {
 // subscript matches [3] and [Key="a"] in a path.
 var subscript = lazy.Regexp(`\[(?:"(?:[^"\\]|\\.)*"|[^\]"])*\]`)
 
-// withoutSubscripts returns a path as hashes have it. They leave out the places in lists, because services reorder those.
+// withoutSubscripts removes the list subscripts from a path before it is hashed, because services reorder lists.
 func withoutSubscripts(path value.Path) string { return subscript().ReplaceAllString(string(path), "") }

@@ -7,11 +7,11 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Filled is what earlier versions kept in place of an echo: sorted keyed hashes of what the service filled in on a new object.
-// It serves until a write gives the record an echo.
+// Filled holds sorted, keyed hashes of the values that the service filled in on a new object. Earlier Reclaim versions
+// stored it instead of an echo. It is used until a write adds an echo to the record.
 type Filled []string
 
-// filledHas reports whether the record's Filled has a text.
+// filledHas reports whether the record's Filled contains the hash of text.
 func (w *walker) filledHas(text string) bool {
 	return len(w.in.Filled) > 0 && slices.Contains(w.in.Filled, w.echo.hashes.short(text))
 }
@@ -25,10 +25,11 @@ func (w *walker) filledEntry(p place) bool {
 // that have Filled in place of an echo. It judges only Loose properties that the registry lists and that have no known default.
 func (w *walker) markAddedLater(p place) {
 	documented := p.f.Loose && p.f != loose && !p.f.Default.IsSet()
-	// Filled has the hash of keyCheck if it was made with the store's present secret. It has the bare name of a param if it says nothing
-	// about that param.
+	// Filled is usable only if it contains the hash of keyCheck, which proves that the store's secret is unchanged. The
+	// hash of a bare param name means that Filled does not track that param.
 	tracked := w.filledHas(keyCheck) && !w.filledHas(p.path.Top())
-	// Nobody can have set an immutable value later. Such a value is new only to our reads, as when its type has become native.
+	// An immutable value cannot have been set later. It can only be newly visible, for example because its type now has a
+	// native provider.
 	mayShowAddition := !p.immutable && !p.hidden()
 	if !documented || !tracked || !mayShowAddition {
 		return
@@ -44,7 +45,7 @@ func (w *walker) markAddedLater(p place) {
 	}
 }
 
-// addUnfilled notes the parts of v that a user can set, that are no secret, and that the new object did not have.
+// addUnfilled records in c the writable, non-secret parts of v that the object did not have when it was created.
 func (w *walker) addUnfilled(c *change, f *resource.Field, path value.Path, v value.Value) {
 	switch {
 	case f.ReadOnly || isEmpty(v):
@@ -68,13 +69,14 @@ func (w *walker) addUnfilled(c *change, f *resource.Field, path value.Path, v va
 	}
 }
 
-// wasAcceptedEarlier reports whether the user has accepted a witness as it is now. Releases up to 9a74cc00 took one that had moved for
-// a value that was set outside, and let `drift --accept` keep it. That consent holds until the template edits the source.
+// wasAcceptedEarlier reports whether the user has accepted the current value of a changed witness, such as a code hash.
+// Reclaim versions up to 9a74cc00 let `drift --accept` accept such a change. That approval holds until the template
+// edits the witness's source.
 func (w *walker) wasAcceptedEarlier(witness place) bool {
 	return witness.drifted() && slices.Contains(w.in.Accepted, w.mark(witness.path, witness.read))
 }
 
-// isWitnessAccepted is wasAcceptedEarlier for the type's witness.
+// isWitnessAccepted reports whether wasAcceptedEarlier is true for the resource type's witness.
 func (w *walker) isWitnessAccepted() bool {
 	return w.anyOfWitness(func(p place) bool { return w.isOnlyWitness(p) && w.wasAcceptedEarlier(p) })
 }

@@ -9,8 +9,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// echoes reads the echo of one record. The echo is what the service showed right after our last write. For example, the template says
-// EngineVersion 8.0 and RDS shows 8.0.45. Later reads are compared with 8.0.45, so that RDS's own spelling is not taken for drift.
+// echoes provides access to one record's echo. The echo is what the service returned right after Reclaim's last write.
+// For example, the template says EngineVersion 8.0 and RDS returns 8.0.45. Later reads are compared with 8.0.45, so
+// that RDS's normalization is not reported as drift.
 type echoes struct {
 	// Echo is nil if the record has none. It is also nil if its hashes were made with another secret than the store has now,
 	// because no read could match them.
@@ -42,32 +43,31 @@ func (e echoes) of(f *resource.Field) (value.Value, bool) {
 	if sent := e.deployed[f.Name]; !sent.IsNil() {
 		return sent, true
 	}
-	// We did not send the param, and the echo does not mention it. What that means depends on where its schema comes from.
+	// Reclaim did not send the param, and the echo does not mention it. The meaning depends on the param's schema.
 	//
-	// A Loose param comes from AWS's registry, which does not say what the service fills in. So the read after a create asks for it, and
-	// the echo lists it in Lacks if that read could not tell. Silence therefore means that it was empty, and a value that appears later
-	// is somebody's change. That holds only if the type has not gained properties since, because this could be one of them.
+	// A Loose param comes from AWS's registry, which does not list service defaults. So the read after a create always
+	// requests the param, and lists it in Lacks on failure. An unmentioned param was therefore empty, unless the schema
+	// has changed and the param may be new.
 	//
-	// Any other param is described by our own schema, with its default. The read after a create may skip the call for it, such as
-	// GetBucketCors for a bucket whose template has no CORS rules, so silence means nothing.
+	// Any other param has its default in Reclaim's own schema, and the read after a create may skip it. For example,
+	// GetBucketCors is skipped if the template has no CORS rules. Nothing is known about such a param.
 	return value.Value{}, f.Loose && e.sameSchema
 }
 
-// lacks reports whether the echo says nothing about a place within a param that it has.
+// lacks reports whether the echo lists path, or a parent of path, as having no known value.
 func (e echoes) lacks(path value.Path) bool {
 	return e.Echo != nil && slices.ContainsFunc(e.Lacks, path.Within)
 }
 
-// align returns an echo in the terms of a read, so that the two are equal exactly where nothing has changed.
+// align converts a stored echo to the shape of a read, so that the two are equal exactly where nothing has changed.
 //
-// A hash becomes the read's text if it is that text's. A list gets the read's order, with Absent for an item that is new, and then
-// the items that are gone. Members that drift ignores are taken from the read.
+// A hash that matches the live value is replaced by that value. A list is put in the read's order, with Absent for each
+// new item, followed by the removed items. Members that drift detection ignores are copied from the read.
 func (e echoes) align(f *resource.Field, echo, read value.Value) value.Value {
 	switch {
 	case f.ReadOnly:
 		return read
-	// If the schema has changed, this member may have joined it since the echo was made. Its value would then be no change, although the
-	// echo lacks it.
+	// If the schema has changed, this member may be newer than the echo. Its absence from the echo is then not drift.
 	case echo.IsNil() && (read.IsNil() || !e.sameSchema):
 		return read
 	case echo.IsNil():
@@ -126,11 +126,11 @@ func (e echoes) alignItems(f *resource.Field, echo, read []value.Value) value.Va
 	return value.ListOf(slices.Concat(out, left)...)
 }
 
-// isSameItem reports whether an item of a read is an item of the echo that has changed, and not a new one.
+// isSameItem reports whether a live list item is a modified form of an echo item, instead of a new item.
 //
-// If the schema names the member that identifies items, that member decides. Otherwise one equal text in the same member is enough. That
-// is too weak for a list that others add to: a stranger's tag {Key: team, Value: prod} is not our {Key: stage, Value: prod}. There only a
-// member called Key counts, because that is what AWS calls the name of a tag.
+// If the schema has an ItemKey, that member decides. Otherwise one equal string member is enough, except in a shared
+// list: someone else's tag {Key: team, Value: prod} is not the stack's {Key: stage, Value: prod}. In a shared list,
+// only the member named Key is compared.
 func isSameItem(list *resource.Field, then, read value.Value) bool {
 	if list.ItemKey != "" {
 		return value.Equal(then.Get(list.ItemKey), read.Get(list.ItemKey))
@@ -144,7 +144,7 @@ func isSameItem(list *resource.Field, then, read value.Value) bool {
 	return false
 }
 
-// unhashed returns a part of an echo in which each hash of one of the declared scalars is that scalar again.
+// unhashed returns echo with each hash replaced by the scalar in declared that has that hash, if there is one.
 func (e echoes) unhashed(echo, declared value.Value) value.Value {
 	if !echo.HasHash() {
 		return echo
@@ -164,9 +164,9 @@ func (e echoes) unhashed(echo, declared value.Value) value.Value {
 	})
 }
 
-// seal returns a read in the form in which an echo stores it. A text that we did not send may be somebody's secret, such as a password
-// that was added to a function's environment in the console, so only its hash is stored (S32). Numbers, booleans and empty texts stay
-// readable, unless the param is known to hold a secret.
+// seal converts a live value to the form that an echo stores. A string that Reclaim did not send is hashed, because it
+// may be a secret, such as a password added to a function's environment in the console (S32). Numbers, booleans and
+// empty strings stay readable, unless the param is known to hold a secret.
 func (e echoes) seal(f *resource.Field, read, deployed value.Value) value.Value {
 	ours := map[string]bool{}
 	deployed.Rewrite(func(v value.Value) value.Value {

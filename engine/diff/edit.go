@@ -17,8 +17,9 @@ func Edited(schema *resource.Schema, desired, deployed value.Map, s value.Sealer
 	})
 }
 
-// identical compares two values of a template. Only the order of members, the order of a list that is known to be a set, and 80 against
-// "80" as a property's value do not count. It never looks inside a text, and an empty text is a value.
+// identical compares two template values strictly. It ignores only the order of object members, the order of a list
+// that is known to be a set, and the quoting of a property value, as in 80 and "80". It never parses JSON inside a
+// string, and an empty string differs from an absent value.
 func (c comparer) identical(f *resource.Field, a, b value.Value) answer {
 	c.mayReplace = c.mayReplace || f.Mode.MayReplace()
 	switch {
@@ -36,7 +37,7 @@ func (c comparer) identical(f *resource.Field, a, b value.Value) answer {
 		return c.identicalMembers(f, a.Fields(), b.Fields())
 	case !a.IsScalar() || !b.IsScalar():
 		return no
-	case isDocument(f): // in a document, the kind of a value is part of its meaning
+	case isDocument(f): // In a JSON document, 80 and "80" are different values.
 		return answerOf(value.Equal(a, b))
 	}
 	if a.Reveal() == b.Reveal() {
@@ -46,18 +47,18 @@ func (c comparer) identical(f *resource.Field, a, b value.Value) answer {
 	return answerOf(numeric && f.Type != resource.TString && value.EqualNumber(a.Reveal(), b.Reveal()))
 }
 
-// identical compares two values that templates have had at a place.
+// identical compares two template values strictly, using the schema of place p.
 func (w *walker) identical(p place, a, b value.Value) answer {
 	c := w.compare
 	c.mayReplace = p.mayReplace
 	return c.identical(p.f, a, b)
 }
 
-// identicalHash compares two values of templates, of which at least one is the hash of a secret. It is unsure if that hash was made with
-// another secret than the store has now, or with none.
+// identicalHash compares two template values, at least one of which is a hashed secret. It returns unsure if the hash
+// was not made with the store's current key.
 func (c comparer) identicalHash(a, b value.Value) answer {
 	res, why := c.sameHash(free, a, b)
-	if why == hashOnly { // both are from templates, so no service has respelled either
+	if why == hashOnly { // Both values come from templates, so normalization cannot explain the mismatch.
 		return no
 	}
 	return res
@@ -89,8 +90,9 @@ func (c comparer) identicalMembers(f *resource.Field, a, b value.Map) answer {
 	return res
 }
 
-// edited reports whether the template has certainly changed a place since the last deploy.
-// What an unfinished write was changing counts too, also if the template has gone back: nobody knows whether it was applied.
+// edited reports whether the template has certainly changed the value at p since the last deploy. A value that an
+// unfinished write was changing is treated as edited even if the template has reverted it, because that write may have
+// been applied.
 func (w *walker) edited(p place) bool {
 	if !w.in.Deployed {
 		return false
@@ -103,8 +105,8 @@ func (w *walker) edited(p place) bool {
 		return differsFromLast
 	}
 	differsFromSent := w.identical(p, p.want, p.sent) == no
-	// No update writes an immutable value, so an unfinished one cannot have changed it. It is edited only if the template agrees with
-	// neither version.
+	// An unfinished update cannot have changed an immutable value. So the value is edited only if the template differs
+	// from both the recorded and the pending value.
 	if p.immutable {
 		return differsFromLast && (differsFromSent || p.sent.IsNil())
 	}
@@ -138,9 +140,9 @@ func (w *walker) editedLeaf(p place) {
 func (w *walker) readShowsEdit(p place) bool {
 	c := comparer{sealer: w.compare.sealer, principals: w.compare.principals, literal: true}
 	switch {
-	case p.want.HasReference(): // the read has the secret, which says nothing about the reference
+	case p.want.HasReference(): // A read cannot show which reference supplied a secret.
 		return false
-	case !p.immutable && w.lastWriteFailed(): // only another write can end that state
+	case !p.immutable && w.lastWriteFailed(): // Only another write can clear the failed state.
 		return false
 	case c.identical(p.f, p.want, p.read) == yes:
 		return true
@@ -160,15 +162,15 @@ func (w *walker) lastWriteFailed() bool {
 	return isUnfinishedUpdate && hasFailed
 }
 
-// namesSame reports whether one value is the ARN of what the other names.
+// namesSame reports whether one value is a resource name and the other is an ARN that ends in that name.
 func namesSame(a, b value.Value) bool {
 	isARNOf := func(arn, name string) bool { return strings.HasPrefix(arn, "arn:") && sameName(name, arn) }
 	return isARNOf(a.Reveal(), b.Reveal()) || isARNOf(b.Reveal(), a.Reveal())
 }
 
-// editsImmutable reports whether an edit gives an immutable value, or an immutable member of an object, another meaning. A true answer
-// leads to a replacement, so these edits do not count: writing out or dropping the known default, such as FifoQueue: false, dropping a
-// value that the object keeps anyway, and changing a name to the ARN of the same thing.
+// editsImmutable reports whether the template changes an immutable value or member, which forces a replacement. It
+// ignores three harmless edits: adding or dropping a known default such as FifoQueue: false, dropping a value that the
+// object keeps anyway, and changing a name to the equivalent ARN.
 func (w *walker) editsImmutable(p place) bool {
 	if !p.immutable {
 		return slices.ContainsFunc(p.f.Fields, func(m resource.Field) bool {

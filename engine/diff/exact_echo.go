@@ -7,11 +7,11 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// leftExactEcho reports whether a part of a value, which the service once returned exactly as it was sent, has changed
-// since. Such a service has no spelling of its own for that part, so no guess may excuse the change: not another case,
-// and not a false or an empty object that has disappeared.
+// leftExactEcho reports whether a part of a value that the service once returned exactly as sent has changed since. The
+// service evidently does not normalize that part, so even a change of case, or a missing false or empty object, is
+// drift.
 //
-// Known equivalences still apply. Policy documents and immutable members are left to their own rules.
+// Known equivalences still apply. Policy documents and immutable members have their own rules, and are skipped.
 func (w *walker) leftExactEcho(f *resource.Field, want, then, read value.Value) bool {
 	isPolicy := f.Equal == resource.IAMPolicy || isPolicyDocument(f, document(want))
 	hasOwnRules := !f.Loose || isPolicy || f.Mode == resource.Immutable

@@ -1,15 +1,18 @@
-// Package diff compares a template's values with a record and a read, field by field.
+// Package diff compares a template's values with a resource's record and with its live values, field by field.
 //
-// [Compare] asks two questions, and keeps them apart. An edit is a template that differs from what was deployed; that comparison is strict
-// (edit.go). Drift is a read that differs from the echo, which is what the service showed after our write (echo.go). Where there is no
-// echo, as in a recovery or an import, the template is compared with the read by meaning, which forgives a service's spelling (same.go).
+// A read is what the service returns now. The echo is what the service returned right after Reclaim's last write. A
+// param is a top-level property.
 //
-// The four values are never merged, and nothing here has side effects. Each [Field] gets a [Verdict]; a value that cannot be compared is
-// unverified, never guessed. [Write] judges a write by the read after it, and [EqualParams] tells recovery whether an object is what a
-// create sent.
+// [Compare] distinguishes two kinds of difference. An edit is a difference between the template and what was deployed,
+// and is detected strictly (edit.go). Drift is a difference between the read and the echo (echo.go). If there is no
+// echo, as in a recovery or an import, the template is compared with the read, tolerating the service's normalization.
 //
-// The package must never call a value equal on a guess where that would drop an edit, and never put a secret into a Field.
-// Start with Compare and walker.visit in compare.go, and with place in place.go, which holds the values at one position.
+// The template, record, read and echo are never merged, and nothing here has side effects. Each [Field] gets a
+// [Verdict]; a value that cannot be compared is unverified. [Write] checks a write against the read after it, and
+// [EqualParams] tells recovery whether an object matches what a create sent.
+//
+// The package must never drop an edit because of a heuristic match, and never put a secret into a Field. Start with
+// Compare, walker.visit, and the place type, which holds the values at one property path.
 package diff
 
 import (
@@ -21,17 +24,18 @@ import (
 	"reclaim/engine/words"
 )
 
-// Verdict compares one field. It is no verdict.Kind: "unknown" and "changed" allow a write here, and forbid one there.
+// Verdict is the result of comparing one field. It is separate from verdict.Kind, in which "unknown" and "changed"
+// forbid a write. Here they allow a write.
 type Verdict string
 
 const (
 	Match      Verdict = "match"
 	Differs    Verdict = "differs"
-	Unknown    Verdict = "unknown"    // desired waits for something that does not exist yet
+	Unknown    Verdict = "unknown"    // the desired value depends on a value that is not known yet
 	Unverified Verdict = "unverified" // not returned; Reason says why
 	Changed    Verdict = "changed"    // cannot be read, and the template has edited it
 	Removed    Verdict = "removed"    // we set it, and the template no longer does (S31)
-	Blocked    Verdict = "blocked"    // denied, or the service says that it cannot give it (S30)
+	Blocked    Verdict = "blocked"    // the read was denied, or the service cannot return the value (S30)
 	Invalid    Verdict = "invalid"    // the read returned an impossible value
 )
 
@@ -43,7 +47,7 @@ const (
 	ByCloud  Setter = "cloud" // filled in by the service; listed as unverified and folded, unless it differs from the default
 )
 
-// Field is the comparison of one place.
+// Field is the result of the comparison at one property path.
 type Field struct {
 	Path     value.Path  `json:"path"`
 	Verdict  Verdict     `json:"verdict"`
@@ -62,24 +66,27 @@ type Field struct {
 	Folded bool `json:"folded,omitempty"`
 	// Outside is set if neither the template nor the service set the value, so somebody else did.
 	Outside bool `json:"outside,omitempty"`
-	// Edited is set if the template has another value than the last deploy sent, or may have sent.
+	// Edited is set if the template's value differs from what the last deploy sent, or may have sent.
 	Edited bool `json:"edited,omitempty"`
-	// Follows names the resources whose changes alone make the field change. Only a plan sets it.
+	// Follows lists the resources whose changes are the only cause of this field's change. Only the planner sets it.
 	Follows []string `json:"follows,omitempty"`
-	// ManagedBy names what moves the value, if a deploy leaves it alone for that reason.
+	// ManagedBy names the system that manages the value, such as auto scaling, if a deploy skips the field for that
+	// reason.
 	ManagedBy string `json:"managedBy,omitempty"`
 	// Added has the new items if the field is Outside only because lists grew. Other resources of the stack may declare them.
 	Added []value.Value `json:"-"`
-	// Marks stand for the value that was set outside, or for each of Added. A record that has them all has accepted it.
+	// Marks holds the hash of the value that was set outside Reclaim, or one hash per added item. The change is accepted
+	// if the record contains all of these hashes.
 	Marks []string `json:"-"`
-	// IfPutBack is set for an item that the object came with. It is the field as it stands if another resource has removed that item
-	// since the echo, which only that resource's record can tell.
+	// IfPutBack is set for a default list item that the object was created with. It is the Field to report instead if
+	// another resource removed that item after the echo, so that someone must have restored it. Only the other resource's
+	// record shows such a removal.
 	IfPutBack *Field `json:"-"`
 	// Member is set if the field is a part of a list, map or object that we did not put there.
 	Member Membership `json:"-"`
 	// Accepted is set in place of Outside if the user has accepted the value.
 	Accepted bool `json:"-"`
-	// IfUnchanged says what it means if the read after a write of this field shows the same as before.
+	// IfUnchanged says how to interpret a read that still returns the old value after this field is written.
 	IfUnchanged Unchanged `json:"-"`
 	// Keep is set if a write must repeat the value that was read: see [WithKept]. Providers keep the members of shared collections.
 	Keep bool `json:"-"`
@@ -89,15 +96,15 @@ type Field struct {
 	Overwrites bool `json:"-"`
 	// AlreadySo is set if the read proves that the object has the template's value, although in another form.
 	AlreadySo bool `json:"-"`
-	// Caveat says why the verdict proves less than it seems. Reason is its sentence.
+	// Caveat says why the verdict is uncertain. Reason holds the corresponding message.
 	Caveat Caveat `json:"-"`
 }
 
-// Membership says what kind of collection a member is in that the stack did not add.
+// Membership classifies a member that the stack did not add, by the kind of collection that contains it.
 type Membership uint8
 
 const (
-	// NoMember is any other field.
+	// NoMember means that the field is not such a member.
 	NoMember Membership = iota
 	// OfShared is a member of a collection that others may add to, such as a role's policies. No update removes it (S26).
 	OfShared
@@ -110,19 +117,22 @@ func (f Field) Changes() bool {
 	return slices.Contains([]Verdict{Differs, Changed, Removed, Unknown}, f.Verdict)
 }
 
-// ConcealRead replaces everything that the field shows of the read with a hash.
+// ConcealRead replaces the field's observed value with a hash, and clears Normalized.
 func (f *Field) ConcealRead(s value.Sealer) {
 	f.Observed = s.Seal(f.Observed.AsSensitive())
 	f.Normalized = value.Value{}
 }
 
-// StoredDifferently reports whether the service shows what it made of our value, and no known equivalence explains that.
+// StoredDifferently reports whether the service stored a different value than Reclaim sent, and no known equivalence
+// explains the difference.
 func (f Field) StoredDifferently() bool { return f.Caveat == storedDifferently }
 
-// AcceptedEarlier reports whether somebody has changed the field, and an earlier release has let the user accept that.
+// AcceptedEarlier reports whether the field has an outside change that the user accepted with an earlier Reclaim
+// version.
 func (f Field) AcceptedEarlier() bool { return f.Caveat == acceptedEarlier }
 
-// Replaces reports whether the field is evidence for a replacement (S28): an edit, or a value that is there and differs.
+// Replaces reports whether the field forces a replacement: it is immutable, and either the template has edited it, or
+// its live value is present and differs (S28).
 func (f Field) Replaces() bool {
 	if !f.Immutable || f.Verdict == Unknown || !f.Changes() {
 		return false
@@ -130,7 +140,8 @@ func (f Field) Replaces() bool {
 	return f.Edited || (f.Verdict == Differs && f.Observed.IsSet())
 }
 
-// ObservedAt returns what the fields of a comparison show of the read at a path. Unlike the read itself, the result has no secrets.
+// ObservedAt reconstructs the live value at path from the fields of a comparison. Unlike the original read, the result
+// contains no secrets.
 func ObservedAt(fields []Field, path value.Path) (observed value.Value) {
 	for _, f := range fields {
 		switch {
@@ -143,40 +154,44 @@ func ObservedAt(fields []Field, path value.Path) (observed value.Value) {
 	return observed
 }
 
-// Input of a comparison. Params are top-level maps in template form.
+// Input holds the values that Compare compares. Each map is keyed by top-level property name, as in a template.
 type Input struct {
 	Schema   *resource.Schema
-	Desired  value.Map // resolved; sensitive values still readable, or sealed
-	Recorded value.Map // sealed; nil when nothing was acknowledged
-	Sending  value.Map // sealed; what an unfinished write was sending
-	// SecretsInDoubt names the params whose references an unfinished write was sending with other secrets than before.
+	Desired  value.Map // the template's resolved values; secrets may be readable or hashed
+	Recorded value.Map // the last acknowledged write, with secrets hashed; nil if there is none
+	Sending  value.Map // what an unfinished write was sending, with secrets hashed
+	// SecretsInDoubt lists the params for which an unfinished write was sending new secret values behind dynamic
+	// references.
 	SecretsInDoubt []string
 	Observed       *resource.Observation
 	Sealer         value.Sealer // compares sensitive values; without a key they are unverified
 
-	// Deployed says that Recorded is all that the last deploy asked for. Only then is a difference from it an edit.
+	// Deployed is set if Recorded holds every property of the last deploy. Only then is a difference from Recorded
+	// treated as an edit.
 	Deployed bool
-	Echo     *record.Echo // nil where there is none
-	Output   value.Map    // the record's outputs, which are the echo of a witness that is an output
+	Echo     *record.Echo // what the service returned after the last write, or nil
+	Output   value.Map    // the record's outputs, used as the baseline for a witness that is an output
 	Filled   Filled       // what an earlier version kept in place of an echo
 	Accepted []string     // the Marks of values that were set outside and accepted
-	// Own says which values of the read can only be what our create made of its params. The read is their echo.
+	// Own says which live values can only have come from Reclaim's create. For those values, the read is used as the
+	// echo.
 	Own Ownership
-	// Recent says that the last write is younger than the type's visibility delay, so that the read may be from before it.
+	// Recent is set if the last write is within the type's eventual-consistency delay, so that the read may be stale.
 	Recent bool
-	// Managed are left alone while the template does not edit them.
+	// Managed lists the properties that another system changes. They are skipped unless the template edits them.
 	Managed []resource.Managed
-	// Stored says that the result goes into a store, so the variables that others set are sealed too.
+	// Stored is set if the result will be saved. Variables that were set outside Reclaim are then hashed too, because
+	// they may be secrets.
 	Stored bool
 }
 
-// Ownership says how much of a new object's read nobody else can have changed.
+// Ownership says which values of a newly created object cannot have been changed by anyone else.
 type Ownership int
 
 const (
 	OwnsNothing   Ownership = iota
-	OwnsImmutable           // an earlier run's create was acknowledged
-	OwnsAll                 // this run has just created it
+	OwnsImmutable           // the immutable values, because an earlier run's create was acknowledged
+	OwnsAll                 // all values, because this run has just created the object
 )
 
 // Result of a comparison.

@@ -86,7 +86,7 @@ func gapFor(gaps map[value.Path]resource.Gap, p value.Path) (resource.Gap, bool)
 	return worstGap(gaps, func(q value.Path) bool { return p.Within(q) })
 }
 
-// gapInside returns the gap that lies in p.
+// gapInside returns the most serious gap (unreadable part) at or below path p.
 func gapInside(gaps map[value.Path]resource.Gap, p value.Path) (resource.Gap, bool) {
 	return worstGap(gaps, func(q value.Path) bool { return q.Within(p) })
 }
@@ -101,7 +101,7 @@ func worstGap(gaps map[value.Path]resource.Gap, in func(value.Path) bool) (worst
 	return worst, found
 }
 
-// gapsBySeverity begins with the most harmless kind.
+// gapsBySeverity lists the kinds of gap from least to most serious.
 var gapsBySeverity = []resource.GapKind{resource.GapNotReturned, resource.GapWriteOnly, resource.GapDenied, resource.GapUndecodable}
 
 // worse orders gaps by kind. Within a kind the reason decides, so that the result does not depend on the order of a map.

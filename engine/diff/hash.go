@@ -15,11 +15,11 @@ import (
 
 const (
 	hashChars = 12
-	keyCheck  = "" // a fixed text whose hash is stored, to show later whether the store's secret is still the same
+	keyCheck  = "" // its stored hash shows later whether the store's secret has changed
 )
 
-// hasher makes the short hashes that records keep of reads. They are keyed with the store's secret, so that nobody can test a guess
-// against them without it. Aligning a list asks for each hash many times, so the hasher remembers them.
+// hasher computes the short hashes of live values that records store. The hashes are keyed with the store's secret to
+// prevent guessing. They are cached, because aligning a list needs each hash many times.
 type hasher struct {
 	sealer value.Sealer
 	known  map[string]string
@@ -42,8 +42,8 @@ func (h *hasher) short(text string) string {
 // scalar returns the hash of a text, number or boolean.
 func (h *hasher) scalar(v value.Value) string { return h.short(canonical(v)) }
 
-// canonical spells a value so that two reads of the same thing agree. Services return lists, and the members of a policy's text,
-// in any order.
+// canonical serializes a value with its lists and members sorted, including inside a JSON policy string. Services
+// return these in any order, and equal reads must have equal hashes.
 func canonical(v value.Value) string {
 	switch text := v.Reveal(); {
 	case v.Kind() == value.List:
@@ -60,7 +60,7 @@ func canonical(v value.Value) string {
 
 var schemaHashes sync.Map // *resource.Schema → string
 
-// schemaHash stands for the names of a type's properties, however deep they are.
+// schemaHash returns a hash of a type's property names at every depth, which is used to detect schema changes.
 func schemaHash(s *resource.Schema) string {
 	if known, ok := schemaHashes.Load(s); ok {
 		return known.(string)

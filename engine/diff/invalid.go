@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// invalid says why a read value breaks its schema, or is zero. The reason never contains the value. Loose schemas are too inexact to
-// check.
+// invalid returns why a live value violates its schema, or the zero Message. The reason never contains the value. Loose
+// schemas are too inexact to check.
 func invalid(f *resource.Field, v value.Value) words.Message {
 	opaque := v.Kind() == value.Hash || v.Kind() == value.Unknown
 	if f.Loose || v.IsNil() || opaque {

@@ -34,8 +34,8 @@ func (w *walker) keyed(p place) bool {
 		c.then = w.echoOfItem(p, c)
 		w.item(c, p.f.ItemKey, id)
 	}
-	// What is left of the read is extra, and each such item is visited, also if several have one identity. An item that we once set and
-	// the template has dropped is visited once even if the read lacks it. Setting wanted[id] ends the inner loop after that visit.
+	// Visit every unmatched live item, even if several share an identity. An item that Reclaim once set and the template
+	// has dropped is visited once, even if the read lacks it. Setting wanted[id] ends the inner loop after that visit.
 	position := len(p.want.Items())
 	for _, id := range identities(recorded, sent, unmatched) {
 		for o := unmatched.take(id); !o.IsNil() || !wanted[id]; o = unmatched.take(id) {
@@ -50,8 +50,8 @@ func (w *walker) keyed(p place) bool {
 	return true
 }
 
-// item compares one item that the template wants with the one of the same identity. An item with a secret key is compared whole,
-// because its path has only a position, by which a write would find another item of the read.
+// item compares a template's list item with the live item that has the same key. An item with a secret key is compared
+// as a whole, because its path holds only an index, which may point to a different item in the live list.
 func (w *walker) item(p place, key string, id itemID) {
 	if w.handleIfUnread(p) {
 		return
@@ -74,7 +74,7 @@ func (w *walker) item(p place, key string, id itemID) {
 // extra handles an item that the template lacks. It is removed if we added it, ignored in a shared list, and otherwise a difference.
 func (w *walker) extra(list, p place) {
 	p.shared = list.f.Shared
-	if list.hidden() && !p.ours() { // it may be our secret in an item that was renamed
+	if list.hidden() && !p.ours() { // A renamed item may still hold the template's secret.
 		p.sensitive = true
 	}
 	switch {
@@ -110,7 +110,8 @@ type identifier struct {
 	secrets []value.Value // the hashes of the keys that the template or the record has as secrets
 }
 
-// identifierFor returns the identifier of a list. If some item's identity is not clear, the list must be compared whole.
+// identifierFor returns the identifier for a keyed list. identified is false if some item's key cannot be determined,
+// in which case the list must be compared as a whole.
 func (w *walker) identifierFor(p place) (ids identifier, identified bool) {
 	ids = identifier{key: p.f.ItemKey, sealer: w.compare.sealer}
 	for _, item := range slices.Concat(p.want.Items(), p.last.Items(), p.sent.Items()) {
@@ -149,7 +150,7 @@ func (ids identifier) of(item value.Value) (itemID, bool) {
 	return itemID{text: text}, ok
 }
 
-// index is a keyed list by identity; items of one identity keep their order.
+// index groups a keyed list's items by identity. Items with the same identity keep their order.
 type index map[itemID][]value.Value
 
 func (ids identifier) index(list value.Value) index {
@@ -179,7 +180,7 @@ func (x index) take(id itemID) value.Value {
 	return l[0]
 }
 
-// identities returns those of all indexes, sorted, each once.
+// identities returns the item IDs of all the indexes, sorted and without duplicates.
 func identities(xs ...index) []itemID {
 	var out []itemID
 	for _, x := range xs {

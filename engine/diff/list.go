@@ -33,7 +33,7 @@ func sameInOrder(a, b []value.Value, eq itemsEqual) (answer, Caveat) {
 	return all, why
 }
 
-// sameSet compares without order and without repeats.
+// sameSet compares two lists, ignoring order and duplicates.
 func (c comparer) sameSet(a, b []value.Value, eq itemsEqual) (answer, Caveat) {
 	return sameInAnyOrder(distinct(a, eq), distinct(b, eq), eq)
 }
@@ -48,7 +48,7 @@ func distinct(l []value.Value, eq itemsEqual) []value.Value {
 	return out
 }
 
-// sameInAnyOrder compares lists whose order does not count, but whose repeats do. It pairs certainly equal items first, then unsure ones.
+// sameInAnyOrder compares two lists as multisets. It pairs certainly equal items first, then possibly equal items.
 func sameInAnyOrder(a, b []value.Value, eq itemsEqual) (answer, Caveat) {
 	if len(a) != len(b) {
 		return no, noCaveat

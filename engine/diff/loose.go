@@ -9,11 +9,12 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Loose fields are compared by meaning. These are always equal: 5 and "5", true and "true", an object and its JSON text, a value and a
-// list of it, empty and absent, an ARN and its final name.
+// sameLoose compares two values of a Loose field, whose schema comes from AWS's registry. It treats these as equal: 5
+// and "5", true and "true", an object and its JSON string, a value and a list of only that value, empty and absent, an
+// ARN and its last segment.
 //
-// Services also sort lists, fold case, and answer 8.0.45 for 8.0. That is no difference in a value that we sent (comparer.allowRespelling).
-// None of this excuses an edit.
+// With comparer.allowRespelling, it also tolerates a service's normalization of a value that Reclaim sent: sorted
+// lists, changed case, or 8.0.45 for 8.0. Template edits are never detected with these rules.
 
 func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, Caveat) {
 	eitherList := a.Kind() == value.List || b.Kind() == value.List
@@ -36,7 +37,7 @@ func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, Caveat
 	return c.sameSingle(f, a, b)
 }
 
-// sameSingle compares one value with a list of one.
+// sameSingle compares a single value with a one-item list.
 func (c comparer) sameSingle(f *resource.Field, a, b value.Value) (answer, Caveat) {
 	x := a.AsList()
 	y := b.AsList()
@@ -109,7 +110,7 @@ func IsFilledItem(list *resource.Field, wanted []value.Value, read value.Value) 
 
 func exactly(x, y value.Value) (answer, Caveat) { return answerOf(value.Equal(x, y)), noCaveat }
 
-// sameText compares two scalars of a Loose field. A text that holds JSON is compared as that JSON.
+// sameText compares two scalars of a Loose field. Strings that contain JSON are parsed and compared as JSON.
 func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, Caveat) {
 	x := a.Reveal()
 	y := b.Reveal()
@@ -138,7 +139,7 @@ func (c comparer) sameText(f *resource.Field, a, b value.Value) (answer, Caveat)
 	return c.sameLoose(f, p, q)
 }
 
-// knownSpelling reports whether two texts are the same by what the schema says of their property.
+// knownSpelling reports whether two strings are equal under an equivalence that the property's schema declares.
 func knownSpelling(f *resource.Field, x, y string) bool {
 	switch {
 	case f.Type != resource.TString && value.EqualNumber(x, y):
@@ -153,13 +154,14 @@ func knownSpelling(f *resource.Field, x, y string) bool {
 	return f.Adds != "" && slices.Equal(without(x, f.Adds), without(y, f.Adds))
 }
 
-// masks reports whether a read is a text with asterisks in place of all or part of it, as SNS hides the password in an address.
+// masks reports whether read equals text with all or part of it replaced by asterisks. For example, SNS hides the
+// password in an endpoint URL.
 func masks(read, text string) bool {
 	before, after, found := strings.Cut(read, "***")
 	return found && strings.HasPrefix(text, before) && strings.HasSuffix(text, strings.TrimLeft(after, "*"))
 }
 
-// firstTwo are the kind and the text of a public key.
+// firstTwo returns the algorithm and key data of an SSH public key, without its comment.
 func firstTwo(key string) []string {
 	words := strings.Fields(key)
 	return words[:min(2, len(words))]
@@ -180,7 +182,8 @@ func sameName(name, full string) bool {
 	return isAddress && wholePart
 }
 
-// respelled reports whether read is a service's spelling of sent: other case, a final dot, another form of a version, or hours for minutes.
+// respelled reports whether read is a service's normalized form of sent. It tolerates different case, a trailing dot,
+// another form of a version, and a rate expression in other units.
 func respelled(sent, read string) bool {
 	sent = strings.TrimSuffix(strings.ToLower(sent), ".")
 	read = strings.TrimSuffix(strings.ToLower(read), ".")
@@ -275,13 +278,15 @@ func (w *walker) looseList(p place) bool {
 	return w.indexed(p)
 }
 
-// mayBeRespelled reports whether the read of a Loose field may be the service's spelling of the template's value, such as 8.0.45 for 8.0.
-// That is so only if we have sent exactly this value. After an edit, the same leniency could hide the edit.
+// mayBeRespelled reports whether the live value of a Loose field may be the service's normalized form of the template's
+// value, such as 8.0.45 for 8.0. That requires that Reclaim has sent exactly this value. After an edit, the same
+// leniency could hide the edit.
 func (w *walker) mayBeRespelled(p place) bool {
 	return p.f.Loose && p.ours() && !w.changedSinceWrite(p)
 }
 
-// onlyReordered reports whether a list means the same as its read, although their items do not line up.
+// onlyReordered reports whether the template's list matches the live list only when reordering and normalization are
+// tolerated.
 func (w *walker) onlyReordered(p place) bool {
 	inOrder, _ := comparer{sealer: w.compare.sealer}.same(p.f, p.want, p.read)
 	anyOrder, _ := w.sameByMeaning(p)

@@ -9,10 +9,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// leaveIfManaged handles a place that something else is meant to change, such as the DesiredCount of an ECS service with auto scaling,
-// and reports whether it did. Whatever the read shows there is no difference, so no deploy sets it back, and a write of its neighbours
-// repeats the present value. If the template edits the value, it is not handled here, and the edit is sent,
-// unless the path is RecordOnly.
+// leaveIfManaged handles a property that another system manages, such as the DesiredCount of an ECS service with auto
+// scaling, and reports whether it did. The live value is never a difference, so a deploy does not reset it, and a write
+// of other properties resends it. If the template edits the value, leaveIfManaged returns false so that the edit is
+// sent, unless the path is RecordOnly.
 func (w *walker) leaveIfManaged(p place) bool {
 	i := slices.IndexFunc(w.in.Managed, func(m resource.Managed) bool { return p.path.Within(m.Path) })
 	if i < 0 || !w.in.Deployed || (w.edited(p) && !w.in.Managed[i].RecordOnly) {
@@ -38,7 +38,8 @@ func (w *walker) leaveIfManaged(p place) bool {
 	return true
 }
 
-// withoutManaged handles the managed parts of a value that is compared whole. It returns the place as if they had not moved.
+// withoutManaged reports the managed parts of a value that is compared as a whole. It returns p with those parts of the
+// read and the echo set to the template's values, so that they cause no difference.
 func (w *walker) withoutManaged(p place) place {
 	for _, m := range w.in.Managed {
 		if m.Path == p.path || !m.Path.Within(p.path) {
@@ -53,7 +54,7 @@ func (w *walker) withoutManaged(p place) place {
 	return p
 }
 
-// descendTo returns the place of a path within p, as far as the template has it.
+// descendTo returns the place for a path below p. It returns false if the template's value does not contain the path.
 func (p place) descendTo(path value.Path) (place, bool) {
 	if p.path == path {
 		return p, true
@@ -73,8 +74,9 @@ func (p place) descendTo(path value.Path) (place, bool) {
 	return p, false
 }
 
-// withoutRecordOnly returns the echo of a param without the values that were left in AWS although the record has changed.
-// Such a value is drift from now on, and the echo would pass it off as AWS's form of the recorded value.
+// withoutRecordOnly removes the live values of RecordOnly paths from a param's new echo. At those paths the record
+// changed, but AWS was not updated. The live value must show as drift from now on, and including it in the echo would
+// hide that drift.
 func (r renewal) withoutRecordOnly(echo *record.Echo, param place, shown value.Value) value.Value {
 	for _, m := range r.Managed {
 		if !m.RecordOnly || !m.Path.Within(param.path) {

@@ -8,14 +8,14 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// ignoresReordering reports whether a template that only reorders a list has not edited it. mayReplace says that a
-// change of a field around the list can cause a replacement.
+// ignoresReordering reports whether reordering a list in the template is not treated as an edit. mayReplace is set if
+// changing an enclosing field can cause a replacement.
 func ignoresReordering(list *resource.Field, mayReplace bool) bool {
 	return list.IgnoresReordering() || (list.Unordered && mayReplace)
 }
 
-// orderIsDrift reports whether a read of a list in another order than its echo is drift. The registry does not say
-// reliably where order matters, and services return most Loose lists in any order.
+// orderIsDrift reports whether a change in a live list's order is drift. The registry does not say reliably where order
+// matters, and services return most Loose lists in any order.
 func orderIsDrift(list *resource.Field) bool {
 	if list.Loose {
 		return list.Ordered
@@ -44,11 +44,11 @@ func sameRelativeOrder(a, b []string) bool {
 	return slices.Equal(common(a, b), common(b, a))
 }
 
-// isOutOfLine reports whether the read has one of the template's items at another position, or the template has put
-// another named item in the place of a deployed one. A comparison by position would then compare unrelated items, which
-// invents some changes and hides others.
+// isOutOfLine reports whether a list cannot be compared by position: the read has one of the template's items at
+// another index, or the template has a differently named item where a deployed item was. Comparing unrelated items
+// would invent some changes and hide others.
 func (w *walker) isOutOfLine(p place) bool {
-	if !p.immutable && p.f.HasImmutableMember() { // Only the comparison of that member can call for the replacement.
+	if !p.immutable && p.f.HasImmutableMember() { // Only a comparison by member can detect the replacement.
 		return false
 	}
 	names := texts(p.want, "Name")
@@ -69,8 +69,8 @@ func (w *walker) isOutOfLine(p place) bool {
 	return w.hasDisplacedItem(item, p.want.Items(), p.read.Items()) || w.hasDisplacedItem(item, p.last.Items(), echoes)
 }
 
-// hasDisplacedItem reports whether a declared item does not match the item that is shown at its position, but matches
-// one that is out of place too.
+// hasDisplacedItem reports whether some declared item does not match the shown item at its own index, but matches the
+// shown item at another mismatched index.
 func (w *walker) hasDisplacedItem(item *resource.Field, declared, shown []value.Value) bool {
 	if len(declared) != len(shown) {
 		return false

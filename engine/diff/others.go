@@ -21,7 +21,8 @@ func WithKept(desired, read value.Map, fields []Field) value.Map {
 	return desired
 }
 
-// graft copies the value at path from read into want, with each of its scalars rewritten. Both lie at here.
+// graft copies the value at path from read into want, and applies rewrite to each copied scalar. here is the path of
+// want and read themselves.
 func graft(here, path value.Path, want, read value.Value, rewrite func(value.Value) value.Value) value.Value {
 	if here == path {
 		return read.Rewrite(rewrite)
@@ -41,7 +42,8 @@ func graft(here, path value.Path, want, read value.Value, rewrite func(value.Val
 	return want
 }
 
-// counterpart returns the path and the read of a list's i-th item, if path leads into it.
+// counterpart returns the path of a list's i-th item and the corresponding live item, if path points into that item.
+// Otherwise it returns zero values.
 func counterpart(list, path value.Path, i int, item value.Value, read []value.Value) (value.Path, value.Value) {
 	if path.Within(list.At(i)) && i < len(read) {
 		return list.At(i), read[i]
@@ -84,10 +86,11 @@ func (w *walker) discardOutsideMembers(p place, before int) {
 	}
 }
 
-// shortestSecret spares texts such as "on": masking those would garble a service's error and hide nothing.
+// shortestSecret is the minimum length of a masked string. Masking a string such as "on" would garble a service's error
+// and hide nothing.
 const shortestSecret = 4
 
-// masked keeps a text out of errors that quote the request.
+// masked marks a string as sensitive, so that it is redacted from errors that quote the request.
 func masked(v value.Value) value.Value {
 	if v.Kind() == value.String && len(v.Reveal()) >= shortestSecret {
 		return v.AsSensitive()
@@ -95,7 +98,8 @@ func masked(v value.Value) value.Value {
 	return v
 }
 
-// hideOthers marks the variables in read that none of ours has, and reports whether there are any. They may be secrets (S32).
+// hideOthers marks as sensitive each variable in read that appears in none of the values in ours, and reports whether
+// it found any. Variables that were set outside Reclaim may be secrets (S32).
 func hideOthers(f *resource.Field, read value.Value, ours []value.Value) (_ value.Value, found bool) {
 	if read.Sensitive() || f.Shared {
 		return read, false
@@ -126,14 +130,15 @@ func hideOthers(f *resource.Field, read value.Value, ours []value.Value) (_ valu
 	return read, found
 }
 
-// hideMember is hideOthers for one member. A variable is an entry of a map, or the Value beside a Name.
-// The registry calls many maps documents, such as a job's arguments.
+// hideMember applies hideOthers to one member of an object. A variable is a map entry, or the Value of a Name/Value
+// pair. Scalars in a Loose JSON document are included, because the registry types many maps as JSON, such as a job's
+// arguments.
 func hideMember(f *resource.Field, read value.Value, name string, v value.Value, ours []value.Value) (value.Value, bool) {
 	var known []value.Value
 	pair := name == "Value" && read.Get("Name").IsSet()
 	for _, o := range ours {
 		if o.Sensitive() {
-			return v, false // emit hides all of it
+			return v, false // emit hides the whole value
 		}
 		if o.Get(name).IsSet() && (!pair || value.Equal(o.Get("Name"), read.Get("Name"))) {
 			known = append(known, o.Get(name))

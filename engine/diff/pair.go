@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// mayShow reports whether a value of a read or an echo can be what the service made of a declared value.
+// mayShow reports whether shown, a value from a read or an echo, could be the service's normalized form of declared.
 func (w *walker) mayShow(f *resource.Field, declared, shown value.Value) bool {
 	c := w.compare
 	c.allowRespelling = true
@@ -14,7 +14,7 @@ func (w *walker) mayShow(f *resource.Field, declared, shown value.Value) bool {
 	return shown.IsSet() && res != no
 }
 
-// unaligned returns an aligned echo without the Absent items that stand for the new items of the read.
+// unaligned removes the Absent placeholders that align inserted into an echo's lists for new items.
 func unaligned(v value.Value) value.Value {
 	switch v.Kind() {
 	case value.List:

@@ -7,31 +7,31 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// place is one position in all the values that are compared.
+// place holds the schema and all compared values at one property path.
 type place struct {
 	path value.Path
-	f    *resource.Field // what the schema says of it
+	f    *resource.Field // the schema at this path
 
 	want   value.Value // what the template sets now (Input.Desired)
-	last   value.Value // what the last answered write sent (Input.Recorded)
+	last   value.Value // what the last acknowledged write sent (Input.Recorded)
 	sent   value.Value // what an unfinished write was sending (Input.Sending)
 	read   value.Value // what the service shows now (Input.Observed)
 	then   value.Value // what the service showed after our write: the echo, aligned with read
-	echoed bool        // the echo says what was here, so an absent then means that nothing was
+	echoed bool        // the echo covers this path, so an absent then means that there was no value
 
 	immutable  bool
 	mayReplace bool // a change here or in an outer field can cause a replacement
-	sensitive  bool // an outer field is sensitive, or a neighbour that could be this one
+	sensitive  bool // an outer field is sensitive, or a sibling's secret may have moved here
 	writeOnly  bool // an outer field is write-only
 	loose      bool // an outer field is Loose
 
 	shared      bool // it is a member of a shared collection
-	initial     bool // an item that the object came with: see isInitial
+	initial     bool // a default item that the object was created with; see isInitial
 	isItem      bool // it is an item of a list
 	inList      bool // it is an item of a list, or inside one
 	inMap       bool // it is an entry of a map
 	othersEntry bool // it is an entry of a map that we never set
-	required    bool // it is a member of a collection, which differs if it is missing even while parts are unknown
+	required    bool // a collection member whose absence is a difference, even if parts of it are unknown
 	namesObject bool // it is a param that names the object
 }
 
@@ -48,7 +48,7 @@ func (p place) inTags() bool {
 	return strings.HasSuffix(p.path.Top(), "Tags")
 }
 
-// ours reports whether we recorded it, or an unfinished write was sending it.
+// ours reports whether Reclaim set a value here, according to the record or an unfinished write.
 func (p place) ours() bool { return !p.last.IsNil() || !p.sent.IsNil() }
 
 // stays reports whether the object keeps the value when the template drops it.

@@ -41,7 +41,7 @@ func (c comparer) samePolicy(a, b value.Value) (answer, Caveat) {
 	return all, why
 }
 
-// firstPolicyVersion is the language of a policy that names none. S3 and SQS write it into such a policy.
+// firstPolicyVersion is the default Version of an IAM policy. S3 and SQS add it to a policy that has no Version.
 const firstPolicyVersion = "2008-10-17"
 
 func (c comparer) sameStatement(a, b value.Value) (answer, Caveat) {
@@ -87,15 +87,15 @@ func (c comparer) sameElement(name string, a, b value.Value) (answer, Caveat) {
 	return c.sameJSON(a, b)
 }
 
-// showsCanonicalUsers reports whether a read has as many more AWS principals as we sent canonical users. S3 returns an origin access
-// identity, or an account, as an ARN that cannot be derived from its canonical ID.
+// showsCanonicalUsers reports whether the read has one extra AWS principal instead of each CanonicalUser that was sent.
+// S3 returns an origin access identity or an account as an ARN that cannot be derived from its canonical ID.
 func showsCanonicalUsers(sent, read value.Value) bool {
 	count := func(v value.Value, kind string) int { return len(v.Get(kind).AsList()) }
 	canonical := count(sent, "CanonicalUser")
 	return canonical > 0 && count(read, "CanonicalUser") == 0 && count(read, "AWS") == count(sent, "AWS")+canonical
 }
 
-// sameAction ignores case, as IAM does.
+// sameAction compares two policy actions case-insensitively, as IAM does.
 func (c comparer) sameAction(a, b value.Value) (answer, Caveat) {
 	if both(a, b, value.String) {
 		return answerOf(strings.EqualFold(a.Reveal(), b.Reveal())), noCaveat
@@ -103,7 +103,8 @@ func (c comparer) sameAction(a, b value.Value) (answer, Caveat) {
 	return c.sameJSON(a, b)
 }
 
-// sameResource compares resources. API Gateway fills in which API is meant by execute-api:/path.
+// sameResource compares two Resource entries of a policy. API Gateway expands execute-api:/path to a full ARN, so both
+// forms are equal.
 func (c comparer) sameResource(a, b value.Value) (answer, Caveat) {
 	if a.IsScalar() && b.IsScalar() &&
 		apiARN().ReplaceAllString(a.Reveal(), "execute-api:/") == apiARN().ReplaceAllString(b.Reveal(), "execute-api:/") {
@@ -170,8 +171,8 @@ func (c comparer) sameQuoted(a, b value.Value) (answer, Caveat) {
 	return c.sameJSON(a, b)
 }
 
-// samePrincipal compares AWS principals. IAM shows a deleted role or user as an AROA… or AIDA… ID, which equals an ARN only if that has
-// this ID now.
+// samePrincipal compares two AWS principals. IAM shows a deleted role or user as a unique ID (AROA… or AIDA…). Such an
+// ID equals an ARN only if the principal with that ARN currently has the ID.
 func (c comparer) samePrincipal(a, b value.Value) (answer, Caveat) {
 	if !a.IsScalar() || !b.IsScalar() {
 		return c.sameJSON(a, b)
@@ -189,8 +190,9 @@ func (c comparer) samePrincipal(a, b value.Value) (answer, Caveat) {
 	return no, noCaveat
 }
 
-// PrincipalRespelled reports whether two reads of a policy differ only in that one shows a principal's ID where the other has an ARN.
-// That takes no edit of the policy: AWS does it when the role or user is deleted, and for a moment after it was made.
+// PrincipalRespelled reports whether two reads of a policy differ only in that one shows a principal's unique ID where
+// the other has an ARN. AWS shows the ID without any policy edit when the role or user is deleted, and briefly after it
+// is created.
 func PrincipalRespelled(before, after value.Value) bool {
 	if before.HasSensitive() || after.HasSensitive() {
 		return false

@@ -2,7 +2,8 @@ package diff
 
 import "reclaim/engine/words"
 
-// Caveat says why a comparison is unsure, or why a difference may be harmless. Decisions ask the caveat, and never a sentence or its code.
+// Caveat says why a comparison is unsure, or why a difference may be harmless. Code must branch on the Caveat, never on
+// a message or its code.
 type Caveat uint8
 
 const (
@@ -12,7 +13,7 @@ const (
 
 	noKey         // the store's secret is missing
 	otherKey      // a hash was made with another secret
-	hashOnly      // the hashes differ, but the value has several spellings
+	hashOnly      // the hashes differ, but the value has several equivalent forms
 	writeOnly     // no read returns it
 	maskedSecret  // the template refers to a secret, which the read masks
 	hiddenByAWS   // the service shows a mask in its place
@@ -23,13 +24,13 @@ const (
 	// The service may have caused the difference.
 
 	lateRead          // the read is from before our last write
-	assumed           // there is no echo to tell the service's spelling from a change
-	storedDifferently // it is as the echo has it, and no known equivalence explains that
+	assumed           // there is no echo to distinguish normalization from a change
+	storedDifferently // the value matches the echo, but is not equivalent to what was sent
 	filledIn          // we never set it
-	filledMembers     // we never set it, and it has members that are no known default
+	filledMembers     // we never set the value, and it has members that are not known defaults
 	appearedLater     // we never set it, and the echo lacks it
 	vanished          // we never set it, and only the echo has it
-	acceptedEarlier   // its witness has moved, and the user has accepted that
+	acceptedEarlier   // the value's witness has changed, and the user has accepted that
 )
 
 var caveatSentences = map[Caveat]words.Code{
@@ -52,7 +53,7 @@ var caveatSentences = map[Caveat]words.Code{
 	acceptedEarlier:   words.FieldAcceptedEarlier,
 }
 
-// reason explains a field's verdict: to people by its sentence, and to this package by its caveat, if it has one.
+// reason explains a field's verdict. It holds a message for users, and an optional caveat that code can branch on.
 type reason struct {
 	sentence words.Message
 	caveat   Caveat
@@ -60,7 +61,7 @@ type reason struct {
 
 func (c Caveat) reason() reason { return reason{caveatSentences[c].With(), c} }
 
-// plain returns a reason on which no decision depends.
+// plain returns a reason that has a message and no caveat.
 func plain(sentence words.Message) reason { return reason{sentence: sentence} }
 
 // setReason replaces the field's reason.

@@ -6,9 +6,9 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// RecognizeMembers returns recorded params in whose lists each hash has given way to its secret, if the read of that param shows it.
-// Without this, a member that a record knows only by a hash could not be named in the call that removes it (S26).
-// The secrets stay marked as sensitive.
+// RecognizeMembers returns the recorded params with each hash in a list replaced by the matching secret from observed.
+// The call that removes a list member needs its real value, and the record has only the hash (S26). The secrets stay
+// marked as sensitive.
 func RecognizeMembers(recorded, observed value.Map, sealer value.Sealer) value.Map {
 	for name, list := range recorded {
 		if list.Kind() == value.List && list.HasHash() {
@@ -18,7 +18,7 @@ func RecognizeMembers(recorded, observed value.Map, sealer value.Sealer) value.M
 	return recorded
 }
 
-// withSecretsOf replaces each hash in v that belongs to a part of read.
+// withSecretsOf replaces each hash in v with the matching scalar from read, if there is one.
 func withSecretsOf(read, v value.Value, sealer value.Sealer) value.Value {
 	switch v.Kind() {
 	case value.Hash:
@@ -39,7 +39,7 @@ func withSecretsOf(read, v value.Value, sealer value.Sealer) value.Value {
 	return v
 }
 
-// secretBehind returns the scalar in read that has a hash, or else the hash itself.
+// secretBehind returns the scalar in read that matches hash, or the hash itself if none matches.
 func secretBehind(hash, read value.Value, sealer value.Sealer) value.Value {
 	secret := hash
 	read.Walk("", func(_ value.Path, part value.Value) bool {

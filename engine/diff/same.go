@@ -9,7 +9,8 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// answer is the result of a comparison, which may be unsure. The constants are in order, so the lower of two is the weaker.
+// answer is the three-valued result of a comparison. The constants are ordered, so that the minimum of two results is
+// their logical AND.
 type answer int
 
 const (
@@ -18,12 +19,12 @@ const (
 	yes
 )
 
-// comparer compares two values under a Field.
+// comparer holds the options for comparing two values according to their schema.
 type comparer struct {
 	sealer          value.Sealer
-	ignoreExtra     bool                 // members that only the read has do not count
-	allowRespelling bool                 // we sent the value, so a Loose field may come back in the service's spelling
-	literal         bool                 // make no guess about texts: an ARN is not its name, and blanks count
+	ignoreExtra     bool                 // ignore members that only the read has
+	allowRespelling bool                 // tolerate the service's normalization of a Loose value that we sent
+	literal         bool                 // use no string heuristics: an ARN differs from its name, and spaces matter
 	ignoreOrder     bool                 // the order does not count even in a list that is Ordered
 	mayReplace      bool                 // the values lie in a field whose change can cause a replacement
 	principals      *resource.Principals // nil: unique IDs in policies are not known
@@ -32,28 +33,30 @@ type comparer struct {
 // itemsEqual compares two items of a list, and explains an unsure answer.
 type itemsEqual func(x, y value.Value) (answer, Caveat)
 
-// Equal reports whether two values certainly mean the same under f.
+// Equal reports whether two values are certainly equivalent according to the schema f.
 func Equal(f *resource.Field, desired, observed value.Value, s value.Sealer) bool {
 	a, _ := comparer{sealer: s}.same(f, desired, observed)
 	return a == yes
 }
 
-// EqualParams reports whether observed is what a create with these params makes. because is what Unequal returns.
+// EqualParams reports whether observed matches the object that a create with the sent params would produce. because
+// lists the mismatching paths; see Unequal.
 func EqualParams(schema *resource.Schema, sent, observed value.Map, gaps map[value.Path]resource.Gap,
 	s value.Sealer) (equal bool, because []value.Path) {
 	because = Unequal(Input{Schema: schema, Desired: sent, Recorded: sent, Sealer: s, Observed: &resource.Observation{Params: observed, Gaps: gaps}})
 	return len(because) == 0, because
 }
 
-// Unequal lists the fields that speak against a read being of the object that we wrote. For an object without tags or a unique ID, an
-// empty list is the evidence on which it is kept as ours or deleted.
+// Unequal returns the paths of the fields that suggest that the observed object is not the object that Reclaim wrote.
+// For an object without tags or a unique ID, an empty result is the evidence for keeping or deleting it as the stack's
+// own.
 //
-// A field speaks against it if it is neither proven equal nor as the echo has it, or if we did not send it and it is not the default.
-// Fields that the service never returns do not count, and neither do those in noEvidence.
+// A field is listed if it matches neither the sent value nor the echo, or if it was not sent and is not the default.
+// Fields that the service never returns are ignored, as are fields with a caveat in noEvidence.
 func Unequal(in Input) (paths []value.Path) {
 	for _, f := range Compare(in).Fields {
 		if p := in.Schema.Param(f.Path.Top()); p != nil && p.Mode == resource.MemberParam {
-			continue // it shows the progress of a change, not who owns the object
+			continue // A member list shows a change's progress, not who owns the object.
 		}
 		notOursToJudge := f.Folded || f.ManagedBy != ""
 		explained := f.Verdict == Match || notOursToJudge || neverReturned(in.Observed.Gaps, f)
@@ -64,7 +67,7 @@ func Unequal(in Input) (paths []value.Path) {
 	return paths
 }
 
-// noEvidence are the differences that a service may have made by itself.
+// noEvidence lists the caveats for differences that the service itself may have caused. Unequal ignores them.
 var noEvidence = []Caveat{
 	filledMembers, appearedLater, vanished, lateRead,
 	storedDifferently, assumed, hiddenByAWS, canonicalUser, acceptedEarlier,
@@ -80,7 +83,8 @@ func neverReturned(gaps map[value.Path]resource.Gap, f Field) bool {
 	return f.Caveat == writeOnly || f.Caveat == maskedSecret
 }
 
-// same compares a (desired) with b (observed). why explains unsure.
+// same reports whether the desired value a is equivalent to the observed value b. If the result is unsure, why has the
+// reason.
 func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why Caveat) {
 	switch {
 	case a.Kind() == value.Unknown || b.Kind() == value.Unknown:
@@ -115,7 +119,8 @@ func (c comparer) same(f *resource.Field, a, b value.Value) (res answer, why Cav
 	return answerOf(c.empty(f, a) && c.empty(f, b)), noCaveat
 }
 
-// sameUnset compares where at least one side is not set: with the service's default, where it is known.
+// sameUnset compares two values of which at least one is unset. The unset value is treated as the service's default, if
+// that is known.
 func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, Caveat) {
 	if c.empty(f, a) && c.empty(f, b) {
 		return yes, noCaveat
@@ -130,8 +135,8 @@ func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, Caveat
 	return c.same(f, f.Default, set)
 }
 
-// sameHash compares two values of which at least one is the hash of a secret. It is unsure if the hash was made with another secret than
-// the store has now.
+// sameHash compares two values, at least one of which is a hashed secret. It returns unsure if the hash was not made
+// with the store's current key.
 func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, Caveat) {
 	hash := a
 	other := b
@@ -147,7 +152,8 @@ func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, Caveat)
 		}
 		sameKey = sameKey || known
 	}
-	// Different hashes prove different values only where a value has one spelling. A document or a list may just be in another order.
+	// Different hashes prove different values only if the value has a single representation. A document or a list may
+	// just be in another order.
 	exact := f.Equal == resource.Exact || f.Equal == resource.EmptyIsNil
 	oneSpelling := other.IsScalar() && f.Type != resource.TJSON && exact
 	switch {
@@ -159,7 +165,8 @@ func (c comparer) sameHash(f *resource.Field, a, b value.Value) (answer, Caveat)
 	return unsure, hashOnly
 }
 
-// spellings are the ways in which the template may have written the value before it was hashed.
+// spellings returns the forms in which a template may have written v before it was hashed: as a string, a number or a
+// boolean.
 func spellings(v value.Value) []value.Value {
 	if !v.IsScalar() {
 		return []value.Value{v}
@@ -184,7 +191,8 @@ func (c comparer) sameObject(f *resource.Field, a, b value.Map) (answer, Caveat)
 	return all, why
 }
 
-// sameJSON compares documents exactly, but for the order of members, the spelling of numbers, and hashed parts.
+// sameJSON compares two JSON documents exactly, except for member order and number format. Hashed parts are compared by
+// hash.
 func (c comparer) sameJSON(a, b value.Value) (answer, Caveat) {
 	switch {
 	case a.Kind() == value.Hash || b.Kind() == value.Hash:
@@ -272,7 +280,8 @@ func document(v value.Value) value.Value {
 	return d
 }
 
-// switchedOff reports whether v is switched off (resource.OffIsNil). An unknown or hashed switch does not count.
+// switchedOff reports whether v is a resource.OffIsNil object whose boolean switch is false or missing. It returns
+// false if the switch is unknown or hashed.
 func switchedOff(f *resource.Field, v value.Value) bool {
 	if f.Equal != resource.OffIsNil || v.Kind() != value.Object {
 		return false
@@ -314,8 +323,8 @@ func answerOf(b bool) answer {
 	return no
 }
 
-// weaker joins two answers: the weaker one counts, with its reason. It takes the second in a call of its own, so that a
-// comparison can be passed whole: weaker(all, why)(c.same(f, x, y)).
+// weaker combines two comparison results, and returns the lower result with its caveat. It is curried so that a
+// comparison's two return values can be passed directly: weaker(all, why)(c.same(f, x, y)).
 func weaker(a answer, why Caveat) func(answer, Caveat) (answer, Caveat) {
 	return func(b answer, whyB Caveat) (answer, Caveat) {
 		if b < a {
@@ -325,7 +334,7 @@ func weaker(a answer, why Caveat) func(answer, Caveat) (answer, Caveat) {
 	}
 }
 
-// keys returns the sorted names of all maps.
+// keys returns the sorted union of the maps' keys.
 func keys(maps ...value.Map) []string {
 	count := 0
 	for _, m := range maps {

@@ -2,7 +2,8 @@ package diff
 
 import "reclaim/engine/model/resource"
 
-// param returns the i-th param, made case-insensitive if it is part of such a key.
+// param returns the schema of the i-th param. If the param is part of a case-insensitive key, the result compares
+// case-insensitively.
 func param(s *resource.Schema, i int) *resource.Field {
 	f := &s.Params[i]
 	if s.FoldKey && f.Mode == resource.KeyParam && f.Equal == resource.Exact {
@@ -65,5 +66,5 @@ func inheritEmpty(parent, f *resource.Field) *resource.Field {
 	return &c
 }
 
-// isDocument reports whether a field is free JSON, or a part of such.
+// isDocument reports whether a field is free-form JSON, or lies inside such a field.
 func isDocument(f *resource.Field) bool { return f.Type == resource.TJSON || f.Type == "" }

@@ -5,10 +5,11 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// maskReferences hides the secrets in a read that come from references such as {{resolve:secretsmanager:…}}.
+// maskReferences hides the secrets in a read that come from dynamic references such as {{resolve:secretsmanager:…}}.
 //
-// Where we have sent a reference, it takes the place of the secret in the read. The two then compare as equal, so rotating the secret is
-// no change. Where the template has a reference that was never sent, the read is only marked as sensitive: it differs, and is not shown.
+// If Reclaim has deployed a reference, the reference replaces the secret in the read. The read then equals the
+// template, so rotating the secret is not a change. If the template's reference was never deployed, the live value is
+// only marked as sensitive, so it differs but is not displayed.
 func maskReferences(read, desired value.Map, sent ...value.Map) value.Map {
 	for name, o := range read {
 		reference := value.Value{}
@@ -30,7 +31,7 @@ func maskReferences(read, desired value.Map, sent ...value.Map) value.Map {
 // secretInside reports whether the schema calls a part of the field sensitive.
 func secretInside(f *resource.Field) bool { return secretWithin(f, map[*resource.Field]bool{}) }
 
-// secretWithin looks into each object once: a type may contain itself.
+// secretWithin implements secretInside. seen prevents endless recursion in a type that contains itself.
 func secretWithin(f *resource.Field, seen map[*resource.Field]bool) bool {
 	if f.Sensitive || (f.Elem != nil && secretWithin(f.Elem, seen)) {
 		return true

@@ -8,7 +8,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// notSet handles a field that the template does not set: removed if we set it before, otherwise filled in.
+// notSet handles a field that the template does not set. The field is treated as removed if Reclaim set it before, and
+// otherwise as set by the service or by someone else.
 func (w *walker) notSet(p place) {
 	p.echoed = p.echoed && !w.echo.lacks(p.path)
 	if w.leaveIfManaged(p) {
@@ -20,7 +21,7 @@ func (w *walker) notSet(p place) {
 		}
 		return
 	}
-	if p.f.Mirror { // Any change shows in the field that it repeats.
+	if p.f.Mirror { // This field mirrors another field, which reports any change.
 		return
 	}
 	if g, ok := gapFor(w.gaps, p.path); ok {
@@ -36,7 +37,8 @@ func (w *walker) notSet(p place) {
 	}
 }
 
-// hasValue reports whether a place has a value in v. An entry of a map has one even if its text is empty.
+// hasValue reports whether v is treated as a value at p, instead of as unset. A map entry is a value even if it is an
+// empty string.
 func (w *walker) hasValue(p place, v value.Value) bool {
 	isEntry := p.inMap && v.Kind() == value.String
 	return !w.compare.empty(p.f, v) || isEntry || p.isMeaningfulObject(v)
@@ -68,8 +70,9 @@ func (w *walker) removed(p place) {
 	if p.f.Default.IsSet() {
 		isDefault, _ = comparer{sealer: w.compare.sealer}.same(p.f, p.f.Default, p.read)
 	}
-	// If a dropped value is still there after the write, it may just be the service's default. That excuse fails if the default is known
-	// to be another, if the service never fills the field in, or for a member of a collection, such as a tag. The write was then lost.
+	// If a dropped value is still present after the write, it may just be the service's default. That is ruled out if the
+	// default is known to differ, if the service never fills in the field, or for a collection member such as a tag. In
+	// those cases the write was lost.
 	mustGo := isDefault == no || p.f.Unfilled
 	inCollection := p.isItem || p.inMap
 	mustLeaveCollection := inCollection && (p.inTags() || !p.loose)
@@ -93,7 +96,8 @@ func (w *walker) removed(p place) {
 	}
 }
 
-// filled handles a value that we never set. It is folded unless somebody else must have set it.
+// filled handles a live value that Reclaim never set. The field is folded (hidden by default), unless it must be an
+// outside change.
 func (w *walker) filled(p place) {
 	if p.shared {
 		w.emitMember(p, plain(words.FieldNotOurs.With()))
@@ -144,7 +148,7 @@ func (w *walker) readsDefault(p place) bool {
 	return same == yes
 }
 
-// whyNotFilled says why the service cannot have filled in v by itself, or is zero. The reason never contains the value.
+// whyNotFilled returns why v cannot be a service default, or the zero Message. The reason never contains the value.
 func (w *walker) whyNotFilled(f *resource.Field, v value.Value) words.Message {
 	switch {
 	case w.compare.empty(f, v):
@@ -165,8 +169,9 @@ func (w *walker) whyNotFilled(f *resource.Field, v value.Value) words.Message {
 	return words.Message{}
 }
 
-// hasUnexplainedMembers reports whether a list or map in v has members that the service cannot have put there. Our own schemas give a
-// default wherever the service fills something in, so members without one are somebody's. Of a Loose field, nothing is known.
+// hasUnexplainedMembers reports whether a list or map in v has members that the service cannot have added. Reclaim's
+// own schemas declare every service default, so members of a field without a default are outside changes. The result is
+// false for a Loose field, whose defaults are unknown.
 func (w *walker) hasUnexplainedMembers(f *resource.Field, v value.Value) bool {
 	if f.Loose || f.ReadOnly || f.Default.IsSet() {
 		return false

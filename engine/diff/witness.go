@@ -10,9 +10,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// No read returns a function's code, but each returns its hash. This file judges such a param by its resource.Witness (S84).
+// This file detects changes to unreadable params through a resource.Witness: a readable value that depends on them. The
+// params are called the witness's sources. For example, a read returns a function's code hash, but not its code (S84).
 
-// witness returns the type's witness, as far as it applies to the template.
+// witness returns the resource type's witness, limited to what applies to the template's properties.
 func (in *Input) witness() resource.Witness { return in.Schema.Witness.For(in.Desired) }
 
 // mainSource returns the first source of the witness that the template sets, or "".
@@ -25,7 +26,7 @@ func (w *walker) mainSource() string {
 	return ""
 }
 
-// anyOfWitness reports whether the witness or one of its sources fits.
+// anyOfWitness reports whether the predicate is true for the witness or for any of its source params.
 func (w *walker) anyOfWitness(fits func(place) bool) bool {
 	return slices.ContainsFunc(w.in.witness().Names(), func(name string) bool {
 		f := w.in.Schema.Param(name)
@@ -38,7 +39,8 @@ func (w *walker) isOnlyWitness(p place) bool {
 	return p.f.Name == w.in.witness().Name && p.want.IsNil() && w.mainSource() != ""
 }
 
-// visitWitness lists a witness among the values that the service fills in. It is nobody's setting, so no write repeats it.
+// visitWitness reports a witness as a value that the service fills in. The value is derived, so a write never resends
+// it.
 func (w *walker) visitWitness(p place) {
 	if p.read.IsNil() {
 		return
@@ -50,7 +52,7 @@ func (w *walker) visitWitness(p place) {
 	}
 }
 
-// witnessMoved reports whether the witness is not what our last finished write has left.
+// witnessMoved reports whether the witness has changed since Reclaim's last finished write.
 func (w *walker) witnessMoved() bool {
 	witness := w.in.witness()
 	if !w.in.Deployed || w.in.Own == OwnsAll || slices.Contains(w.late, witness.Name) {
@@ -62,13 +64,15 @@ func (w *walker) witnessMoved() bool {
 	}
 	then := w.in.Output[witness.Name]
 	now := witness.In(w.in.Observed)
-	// A write that was not awaited has recorded the outputs from before it.
+	// If the run did not wait for the last write to finish, the recorded outputs predate that write and cannot be
+	// compared.
 	notAwaited := slices.ContainsFunc(witness.Names(), func(name string) bool { return w.echo.lacks(value.Path(name)) })
 	canCompare := then.IsSet() && now.IsSet() && !notAwaited
 	return canCompare && !value.Equal(then, now)
 }
 
-// judgeByWitness lets the sources of a witness that has moved differ, so that the next deploy writes them again.
+// judgeByWitness adjusts the verdicts of the witness's source params. If the witness has changed, the sources are
+// marked as differing, so that the next deploy writes them again. Managed sources and accepted changes are left alone.
 func (w *walker) judgeByWitness() {
 	witness := w.in.witness()
 	main := w.mainSource()
@@ -99,8 +103,9 @@ func (w *walker) judgeByWitness() {
 	}
 }
 
-// allowSameResult is for a template that sets the witness itself, beside a source that is filled into it. An edit may give the same
-// text as before, as when a literal becomes a placeholder, so an unchanged read does not prove that the write was lost.
+// allowSameResult lets an edited witness read the same after a write, without the write being treated as lost. It
+// applies if the template sets the witness itself, along with substitutions for it. An edit may then produce the same
+// string, as when a literal becomes a placeholder.
 func (w *walker) allowSameResult(declared []*Field) {
 	name := w.in.witness().Name
 	if w.in.Schema.Derived[name] != nil {
@@ -111,33 +116,35 @@ func (w *walker) allowSameResult(declared []*Field) {
 	}
 }
 
-// spareSources keeps a write of other params from undoing somebody's change. A state machine's update would repeat the template's
-// Definition; without it, the machine keeps the one that it has.
+// spareSources omits the witness's sources from writes where possible, so that updating other params does not undo an
+// outside change. For example, a state machine keeps its current definition if the update omits Definition.
 func (w *walker) spareSources(declared []*Field) {
 	schema := w.in.Schema
 	for _, f := range declared {
 		isSource := schema.Witness.HasSource(f.Path)
 		canStandIn := schema.Param(schema.Witness.Name) != nil && !schema.Param(f.Path.Top()).Required
 		f.LeaveOut = isSource && canStandIn
-		isComputed := schema.Derived[f.Path.Top()] != nil // In a write, it says what the template's code is.
+		isComputed := schema.Derived[f.Path.Top()] != nil // A write must send the hash of the template's code.
 		f.Keep = f.Keep && !isComputed
 	}
 }
 
-// noteOverwritten is for an edit whose witness has moved. Our own unfinished write explains that, and otherwise somebody else did it.
+// noteOverwritten handles edited sources whose witness has also changed. It marks the changing fields as overwriting an
+// outside change, unless Reclaim's own unfinished write explains the witness.
 func (w *walker) noteOverwritten(declared []*Field) {
 	byOthers := !w.anyOfWitness(w.isUnfinished)
 	for _, f := range lists.Filter(declared, (*Field).Changes) {
 		f.Overwrites = byOthers
-		if !f.Edited { // The witness follows the edit, and may show its result already.
+		if !f.Edited { // The edit changes the witness too, which may already have the new value.
 			f.Edited = true
 			f.IfUnchanged = Harmless
 		}
 	}
 }
 
-// disprove marks the main source as differing, unless a comparison of its own has found the change, or could have.
-// A hash that we compute could have. A definition that equals the template's text cannot, since it lacks the substitutions.
+// disprove marks the main source as differing, after its witness has changed. It does nothing if a declared field
+// already changes, or if Reclaim computes the witness (a hash), which is compared directly. A definition that equals
+// the template's string is still marked, because that string lacks the substitutions.
 func (w *walker) disprove(declared []*Field, main string) {
 	name := w.in.witness().Name
 	isComputed := w.in.Schema.Derived[name] != nil && w.in.Desired[name].IsSet()
@@ -155,8 +162,9 @@ func (w *walker) disprove(declared []*Field, main string) {
 	}
 }
 
-// unarrived returns the written sources, if the read after the write shows their witness as before, and not as the calls have promised.
-// The same code under a new key is no such case, because its promise is the hash that the function had.
+// unarrived returns the written sources whose write is not visible: the witness still has its old value instead of the
+// Promised value. Deploying the same code under a new S3 key is not reported, because the promised hash then equals the
+// old hash.
 func (w Write) unarrived() (paths []value.Path) {
 	witness := w.witness()
 	after := witness.In(w.After)
@@ -175,7 +183,8 @@ func (w Write) unarrived() (paths []value.Path) {
 	return paths
 }
 
-// renewsWitness reports whether the write has made the witness ours again, whoever had moved it before.
+// renewsWitness reports whether the write successfully deployed the witness's sources. The resulting witness then
+// becomes the baseline for drift.
 func (r renewal) renewsWitness() bool {
 	witness := r.witness()
 	isDeployed := func(f Field) bool { return witness.HasSource(f.Path) && (f.Changes() || f.Edited) }
@@ -183,8 +192,8 @@ func (r renewal) renewsWitness() bool {
 	return wasSent && !slices.ContainsFunc(r.lost, witness.Covers)
 }
 
-// witnessAfter returns the witness that the write has left, or Absent if that is unknown. If the run has not waited for a read, the
-// promise stands in, but only where our own schema says that the service does not respell it.
+// witnessAfter returns the witness's value after the write, or Absent if it is unknown. Without a read after the write,
+// it returns Promised, but only for a param in Reclaim's own schema, which the service is known not to normalize.
 func (r renewal) witnessAfter() value.Value {
 	witness := r.witness()
 	f := r.Schema.Param(witness.Name)
@@ -199,7 +208,8 @@ func (r renewal) witnessAfter() value.Value {
 	return value.Value{}
 }
 
-// addRenewedWitness puts the witness that our write has left into the new echo. An output needs no value there, since the record has it.
+// addRenewedWitness stores the witness's value after the write in the new echo. If the witness is an output, the value
+// is omitted, because the record already stores outputs.
 func (r renewal) addRenewedWitness(echo *record.Echo) {
 	witness := r.witness()
 	after := r.witnessAfter()

@@ -9,37 +9,38 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Unchanged says what it means if a field reads the same after a write as before.
+// Unchanged says how to interpret a field that has the same live value after a write as before.
 type Unchanged uint8
 
 const (
-	// Harmless means that the new value is equivalent to that read, or that the service does not show it.
+	// Harmless means that the new value is equivalent to the old live value, or that the service does not return it.
 	Harmless Unchanged = iota
-	// Kept means that the template dropped the value, and the service has it as its default or keeps it.
+	// Kept means that the template dropped the value, but the service keeps it or uses it as the default.
 	Kept
-	// Lost means that the read is late, or that the service ignored the write.
+	// Lost means that the read is stale, or that the service ignored the write.
 	Lost
 )
 
-// provesLoss reports whether writing a differing value is sure to change its read. If the read then stays the same, the write is late or
-// the service has ignored it, and the value must not count as deployed. For example, a queue's VisibilityTimeout that is edited from 30
-// to 60 must stop reading 30. In doubt the answer is no, because a service may turn two different values into the same read.
+// provesLoss reports whether writing the template's value must change the live value. An unchanged read then means that
+// the read is stale or the write was ignored, so the value is not deployed. For example, a VisibilityTimeout that is
+// edited from 30 to 60 must stop reading 30. If unsure, provesLoss returns false, because a service may normalize two
+// values to the same result.
 func (w *walker) provesLoss(p place) bool {
 	if p.want.HasReference() || p.last.HasReference() { // the read is masked
 		return false
 	}
 	c := w.compare
 	isTag := p.path.Top() == w.in.Schema.TagParam && p.path != value.Path(p.path.Top())
-	c.allowRespelling = !isTag // no service respells a tag
+	c.allowRespelling = !isTag // No service normalizes tags.
 	c.ignoreOrder = true       // a service that returns the old order would do so after every further write
 	if res, _ := c.same(p.f, p.want, p.read); res != no {
 		return false
 	}
 	if !w.edited(p) {
-		return p.echoed // without an echo, this read may be what the service makes of our value
+		return p.echoed // Without an echo, the read may be the normalized form of our value.
 	}
 	repeatsWrite := !p.sent.IsNil() && w.identical(p, p.want, p.sent) == yes
-	if repeatsWrite && p.drifted() { // this read may be what the service made of the unfinished write
+	if repeatsWrite && p.drifted() { // The read may be the normalized result of the unfinished write.
 		return false
 	}
 	if p.last.IsNil() || p.drifted() {
@@ -51,18 +52,20 @@ func (w *walker) provesLoss(p place) bool {
 
 // Write is a finished create or update.
 type Write struct {
-	Input // the comparison that led to it; Observed is the read before it
+	Input // the input of the comparison that led to the write; Observed is the read before the write
 	// Fields are the result of that comparison.
 	Fields []Field
 	// After is a read of the ready object after the last call. It is nil if there is none.
 	After *resource.Observation
-	// Promised is what the calls have said that the type's witness becomes, or Absent.
+	// Promised is the value that the witness, such as a code hash, should have according to the write's calls, or Absent.
 	Promised value.Value
-	// Asked reports whether the two reads asked for a param. If it is nil, they asked for all.
+	// Asked reports whether the reads before and after the write requested a param. Nil means that they requested all
+	// params.
 	Asked func(param string) bool
 }
 
-// Unmoved returns the written fields that the read after the write shows as before, if that has a meaning of this kind.
+// Unmoved returns the written fields whose live value did not change, limited to fields whose IfUnchanged equals
+// meaning.
 func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	if meaning == Lost {
 		paths = w.unarrived()
@@ -84,8 +87,8 @@ func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	return paths
 }
 
-// UnmovedOutputs returns the outputs that follow a written param which no read shows, and are as before. Only they can tell that
-// the read after the write is late: a launch template's version number, for example.
+// UnmovedOutputs returns the outputs that should have changed because a write-only param was written, but did not. Such
+// an output, like a launch template's version number, is the only sign that the read after the write is stale.
 func (w Write) UnmovedOutputs() (paths []value.Path) {
 	if w.After == nil {
 		return nil
@@ -96,7 +99,7 @@ func (w Write) UnmovedOutputs() (paths []value.Path) {
 			unread := param != nil && param.WriteOnly
 			return unread && f.Changes() && slices.ContainsFunc(o.Follows, f.Path.Overlaps)
 		}
-		isPromised := o.Name == w.witness().Name && w.Promised.IsSet() // A write of other params has repeated its source.
+		isPromised := o.Name == w.witness().Name && w.Promised.IsSet() // The write has resent the witness's source.
 		isToMove := isPromised || slices.ContainsFunc(w.Fields, movesIt)
 		if isToMove && value.Equal(w.Observed.Output[o.Name], w.After.Output[o.Name]) {
 			paths = append(paths, value.Path(o.Name))
@@ -105,8 +108,8 @@ func (w Write) UnmovedOutputs() (paths []value.Path) {
 	return paths
 }
 
-// Echo returns the record's echo after the write. deployed are the params that the record will have.
-// It is nil if the type or the store cannot have one.
+// Echo returns the echo to store after the write, or nil if KeepsEcho is false. deployed holds the params that the
+// record will have.
 func (w Write) Echo(deployed value.Map) *record.Echo {
 	if !KeepsEcho(w.Schema, w.Sealer) {
 		return nil
@@ -130,16 +133,17 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	return echo
 }
 
-// KeepsEcho reports whether records of a type get an echo. A local file is read back exactly, and without the store's secret nothing can
-// be hashed.
+// KeepsEcho reports whether records of a type store an echo. Local types need none, because a file is read back
+// exactly. An echo also requires the store's secret, for hashing.
 func KeepsEcho(schema *resource.Schema, s value.Sealer) bool { return s.HasKey() && !schema.Local }
 
-// FirstEcho returns the echo of an object that was not written: one that our create has just made, or one whose values are assumed.
+// FirstEcho builds an echo from a single read. It is used for an object that Reclaim has just created, or whose live
+// values are assumed to be the deployed values.
 func FirstEcho(in Input) *record.Echo {
 	return Write{Input: in, Fields: withoutWrites(Compare(in).Fields), After: in.Observed}.Echo(in.Recorded)
 }
 
-// withoutWrites turns the differences of a comparison into what they are if nothing is sent: unexplained.
+// withoutWrites marks every changing field as Unverified, for a comparison that no write follows.
 func withoutWrites(fields []Field) []Field {
 	for i := range fields {
 		if f := &fields[i]; f.Changes() {
@@ -151,14 +155,14 @@ func withoutWrites(fields []Field) []Field {
 	return fields
 }
 
-// renewal works out an echo after a write.
+// renewal holds the state for computing the new echo after a write.
 type renewal struct {
 	Write
 	before, after *walker
 	lost, kept    []value.Path // see Unmoved
 }
 
-// addParam adds to the new echo what it must know of one param.
+// addParam adds one param's entries to the new echo.
 func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
 	before := r.before.top(f)
 	after := r.after.top(f)
@@ -167,9 +171,9 @@ func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
 	if lost {
 		echo.NotApplied = append(echo.NotApplied, f.Name)
 	}
-	// If the write moved the param, the echo keeps a hash of the read before it, by which the next run recognises a late read.
+	// If the write changed the param, store a hash of the old value, so that the next run can recognize a stale read.
 	var moved bool
-	if r.After == nil { // without a read after it, only a write that had to show is known to have moved it
+	if r.After == nil { // Without a later read, rely on the fields whose write must change the live value.
 		moved = r.anyField(f, func(field Field) bool { return field.IfUnchanged == Lost })
 	} else {
 		moved = canonical(before.read) != canonical(after.read) && r.wrote(f)
@@ -187,7 +191,7 @@ func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
 	}
 }
 
-// addShown stores what the service shows of a param, unless that is the deployed value.
+// addShown stores a param's live value in the echo, unless it equals the deployed value and contains no secret.
 func (r renewal) addShown(echo *record.Echo, f *resource.Field, shown value.Value) {
 	deployed := r.after.in.Recorded[f.Name]
 	if deployed.HasSensitive() || !sameRead(shown, deployed) {
@@ -195,8 +199,8 @@ func (r renewal) addShown(echo *record.Echo, f *resource.Field, shown value.Valu
 	}
 }
 
-// shown returns the new echo of a param, and whether it has one. Whatever gets into the echo stops counting as drift, so the read after
-// the write is taken only as far as it can be the result of our own calls.
+// shown returns a param's new echo value, and whether it is known. A value in the echo is no longer reported as drift,
+// so shown uses only those parts of the read after the write that Reclaim's own calls can explain.
 func (r renewal) shown(before, after place, lost bool) (_ value.Value, known bool) {
 	f := before.f
 	old, hadEcho := r.before.echo.of(f)
@@ -215,8 +219,8 @@ func (r renewal) shown(before, after place, lost bool) (_ value.Value, known boo
 	case before.echoed:
 		return r.merge(before, after.read), true
 	}
-	// There was no echo, so our part of the read cannot be told from what others have set. If they have set anything, there is still
-	// none.
+	// Without an earlier echo, Reclaim's values cannot be separated from outside changes. So the param gets an echo only
+	// if it has no outside change.
 	setOutside := r.anyField(f, func(field Field) bool { return field.Outside || field.Accepted || field.Keep })
 	return after.read, !setOutside
 }
@@ -236,8 +240,8 @@ func (r renewal) anyField(param *resource.Field, fits func(Field) bool) bool {
 
 func (r renewal) wrote(param *resource.Field) bool { return r.anyField(param, Field.Changes) }
 
-// merge returns the read after a write without what others had changed before it. Otherwise an edit of a role would take somebody's
-// attached policy into the echo, and hide it from drift. p is the place before the write.
+// merge returns the live value after a write, without the outside changes that preceded the write. Otherwise, editing a
+// role would copy a manually attached policy into the echo, and hide that drift. p is the place before the write.
 func (r renewal) merge(p place, after value.Value) value.Value {
 	othersAddItems := p.f.Shared || p.want.IsNil()
 	switch {
@@ -254,14 +258,16 @@ func (r renewal) merge(p place, after value.Value) value.Value {
 	case after.Kind() == value.List && fits(value.List, p.then, p.read) && othersAddItems:
 		return r.mergeItems(p, after.Items())
 	case !p.want.IsNil() && r.wrotePath(p.path), r.isWanted(p.f, p.want, after), !p.last.IsNil() && p.want.IsNil():
-		// The outside change is over: we have overwritten it, the value is what the template asks for, or the template has dropped it.
+		// The drift is resolved: the write overwrote the value, the value matches the template, or the template has dropped
+		// it.
 		return after
 	}
 	//seed:keep-echo
 	return p.then
 }
 
-// mergeItems is merge for a list that others add to. An item that was there before and is not ours keeps its old echo, if it has one.
+// mergeItems implements merge for a shared list. An item that existed before the write and is not in the template keeps
+// its old echo, or is omitted if it had none.
 func (r renewal) mergeItems(p place, after []value.Value) value.Value {
 	var items []value.Value
 	for _, item := range after {
@@ -277,7 +283,7 @@ func (r renewal) mergeItems(p place, after []value.Value) value.Value {
 	return value.ListOf(items...)
 }
 
-// isWanted reports whether a read means what the template says.
+// isWanted reports whether a live value is equivalent to the template's value.
 func (r renewal) isWanted(f *resource.Field, want, read value.Value) bool {
 	c := r.after.compare
 	c.allowRespelling = true
