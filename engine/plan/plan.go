@@ -67,8 +67,8 @@ type Plan struct {
 	Forecast *Forecast `json:"forecast,omitempty"`
 	// Locked says that a run had the stack's lock while this process made the plan.
 	Locked bool `json:"-"`
-	// TrialParameters are the --parameters values that make CloudFormation keep what Reclaim deployed during a trial that
-	// this plan ends.
+	// TrialParameters are the --parameters arguments that would keep the values deployed during an earlier trial
+	// (an import from CloudFormation that was abandoned).
 	TrialParameters []string `json:"-"`
 }
 

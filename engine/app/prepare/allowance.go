@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// checkListedPatterns refuses the patterns of reclaim.yaml that a deploy of the stack would refuse.
+// checkListedPatterns validates the stack's allow and never patterns in reclaim.yaml, as a deploy would.
 func (sl *Selector) checkListedPatterns(t *Target) error {
 	allowProblems := sl.Types.AllowProblems(t.project.Allowed(t.Name))
 	guardProblems := sl.Types.PatternProblems(t.project.Entry(t.Name).Never, plan.GrantDelete)
@@ -19,7 +19,8 @@ func (sl *Selector) checkListedPatterns(t *Target) error {
 	return nil
 }
 
-// MustRunWhole reports whether no part of a plan may run alone. The flag overrides reclaim.yaml, which is only about deploys and destroys.
+// MustRunWhole reports whether the plan is all-or-nothing, so that it must not run in part. The flag overrides the
+// reclaim.yaml setting, which applies only to deploys and whole-stack destroys.
 func (pl *Planner) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	switch {
 	case flags.AllOrNothing != nil:
@@ -34,7 +35,8 @@ func (pl *Planner) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	return file.AllOrNothing, nil
 }
 
-// Standing returns what reclaim.yaml approves for a plan, in addition to "yes". That is nothing unless the plan is of a deploy.
+// Standing returns the approvals that reclaim.yaml grants for the plan's stack, in addition to --yes. They apply only
+// to deploys.
 func (pl *Planner) Standing(p *plan.Plan) (plan.Allowance, error) {
 	if p.Verb != plan.VerbDeploy {
 		return plan.Allowance{}, nil

@@ -5,7 +5,8 @@ import (
 	"path/filepath"
 )
 
-// AppName is what people call the app of a selection: the name of its folder. It is "" for a template that is no part of an app.
+// AppName returns the display name of the selected app, which is the name of its folder. It returns "" for a standalone
+// template.
 func (s *Selection) AppName() string {
 	if !s.OfApp {
 		return ""
@@ -21,10 +22,11 @@ func (s *Selection) AppName() string {
 	return filepath.Base(absolute)
 }
 
-// appFolder returns the folder of the app that a target names. A cloud assembly lies within that.
+// appFolder returns the app folder for a command-line argument. For a file or a cloud assembly, that is the parent
+// folder.
 func appFolder(target string) string {
 	info, err := os.Stat(target)
-	if err != nil { // It names a stack of the app in the working folder.
+	if err != nil { // The argument is a stack name, so the app is in the current folder.
 		return "."
 	}
 	if _, err := os.Stat(filepath.Join(target, "manifest.json")); err == nil || !info.IsDir() {

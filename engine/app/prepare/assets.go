@@ -15,12 +15,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// hasAssets reports whether there may be something to upload. A stored source has only the places of its uploads.
+// hasAssets reports whether the stack has assets that may need uploading. A template restored from an earlier run has
+// only the assets' destinations, so it has nothing to upload.
 func hasAssets(w *workspace.Stack) bool {
 	return w.Graph != nil && len(w.Graph.Assets) > 0 && !w.Graph.Stored()
 }
 
-// publisher is the same for a plan and its deploy.
+// publisher returns the stack's asset publisher, creating it on first use. A plan and its deploy share the publisher
+// and its cache.
 func (pl *Planner) publisher(w *workspace.Stack) asset.Publisher {
 	if w.Publisher == nil {
 		w.Publisher = &recentAnswers{Publisher: w.Cloud.Publisher(), now: pl.Now}
@@ -36,7 +38,8 @@ func (pl *Planner) missingAssets(ctx context.Context, w *workspace.Stack, p *pla
 	return asset.Missing(ctx, pl.publisher(w), assetsFor(w, p))
 }
 
-// planAssets hashes what the deploy will upload, and notes that or why it cannot. Another machine may run that deploy.
+// planAssets returns the hashes of the assets that the deploy will upload, because the deploy may run on another
+// machine. It also returns a plan note that announces the upload, or says why the assets could not be checked.
 func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []words.Message) {
 	w := c.Stack
 	missing, err := pl.missingAssets(ctx, w, p)
@@ -56,7 +59,8 @@ func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (has
 	return asset.Hashes(missing), []words.Message{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", "))}
 }
 
-// leftOutNotes name the files that local code goes without, since only their form says that they are Reclaim's.
+// leftOutNotes returns plan notes about files that are excluded from code archives. The user is told because those
+// files are recognized as Reclaim's own only by their format.
 func leftOutNotes(w *workspace.Stack) (notes []words.Message) {
 	for _, a := range w.Graph.Assets {
 		if a.LeftOut != "" {

@@ -18,8 +18,9 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// assetsFor returns the assets that a plan's run may need. A plan that has read only a part of the stack leaves out those that only
-// its other resources name: no call will send them (S51). An asset that no resource names is kept, since code may know its place.
+// assetsFor returns the assets that a plan's run may need. For a --no-refresh or --only plan, it omits assets that only
+// unchanged or unselected resources refer to (S51). An asset that no resource refers to is kept, because application
+// code may know its location.
 func assetsFor(w *workspace.Stack, p *plan.Plan) []asset.Asset {
 	if !hasAssets(w) {
 		return nil
@@ -35,8 +36,8 @@ func assetsFor(w *workspace.Stack, p *plan.Plan) []asset.Asset {
 			changes[it.ID] = true
 		}
 	}
-	anything := func(string, string) (value.Value, bool) { return value.Of("-"), true } // an unknown part would hide the text around it
-	needed := map[string]bool{}                                                         // by each word that a resource has
+	anything := func(string, string) (value.Value, bool) { return value.Of("-"), true } // an unknown would hide the whole string
+	needed := map[string]bool{}                                                         // word → used by a changing resource
 	for _, r := range w.Graph.Resources {
 		for _, text := range state.Scalars(value.OfMap(r.Sketch(anything))) {
 			for _, word := range wordsOf(text) {
@@ -51,15 +52,18 @@ func assetsFor(w *workspace.Stack, p *plan.Plan) []asset.Asset {
 	})
 }
 
-// wordsOf splits a text so that the hash in an asset's key is one word, in an image's URI as in an object's name.
+// wordsOf splits a string into runs of letters and digits. That isolates an asset's hash in both an image URI and an S3
+// key.
 func wordsOf(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
-// answerLife is how long the plan's check of an asset also serves its deploy. After a longer review it is made again.
+// answerLife is how long the result of an asset's existence check is cached. If the review takes longer, the deploy
+// checks again.
 const answerLife = time.Minute
 
-// recentAnswers is a Publisher that does not ask about the same asset three times in a row: for the plan, for the app, and for the upload.
+// recentAnswers is a Publisher that caches whether each asset is published. Otherwise the plan, CheckAssets and the
+// upload would each make the same request.
 type recentAnswers struct {
 	asset.Publisher
 	now     func() time.Time

@@ -18,7 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// LoadTemplate is the only place that loads a template for use. Binding it reports all problems except broken syntax.
+// LoadTemplate parses the target's template, and merges in its settings and parameters. It reports only syntax errors
+// in the template; binding reports the other problems.
 func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if err := t.joinAssembly(); err != nil {
 		return err
@@ -51,7 +52,8 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	return err
 }
 
-// Validate checks a template offline, also without values for its parameters. It returns the file's name and its resources.
+// Validate checks a template without calling AWS or requiring parameter values. It returns the file's name and its
+// resource graph.
 func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *template.Graph, err error) {
 	t, err := sl.ResolveTarget(ctx, m.Request)
 	if err != nil {
@@ -124,7 +126,8 @@ func (sl *Selector) OpenTemplate(ctx context.Context, t *Target) (w *workspace.S
 	return w, nil
 }
 
-// CheckTemplate binds a template before its scope is known. The graph is nil if it needs the last deploy's parameters.
+// CheckTemplate binds a template before its account and Region are known, to find errors early. It returns a nil graph
+// and no error if the template binds only with the last deploy's parameters.
 func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Graph, error) {
 	bind := func(t *Target) (*template.Graph, error) {
 		graph, err := t.Template.Bind(sl.OfflineBinding(t))
@@ -137,7 +140,7 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 	if err == nil {
 		return graph, nil
 	}
-	// An older store is migrated only if its parameters may be all that the template lacks.
+	// Migrate an older store only if the template may need parameter values from it.
 	mayLack := slices.ContainsFunc(t.Template.Parameters(), func(p template.Parameter) bool { return t.Params.MayKeep(p) && !p.Default.IsSet() })
 	_, storeErr := sl.StoreWith(workspace.StoreOptions{AsItIs: !mayLack})
 	if mayLack && errors.Is(storeErr, record.ErrOlder) {
@@ -146,7 +149,7 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 	if storeErr != nil {
 		return nil, err
 	}
-	// Only AWS can tell which stack of this name is meant, so the parameters of any of them will do for now.
+	// The account is not known yet, so try the stored parameters of each stack with this name.
 	namesakes, storeErr := sl.StacksNamed(ctx, t.Name)
 	if storeErr != nil {
 		return nil, storeErr
@@ -171,7 +174,8 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 	return nil, err
 }
 
-// OfflineBinding leaves account and region unknown.
+// OfflineBinding returns the inputs for binding a target's template without calling AWS. The account and Region stay
+// unknown.
 func (sl *Selector) OfflineBinding(t *Target) template.Binding {
 	var scope resource.Scope
 	if types := sl.typesOf(t); len(types) > 0 && sl.Types.AllLocal(types) {
@@ -180,7 +184,8 @@ func (sl *Selector) OfflineBinding(t *Target) template.Binding {
 	return sl.Binding(t, scope)
 }
 
-// Binding is what a target's template is bound with in a scope.
+// Binding returns the inputs, such as parameters, tags and schemas, for binding a target's template in an account and
+// Region.
 func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 	in := template.Binding{
 		Stack:      t.Name,
@@ -203,7 +208,8 @@ func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 	return in
 }
 
-// typesOf decides whether a stack needs AWS. One of a CDK app does, even if it is empty.
+// typesOf returns the resource types that determine whether the stack needs an AWS connection. It adds an AWS type for
+// a CDK stack, which needs a connection even if it is empty.
 func (sl *Selector) typesOf(t *Target) []string {
 	if t.CDK != nil {
 		return append(t.Template.Types(), sl.Types.AnyCloudType()...)
@@ -211,9 +217,10 @@ func (sl *Selector) typesOf(t *Target) []string {
 	return t.Template.Types()
 }
 
-// bindToStack binds again if the stack's scope, lookups or kept parameters change the graph.
+// bindToStack loads the stack's runs, and its previous parameters and tags. It then binds the template again if those
+// values, the scope or any lookups can change the graph.
 func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Target) error {
-	if t.recorded.Name != "" && t.recorded != w.ID { // a stack's name alone must not create a second one elsewhere
+	if t.recorded.Name != "" && t.recorded != w.ID { // Do not duplicate a recorded stack in another account or Region.
 		return workspace.WrongScope(t.recorded, w.ID.Scope)
 	}
 	var err error

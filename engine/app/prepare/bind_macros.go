@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// expander returns nil for a stack outside AWS.
+// expander returns the stack's macro expander, or nil for a local stack.
 func (sl *Selector) expander(w *workspace.Stack) *macro.Expander {
 	if w.ID.Scope.IsLocal() {
 		return nil
@@ -24,7 +24,7 @@ func (sl *Selector) expander(w *workspace.Stack) *macro.Expander {
 		Owner: sl.Owner, Alive: sl.IsAlive, Now: sl.Now, Notify: sl.Tell, Results: map[string][]byte{}}
 }
 
-// CleanUpMacros deletes the temporary stacks of killed plans.
+// CleanUpMacros deletes the temporary CloudFormation stacks that a killed process created to expand macros.
 func (sl *Selector) CleanUpMacros(ctx context.Context, w *workspace.Stack) {
 	if e := sl.expander(w); e != nil && !sl.ReadOnly {
 		e.CleanUp(ctx)
@@ -42,7 +42,7 @@ func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) f
 	t.Expansions = e.Results
 	e.Frozen = t.Basis != nil // a saved plan keeps the results that were reviewed
 	e.Consent = func(macros string) error {
-		file, err := sl.Project() // The user may have consented since the stack was opened.
+		file, err := sl.Project() // The user may have allowed macros since the stack was opened.
 		if err != nil || sl.Asked.Transform || file.Transform {
 			return err
 		}
@@ -56,13 +56,13 @@ type macroConsentError struct{ words.Message }
 
 func (e macroConsentError) Unwrap() error { return e.Message }
 
-// TransformQuestion returns what to ask the user if a plan failed for lack of consent to expand macros.
+// TransformQuestion returns the question to ask the user if planning failed because macro expansion was not approved.
 func TransformQuestion(err error) (question string, ok bool) {
 	lacking, ok := errors.AsType[macroConsentError](err)
 	return words.Message{Code: words.MacroQuestion, Args: lacking.Args}.String(), ok
 }
 
-// AllowTransform saves the user's consent in reclaim.yaml.
+// AllowTransform saves the user's approval of macro expansion in reclaim.yaml.
 func (sl *Selector) AllowTransform() error {
 	sl.ReloadProject() // The file may have been edited while the question was shown.
 	defer sl.ReloadProject()

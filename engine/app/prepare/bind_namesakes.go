@@ -14,7 +14,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// warnOfNamesake warns if a new stack has the name of one deployed elsewhere: the region or profile may be a mistake.
+// warnOfNamesake warns if a new stack has the same name as a stack in another account or Region, because the user may
+// have chosen the wrong Region or profile.
 func (sl *Selector) warnOfNamesake(ctx context.Context, stack record.StackID) {
 	for _, id := range optional.Value(sl.StacksNamed(ctx, stack.Name)) {
 		if id == stack {
@@ -38,7 +39,8 @@ func howToReach(wanted, current resource.Scope) words.Message {
 	}
 }
 
-// warnOfSameFile warns if a file's name starts a new stack although reclaim.yaml or the store has other stacks for that file.
+// warnOfSameFile warns if a new stack would be named after its template file, although reclaim.yaml or the store
+// already has other stacks for that file.
 func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t *Target) {
 	if !t.namedByFile {
 		return

@@ -33,7 +33,8 @@ func (sl *Selector) KeepParameters(ctx context.Context, id record.StackID, runs 
 	return last, err
 }
 
-// parameterKey limits a remembered value to one stack, so that no other gets its secret.
+// parameterKey identifies a parameter value that the user has entered. It includes the stack, Region and file, so that
+// one stack never receives another stack's secret.
 type parameterKey struct{ stack, region, file, name string }
 
 func (sl *Selector) parameterKey(t *Target, name string) parameterKey {
@@ -47,7 +48,8 @@ type ParameterError struct {
 	key parameterKey
 }
 
-// Choices says which values the template allows, or is "". Those of a secret are secrets too.
+// Choices describes the parameter's AllowedValues. It returns "" if there are none, or if the parameter is NoEcho,
+// whose allowed values are secret too.
 func (e ParameterError) Choices() string {
 	if e.NoEcho || len(e.AllowedValues) == 0 {
 		return ""
@@ -69,12 +71,13 @@ func (sl *Selector) AskFor(t *Target, p template.Parameter, why error) Parameter
 // Supply answers a ParameterError. The value stays in memory until the program ends.
 func (sl *Selector) Supply(e ParameterError, value string) { sl.supplied.Store(e.key, value) }
 
-// forgetParameter drops a mistyped secret, so that the next try asks for it.
+// forgetParameter drops a mistyped secret, so that the next attempt prompts for it again.
 func (sl *Selector) forgetParameter(t *Target, name string) {
 	sl.supplied.Delete(sl.parameterKey(t, name))
 }
 
-// recallParameters remembers a UI's secrets, and fills in what it was given earlier.
+// recallParameters fills in omitted parameters with values that the user entered earlier in this process. In an
+// interactive UI, it also remembers the target's NoEcho values for later plans.
 func (sl *Selector) recallParameters(t *Target) {
 	for _, p := range t.Template.Parameters() {
 		v, given := t.Params.Values[p.Name]
@@ -88,7 +91,8 @@ func (sl *Selector) recallParameters(t *Target) {
 	}
 }
 
-// askable turns the lack of a parameter, or a supplied value that is refused, into a ParameterError.
+// askable converts an error about a missing parameter, or about an invalid value entered at a prompt, into a
+// ParameterError so that the UI can prompt. Other errors are returned unchanged.
 func (sl *Selector) askable(t *Target, err error) error {
 	if t.Template == nil {
 		return err
@@ -117,8 +121,8 @@ func (sl *Selector) needsValue(t *Target, p template.Parameter, err error) bool 
 	return refused && (answeredBefore || missing)
 }
 
-// decryptedParameters returns parameters with the values that a basis keeps encrypted. One that the store's key cannot read stays a hash,
-// and must be given again like a NoEcho value.
+// decryptedParameters returns parameters with the decrypted values of basis.Encrypted added. A value that the store's
+// key cannot decrypt stays a hash, and the user must pass it again like a NoEcho value.
 func (sl *Selector) decryptedParameters(ctx context.Context, id record.StackID, parameters value.Map, basis record.Basis) (value.Map, error) {
 	if len(basis.Encrypted) == 0 {
 		return parameters, nil
@@ -139,7 +143,7 @@ func (sl *Selector) decryptedParameters(ctx context.Context, id record.StackID, 
 	return parameters, nil
 }
 
-// BootstrapParameter is in every CDK template, and of no interest to its author.
+// BootstrapParameter is the parameter that the CDK adds to every template. It is not shown to users.
 const BootstrapParameter = "BootstrapVersion"
 
 // Origins says where the value of each parameter came from.
@@ -177,7 +181,8 @@ func (t *Target) originOf(name string) plan.Origin {
 	return plan.FromCommandLine
 }
 
-// GivenParameterArgs repeats --parameters for a template that is not bound, without the values of the NoEcho ones.
+// GivenParameterArgs returns the --parameters values for a suggested command, with NoEcho values hidden. It works
+// before the template is bound.
 func (t *Target) GivenParameterArgs() []string {
 	secret := value.Map{}
 	for _, p := range t.Template.Parameters() {

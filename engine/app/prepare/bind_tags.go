@@ -9,7 +9,8 @@ import (
 	"reclaim/engine/release"
 )
 
-// giveFiles takes the tags of the parameter files, and then those of --tags. It refuses a file that is for another template.
+// giveFiles sets the target's tags from its parameter files and then from --tags. It returns an error if a parameter
+// file belongs to another template.
 func (t *Target) giveFiles(tagArgs []string) error {
 	var args []string
 	for _, file := range t.parameterFiles {
@@ -18,11 +19,11 @@ func (t *Target) giveFiles(tagArgs []string) error {
 		}
 		args = append(args, file.Tags...)
 	}
-	args = slices.DeleteFunc(args, func(arg string) bool { return slices.Contains(tagArgs, arg) }) // A suggested command has both.
+	args = slices.DeleteFunc(args, func(arg string) bool { return slices.Contains(tagArgs, arg) }) // Suggested commands repeat them.
 	return t.giveTags(append(args, tagArgs...))
 }
 
-// giveTags takes the values of --tags.
+// giveTags parses the values of --tags and stores them in the target.
 func (t *Target) giveTags(args []string) (err error) {
 	if len(args) > 0 {
 		t.TagArgs = args
@@ -31,7 +32,8 @@ func (t *Target) giveTags(args []string) (err error) {
 	return err
 }
 
-// ownTags are those of a stack's tags that outlast their source: a deploy that gives none keeps them. It is nil if none are given.
+// ownTags returns the stack tags from --tags and samconfig.toml, or nil if there are none. These tags are stored, and a
+// later deploy that specifies no tags keeps them.
 func (t *Target) ownTags() map[string]string {
 	if t.sam == nil || t.sam.Tags == nil {
 		return t.givenTags
@@ -42,7 +44,8 @@ func (t *Target) ownTags() map[string]string {
 	return tags
 }
 
-// keepTags gives a target the last deploy's own tags unless it has new ones, and reports whether there were any.
+// keepTags sets KeptTags from the saved plan or the last deploy, unless the target specifies its own tags. It reports
+// whether any tags were kept.
 func (t *Target) keepTags() bool {
 	if t.ownTags() != nil {
 		return false
@@ -60,8 +63,8 @@ func (t *Target) keepTags() bool {
 	return len(t.KeptTags) > 0
 }
 
-// withoutGivenTags drops the keys that the target's app or reclaim.yaml gives. CloudFormation's stack mostly had them from there,
-// and a kept copy would hide their later edits.
+// withoutGivenTags removes from an imported stack's tags the keys that the CDK app or reclaim.yaml sets. The
+// CloudFormation stack probably got those tags from there, and a stored copy would hide later edits.
 func (t *Target) withoutGivenTags(imported map[string]string) map[string]string {
 	bare := *t
 	bare.KeptTags = nil
@@ -72,7 +75,7 @@ func (t *Target) withoutGivenTags(imported map[string]string) map[string]string 
 	return kept
 }
 
-// StoredTags are what the next deploy keeps.
+// StoredTags returns the tags to store with the run, which the next deploy keeps unless it specifies others.
 func (t *Target) StoredTags() map[string]string {
 	if own := t.ownTags(); own != nil {
 		return own
@@ -80,7 +83,7 @@ func (t *Target) StoredTags() map[string]string {
 	return t.KeptTags
 }
 
-// Tags merges a stack's tags, weakest source first.
+// Tags merges the stack's tags from all sources, in order of increasing precedence.
 func (t *Target) Tags() map[string]string {
 	tags := map[string]string{}
 	if t.CDK != nil {

@@ -37,7 +37,7 @@ func (sl *Selector) cdkStacks(ctx context.Context, dir string, patterns []string
 	notes := slices.Concat(all.Notes, sl.strayGuardsOfApp(ctx, all, use))
 	for _, s := range selected {
 		notes = append(notes, s.Notes...)
-		if use.Offline { // no plan follows, which would have them among its notes
+		if use.Offline { // A plan normally shows the annotations, but an offline command makes no plan.
 			notes = append(notes, s.Annotations...)
 		}
 	}
@@ -53,7 +53,7 @@ func (sl *Selector) cdkStacks(ctx context.Context, dir string, patterns []string
 	return selected, err
 }
 
-// removedStacks names the stacks that were deployed from an assembly and have left it.
+// removedStacks returns a warning for each stack that was deployed from the assembly and is no longer in it.
 func (sl *Selector) removedStacks(ctx context.Context, all *assembly.Assembly) (notes []words.Message) {
 	ids := optional.Value(sl.StackIDs(ctx))
 	for _, id := range ids {
@@ -64,7 +64,8 @@ func (sl *Selector) removedStacks(ctx context.Context, all *assembly.Assembly) (
 	return notes
 }
 
-// IsDroppedFrom reports whether a stack has left an assembly with resources that no other stack wants.
+// IsDroppedFrom reports whether a stack was deployed from the assembly, is no longer in it, and still has resources
+// that no other stack needs.
 func (sl *Selector) IsDroppedFrom(ctx context.Context, all *assembly.Assembly, id record.StackID) bool {
 	if all.Has(id.Name) {
 		return false
@@ -103,7 +104,7 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 	if err != nil {
 		return nil, err
 	}
-	return routes.travel(ctx, func(caller *workspace.Destination) (*assembly.Assembly, error) { // The app is told its account.
+	return routes.travel(ctx, func(caller *workspace.Destination) (*assembly.Assembly, error) { // The app needs the account.
 		cdk.Profile = cmp.Or(sl.Profile, caller.Profile)
 		cdk.Account = caller.Scope.Account
 		cdk.Region = caller.Scope.Region
@@ -112,7 +113,7 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 	})
 }
 
-// readAssembly reads a finished assembly. As for cdk --app, the settings of the app that it lies in apply.
+// readAssembly reads a synthesized cloud assembly. As with cdk --app, the settings of the enclosing app apply.
 func (sl *Selector) readAssembly(ctx context.Context, dir string, in command.Inputs, use Use) (*assembly.Assembly, error) {
 	if len(in.Context) > 0 {
 		return nil, words.ContextOfAssembly.With()
@@ -131,7 +132,7 @@ func (sl *Selector) readAssembly(ctx context.Context, dir string, in command.Inp
 	return all, nil
 }
 
-// resolveCDK points t at one stack of a CDK app, if the request means one.
+// resolveCDK sets the target's CDK stack, file and name, if the request refers to a stack of a CDK app.
 func (sl *Selector) resolveCDK(ctx context.Context, t *Target, r Request, file project.File) error {
 	t.CDK = r.CDK
 	if t.CDK == nil {
@@ -156,7 +157,9 @@ func (sl *Selector) resolveCDK(ctx context.Context, t *Target, r Request, file p
 	return nil
 }
 
-// joinAssembly checks the assembly that a template belongs to, if any. Saved plans and the store know only the template's path.
+// joinAssembly finds the cloud assembly that contains the target's template, if any. It applies the assembly's
+// parameters and Region, and validates the stack. The search is needed because saved plans and the store have only the
+// template's path.
 func (t *Target) joinAssembly() (err error) {
 	if t.CDK == nil {
 		_, t.CDK, err = assembly.Owning(fileutil.Absolute(t.File))
@@ -182,9 +185,8 @@ func (t *Target) appRef(g *template.Graph) *plan.AppRef {
 		Context: stackinfo.PrintableContext(all.Context, g.Conceals), Tags: t.appTags}
 }
 
-// reusableAssembly returns the assembly from which some changes were planned, if the next plans can do without
-// running the app. They can if they only add an answer of the user, such as a move, and no template was overwritten
-// since. Otherwise reusableAssembly returns nil.
+// reusableAssembly returns the assembly that the changes were planned from, or nil if the CDK app must run again. The
+// assembly is reused if the new plans only add a move or take-over, and no template has been overwritten since.
 func (pl *Planner) reusableAssembly(answer command.Once, changes ...*Change) *assembly.Assembly {
 	isRefresh := len(answer.Moves) == 0 && len(answer.TakeOver) == 0
 	isOutdated := func(c *Change) bool {
@@ -204,7 +206,7 @@ func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, use Use) 
 		return nil
 	}
 	in := command.Inputs{Context: ref.Context}
-	if c.Target != nil && c.Target.CDK.Assembly.AppDir != "" { // it has the secrets
+	if c.Target != nil && c.Target.CDK.Assembly.AppDir != "" { // Unlike the plan's copy, this context includes secrets.
 		in.Context = c.Target.CDK.Assembly.Context
 	}
 	all, err := pl.selector.Synthesize(ctx, fileutil.Relative(ref.Dir), in, use)
@@ -217,7 +219,8 @@ func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, use Use) 
 	return nil
 }
 
-// blameUndeployed explains a missing export by the stacks that a CDK stack needs and that are not deployed from this store.
+// blameUndeployed adds a hint to a CDK stack's errors about missing imports. The hint lists the stack's dependencies
+// that are not deployed from this store, or that were exported to CloudFormation.
 func (sl *Selector) blameUndeployed(ctx context.Context, t *Target, err error) error {
 	problems, _ := errors.AsType[template.Problems](err)
 	for i := range problems {
@@ -242,7 +245,8 @@ func (sl *Selector) blameUndeployed(ctx context.Context, t *Target, err error) e
 	return err
 }
 
-// checkCDKStack refuses the wrong account, and a template file that another run of the app has given to another stack.
+// checkCDKStack returns an error if the stack is in a different account or Region than its CDK app specifies, or if a
+// later synthesis has reused the template file for another stack.
 func (t *Target) checkCDKStack(id record.StackID) error {
 	if id.Scope.IsLocal() {
 		return nil
@@ -264,7 +268,7 @@ func (t *Target) cdkAnnotations() []words.Message {
 	return t.CDK.Annotations
 }
 
-// CDKBasis is what a run stores of the target's CDK app. It is zero for a plain template.
+// CDKBasis returns the information about the target's CDK app that a run stores. It is zero for a plain template.
 func (t *Target) CDKBasis() record.CDK {
 	if t.CDK == nil {
 		return record.CDK{}
@@ -272,13 +276,15 @@ func (t *Target) CDKBasis() record.CDK {
 	return record.CDK{Stack: t.CDK.Name, Rerun: t.CDK.Assembly.Repeatable()}
 }
 
-// hasBootstrapAssets goes by the names that cdk bootstrap gives its bucket and repository: cdk-QUALIFIER-….
+// hasBootstrapAssets reports whether the stack has assets in a CDK bootstrap bucket or repository, which it recognizes
+// by the "cdk-" name prefix.
 func (t *Target) hasBootstrapAssets() bool {
 	return t.CDK != nil && slices.ContainsFunc(t.CDK.Assets, func(a asset.Asset) bool { return strings.HasPrefix(a.Store, "cdk-") })
 }
 
-// warnOfCleanUp warns of cdk gc until a stack has been deployed with assets. That command takes an asset for unused if no template
-// of a CloudFormation stack names it: https://docs.aws.amazon.com/cdk/v2/guide/ref-cli-cmd-gc.html
+// warnOfCleanUp warns that cdk gc can delete the stack's assets, unless the last deploy already had assets. cdk gc
+// treats an asset as unused if no CloudFormation stack's template refers to it:
+// https://docs.aws.amazon.com/cdk/v2/guide/ref-cli-cmd-gc.html
 func (t *Target) warnOfCleanUp() words.Messages {
 	if !t.hasBootstrapAssets() || t.lastDeploy().Basis.CDK.HasAssets {
 		return nil

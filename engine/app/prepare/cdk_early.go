@@ -20,17 +20,20 @@ import (
 	"reclaim/engine/words"
 )
 
-// A CDK app takes seconds to say what its stacks are. Meanwhile the stacks of its last deploy are read, since the plan will probably
-// need those reads. That is only a guess, so nothing here reports an error: the plan meets the same one if it matters.
+// Synthesizing a CDK app takes seconds. This file uses that time to read the resources of the app's previously deployed
+// stacks, which the plan will probably need. The reads are speculative, so their errors are ignored: the plan hits the
+// same error if it matters.
 
-// An earlyReading is what is read while an app runs. Nil reads nothing.
+// An earlyReading holds the resource reads that are prefetched while a CDK app runs. A nil earlyReading disables
+// prefetching.
 type earlyReading struct {
-	patterns    []string // those that will select the stacks
+	patterns    []string // the stack patterns from the command line
 	exclusively bool
 	byName      sync.Map // stack name → *planner.EarlyReads
 }
 
-// newEarlyReading returns nil for a plan with --no-refresh or --only, since only the template says what that reads (S69).
+// newEarlyReading prepares prefetching for the stacks that match patterns. It returns nil with --no-refresh or --only,
+// because the template then determines which resources are read (S69).
 func (sl *Selector) newEarlyReading(patterns []string, exclusively bool, only []string) *earlyReading {
 	if sl.Asked.NoRefresh || len(only) > 0 {
 		return nil
@@ -38,7 +41,8 @@ func (sl *Selector) newEarlyReading(patterns []string, exclusively bool, only []
 	return &earlyReading{patterns: patterns, exclusively: exclusively}
 }
 
-// take returns a stack's reads, or nil. They serve only its first plan, because a later one may follow the run of another stack.
+// take removes and returns a stack's prefetched reads, or nil. Only the stack's first plan may use them, because
+// another stack's run may make them stale.
 func (e *earlyReading) take(stack string) *planner.EarlyReads {
 	if e == nil {
 		return nil
@@ -48,7 +52,8 @@ func (e *earlyReading) take(stack string) *planner.EarlyReads {
 	return reads
 }
 
-// runApp synthesizes an app, and reads meanwhile. The reading ends with the app, so a wrong guess delays nothing, and no call outlives it.
+// runApp synthesizes a CDK app while prefetching reads for its stacks. The reads are cancelled when the app exits, so
+// that unneeded reads cause no delay.
 func (sl *Selector) runApp(ctx context.Context, dir string, cdk *assembly.App, caller resource.Scope, e *earlyReading) (*assembly.Assembly, error) {
 	file := filepath.Join(dir, "cdk.json")
 	announcement := words.AppRunning.With(file)
@@ -95,14 +100,15 @@ func (sl *Selector) readEarly(ctx context.Context, stacks []deployedStack, e *ea
 	planner.ReadEarly(ctx, prepared, cmp.Or(sl.Parallel, plan.DefaultParallel))
 }
 
-// A deployedStack is a stack of a CDK app as its last deploy has left it.
+// A deployedStack is a stack of a CDK app, together with its last deploy.
 type deployedStack struct {
 	id   record.StackID
 	path string // in the app
 	last record.Execution
 }
 
-// choose guesses which of an app's stacks the plan will have. Their imports stand for the dependencies, which only the app knows.
+// choose predicts which of the app's stacks will be planned. It uses their last imports as dependencies, because the
+// real dependencies are unknown until the app has run.
 func (e *earlyReading) choose(all []deployedStack) []deployedStack {
 	chosen := map[string]bool{}
 	var add func(name string)
@@ -127,8 +133,8 @@ func (e *earlyReading) choose(all []deployedStack) []deployedStack {
 	return lists.Filter(all, func(s deployedStack) bool { return chosen[s.id.Name] })
 }
 
-// lastStacksOf returns the deployed stacks that an app had at its newest deploy with the same context, one for each name.
-// Another context often means other stacks, such as those of another stage.
+// lastStacksOf returns the stacks that the app had at its latest deploy with the same CDK context, one per name. A
+// different context often produces different stacks, such as those of another stage.
 func (sl *Selector) lastStacksOf(ctx context.Context, cdk *assembly.App, caller resource.Scope) []deployedStack {
 	found := sl.deployedFrom(ctx, cdk)
 	if len(found) == 0 {
@@ -139,7 +145,7 @@ func (sl *Selector) lastStacksOf(ctx context.Context, cdk *assembly.App, caller 
 	byName := map[string]deployedStack{}
 	for _, s := range found {
 		_, seen := byName[s.id.Name]
-		if slices.Contains(inApp, s.id.Name) && (!seen || s.id.Scope == caller) { // A stack that names no region goes to the caller's.
+		if slices.Contains(inApp, s.id.Name) && (!seen || s.id.Scope == caller) { // Prefer the caller's account and Region.
 			byName[s.id.Name] = s
 		}
 	}
@@ -159,8 +165,8 @@ func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found 
 	return found
 }
 
-// deployedFromFolder returns the stacks that were last deployed from an app's output, in any checkout, without their paths.
-// It neither creates a store nor migrates one, because the app may still fail.
+// deployedFromFolder returns the stacks that were last deployed from an app's output folder, in any checkout. Their
+// path field is left empty. It neither creates nor migrates a store, because the app may still fail.
 func (sl *Selector) deployedFromFolder(ctx context.Context, outputDir string) (found []deployedStack, _ error) {
 	st, err := sl.StoreWith(workspace.StoreOptions{AsItIs: true})
 	if err != nil {

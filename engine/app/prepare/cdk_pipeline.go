@@ -12,11 +12,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// A pipeline in a CDK app deploys its stacks through CloudFormation, which knows nothing of Reclaim's. So such a stack would exist twice,
-// and Reclaim's copy would pass none of the pipeline's approvals (S5).
+// A CDK pipeline deploys its stacks through CloudFormation, which does not know about Reclaim's stacks. Deploying such
+// a stack with Reclaim would create a duplicate, and would bypass the pipeline's approvals (S5).
 
-// checkPipeline refuses to create a stack that a pipeline deploys. It only warns if the stack has records, or if the user wants it all
-// the same. s is nil for a plain template.
+// checkPipeline refuses to create a stack that a CDK pipeline deploys. It only warns if Reclaim already manages the
+// stack, or if the user passed --ignore-cloudformation. s is nil for a plain template.
 func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, runs []record.Execution, s *assembly.Stack) (warnings []words.Message, err error) {
 	isCopy := s != nil && s.Name != id.Name // --stack has given it a name that the pipeline does not use.
 	if s == nil || isCopy || s.Pipeline() == nil {
@@ -41,7 +41,8 @@ func DeployedByPipeline(s *assembly.Stack) words.Message {
 	return words.PipelineDeploys.With(s.Name, s.Pipeline().Path)
 }
 
-// StackOfKnownAssembly finds a stack in the assembly that its trial was begun from, or in the cdk.out of the current folder. It may be nil.
+// StackOfKnownAssembly looks up a stack in the assembly that it was last deployed from, or else in ./cdk.out. It
+// returns nil if the stack is not found.
 func (pl *Planner) StackOfKnownAssembly(ctx context.Context, id record.StackID) (*assembly.Stack, error) {
 	last, err := pl.LastDeploy(ctx, id)
 	if err != nil {

@@ -16,11 +16,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// A place is where an app is known to belong.
+// A place is an account and Region that an app's stack is known to use, according to the store, reclaim.yaml or
+// --scope.
 type place struct {
-	stack           string // "" if --scope names it
+	stack           string // "" if the place comes from --scope
 	account, region string
-	// reclaim.yaml can lead a stack there by a role or a region of its own, whatever the route.
+	// anyAccount and anyRegion are set if reclaim.yaml specifies a role or Region for the stack. The route's account or
+	// Region then does not matter.
 	anyAccount, anyRegion bool
 }
 
@@ -38,12 +40,14 @@ func reaches(d *workspace.Destination, places []place, test func(place, *workspa
 	return slices.ContainsFunc(places, func(p place) bool { return test(p, d) })
 }
 
-// A crossroads chooses between the route of an app's settings and that of the shell.
+// A crossroads chooses the route (AWS profile and Region) for a CDK app: either the route in the app's CDK settings, or
+// the shell's.
 type crossroads struct {
 	selector *Selector
 	settings *assembly.Settings
 	file     project.File
-	// only is the stack whose plan is made again or deployed. It alone says where the app belongs, unless it is zero.
+	// only is set when an existing plan is remade or deployed. That plan's stack alone then determines the account and
+	// Region.
 	only record.StackID
 	// forecast is set for a review of CloudFormation's stacks, which must work without access to the store.
 	forecast bool
@@ -51,7 +55,8 @@ type crossroads struct {
 	bySettings, byShell *workspace.Destination // nil until needed
 }
 
-// newCrossroads first refuses the settings that would make cdk connect in another way.
+// newCrossroads prepares to choose an app's route. It returns an error for CDK settings that would make cdk connect to
+// AWS differently from Reclaim.
 func (sl *Selector) newCrossroads(s *assembly.Settings, use Use) (*crossroads, error) {
 	file, err := sl.Project()
 	if err != nil {
@@ -68,7 +73,7 @@ func (sl *Selector) newCrossroads(s *assembly.Settings, use Use) (*crossroads, e
 	return &crossroads{selector: sl, settings: s, file: file, only: use.only, forecast: use.Forecast}, nil
 }
 
-// offered is the part of the settings that no flag overrides.
+// offered returns the profile and Region from the CDK settings, except where a flag overrides them.
 func (c *crossroads) offered() (r workspace.Route) {
 	if c.selector.Profile == "" {
 		r.Profile = c.settings.Profile
@@ -79,7 +84,7 @@ func (c *crossroads) offered() (r workspace.Route) {
 	return r
 }
 
-// source names the files that offer the route.
+// source returns the names of the settings files that specify the profile and Region.
 func (c *crossroads) source() string {
 	r := c.offered()
 	switch {
@@ -91,8 +96,8 @@ func (c *crossroads) source() string {
 	return c.settings.From("profile", "region")
 }
 
-// places returns where the app belongs, by the stacks that were deployed from its folder or have one of the names.
-// --scope narrows those down, and stands for them if it names none.
+// places returns the accounts and Regions of the stacks that were deployed from the app's folder or have one of the
+// names. --scope filters the result. If nothing remains, places returns the --scope values themselves.
 func (c *crossroads) places(ctx context.Context, names []string) (known []place, _ error) {
 	sl := c.selector
 	add := func(stack, scope string) {
@@ -133,7 +138,8 @@ func (c *crossroads) places(ctx context.Context, names []string) (known []place,
 	return known, nil
 }
 
-// choose returns the route that leads to the known places. If it is not sure, the regions of the app's stacks must confirm it.
+// choose returns the destination, from the CDK settings or the shell, that best matches the known places. If isSure is
+// false, the caller must check the choice with confirms.
 func (c *crossroads) choose(ctx context.Context, known []place) (d *workspace.Destination, isSure bool) {
 	if c.bySettings == nil {
 		c.bySettings = c.selector.DestinationOf(ctx, c.offered(), "")
@@ -150,7 +156,7 @@ func (c *crossroads) choose(ctx context.Context, known []place) (d *workspace.De
 	settingsArrive := reaches(settings, known, place.isAt)
 	shellArrives := reaches(shell, known, place.isAt)
 	switch {
-	case settings.Scope == shell.Scope: // The settings redirect nothing, or neither route works.
+	case settings.Scope == shell.Scope: // Both routes have the same destination, or neither works.
 		return settings, true
 	case settingsArrive:
 		return settings, !shellArrives
@@ -164,8 +170,9 @@ func (c *crossroads) choose(ctx context.Context, known []place) (d *workspace.De
 	return settings, false
 }
 
-// confirms reports whether a route leads the app's stacks to their known places, and leaves none behind that the shell would reach.
-// For example, an app in eu-west-1 often has one stack that names us-east-1.
+// confirms reports whether destination d would deploy the app's stacks to their known places, without missing a stack
+// that the shell's route would reach. It considers each stack's own Region, because an app in eu-west-1 often has one
+// stack in us-east-1.
 func (c *crossroads) confirms(d *workspace.Destination, known []place, all *assembly.Assembly) bool {
 	confirmed := false
 	for _, p := range known {
@@ -185,8 +192,8 @@ func (c *crossroads) confirms(d *workspace.Destination, known []place, all *asse
 	return confirmed
 }
 
-// travel gets an app's assembly by the right route, and keeps that route for its stacks.
-// Only the assembly has the names of the stacks, so the app runs again if they call for the other route.
+// travel chooses the app's route, calls run to get the assembly, and records the route for each stack. The stack names
+// are known only after the app has run, so run is called again if they point to the other route.
 func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination) (*assembly.Assembly, error)) (*assembly.Assembly, error) {
 	var known []place
 	var err error
@@ -242,7 +249,7 @@ func (c *crossroads) travel(ctx context.Context, run func(*workspace.Destination
 	return all, nil
 }
 
-// failure says where the route came from that does not work.
+// failure returns the destination's connection error, prefixed with the settings file that supplied its route, if any.
 func (c *crossroads) failure(d *workspace.Destination) error {
 	if d.Route == (workspace.Route{}) {
 		return d.Err
@@ -250,7 +257,8 @@ func (c *crossroads) failure(d *workspace.Destination) error {
 	return fmt.Errorf("%s: %w", words.SettingsFollowed.With(c.source(), d.Route).String(), d.Err)
 }
 
-// routeAssembly chooses the route for an assembly that is not made anew. It calls AWS only if the settings offer one.
+// routeAssembly chooses the profile and Region for an assembly that is already synthesized. It calls AWS only if the
+// CDK settings specify either.
 func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all *assembly.Assembly, use Use) error {
 	c, err := sl.newCrossroads(s, use)
 	if err != nil || c.offered() == (workspace.Route{}) {
@@ -260,7 +268,8 @@ func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all
 	return err
 }
 
-// stacksOfApp returns the stacks in this cloud that were deployed from an output folder, or that have one of the names and resources.
+// stacksOfApp returns the stacks at the current AWS endpoint that were deployed from outputDir, or that have resources
+// and one of the names.
 func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []string) ([]record.StackID, error) {
 	// An older store is migrated here, since a stack that was overlooked would be created again elsewhere.
 	ids, err := sl.StackIDs(ctx)
@@ -287,7 +296,8 @@ func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []s
 	return lists.Filter(found, func(id record.StackID) bool { return !id.Scope.IsLocal() && sl.InThisCloud(id) }), nil
 }
 
-// offlineRegion is what an app is told without an account: the region of its settings, unless it is deployed only elsewhere.
+// offlineRegion returns the Region to pass to a CDK app that runs offline. Without --region, it prefers the Region in
+// the CDK settings, unless the app is deployed only in other Regions.
 func (sl *Selector) offlineRegion(ctx context.Context, s *assembly.Settings) string {
 	shell := cmp.Or(sl.Region, sl.Getenv("AWS_REGION"))
 	if sl.Region != "" || s.Region == "" {

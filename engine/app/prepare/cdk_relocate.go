@@ -26,9 +26,10 @@ func (sl *Selector) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan
 	}
 	for _, here := range places {
 		if _, err := os.Stat(here.Template.Path); err == nil {
-			return here, nil // and stale
+			return here, nil // The template has changed, so the plan will be reported as stale.
 		}
-		// A checkout has the CDK app, but usually not its output. Only the user's own app is run, wherever the plan was made.
+		// A fresh checkout usually has no cdk.out, so synthesize it. Only run an app inside the current project, whatever
+		// path the plan has.
 		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && fileutil.IsInside(project.Root(fileutil.Absolute(".")), ref.Dir) {
 			_, err := sl.Synthesize(ctx, fileutil.Relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{only: p.Stack})
 			return here, err
@@ -42,7 +43,8 @@ func hasPlannedTemplate(p *plan.Plan) bool {
 	return err == nil && fileutil.Digest(text) == p.Template.SHA256
 }
 
-// candidates moves a plan into the current folder and into the project's root, from each folder above its template, outermost first.
+// candidates returns copies of a plan with its paths rebased onto this checkout. Each ancestor folder of the template,
+// outermost first, is mapped to the current folder and to the project root.
 func candidates(p *plan.Plan) (moved []*plan.Plan) {
 	wd := fileutil.Absolute(".")
 	innermost := filepath.Dir(p.Template.Path)

@@ -6,7 +6,8 @@ import (
 	"slices"
 )
 
-// joinCDKSettings gives a stack of a CDK app what cdk.json says about it. A saved plan has its own tags, since it may travel without the file.
+// joinCDKSettings loads the cdk.json settings and tags for a CDK stack. A saved plan keeps its own tags, because it may
+// be deployed without cdk.json.
 func (sl *Selector) joinCDKSettings(t *Target) (err error) {
 	if t.CDK == nil {
 		return nil
@@ -18,7 +19,8 @@ func (sl *Selector) joinCDKSettings(t *Target) (err error) {
 	return err
 }
 
-// RouteTarget chooses the route of a stack whose app has not run for it, and notes what became of the app's settings.
+// RouteTarget chooses the profile and Region for a CDK stack, if running its app has not already done so. It adds plan
+// notes about which CDK settings were used or ignored.
 func (sl *Selector) RouteTarget(ctx context.Context, t *Target) error {
 	if t.CDKSettings == nil {
 		return nil

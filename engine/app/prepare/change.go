@@ -15,7 +15,8 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// TakeOvers are those that the request named, and those of a saved plan that the user approved when asked.
+// TakeOvers returns the resources to take over, mapped to their physical IDs: those passed to --take-over, and those in
+// the plan that grants approves.
 func (c *Change) TakeOvers(grants plan.Grants) map[string]string {
 	approved := c.Plan.TakeOvers()
 	maps.DeleteFunc(approved, func(id, _ string) bool { return !grants.Has(id, plan.GrantAdopt) })
@@ -37,7 +38,9 @@ func (pl *Planner) Bind(ctx context.Context, c *Change) (*Change, error) {
 	return &Change{Plan: c.Plan, Stack: w}, err
 }
 
-// CheckStoreCurrent lets an old backup only take resources back: the missing runs may have created, retained or imported anything (S35).
+// CheckStoreCurrent returns an error if the store lacks some runs, as after restoring an old backup. The missing runs
+// may have created, retained or imported anything, so only a deploy that just reclaims or takes over resources is
+// allowed (S35).
 func (c *Change) CheckStoreCurrent(ctx context.Context) error {
 	changes := func(it *plan.Item) bool {
 		return it.CanRun() && it.Action != action.Reclaim && it.Action != action.Adopt
@@ -51,7 +54,7 @@ func (c *Change) CheckStoreCurrent(ctx context.Context) error {
 	if c.Plan.Any(DropsRecord) {
 		err := st.Read(ctx, func(v record.View) error {
 			exports, err := record.HasExports(v, c.Plan.Stack)
-			if exports { // a missing run of any stack may have begun to import one
+			if exports { // Check all stacks, because any missing run may have imported one of the exports.
 				stack = record.StackID{}
 			}
 			return err
@@ -72,35 +75,36 @@ func DropsRecord(it *plan.Item) bool {
 	return it.Removal
 }
 
-// A Change is a plan, bound to the template and parameters it was made from. Other people's plans never affect it.
-// &Change{Plan: saved} is valid too: its run then loads the template and checks that it is unchanged.
+// A Change is a plan together with the template and parameters that it was made from. Plans that others save later do
+// not affect it. &Change{Plan: saved} is valid too: its run then loads the template and checks that it is unchanged.
 type Change struct {
 	Plan        *plan.Plan
 	OnlyOutputs bool // no resource changes, but an output or export does
 
 	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
 	Target   *Target           // nil without a template
-	stored   *StoredTarget     // set instead of Target if the plan is of a stored source
+	stored   *StoredTarget     // set instead of Target if the template comes from an earlier run
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string
-	Impacts  []planner.Impact // on other stacks
-	// storedOutputs are those that the stack had when it was planned. They are nil for a saved plan.
+	Impacts  []planner.Impact // the plan's effects on other stacks
+	// storedOutputs are the stack's outputs in the store at the time when the plan was made or loaded.
 	storedOutputs []record.Output
-	runs          []record.Execution // that the stack had when the plan's template was bound
-	Release       *record.Release    // that of its selection
-	// movedAtStart are the answers of a saved plan that had already changed when the command began. The deploy uses the saved values.
+	runs          []record.Execution // the stack's runs when the template was bound
+	Release       *record.Release    // the release that this change is part of
+	// movedAtStart lists a saved plan's lookups whose values had already changed when the command began. The deploy uses
+	// the saved values.
 	movedAtStart []resource.Answered
 
-	// These serve the advice.
-	Asked         command.Invocation // it has no verb if only the plan is known
+	// The following fields are used to suggest next commands to the user.
+	Asked         command.Invocation // the user's command; has no verb if only the plan is known
 	PlanSet       *PlanSet           // nil unless it is one of several stacks
-	OrphanArgs    []string           // repeat the removal of one orphan
-	Renamings     []Renaming         // of the stack itself
-	ImporterStays error              // its refusal, if an importer would not follow
+	OrphanArgs    []string           // the arguments that repeat the removal of one orphan
+	Renamings     []Renaming         // suspected renames of this stack
+	ImporterStays error              // set if an importing stack would not be updated, which blocks the change
 	OnlySaved     bool               // it may be deployed only from a saved plan
 	wasDeployed   bool               // see WasDeployed
-	LacksBucket   bool               // for its assets
-	// PlanWith plans a variation of the same, and saves nothing. It is nil for a saved plan.
+	LacksBucket   bool               // the bucket for the stack's assets does not exist
+	// PlanWith plans the same template with a Variation, without saving the result. It is nil for a saved plan.
 	PlanWith func(context.Context, Variation) (*plan.Plan, error)
 }
 
@@ -110,14 +114,15 @@ func (c *Change) findImpacts(ctx context.Context) (err error) {
 	return err
 }
 
-// A Variation is what a suggested command would plan otherwise than the one that was typed.
+// A Variation holds the inputs in which a suggested command differs from the command that the user typed.
 type Variation struct {
 	Moves    []string          // all values of --move
 	TakeOver map[string]string // further take-overs
 	Earlier  plan.Earlier      // the new plans of the stacks that go first; nil keeps the imported values
 }
 
-// WasDeployed reports whether an earlier command has carried out all of a saved plan, and nothing else has run in its stack since.
+// WasDeployed reports whether an earlier command has fully deployed the saved plan, and nothing else has run in the
+// stack since.
 func (c *Change) WasDeployed() bool { return c.wasDeployed }
 
 func wasDeployed(p *plan.Plan, runs []record.Execution) bool {
@@ -132,7 +137,8 @@ func wasDeployed(p *plan.Plan, runs []record.Execution) bool {
 	return false
 }
 
-// WereDeployed reports whether some changes are saved plans whose work an earlier command has done.
+// WereDeployed reports whether at least one change is a saved plan that was already deployed, and no other change has
+// work left.
 func WereDeployed(changes []*Change) bool {
 	isOpen := func(c *Change) bool { return !c.wasDeployed && !c.Plan.Unchanged() }
 	return slices.ContainsFunc(changes, (*Change).WasDeployed) && !slices.ContainsFunc(changes, isOpen)

@@ -14,11 +14,11 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// A CodeHistory says what is behind the new code of one stack's plan, as far as this machine can tell. It serves only to show the plan,
-// and none of it is stored. It never downloads the deployed code.
+// A CodeHistory describes the commits and files behind a plan's code changes, using only local information. It is for
+// display, is never stored, and never downloads the deployed code.
 type CodeHistory struct {
 	Since   string   // the commit of the last deploy; "" if Commits is empty
-	Commits []string // from there to the checkout, the newest first. They need not touch the code.
+	Commits []string // all commits after Since, newest first, even if they do not touch the code
 
 	change *Change
 }
@@ -39,12 +39,14 @@ func (pl *Planner) CodeHistory(ctx context.Context, c *Change) CodeHistory {
 	return h
 }
 
-// isLastToSendCode reports whether all deployed code is that of a run's commit.
+// isLastToSendCode reports whether run is the stack's latest run and completely deployed a checkout, so that all live
+// code comes from its commit.
 func isLastToSendCode(run *record.Execution, runs []record.Execution) bool {
 	return run.Complete() && run.Basis.AsOf == "" && runs[len(runs)-1].ID == run.ID
 }
 
-// Files lists what differs between the archives with two keys, or nothing if that is not known.
+// Files lists the files that differ between the code archives with oldKey and newKey. It returns nil if that cannot be
+// determined.
 func (h CodeHistory) Files(ctx context.Context, oldKey, newKey string) []asset.FileChange {
 	w := h.change.Stack
 	if w == nil || w.Graph == nil {
@@ -58,13 +60,14 @@ func (h CodeHistory) Files(ctx context.Context, oldKey, newKey string) []asset.F
 	if h.change.Plan.Template.App == nil {
 		return project.FilesSince(ctx, folder, h.Since)
 	}
-	// The CDK names an asset's folder after its key, and a synthesis leaves those of earlier ones.
+	// The CDK names each asset folder after the asset's key, and does not delete the folders of earlier syntheses.
 	oldFolder := filepath.Join(filepath.Dir(folder), "asset."+strings.TrimSuffix(path.Base(oldKey), ".zip"))
 	files := optional.Value(asset.Compare(oldFolder, folder)) // A fresh checkout lacks the old folder.
 	return files
 }
 
-// SiteOf returns the line of a CDK app that makes a resource. It is zero if the app has not said that.
+// SiteOf returns the source location at which the CDK app defines a resource, or zero if the assembly does not record
+// it.
 func (c *Change) SiteOf(id string) assembly.Site {
 	if c == nil || c.Target == nil || c.Target.CDK == nil {
 		return assembly.Site{}

@@ -13,7 +13,7 @@ type Control struct {
 	Stop <-chan struct{}
 }
 
-// IsInterrupted reports whether nothing new may start.
+// IsInterrupted reports whether a graceful stop was requested or the context has ended.
 func (c Control) IsInterrupted(ctx context.Context) bool {
 	select {
 	case <-c.Stop:

@@ -24,7 +24,7 @@ func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals 
 	if !known {
 		return ""
 	}
-	listed := map[string]bool{} // Before the questions, an item has no grant yet.
+	listed := map[string]bool{} // Ignore the grants, which are empty until the user has been prompted.
 	for _, approval := range approvals {
 		listed[approval.ID] = true
 	}

@@ -8,27 +8,28 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// A Dispatcher starts each step of a plan set as soon as all that it comes after have succeeded, and none after a failure.
+// A Dispatcher runs the steps of a plan set concurrently. It starts each step once all its predecessors have succeeded,
+// and starts no step after a failure.
 type Dispatcher struct {
 	steps  []*Step
-	after  map[*Step][]*Step // however indirectly, and only those among steps
+	after  map[*Step][]*Step // each step's direct and indirect predecessors among steps
 	states map[*Step]StepState
 	width  int
 
 	pauses chan pause
 	paused map[*Step]pause
 
-	stopping sync.Map // has as keys the steps whose runs start nothing new; their own goroutines write it
+	stopping sync.Map // the set of steps whose runs are stopping; written by the steps' goroutines
 }
 
-// A pause is that of a step which lets other stacks go first.
+// A pause is a step's request to delay its clean-up until other stacks have run.
 type pause struct {
 	step   *Step
-	users  []string    // the stacks that it waits for
-	resume chan string // gets the name of a user that has failed or could not start, or ""
+	users  []string    // the dependent stacks that the step waits for
+	resume chan string // receives the name of a dependent that failed or could not start, or ""
 }
 
-// StepState is how far a Dispatcher has got with a step.
+// StepState is the progress of a step in a Dispatcher.
 type StepState int
 
 // The states of a step.
@@ -37,11 +38,12 @@ const (
 	stepRuns
 	stepPaused // The steps that come after it may start.
 	StepSucceeded
-	StepFailed  // No further step starts, while those under way go on.
+	StepFailed  // No further step starts, but running steps continue.
 	StepPutBack // It needs a new plan. Only the steps that come after it are held up.
 )
 
-// NewDispatcher takes some steps of a plan set, in its order. A step that is left out keeps none waiting.
+// NewDispatcher returns a Dispatcher for some steps of a plan set, which must be in the set's order. It does not wait
+// for steps that are not in the list.
 func (pl *Planner) NewDispatcher(steps []*Step) *Dispatcher {
 	d := &Dispatcher{steps: steps, after: map[*Step][]*Step{}, states: map[*Step]StepState{}, width: pl.StacksAtOnce(),
 		pauses: make(chan pause), paused: map[*Step]pause{}}
@@ -51,8 +53,9 @@ func (pl *Planner) NewDispatcher(steps []*Step) *Dispatcher {
 	return d
 }
 
-// Run returns when no step is under way and none may start. begin returns the work of a step, which gets a goroutine of its own,
-// or nil if nothing more is to start. end says how that work went. Both are called on the caller's goroutine.
+// Run dispatches steps until none is running and none can start. begin returns a step's work, which runs in its own
+// goroutine, or nil to start no more steps. end returns the step's final state. Both are called on the caller's
+// goroutine.
 func (d *Dispatcher) Run(begin func(*Step) func(), end func(*Step) StepState) {
 	ended := make(chan *Step)
 	for {
@@ -80,14 +83,16 @@ func (d *Dispatcher) Run(begin func(*Step) func(), end func(*Step) StepState) {
 	}
 }
 
-// Pause is called by a step's work before its clean-up. It returns when no other step can get any further without this one.
+// Pause blocks a step before its clean-up, until no other step can make progress. It returns the name of a dependent
+// stack that failed or could not start, or "".
 func (d *Dispatcher) Pause(s *Step, users []string) (behind string) {
 	p := pause{step: s, users: users, resume: make(chan string)}
 	d.pauses <- p
 	return <-p.resume
 }
 
-// resumeOne lets a paused step go on, and reports whether there was one. Users go first, since what they delete may use the rest.
+// resumeOne resumes one paused step, and reports whether there was one. Dependent stacks resume first, because the
+// resources that they delete may use the other stacks' resources.
 func (d *Dispatcher) resumeOne() bool {
 	paused := d.StepsIn(stepPaused)
 	if len(paused) == 0 {
@@ -96,7 +101,7 @@ func (d *Dispatcher) resumeOne() bool {
 	free := lists.Filter(paused, func(s *Step) bool {
 		return !slices.ContainsFunc(paused, func(other *Step) bool { return slices.Contains(d.paused[s].users, other.Name) })
 	})
-	next := paused[len(paused)-1] // of stacks that use each other
+	next := paused[len(paused)-1] // the fallback if the stacks depend on each other in a cycle
 	if len(free) > 0 {
 		next = free[len(free)-1]
 	}
@@ -105,7 +110,7 @@ func (d *Dispatcher) resumeOne() bool {
 	return true
 }
 
-// firstBehind names one of some stacks that has failed or could not start, or is "".
+// firstBehind returns the first of the named stacks that has failed or has not started, or "".
 func (d *Dispatcher) firstBehind(stacks []string) string {
 	for _, s := range d.StepsIn(StepFailed, StepWaits) {
 		if slices.Contains(stacks, s.Name) {
@@ -115,7 +120,8 @@ func (d *Dispatcher) firstBehind(stacks []string) string {
 	return ""
 }
 
-// Watch returns a sink for a step's run, which tells of a failure at once. The run itself may take minutes to finish its calls or roll back.
+// Watch returns an event sink that tells the dispatcher as soon as a step's run begins to stop, so that no other step
+// starts. The run itself may take minutes to finish its calls or roll back.
 func (d *Dispatcher) Watch(s *Step) event.Sink {
 	return event.SinkFunc(func(e event.Envelope) {
 		if _, stops := e.Event.(event.Draining); stops {
@@ -145,7 +151,7 @@ func (d *Dispatcher) next() *Step {
 	return nil
 }
 
-// Overlap reports whether two of some steps change something and can be under way together.
+// Overlap reports whether two of the steps that make changes could be running at the same time.
 func (pl *Planner) Overlap(steps []*Step) bool {
 	d := pl.NewDispatcher(steps)
 	if slices.ContainsFunc(steps, func(s *Step) bool { return s.awaitsOthers(steps) }) {

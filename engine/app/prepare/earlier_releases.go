@@ -9,11 +9,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// firstFormatWithRollouts is the first plan.FormatVersion whose plans know what an UpdatePolicy refers to.
+// firstFormatWithRollouts is the first plan.FormatVersion that treats references in an UpdatePolicy as dependencies.
 const firstFormatWithRollouts = 4
 
-// checkPolicyOrder refuses an earlier release's plan in which a resource does not wait for a change that its policy names, such as
-// that of a canary's hook. The run would lack that value, and stop after other changes.
+// checkPolicyOrder rejects a plan from an earlier Reclaim version if a resource does not wait for a changing resource
+// that its policy refers to, such as a canary's hook function. The run would lack that value, and would stop midway.
 func (pl *Planner) checkPolicyOrder(p *plan.Plan, g *template.Graph) error {
 	if p.Schema >= firstFormatWithRollouts {
 		return nil

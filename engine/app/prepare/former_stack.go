@@ -18,7 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// StackOfApp returns false for a template that is in no app.
+// StackOfApp describes the target as a stack of its CDK app or reclaim.yaml. It returns false for a standalone
+// template.
 func StackOfApp(t *Target, file project.File) (stackinfo.AppStack, bool) {
 	if t.CDK != nil {
 		return stackinfo.StackOfAssembly(t.CDK), true
@@ -27,17 +28,17 @@ func StackOfApp(t *Target, file project.File) (stackinfo.AppStack, bool) {
 	return s, file.Stacks[t.Name].Template == s.File
 }
 
-// A Renaming is a stack that seems to have another name now.
+// A Renaming is a suspected rename of a deployed stack.
 type Renaming struct {
 	from, to string
 	IsUsed   bool // see stackinfo.AppStack.Uses
 	hasData  bool
-	ids      []string // of the former stack's records
+	ids      []string // the logical IDs in the former stack
 	// Parameters are those that the former stack was deployed with, apart from defaults and secrets.
 	Parameters map[string]string
 }
 
-// Move is the value of --move that keeps its resources.
+// Move returns the --move value that moves all resources of the former stack to the new stack.
 func (r Renaming) Move() string { return move.WholeStack(r.from, r.to).String() }
 
 func (r Renaming) note() words.Message {
@@ -49,12 +50,14 @@ func (r Renaming) blocks(p *plan.Plan) bool {
 	return p.Any(func(it *plan.Item) bool { return it.Reason == verdict.ClaimedTwice && slices.Contains(r.ids, it.ID) })
 }
 
-// LikelyRenamings are those in which the new stack cannot be a second environment beside the former one.
+// LikelyRenamings returns the suspected renames that cannot be explained as a second environment, because the former
+// stack is in use or holds resource names that the new stack needs.
 func (c *Change) LikelyRenamings() []Renaming {
 	return lists.Filter(c.Renamings, func(r Renaming) bool { return r.IsUsed || r.blocks(c.Plan) })
 }
 
-// findRenamings returns a stack's former names, apart from those that a pair names.
+// findRenamings returns the deployed stacks that may be former names of a new stack. It skips stacks that a move in
+// pairs already refers to.
 func (pl *Planner) findRenamings(ctx context.Context, id record.StackID, t *Target, pairs []move.Pair) ([]Renaming, error) {
 	s, inApp := StackOfApp(t, t.project)
 	if !inApp || record.LastWholeDeploy(t.runs) != nil {
@@ -110,7 +113,8 @@ func (pl *Planner) hasAppData(records []record.Record) bool {
 	})
 }
 
-// RenameRefusal refuses to start a stack empty that was likely renamed and had data. It would be too late for the move then (S74).
+// RenameRefusal returns an error if the change would create a new, empty stack that is probably a rename of a stack
+// with data. Once the new resources exist, it is too late to move the old resources (S74).
 func (r *PlanSet) RenameRefusal(c *Change) error {
 	if slices.Contains(r.Selection.Asked.Moves, plan.MoveNone) {
 		return nil
@@ -128,7 +132,8 @@ func (r *PlanSet) RenameRefusal(c *Change) error {
 	return nil
 }
 
-// findDropped sets r.Dropped. The user has heard of a CDK app's stacks already, when the others were selected.
+// findDropped sets r.Dropped to warnings about deployed stacks that the app no longer has. It prints only those for
+// reclaim.yaml, because the warnings for a CDK app were printed during selection.
 func (pl *Planner) findDropped(ctx context.Context, r *PlanSet) {
 	r.Dropped = pl.unlistedStacks(ctx, r)
 	for _, note := range r.Dropped {

@@ -19,9 +19,10 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// This file has the only ways from a target, a change or a plan set to the invocation that asks for it again. None has a secret (S32).
+// This file reconstructs the command line (command.Invocation) that repeats a target, a change or a plan set. The
+// results never contain secrets (S32).
 
-// InvocationOfTarget repeats a request for one template, in the same folder.
+// InvocationOfTarget returns the deploy command that repeats the request for one template from the same folder.
 func (sl *Selector) InvocationOfTarget(t *Target, w *workspace.Stack, takeOver map[string]string) command.Invocation {
 	inv := sl.stackInfo.Repeated(command.Deploy)
 	inv.Targets = t.typed
@@ -35,7 +36,7 @@ func (sl *Selector) InvocationOfTarget(t *Target, w *workspace.Stack, takeOver m
 	return inv
 }
 
-// invocationOfRequest repeats the request that a plan of a template was just made for.
+// invocationOfRequest returns the command that repeats a newly planned change, including its --only and --move flags.
 func (pl *Planner) invocationOfRequest(c *Change, moves []string) command.Invocation {
 	p := c.Plan
 	inv := pl.selector.InvocationOfTarget(c.Target, c.Stack, withoutRenamed(c.takeOver, p))
@@ -50,7 +51,8 @@ func (pl *Planner) invocationOfRequest(c *Change, moves []string) command.Invoca
 	return inv
 }
 
-// nameByFlag names a plan's stack with --stack, which accepts its source.
+// nameByFlag rewrites inv to name the plan's stack with --stack. That flag also approves deploying the stack from a
+// different template or app.
 func nameByFlag(inv *command.Invocation, p *plan.Plan) {
 	if inv.Stack != "" {
 		return
@@ -64,7 +66,8 @@ func nameByFlag(inv *command.Invocation, p *plan.Plan) {
 	inv.Targets = slices.DeleteFunc(slices.Clone(inv.Targets), func(word string) bool { return word == inv.Stack })
 }
 
-// InvocationOfPlanSet repeats the request for an app, in the same folder. For a plan file it asks for new plans of the same stacks.
+// InvocationOfPlanSet returns the command that repeats a plan set from the same folder. If the set came from a plan
+// file, the command makes new plans for the same stacks.
 func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
 	inv := r.Selection.named()
 	plans := plansOf(r.Steps)
@@ -77,7 +80,7 @@ func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
 		inv.Verb = string(plans[0].Verb)
 	}
 	inv.Run = typed.Run
-	inv.UndoUpdates = inv.UndoUpdates || inv.Verb == command.Rollback // No other rollback is of several stacks.
+	inv.UndoUpdates = inv.UndoUpdates || inv.Verb == command.Rollback // A multi-stack rollback always undoes updates.
 	inv.IgnoreCloudFormation = typed.IgnoreCloudFormation
 	inv.IgnoreProtection = typed.IgnoreProtection
 	inv.NoRefresh = typed.NoRefresh
@@ -91,7 +94,8 @@ func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
 	return inv
 }
 
-// nameSavedStacks names the stacks of a plan file as their app does, with the moves and tags of their plans.
+// nameSavedStacks returns an invocation that selects a plan file's stacks by their paths in the app, with the context,
+// moves and tags of their plans.
 func (pl *Planner) nameSavedStacks(r *PlanSet) command.Invocation {
 	first := pl.stackInfo.InvocationOf(r.Steps[0].Saved)
 	var inv command.Invocation
@@ -114,8 +118,8 @@ func (pl *Planner) nameSavedStacks(r *PlanSet) command.Invocation {
 	return inv
 }
 
-// throwawayPattern matches the saved plans that declare their stacks throwaway, by what their names begin with. It is "" if they have
-// nothing in common, since '*' would declare every stack.
+// throwawayPattern returns a --throwaway pattern for the stacks whose saved plans declare them throwaway, based on
+// their common name prefix. It returns "" if there is no common prefix, because '*' would match every stack.
 func throwawayPattern(steps []*Step) string {
 	var names []string
 	for _, s := range steps {
@@ -136,7 +140,7 @@ func throwawayPattern(steps []*Step) string {
 	return prefix + "*"
 }
 
-// conceals reports whether a text is a secret of one of the stacks.
+// conceals reports whether text is a secret of any stack in the plan set.
 func (r *PlanSet) conceals(text string) bool {
 	return slices.ContainsFunc(r.Planned(), func(s *Step) bool {
 		w := s.Change.Stack
@@ -144,7 +148,7 @@ func (r *PlanSet) conceals(text string) bool {
 	})
 }
 
-// FlagValues returns the values of a flag for all planned steps, with the step's name in each.
+// FlagValues collects a flag's values from all planned steps, each in the form STACK:VALUE.
 func (r *PlanSet) FlagValues(valuesOf func(*Step) []string) (values []string) {
 	for _, s := range r.Planned() {
 		for _, v := range valuesOf(s) {
@@ -154,7 +158,8 @@ func (r *PlanSet) FlagValues(valuesOf func(*Step) []string) (values []string) {
 	return values
 }
 
-// Invocation repeats a change: with its whole app, as it was asked for, or else from its plan alone.
+// Invocation returns the command that repeats a change. It uses the change's plan set if there is one, then the
+// original request, and otherwise the plan alone.
 func (pl *Planner) Invocation(c *Change) command.Invocation {
 	switch {
 	case c.PlanSet != nil:
@@ -165,25 +170,27 @@ func (pl *Planner) Invocation(c *Change) command.Invocation {
 	return pl.stackInfo.InvocationOf(c.Plan)
 }
 
-// StoredRequest is what a run keeps of its invocation, for status. Where other stacks are concerned too, that names them all.
-// Otherwise it lacks the source, which the plan has for any checkout, and is nil unless the run is a deploy.
+// StoredRequest returns the invocation to store with a run, so that status can suggest how to retry it. If several
+// stacks are involved, that is the full invocation. For a single-stack deploy, it omits the template, which the plan
+// can locate in any checkout. It returns nil for a rollback and for other single-stack runs.
 func (pl *Planner) StoredRequest(c *Change) *command.Invocation {
 	inv := pl.Invocation(c)
 	switch {
-	case c.Plan.Verb == plan.VerbRollback: // Its run says all that is needed to resume it.
+	case c.Plan.Verb == plan.VerbRollback: // The run itself stores everything needed to resume a rollback.
 	case c.PlanSet != nil, MovesBetweenStacks(c.Plan):
 		inv.Targets = pl.selector.withAppFolder(inv)
 		inv.Region = cmp.Or(inv.Region, pl.Region, pl.ShellRegion()) // Whoever reads the status may have another shell.
 		return &inv
 	case c.Plan.Verb == plan.VerbDeploy:
 		rest := &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
-		rest.ConfigEnv = c.Plan.Template.ConfigEnv // The guards of that environment outlast the plan; see findOwnEnvs.
+		rest.ConfigEnv = c.Plan.Template.ConfigEnv // Later deploys obey this environment's guards; see findOwnEnvs.
 		return rest
 	}
 	return nil
 }
 
-// withAppFolder returns the targets of an invocation. Those of a CDK app begin with its folder, also where that was not typed.
+// withAppFolder returns the targets of an invocation. For a CDK app, the result starts with the app's folder, even if
+// the user omitted it.
 func (sl *Selector) withAppFolder(inv command.Invocation) []string {
 	file := optional.Value(sl.Project())
 	dir, stacks, isCDK := file.FindCDK(inv.Targets)
@@ -194,7 +201,8 @@ func (sl *Selector) withAppFolder(inv command.Invocation) []string {
 	return slices.Concat([]string{dir}, stacks)
 }
 
-// TakeOversIn returns the take-overs that a part of the change's plan needs. One may name an object that has turned out to be ours.
+// TakeOversIn returns the take-overs that a part of the change's plan needs. It includes requested take-overs of
+// objects that turned out to belong to the stack already.
 func (c *Change) TakeOversIn(part *plan.Plan) map[string]string {
 	needed := part.TakeOvers()
 	for id, physical := range c.takeOver {
@@ -205,7 +213,8 @@ func (c *Change) TakeOversIn(part *plan.Plan) map[string]string {
 	return needed
 }
 
-// withoutRenamed drops the take-overs that cannot work while the old logical ID has its record.
+// withoutRenamed removes the take-overs of blocked resources that look renamed. Those cannot succeed while the old
+// logical ID still has a record.
 func withoutRenamed(takeOver map[string]string, p *plan.Plan) map[string]string {
 	takeOver = maps.Clone(takeOver)
 	maps.DeleteFunc(takeOver, func(id, _ string) bool {

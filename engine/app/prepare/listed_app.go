@@ -19,11 +19,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// A reclaim.yaml is an app as a CDK app is. But it states neither what its stacks need nor which ones it once had, so the templates and
-// the store must tell.
+// The stacks listed in a reclaim.yaml form an app, like the stacks of a CDK app. The file declares neither dependencies
+// nor removed stacks, so this code infers both from the templates and the store.
 
-// withExporters selects the stacks of a plan set again, with the undeployed ones of their reclaim.yaml that have the values which they
-// lack. It returns nil if there are none. Only a plan can tell that a value is lacking, because CloudFormation may have it.
+// withExporters returns a wider selection that adds the undeployed reclaim.yaml stacks whose exports the plan set is
+// missing, or nil if there are none. It runs after planning, because only a plan can tell whether CloudFormation
+// already provides an export.
 func (pl *Planner) withExporters(ctx context.Context, r *PlanSet) (*Selection, error) {
 	file := r.Selection.Project
 	inv := r.Selection.Asked
@@ -53,7 +54,9 @@ func (pl *Planner) withExporters(ctx context.Context, r *PlanSet) (*Selection, e
 	return pl.selector.Select(ctx, inv, Use{})
 }
 
-// checkExportersAsked only names deployed stacks, since their templates may have edits that nobody has asked to release.
+// checkExportersAsked returns an error that lists the deployed exporters that lack a needed output and are not
+// selected. They are not added automatically, because their templates may have edits that the user does not want to
+// release.
 func (pl *Planner) checkExportersAsked(inv command.Invocation, importer string, exporters []string) error {
 	outside := lists.Filter(lists.Unique(exporters), func(stack string) bool { return !slices.Contains(inv.Targets, stack) })
 	if len(outside) == 0 {
@@ -63,14 +66,16 @@ func (pl *Planner) checkExportersAsked(inv command.Invocation, importer string, 
 	return words.ExporterBehind.With(importer, workspace.ShortList(outside), pl.Command(planning))
 }
 
-// namesListedStacks reports whether an invocation names stacks of a reclaim.yaml, with no flag that is meant for those alone.
+// namesListedStacks reports whether all targets are stacks in reclaim.yaml, and no flag or verb restricts the command
+// to exactly those stacks.
 func namesListedStacks(inv command.Invocation, file project.File) bool {
 	isUnlisted := func(name string) bool { return file.Stacks[name].Name == "" }
 	isLimited := inv.Stack+inv.AsOf+inv.ConfigEnv+inv.Throwaway != "" || len(inv.Only) > 0 || inv.Verb == command.Watch
 	return len(inv.Targets) > 0 && !slices.ContainsFunc(inv.Targets, isUnlisted) && !isLimited
 }
 
-// lackingExporters returns the listed stacks that would give a step its values, but are not deployed, or not with that output.
+// lackingExporters sorts the stacks that should provide the missing values into those that were never fully deployed,
+// and those that are deployed without the output.
 func lackingExporters(lacked []lackedOutput) (undeployed, behind []string) {
 	for _, lack := range lacked {
 		use := state.Use{Lookup: lack.lookup}
@@ -86,7 +91,8 @@ func lackingExporters(lacked []lackedOutput) (undeployed, behind []string) {
 	return undeployed, behind
 }
 
-// hintAtLeftExporters replaces the advice to deploy a listed exporter, if that was left to CloudFormation.
+// hintAtLeftExporters replaces the hint on a missing-import error if the providing stack has been exported to
+// CloudFormation, where Reclaim cannot deploy it.
 func (pl *Planner) hintAtLeftExporters(ctx context.Context, file project.File, s *Step) {
 	problems, hasProblems := errors.AsType[template.Problems](s.Err)
 	if !hasProblems {
@@ -101,20 +107,22 @@ func (pl *Planner) hintAtLeftExporters(ctx context.Context, file project.File, s
 	}
 }
 
-// A lackedOutput is a value that a plan has not found, and that the template of a listed stack has.
+// A lackedOutput is an export or output that a plan could not find, and that another stack in reclaim.yaml declares.
 type lackedOutput struct {
 	lookup   resource.Lookup
 	exporter record.StackID
 	runs     []record.Execution // of the exporter
 }
 
-// mayLack reports whether planning may have failed for want of a lookup's value. A partly read template does not say which it lacks.
+// mayLack reports whether err may be caused by a missing value for lookup q. An error without template problems does
+// not identify the lookup, so any lookup qualifies.
 func mayLack(err error, q resource.Lookup) bool {
 	problems, hasProblems := errors.AsType[template.Problems](err)
 	return !hasProblems || slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Lookup == q })
 }
 
-// lackedOutputs passes over a lookup that several stacks would answer, since those are environments, and a guess could deploy the wrong one.
+// lackedOutputs returns the step's missing values that exactly one other stack in reclaim.yaml declares. Several stacks
+// that declare the same value are separate environments, and guessing could deploy the wrong one.
 func (pl *Planner) lackedOutputs(ctx context.Context, file project.File, s *Step) (lacked []lackedOutput, _ error) {
 	importer := cmp.Or(s.Name, s.Request.Target)
 	if !LacksValue(s.Err) || file.Stacks[importer].Name == "" {
@@ -152,7 +160,8 @@ func (pl *Planner) lackedOutputs(ctx context.Context, file project.File, s *Step
 	return lacked, nil
 }
 
-// bindLoosely binds a template without its lookups, and with the parameters that the file gives. It returns nil for a broken one.
+// bindLoosely binds a template without resolving lookups or requiring all parameters. It returns nil if the template is
+// invalid.
 func (sl *Selector) bindLoosely(t *Target, scope resource.Scope) *template.Graph {
 	if sl.LoadTemplate(t) != nil {
 		return nil
@@ -177,7 +186,7 @@ func lookupsAnsweredBy(stack string, g *template.Graph) (lookups []resource.Look
 	return lookups
 }
 
-// appStacks returns record.Basis.AppStacks.
+// appStacks returns the names of all stacks in the target's CDK app or reclaim.yaml, for record.Basis.AppStacks.
 func (t *Target) appStacks() []string {
 	if t.CDK != nil {
 		return lists.Map(t.CDK.Assembly.Stacks, func(s *assembly.Stack) string { return s.Name })
@@ -188,7 +197,8 @@ func (t *Target) appStacks() []string {
 	return nil
 }
 
-// unlistedStacks names the stacks that have left a reclaim.yaml, if a plan set has all that it lists.
+// unlistedStacks returns a warning for each deployed stack that was removed from reclaim.yaml. It does so only if the
+// plan set covers every stack in the file.
 func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []words.Message) {
 	file := r.Selection.Project
 	isPlanned := func(name string) bool {
@@ -206,7 +216,8 @@ func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []word
 	return notes
 }
 
-// IsUnlisted is IsDroppedFrom for a reclaim.yaml.
+// IsUnlisted reports whether a deployed stack was removed from reclaim.yaml and is obsolete. IsDroppedFrom is the
+// equivalent for a CDK app.
 func (sl *Selector) IsUnlisted(ctx context.Context, id record.StackID) bool {
 	return optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) {
 		_, isObsolete, err := sl.stackInfo.HasLeftList(ctx, v, id)

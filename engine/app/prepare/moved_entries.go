@@ -7,11 +7,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// maxEntryNotes limits the notes about entries under moved:, of which a generated file may have thousands.
+// maxEntryNotes limits the warnings about "moved:" entries in reclaim.yaml, because a generated file may have
+// thousands.
 const maxEntryNotes = 20
 
-// checkMovedTargets warns, once, of the entries under moved: that lead to no resource of the target's app. They are no error,
-// because a later release may have dropped the resource.
+// checkMovedTargets warns once about "moved:" entries in reclaim.yaml whose destination is not a resource of the app.
+// Such an entry is not an error, because a later release may have removed the resource.
 func (sl *Selector) checkMovedTargets(own *Target) {
 	sl.movedChecked.Do(func() {
 		file := own.project
@@ -35,8 +36,8 @@ func (sl *Selector) checkMovedTargets(own *Target) {
 	})
 }
 
-// offlineStacks binds templates without an account. One that has problems gets no graph, and its own validation reports them.
-// Nor does one whose macros would add resources.
+// offlineStacks binds the targets' templates without calling AWS. A stack gets no graph if its template has errors,
+// which its own validation reports, or if its macros could add resources.
 func (sl *Selector) offlineStacks(targets []*Target) (stacks []move.Stack) {
 	for _, t := range targets {
 		s := move.Stack{ID: record.StackID{Name: t.Name}}

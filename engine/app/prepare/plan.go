@@ -24,15 +24,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// A Request is one stack's share of an invocation.
+// A Request is the part of a command line that applies to one stack.
 type Request struct {
 	command.Invocation
 	Target  string          // a template file or a stack in reclaim.yaml; "" means the only one there is
-	CDK     *assembly.Stack // in place of target and Stack
+	CDK     *assembly.Stack // for a CDK stack; used instead of Target and Stack
 	earlier plan.Earlier    // plans of the stacks that will be deployed first
-	early   *earlyReading   // of the run of that app; may be nil
+	early   *earlyReading   // reads prefetched while the CDK app ran; may be nil
 	others  []string        // the stacks that are deployed together with it
-	inApp   bool            // it is one of several stacks, which were named together
+	inApp   bool            // the stack was selected as part of a reclaim.yaml app
 
 	ofRelease *release.StackRollback // set in the rollback of a whole release
 }
@@ -43,8 +43,8 @@ func requestFor(target, stack string) Request {
 	return r
 }
 
-// deploys reports whether the plan is to run at once. Then a lock refuses it, and --only may name what an earlier run has removed,
-// so that the same command works again (S63).
+// deploys reports whether the command runs its plan immediately. For such a command, a locked stack is an error. Its
+// --only may also name resources that an earlier run removed, so that the command can be repeated (S63).
 func deploys(inv command.Invocation) bool {
 	return inv.Verb == command.Deploy || inv.Verb == command.Watch
 }
@@ -102,7 +102,8 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	return c, nil
 }
 
-// withoutRemoved drops the names of what a stack once had, and neither it nor its template has now.
+// withoutRemoved filters out the --only names of resources that an earlier run removed and that the template no longer
+// declares.
 func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only []string) ([]string, error) {
 	isUndeclared := func(name string) bool {
 		return w.Graph.Resource(name) == nil && !Knows(plan.TemplateNames(w.Graph), name)
@@ -117,7 +118,7 @@ func (pl *Planner) withoutRemoved(ctx context.Context, w *workspace.Stack, only 
 	return lists.Filter(only, func(name string) bool { return !isUndeclared(name) || !Knows(removed, name) }), nil
 }
 
-// planTemplate plans a bound template. It completes o with all that the target and the stack know.
+// planTemplate plans a bound template, after filling in the remaining planner options from the target and the stack.
 func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Target, moves []string, o planner.Options) (*Change, error) {
 	request, err := pl.MoveRequest(moves)
 	if err != nil {
@@ -179,7 +180,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Notes = slices.Concat(o.Notes, t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCleanUp())
 	pl.addCloudFormationOptions(&o, w)
 	if err := pl.makePlan(ctx, c, t, moves, o); err != nil {
-		for _, note := range renamed { // The former stack may be why, as when it has the exports.
+		for _, note := range renamed { // A rename may explain the error, as when the former stack still owns the exports.
 			pl.Tell(note)
 		}
 		return nil, err
@@ -187,7 +188,8 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	return c, nil
 }
 
-// addCloudFormationOptions lets a plan ask what CloudFormation has, so that it creates no second copy (S5).
+// addCloudFormationOptions lets the planner query CloudFormation, so that Reclaim does not duplicate a stack that
+// CloudFormation manages (S5).
 func (pl *Planner) addCloudFormationOptions(o *planner.Options, w *workspace.Stack) {
 	if !pl.Asked.IgnoreCloudFormation {
 		o.InCloudFormation = w.Cloud.InCloudFormation
@@ -195,7 +197,7 @@ func (pl *Planner) addCloudFormationOptions(o *planner.Options, w *workspace.Sta
 	}
 }
 
-// makePlan gives a change its plan.
+// makePlan runs the planner, and stores the plan and its impacts in c. It also sets c.PlanWith for planning variations.
 func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []string, o planner.Options) error {
 	c.runs = t.runs
 	c.OnlySaved = t.deploysOnlySaved()
@@ -220,7 +222,7 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 	}
 	var err error
 	c.Plan, err = c.PlanWith(ctx, Variation{Moves: moves})
-	o.Uploads = nil // Further plans only serve the advice, and may be made while other stacks run.
+	o.Uploads = nil // Later plans are only for suggested commands, and may be made while other stacks run.
 	o.Early = nil
 	if err == nil {
 		_, err = c.Plan.Select(nil)
@@ -239,7 +241,8 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 	return nil
 }
 
-// stackAfter returns a change's stack with the imports that some other plans would leave.
+// stackAfter returns the change's stack, with its template bound to the imported values that the earlier plans would
+// produce.
 func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earlier) (*workspace.Stack, error) {
 	isFromOtherStack := func(a resource.Answered) bool { return a.IsFromStack() || a.IsPredicted() }
 	if len(earlier) == 0 || !slices.ContainsFunc(c.Plan.Basis.Answers, isFromOtherStack) {
@@ -255,7 +258,7 @@ func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earli
 	return &w, err
 }
 
-// bindingAgain is for another graph of a planned change. No macro runs again.
+// bindingAgain returns the inputs for binding a planned change's template again. It reuses the plan's macro results.
 func (pl *Planner) bindingAgain(ctx context.Context, c *Change) template.Binding {
 	t := *c.Target
 	t.Basis = &c.Plan.Basis
@@ -274,8 +277,8 @@ func (pl *Planner) save(ctx context.Context, c *Change) error {
 	return nil
 }
 
-// replan makes a change again, from its own template file and parameters. A deploy also gets more take-overs and moves.
-// If only saving the plan fails, it returns both the change and the error.
+// replan plans a change again from its template file and parameters. For a deploy, it adds the take-overs and moves in
+// more. If only saving the plan fails, it returns both the change and the error.
 func (pl *Planner) replan(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	switch p := c.Plan; {
 	case len(p.Removes) > 0:

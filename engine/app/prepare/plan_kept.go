@@ -14,12 +14,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// The store has each stack's plan, but not which of them were made together. So the last plan of an app is also kept as a file beside
-// it. The file is named after the plan's ID, so that a command which names it cannot come to mean another plan.
+// appPlanSuffix is the extension of the file that holds an app's last plan. The file is needed because the store has
+// each stack's plan, but not which plans were made together. It is named after the plan's ID, so that a suggested
+// command can never refer to a different plan.
 
 const appPlanSuffix = ".plan"
 
-// KeepAppPlan makes the plans of several stacks this machine's last plan of an app.
+// KeepAppPlan saves a bundle as this machine's last app plan, replacing the previous one.
 func (pl *Planner) KeepAppPlan(b plan.Bundle) error {
 	folder, err := pl.appPlanFolder()
 	if err != nil {
@@ -35,8 +36,8 @@ func (pl *Planner) KeepAppPlan(b plan.Bundle) error {
 	return fileutil.Replace(filepath.Join(folder, words.Short(b.Fingerprint())+appPlanSuffix), text)
 }
 
-// KeptAppPlan returns the file of the app's plan whose ID begins with id, or "" if there is none. Without an id, that plan must still be
-// the newest of all.
+// KeptAppPlan returns the path of the saved app plan if its ID begins with id, or "". If id is empty, it returns the
+// path only if no stack has been planned since.
 func (pl *Planner) KeptAppPlan(ctx context.Context, id string) string {
 	folder, err := pl.appPlanFolder()
 	if err != nil || (id != "" && !stackinfo.FingerprintPrefix().MatchString(id)) {
@@ -57,7 +58,7 @@ func (pl *Planner) KeptAppPlan(ctx context.Context, id string) string {
 	return ""
 }
 
-// isNewest reports whether no stack has been planned since those of an app.
+// isNewest reports whether no stack has been planned since the plans in b were made.
 func (pl *Planner) isNewest(ctx context.Context, b plan.Bundle) bool {
 	stacks, err := pl.StackIDs(ctx)
 	if err != nil {

@@ -28,7 +28,8 @@ func (pl *Planner) MoveRequest(flags []string) (move.Request, error) {
 	return move.ParseRequest(flags, file.Moved)
 }
 
-// addMoveOptions tells the planner what the user says about moves, and where else a resource may have gone.
+// addMoveOptions passes the requested moves to the planner, along with a function that finds the other stacks that a
+// resource may have moved to or from.
 func (pl *Planner) addMoveOptions(o *planner.Options, w *workspace.Stack, t *Target, flags []string) error {
 	request, err := pl.MoveRequest(flags)
 	o.Move = request
@@ -38,8 +39,8 @@ func (pl *Planner) addMoveOptions(o *planner.Options, w *workspace.Stack, t *Tar
 	return err
 }
 
-// neighbours returns the other stacks of a CDK app, or of reclaim.yaml. The sources of pairs, and the stacks in q.Also, count even if they
-// have left it.
+// neighbours returns the other stacks of the CDK app or reclaim.yaml. It includes the source stacks of pairs, and the
+// stacks in q.Also, even if the app no longer has them.
 func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Target, pairs []move.Pair,
 	q planner.NeighbourQuery) (planner.Neighbours, error) {
 	file := w.Project
@@ -78,7 +79,7 @@ func listedTargets(file project.File) []*Target {
 	})
 }
 
-// neighbourhood collects the neighbours of one stack.
+// neighbourhood collects the other stacks of one stack's app, for detecting moves between stacks.
 type neighbourhood struct {
 	planner.Neighbours
 	planner *Planner
@@ -96,9 +97,9 @@ func (n *neighbourhood) addAssembly(ctx context.Context, own *assembly.Stack) {
 	}
 }
 
-// addFormer adds stacks that have left the app, and so want none of their resources. Only those count that a move names, asked for
-// or made: an app that is run with another context has other stacks too, and those are other environments.
-// A stack of another app is added as one that cannot be read.
+// addFormer adds the named stacks that are not in the app. A stack that was removed from the app gets an empty graph,
+// and a stack of another app gets no graph. Only stacks that a requested or past move refers to are passed in, because
+// other stacks may be separate environments of the same app.
 func (n *neighbourhood) addFormer(ctx context.Context, own stackinfo.AppStack, names []string) error {
 	for _, name := range names {
 		s := move.Stack{ID: record.StackID{Name: name, Scope: n.opened.ID.Scope}, Stage: n.Own.Stage}
@@ -144,8 +145,8 @@ func (n *neighbourhood) add(ctx context.Context, t *Target, s move.Stack, inScop
 	n.Stacks = append(n.Stacks, s)
 }
 
-// bind binds another stack's template as far as it can. It returns nil if that leaves open which resources it has.
-// Problems are left for that stack's own plan: they must not stop this one.
+// bind binds another stack's template as far as possible, and returns nil if its resources cannot be determined.
+// Template errors are ignored here, and are reported by that stack's own plan.
 func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 	pl, w := n.planner, n.opened
 	stack := record.StackID{Name: t.Name, Scope: w.ID.Scope}
@@ -165,7 +166,7 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 	in := pl.selector.Binding(t, stack.Scope)
 	in.MayLackParameters = true
 	if n.expands {
-		sealer, err := w.Store.SealerOf(ctx, stack) // With the neighbour's own key, its own plan shares the expansion.
+		sealer, err := w.Store.SealerOf(ctx, stack) // Use that stack's key, so that its own plan can reuse the expansion.
 		if err != nil {
 			return nil
 		}

@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// PlanRest plans what is left to do for a stack, as its status suggests: an unfinished destroy or rollback, the deploy that
-// has stopped, or else its template.
+// PlanRest plans the remaining work for a stack, based on its status: an unfinished destroy or rollback, a retry of a
+// stopped deploy, or else a normal deploy.
 func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, error) {
 	pl.ReloadProject()
 	status, err := pl.stackInfo.Status(ctx, id)
@@ -36,7 +36,8 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, e
 	return Alone(c, command.Invocation{}), nil
 }
 
-// canRetry reports whether a deploy has stopped, and would be the same from this process. The store has only the names of its secrets.
+// canRetry reports whether the stack has a stopped deploy that this process can repeat exactly. That requires the same
+// account and Region, and no secret parameters, whose values are not stored.
 func (pl *Planner) canRetry(ctx context.Context, s *stackinfo.Status) bool {
 	if !s.HasStoppedDeploy() || s.ID.Scope.IsLocal() || slices.ContainsFunc(s.Retry.Parameters, command.IsSecret) {
 		return false
@@ -45,7 +46,8 @@ func (pl *Planner) canRetry(ctx context.Context, s *stackinfo.Status) bool {
 	return err == nil && here == s.ID
 }
 
-// attended drops the flags that decide what a person at the screen decides, and says so.
+// attended removes the --on-failure and --all-or-nothing flags and tells the user, because an interactive user makes
+// those decisions directly.
 func (pl *Planner) attended(inv command.Invocation) command.Invocation {
 	if inv.RollsBack() || inv.AllOrNothing != nil {
 		pl.Tell(words.FlagsOfUnattended.With())

@@ -21,7 +21,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// planRollbacks plans each selected stack's way back.
+// planRollbacks plans the rollback of each selected stack.
 func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, error) {
 	r := s.planSet()
 	err := r.planInTurn(ctx, pl.planRollbackOf)
@@ -37,7 +37,8 @@ func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, e
 	return r, nil
 }
 
-// planInTurn plans the rollback of each stack with the exports that those before it will have again.
+// planInTurn plans the stacks' rollbacks in order. Each plan uses the exports that the preceding rollbacks will
+// restore.
 func (r *PlanSet) planInTurn(ctx context.Context, planOne func(context.Context, record.StackID, Request) (*Change, error)) (err error) {
 	for i, step := range r.Steps {
 		request := step.Request
@@ -56,7 +57,8 @@ func (r *PlanSet) planInTurn(ctx context.Context, planOne func(context.Context, 
 	return nil
 }
 
-// whyNoExportReturns names the blocked resource that leaves an importer without its earlier value, or is nil.
+// whyNoExportReturns returns an error that names the first blocked change among the exporters, or nil. It explains why
+// a rollback cannot restore an imported value.
 func whyNoExportReturns(exporters []*Step) error {
 	for _, s := range exporters {
 		p := s.Change.Plan
@@ -114,8 +116,9 @@ func (r Request) rollback(known Secrets) rollbackRequest {
 	return rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoUpdates, known: known, ofRelease: r.ofRelease}
 }
 
-// planRollback binds w to the source that the rollback returns to, if it has one.
-// With undoUpdates that is the last complete deploy before the run. Otherwise the rollback only removes what the run created.
+// planRollback plans the rollback of one stack. With undoUpdates, it binds w to the template of the last complete
+// deploy before the run, and plans a return to that deploy. Without undoUpdates, or if that template is unavailable,
+// the rollback only removes what the run created.
 func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollbackRequest) (*Change, error) {
 	env := pl.PlanEnv(w)
 	way, err := planner.FindWayBack(ctx, env, w.ID, r.run)
@@ -143,7 +146,7 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 	return &Change{Plan: p, Stack: w}, nil
 }
 
-// planBack plans the way back to an earlier deploy's stored source.
+// planBack plans a rollback to the stored template and parameters of an earlier deploy.
 func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner.WayBack, known Secrets, notes ...words.Message,
 ) (*Change, error) {
 	s, err := pl.LoadStored(ctx, w, way.Runs, way.Target)
@@ -188,7 +191,7 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	return c, c.findImpacts(ctx)
 }
 
-// RollbackAfter returns what plans the automatic rollback of a change's run, if that fails.
+// RollbackAfter returns a function that plans the automatic rollback if the change's run fails.
 func (pl *Planner) RollbackAfter(c *Change, undoUpdates bool) func(context.Context, string) (*plan.Plan, *template.Graph, error) {
 	return func(ctx context.Context, run string) (*plan.Plan, *template.Graph, error) {
 		back, err := pl.planRollbackAfter(ctx, c, rollbackRequest{run: run, undoUpdates: undoUpdates, automatic: true})
@@ -208,11 +211,12 @@ func (pl *Planner) PreviewRollback(ctx context.Context, c *Change, run string, u
 	return back.Plan, nil
 }
 
-// planRollbackAfter plans a rollback in the stack of a change. The change's own secrets serve where they are the old ones.
+// planRollbackAfter plans a rollback of the change's stack. It reuses the change's secret parameters where they match
+// those of the earlier deploy.
 func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackRequest) (*Change, error) {
 	w := *c.Stack
 	w.Graph = nil
-	w.Earlier = nil // Those plans have run, and what they left counts.
+	w.Earlier = nil // The earlier plans have run, so use their actual results.
 	r.known = Secrets{inMemory: c.params}
 	return pl.planRollback(ctx, &w, r)
 }

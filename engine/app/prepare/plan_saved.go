@@ -20,14 +20,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// ChangeAsSaved returns a saved plan for reading, without checking that it still fits.
+// ChangeAsSaved wraps a saved plan for display, without checking whether it is stale.
 func (pl *Planner) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
 	pl.warnIfImportedSince(ctx, p)
 	runs, err := pl.Runs(ctx, p.Stack) // A copied file can be read without its store.
 	return &Change{Plan: p, OnlyOutputs: err == nil && stackinfo.ChangesOnlyOutputs(p, runs), storedOutputs: record.LastOutputs(runs)}
 }
 
-// warnIfImportedSince corrects a plan of a trial, whose notes say that a destroy deletes nothing. The plan itself must stay as it was saved.
+// warnIfImportedSince warns if the stack's import from CloudFormation finished after the plan was made. The plan's
+// notes then wrongly say that a destroy deletes nothing, and a saved plan cannot be edited.
 func (pl *Planner) warnIfImportedSince(ctx context.Context, p *plan.Plan) {
 	runs := optional.Value(pl.Runs(ctx, p.Stack)) // A plan file can be read without its store.
 	if record.ImportedSince(runs, p.MadeAt) {
@@ -35,8 +36,8 @@ func (pl *Planner) warnIfImportedSince(ctx context.Context, p *plan.Plan) {
 	}
 }
 
-// reopen binds a saved deploy plan. It checks that template, parameters, store, account and region are still the plan's.
-// r provides what a plan file cannot: secret Parameters, and the consent to TakeOver.
+// reopen binds a saved deploy plan. It checks that the template, parameters, store, account and Region still match the
+// plan. r provides what a plan file cannot: secret parameters, and the approval of take-overs.
 func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change, error) {
 	pl.warnIfImportedSince(ctx, p)
 	if p.Verb != plan.VerbDeploy {
@@ -94,7 +95,8 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 	return c, err
 }
 
-// WithImportsSettled returns the change with the imports filled in that its plan waits for.
+// WithImportsSettled returns a copy of the change in which the imports that were unknown at plan time have their actual
+// values.
 func (pl *Planner) WithImportsSettled(ctx context.Context, c *Change) (*Change, error) {
 	w := *c.Stack
 	settled := *c
@@ -134,7 +136,8 @@ func (pl *Planner) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace.S
 		pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(p, t.lastDeploy()), pl.checkPolicyOrder(p, w.Graph))
 }
 
-// checkPlanFits refuses a saved plan unless store, stack, parameters and nested sources are still those that it was made with.
+// checkPlanFits returns an error if the store, stack, parameters or nested sources differ from those that the saved
+// plan was made with.
 func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) error {
 	if p.StoreID != w.Store.ID() {
 		return workspace.BlockedBy(words.PlanOfOtherStore.With(p.StoreID, w.Store.Dir(), w.Store.ID()))
@@ -146,7 +149,7 @@ func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) er
 	for _, name := range now.Keys() {
 		switch planned := p.Template.Parameters[name]; {
 		case value.Equal(now[name], planned):
-		case value.Equal(w.Graph.Parameters[name], planned): // an earlier release took only NoEcho parameters for secrets
+		case value.Equal(w.Graph.Parameters[name], planned): // Earlier Reclaim versions hashed only NoEcho parameters.
 		case now[name].HasSensitive():
 			pl.selector.forgetParameter(t, name)
 			return workspace.BlockedBy(words.PlanSecretDiffers.With(name, command.Secret(name)))
@@ -160,8 +163,8 @@ func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) er
 	return nil
 }
 
-// checkParametersKept refuses a saved plan of a whole stack if a later deploy has set a parameter to another value. The run would store
-// the plan's value, and leave the other one on the resources that the plan found unchanged.
+// checkParametersKept rejects a saved whole-stack plan if a later deploy has changed a parameter. The run would store
+// the plan's value, while resources that the plan considers unchanged would keep the newer value.
 func (pl *Planner) checkParametersKept(p *plan.Plan, last *record.Execution) error {
 	if !last.Began.After(p.MadeAt) || len(p.Selected) > 0 {
 		return nil
@@ -175,8 +178,8 @@ func (pl *Planner) checkParametersKept(p *plan.Plan, last *record.Execution) err
 	return nil
 }
 
-// checkIgnored refuses a saved plan that would write a path which reclaim.yaml has come to ignore since.
-// Other edits of the file do not matter, because the plan names the paths that it leaves alone.
+// checkIgnored rejects a saved plan that would write a property that reclaim.yaml now ignores. Other edits of the
+// ignore list do not matter, because the plan stores the paths that it leaves alone.
 func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 	for i := range p.Items {
 		it := &p.Items[i]
@@ -194,7 +197,8 @@ func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 	return nil
 }
 
-// checkDeclared refuses a declaration that comes after the review of a saved plan.
+// checkDeclared rejects --throwaway for a saved plan that was made without it, because the reviewer did not see that
+// declaration.
 func (pl *Planner) checkDeclared(p *plan.Plan) error {
 	if pl.selector.declaresThrowaway(p.Stack) && !p.Basis.Throwaway {
 		inv := pl.stackInfo.InvocationOf(p).As(command.Plan)
@@ -204,7 +208,8 @@ func (pl *Planner) checkDeclared(p *plan.Plan) error {
 	return nil
 }
 
-// recheckSaved refuses a plan that no longer fits the store or CloudFormation. It lists the lookups whose answers have changed.
+// recheckSaved rejects a saved plan that no longer matches the store or CloudFormation. It returns the lookups whose
+// values have changed.
 func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]resource.Answered, error) {
 	changed, err := planner.Overtaken(ctx, pl.PlanEnv(w), p)
 	if err != nil {

@@ -30,20 +30,22 @@ import (
 type PlanSet struct {
 	Selection *Selection // the stacks that it was made for
 	Steps     []*Step
-	// Dropped names the stacks that have left the app and are still deployed. Only a new plan of the whole app has any.
+	// Dropped has a warning for each stack that was removed from the app and is still deployed. It is set only for a new
+	// plan of the whole app.
 	Dropped []words.Message
 
-	left sync.Map // by stack: the *plan.Plan that its run has left to do
+	left sync.Map // stack ID → the *plan.Plan of the work that remains after its run
 
-	// AwaitsMending is set once an alarm that is missing or cannot be read has stopped a stack. No command gets past that.
+	// AwaitsMending is set once a stack has stopped because an alarm is missing or unreadable. The user must fix the
+	// alarm before retrying.
 	AwaitsMending atomic.Bool
 	// LacksApproval is set once a stack was left out because none of its changes is approved.
 	LacksApproval atomic.Bool
 }
 
-// Plan plans the selected stacks as their verb says, and saves the plans. Saved plans are only checked.
-// With an *UnplannedError it returns the plan set too, since the other stacks may have their plans.
-// It adds to s the undeployed stacks of a reclaim.yaml whose exports the others need.
+// Plan makes and saves the deploy, destroy or rollback plans of the selected stacks. Existing saved plans are only
+// checked. If the stacks need exports of undeployed stacks in reclaim.yaml, Plan adds those stacks to s. It returns the
+// plan set even with an *UnplannedError, because the other stacks may have plans.
 func (pl *Planner) Plan(ctx context.Context, s *Selection) (*PlanSet, error) {
 	ctx = s.Sharing(ctx)
 	switch {
@@ -68,8 +70,8 @@ func (pl *Planner) Plan(ctx context.Context, s *Selection) (*PlanSet, error) {
 	return r, r.Err()
 }
 
-// PlanOfFound is the plan of an app or a template that a UI has found in the folder. A CDK app runs with the context that the UI was
-// started with, or it might describe another environment.
+// PlanOfFound returns the plan command for an app or template that the UI found in the current folder. A CDK app gets
+// the context that the UI was started with, because without it the app might describe another environment.
 func (pl *Planner) PlanOfFound(path, stack string) command.Invocation {
 	inv := command.PlanOf(path, stack)
 	if path == project.CDKFile {
@@ -78,8 +80,8 @@ func (pl *Planner) PlanOfFound(path, stack string) command.Invocation {
 	return inv
 }
 
-// Open is Select and Plan for a UI, which shows the plans before anything runs. With --stack, the arguments mean only that stack.
-// Like the other ways in which a UI plans, it loads reclaim.yaml again.
+// Open reloads reclaim.yaml, then selects and plans the invocation's stacks for display in a UI. With --stack, it plans
+// only that stack.
 func (pl *Planner) Open(ctx context.Context, inv command.Invocation) (*PlanSet, error) {
 	return pl.open(ctx, inv, nil)
 }
@@ -94,8 +96,8 @@ func (pl *Planner) open(ctx context.Context, inv command.Invocation, synthesized
 	return pl.Plan(ctx, s)
 }
 
-// Replan makes the plans of a plan set again, with more take-overs and moves. Without any, it is a refresh,
-// which also runs their CDK app again.
+// Replan plans a plan set again, adding the take-overs and moves in more. If there are none, it is a refresh, and also
+// runs the CDK app again.
 func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*PlanSet, error) {
 	inv := r.Selection.Asked
 	if r.Selection.OfApp {
@@ -112,7 +114,7 @@ func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*
 	return Alone(c, inv), nil
 }
 
-// Alone makes a plan set of one change. Of the invocation, only the flags that approve and run it count.
+// Alone wraps one change in a plan set. Only the approval and run flags of inv are used.
 func Alone(c *Change, inv command.Invocation) *PlanSet {
 	s := newSelection(inv, c.Plan.MadeAt)
 	s.selectRecorded(c.Plan.Stack)
@@ -122,7 +124,7 @@ func Alone(c *Change, inv command.Invocation) *PlanSet {
 	return r
 }
 
-// Qualify names a resource of a step as the flags of the plan set's invocation do.
+// Qualify returns a resource's ID in the form that flags accept: STACK:ID for an app, and otherwise the plain ID.
 func (r *PlanSet) Qualify(s *Step, id string) string {
 	if r.Selection.OfApp {
 		return plan.Qualified(s.Path, id)
@@ -130,7 +132,8 @@ func (r *PlanSet) Qualify(s *Step, id string) string {
 	return id
 }
 
-// adopt completes the planned steps. The changes of several learn that they belong together, so that the advice after each run is for all.
+// adopt sets the name, path and release of each planned step. If the stacks share suggested commands, it also links
+// each change to the plan set.
 func (r *PlanSet) adopt() {
 	for _, s := range r.Planned() {
 		s.Name = s.Change.Plan.Stack.Name
@@ -159,8 +162,8 @@ func (r *PlanSet) joinRelease() {
 	}
 }
 
-// stackBeside returns the step's stack. A step without a plan is in the account and region that its app names, or else in those of
-// a planned step.
+// stackBeside returns the step's stack ID. For a step without a plan, the account and Region come from its CDK app, or
+// else from the planned step.
 func (s *Step) stackBeside(planned *Step) record.StackID {
 	if s.Change != nil {
 		return s.PlannedStack()
@@ -182,14 +185,14 @@ func (r *PlanSet) MarkPending(s *Step) {
 	}
 }
 
-// NoteLeft does nothing for a nil plan set.
+// NoteLeft records the part of a stack's plan that its run did not finish. It does nothing for a nil plan set.
 func (r *PlanSet) NoteLeft(left *plan.Plan) {
 	if r != nil {
 		r.left.Store(left.Stack, left)
 	}
 }
 
-// LeftOf returns what is still to do of a stack's plan.
+// LeftOf returns the unfinished part of p that NoteLeft recorded, or else p itself.
 func (r *PlanSet) LeftOf(p *plan.Plan) *plan.Plan {
 	stored, _ := r.left.Load(p.Stack)
 	left, _ := stored.(*plan.Plan)
@@ -201,15 +204,15 @@ type Step struct {
 	*Member
 	Change *Change // nil if it could not be planned
 	Err    error
-	// After are the steps whose runs must have ended first. Steps without such a tie are independent.
+	// After lists the steps whose runs must finish first. Steps that do not wait for each other may run concurrently.
 	After []*Step
-	// Deferred says that Err may pass once the steps in After are deployed, as when a custom resource in one of them writes
-	// an SSM parameter that the step reads.
+	// Deferred is set if Err may go away once the steps in After are deployed. For example, a custom resource in one of
+	// them may write an SSM parameter that this step reads.
 	Deferred bool
 	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty, and its run only removes its plans.
 	OnlyPlanned bool
 
-	postponedAt int // how many steps were planned when it last let others go first; -1 if it never has
+	postponedAt int // the number of planned steps when this step was last postponed, or -1
 }
 
 // UnplannedError lists the steps that could not be planned.
@@ -224,8 +227,8 @@ func (e *UnplannedError) Unwrap() []error {
 	return lists.Map(e.Steps, func(s *Step) error { return s.Err })
 }
 
-// Err is an *UnplannedError if a step has failed that is not deferred. A plan that is refused for the sake of an importer is still
-// worth reading, so that is left to Proposal.Check.
+// Err returns an *UnplannedError for the steps that could not be planned, or nil. It ignores deferred steps. It also
+// ignores steps that an importing stack blocks, whose plans are still worth showing; Proposal.Check reports those.
 func (r *PlanSet) Err() error {
 	failed := lists.Filter(r.Steps, func(s *Step) bool { return s.Err != nil && !s.Deferred && !s.LacksImporter() })
 	if failed != nil {
@@ -244,13 +247,13 @@ func (r *PlanSet) Bundle() plan.Bundle {
 	return lists.Map(r.Planned(), func(s *Step) plan.Entry { return s.Entry(s.Change.Plan) })
 }
 
-// Entry puts the step's plan, or a part of it, in the step's place.
+// Entry returns a bundle entry with the step's path and dependencies, for p, which is the step's plan or a part of it.
 func (s *Step) Entry(p *plan.Plan) plan.Entry {
-	after := append([]string{}, Paths(membersOf(s.After))...) // never nil, which would mean all
+	after := append([]string{}, Paths(membersOf(s.After))...) // Nil would mean all preceding stacks.
 	return plan.Entry{Path: s.Path, Plan: p, After: after}
 }
 
-// Rest selects the stacks of some steps, to plan them again now that the others are deployed.
+// Rest returns a selection of only the given steps' stacks, to plan them again after the other stacks are deployed.
 func (r *PlanSet) Rest(steps []*Step) *Selection {
 	rest := *r.Selection
 	rest.Members = membersOf(steps)
@@ -269,7 +272,7 @@ func (s *Selection) planSet() *PlanSet {
 	return r
 }
 
-// AsSaved returns the plans of a plan file for reading, without checking that they still fit.
+// AsSaved wraps the plans of a plan file for display, without checking whether they are stale.
 func (pl *Planner) AsSaved(ctx context.Context, s *Selection) *PlanSet {
 	r := s.planSet()
 	for _, step := range r.Steps {
@@ -299,7 +302,7 @@ func (pl *Planner) reopenAll(ctx context.Context, s *Selection) (*PlanSet, error
 	return r, nil
 }
 
-// replanSavedCommand makes the saved plans of a plan set again, and writes them to the same file.
+// replanSavedCommand returns the command that plans the set's stacks again and writes the result to the same plan file.
 func (pl *Planner) replanSavedCommand(ctx context.Context, r *PlanSet) string {
 	inv := pl.stackInfo.InvocationOfDeploy(r.Steps[0].Saved)
 	if r.Selection.OfApp {
@@ -309,8 +312,8 @@ func (pl *Planner) replanSavedCommand(ctx context.Context, r *PlanSet) string {
 	return pl.Command(inv.As(command.Plan))
 }
 
-// explainStale names all stacks and their file in the refusal of a stale plan. If the plans of an app have run in part, that run is
-// what no longer fits.
+// explainStale adds the command for planning all stacks again to a stale-plan error. If an app's plans were refused
+// after one of them has already run, it reports that run as the reason.
 func (pl *Planner) explainStale(ctx context.Context, r *PlanSet, refusal error) error {
 	again := pl.replanSavedCommand(ctx, r)
 	if stale, ok := errors.AsType[stackinfo.StalePlanError](refusal); ok {
@@ -342,7 +345,7 @@ func plansOf(steps []*Step) (plans plan.Earlier) {
 	return plans
 }
 
-// CheckAssets finds a missing bucket for assets, or a missing docker, in any stack before the first is changed (S51).
+// CheckAssets checks all stacks for a missing asset bucket or a missing docker, before any stack is changed (S51).
 func (pl *Planner) CheckAssets(ctx context.Context, steps []*Step) error {
 	errs := make([]error, len(steps))
 	schedule.Each(ctx, len(steps), pl.StacksAtOnce(), func(i int) {
@@ -353,8 +356,9 @@ func (pl *Planner) CheckAssets(ctx context.Context, steps []*Step) error {
 	return cmp.Or(errs...)
 }
 
-// NeedsNewPlan reports whether a step that is next to run should be planned again first: it is deferred, or the steps before it have
-// changed an outside value that it read. A saved plan keeps the values that were reviewed, so such a change refuses it.
+// NeedsNewPlan reports whether a step must be planned again before it runs, because it was deferred, or because earlier
+// steps changed an import or lookup that it uses. For a saved plan, whose values were reviewed, such a change is an
+// error.
 func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	if s.Change == nil {
 		return true, nil
@@ -363,7 +367,7 @@ func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 		return false, nil
 	}
 	env := pl.PlanEnv(s.Change.Stack)
-	env.Earlier = nil // Those plans have run, and what they left counts.
+	env.Earlier = nil // The earlier plans have run, so use their actual results.
 	err := planner.CheckImportedValues(ctx, env, s.Change.Plan)
 	if _, changed := errors.AsType[planner.StaleImportError](err); changed && s.Saved == nil {
 		return true, nil
@@ -378,7 +382,7 @@ func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	return false, s.checkNoneMovedByDeploy(moved)
 }
 
-// FollowsChanges reports whether a step that it depends on, however indirectly, changes something.
+// FollowsChanges reports whether any direct or indirect predecessor of the step makes a change.
 func (s *Step) FollowsChanges() bool {
 	return slices.ContainsFunc(s.predecessors(), (*Step).changes)
 }
@@ -387,14 +391,14 @@ func (s *Step) changes() bool {
 	return s.Change != nil && (s.Change.Plan.HasChanges() || s.Change.OnlyOutputs || s.Change.Plan.ChangesGuards())
 }
 
-// LacksValue reports whether planning failed for want of an outside value.
+// LacksValue reports whether planning failed because an external value, such as an export or SSM parameter, is missing.
 func LacksValue(err error) bool {
 	problems, _ := errors.AsType[template.Problems](err)
 	_, partial := errors.AsType[planner.PartialError](err)
 	return partial || slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Kind == template.MissingOutsideValue })
 }
 
-// Selected is Bundle with only the part of each plan that was asked for.
+// Selected is like Bundle, but limits each plan to the resources that --only selects.
 func (r *PlanSet) Selected() plan.Bundle {
 	bundle := r.Bundle()
 	for i, s := range r.Planned() {
@@ -405,7 +409,7 @@ func (r *PlanSet) Selected() plan.Bundle {
 	return bundle
 }
 
-// Undoes reports whether a plan set, which may be nil, takes a run back.
+// Undoes reports whether the plan set rolls back the given run. r may be nil.
 func (r *PlanSet) Undoes(run record.Execution) bool {
 	return r != nil && slices.ContainsFunc(r.Planned(), func(s *Step) bool { return release.IsUndoneBy(s.Change.Plan, run) })
 }

@@ -8,10 +8,12 @@ import (
 	"reclaim/engine/planner"
 )
 
-// May the next stack start? The run, the review and the advice all go by IsHeldUpBy.
+// This file decides whether later stacks may start while an earlier stack has unfinished items. The run, the plan
+// review and the suggested commands all rely on IsHeldUpBy.
 
-// IsHeldUpBy reports whether later stacks must wait while an item of the change is not done. They can do without a deploy's clean-up.
-// Those that follow its exports can do without any delete, or the app would stay half changed.
+// IsHeldUpBy reports whether later stacks must wait while this item is not done. They need not wait for clean-up. In a
+// rollback, or if importing stacks must be updated, they wait for no delete, because waiting would leave the app half
+// changed.
 func (c *Change) IsHeldUpBy(it *plan.Item) bool {
 	onlyRemoves := it.Action == action.Delete || it.Action == action.Retain
 	mayStay := c.isCleanUp(it) || (onlyRemoves && c.hasFollowers())
@@ -30,7 +32,7 @@ func (c *Change) hasFollowers() bool {
 	return c.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(c.Impacts, planner.Impact.NeedsFollower)
 }
 
-// WouldHoldUp foresees whether later stacks would wait after an unattended run of what is approved of a part of the plan.
+// WouldHoldUp predicts whether later stacks would have to wait after an unattended run of the approved items of part.
 func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
 	if len(approved.Ready) == 0 && part.HasChanges() {
 		return !c.MayBePassed(part)
@@ -38,17 +40,18 @@ func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
 	return slices.ContainsFunc(approved.LeftOut, c.IsHeldUpBy)
 }
 
-// BlocksOthers reports whether later stacks would wait for a part of the plan, whatever is approved.
+// BlocksOthers reports whether part has a blocked item that later stacks must wait for, regardless of approvals.
 func (c *Change) BlocksOthers(part *plan.Plan) bool {
 	return part.Any(func(it *plan.Item) bool { return it.Action == action.Blocked && c.IsHeldUpBy(it) })
 }
 
-// MayBePassed reports whether later stacks can do without any run of a part of the plan, because it is only a clean-up.
+// MayBePassed reports whether later stacks can proceed even if part does not run at all, because part contains only
+// clean-up.
 func (c *Change) MayBePassed(part *plan.Plan) bool {
 	isOther := func(it *plan.Item) bool { return IsChange(it) && !c.isCleanUp(it) }
 	doesMore := part.Any(isOther) || part.ChangesGuards() || c.addsOutputs()
 	return (part.Verb == plan.VerbDeploy || c.RollsBackRelease()) && !doesMore
 }
 
-// IsBlockedChange reports whether an item is blocked and is no removal.
+// IsBlockedChange reports whether an item is blocked and is not a removal.
 func IsBlockedChange(it *plan.Item) bool { return it.Action == action.Blocked && !it.Removal }

@@ -10,8 +10,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Stacks pass values through SSM as well as through exports. A stack that is planned after the writer of a parameter gets the new
-// value from plan.Earlier. This file handles the readers that did not.
+// Stacks pass values through SSM parameters as well as exports. A stack that is planned after a parameter's writer gets
+// the new value from plan.Earlier. This file handles stacks that were planned with the old value.
 
 // An outdatedRead is an SSM parameter that one step has read from SSM, although another step of the same deploy changes it.
 type outdatedRead struct {
@@ -61,8 +61,8 @@ func (pl *Planner) warnOfLateWriters(steps []*Step) {
 	}
 }
 
-// checkNoneMovedByDeploy refuses a saved plan if one of the moved answers has changed since the command began. An earlier stack has
-// then written a value that no plan could predict, for example through a custom resource.
+// checkNoneMovedByDeploy rejects a saved plan if one of the lookups in moved changed after the command began. An
+// earlier stack has then written a value that no plan could predict, for example through a custom resource.
 func (s *Step) checkNoneMovedByDeploy(moved []resource.Answered) error {
 	for _, a := range moved {
 		isSame := func(other resource.Answered) bool { return other.Lookup == a.Lookup }

@@ -14,9 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// planDeploys plans every selected stack, each with the exports and SSM values that the plans before it will leave.
-// An error of one stack does not keep the others from being planned: see PlanSet.Err.
-// The order changes where the plans show that another stack must go first.
+// planDeploys plans every selected stack, using the exports and SSM values that the preceding plans will produce. It
+// reorders the stacks if the plans reveal new dependencies. An error in one stack does not stop the others from being
+// planned; see PlanSet.Err.
 func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	r := s.planSet()
 	pl.planInWaves(ctx, r)
@@ -51,8 +51,8 @@ func (pl *Planner) planInWaves(ctx context.Context, r *PlanSet) {
 	r.Steps = o.done
 }
 
-// saveAll saves the plans once all are made. A write in between would cost the next plan a new copy of the store, while
-// these writes share their commits.
+// saveAll saves the plans concurrently, after all of them are made, so that the writes can share commits. Saving
+// between plans would force each next plan to copy the store again.
 func (pl *Planner) saveAll(ctx context.Context, planned []*Step) {
 	var saving sync.WaitGroup
 	for _, step := range planned {
@@ -61,7 +61,7 @@ func (pl *Planner) saveAll(ctx context.Context, planned []*Step) {
 	saving.Wait()
 }
 
-// planStep defers a step that lacks a value which an earlier stack may yet provide.
+// planStep plans one step. It marks the step as deferred if a value is missing that an earlier stack may still provide.
 func (pl *Planner) planStep(ctx context.Context, s *Step, earlier plan.Earlier, others []string) {
 	request := s.Request
 	request.others = others
@@ -83,8 +83,9 @@ func newOrdering(steps []*Step) *ordering {
 	return &ordering{todo: steps}
 }
 
-// nextWave returns steps that can be planned together. In a CDK app, those are all that need no unplanned stack.
-// The stacks of a reclaim.yaml show new imports only in their plans, so none overtakes a stack that has to wait.
+// nextWave returns up to width steps that can be planned concurrently, because they depend on no unplanned stack. For
+// reclaim.yaml stacks, the wave ends at the first stack that has to wait, because their new imports are unknown until
+// they are planned.
 func (o *ordering) nextWave(width int) []*Step {
 	var wave []*Step
 	for i, s := range o.todo {
@@ -119,7 +120,8 @@ func (s *Step) takesNameOfAny(steps []*Step) bool {
 	return s.Change != nil && planner.TakesNameOf(s.Change.Stack.Cloud, s.Change.Plan, plansOf(steps))
 }
 
-// leavesToAny reports whether the step's plan counts on one of the stacks to keep a shared object, which that may give up too (S81).
+// leavesToAny reports whether the step's plan relies on one of the other steps to keep a shared object. That step may
+// be removing the object too (S81).
 func (s *Step) leavesToAny(steps []*Step) bool {
 	return s.Change != nil && slices.ContainsFunc(steps, func(other *Step) bool {
 		return s.Change.Plan.Any(func(it *plan.Item) bool { return slices.Contains(it.LeavesTo, other.Name) })
@@ -132,10 +134,11 @@ func (o *ordering) accept(s *Step) {
 	o.todo = lists.Without(o.todo, s)
 }
 
-// makesWay reports whether a step has to be planned again, and changes the order so that this can succeed.
+// makesWay postpones a step that must be planned again after other stacks, because it lacks a value or imports from
+// them. It reports whether it postponed the step.
 func (o *ordering) makesWay(s *Step, wave []*Step) bool {
 	planned := lists.Without(wave, s)
-	progress := s.postponedAt < len(o.done) // without any, another try would end as this one did
+	progress := s.postponedAt < len(o.done) // Without progress, another attempt would have the same result.
 	othersMayHelp := len(plansOf(planned)) > 0 || (progress && len(o.todo) > 1)
 	awaitsValue := LacksValue(s.Err) && othersMayHelp
 	sources := s.sourcesAmong(slices.Concat(planned, o.todo))
@@ -157,22 +160,23 @@ func (o *ordering) makesWay(s *Step, wave []*Step) bool {
 	return awaitsValue || cameTooEarly
 }
 
-// dropPastTies lets some stacks of a reclaim.yaml go before one that they imported from so far, since the reference may have turned round.
-// Their plans show whether they still need it.
+// dropPastTies removes the dependencies of other reclaim.yaml stacks on s. Those dependencies come from past imports,
+// whose direction may have reversed. Planning restores any that still apply.
 func dropPastTies(s *Step, others []*Step) {
 	for _, other := range lists.Filter(others, func(other *Step) bool { return other.Request.CDK == nil }) {
 		other.After = lists.Without(other.After, s)
 	}
 }
 
-// sourcesAmong returns the other steps from whose stacks the step's plan has a value.
+// sourcesAmong returns the other steps whose stacks provide a value that this step's plan uses.
 func (s *Step) sourcesAmong(steps []*Step) []*Step {
 	return lists.Filter(steps, func(other *Step) bool {
 		return other != s && s.Change != nil && importsFrom(s.Change.Plan.Basis.Answers, other.Name)
 	})
 }
 
-// leadsTo reports whether one step waits for another, however indirectly, by a tie or by what its last plan imports.
+// leadsTo reports whether the step from depends on the step to, directly or indirectly, through After or through its
+// latest plan's imports.
 func (o *ordering) leadsTo(from, to *Step) bool {
 	reached := []*Step{from}
 	for i := 0; i < len(reached); i++ {
@@ -197,8 +201,8 @@ func (o *ordering) postpone(s *Step) {
 	s.postponedAt = len(o.done)
 }
 
-// planDestroys plans to destroy the recorded ones among the selected stacks, each after those that need it.
-// It fails if one cannot be destroyed.
+// planDestroys plans the destroy of each selected stack that is in the store, with dependent stacks first. It fails if
+// any stack cannot be destroyed.
 func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, error) {
 	r := &PlanSet{Selection: s}
 	stacks := map[*Step]record.StackID{}
@@ -231,8 +235,9 @@ func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, er
 	return r, nil
 }
 
-// usersFirst orders and ties the steps of a destroy by what their stacks have imported. An app need not declare that, and may declare
-// the opposite by now, so its own order counts only where the imports leave room.
+// usersFirst orders the steps of a destroy and sets their After, so that importing stacks are destroyed before their
+// exporters. The app's declared dependencies apply only where they do not contradict the deployed imports, because the
+// app may have changed since the deploy.
 func (pl *Planner) usersFirst(ctx context.Context, steps []*Step, stacks map[*Step]record.StackID) ([]*Step, error) {
 	importers := map[*Step][]*Step{}
 	for _, s := range steps {
@@ -274,7 +279,8 @@ func (pl *Planner) planDestroyStep(ctx context.Context, s *Step, id record.Stack
 	return err
 }
 
-// inOrder does something for each step, independent ones together. It starts none after an error, and returns that of the first step.
+// inOrder calls do for each step in dependency order, concurrently for independent steps. It starts no step after an
+// error, and returns the error of the first failed step in the list.
 func (pl *Planner) inOrder(steps []*Step, do func(*Step) error) error {
 	errs := make([]error, len(steps))
 	pl.NewDispatcher(steps).Run(func(s *Step) func() {

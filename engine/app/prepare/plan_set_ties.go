@@ -8,12 +8,12 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Steps without a tie run together, so each reason for an order must be a tie. A step comes after an earlier one if
+// Steps run concurrently unless Step.After orders them. A step waits for an earlier stack if
 //
-//   - its app says so, or for a destroy says the opposite;
-//   - its plan imports from that stack, or reads an SSM parameter which that stack changes;
-//   - that stack has imported from it so far, and may be about to let go of an export that it ends;
-//   - their moves concern the same stack, because a move locks both of its stacks.
+//   - the app declares that dependency, or the reverse dependency for a destroy;
+//   - the step's plan imports from that stack, or reads an SSM parameter that the stack changes;
+//   - that stack currently imports from the step, and may first have to stop using an export that the step removes;
+//   - both have moves that involve the same stack, because a move locks both of its stacks.
 
 // tie makes a step wait for an earlier one.
 func (s *Step) tie(earlier *Step) {
@@ -22,7 +22,7 @@ func (s *Step) tie(earlier *Step) {
 	}
 }
 
-// tieTo adds the ties that the plans show.
+// tieTo makes the step wait for each earlier step that it imports from or shares a stack lock with.
 func (s *Step) tieTo(earlier []*Step) {
 	if s.Change == nil {
 		return
@@ -67,10 +67,10 @@ func tieToImporters(steps []*Step) {
 	}
 }
 
-// PlannedStack is for a step that has a plan.
+// PlannedStack returns the ID of the step's stack. The step must have a plan.
 func (s *Step) PlannedStack() record.StackID { return s.Change.Plan.Stack }
 
-// predecessors returns the steps that it comes after, however indirectly.
+// predecessors returns all steps that this step waits for, directly or indirectly.
 func (s *Step) predecessors() []*Step {
 	all := slices.Clone(s.After)
 	for i := 0; i < len(all); i++ {
@@ -79,7 +79,7 @@ func (s *Step) predecessors() []*Step {
 	return all
 }
 
-// WaitsLongerThan reports whether a step comes after all that another one does, and after more.
+// WaitsLongerThan reports whether the step's predecessors are a strict superset of other's.
 func (s *Step) WaitsLongerThan(other *Step) bool {
 	own, theirs := s.predecessors(), other.predecessors()
 	isOnlyTheirs := func(earlier *Step) bool { return !slices.Contains(own, earlier) }

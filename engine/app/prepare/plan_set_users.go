@@ -15,16 +15,16 @@ import (
 	"reclaim/engine/words"
 )
 
-// An export may change or go in a deploy that also moves each of its importers on (S62).
+// A deploy may change or remove an exported output only if it also updates every stack that imports the output (S62).
 
 // OthersOf names the stacks that are deployed together with a step.
 func (r *PlanSet) OthersOf(s *Step) []string {
 	return lists.Map(lists.Without(r.Steps, s), func(other *Step) string { return other.Name })
 }
 
-// FellowsOf names the other stacks for which the clean-up of an earlier stack waits, if it waits for this step too.
-// They can only go back together, so none may delete anything before all have the release (S60).
-// In the rollback of a release, it names the stacks that delete before the step.
+// FellowsOf returns the other stacks that an earlier stack's clean-up waits for along with s. These stacks can only be
+// rolled back together, so none may delete anything until all are deployed (S60). In the rollback of a release, it
+// returns the stacks whose deletes precede those of s.
 func (r *PlanSet) FellowsOf(s *Step) (fellows []string) {
 	if part := s.Request.ofRelease; part != nil {
 		return part.DeletesAfter
@@ -46,8 +46,9 @@ func (r *PlanSet) FellowsOf(s *Step) (fellows []string) {
 	return fellows
 }
 
-// formerUsersOfReplaced returns the stacks from which a step takes a resource that it replaces at once, with those that have used
-// their outputs. Its own impacts cannot tell, since the record is not yet its own.
+// formerUsersOfReplaced finds the resources that a step moves in from other stacks and replaces in the same plan. It
+// returns their source stacks, and the stacks that use those stacks' outputs. The step's own Impacts miss these,
+// because the records have not moved yet.
 func (r *PlanSet) formerUsersOfReplaced(heir *Step) (users []*Step) {
 	for _, former := range lists.Without(r.Planned(), heir) {
 		replacesItsObject := func(it *plan.Item) bool { return it.Action == action.Replace && it.MovedFrom.Stack == former.Name }
@@ -64,7 +65,7 @@ func (r *PlanSet) formerUsersOfReplaced(heir *Step) (users []*Step) {
 	return users
 }
 
-// StepOf returns the step of a stack that uses another, or nil.
+// StepOf returns the step of the importing stack u.By, or nil if that stack is not in the plan set.
 func (r *PlanSet) StepOf(u state.Use) *Step {
 	for _, s := range r.Steps {
 		isPlanned := s.Change != nil && s.PlannedStack() == u.By
@@ -75,7 +76,8 @@ func (r *PlanSet) StepOf(u state.Use) *Step {
 	return nil
 }
 
-// checkImporters gives an error to each step whose importers could not follow it, even with all approvals. The step keeps its plan.
+// checkImporters sets Err on each step whose importing stacks could not be updated to match it, even with every
+// approval. The step keeps its plan.
 func (r *PlanSet) checkImporters() {
 	for _, s := range lists.Filter(r.Planned(), func(s *Step) bool { return s.Err == nil }) {
 		s.Err = r.CheckImportersOf(s, func(*Step, *plan.Item) bool { return true })
@@ -83,12 +85,14 @@ func (r *PlanSet) checkImporters() {
 	}
 }
 
-// IsRefused reports whether an importer keeps the whole plan set from starting, whatever is approved.
+// IsRefused reports whether the plan set cannot start, regardless of approvals, because an importing stack cannot be
+// updated.
 func (r *PlanSet) IsRefused() bool {
 	return slices.ContainsFunc(r.Planned(), func(s *Step) bool { return s.LacksImporter() || s.Change.HasBlockedImporter() })
 }
 
-// Followers returns the paths of the stacks that a deploy must run whole, or else it sends nothing.
+// Followers returns the paths of the stacks that import a changing export. The deploy starts only if their plans can
+// run completely.
 func (r *PlanSet) Followers() (paths []string) {
 	for _, s := range r.Planned() {
 		for _, i := range lists.Filter(s.Change.Impacts, planner.Impact.NeedsFollower) {
@@ -100,10 +104,10 @@ func (r *PlanSet) Followers() (paths []string) {
 	return paths
 }
 
-// LacksImporter reports whether the step is refused because a stack that imports from it would not follow.
+// LacksImporter reports whether the step is refused because a stack that imports from it would not be updated.
 func (s *Step) LacksImporter() bool { return s.Change != nil && s.Change.ImporterStays != nil }
 
-// Refusal says which importer would stay as it is, and so keeps the change from running. It is nil if none would.
+// Refusal returns the error that blocks the change because an importing stack would not be updated, or nil.
 func (c *Change) Refusal() error { return c.ImporterStays }
 
 // EndsImportedExport reports whether the change takes away an export that another stack imports.
@@ -114,14 +118,16 @@ func (c *Change) endsImport(i planner.Impact) bool {
 	return i.NeedsFollower() && !stays
 }
 
-// AwaitsRenamedImporter reports whether a change is refused until an importer has got its new name, in a release of its own.
+// AwaitsRenamedImporter reports whether the change removes an export that is imported by a stack that is being renamed.
+// The rename must be deployed first, in a separate release.
 func (c *Change) AwaitsRenamedImporter() bool {
 	return c.PlanSet != nil && slices.ContainsFunc(c.Impacts, func(i planner.Impact) bool {
 		return c.endsImport(i) && c.PlanSet.heirOf(i.By) != nil
 	})
 }
 
-// HasBlockedImporter reports whether a change would be refused because an importer has a resource that no approval lets follow.
+// HasBlockedImporter reports whether the change would be refused because an importing stack cannot be updated, even if
+// every item that can run is approved.
 func (c *Change) HasBlockedImporter() bool {
 	canRun := func(_ *Step, it *plan.Item) bool { return it.CanRun() }
 	return c.PlanSet != nil && slices.ContainsFunc(c.PlanSet.Planned(), func(s *Step) bool {
@@ -129,7 +135,8 @@ func (c *Change) HasBlockedImporter() bool {
 	})
 }
 
-// CheckImportersOf refuses a step whose importers would not follow it. runs says whether an importer's item would run.
+// CheckImportersOf returns an error if a stack that imports from exporter would keep using a changed or removed export.
+// runs reports whether an importer's item would run.
 func (r *PlanSet) CheckImportersOf(exporter *Step, runs func(*Step, *plan.Item) bool) error {
 	for _, i := range exporter.Change.Impacts {
 		importer := r.StepOf(i.Use)
@@ -151,7 +158,8 @@ func (r *PlanSet) CheckImportersOf(exporter *Step, runs func(*Step, *plan.Item) 
 	return nil
 }
 
-// heirOf returns a step that takes resources from a stack which has left the app, or seems to be that stack. It may be nil.
+// heirOf returns the step that succeeds a stack that was removed from the app, or nil. The successor either receives
+// moved resources from that stack, or appears to be that stack renamed.
 func (r *PlanSet) heirOf(stack record.StackID) *Step {
 	for _, s := range r.Planned() {
 		p := s.Change.Plan
@@ -164,14 +172,16 @@ func (r *PlanSet) heirOf(stack record.StackID) *Step {
 	return nil
 }
 
-// keepsImporting reports whether a step, which may be nil, goes on using an object that an earlier deploy has left to be removed.
+// keepsImporting reports whether the step's plan still imports an object that an earlier deploy left for clean-up. s
+// may be nil.
 func (s *Step) keepsImporting(i planner.Impact) bool {
 	isLeftOver := i.Removes && i.Standing == state.Ended && !i.IsWeak()
 	isPlanned := s != nil && s.Change != nil
 	return isLeftOver && isPlanned && i.IsAmong(s.Change.Plan.Basis.Answers)
 }
 
-// whyNotFollow says why an importer would still have the old value after its run. runs tells which of its changes are approved.
+// whyNotFollow reports whether an importing stack would still have the old value after its run, and why. runs reports
+// which of its items would run.
 func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool) (why words.Message, stays bool) {
 	if s.Change == nil {
 		return words.ImporterUnplanned.With(), s.Deferred // Any other error stops the deploy by itself.
@@ -186,7 +196,7 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 	changes := lists.Where(p.Items, IsChange)
 	slices.SortStableFunc(changes, func(a, b *plan.Item) int { return blameOrder(a) - blameOrder(b) })
 	for _, it := range changes {
-		mayStay := it.Removal && p.Verb == plan.VerbRollback // Going back must not cost what the importer has created since.
+		mayStay := it.Removal && p.Verb == plan.VerbRollback // A rollback need not delete the importer's newer resources.
 		switch {
 		case runs(s, it), mayStay:
 		case it.Reason == verdict.NotRolledBack:
@@ -198,8 +208,9 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 	return words.Message{}, false
 }
 
-// whyLeftOut words why an importer's change would not run. No approval gets past a trial, so that has its own ways on.
-// A resource that may only have been renamed needs neither of them.
+// whyLeftOut returns the message for an importer's item that would not run. If an unfinished import from CloudFormation
+// blocks the item, no approval helps, so the message suggests finishing the import. That advice is omitted if the
+// resource may only have been renamed.
 func whyLeftOut(p *plan.Plan, it *plan.Item) words.Message {
 	name := p.Names().Typed(it.ID)
 	for _, why := range it.Why {
@@ -211,7 +222,8 @@ func whyLeftOut(p *plan.Plan, it *plan.Item) words.Message {
 	return words.ImporterUnapproved.With(name)
 }
 
-// blameOrder puts first what a person must decide. A routine change, or one that only serves another resource, mostly waits for that.
+// blameOrder ranks items for choosing which one to report. Items that need a user's decision come first, because
+// routine and supporting changes are usually just waiting for them.
 func blameOrder(it *plan.Item) int {
 	switch {
 	case it.Serves != "":
@@ -225,7 +237,7 @@ func blameOrder(it *plan.Item) int {
 // IsChange reports whether an item has something to do, even if that is blocked.
 func IsChange(it *plan.Item) bool { return it.Action != action.Noop }
 
-// Brings reports whether only the run of one of the plans would put an answer into the store.
+// Brings reports whether an imported value will be in the store only after one of the set's plans has run.
 func (r *PlanSet) Brings(answer resource.Answered) bool {
 	use := state.Use{Lookup: answer.Lookup}
 	return answer.Value.HasUnknown() || slices.ContainsFunc(r.Planned(), func(s *Step) bool {
@@ -240,7 +252,8 @@ func (c *Change) addsOutputs() bool {
 	return len(c.NewOutputs(c.Plan.Outputs)) > 0
 }
 
-// NewOutputs leaves out the outputs that the stack had already when the plan was made or loaded.
+// NewOutputs returns the outputs that are new or changed, compared with the stack's outputs when the plan was made or
+// loaded.
 func (c *Change) NewOutputs(outputs []plan.Output) []plan.Output {
 	return lists.Filter(outputs, func(o plan.Output) bool {
 		return !slices.ContainsFunc(c.storedOutputs, func(stored record.Output) bool {
@@ -249,7 +262,7 @@ func (c *Change) NewOutputs(outputs []plan.Output) []plan.Output {
 	})
 }
 
-// awaitsOthers reports whether a step's clean-up may have to wait for one of some steps.
+// awaitsOthers reports whether the step's clean-up may have to wait for any of the given steps.
 func (s *Step) awaitsOthers(steps []*Step) bool {
 	if s.Request.ofRelease != nil {
 		return len(steps) > 1

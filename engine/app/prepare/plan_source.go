@@ -15,7 +15,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// SourceOf says where a stack's template is kept.
+// SourceOf identifies a template by its repository and path, so that the planner can tell whether the stack was
+// deployed from the same source.
 func (sl *Selector) SourceOf(ctx context.Context, w *workspace.Stack, template string) planner.Source {
 	checkout := project.CheckoutOf(ctx, template)
 	isLocal := sl.TeamStore() == nil
@@ -32,13 +33,15 @@ func (sl *Selector) SourceOf(ctx context.Context, w *workspace.Stack, template s
 	return source
 }
 
-// acceptsSource reports whether --stack names a stack, by its name or its path in a CDK app. ref may be nil.
+// acceptsSource reports whether --stack names the stack, by name or CDK path, which approves deploying it from a
+// different source. ref may be nil.
 func (sl *Selector) acceptsSource(stack record.StackID, ref *plan.AppRef) bool {
 	named := sl.Asked.Stack
 	return named != "" && (stack.Matches(named) || (ref != nil && ref.Stack == named))
 }
 
-// CheckSource refuses a plan of a stack that belongs to another source, unless --stack names it.
+// CheckSource returns an error if the stack was deployed from a different template or app, unless the user named the
+// stack with --stack.
 func (sl *Selector) CheckSource(p *plan.Plan) error {
 	if p.Template.Displaces == "" || sl.acceptsSource(p.Stack, p.Template.App) {
 		return nil
@@ -46,7 +49,7 @@ func (sl *Selector) CheckSource(p *plan.Plan) error {
 	return workspace.BlockedBy(words.NameNeeded.With(p.Stack.Name, p.Template.Displaces, fileutil.Relative(p.Template.Path), sl.acceptCommand(p)))
 }
 
-// acceptCommand plans a stack again, by the flag that accepts its source.
+// acceptCommand returns the command that plans the stack again with --stack, which approves its new source.
 func (sl *Selector) acceptCommand(p *plan.Plan) string {
 	inv := sl.stackInfo.InvocationOf(p).As(command.Plan)
 	nameByFlag(&inv, p)

@@ -31,17 +31,18 @@ type StoredTarget struct {
 	Target
 	Run      *record.Execution
 	Source   *template.Source
-	Withheld value.Map // the hashes of its secret parameters, also of defaults
+	Withheld value.Map // the hashes of the secret parameters, including defaults
 	notes    []words.Message
 	app      *plan.AppRef // nil unless the run's plan names a CDK app
 }
 
-// NoSourceError says why a run's source cannot be used. It does not unwrap: nobody can mend an old template.
+// NoSourceError says why a run's stored template cannot be used. It has no Unwrap method, because the user cannot fix
+// problems in a stored template.
 type NoSourceError struct{ error }
 
-// Secrets are values that may be those of an earlier deploy.
+// Secrets holds candidate values for an earlier deploy's secret parameters, of which the store has only hashes.
 type Secrets struct {
-	Typed    map[string]string // a wrong one gets a note
+	Typed    map[string]string // from the command line; a mismatch produces a warning
 	inMemory map[string]string
 }
 
@@ -84,7 +85,7 @@ func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []re
 	return s, pl.useParameters(ctx, w, s, run.Basis)
 }
 
-// useParameters gives a stored target the parameters of a basis.
+// useParameters sets a stored target's parameters from basis. Secrets that are stored only as hashes go into Withheld.
 func (pl *Planner) useParameters(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) error {
 	set, err := pl.selector.decryptedParameters(ctx, w.ID, basis.Parameters, basis)
 	s.Params.Values = params.Readable(set)
@@ -104,7 +105,8 @@ func (pl *Planner) useParameters(ctx context.Context, w *workspace.Stack, s *Sto
 // Withholds reports whether a parameter is a secret, of which the run has stored only a hash.
 func (s *StoredTarget) Withholds(name string) bool { return s.Withheld[name].IsSet() }
 
-// GiveSecrets fills in the withheld parameters whose values are known. Only the value of that time counts, whatever its origin.
+// GiveSecrets fills in each withheld parameter for which it finds a value that matches the stored hash. It tries known,
+// the environment, reclaim.yaml and earlier prompts.
 func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secrets) {
 	listed := w.Project.Entry(s.Name)
 	for _, p := range s.Template.Parameters() {
@@ -124,9 +126,10 @@ func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secret
 	}
 }
 
-// BindStored gives a stack its graph. basis has the answers to its lookups, so that no latest image or zone moves.
+// BindStored binds a stored template and sets w.Graph. Lookups use the values in basis, so that the latest AMI or the
+// list of Availability Zones does not change.
 func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) (err error) {
-	// Unlike a destroy, a deploy of a stored source writes properties, so it needs what reclaim.yaml ignores.
+	// Load reclaim.yaml for its ignored properties, because deploying a stored template writes properties.
 	s.project, err = pl.Project()
 	if err != nil {
 		return err
@@ -156,7 +159,7 @@ func (pl *Planner) storedBinding(w *workspace.Stack, s *StoredTarget) template.B
 	return in
 }
 
-// Options are those of a plan of the stored target.
+// Options returns the planner options for deploying the stored target.
 func (s *StoredTarget) Options(w *workspace.Stack) planner.Options {
 	set := slices.Concat(slices.Collect(maps.Keys(s.Params.Values)), s.Run.Basis.Parameters.Keys())
 	return planner.Options{
@@ -167,7 +170,8 @@ func (s *StoredTarget) Options(w *workspace.Stack) planner.Options {
 	}
 }
 
-// missingUpload returns planner.Stored.MissingAsset for a stack.
+// missingUpload returns a function that finds an asset that the given strings refer to and that is no longer published.
+// It implements planner.Stored.MissingAsset.
 func missingUpload(w *workspace.Stack) func(context.Context, []string) (string, error) {
 	return func(ctx context.Context, texts []string) (string, error) {
 		for _, upload := range assetsOf(w) {
@@ -293,7 +297,8 @@ func (s *StoredTarget) stackInAssembly() *assembly.Stack {
 	return stack
 }
 
-// basisAsOf returns a run's basis for a new deploy. What other stacks export is asked again, since their old values may name nothing.
+// basisAsOf returns the stored run's basis, adapted for a new deploy. It drops the values imported from other stacks so
+// that they are looked up again, because the old values may refer to deleted resources.
 func (s *StoredTarget) basisAsOf() record.Basis {
 	basis := s.Run.Basis
 	basis.StackID = cmp.Or(record.StackIDOf(s.runs), basis.StackID)
@@ -303,7 +308,7 @@ func (s *StoredTarget) basisAsOf() record.Basis {
 	return basis
 }
 
-// reopenStored binds a saved plan of a stored source.
+// reopenStored binds a saved plan whose template comes from an earlier run, as with --as-of.
 func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
@@ -328,13 +333,13 @@ func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*
 	if err != nil {
 		return nil, err
 	}
-	_, err = pl.recheckSaved(ctx, w, p) // the answers are meant to be old
+	_, err = pl.recheckSaved(ctx, w, p) // Ignore changed lookups, because this plan uses old values on purpose.
 	err = cmp.Or(err, pl.selector.findOwnEnvs(ctx, &s.Target))
 	return &Change{Plan: p, Stack: w, stored: s, runs: s.runs, params: s.Params.Values, takeOver: takeOver,
 		OnlySaved: s.deploysOnlySaved()}, err
 }
 
-// replanAsOf makes a deploy of a stored source again.
+// replanAsOf plans an --as-of deploy again, adding the take-overs and moves in more.
 func (pl *Planner) replanAsOf(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	var r Request
 	r.AsOf = c.Plan.Basis.AsOf
@@ -358,7 +363,8 @@ func (s *StoredTarget) IsOnDisk() bool {
 	return err == nil
 }
 
-// IsSAM asks the user's file, since the stored template is expanded.
+// IsSAM reports whether the template uses the SAM transform. It reads the file on disk, because the stored template is
+// already expanded.
 func (s *StoredTarget) IsSAM() bool {
 	text := optional.Value(os.ReadFile(s.File)) // Without the file, it counts as any other template.
 	return bytes.Contains(text, []byte("AWS::Serverless-"))

@@ -19,10 +19,11 @@ func MovesBetweenStacks(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
 }
 
-// goesBackWhole reports whether the rollback of a run, which may be "", would undo its updates in all the stacks that it takes along.
+// goesBackWhole reports whether a rollback of run with --undo-updates, including the other stacks involved, could
+// proceed. It returns false if run is "".
 func (pl *Planner) goesBackWhole(ctx context.Context, run string) bool {
 	r, err := pl.PlanWholeRollback(ctx, stackinfo.Undoing(run), nil)
-	if err != nil { // After another error than these, the command itself says what it lacks.
+	if err != nil { // For any other error, still suggest the rollback, which will report the error itself.
 		return !words.IsRefusal(err) && !errors.Is(err, errNoRollback)
 	}
 	return r.GetsBack()
@@ -35,7 +36,8 @@ func (r *PlanSet) GetsBack() bool {
 
 var errNoRollback = errors.New("there is no run to roll back")
 
-// PlanWholeRollback makes the plans of undoing, and saves nothing. The secrets of the deployed steps serve where they are the old ones.
+// PlanWholeRollback plans the rollback that inv requests for all stacks involved, without saving the plans. It reuses
+// the deployed steps' secret parameters where they match the earlier values.
 func (pl *Planner) PlanWholeRollback(ctx context.Context, inv command.Invocation, deployed []*Step) (*PlanSet, error) {
 	s := newSelection(inv, pl.Now())
 	if inv.Targets[0] == "" || pl.selector.selectRun(ctx, s) != nil {
@@ -56,7 +58,8 @@ func (pl *Planner) PlanWholeRollback(ctx context.Context, inv command.Invocation
 	return r, err
 }
 
-// withWayBack adds to the refusal of going back the other stack's rollback that ends it, if there is one that gets through.
+// withWayBack improves the error for a rollback that an import or export prevents. If rolling back another stack would
+// resolve the conflict and could proceed, the new error suggests that command.
 func (pl *Planner) withWayBack(ctx context.Context, stack record.StackID, refusal error) error {
 	line := func(run string) string { return pl.Line("rollback", run, "--undo-updates") }
 	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)

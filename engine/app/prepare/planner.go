@@ -12,7 +12,7 @@ type Planner struct {
 	selector  *Selector
 }
 
-// NewPlanner builds on a workspace and the lower layers on it.
+// NewPlanner returns a Planner that uses the given workspace, stack reader and selector.
 func NewPlanner(ws *workspace.Workspace, si *stackinfo.Reader, sl *Selector) *Planner {
 	return &Planner{Workspace: ws, stackInfo: si, selector: sl}
 }

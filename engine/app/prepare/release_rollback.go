@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// ErrReleaseIsGone means that no stack is left for the rollback of a release.
+// ErrReleaseIsGone means that a release has no stack left to roll back.
 var ErrReleaseIsGone = workspace.Sentinel(words.ReleaseIsGone)
 
 // selectRelease selects the stacks that all attempts of a release have changed. Each stack starts after the one before it.
@@ -53,7 +53,8 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	return nil
 }
 
-// planPartOfRelease plans one stack of a release's rollback. Unlike the rollback of one run, it is refused without the earlier templates.
+// planPartOfRelease plans one stack's part of a release rollback. Unlike the rollback of a single run, it fails if the
+// earlier template is no longer stored.
 func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, way planner.WayBack, r rollbackRequest) (*Change, error) {
 	if r.ofRelease.IsAdded() {
 		p, err := planner.MakeUndoStack(ctx, pl.PlanEnv(w), w.ID, way, w.Others)

@@ -26,24 +26,26 @@ import (
 	"reclaim/engine/words"
 )
 
-// Use says how much of an app a command needs. The zero value is for a command that goes on to plan its deploy.
+// Use holds a command's options for selecting stacks and running their app. The zero value suits a command that plans a
+// deploy next.
 type Use struct {
 	Offline     bool // run a CDK app without an account
 	Alone       bool // like --exclusively, for a command that has no such flag
 	NamesOnly   bool // accept an assembly that must not be deployed
-	Forecast    bool // CloudFormation deploys it, so the store knows nothing that could be read in advance
+	Forecast    bool // CloudFormation manages the stacks, so the store has nothing to prefetch
 	OneTemplate bool // the arguments mean one stack, even if they name an app
 
-	early *earlyReading  // takes what is read while a CDK app runs; may be nil
-	only  record.StackID // the stack of an earlier plan, if the app runs for that
+	early *earlyReading  // collects the reads prefetched while a CDK app runs; may be nil
+	only  record.StackID // set if the app runs only to remake or deploy this stack's plan
 
 	synthesized *assembly.Assembly // the output of an earlier run of the app, to use instead of running it; may be nil
 }
 
-// A Selection is the stacks that an invocation names, each after those that it is known to need.
+// A Selection holds the stacks that a command line names, with known dependencies first.
 type Selection struct {
 	Members []*Member
-	// OfApp says that they are of a CDK app, a reclaim.yaml, a plan file for several stacks, or a pattern. That may be only one.
+	// OfApp is set if the stacks come from a CDK app, a reclaim.yaml, a multi-stack plan file or a pattern, even if there
+	// is only one stack.
 	OfApp bool
 	File  string // the plan file for several stacks that they come from, or ""
 
@@ -60,7 +62,7 @@ func newSelection(inv command.Invocation, now time.Time) *Selection {
 	return &Selection{Asked: inv, Clouds: workspace.NewSharedClouds(), release: deploy.NewRelease(now)}
 }
 
-// IsSaved reports whether the stacks have their plans already.
+// IsSaved reports whether the stacks come from saved plans.
 func (s *Selection) IsSaved() bool { return len(s.Members) > 0 && s.Members[0].Saved != nil }
 
 // PlanFile returns the file that the saved plans of one or several stacks come from, or "".
@@ -73,10 +75,10 @@ func (s *Selection) PlanFile() string {
 	return s.File
 }
 
-// Targets returns the words that name the stacks.
+// Targets returns the command-line arguments that name the stacks.
 func (s *Selection) Targets() []string { return s.Asked.Targets }
 
-// named selects the stacks of an app again. Its context may have secrets.
+// named returns an invocation that selects the same stacks again. Its Context may contain secrets.
 func (s *Selection) named() command.Invocation {
 	inv := command.Invocation{Targets: s.Asked.Targets}
 	inv.Inputs = command.Inputs{Stack: s.Asked.Stack, Exclusively: s.Asked.Exclusively, Context: s.Asked.Context, Tags: s.Asked.Tags}
@@ -85,20 +87,20 @@ func (s *Selection) named() command.Invocation {
 	return inv
 }
 
-// A Member is one stack of a Selection. That of a single template has no path and no name until it is planned.
+// A Member is one stack of a Selection. For a standalone template, Path and Name are empty until the stack is planned.
 type Member struct {
-	Path  string         // names it in flags and headings: Prod/Base
-	Name  string         // in the account: Prod-Base
+	Path  string         // identifies the stack in flags and headings, such as Prod/Base
+	Name  string         // the stack's name in AWS, such as Prod-Base
 	ID    record.StackID // set if it was found in the store
 	Saved *plan.Plan     // set if its plan is a saved one
 
 	Request  Request
-	Reviewed *plan.Plan                // what was approved of it before it was planned again; the flags are for the effects in that plan
+	Reviewed *plan.Plan                // the plan that the user approved before a replan; approvals cover only its effects
 	Needs    []string                  // paths of the members that go first
 	Template func() *template.Template // nil if it is Saved, and returns nil for a broken file
 	names    *names.Table              // of that template; made on first use
 
-	ExportSecrets *[]string // the secret parameters that its export needs; nil until an earlier stack of the export has asked
+	ExportSecrets *[]string // the secrets that an export to CloudFormation needs; nil until computed
 }
 
 func newMember(path, name, file string, r Request) *Member {
@@ -107,7 +109,7 @@ func newMember(path, name, file string, r Request) *Member {
 	})}
 }
 
-// Region is the one that its CDK app names, or "".
+// Region returns the Region that the CDK app specifies for the stack, or "".
 func (m *Member) Region() string {
 	if m.Request.CDK == nil {
 		return ""
@@ -191,7 +193,8 @@ func stackWords(inv command.Invocation) []string {
 	return append(slices.Clip(inv.Targets), inv.Stack)
 }
 
-// listedIn returns the stacks of a reclaim.yaml that an invocation names, or nil unless it means them as an app.
+// listedIn returns the reclaim.yaml stacks that an invocation selects as an app, or nil if it does not select such an
+// app.
 func listedIn(file project.File, inv command.Invocation) []string {
 	if inv.Stack != "" {
 		return nil
@@ -199,7 +202,7 @@ func listedIn(file project.File, inv command.Invocation) []string {
 	return file.Several(inv.Targets)
 }
 
-// bundleOf returns the plan file for several stacks that is all that an invocation names, or "".
+// bundleOf returns the path of a multi-stack plan file if that is the invocation's only target, or "".
 func bundleOf(inv command.Invocation) string {
 	if len(inv.Targets) == 0 && inv.SavedPlan != "" {
 		inv.Targets = []string{inv.SavedPlan}
@@ -251,7 +254,8 @@ func (sl *Selector) cdkMembers(ctx context.Context, file project.File, inv comma
 	}), err
 }
 
-// listedMembers go by the imports of their last deploys, since reclaim.yaml names no order. Planning finds the new ones.
+// listedMembers returns the wanted stacks of reclaim.yaml, ordered by the imports of their last deploys, because the
+// file declares no order. Planning discovers any new imports.
 func (sl *Selector) listedMembers(ctx context.Context, file project.File, wanted []string, use Use) ([]*Member, error) {
 	exporters := map[string][]string{}
 	needsStore := !use.Offline && !use.Forecast
@@ -322,7 +326,7 @@ func savedMembers(file string) ([]*Member, error) {
 	var members []*Member
 	for _, e := range bundle {
 		m := &Member{Path: e.Path, Name: e.Plan.Stack.Name, Saved: e.Plan, Needs: e.After}
-		if e.After == nil { // an earlier release wrote the file, and ran the stacks in turn
+		if e.After == nil { // The file is from an earlier Reclaim version, which ran stacks one at a time.
 			m.Needs = Paths(members)
 		}
 		members = append(members, m)
@@ -330,7 +334,8 @@ func savedMembers(file string) ([]*Member, error) {
 	return members, nil
 }
 
-// RecordedID returns the stack's ID in the store. ok is false if it has none in the account that its calls go to.
+// RecordedID returns the member's stack ID. ok is false if the store has no such stack in the account and Region that
+// the member resolves to.
 func (sl *Selector) RecordedID(ctx context.Context, m *Member) (id record.StackID, ok bool, err error) {
 	if !m.ID.IsZero() {
 		return m.ID, true, nil
@@ -341,7 +346,7 @@ func (sl *Selector) RecordedID(ctx context.Context, m *Member) (id record.StackI
 	}
 	local := record.StackID{Name: m.Name, Scope: sl.LocalScope()}
 	inCloud := slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Name == m.Name && !id.Scope.IsLocal() })
-	if m.Request.CDK == nil && !inCloud && slices.Contains(ids, local) { // as for a deploy, one in a cloud comes first
+	if m.Request.CDK == nil && !inCloud && slices.Contains(ids, local) { // As in a deploy, an AWS stack takes precedence.
 		return local, true, nil
 	}
 	_, id, err = sl.Locate(ctx, m.Name, m.Region(), sl.Types.AnyCloudType())
@@ -351,7 +356,8 @@ func (sl *Selector) RecordedID(ctx context.Context, m *Member) (id record.StackI
 	return id, slices.Contains(ids, id), m.CheckScope(id.Scope)
 }
 
-// KeepDeployed drops the members that the store has no deploy of, and gives the others their IDs. It does not call AWS.
+// KeepDeployed removes the members that were never deployed from this store, and sets the ID of the others. It does not
+// call AWS.
 func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 	ids, err := sl.StackIDs(ctx)
 	if err != nil {
@@ -379,7 +385,8 @@ func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 	return nil
 }
 
-// deployedAmong returns those of some namesakes that have been deployed. If several have, it narrows them down.
+// deployedAmong returns the deployed stacks among several with the same name. If more than one is deployed, it filters
+// them with Narrow.
 func (sl *Selector) deployedAmong(ctx context.Context, namesakes []record.StackID) ([]record.StackID, error) {
 	return workspace.Read(ctx, sl.Workspace, func(v record.View) (deployed []record.StackID, _ error) {
 		for _, id := range namesakes {
@@ -398,5 +405,5 @@ func (sl *Selector) deployedAmong(ctx context.Context, namesakes []record.StackI
 	})
 }
 
-// Sharing returns a context in which all that connects to AWS uses the selection's connections.
+// Sharing returns a context in which all AWS calls reuse the selection's connections.
 func (s *Selection) Sharing(ctx context.Context) context.Context { return s.Clouds.Attach(ctx) }

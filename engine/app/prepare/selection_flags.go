@@ -19,8 +19,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// distributeFlags gives each member its share of the flags, and drops the members that --only excludes.
-// Moves go to every stack, since a move may concern two.
+// distributeFlags assigns each flag value to the member that it applies to, and drops the members that --only excludes.
+// Every member gets all moves, because a move may involve two stacks.
 func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
 	inv := s.Asked
 	given, givenErr := s.ByStack("--parameters", inv.Parameters, true, (*Member).Takes)
@@ -55,8 +55,9 @@ func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
 	return nil
 }
 
-// noteFilesPassingOver warns if a stack declares only some parameters of a file, and gets those from no other argument.
-// It would keep its old values while the rest of the app moves on.
+// noteFilesPassingOver warns if a parameter file is not applied to a stack that declares only some of the file's
+// parameters, and no other argument sets them. That stack would keep its old values while the other stacks get new
+// values.
 func (sl *Selector) noteFilesPassingOver(m *Member, args []string) {
 	passing := lists.Filter(args, func(arg string) bool {
 		return strings.HasPrefix(arg, params.FilePrefix) && !slices.Contains(m.Request.Parameters, arg)
@@ -77,8 +78,9 @@ func (sl *Selector) noteFilesPassingOver(m *Member, args []string) {
 	}
 }
 
-// ByResource sorts a flag's values, of the form [STACK:]ID[=VALUE], by the members that they are for, and drops their STACK.
-// A pattern goes to all. An ID goes to exactly one: stages share their logical IDs, and an approval for Dev must not count for Prod (S25).
+// ByResource groups a flag's [STACK:]ID[=VALUE] values by member, and strips the STACK prefix. A pattern applies to all
+// members. An ID must match exactly one member, because stages share logical IDs, and an approval for Dev must not
+// apply to Prod (S25).
 func (sl *Selector) ByResource(ctx context.Context, s *Selection, flag string, values []string) (map[*Member][]string, error) {
 	var storeErr error
 	checked := func(fits bool, err error) bool {
@@ -88,7 +90,7 @@ func (sl *Selector) ByResource(ctx context.Context, s *Selection, flag string, v
 	has := func(m *Member, v string) bool {
 		return names.IsPattern(command.NameOf(v)) || checked(sl.HasResource(ctx, m, command.NameOf(v)))
 	}
-	had := func(m *Member, v string) bool { // so that the same command line works again after a run that has removed it (S63)
+	had := func(m *Member, v string) bool { // Keeps a command repeatable after it has removed the resource (S63).
 		return checked(sl.hadResource(ctx, m, command.NameOf(v)))
 	}
 	watches := func(m *Member, v string) bool {
@@ -98,7 +100,8 @@ func (sl *Selector) ByResource(ctx context.Context, s *Selection, flag string, v
 	return shares, cmp.Or(storeErr, err)
 }
 
-// ByStack gives a value to the members that pass the first test which any of them passes. Unless it is shared, that must be one.
+// ByStack groups a flag's values by member. For a value without a STACK: prefix, it tries the tests in order, and uses
+// the first that matches any member. Several matches are an error, unless shared is set or the value is a pattern.
 func (s *Selection) ByStack(flag string, values []string, shared bool, tests ...func(*Member, string) bool) (map[*Member][]string, error) {
 	out := map[*Member][]string{}
 	for _, v := range values {
@@ -113,7 +116,7 @@ func (s *Selection) ByStack(flag string, values []string, shared bool, tests ...
 			}
 		}
 		switch {
-		case len(owners) == 0: // its VALUE may be a secret
+		case len(owners) == 0: // Report only the name, because the value may be a secret.
 			return nil, words.FlagFitsNone.With(flag, command.NameOf(v), workspace.ShortList(Paths(s.Members)))
 		case len(owners) > 1 && !shared && !names.IsPattern(command.NameOf(v)):
 			return nil, words.FlagFitsSeveral.With(flag, v, workspace.ShortList(Paths(owners)))
@@ -133,7 +136,8 @@ func (s *Selection) FlagPrefix(m *Member) string {
 	return plan.Qualified(m.Path, "")
 }
 
-// namedIn returns the member that a value starts with, or the only one, and the rest of the value. It returns nil if there is neither.
+// namedIn returns the member that v's STACK: prefix names, or the selection's only member, and v without the prefix.
+// The member is nil in any other case.
 func (s *Selection) namedIn(v string) (*Member, string) {
 	for _, m := range s.Members {
 		if rest, named := strings.CutPrefix(v, plan.Qualified(m.Path, "")); named || len(s.Members) == 1 {
@@ -160,7 +164,8 @@ func (m *Member) Takes(arg string) bool {
 	return err == nil || slices.Contains(declared, arg) || params.IsArgument(arg) // planning explains a bad value
 }
 
-// HasResource reports whether a logical ID or a name fits the stack's saved plan, or else its template or its records.
+// HasResource reports whether a logical ID or name matches a resource in the stack's saved plan, or else in its
+// template or records.
 func (sl *Selector) HasResource(ctx context.Context, m *Member, typed string) (bool, error) {
 	if m.Saved != nil {
 		return Knows(m.Saved.Names(), typed), nil
@@ -179,7 +184,7 @@ func (sl *Selector) HasResource(ctx context.Context, m *Member, typed string) (b
 	})
 }
 
-// hadResource reports whether a logical ID or a name fits a resource that an earlier run has removed from the stack.
+// hadResource reports whether a logical ID or name matches a resource that an earlier run removed from the stack.
 func (sl *Selector) hadResource(ctx context.Context, m *Member, typed string) (bool, error) {
 	return sl.anyStackNamed(ctx, m.Name, func(id record.StackID) (bool, error) {
 		removed, err := sl.stackInfo.RemovedNames(ctx, id)
@@ -187,7 +192,7 @@ func (sl *Selector) hadResource(ctx context.Context, m *Member, typed string) (b
 	})
 }
 
-// anyStackNamed reports whether one of the recorded stacks of a name passes a test.
+// anyStackNamed reports whether test is true for any stack in the store with the given name.
 func (sl *Selector) anyStackNamed(ctx context.Context, name string, test func(record.StackID) (bool, error)) (bool, error) {
 	ids, err := sl.StacksNamed(ctx, name)
 	if err != nil {
@@ -201,12 +206,13 @@ func (sl *Selector) anyStackNamed(ctx context.Context, name string, test func(re
 	return false, nil
 }
 
-// Knows reports whether a typed name means a resource, or a construct that has some.
+// Knows reports whether a name that the user typed matches a resource, or a construct that contains resources.
 func Knows(table *names.Table, typed string) bool {
 	return len(table.Lookup(typed))+len(table.Under(typed)) > 0
 }
 
-// templateNames is nil for a template with problems, which planning reports.
+// templateNames returns the resource names of a member's template. It returns nil if the template has errors, which
+// planning reports later.
 func (sl *Selector) templateNames(m *Member) *names.Table {
 	in := sl.OfflineBinding(&Target{Name: m.Name, CDK: m.Request.CDK, Template: m.Template()})
 	in.MayLackParameters = true
@@ -217,7 +223,7 @@ func (sl *Selector) templateNames(m *Member) *names.Table {
 	return plan.TemplateNames(g)
 }
 
-// An ApprovingFlag has values of the form [STACK:]NAME[=VALUE].
+// An ApprovingFlag pairs a grant with the values of its command-line flag, which have the form [STACK:]NAME[=VALUE].
 type ApprovingFlag struct {
 	Grant  plan.Grant
 	Values *[]string

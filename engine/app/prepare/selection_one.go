@@ -45,7 +45,8 @@ func (sl *Selector) selectTemplate(ctx context.Context, s *Selection) error {
 	}
 }
 
-// loadMember gives a member the saved plan that has a file or a fingerprint.
+// loadMember loads a saved plan, by file name or fingerprint, into the member. It rejects flags that conflict with that
+// plan.
 func (sl *Selector) loadMember(ctx context.Context, m *Member, name string) (err error) {
 	m.Saved, err = sl.stackInfo.LoadPlan(ctx, name)
 	if err := cmp.Or(err, checkFlagsOfSavedPlan(m.Request.Invocation)); err != nil {
@@ -72,7 +73,7 @@ func checkFlagsOfSavedPlan(inv command.Invocation) error {
 	return nil
 }
 
-// selectRun selects the stack of the run to roll back, and those that must go back with it.
+// selectRun selects the stack of the run to roll back, and any stacks that must be rolled back with it.
 func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 	if s.Asked.Release {
 		return sl.selectRelease(ctx, s)
@@ -88,7 +89,7 @@ func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 	if err != nil {
 		return err
 	}
-	if len(runs) == 1 { // The flags may still name the stack, since an earlier try took others along.
+	if len(runs) == 1 { // Flags may still have a STACK: prefix from an earlier attempt that involved more stacks.
 		return sl.distributeFlags(ctx, s)
 	}
 	byName := func(x, y record.StackID) int { return strings.Compare(x.Name, y.Name) }
@@ -147,7 +148,8 @@ func (sl *Selector) selectToDestroy(ctx context.Context, s *Selection) error {
 	return nil
 }
 
-// exportsSeveralRecorded reports whether an export names several stacks of the store. An app knows no name with a scope.
+// exportsSeveralRecorded reports whether an export to CloudFormation names several stacks in the store, instead of
+// stacks of an app. A NAME@SCOPE argument always refers to the store.
 func (sl *Selector) exportsSeveralRecorded(inv command.Invocation) bool {
 	if inv.Verb != command.Export || len(inv.Targets) < 2 {
 		return false
@@ -177,7 +179,8 @@ func (sl *Selector) selectEachRecorded(ctx context.Context, s *Selection) error 
 	return sl.distributeFlags(ctx, s)
 }
 
-// DestroysApp is NamesApp for a destroy. That takes no app unless it is named, and needs none for a stack of the store.
+// DestroysApp reports whether a destroy's arguments refer to an app. Unlike NamesApp, it returns false without
+// arguments, and for a single name that is a stack in the store.
 func (sl *Selector) DestroysApp(ctx context.Context, inv command.Invocation) (bool, error) {
 	if len(inv.Targets) == 0 {
 		return false, nil

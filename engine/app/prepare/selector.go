@@ -8,19 +8,20 @@ import (
 	"reclaim/engine/support/filewatch"
 )
 
-// A Selector turns what was typed into stacks with bound templates.
+// A Selector resolves command-line arguments to stacks, and loads and binds their templates.
 type Selector struct {
 	*workspace.Workspace
 	stackInfo *stackinfo.Reader
 
-	// Reading is told of each file or folder before a plan reads it, from any goroutine. It may be nil.
+	// Reading, if not nil, is called with each file or folder before a plan reads it. It may be called from any
+	// goroutine.
 	Reading func(filewatch.Source)
 
 	supplied     sync.Map  // parameterKey → value
 	movedChecked sync.Once // see checkMovedTargets
 }
 
-// NewSelector builds on a workspace and the lower layers on it.
+// NewSelector returns a Selector that uses the given workspace and stack reader.
 func NewSelector(ws *workspace.Workspace, si *stackinfo.Reader) *Selector {
 	return &Selector{Workspace: ws, stackInfo: si}
 }

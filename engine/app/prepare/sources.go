@@ -19,20 +19,22 @@ import (
 	"reclaim/engine/words"
 )
 
-// "reclaim watch" deploys whenever a source changes. Nobody lists the sources: planning names each one just before it reads it.
-// So they are known also if the template is broken, and no edit falls between the read and the start of the watching.
+// "reclaim watch" deploys whenever a source file changes. Planning reports each source to Selector.Reading just before
+// reading it. So the sources are known even if the template is invalid, and no edit is missed between the read and the
+// start of watching.
 
-// ErrNoSources refuses to watch what no edit can change.
+// ErrNoSources means that "reclaim watch" has no source files to watch.
 var ErrNoSources = workspace.Sentinel(words.WatchNeedsSources)
 
-// noteReading names a file or folder that a plan is about to read.
+// noteReading tells the watcher about a file or folder that a plan is about to read.
 func (sl *Selector) noteReading(path string) {
 	if sl.Reading != nil && path != "" {
 		sl.Reading(filewatch.Source{Path: fileutil.Absolute(path)})
 	}
 }
 
-// readsTemplate names a template and the files with its settings. The templates of a CDK app are its output, and no sources.
+// readsTemplate tells the watcher about a template and its settings files. It skips a CDK app's templates, which are
+// generated.
 func (sl *Selector) readsTemplate(t *Target) {
 	if sl.Reading == nil || t.CDK != nil {
 		return
@@ -52,7 +54,8 @@ func (sl *Selector) readsTemplate(t *Target) {
 	}
 }
 
-// readsContents names the files whose content a resource takes, such as the folder that a local archive packs.
+// readsContents tells the watcher about local files that resources use as input, such as the folder that a local
+// archive packs.
 func (sl *Selector) readsContents(g *template.Graph) {
 	if sl.Reading == nil {
 		return
@@ -66,7 +69,7 @@ func (sl *Selector) readsContents(g *template.Graph) {
 	}
 }
 
-// readsApp names the sources of a CDK app.
+// readsApp tells the watcher about a CDK app's source files and settings.
 func (sl *Selector) readsApp(dir string, settings *assembly.Settings, parameters []string) error {
 	if sl.Reading == nil {
 		return nil
@@ -88,10 +91,11 @@ func (sl *Selector) readsSettings(parameters []string) {
 	}
 }
 
-// editorFiles are the patterns of what editors keep beside an open file.
+// editorFiles are the name patterns of editors' swap, backup and lock files.
 var editorFiles = []string{".*.sw?", "*~", ".#*", "#*#", ".DS_Store"}
 
-// IsNoSource reports whether something inside a source is written by Reclaim, a CDK app, git, Python or an editor.
+// IsNoSource reports whether a path inside a source folder should be ignored, because Reclaim, a CDK app, git, Python
+// or an editor generates it.
 func IsNoSource(path string) bool {
 	name := filepath.Base(path)
 	fits := func(pattern string) bool {

@@ -19,7 +19,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// CDKGuards has a CDK app's termination protection, which counts as given also where the app does not mention it.
+// CDKGuards returns a CDK stack's termination protection as a guard. If the app does not set it, protection is treated
+// as explicitly off.
 func (t *Target) CDKGuards() (given record.GivenGuards) {
 	if t.CDK == nil {
 		return given
@@ -27,7 +28,8 @@ func (t *Target) CDKGuards() (given record.GivenGuards) {
 	return given.WithProtection(t.CDK.Protected)
 }
 
-// checkUnprotected refuses to destroy a stack whose termination protection is stored, or stands in reclaim.yaml.
+// checkUnprotected returns an error if the stack to destroy has termination protection, either in the store or in
+// reclaim.yaml.
 func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) error {
 	if sl.Asked.IgnoreProtection {
 		return nil
@@ -52,7 +54,7 @@ func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) err
 	}
 	if record.StoredGuards(runs).Protect() || given.Guards.Protect() {
 		way := "run " + sl.Line("destroy", sl.ShortName(ctx, id), "--ignore-protection")
-		if sl.Asked.Verb == command.Destroy { // It may name more stacks, without which this one cannot go.
+		if sl.Asked.Verb == command.Destroy { // Keep the user's command, which may name other stacks that must be destroyed too.
 			way = "add --ignore-protection"
 		}
 		return words.StackProtected.With(id.Name, way).AsRefusal()
@@ -64,7 +66,7 @@ func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) err
 	return sl.checkNoGuardUnused(id, last.Template, record.StoredGuards(runs), record.Protection.Key, record.NeverDelete)
 }
 
-// checkGuardsKnown refuses a saved plan if the store or reclaim.yaml has gained a guard since.
+// checkGuardsKnown rejects a saved plan if a guard was added to the store or reclaim.yaml after the plan was made.
 func (sl *Selector) checkGuardsKnown(ctx context.Context, p *plan.Plan, w *workspace.Stack) error {
 	given, err := sl.ListedGuards(p.Stack)
 	if err != nil {
@@ -83,7 +85,8 @@ func (sl *Selector) checkGuardsKnown(ctx context.Context, p *plan.Plan, w *works
 	return err
 }
 
-// meansAlarm reports whether a value of --allow-unguarded is the exact name of what an entry under alarms stands for.
+// meansAlarm reports whether an --allow-unguarded value equals an entry of the alarms list, or the alarm name in that
+// entry's ARN.
 func meansAlarm(typed, entry string) bool {
 	name, _ := resource.AlarmName(entry)
 	return typed == entry || typed == name
@@ -94,7 +97,8 @@ func isCloudWatchName(typed, physical string, scope resource.Scope) bool {
 	return physical != "" && meansAlarm(typed, scope.AlarmARN(physical))
 }
 
-// SplitAlarms divides the values of --allow-unguarded into the entries under alarms that they name, and the rest, which is for resources.
+// SplitAlarms splits the --allow-unguarded values into the monitored alarms that they name, and the remaining values,
+// which apply to resources.
 func SplitAlarms(p *plan.Plan, values []string) (alarms, rest []string) {
 	if len(p.Watch.Alarms) == 0 {
 		return nil, values
@@ -117,7 +121,8 @@ func SplitAlarms(p *plan.Plan, values []string) (alarms, rest []string) {
 	return alarms, rest
 }
 
-// HasOrHadAlarm reports whether a stack has an alarm by reclaim.yaml, or had it in any run. So a command works again once it is lifted.
+// HasOrHadAlarm reports whether typed names an alarm that guards the stack in reclaim.yaml, or did in any past run.
+// Including past runs keeps a command valid after the alarm is removed.
 func (sl *Selector) HasOrHadAlarm(ctx context.Context, stack, typed string) (bool, error) {
 	listed, err := sl.Listed(stack)
 	if err != nil {
@@ -135,7 +140,8 @@ func (sl *Selector) HasOrHadAlarm(ctx context.Context, stack, typed string) (boo
 	return isOwnAlarm || slices.ContainsFunc(entries, func(entry string) bool { return meansAlarm(typed, entry) }), err
 }
 
-// listsOwnAlarm reports whether one of the entries means the recorded alarm that has a name or an ARN in CloudWatch.
+// listsOwnAlarm reports whether typed is the CloudWatch name or ARN of an alarm resource of the stack that one of the
+// entries refers to.
 func listsOwnAlarm(records []record.Record, entries []string, typed string) bool {
 	table := record.Names(records)
 	return slices.ContainsFunc(records, func(r record.Record) bool {
@@ -144,7 +150,8 @@ func listsOwnAlarm(records []record.Record, entries []string, typed string) bool
 	})
 }
 
-// AlarmValues returns the values of --allow-unguarded that pass some alarms of one stack, and those that were passed for the others.
+// AlarmValues returns the --allow-unguarded values that skip the given alarms in c's stack, plus the alarms that the
+// user already skips in the other stacks.
 func (r *PlanSet) AlarmValues(c *Change, alarms []string) (values []string) {
 	for _, s := range r.Planned() {
 		passed, _ := SplitAlarms(s.Change.Plan, s.Request.Unguarded)
@@ -165,7 +172,8 @@ func CSVField(value string) string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
-// AddIgnoringProtection adds the destroy that goes past never.delete. Its plan then says which approvals the rest needs.
+// AddIgnoringProtection suggests the destroy command with --ignore-protection, which overrides never.delete guards.
+// That command's plan then shows which further approvals are needed.
 func (sl *Selector) AddIgnoringProtection(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
 	inv.IgnoreProtection = true
 	table := p.Names()

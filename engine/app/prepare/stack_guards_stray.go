@@ -15,10 +15,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// An entry of reclaim.yaml without a template applies to the stack of its name, so under a wrong name it guards nothing. That is only a
-// warning, because the entry may be for another app, or for a stage that this run of the app does not have.
+// A reclaim.yaml entry without a template applies to the stack with the same name, so a misspelled entry guards
+// nothing. This file only warns about such stray entries, because they may be for another app, or for a stage that this
+// synthesis does not include.
 
-// strayGuards returns the names of such entries that have guards, and fit neither one of the known stacks nor one in the store.
+// strayGuards returns the names of reclaim.yaml entries that have guards but no template, and match no stack in known
+// or in the store.
 func (sl *Selector) strayGuards(ctx context.Context, known []string, use Use) []string {
 	file := optional.Value(sl.Project())
 	return lists.Filter(lists.SortedKeys(file.AppStacks), func(name string) bool {
@@ -29,13 +31,14 @@ func (sl *Selector) strayGuards(ctx context.Context, known []string, use Use) []
 	})
 }
 
-// strayGuardsOfApp warns of the guards that fit no stack of a CDK app.
+// strayGuardsOfApp returns warnings about guards in reclaim.yaml that match no stack of the CDK app.
 func (sl *Selector) strayGuardsOfApp(ctx context.Context, all *assembly.Assembly, use Use) []words.Message {
 	known := lists.Map(all.Stacks, func(s *assembly.Stack) string { return s.Name })
 	return lists.Map(sl.strayGuards(ctx, known, use), func(entry string) words.Message { return whyStray(entry, meantStacks(entry, known)) })
 }
 
-// warnOfStrayGuards is for a stack that is named without its app. It warns only of the guards that seem to be meant for that stack.
+// warnOfStrayGuards warns about unmatched guard entries whose names resemble this stack's name. It is used when a stack
+// is selected without its app.
 func (sl *Selector) warnOfStrayGuards(ctx context.Context, id record.StackID) {
 	for _, entry := range sl.strayGuards(ctx, []string{id.Name}, Use{}) {
 		last := optional.Value(sl.LastDeploy(ctx, id))
@@ -46,7 +49,8 @@ func (sl *Selector) warnOfStrayGuards(ctx context.Context, id record.StackID) {
 	}
 }
 
-// warnOfStrayGuardsOffline is warnOfStrayGuards for a template, which stands for every stack that its samconfig.toml names.
+// warnOfStrayGuardsOffline is like warnOfStrayGuards, but does not use the store. It checks the target's name and every
+// stack name in its samconfig.toml.
 func (sl *Selector) warnOfStrayGuardsOffline(ctx context.Context, t *Target) {
 	if t.CDK != nil { // The run of a CDK app has warned already.
 		return
@@ -64,7 +68,8 @@ func (sl *Selector) warnOfStrayGuardsOffline(ctx context.Context, t *Target) {
 	}
 }
 
-// warnOfIdleTypes warns of the types under never that no resource can have. One that the stack merely lacks today is fine.
+// warnOfIdleTypes warns about "never" guards whose type pattern can match no resource. A valid type that the stack does
+// not currently use causes no warning.
 func (sl *Selector) warnOfIdleTypes(t *Target, g *template.Graph) {
 	stack := t.Name
 	listed := t.project.Entry(stack)
@@ -79,7 +84,8 @@ func (sl *Selector) warnOfIdleTypes(t *Target, g *template.Graph) {
 	}
 }
 
-// meantStacks returns the stacks whose names are an entry's with a stage before or after it, or else the nearest one.
+// meantStacks returns the stacks that a stray entry was probably meant for: those whose names add a stage prefix or
+// suffix to the entry, or else the most similar name.
 func meantStacks(entry string, stacks []string) []string {
 	inStages := lists.Filter(stacks, func(name string) bool {
 		return strings.Contains(strings.ToLower("-"+name+"-"), strings.ToLower("-"+entry+"-"))

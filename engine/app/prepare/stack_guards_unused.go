@@ -11,10 +11,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// Only the current folder chooses the reclaim.yaml, since that also chooses stores and accounts. But another one that is nearer to a
-// template may have guards for its stack, and no command may go without those just because of where it was typed.
+// Reclaim chooses reclaim.yaml by the current folder alone, because that file also selects stores and accounts. But
+// another reclaim.yaml closer to a template may have guards for its stack. This file keeps a command from bypassing
+// those guards by being run from a different folder.
 
-// unusedEntry returns what such a file says about a stack, without the guards that the file in use has too.
+// unusedEntry returns the stack's entry in the reclaim.yaml closest to the template, if that is not the file in use. It
+// omits the guards that the file in use also has.
 func (sl *Selector) unusedEntry(stack, templateFile string) (entry project.Stack, path string) {
 	if templateFile == "" {
 		return entry, ""
@@ -34,15 +36,17 @@ func (sl *Selector) unusedEntry(stack, templateFile string) (entry project.Stack
 	return entry, path
 }
 
-// warnOfUnusedGuards is for a check without the store, which cannot tell whether the guards hold already.
+// warnOfUnusedGuards warns if an unused reclaim.yaml has guards for the stack. It is not an error, because offline
+// validation cannot tell whether the store already has those guards.
 func (sl *Selector) warnOfUnusedGuards(t *Target) {
 	if entry, path := sl.unusedEntry(t.Name, t.File); len(entry.Guards.Guards) > 0 {
 		sl.Tell(words.GuardFileUnused.With(path, t.Name))
 	}
 }
 
-// checkPlanLacksNoGuard goes by the guards that a deploy would leave stored. That one is stored now is not enough, since a CDK app's own
-// setting would lift the protection. A rollback lifts nothing, and must not be held up.
+// checkPlanLacksNoGuard rejects a deploy if an unused reclaim.yaml has a guard that the stack would lack afterwards.
+// Checking the currently stored guards is not enough, because a CDK app's own setting can remove termination
+// protection. A rollback removes no guards, and is not checked.
 func (sl *Selector) checkPlanLacksNoGuard(p *plan.Plan) error {
 	if p.Verb != plan.VerbDeploy {
 		return nil
@@ -50,7 +54,8 @@ func (sl *Selector) checkPlanLacksNoGuard(p *plan.Plan) error {
 	return sl.checkNoGuardUnused(p.Stack, p.Template.Path, p.Basis.Wanted(), record.GuardKeys()...)
 }
 
-// checkNoGuardUnused refuses a command if such a file has a guard under one of the keys that is not among those that hold anyway.
+// checkNoGuardUnused returns an error if an unused reclaim.yaml near the template has a guard, under one of the keys,
+// that is not in holding.
 func (sl *Selector) checkNoGuardUnused(id record.StackID, templateFile string, holding record.Guards, keys ...record.GuardKey) error {
 	entry, path := sl.unusedEntry(id.Name, templateFile)
 	lacking := entry.Guards.Guards.Under(keys...).Without(holding)

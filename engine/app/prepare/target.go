@@ -40,17 +40,17 @@ type Target struct {
 	region      string         // used unless a flag or reclaim.yaml names one
 	namedByFile bool           // the name comes from the file's name alone
 	typed       []string       // the arguments that name it on a command line
-	typedStack  string         // the value of --stack beside them
+	typedStack  string         // the value of --stack
 	recorded    record.StackID // set if the request named a stack in the store
 
 	Template    *template.Template // nil until it is loaded
 	Params      params.Set
 	planned     value.Map              // the parameters that an earlier plan set, with secrets sealed
-	lastOrigins map[string]plan.Origin // of the parameters that it inherits from that plan
+	lastOrigins map[string]plan.Origin // the origins of the parameters inherited from that plan
 	Basis       *record.Basis          // set when a saved plan is applied
 
 	project project.File       // reclaim.yaml; set when the template is loaded
-	runs    []record.Execution // of its stack, oldest first; read once, when the stack is opened
+	runs    []record.Execution // the stack's runs, oldest first; read once, when the stack is opened
 	// storeErr is a failure of the store while the target was resolved. OpenTemplate returns it, because the store can
 	// decide which stack, template and guards are meant. Commands that need no store, such as validate, continue.
 	storeErr error
@@ -58,14 +58,14 @@ type Target struct {
 	parameterFiles []params.File
 	plannedFor     record.StackID // set if it is the target of an earlier plan
 
-	appTags    map[string]string // of cdk.json
-	givenTags  map[string]string // of --tags; nil without that flag
-	TagArgs    []string          // the same, as typed
-	listedTags map[string]string // of reclaim.yaml
-	KeptTags   map[string]string // of the last deploy
+	appTags    map[string]string // from cdk.json
+	givenTags  map[string]string // from --tags; nil without that flag
+	TagArgs    []string          // the --tags values as typed
+	listedTags map[string]string // from reclaim.yaml
+	KeptTags   map[string]string // from the last deploy
 
-	sam      *samconfig.Config // nil unless one is used
-	usedEnvs []string          // of that file, by the stack's runs; set only if it is not used now
+	sam      *samconfig.Config // the samconfig.toml environment in use, or nil
+	usedEnvs []string          // the samconfig.toml environments of past runs; set only if sam is nil
 	notes    words.Messages    // for the plan
 
 	CDK         *assembly.Stack    // nil for a plain template
@@ -102,7 +102,7 @@ func (sl *Selector) ResolveTarget(ctx context.Context, r Request) (*Target, erro
 	return t, err
 }
 
-// recordedStacks returns the status of the stacks in the store, as far as those are undamaged.
+// recordedStacks returns the status of each stack in the store. A missing store or damaged entries are not errors.
 func (sl *Selector) recordedStacks(ctx context.Context) ([]stackinfo.Status, error) {
 	stacks, err := sl.stackInfo.Stacks(ctx)
 	return stacks, record.SkipDamaged(workspace.SkipNoStore(err))
@@ -153,7 +153,7 @@ func (sl *Selector) findTarget(ctx context.Context, r Request, file project.File
 	return t, nil
 }
 
-// withTarget completes a request that names no template, where only one can be meant.
+// withTarget fills in the target of a request that names no template, if there is only one candidate.
 func (sl *Selector) withTarget(ctx context.Context, r Request, file project.File) (_ Request, err error) {
 	switch {
 	case r.Target != "":
@@ -296,7 +296,7 @@ func (sl *Selector) recordedTemplate(stack stackinfo.Status) string {
 	return fileutil.Relative(stack.Template)
 }
 
-// Waits returns what reclaim.yaml says about waiting, or its mistakes.
+// Waits returns and validates the wait settings in reclaim.yaml.
 func (sl *Selector) Waits() (project.Waits, error) {
 	file, err := sl.Project()
 	if err != nil {

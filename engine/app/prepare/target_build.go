@@ -19,11 +19,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// After sam build, a project has two templates, and only the built one has code with its dependencies. A request that names neither
-// gives a new stack the built one, as sam does. Any other stack keeps its own, so that a build which comes or goes changes no code unasked.
+// After sam build, a project has a source template and a built template, and only the built template's code includes
+// its dependencies. If the user names neither, a new stack uses the built template, as with sam. An existing stack
+// keeps the template that it was deployed from, so that creating or deleting a build never changes its code
+// unexpectedly.
 
-// builtInstead returns the built template if a stack is to begin with that in place of its recorded one, or else "".
-// A deploy that was refused or destroyed has left nothing that could keep its template.
+// builtInstead returns the built SAM template if the stack should use it instead of its recorded source template, or
+// "". That applies only to a stack without resources, for example after a refused deploy or a destroy.
 func builtInstead(stack stackinfo.Status) string {
 	here := fileutil.Absolute(".")
 	if len(stack.Counts) > 0 || stack.Template != samconfig.Unbuilt(here) {
@@ -32,7 +34,8 @@ func builtInstead(stack stackinfo.Status) string {
 	return samconfig.BuiltByDefault(here)
 }
 
-// builtAlike returns the template to suggest for a stack of another checkout: this folder's only one, built if the stack's was.
+// builtAlike returns the template to suggest for a stack that was deployed from another checkout. That is this folder's
+// only template, in its built or source form to match what the stack used.
 func builtAlike(only string, stack stackinfo.Status) string {
 	here := fileutil.Absolute(".")
 	unbuilt := samconfig.Unbuilt(here)
@@ -45,10 +48,11 @@ func builtAlike(only string, stack stackinfo.Status) string {
 	return only
 }
 
-// keptTemplate returns whichever of a project's two templates an environment's stack was deployed from, or "".
-// name is the value of --stack. If stacks of several accounts fit, the built one goes first, since it loses no dependencies.
+// keptTemplate returns the source or built template that a samconfig environment's stack was deployed from, or "". name
+// is the value of --stack. If stacks in several accounts match, it prefers the built template, which includes the
+// code's dependencies.
 func (sl *Selector) keptTemplate(stacks []stackinfo.Status, c *samconfig.Config, name string) string {
-	if c.Template != "" { // The file names one.
+	if c.Template != "" { // samconfig.toml specifies the template.
 		return ""
 	}
 	dir := filepath.Dir(c.Path)
@@ -67,7 +71,8 @@ func (sl *Selector) keptTemplate(stacks []stackinfo.Status, c *samconfig.Config,
 	return ""
 }
 
-// checkBuildExists names the way on if a target's template is one that sam build has yet to write, as in a fresh checkout.
+// checkBuildExists returns an error if the target is a sam build output that does not exist yet, as in a fresh
+// checkout.
 func (t *Target) checkBuildExists() error {
 	file := fileutil.Absolute(t.File)
 	if samconfig.IsBuilt(file) && samconfig.Built(samconfig.ProjectOf(file)) == "" {
@@ -76,7 +81,8 @@ func (t *Target) checkBuildExists() error {
 	return nil
 }
 
-// warnOfBuild warns if a target passes over a build, or takes one that lacks the latest edits.
+// warnOfBuild warns if the target uses the source template although sam build output exists, or uses a build that is
+// older than its sources.
 func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Messages {
 	file := fileutil.Absolute(t.File)
 	dir := samconfig.ProjectOf(file)
@@ -100,7 +106,8 @@ func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Messages {
 	return words.Messages{words.BuildPassedOver.With(fileutil.Relative(file), fileutil.Relative(built), sl.Command(switching))}
 }
 
-// warnOfOldBuild also has watch follow the build's sources. An edit of one then brings this warning, instead of silence.
+// warnOfOldBuild warns if a source file has changed since sam build ran. It also tells the watcher about the sources,
+// so that editing one during "reclaim watch" triggers this warning.
 func (sl *Selector) warnOfOldBuild(built string) words.Messages {
 	info, err := os.Stat(built)
 	if err != nil { // Another build has just begun.
@@ -118,7 +125,8 @@ func (sl *Selector) warnOfOldBuild(built string) words.Messages {
 	return nil
 }
 
-// editedAfter returns a file of a source that is newer than a time, or "". It passes over what cannot be read.
+// editedAfter returns the first file under source that was modified after then, or "". It skips unreadable and
+// generated files.
 func editedAfter(source string, then time.Time) (edited string) {
 	visit := func(path string, entry fs.DirEntry, err error) error {
 		switch {
@@ -131,7 +139,7 @@ func editedAfter(source string, then time.Time) (edited string) {
 		}
 		info, err := entry.Info()
 		isNewer := err == nil && info.ModTime().After(then)
-		if isNewer && !IsNoSource(path) && path != samconfig.In(filepath.Dir(path)) { // sam deploy --guided writes that after the build.
+		if isNewer && !IsNoSource(path) && path != samconfig.In(filepath.Dir(path)) { // sam deploy --guided writes samconfig.toml later.
 			edited = path
 			return fs.SkipAll
 		}

@@ -46,8 +46,9 @@ func (sl *Selector) templateOfConfig(r Request, recorded []stackinfo.Status) (st
 	return file, nil
 }
 
-// joinSAMConfig lets a samconfig.toml fill in what a request leaves open. Without --config-env it does so only for a stack that is new
-// and has no other name, since the file must never send a command that worked before to another stack.
+// joinSAMConfig applies samconfig.toml to the settings that the request does not specify. Without --config-env, it does
+// so only for a new stack that is not named otherwise, because the file must never redirect a previously working
+// command to another stack.
 func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, file project.File) error {
 	env := r.ConfigEnv
 	named := r.Stack != "" || !t.recorded.IsZero() || file.Stacks[t.Name].Name != ""
@@ -110,7 +111,8 @@ func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, fil
 	return nil
 }
 
-// givenBySAM names the settings that decide where a stack goes, since nothing overrides them.
+// givenBySAM lists the stack name, profile and Region from samconfig.toml that take effect because nothing overrides
+// them.
 func (sl *Selector) givenBySAM(t *Target, listed project.Stack) (given []string) {
 	if t.sam.Stack == t.Name {
 		given = append(given, "stack_name "+t.Name)
@@ -124,7 +126,8 @@ func (sl *Selector) givenBySAM(t *Target, listed project.Stack) (given []string)
 	return given
 }
 
-// findOwnEnvs notes which environments a stack's runs have used, for a target that does not use the file now.
+// findOwnEnvs sets t.usedEnvs to the samconfig.toml environments that the stack's past runs used. It is called for a
+// target that does not use samconfig.toml now.
 func (sl *Selector) findOwnEnvs(ctx context.Context, t *Target) error {
 	if samconfig.Beside(fileutil.Absolute(t.File)) == "" {
 		return nil
@@ -138,7 +141,7 @@ func (sl *Selector) findOwnEnvs(ctx context.Context, t *Target) error {
 			continue
 		}
 		runs, err := sl.Runs(ctx, id)
-		if err := record.SkipDamaged(err); err != nil { // The stack may be a namesake in another account.
+		if err := record.SkipDamaged(err); err != nil { // This may be a stack of the same name in another account.
 			return err
 		}
 		for i := range runs {
@@ -150,7 +153,7 @@ func (sl *Selector) findOwnEnvs(ctx context.Context, t *Target) error {
 	return nil
 }
 
-// unusedConfigs returns the environments of the file beside a target's template.
+// unusedConfigs returns all environments of the samconfig.toml next to the target's template.
 func (t *Target) unusedConfigs() []*samconfig.Config {
 	if t.CDK != nil || t.File == "" {
 		return nil
@@ -162,8 +165,9 @@ func (t *Target) unusedConfigs() []*samconfig.Config {
 	return samconfig.ReadAll(path)
 }
 
-// ownConfigs returns the environments that are meant for a target which does not use the file: those that name its stack, or else
-// those that it was deployed with. Several name the same stack if each is for another account, and then its deploys tell them apart.
+// ownConfigs returns the samconfig.toml environments that belong to the target's stack: those with its stack_name, or
+// else those that it was deployed with. If environments for several accounts have that stack_name, it prefers those
+// that past deploys used.
 func (t *Target) ownConfigs(all []*samconfig.Config) []*samconfig.Config {
 	wasUsed := func(c *samconfig.Config) bool { return slices.Contains(t.usedEnvs, c.Env) }
 	naming := lists.Filter(all, func(c *samconfig.Config) bool { return c.Stack == t.Name })
@@ -176,7 +180,8 @@ func (t *Target) ownConfigs(all []*samconfig.Config) []*samconfig.Config {
 	return naming
 }
 
-// configsBeside returns the environments that name a target's stack, if the one in use does not.
+// configsBeside returns the samconfig.toml environments whose stack_name is the target's stack, or nil if the
+// environment in use has that name.
 func (t *Target) configsBeside(used *samconfig.Config) []*samconfig.Config {
 	if used.Stack == t.Name {
 		return nil
@@ -184,14 +189,16 @@ func (t *Target) configsBeside(used *samconfig.Config) []*samconfig.Config {
 	return lists.Filter(samconfig.ReadAll(used.Path), func(c *samconfig.Config) bool { return c.Stack == t.Name })
 }
 
-// envToSuggest is the value of --config-env for a note. It guesses none, since another stack's environment has other parameters.
+// envToSuggest returns the --config-env value to suggest, or the placeholder "ENV". It never guesses, because another
+// stack's environment has different parameters.
 func (t *Target) envToSuggest() string {
 	envs := lists.Map(t.ownConfigs(t.unusedConfigs()), func(c *samconfig.Config) string { return command.Shell(c.Env) })
 	return cmp.Or(strings.Join(envs, " or "), "ENV")
 }
 
-// samGuards returns the settings whose guards hold for a target, or nil. Some hold even if the file is not used, or they would lapse
-// with the second deploy: those of its own environments, and those of [default] if that names it, as sam would have it without the flag.
+// samGuards returns the merged samconfig.toml safeguards that apply to the target, or nil. Even if the file is not in
+// use, the safeguards of the stack's own environments apply, as do those of [default] if it names the stack. Otherwise
+// they would stop applying after the first deploy.
 func (t *Target) samGuards() *samconfig.Config {
 	if t.sam != nil {
 		return joinedGuards(append(t.configsBeside(t.sam), t.sam))
@@ -201,7 +208,8 @@ func (t *Target) samGuards() *samconfig.Config {
 	return joinedGuards(slices.Concat(t.ownConfigs(all), lists.Filter(all, isDefault)))
 }
 
-// joinedGuards is nil for no environments.
+// joinedGuards merges the safeguards of several samconfig.toml environments. It returns nil if there are no
+// environments.
 func joinedGuards(holding []*samconfig.Config) *samconfig.Config {
 	if len(holding) == 0 {
 		return nil
@@ -215,13 +223,15 @@ func joinedGuards(holding []*samconfig.Config) *samconfig.Config {
 	return guards
 }
 
-// deploysOnlySaved reports whether samconfig.toml keeps a review apart from its deploy. A saved plan is the change set that sam would leave.
+// deploysOnlySaved reports whether samconfig.toml requires planning and deploying as separate commands. A saved plan
+// then corresponds to sam's unexecuted change set.
 func (t *Target) deploysOnlySaved() bool {
 	c := t.samGuards()
 	return c != nil && c.OnlyPlans
 }
 
-// checkMayDeployUnsaved refuses a request to plan and deploy at once if only saved plans may be deployed. same repeats its source.
+// checkMayDeployUnsaved rejects a direct deploy if samconfig.toml allows only saved plans. same is the invocation from
+// which the suggested plan command is built.
 func (sl *Selector) checkMayDeployUnsaved(t *Target, r Request, same command.Invocation) error {
 	if !deploys(r.Invocation) || !t.deploysOnlySaved() {
 		return nil
@@ -240,8 +250,9 @@ func (sl *Selector) stacksOfTemplate(ctx context.Context, t *Target) ([]stackinf
 	}), err
 }
 
-// stayWith is for a samconfig.toml that is not used. If the file once named the template's only stack, t goes on meaning that stack.
-// c is nil if the file cannot be read.
+// stayWith points t at the deployed stack that samconfig.toml names, although the file is otherwise unused. So a
+// repeated command reaches the stack that its first run created. It does nothing if another deployed stack has the
+// target's own name. c is nil if the file cannot be read.
 func (t *Target) stayWith(known []stackinfo.Status, c *samconfig.Config) {
 	names := lists.Map(known, func(s stackinfo.Status) string { return s.ID.Name })
 	isNamed := func(s stackinfo.Status) bool { return c != nil && s.ID.Name == c.Stack }
@@ -264,7 +275,8 @@ func (sl *Selector) useSAMConfig(t *Target, c *samconfig.Config) {
 	}
 }
 
-// rejoinSAMConfig reads the file that an earlier plan used, which has its secrets and its region. The plan has the rest if the file is gone.
+// rejoinSAMConfig reloads the samconfig.toml environment that an earlier plan used, for its secret parameters and
+// Region. A missing file is not an error, because the plan has the other settings.
 func (sl *Selector) rejoinSAMConfig(ctx context.Context, t *Target, ref plan.TemplateRef) error {
 	if ref.ConfigEnv == "" {
 		return sl.findOwnEnvs(ctx, t)
@@ -280,7 +292,8 @@ func (sl *Selector) rejoinSAMConfig(ctx context.Context, t *Target, ref plan.Tem
 	return err
 }
 
-// listSAMParameters adds those that reclaim.yaml does not list. As for sam, a name that the template does not declare is no error.
+// listSAMParameters adds the parameters from samconfig.toml that reclaim.yaml does not set. As with sam, a parameter
+// that the template does not declare is not an error.
 func (t *Target) listSAMParameters() {
 	if t.sam == nil {
 		return
@@ -301,8 +314,9 @@ func (t *Target) listSAMParameters() {
 	t.noteUndeclared(undeclared, declared)
 }
 
-// noteUndeclared shows the names that resemble a parameter's. It only counts the others, since each may be the rest of a secret that
-// lacks its quotes (S32).
+// noteUndeclared adds plan notes about samconfig.toml parameters that the template does not declare. It shows only
+// names that resemble a declared parameter, and counts the others, because they may be fragments of an unquoted secret
+// (S32).
 func (t *Target) noteUndeclared(undeclared, declared []string) {
 	hidden := 0
 	for _, name := range undeclared {
@@ -317,7 +331,8 @@ func (t *Target) noteUndeclared(undeclared, declared []string) {
 	}
 }
 
-// warnOfIdleSigning warns of the names under signing_profiles that fit no resource. A typo there lets code go out unsigned, unasked.
+// warnOfIdleSigning warns about signing_profiles names that match no resource, because a typo there would silently
+// deploy unsigned code.
 func (sl *Selector) warnOfIdleSigning(t *Target, g *template.Graph) {
 	c := t.samGuards()
 	if c == nil {
@@ -332,7 +347,7 @@ func (sl *Selector) warnOfIdleSigning(t *Target, g *template.Graph) {
 	}
 }
 
-// configEnv is "" unless a samconfig.toml is used.
+// configEnv returns the name of the samconfig.toml environment in use, or "".
 func (t *Target) configEnv() string {
 	if t.sam == nil {
 		return ""
@@ -340,7 +355,7 @@ func (t *Target) configEnv() string {
 	return t.sam.Env
 }
 
-// FallbackRegion applies unless a flag or reclaim.yaml names one.
+// FallbackRegion returns the Region to use if neither a flag nor reclaim.yaml specifies one.
 func (t *Target) FallbackRegion() string {
 	if t.sam == nil {
 		return t.region

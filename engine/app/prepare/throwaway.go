@@ -16,9 +16,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// declaresThrowaway reports whether the user declares a stack throwaway.
+// declaresThrowaway reports whether the --throwaway pattern matches the stack's name.
 func (sl *Selector) declaresThrowaway(stack record.StackID) bool {
-	pattern, _, _ := strings.Cut(sl.Asked.Throwaway, "@") // as destroy takes it
+	pattern, _, _ := strings.Cut(sl.Asked.Throwaway, "@") // Ignore the @SCOPE suffix that destroy accepts.
 	return sl.Asked.Throwaway != "" && names.Glob(pattern)(stack.Name)
 }
 
@@ -30,8 +30,8 @@ func (sl *Selector) addThrowawayOptions(o *planner.Options, stack record.StackID
 	}
 }
 
-// selectThrowaway selects the stacks that were declared throwaway and fit NAME[@ACCOUNT/REGION,…], where NAME is a pattern.
-// The selection has no members if all that fit are destroyed already, or were not declared.
+// selectThrowaway selects the throwaway stacks that match NAME[@ACCOUNT/REGION,…], where NAME is a pattern. The
+// selection is empty if every matching stack is already destroyed or is not throwaway.
 func (sl *Selector) selectThrowaway(ctx context.Context, s *Selection) error {
 	if len(s.Asked.Only) > 0 {
 		return words.OnlyOfPattern.With()
@@ -68,12 +68,12 @@ func (sl *Selector) selectThrowaway(ctx context.Context, s *Selection) error {
 	return sl.distributeFlags(ctx, s)
 }
 
-// inScopes reports whether a stack is in one of a list of scopes. The empty list has all.
+// inScopes reports whether a stack is in one of the comma-separated scopes. An empty list matches every stack.
 func inScopes(id record.StackID, scopes string) bool {
 	return scopes == "" || slices.ContainsFunc(strings.Split(scopes, ","), func(typed string) bool { return project.ScopeMatches(typed, id.Scope) })
 }
 
-// ExportersFirst orders stacks by what their deploys have imported.
+// ExportersFirst sorts stacks so that each comes after the stacks that its deploys imported from.
 func (sl *Selector) ExportersFirst(ctx context.Context, ids []record.StackID) ([]record.StackID, error) {
 	imports := map[record.StackID][]string{}
 	for _, id := range ids {
@@ -106,7 +106,8 @@ func (sl *Selector) ExportersFirst(ctx context.Context, ids []record.StackID) ([
 	return ordered, nil
 }
 
-// recordedMembers are stacks that no app names. Namesakes in several regions go by their whole IDs.
+// recordedMembers returns members for stacks that were selected from the store instead of from an app. Stacks that
+// share a name use their full ID as their path.
 func recordedMembers(ids []record.StackID) []*Member {
 	return lists.Map(ids, func(id record.StackID) *Member {
 		m := &Member{Path: id.Name, Name: id.Name, ID: id, Template: func() *template.Template { return nil }}

@@ -9,8 +9,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// stacksOfTrial reads what CloudFormation has of a stack whose trial is to end. It refuses if that stack is gone, as when an import was
-// killed after it had deleted it. Nobody would know the resources afterwards (S50).
+// stacksOfTrial reads the CloudFormation stacks behind a trial (an unfinished import) that a destroy is about to end.
+// It returns an error if CloudFormation's stack is gone, as when an import was killed after deleting it. Dropping the
+// records would then leave the resources untracked (S50).
 func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn.Stack, error) {
 	if onTrial, err := pl.stackInfo.HalfImported(ctx, id); !onTrial || err != nil {
 		return nil, err
@@ -29,7 +30,7 @@ func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn
 	return stacks, nil
 }
 
-// IsTrialsBlock reports whether the reason for a block goes away once an import is finished.
+// IsTrialsBlock reports whether why is a block that ends once the import from CloudFormation is finished.
 func IsTrialsBlock(why words.Message) bool {
 	return why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
 }
