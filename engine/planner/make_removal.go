@@ -131,7 +131,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 		}
 	}
 	if m.undo != nil {
-		keepUsed(out, func(id string) bool { return !m.inTemplate(id) && len(m.state.Generations(id)) == 1 })
+		keepUsed(out, m.isNewWithRetainPolicy)
 	}
 	return afterDependents(out, m.userTest())
 }

@@ -269,6 +269,12 @@ func sortByFirstStep(records []*record.Record, steps []record.Step) {
 	})
 }
 
+// isNewWithRetainPolicy reports whether a rollback removes a resource entirely, and its DeletionPolicy keeps the object.
+func (m *maker) isNewWithRetainPolicy(id string) bool {
+	generations := m.state.Generations(id)
+	return !m.inTemplate(id) && len(generations) == 1 && state.Keeps(generations[0].DeletionPolicy)
+}
+
 // keepUsed blocks the removal of a retained resource's dependencies. If the retained resource is new and its dependency
 // stays, it keeps its record too. For example, a function that stays keeps its name, so the next deploy needs the log
 // group that is named after it.
