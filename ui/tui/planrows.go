@@ -354,7 +354,11 @@ func (s *planScreen) aside(e *describe.Entry) widget.Aside {
 		remark.Full = words.Join(", ", "last plan: "+was, remark.Full)
 		remark.Row = words.Join(" ", "changed", remark.Row)
 	}
-	aside := widget.Aside{Role: theme.Dim, Full: words.Join(", ", remark.Full, e.Marks().Full), Short: cmp.Or(remark.Row, e.Marks().Row)}
+	marks := e.Marks()
+	if e.Class == describe.LosesData && e.Unreadable == 0 {
+		marks = describe.Text{} // The loss needs the whole line, and the detail pane lists the unverified properties.
+	}
+	aside := widget.Aside{Role: theme.Dim, Full: words.Join(", ", remark.Full, marks.Full), Short: cmp.Or(remark.Row, marks.Row)}
 	if e.Blocked != "" || e.Unreadable > 0 {
 		aside.Role = theme.Warn
 	}
