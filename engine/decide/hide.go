@@ -61,7 +61,7 @@ func (s *Subject) hideRetained() {
 	}
 	s.Look.Ours = slices.DeleteFunc(s.Look.Ours, func(c resource.Candidate) bool {
 		isRetained := slices.ContainsFunc(s.retainedOfType(), func(t record.Tombstone) bool { return t.Key.Equal(c.Key) })
-		isUnmanaged := isRetained || s.wasLetGo(c.Key)
+		isUnmanaged := isRetained || (s.wasLetGo(c.Key) && !s.reclaims)
 		return isUnmanaged && s.Provider.Schema().Contested(s.Desired, c.Params) == ""
 	})
 }

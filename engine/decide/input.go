@@ -100,6 +100,8 @@ type Goal struct {
 	Resolved
 	NewName string  // generated for a replacement
 	Adopt   *string // set if the user asked to take the object over: a physical ID or ""
+	// Reclaims is set if the user asked to reclaim the resource, which reverses an earlier "let go".
+	Reclaims bool
 	// Planned returns the item of a dependency. It is nil in a run, where the records say what became of the dependencies.
 	Planned func(id string) *plan.Item
 	// Attributes resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
@@ -191,6 +193,7 @@ func (s *Subject) want(g *Goal) {
 	s.Resolved = g.Resolved
 	s.newName = g.NewName
 	s.adopt = g.Adopt
+	s.reclaims = g.Reclaims
 	s.planned = g.Planned
 	if sh.graph != nil {
 		r := sh.graph.Resource(s.ID)

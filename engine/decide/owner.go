@@ -30,7 +30,7 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(missing, ", ")))
 	case ours:
 		why := words.YoursByTags.With()
-		if s.wasLetGo(obs.Key) && !s.userAskedToTakeOver(it.Physical) {
+		if s.wasLetGo(obs.Key) && !s.reclaims && !s.userAskedToTakeOver(it.Physical) {
 			why = words.LetGoHasName.With(it.Physical)
 		}
 		it.Act(action.Reclaim, plan.GrantReclaim, why)

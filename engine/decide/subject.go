@@ -50,6 +50,7 @@ type Subject struct {
 
 	newName    string   // see Goal
 	adopt      *string  // see Goal
+	reclaims   bool     // see Goal
 	inPlace    bool     // the template asks for an upgrade in place (template.Resource.KeptInPlace)
 	construct  string   // its path in a CDK app, or ""
 	template   string   // the path of the template's file; "" in a recovery

@@ -31,6 +31,8 @@ import (
 // Options are what a caller adds to a deploy's plan.
 type Options struct {
 	Adopt map[string]string // ID → physical ID, or "" for what is at the key
+	// Reclaim has the IDs of the resources that --decide names.
+	Reclaim []string
 	// Template describes how the user specified the template and its parameters. The planner adds the resolved values
 	// and the assets.
 	Template plan.TemplateRef

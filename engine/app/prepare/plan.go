@@ -87,6 +87,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	t.Params.GiveExported(w.Graph.Conceals)
 	c, err := pl.planTemplate(ctx, w, t, r.Moves, planner.Options{
 		Adopt:    takeOver,
+		Reclaim:  decidedIDs(w, r.Decide),
 		Template: plan.TemplateRef{Given: t.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute), Kept: t.Params.Kept, Reset: r.Reset},
 		Selected: r.Only,
 		Early:    early,
@@ -437,4 +438,13 @@ func (pl *Planner) planRecords(ctx context.Context, id record.StackID, build fun
 		return nil, fmt.Errorf("plan %s: %w", id, err)
 	}
 	return &Change{Plan: p, Stack: w}, nil
+}
+
+// decidedIDs returns the IDs of the resources that the values of --decide name. The runner validates those values later.
+func decidedIDs(w *workspace.Stack, decisions []string) (ids []string) {
+	for _, decision := range decisions {
+		name, _, _ := strings.Cut(decision, "=")
+		ids = append(ids, plan.TemplateNames(w.Graph).Lookup(name)...)
+	}
+	return ids
 }
