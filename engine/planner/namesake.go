@@ -29,14 +29,14 @@ func (m *maker) mayHaveNamesake(s *state.Stack) bool {
 // checkMovesIntoNamesakes refuses to move a resource into a stack that only CloudFormation manages. The new record
 // would make that stack appear to be managed by Reclaim, and would prevent importing it.
 func (m *maker) checkMovesIntoNamesakes(ctx context.Context, p *plan.Plan) error {
-	checked := map[string]bool{m.stack.Name: true}
+	checked := map[string]bool{}
 	for _, move := range m.moves.Moves {
 		to := record.StackID{Name: move.To.Stack, Scope: m.stack.Scope}
-		if checked[to.Name] {
+		if checked[to.Name] || move.From.Stack == to.Name {
 			continue
 		}
 		checked[to.Name] = true
-		target, err := state.Read(ctx, m.env.Store, to, m.env.Now())
+		target, err := state.Read(ctx, m.unmoved, to, m.env.Now())
 		if err != nil {
 			return err
 		}
