@@ -355,8 +355,9 @@ func (s *planScreen) aside(e *describe.Entry) widget.Aside {
 		remark.Row = words.Join(" ", "changed", remark.Row)
 	}
 	marks := e.Marks()
-	if e.Class == describe.LosesData && e.Unreadable == 0 {
-		marks = describe.Text{} // The loss needs the whole line, and the detail pane lists the unverified properties.
+	hasUrgentText := e.Class == describe.LosesData || e.Blocked != ""
+	if hasUrgentText && e.Unreadable == 0 {
+		marks = describe.Text{} // That text needs the whole line, and the detail pane lists the unverified properties.
 	}
 	aside := widget.Aside{Role: theme.Dim, Full: words.Join(", ", remark.Full, marks.Full), Short: cmp.Or(remark.Row, marks.Row)}
 	if e.Blocked != "" || e.Unreadable > 0 {
