@@ -196,7 +196,7 @@ func (op *operator) needsPerson(c *course) bool {
 	// The earlier value of an SSM parameter names a table that its writer has deleted, which only a deploy creates again.
 	needsDeleted := func(p problem) bool { return testtool.Says(p.Message, words.BackParameterDeleted.With()) }
 	readsDeleted := c.isRollback() && slices.ContainsFunc(op.read(c.preview()).problems(), needsDeleted)
-	hasNoWayBack := isBlockedBack || readsDeleted || (c.isRollback() && op.deletedByHand)
+	hasNoWayBack := isBlockedBack || readsDeleted || op.mustRevertRelease(c) || (c.isRollback() && op.deletedByHand)
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
 	return mustEdit || seemsMoved || hasNoWayBack || needsOthers || c.run.has("--only")
 }

@@ -40,6 +40,8 @@
 // A project with a service gets one or two more steps. Most are releases with the commands and flags of the documented
 // pipelines, during which AWS may also reject uploads. The other steps deploy an output that cannot be resolved.
 //
+// Every second story begins or ends with a release of several edits, which the operator rolls back with --release.
+//
 // Some stories export the app to CloudFormation, import it again as a trial, try a release during the trial, and finish
 // the import. Neither the export nor the import may create or delete an object, or leave different records. The later
 // steps then work on imported resources. If the trial changes the SSM parameter, the import must refuse to finish until
@@ -91,6 +93,7 @@
 // Some steps have their own checks:
 //
 //   - An ordinary release succeeds.
+//   - After the rollback of a release, the alias serves the earlier code, and the earlier commit plans no change.
 //   - Planning a branch changes nothing that the orphans or status command shows.
 //   - A preview leaves only retained objects.
 //   - A repeated pipeline job deletes nothing that it has withheld, and its rollback undoes the updates of both

@@ -78,6 +78,8 @@ func (op *operator) take(s step) {
 		op.deployOnly(s, before)
 	case deployAsOf, rollBack, rollBackCreates:
 		op.goBack(s)
+	case rollBackRelease:
+		op.rollBackRelease(s, before)
 	case savePlan:
 		op.saved = op.savePlan(op.deploying("", s.manner))
 	case deploySaved:

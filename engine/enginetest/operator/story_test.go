@@ -41,6 +41,7 @@ const (
 	roundTrip       // to CloudFormation and back, with a release on trial
 	runJobTwice     // a pipeline deploys the app, and is simply run again
 	deployBadOutput // an output of a new topic cannot be resolved
+	rollBackRelease // the app is deployed, and rolled back with --release
 )
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
@@ -113,6 +114,10 @@ func drawStory(seed uint64) story {
 	s.hasService = d.oneIn(3)
 	if s.hasService {
 		d.addReleases(&s)
+	}
+	if d.oneIn(2) {
+		at := choose([]int{0, len(s.steps)}, d.Int())
+		s.steps = slices.Insert(s.steps, at, d.badRelease(s.hasService))
 	}
 	return s
 }

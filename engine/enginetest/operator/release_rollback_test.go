@@ -1,0 +1,88 @@
+package operator
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// badRelease draws a release of several edits, which the operator then rolls back as a whole.
+func (d dice) badRelease(hasService bool) step {
+	s := step{action: rollBackRelease, target: d.Int()}
+	for range 2 + d.IntN(2) {
+		s.edits = append(s.edits, d.edit(choose([]editKind{change, change, change, addTable, addTopic, rename, replace}, d.Int())))
+	}
+	if hasService {
+		s.edits = append(s.edits, edit{kind: changeCode}, edit{kind: changeMode})
+	}
+	s.quits = d.oneIn(3)
+	s.flag = choose([]string{"", rollBackUpdates}, d.Int())
+	s.mishap = choose([]mishap{{}, {refused, d.IntN(6)}, {killed, d.IntN(24)}}, d.Int())
+	return s
+}
+
+// rollBackRelease deploys the head, in as many attempts as that takes, and rolls the release back from one of its runs. The rollback
+// has the same mishap as the deploy. before is the commit that the app had.
+func (op *operator) rollBackRelease(s step, before commit) {
+	wasSettled := op.settled
+	served := op.served()
+	began := time.Now()
+	op.deployApp(s)
+	op.settled = false
+	var wishes []wish
+	for _, stack := range stacks {
+		for _, r := range lists.Filter(op.history(stack), func(r run) bool { return r.Verb == "deploy" && !r.Began.Before(began) }) {
+			wishes = append(wishes, wish{run: line{"rollback", r.ID, "--release"}, stack: stack, manner: manner{mishap: s.mishap}})
+		}
+	}
+	if len(wishes) == 0 {
+		return
+	}
+	w := choose(wishes, s.target)
+	isBack := op.pursue(w)
+	mayHaveDeleted := slices.ContainsFunc(s.edits, func(e edit) bool { return e.kind == replace })
+	switch {
+	case !wasSettled, mayHaveDeleted && !isBack:
+		return
+	case !isBack:
+		fail("the rollback of an ordinary release does not get through", "")
+	case op.served() != served:
+		fail("the rollback of a release does not restore the service", "%s, and before the release %s", op.served(), served)
+	case !op.change(shop, w.run, mishap{}).succeeded():
+		fail("a finished rollback of a release cannot be repeated", "")
+	}
+	op.write(shop, op.project.files(before))
+	if slices.ContainsFunc(planIn(op.read(op.deploying("", manner{}).run.preview())).items, item.changes) {
+		fail("the earlier commit has changes after the rollback of a release", "")
+	}
+}
+
+// mustRevertRelease reports whether the rollback of a release says that only a deploy of the earlier templates can undo the release,
+// because the release has deleted a resource or moved one to another stack.
+func (op *operator) mustRevertRelease(c *course) bool {
+	if !c.run.has("--release") {
+		return false
+	}
+	reasons := []words.Code{words.BackDeployApp, words.ExportStaysGone, words.BackOutputDeleted, words.ImporterStuck, words.ReleaseMoved}
+	r := op.read(c.preview())
+	givesReason := func(p problem) bool {
+		return slices.ContainsFunc(reasons, func(code words.Code) bool { return testtool.Says(p.Message, code.With()) })
+	}
+	isGone := func(it item) bool { return it.says(words.BackDeployApp) }
+	return slices.ContainsFunc(r.problems(), givesReason) || slices.ContainsFunc(planIn(r).items, isGone)
+}
+
+// served describes the code that the service's alias serves. It is "" without a service.
+func (w *world) served() string {
+	state := w.cloud.State()
+	for _, alias := range state.Resources {
+		if version := state.ServedBy(alias); version != nil {
+			return fmt.Sprint(version.Frozen["codeSha256"])
+		}
+	}
+	return ""
+}
