@@ -62,13 +62,14 @@ func RunToOffer(v record.View, stack record.StackID, run string) string {
 	if err != nil || l.attemptOf[run] == nil {
 		return ""
 	}
-	newest := l.newestSuccessor(l.attemptOf[run])
-	attempts := l.releaseOf(newest)
+	attempts := l.releaseOf(l.newestSuccessor(l.attemptOf[run]))
 	rollback, err := l.rollbackOf(v, command.Flags{}, attempts)
 	if err != nil || len(stacksOf(attempts)) < 2 || !slices.ContainsFunc(rollback.Stacks, (*StackRollback).hasWorkLeft) {
 		return ""
 	}
-	return newest.runs[len(newest.runs)-1].ID
+	// The earliest run that stands for all attempts keeps the command the same after each retry.
+	first := slices.IndexFunc(attempts, func(a *attempt) bool { return len(l.releaseOf(a)) == len(attempts) })
+	return attempts[first].runs[0].ID
 }
 
 // HadSeveralStacks reports whether the attempts of a deploy's release have selected more than one stack.
@@ -135,7 +136,12 @@ func (l *deployLog) lastRunOf(attempts []*attempt, stack record.StackID) int {
 // partOf returns the rollback of the attempts' changes to one stack, or nil if they have not changed that stack.
 func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRollback {
 	runs := l.runs[stack]
-	isOfRelease := func(e record.Execution) bool { return slices.Contains(attempts, l.attemptOf[e.ID]) }
+	isOfRelease := func(e record.Execution) bool {
+		if e.Of != "" { // A rollback to one of the attempts has left the release in place.
+			e = *OriginOf(&e, runs)
+		}
+		return slices.Contains(attempts, l.attemptOf[e.ID])
+	}
 	first := firstStanding(runs[:l.lastRunOf(attempts, stack)+1], isOfRelease)
 	if first < 0 {
 		return nil

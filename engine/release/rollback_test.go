@@ -41,7 +41,7 @@ func withSource(digest string) func(*record.Execution) {
 }
 
 func returning(id, name, undone, target string) record.Execution {
-	return record.Execution{ID: id, Stack: stack(name), Verb: record.VerbRollback, Of: undone, Basis: record.Basis{AsOf: target}}
+	return record.Execution{ID: id, Stack: stack(name), Verb: record.VerbRollback, Of: undone, Basis: record.Basis{AsOf: target, Source: target}}
 }
 
 // rolledBackFrom returns the runs that the rollback of a run's release starts from, in its order, or else the code of its refusal.

@@ -75,7 +75,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) {
 		return release.StillStanding(v, rollback), nil
 	}))
-	standing = slices.DeleteFunc(standing, func(run record.Execution) bool { return run.Stack == rollback.Stack || c.PlanSet.Undoes(run) })
+	standing = slices.DeleteFunc(standing, func(run record.Execution) bool { return release.IsUndoneBy(rollback, run) || c.PlanSet.Undoes(run) })
 	if len(standing) == 0 || c.RollsBackRelease() {
 		return false
 	}
