@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // An Entry is one command in the history of some stacks.
@@ -54,11 +56,25 @@ func turnOf(run *record.Execution) int {
 	return slices.IndexFunc(members, func(m record.Member) bool { return m.Stack == run.Stack })
 }
 
-// Undoable returns the deploys of the command that may have changed something, in rollback order: importers first.
+// Undoable returns the deploys of the command that may have changed something.
 func (e *Entry) Undoable() []record.Execution {
-	runs := slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Execution) bool { return run.Verb != record.VerbDeploy || run.Refused })
-	slices.Reverse(runs)
-	return runs
+	return slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Execution) bool { return run.Verb != record.VerbDeploy || run.Refused })
+}
+
+// LastChange returns a run of the newest deploy command that has changed a resource in one of some stacks, or may have. It may be nil.
+func LastChange(v record.View, stacks []record.StackID) (*record.Execution, error) {
+	entries, err := Log(v, stacks)
+	for _, entry := range entries {
+		if runs := lists.Where(entry.Undoable(), mayHaveChanged); len(runs) > 0 {
+			return runs[0], nil
+		}
+	}
+	return nil, err
+}
+
+// mayHaveChanged is false for a complete run that has changed no resource, such as one that has only confirmed earlier deletes.
+func mayHaveChanged(run *record.Execution) bool {
+	return !run.Complete() || run.Counts[string(event.Done)]+run.Counts[string(event.Kept)] > 0
 }
 
 // StaysInSomeStack reports whether the command has deployed a stack that it has not rolled back.

@@ -3,7 +3,6 @@ package release
 import (
 	"slices"
 
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
@@ -81,10 +80,12 @@ func HadSeveralStacks(v record.View, stack record.StackID, run string) (bool, er
 	return len(stacksOf(l.releaseOf(l.attemptOf[run]))) > 1, nil
 }
 
+// hasWorkLeft is false once a rollback has finished, and has gone as far back as the target.
 func (s *StackRollback) hasWorkLeft() bool {
 	last := &s.since[len(s.since)-1]
 	removedAll := s.IsAdded() && !last.HasStoppedShort()
-	return last.Of == "" || !(last.Complete() || removedAll)
+	reachedTarget := last.Complete() && !s.undoes(last.Basis.AsOf)
+	return last.Of == "" || (!reachedTarget && !removedAll)
 }
 
 // stacksOf returns the stacks that some attempts have selected, in the order of the first attempt that selected most of them.
@@ -198,8 +199,7 @@ func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*r
 		}
 		previous := record.LastWithParameters(earlier)
 		repeatsPrevious := previous != nil && haveSameInputs(previous, e)
-		isIdle := repeatsPrevious && e.Complete() && e.Counts[string(event.Done)] == 0 // It may only have confirmed deletes.
-		return !isIdle
+		return !repeatsPrevious || mayHaveChanged(e)
 	})
 }
 

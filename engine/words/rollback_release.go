@@ -22,8 +22,7 @@ var (
 	ReleaseKeepsHotfix  = define("release.keeps-hotfix",
 		"%1 is not rolled back, because it was deployed separately between two attempts of the release")
 	ReleaseProducerFirst = define("release.producer-first",
-		"%1 is rolled back before %2, to restore a value that is read there. Any other update of %1 is therefore undone "+
-			"while the release's code still runs")
+		"all updates are undone before the code in %1, which needs an earlier value of this stack")
 	ReleaseDeleteWaits      = define("release.delete-waits", "This resource is kept until stack %1 is rolled back.")
 	BackOutputNeedsProducer = define("back.output-needs-producer",
 		"the rollback would create %1 again with the new value of the %2, which the same release changed. Add --release to "+

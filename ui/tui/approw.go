@@ -101,9 +101,12 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 	if len(a.stacks) != 1 {
 		ofOneStack = "Select one of the app's stacks first."
 	}
+	rollBack := s.rollbackKey(undeployed, lists.Map(a.stacks, stackID)...)
+	rollBack.Word = "roll back…"
 	return widget.Keys{
 		{Names: "P p", Help: "plan all its stacks", Do: func() { s.planApp(a) }},
 		{Names: "h", Word: "history", Help: "its releases", Off: undeployed, Do: func() { s.openReleases(a.Path, lists.Map(a.stacks, stackID)) }},
+		rollBack,
 		{Names: "X", Word: "destroy…", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: undeployed,
 			Do: func() { s.openNamed(record.StackID{}, destroy) }},
 		{Names: "i", Help: "what is deployed", Off: ofOneStack, Do: func() { s.openDeployed(a.stacks[0].ID, false) }},

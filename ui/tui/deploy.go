@@ -29,7 +29,7 @@ func (s *planScreen) sending() (stacks []*stackPlan) {
 	for _, st := range s.stacks {
 		awaited := slices.ContainsFunc(stacks, func(other *stackPlan) bool { return other.plan.Stack.Name == st.plan.Awaits() })
 		onlyGetsValues := awaited && st.plan.IsLive()
-		runsWithoutRows := st.onlyOutputs || onlyGetsValues || st.savesGuards()
+		runsWithoutRows := st.onlyOutputs || onlyGetsValues || st.savesGuards() || st.step.Change.RestoresOutputs()
 		if len(st.selection.Ready) > 0 || (runsWithoutRows && st.heldBy == "") {
 			stacks = append(stacks, st)
 		}

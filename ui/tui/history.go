@@ -148,7 +148,7 @@ func (s *historyScreen) keys() widget.Keys {
 		{Names: "v", Word: "steps", Help: "every step of its journal", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, true) }},
 		{Names: "Z B", Word: back, Help: "plan a rollback", Effect: widget.Acts,
-			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.openRollback(s.stack, cmp.Or(e.Of, e.ID)) }},
+			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.rollBackOrResume(e) }},
 		{Names: "r l h", Help: "refresh", Do: s.tick},
 	}
 }

@@ -34,7 +34,6 @@ type planScreen struct {
 	view
 	planner planner
 	listing listing
-	wayBack wayBack // of a rollback that is one of several
 
 	planSet   *prepare.PlanSet // nil until the first plans are there
 	whole     *describe.Review
@@ -168,7 +167,6 @@ func (s *planScreen) frame() widget.Frame {
 	} else if st.outside > 0 {
 		f.Count = text.OutsideCount(st.outside)
 	}
-	f.Place = f.Place.With(plain(labelled("   ", s.wayBack.position())))
 	f.Status = s.worstStatus()
 	f.Detail = st.detail()
 	if s.whole.Size.Runnable() > 0 {
@@ -206,7 +204,7 @@ func (s *planScreen) title() string {
 	case first.plan.Verb == plan.VerbDeploy:
 		return "Plan: " + size.String()
 	default:
-		return capital(first.verb()) + ": " + size.String()
+		return capital(first.verb()) + s.rollbackTarget() + ": " + size.String()
 	}
 }
 

@@ -64,10 +64,6 @@ func (m *model) openDestroy(id record.StackID) {
 	m.openNamed(id, command.Invocation{Verb: command.Destroy, Targets: []string{id.String()}})
 }
 
-func (m *model) openRollback(id record.StackID, run string) *planScreen {
-	return m.openNamed(id, command.Invocation{Verb: command.Rollback, Targets: []string{run}, Run: command.Run{UndoUpdates: true}})
-}
-
 func (s *planScreen) refresh() { s.replan(s.planner) }
 
 // replanWith plans again with a choice that the user has made. All stacks follow, since they may import from the one that it is about.
@@ -103,6 +99,7 @@ func (s *planScreen) replan(makePlans planner) {
 		plans := reviewed{planSet: r, whole: describe.NewReview(describe.PlanSetOf(r, r.Selected()))}
 		plans.whole.HideGeneratedIDs()
 		plans.whole.UseOwnNames(ctx, s.app)
+		plans.whole.FoldRollbackTargets()
 		for i, step := range r.Planned() {
 			own, err := readReview(ctx, s.app, step.Change, plans.whole.Stacks[i])
 			if err != nil {

@@ -62,7 +62,7 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 	if !slices.ContainsFunc(sending, doesMore) {
 		verb = "End the trial of"
 	}
-	return fmt.Sprintf("%s %s?   %s", verb, subject, s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
+	return fmt.Sprintf("%s %s?   %s", verb, subject+s.rollbackTarget(), s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
 }
 
 // listSent fills a question with what would be sent, the dangers apart from the rest.
@@ -219,7 +219,9 @@ func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
 	out := s.leftOut()
 	if len(sending) > 1 {
 		order := strings.Join(lists.Map(sending, (*stackPlan).path), ", ")
-		if s.app.Planner.Overlap(stepsOf(sending)) {
+		if s.planSet.Selection.Asked.Release {
+			order += ", then the deletes"
+		} else if s.app.Planner.Overlap(stepsOf(sending)) {
 			order += ", independent ones together"
 		}
 		out.Fact("order", order+"; it stops after a stack that fails")

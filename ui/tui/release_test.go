@@ -59,13 +59,13 @@ func (w *world) hasNewRole() bool {
 	return slices.ContainsFunc(w.cloud.State().Roles, func(r *awssim.Role) bool { return strings.Contains(asJSON(r), `"new"`) })
 }
 
-func TestTheHistoryOfAnAppListsReleasesAndTakesOneBackStackByStack(t *testing.T) {
+func TestTheHistoryOfAnAppListsReleasesAndRollsOneBack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.releaseChain()
 		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press("h").sees("deployed: ~ dataRole, ~ apiRole").picture("app-history")
-		u.press("Z").sees("stack 1 of 2", "apiRole").press("D Y").finish().sees("stack 2 of 2", "dataRole").press("D Y").finish()
+		u.press("Z").sees("Roll back to e-", "(2h ago)", "2 stacks").press("D Y").finish()
 		u.sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
@@ -82,9 +82,7 @@ func TestAFailedReleaseIsTakenBackInAllItsStacks(t *testing.T) {
 				"\nOutputs: {Link: {Value: !Ref Link, Export: {Name: api}}}")
 		w.fault(awssim.Denied, "CreateRole", 1)
 		u := w.openApp().press("D Y").finish().sees("shop failed").press("Z")
-		u.on("apiNew").press("space").enters("/shop/apinew").press("D Y").finish().sees("still has the release", "dataRole")
-		w.open("").sees("rolled back in part")
-		u.press("D Y").finish().sees("rolled back").seesNo("in part")
+		u.on("apiNew").press("space").enters("/shop/apinew").press("D Y").finish().sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}
@@ -108,38 +106,27 @@ func (w *world) releaseInBoth(apiLogs ...string) {
 	})
 }
 
-func TestABlockedRollbackSaysWhatStaysAndHowToGoOn(t *testing.T) {
+func TestABlockedRollbackSaysWhatStays(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.releaseInBoth(logs("apiOne", 7))
 		w.openApp().on("apiTwo").press("space").enters("/shop/apitwo").press("D Y").finish()
 		time.Sleep(time.Hour)
-		u := w.open("").press("h Z").sees("stack 1 of 2").press("D Y").finish()
-		u.sees("api rolled back in part", "Not rolled back: apiTwo.", "The release is still in data.", "next: reclaim deploy --as-of")
-		u.seesNo("you left out").press("Z").sees("stack 2 of 2", "dataRole").press("D Y").finish()
-		u.sees("data rolled back in part", "Not rolled back in api: apiTwo.", "next: reclaim deploy --as-of").seesNo("still in")
+		u := w.open("").press("Z").sees("apiTwo").press("D Y").finish()
+		u.sees("rolled back in part", "Not rolled back in api: apiTwo.").seesNo("you left out")
 		w.open("").sees("rollback partly blocked").seesNo("not all changes were made")
 	})
 }
 
-func TestAnUntickedDeleteDoesNotEndTheWayBack(t *testing.T) {
+func TestAnUntickedDeleteHoldsBackNoStackOfARollback(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.releaseInBoth(logs("apiOne", 7), logs("apiTwo", 7), logs("apiNew", 7))
 		w.deployWithYes()
 		time.Sleep(time.Hour)
-		u := w.open("").press("h Z D Y").finish().sees("stack 2 of 2", "api: rolled back in part").press("D Y").finish()
-		u.sees("data rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback")
+		u := w.open("").press(":").enters("rollback").press("D Y").finish()
+		u.sees("shop rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback", "--release")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}
-	})
-}
-
-func TestAFailedReleaseThatGoesBackInPartNamesItsOtherStacks(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.releaseInBoth(logs("apiOne", 7), logs("apiTwo", 7), logs("apiNew", 7), with("DependsOn: [apiNew, apiRole]", role("Late", "")))
-		w.fault(awssim.Denied, "CreateRole", 1)
-		u := w.openApp().press("D Y").finish().press("Z D Y").finish()
-		u.sees("api rolled back in part", "apiNew", "The release is still in data.").press("Z").sees("dataRole")
 	})
 }
 

@@ -97,8 +97,8 @@ func (s *releasesScreen) keys() widget.Keys {
 		undoable = r.Undoable()
 	}
 	locked := cmp.Or(lists.Map(undoable, func(e record.Execution) string { return s.home.lookup(e.Stack).whyLocked() })...)
-	back := widget.Key{Names: "Z B", Word: "roll back…", Help: "plan the rollback of each stack", Effect: widget.Acts,
-		Off: cmp.Or(off, locked), Do: func() { s.rollBackInTurn(wayBack{left: undoable}) }}
+	back := widget.Key{Names: "Z B", Word: "roll back…", Help: "plan the release's rollback", Effect: widget.Acts,
+		Off: cmp.Or(off, locked), Do: func() { s.openNamed(record.StackID{}, wholeRollback(&undoable[0])) }}
 	return widget.Keys{
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(r.Worst) }},
 		back.OffIf(len(undoable) == 0, "Only a deploy that has changed something can be rolled back."),

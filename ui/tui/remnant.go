@@ -5,8 +5,8 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -15,11 +15,9 @@ import (
 
 // A remnant is what the rollback of one stack does not take back.
 type remnant struct {
-	stack  record.StackID
-	path   string
-	names  []string
-	isHeld bool           // some of it stays for another reason than a missing tick
-	advice command.Advice // once the rollback has ended
+	stack record.StackID
+	path  string
+	names []string
 }
 
 // remnants returns what the ticks of a rollback would leave. A deploy has none.
@@ -33,28 +31,22 @@ func (s *planScreen) remnants() (all []remnant) {
 		if st.plan.Verb != plan.VerbRollback || len(names) == 0 {
 			continue
 		}
-		isHeld := slices.ContainsFunc(omitted, func(it *plan.Item) bool { return !it.CanRun() || st.ticked[it] })
-		all = append(all, remnant{stack: st.stack, path: st.path(), names: names, isHeld: isHeld || st.plan.LeavesUpdates})
+		all = append(all, remnant{stack: st.stack, path: st.path(), names: names})
 	}
 	return all
 }
 
-// stacksAhead returns the runs by which other stacks still have the release, in the order in which to take them back.
-// An ID is "" if the store knows that the run cannot go back.
-func (r *runScreen) stacksAhead() []record.Execution {
+// stacksAhead names the stacks outside a finished rollback that still have its failed release.
+func (r *runScreen) stacksAhead() []string {
 	s := r.series
 	if s == nil || s.live || r.verb != string(plan.VerbRollback) {
 		return nil
 	}
-	ahead := s.onward().left
-	for _, st := range r.home.stacks {
+	return lists.Map(lists.Filter(r.home.stacks, func(st *stack) bool {
 		isOfApp := st.Last != nil && st.Last.Release != nil && st.Last.Release.Has(r.stack)
-		isListed := s.hasStack(st.ID) || slices.ContainsFunc(ahead, func(e record.Execution) bool { return e.Stack == st.ID })
-		if st.KeepsUndoneRelease() && isOfApp && !isListed {
-			ahead = append(ahead, record.Execution{Stack: st.ID, ID: st.UndoneReleaseRun()})
-		}
-	}
-	return ahead
+		wasPlanned := slices.ContainsFunc(s.review.Stacks, func(planned *describe.Stack) bool { return planned.Plan.Stack == st.ID })
+		return st.KeepsUndoneRelease() && isOfApp && !wasPlanned
+	}), stackName)
 }
 
 // leavesRelease reports whether the run is a rollback after which some of the release is still live.
@@ -62,7 +54,7 @@ func (r *runScreen) leavesRelease() bool {
 	if r.series == nil {
 		return r.plan != nil && r.plan.Plan.LeavesUpdates
 	}
-	return len(r.series.onward().remnants) > 0 || len(r.stacksAhead()) > 0
+	return len(r.series.remnants) > 0 || len(r.stacksAhead()) > 0
 }
 
 // remnantText names what a rollback has left, and the commands that go on from there.
@@ -70,31 +62,28 @@ func (r *runScreen) remnantText() (text widget.Text) {
 	if r.series == nil || r.series.live {
 		return nil
 	}
-	var advice command.Advice
-	for _, rest := range r.series.onward().remnants {
+	for _, rest := range r.series.remnants {
 		lead := "Not rolled back"
 		if rest.stack != r.stack || r.series.hasResult() {
 			lead += " in " + rest.path
 		}
 		text.Say(theme.Warn, lead+": "+some(rest.names)+".")
-		advice.Join(rest.advice)
 	}
 	if ahead := r.stacksAhead(); len(ahead) > 0 {
-		text.Say(theme.Warn, "The release is still in "+some(lists.Map(ahead, func(e record.Execution) string { return e.Stack.Name }))+".")
+		text.Say(theme.Warn, "The release is still in "+some(ahead)+".")
 	}
-	for _, line := range lists.Unique(advice.Next) {
+	if len(text) == 0 {
+		return nil
+	}
+	advice := r.series.advice
+	for _, line := range advice.Next {
 		text.Fact("loses:", advice.Loses[line])
 		text.Fact("next:", line)
 	}
 	return text
 }
 
-// wayAhead returns the way back through the stacks that still have the release, as far as they can go back.
-func (r *runScreen) wayAhead() wayBack {
-	if r.series == nil {
-		return wayBack{}
-	}
-	w := r.series.onward()
-	w.left = lists.Filter(r.stacksAhead(), func(e record.Execution) bool { return e.ID != "" })
-	return w
+// isBackIn reports whether a series of several runs leaves nothing of the release in one stack. The series may be nil.
+func (s *series) isBackIn(id record.StackID) bool {
+	return s != nil && len(s.runs) > 1 && !slices.ContainsFunc(s.remnants, func(rest remnant) bool { return rest.stack == id })
 }

@@ -200,7 +200,7 @@ func (r *runScreen) ending() widget.Span {
 	case r.succeeded() && len(r.leftForLater()) > 0:
 		return good(fmt.Sprintf("%s: %d done, %d left for later",
 			describe.Success(r.verb, r.timeline.Tasks), r.in(describe.StageDone), len(r.leftForLater())))
-	case r.succeeded() && r.leavesRelease():
+	case r.succeeded() && r.leavesRelease() && !r.series.isBackIn(r.stack):
 		return warn(describe.RolledBackInPart + total)
 	case r.succeeded() && r.series.retainsInOneStack():
 		return good(describe.Success(r.verb, r.timeline.Tasks) + ": " + r.series.destroyed)
@@ -390,9 +390,6 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 		add(asOfKey, asOfWord, asOfEffect, func() { r.openNamed(r.stack, inv) })
 	}
 	if finished {
-		if w := r.wayAhead(); len(w.left) > 0 {
-			add("Z", "roll back", "plans the rollback of "+w.left[0].Stack.Name, func() { r.rollBackInTurn(w) })
-		}
 		return keys, offers
 	}
 	if r.died() || r.in(describe.StageUncertain) > 0 || slices.Contains(r.outcome.Exits, deploy.ExitUncertain) {
@@ -413,7 +410,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	if run := r.runToRollBack(); run != "" {
 		effect := "plans a rollback to the last complete deploy"
 		if r.series.hasResult() {
-			effect = "plans the release's rollback, and asks for each stack"
+			effect = "plans the rollback of the whole release"
 		}
 		add("Z", "roll back", effect, func() { r.openRollback(r.stack, run) })
 	}

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/runner"
 	"reclaim/engine/model/event"
 	"reclaim/engine/runevents"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -24,11 +25,11 @@ type series struct {
 	size      string // what is completed once all approved changes are done
 	destroyed string // replaces size in the result of a destroy that retains some resources; see describe.Destroyed
 	overlaps  bool
-	refused   bool      // an error, such as a failed image build, kept all stacks from starting
-	live      bool      // a run is under way, or may yet start
-	again     func()    // plans the app again
-	wayBack   wayBack   // of a rollback: the other stacks of its release
-	remnants  []remnant // of a rollback: what it leaves in its own stacks
+	refused   bool           // an error, such as a failed image build, kept all stacks from starting
+	live      bool           // a run is under way, or may yet start
+	again     func()         // plans the app again
+	remnants  []remnant      // of a rollback: what it leaves in its own stacks
+	advice    command.Advice // once all runs have ended
 
 	// See sumUp.
 	results []*editResult
@@ -54,10 +55,10 @@ func (r *seriesRun) failed() bool { return r.started && !r.live && !r.succeeded(
 func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	again := s.planner
 	stack := s.subject()
-	all := &series{review: s.whole, wayBack: s.wayBack, size: s.whole.Completed(s.isSent), overlaps: s.app.Planner.Overlap(stepsOf(sending)), live: true}
+	all := &series{review: s.whole, size: s.whole.Completed(s.isSent), overlaps: s.app.Planner.Overlap(stepsOf(sending)), live: true}
 	all.remnants = s.remnants()
 	all.destroyed = s.destroyedCount()
-	all.again = func() { s.openPlan(stack, again).wayBack = all.wayBack }
+	all.again = func() { s.openPlan(stack, again) }
 	s.upload.Store(nil)
 	ctx, shared := s.newControl()
 	for _, st := range sending {
@@ -133,9 +134,7 @@ func (s *series) finish(ran runner.Ran, err error) {
 		}
 		r.retire()
 	}
-	for i := range s.remnants {
-		s.remnants[i].advice = ran.Advice
-	}
+	s.advice = ran.Advice
 	if !s.refused {
 		s.sumUp()
 	}
@@ -145,7 +144,6 @@ func (s *series) finish(ran runner.Ran, err error) {
 		}
 		r.list = widget.List{}
 		r.arrange()
-		r.goFurtherBack(cmp.Or(ran.Advice.RunToRollBack, r.outcome.RunToRollBack))
 	}
 }
 

@@ -220,3 +220,18 @@ func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackR
 	r.known = Secrets{inMemory: c.params}
 	return pl.planRollback(ctx, &w, r)
 }
+
+// RollbackTarget returns the newest of the deploys that the stacks of a rollback return to. It is nil for any other plan set, and
+// for a rollback that only deletes.
+func (r *PlanSet) RollbackTarget() (newest *record.Execution) {
+	for _, s := range r.Planned() {
+		c := s.Change
+		if c.Plan.Verb != plan.VerbRollback || c.stored == nil {
+			continue
+		}
+		if target := release.OriginOf(c.stored.Run, c.runs); newest == nil || target.Began.After(newest.Began) {
+			newest = target
+		}
+	}
+	return newest
+}

@@ -65,7 +65,7 @@ func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, wa
 	}
 	var notes []words.Message
 	if readers := r.ofRelease.Before; len(readers) > 0 {
-		notes = append(notes, words.ReleaseProducerFirst.With(w.ID.Name, workspace.ShortList(readers)))
+		notes = append(notes, words.ReleaseProducerFirst.With(workspace.ShortList(readers)))
 	}
 	c, err := pl.planBack(ctx, w, way, r.known, notes...)
 	if lacking, ok := errors.AsType[NoSourceError](err); ok {

@@ -67,3 +67,8 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 	}
 	return r, nil
 }
+
+// LastChange is release.LastChange. It reads only the store.
+func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*record.Execution, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) { return release.LastChange(v, stacks) })
+}

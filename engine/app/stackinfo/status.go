@@ -377,7 +377,8 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 // had a plan.
 func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
-	neverBegan := r.Of != "" && r.Refused // The same rollback would be refused again.
+	// The same rollback would be refused again. That of a release also runs if it can only restore outputs.
+	neverBegan := r.Of != "" && r.Refused && !r.Release.IsRollback()
 	leftWork := r.HasStoppedShort() && len(s.Counts) > 0
 	blocked := blockedRollback(v, r)
 	if deletesAll && leftWork && !neverBegan && blocked == nil {
@@ -414,13 +415,4 @@ func (si *Reader) Revision(ctx context.Context) (string, error) {
 		}
 		return fileutil.Digest(facts), err
 	})
-}
-
-// UndoneReleaseRun returns the run to roll back if this stack still has a release that another stack has rolled back. It
-// returns "" if no such rollback can be suggested.
-func (s *Status) UndoneReleaseRun() string {
-	if s.rollback == nil {
-		return ""
-	}
-	return s.failedRelease
 }

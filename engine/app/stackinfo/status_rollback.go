@@ -63,7 +63,11 @@ func restOfReleaseRollback(v record.View, rollback *record.Release) *plan.Plan {
 	var rest plan.Bundle
 	for _, m := range rollback.Stacks {
 		left := &plan.Plan{Stack: m.Stack, Verb: plan.VerbRollback}
-		if p := optional.Value(plan.LastUsable(v, m.Stack)); p != nil && p.Verb == plan.VerbRollback {
+		p := optional.Value(plan.LastUsable(v, m.Stack))
+		isFinished := slices.ContainsFunc(optional.Value(v.Executions(m.Stack)), func(e record.Execution) bool {
+			return e.Release != nil && e.Release.ID == rollback.ID && !e.HasStoppedShort()
+		})
+		if p != nil && p.Verb == plan.VerbRollback && !isFinished {
 			left = restOfRollback(v, p)
 		}
 		rest = append(rest, plan.Entry{Path: m.Path, Plan: left})

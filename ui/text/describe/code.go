@@ -24,8 +24,9 @@ const (
 
 // codeNews is what is known of a function's new archive.
 type codeNews struct {
-	files   []asset.FileChange
-	history prepare.CodeHistory
+	files     []asset.FileChange
+	history   prepare.CodeHistory
+	isEarlier bool // the plan returns to an earlier deploy
 }
 
 // nameCode lets the rows of new code say which files or commits it has.
@@ -42,7 +43,7 @@ func (r *Review) nameCode(ctx context.Context, a *app.App) {
 			if _, known := histories[e.Stack]; !known {
 				histories[e.Stack] = a.Planner.CodeHistory(ctx, change)
 			}
-			news := &codeNews{history: histories[e.Stack]}
+			news := &codeNews{history: histories[e.Stack], isEarlier: e.Stack.Plan.Basis.AsOf != ""}
 			oldKey, newKey := e.changes[i].archiveKeys()
 			pair := [2]string{oldKey, newKey}
 			if _, known := compared[pair]; !known && len(compared) < mostCompared {
@@ -99,6 +100,8 @@ func (c Change) archiveKeys() (oldKey, newKey string) {
 
 func (n *codeNews) row() string {
 	switch {
+	case n.isEarlier:
+		return "earlier code"
 	case len(n.files) > 0:
 		return "code: " + n.fileList(filesInRow)
 	case n.history.Since != "":
@@ -140,6 +143,9 @@ func (e *Entry) Diff() []Line {
 	}
 	n := cmp.Or(first.code, &codeNews{})
 	says := "a new archive"
+	if e.Stack.Plan.Basis.AsOf != "" {
+		says = "the earlier archive"
+	}
 	if len(n.files) > 0 {
 		says = n.fileList(filesInDiff)
 	}

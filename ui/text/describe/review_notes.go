@@ -191,3 +191,12 @@ func CountNotes(notes []Note) string {
 	}
 	return strings.Join(parts, "; ")
 }
+
+// FoldRollbackTargets only counts the notes that name the run to which each stack returns, for a screen whose title names the target.
+func (r *Review) FoldRollbackTargets() {
+	for i := range r.Notes {
+		if words.BackTo.IsSentence(r.Notes[i].Text) {
+			r.Notes[i].Kind = Repeats
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
+)
+
+// The keys that lead to a rollback. One plan screen shows all stacks of a release.
+
+var errNothingDeployed = errors.New("nothing has been deployed here, so there is nothing to roll back")
+
+// openRollback plans the rollback of a run, with the other stacks of its release unless that is refused.
+func (m *model) openRollback(id record.StackID, run string) {
+	m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.OpenRollback(ctx, run) })
+}
+
+// rollBackOrResume plans the rollback of a run or, if the run is itself a rollback, the rest of that rollback.
+func (m *model) rollBackOrResume(run *record.Execution) {
+	if run.Release.IsRollback() {
+		m.openNamed(run.Stack, command.ReleaseRollback(run.Release.Undoes))
+		return
+	}
+	m.openRollback(run.Stack, cmp.Or(run.Of, run.ID))
+}
+
+// wholeRollback rolls back the release of a deploy. The history shows a run without a recorded release as a release of its own.
+func wholeRollback(run *record.Execution) command.Invocation {
+	if run.Release == nil {
+		return stackinfo.Undoing(run.ID)
+	}
+	return command.ReleaseRollback(run.ID)
+}
+
+// rollbackKey plans the rollback of the last release that has changed one of some stacks.
+func (s *stacksScreen) rollbackKey(off string, stacks ...record.StackID) widget.Key {
+	locked := cmp.Or(lists.Map(stacks, func(id record.StackID) string { return s.lookup(id).whyLocked() })...)
+	planLast := func(ctx context.Context) (*prepare.PlanSet, error) {
+		run, err := s.app.StackInfo.LastChange(ctx, stacks)
+		switch {
+		case run == nil:
+			return nil, cmp.Or(err, errNothingDeployed)
+		case len(stacks) == 1:
+			return s.app.Planner.OpenRollback(ctx, run.ID)
+		}
+		return s.app.Planner.Open(ctx, wholeRollback(run))
+	}
+	return widget.Key{Names: "Z", Help: "rollback: shows the plan", Effect: widget.Acts, Off: cmp.Or(off, locked),
+		Do: func() { s.openPlan(record.StackID{}, planLast) }}
+}
+
+// rollbackTarget names what a rollback returns to, such as " to 1a2b3c4d (2h ago)". It uses the run's ID if the commit is not known.
+// It is "" if the plan returns to no deploy.
+func (s *planScreen) rollbackTarget() string {
+	target := s.planSet.RollbackTarget()
+	if target == nil {
+		return ""
+	}
+	return " to " + cmp.Or(describe.Commit(target).Row, target.ID) + " (" + s.ago(target.Ended) + ")"
+}
