@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -125,12 +126,24 @@ func namesRecreated(ctx context.Context, env decide.Env, exporter record.StackID
 		p, known := env.Cloud.Provider(typ)
 		return known && p.Schema().Revision
 	}
+	// A killed rollback may have left the create unfinished. The record then lacks the ID that the plan has found.
+	finishesRevision := func(it *plan.Item) bool {
+		return it.Status == record.Creating && !it.Removal && it.CanRun() && isRevision(it.Type)
+	}
 	if awaited := plan.Awaited(exported); len(awaited) > 0 {
 		isNoNewRevision := func(id string) bool {
 			source := env.Earlier.Source(id)
-			return source == nil || !createsObject(source) || !isRevision(source.Type)
+			if source == nil || !isRevision(source.Type) {
+				return true
+			}
+			return !createsObject(source) && !finishesRevision(source)
 		}
 		return !slices.ContainsFunc(awaited, isNoNewRevision), nil
+	}
+	for _, it := range lists.Where(env.Earlier.ItemsOf(exporter), finishesRevision) {
+		if state.HasName(exported, it.Physical) {
+			return true, nil
+		}
 	}
 	err := env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(exporter)
