@@ -3,6 +3,7 @@ package tui
 import (
 	"slices"
 
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -68,6 +69,10 @@ func (r *runScreen) remnantText() (text widget.Text) {
 			lead += " in " + rest.path
 		}
 		text.Say(theme.Warn, lead+": "+some(rest.names)+".")
+	}
+	stacks := r.series.review.Stacks
+	if len(stacks) > 1 && slices.ContainsFunc(stacks, func(st *describe.Stack) bool { return stackinfo.NeedsDeployAsOf(st.Plan) }) {
+		text.Say(theme.Plain, "To create a deleted resource again, revert the commit and deploy the app.")
 	}
 	if ahead := r.stacksAhead(); len(ahead) > 0 {
 		text.Say(theme.Warn, "The release is still in "+some(ahead)+".")

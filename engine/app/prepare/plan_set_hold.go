@@ -3,6 +3,7 @@ package prepare
 import (
 	"slices"
 
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -16,14 +17,16 @@ import (
 // changed.
 func (c *Change) IsHeldUpBy(it *plan.Item) bool {
 	onlyRemoves := it.Action == action.Delete || it.Action == action.Retain
-	mayStay := c.isCleanUp(it) || (onlyRemoves && c.hasFollowers())
+	mayStay := c.mayBeLeft(it) || (onlyRemoves && c.hasFollowers())
 	return !mayStay
 }
 
-// isCleanUp reports whether an item belongs to a deploy's clean-up, or is any removal in the rollback of a release.
-func (c *Change) isCleanUp(it *plan.Item) bool {
+// mayBeLeft reports whether an item belongs to a deploy's clean-up. In the rollback of a release, any removal may be left, and so may
+// a deleted resource that no rollback recreates. If an update needs that resource, the update is blocked too, and is waited for.
+func (c *Change) mayBeLeft(it *plan.Item) bool {
 	if c.RollsBackRelease() {
-		return it.Removal
+		staysDeleted := stackinfo.IsBlockedForGood(it) && it.Rev == 0
+		return it.Removal || staysDeleted
 	}
 	return c.Plan.Verb == plan.VerbDeploy && it.IsCleanUp()
 }
@@ -48,7 +51,7 @@ func (c *Change) BlocksOthers(part *plan.Plan) bool {
 // MayBePassed reports whether later stacks can proceed even if part does not run at all, because part contains only
 // clean-up.
 func (c *Change) MayBePassed(part *plan.Plan) bool {
-	isOther := func(it *plan.Item) bool { return IsChange(it) && !c.isCleanUp(it) }
+	isOther := func(it *plan.Item) bool { return IsChange(it) && !c.mayBeLeft(it) }
 	doesMore := part.Any(isOther) || part.ChangesGuards() || c.addsOutputs()
 	return (part.Verb == plan.VerbDeploy || c.RollsBackRelease()) && !doesMore
 }

@@ -29,9 +29,10 @@ func (pl *Planner) goesBackWhole(ctx context.Context, run string) bool {
 	return r.GetsBack()
 }
 
-// GetsBack reports whether a planned rollback would run, with no change of its first stack blocked.
+// GetsBack reports whether a planned rollback would run, and no blocked change would stop it in its first stack.
 func (r *PlanSet) GetsBack() bool {
-	return !r.IsRefused() && !r.Steps[0].Change.Plan.Any(IsBlockedChange)
+	first := r.Steps[0].Change
+	return !r.IsRefused() && !first.Plan.Any(func(it *plan.Item) bool { return IsBlockedChange(it) && first.IsHeldUpBy(it) })
 }
 
 var errNoRollback = errors.New("there is no run to roll back")
