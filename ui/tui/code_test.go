@@ -58,6 +58,23 @@ func TestNewCodeOfATemplateNamesItsFilesAndCommitsUnlessSomeAreNotCommitted(t *t
 	})
 }
 
+func TestARollbackNamesItsCommitAndTheEarlierCode(t *testing.T) {
+	inWorld(t, func(w *world) {
+		resources := []string{role("Pay", ""),
+			"Pay: {Type: AWS::Lambda::Function, Properties: {Runtime: python3.12, Handler: pay.run, Role: !GetAtt PayRole.Arn, Code: src}}"}
+		w.write("shop.yaml", resources...)
+		w.write("src/pay.py")
+		w.commit("Take payments")
+		good, err := exec.Command("git", "rev-parse", "HEAD").Output()
+		w.must(err)
+		w.deploy("shop.yaml", resources...)
+		w.write("src/vat.py")
+		w.commit("Add VAT")
+		w.deploy("shop.yaml", resources...)
+		w.open("").press("Z").sees("Roll back to "+string(good[:8]), "earlier code").seesNo("new code")
+	})
+}
+
 func TestTheEditorOpensTheLineOfTheCDKApp(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("out/Shop.yaml", logs("PayLogs", 7), logs("CartLogs", 7))
