@@ -120,3 +120,10 @@ func TestAProducerGoesFirstOnlyIfItHasChangedWhatWasRead(t *testing.T) {
 		}
 	}
 }
+
+func TestAStackStaysInItsAppAfterARollback(t *testing.T) {
+	h := inOrder(deployed("db0", dbStack, 0, ofApp("r0")), deployed("db1", dbStack, 0, ofApp("r1")), returning("b", dbStack, "db1", "db0"))
+	if got := StacksOfApp(h.runs, nil); !slices.Equal(got, appStacks) {
+		t.Errorf("got %v, want %v", got, appStacks)
+	}
+}

@@ -138,7 +138,8 @@ func lastAskedOf(v record.View, stack record.StackID) (*record.Execution, error)
 // never deployed it uses onlyPlan, which may be nil.
 func StacksOfApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
 	if deployed := record.LastDeploy(runs); deployed != nil {
-		if deployed.Verb == record.VerbImport { // An import records only the stacks imported with it.
+		deployed = OriginOf(deployed, runs) // A rollback runs without the app.
+		if deployed.Verb == record.VerbImport { // It knows only the stacks that came with it.
 			return deployed.Basis.ImportedWith
 		}
 		return deployed.Basis.AppStacks
