@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -55,7 +56,7 @@ func FindRollback(v record.View, flags command.Flags, stack record.StackID, run 
 }
 
 // RunToOffer returns the run to name in a suggested rollback of a deploy's release. It is "" if the release had only one stack, if
-// all its stacks are rolled back, or if the store shows that the rollback would be refused.
+// no stack has anything to undo, or if the store shows that the rollback would be refused.
 func RunToOffer(v record.View, stack record.StackID, run string) string {
 	l, err := readDeployLog(v, stack)
 	if err != nil || l.attemptOf[run] == nil {
@@ -63,7 +64,8 @@ func RunToOffer(v record.View, stack record.StackID, run string) string {
 	}
 	attempts := l.releaseOf(l.newestSuccessor(l.attemptOf[run]))
 	rollback, err := l.rollbackOf(v, command.Flags{}, attempts)
-	if err != nil || len(stacksOf(attempts)) < 2 || !slices.ContainsFunc(rollback.Stacks, (*StackRollback).hasWorkLeft) {
+	hasRelease := func(s *StackRollback) bool { return s.hasWorkLeft() && s.wasChanged(v) }
+	if err != nil || len(stacksOf(attempts)) < 2 || !slices.ContainsFunc(rollback.Stacks, hasRelease) {
 		return ""
 	}
 	// The earliest run that stands for all attempts keeps the command the same after each retry.
@@ -86,6 +88,15 @@ func (s *StackRollback) hasWorkLeft() bool {
 	removedAll := s.IsAdded() && !last.HasStoppedShort()
 	reachedTarget := last.Complete() && !s.undoes(last.Basis.AsOf)
 	return last.Of == "" || (!reachedTarget && !removedAll)
+}
+
+// wasChanged is false if all runs since the target stopped before their first step.
+func (s *StackRollback) wasChanged(v record.View) bool {
+	if len(lists.Where(s.since, (*record.Execution).Complete)) > 0 {
+		return true
+	}
+	steps := optional.Value(v.Steps(s.Stack, 0, 0))
+	return slices.ContainsFunc(steps, func(step record.Step) bool { return step.ID != "" && s.undoes(step.Execution) })
 }
 
 // stacksOf returns the stacks that some attempts have selected, in the order of the first attempt that selected most of them.

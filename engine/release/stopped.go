@@ -138,7 +138,8 @@ func lastAskedOf(v record.View, stack record.StackID) (*record.Execution, error)
 // never deployed it uses onlyPlan, which may be nil.
 func StacksOfApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
 	if deployed := record.LastDeploy(runs); deployed != nil {
-		deployed = OriginOf(deployed, runs) // A rollback runs without the app.
+		// A rollback runs without the app, so only its target knows the stacks.
+		deployed = OriginOf(deployed, runs)
 		if deployed.Verb == record.VerbImport { // It knows only the stacks that came with it.
 			return deployed.Basis.ImportedWith
 		}

@@ -147,13 +147,13 @@ func (op *operator) carryOut(c *course, s suggestion) ending {
 	}
 	c.last = op.give(o, c.mishap)
 	c.hasTried = true
-	op.checkReply(c, s)
 	if op.settled && s.isOwn && !op.wasImported {
 		checkVersionIsKept(o.shown, c.last)
 	}
 	if s.verb() == "deploy" && c.stack == "" {
 		op.checkResult(c.last)
 	}
+	op.checkReply(c, s) // This comes last, because trying a suggested rollback that has no changes stores a run.
 	c.futile = append(c.futile, s.String())
 	hadItsMishap := c.mishap != (mishap{}) && (c.last.hasRun() || c.last.wasDenied())
 	if hadItsMishap || c.last.madeProgress() {
