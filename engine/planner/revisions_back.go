@@ -141,7 +141,8 @@ func namesRecreated(ctx context.Context, env decide.Env, exporter record.StackID
 		return !slices.ContainsFunc(awaited, isNoNewRevision), nil
 	}
 	for _, it := range lists.Where(env.Earlier.ItemsOf(exporter), finishesRevision) {
-		if state.HasName(exported, it.Physical) {
+		ids := state.Identifiers{it.Physical}
+		if ids.In(exported) {
 			return true, nil
 		}
 	}

@@ -140,7 +140,7 @@ func StacksOfApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
 	if deployed := record.LastDeploy(runs); deployed != nil {
 		// A rollback runs without the app, so only its target knows the stacks.
 		deployed = OriginOf(deployed, runs)
-		if deployed.Verb == record.VerbImport { // It knows only the stacks that came with it.
+		if deployed.Verb == record.VerbImport { // An import records only the stacks imported with it.
 			return deployed.Basis.ImportedWith
 		}
 		return deployed.Basis.AppStacks
