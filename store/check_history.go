@@ -22,7 +22,7 @@ func checkEach[T any](c *checker, bucket string, stack func(*T) record.StackID,
 		}
 		if bucket == bucketLocks {
 			f.Remedy = "it blocks every change; make sure that nothing is running, then clear it"
-			f.Ways = [][]string{{"lock", "clear", f.Stack}}
+			f.Fixes = [][]string{{"lock", "clear", f.Stack}}
 		}
 		if err != nil {
 			f.Text = err.Error()
@@ -111,7 +111,7 @@ func (c *checker) checkLocks() error {
 			}
 			f.Kind = record.FlawLock
 			f.Remedy = "check who has it, then clear it"
-			f.Ways = [][]string{{"lock", "show", f.Stack}}
+			f.Fixes = [][]string{{"lock", "show", f.Stack}}
 			var last uint64
 			if _, err := c.read(bucketEpochs, stackKey(s), &last); err != nil {
 				f.Text = err.Error()

@@ -21,7 +21,7 @@ func (c *checker) checkRecords() error {
 			f.Text = err.Error()
 			f.Remedy = "the stack cannot be changed until you restore a backup or forget this record"
 			if f.Stack != "" {
-				f.Ways = [][]string{forgetCommand(f)}
+				f.Fixes = [][]string{forgetCommand(f)}
 			}
 			c.add(f)
 			return nil
@@ -62,7 +62,7 @@ func (c *checker) checkRecord(f record.Flaw, r *record.Record) {
 		f.Kind = kind
 		f.Text = fmt.Sprintf(format, a...)
 		f.Remedy = remedy
-		f.Ways = ways
+		f.Fixes = ways
 		c.add(f)
 	}
 	decide := [][]string{{"recover", f.Stack}, forgetCommand(f)}
@@ -106,7 +106,7 @@ func (c *checker) checkClaims() error {
 			f.Kind = record.FlawTwice
 			f.Text = fmt.Sprintf("%s claims the same resource, %s", describeRecord(other), r.Physical)
 			f.Remedy = "find out which one owns it, then forget the other record"
-			f.Ways = [][]string{forgetCommand(f)}
+			f.Fixes = [][]string{forgetCommand(f)}
 		}
 		c.add(f)
 		return nil

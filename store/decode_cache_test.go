@@ -46,20 +46,20 @@ func TestEachReadOfARecordOrNoteIsCurrentAndItsOwn(t *testing.T) {
 	must(t, s.Write(ctx, h.Fence(), put), s.Write(ctx, h.Fence(), func(tx record.Tx) error {
 		return tx.PutTombstone(record.Tombstone{Stack: shop, ID: "Old", Type: r.Type, Gen: 1, Nonces: []string{"first"}}, step)
 	}))
-	read := func() (records []record.Record, notes []record.Tombstone) {
+	read := func() (records []record.Record, tombstones []record.Tombstone) {
 		must(t, s.Read(ctx, func(v record.View) (err error) {
 			records, _, _ = v.Records(shop)
-			notes, err = v.Tombstones(shop)
+			tombstones, err = v.Tombstones(shop)
 			return err
 		}))
-		return records, notes
+		return records, tombstones
 	}
-	records, notes := read()
+	records, tombstones := read()
 	records[0].Intent.Attempts[0].N = 7
-	notes[0].Nonces[0] = "changed by a reader"
-	records, notes = read()
-	if records[0].Intent.Attempts[0].N != 1 || notes[0].Nonces[0] != "first" {
-		t.Errorf("the next reader got %+v and %+v", records[0].Intent, notes[0])
+	tombstones[0].Nonces[0] = "changed by a reader"
+	records, tombstones = read()
+	if records[0].Intent.Attempts[0].N != 1 || tombstones[0].Nonces[0] != "first" {
+		t.Errorf("the next reader got %+v and %+v", records[0].Intent, tombstones[0])
 	}
 	r.Status = record.Acknowledged
 	must(t, s.Write(ctx, h.Fence(), put))

@@ -130,7 +130,7 @@ func (t *team) recordsAfter(ctx context.Context, id record.StackID, at teamlog.P
 // noteUnknown writes a note for each record whose object the stack does not know.
 func (t *tx) noteUnknown(id record.StackID, later map[string]record.Record) error {
 	records, _, recordErr := t.Records(id)
-	notes, noteErr := t.Tombstones(id)
+	tombstones, noteErr := t.Tombstones(id)
 	if err := errors.Join(recordErr, noteErr); err != nil {
 		return err
 	}
@@ -140,7 +140,7 @@ func (t *tx) noteUnknown(id record.StackID, later map[string]record.Record) erro
 		last[r.ID] = max(last[r.ID], r.Gen)
 		versions[r.ID] = append(versions[r.ID], r)
 	}
-	for _, n := range notes {
+	for _, n := range tombstones {
 		last[n.ID] = max(last[n.ID], n.Gen)
 	}
 	for _, key := range slices.Sorted(maps.Keys(later)) {
@@ -160,8 +160,8 @@ func (t *tx) noteUnknown(id record.StackID, later map[string]record.Record) erro
 		}
 		last[r.ID]++
 		// It gets no proof of ownership. The source may still manage the object, so only a take-over may touch it.
-		note := record.Tombstone{Stack: id, ID: r.ID, Type: r.Type, Gen: last[r.ID], Key: r.Key, Why: record.WhyAfterRestore, At: r.UpdatedAt}
-		if err := t.put(bucketTombstones, tombstoneKey(note), note); err != nil {
+		tombstone := record.Tombstone{Stack: id, ID: r.ID, Type: r.Type, Gen: last[r.ID], Key: r.Key, Why: record.WhyAfterRestore, At: r.UpdatedAt}
+		if err := t.put(bucketTombstones, tombstoneKey(tombstone), tombstone); err != nil {
 			return err
 		}
 	}

@@ -78,9 +78,9 @@ func TestRestoreNotesLaterResources(t *testing.T) {
 	must(t, err)
 	var noted []string
 	for _, stack := range stacksOf(t, openPlace(t, to)) {
-		for _, note := range stack.Tombstones {
-			if note.Lost() {
-				noted = append(noted, note.Key["Name"])
+		for _, tombstone := range stack.Tombstones {
+			if tombstone.Lost() {
+				noted = append(noted, tombstone.Key["Name"])
 			}
 		}
 	}

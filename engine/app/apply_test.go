@@ -47,7 +47,7 @@ func deployAfterRebuild(t *testing.T) {
 		t.Errorf("want one result for each record, got %+v", r.Items)
 	}
 	w.apply(deploy.ExitBlocked, w.plan(content)) // until the second Create is allowed
-	must(w.Repair.Forget(w.ctx, must(w.Repair.PrepareForget(w.ctx, repair.ForgetRequest{Stack: found.Stack, ID: "Thing", Note: true})), prepare.Control{}))
+	must(w.Repair.Forget(w.ctx, must(w.Repair.PrepareForget(w.ctx, repair.ForgetRequest{Stack: found.Stack, ID: "Thing", Tombstones: true})), prepare.Control{}))
 	w.apply(0, w.plan(content))
 	if counts := w.plan(content).Plan.Counts(); counts[action.Noop] != 5 {
 		t.Errorf("the next plan has %v", counts)

@@ -26,7 +26,7 @@ func TestADuplicateFromALateRequestIsAnOrphan(t *testing.T) {
 			must(w.Repair.CleanUp(w.ctx, []repair.Answer{answer}, prepare.Control{Sink: event.SinkFunc(func(event.Envelope) {})}))
 		}, 1},
 		"dismissed": {func(w *world, o repair.Orphan) {
-			must(w.Repair.Forget(w.ctx, must(w.Repair.PrepareForget(w.ctx, repair.ForgetRequest{Stack: o.Stack, ID: o.ID, Gen: o.Gen, Note: true})), prepare.Control{}))
+			must(w.Repair.Forget(w.ctx, must(w.Repair.PrepareForget(w.ctx, repair.ForgetRequest{Stack: o.Stack, ID: o.ID, Gen: o.Gen, Tombstones: true})), prepare.Control{}))
 		}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -39,7 +39,7 @@ func TestADuplicateFromALateRequestIsAnOrphan(t *testing.T) {
 				}
 				time.Sleep(time.Hour)
 				plain := must(w.Repair.Orphans(w.ctx, repair.OrphanQuery{}))
-				if n := len(plain.Orphans) + plain.Hidden + must(w.StackInfo.Status(w.ctx, id)).Notes + must(w.Repair.Counts(w.ctx, id)).Orphans; n > 0 {
+				if n := len(plain.Orphans) + plain.Hidden + must(w.StackInfo.Status(w.ctx, id)).Tombstones + must(w.Repair.Counts(w.ctx, id)).Orphans; n > 0 {
 					t.Errorf("the store alone shows %d", n)
 				}
 				o := w.onlyOrphan()

@@ -42,11 +42,11 @@ type Route struct {
 
 // Resource is one resource on its way.
 type Resource struct {
-	ID       string  `json:"id"`
-	Name     string  `json:"name"`
-	Type     string  `json:"type"`
-	Way      cfn.Way `json:"way,omitempty"`
-	Physical string  `json:"physical,omitempty"`
+	ID       string     `json:"id"`
+	Name     string     `json:"name"`
+	Type     string     `json:"type"`
+	Method   cfn.Method `json:"way,omitempty"`
+	Physical string     `json:"physical,omitempty"`
 	// Gap is set if the user accepts that the policy is missing for a moment, should IAM refuse its copy.
 	Gap bool `json:"gap,omitempty"`
 
@@ -100,8 +100,8 @@ func (r *Route) Blocks(id string) bool {
 }
 
 // Taking returns the resources that take one of some ways.
-func (r *Route) Taking(ways ...cfn.Way) []*Resource {
-	return lists.Where(r.Resources, func(res *Resource) bool { return slices.Contains(ways, res.Way) })
+func (r *Route) Taking(ways ...cfn.Method) []*Resource {
+	return lists.Where(r.Resources, func(res *Resource) bool { return slices.Contains(ways, res.Method) })
 }
 
 // Parameters returns the values that CloudFormation gets. The secret ones are sensitive.

@@ -31,7 +31,7 @@ func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.R
 		if rec != nil {
 			res.Physical = rec.Physical
 		}
-		if res.Way == cfn.Imported && !r.Blocks(res.ID) {
+		if res.Method == cfn.Imported && !r.Blocks(res.ID) {
 			problems[i] = r.identify(ctx, env.Cloud, res, rec)
 		}
 	})
@@ -44,31 +44,31 @@ func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.R
 			r.Block(res.ID, problems[i])
 		case res.identifier == nil:
 		case first[object] != "":
-			r.Block(res.ID, words.LeaveShared.With(first[object]))
+			r.Block(res.ID, words.CFNExportShared.With(first[object]))
 		default:
 			first[object] = res.Name
 		}
 	}
 }
 
-// identify returns the zero fact if it succeeds.
+// identify returns the zero message if it succeeds.
 func (r *Route) identify(ctx context.Context, cloud resource.Cloud, res *Resource, rec *record.Record) words.Message {
 	p, supported := cloud.Provider(res.Type)
 	if rec == nil || !supported {
-		return words.LeaveNoRecord.With()
+		return words.CFNExportNoRecord.With()
 	}
 	look := decide.At(ctx, cloud, p, rec.Stack.Scope, rec.Key)
 	switch {
 	case look.Err != nil:
-		return words.LeaveUnread.With(look.Err)
+		return words.CFNExportUnread.With(look.Err)
 	case look.Obs == nil || rec.Identity.Differs(look.Obs.Identity):
-		return words.LeaveGone.With()
+		return words.CFNExportGone.With()
 	}
 	identifier := map[string]string{}
 	for _, part := range res.Importing.Identifier {
 		identifier[part] = cmp.Or(look.Obs.Key[part], look.Obs.Output[part].Reveal(), look.Obs.Params[part].Reveal())
 		if identifier[part] == "" {
-			return words.LeaveNoID.With(part)
+			return words.CFNExportNoID.With(part)
 		}
 	}
 	res.read = look.Obs
@@ -107,7 +107,7 @@ func (res *Resource) join(identifier map[string]string) string {
 func (r *Route) CheckIDs(s *cfn.Stack) error {
 	for _, res := range r.Taking(cfn.Imported) {
 		if listed := s.Resources[res.ID].Physical; s.Has(res.ID) && !res.goesBy(listed) {
-			return words.LeaveReplaced.With(res.Name, listed, res.Physical)
+			return words.CFNExportReplaced.With(res.Name, listed, res.Physical)
 		}
 	}
 	return nil

@@ -30,12 +30,12 @@ var (
 func (r *Route) checkNames() {
 	if name := r.graph.Stack; !stackName().MatchString(name) {
 		valid := validStackName(name)
-		r.Block("", words.LeaveStackName.With(valid, command.Shell("--move", name+":*="+valid+":*")))
+		r.Block("", words.CFNExportStackName.With(valid, command.Shell("--move", name+":*="+valid+":*")))
 	}
 	exports := r.graph.ExportNames()
 	for _, output := range lists.SortedKeys(exports) {
 		if name := exports[output]; len(name) > maxExportName || !exportName().MatchString(name) {
-			r.Block("", words.LeaveExportName.With(output, maxExportName))
+			r.Block("", words.CFNExportExportName.With(output, maxExportName))
 		}
 	}
 }
@@ -51,10 +51,10 @@ func validStackName(name string) string {
 
 func (r *Route) checkSizes() {
 	if n := len(r.portable.Declared); n > cfn.MaxResources {
-		r.Block("", words.LeaveTooMany.With(n, cfn.MaxResources))
+		r.Block("", words.CFNExportTooMany.With(n, cfn.MaxResources))
 	}
 	if n := len(r.portable.JSON); n > cfn.MaxTemplateBytes {
-		r.Block("", words.LeaveTooLong.With(n, cfn.MaxTemplateBytes))
+		r.Block("", words.CFNExportTooLong.With(n, cfn.MaxTemplateBytes))
 	}
 	var sections struct {
 		Description         string
@@ -82,6 +82,6 @@ func (r *Route) CheckParameters(values map[string]string) {
 
 func (r *Route) limit(count, most int, what string) {
 	if count > most {
-		r.Block("", words.LeaveOverLimit.With(most, what, count))
+		r.Block("", words.CFNExportOverLimit.With(most, what, count))
 	}
 }

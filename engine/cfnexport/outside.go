@@ -32,13 +32,13 @@ func (r *Route) CheckOutside(p *plan.Plan, ignored decide.Ignored, allowed []str
 		paths := r.setOutside(res, it.Fields, ignored)
 		atRisk := lists.Filter(paths, func(path string) bool { return !res.Importing.LeavesOutside && !isOfTags(value.Path(path).Top()) })
 		if len(atRisk) > 0 && !slices.Contains(allowed, res.ID) {
-			r.Block(res.ID, words.LeaveOverwrite.With(strings.Join(atRisk, ", ")), OverwriteFlag, r.names.Typed(res.ID))
+			r.Block(res.ID, words.CFNExportOverwrite.With(strings.Join(atRisk, ", ")), OverwriteFlag, r.names.Typed(res.ID))
 			continue
 		}
 		unblocked = append(unblocked, lists.Map(paths, func(path string) string { return res.Name + "." + path })...)
 	}
 	if len(unblocked) > 0 {
-		r.Notes = append(r.Notes, words.LeaveSetOutside.With(strings.Join(unblocked, ", ")).String())
+		r.Notes = append(r.Notes, words.CFNExportSetOutside.With(strings.Join(unblocked, ", ")).String())
 	}
 }
 
@@ -76,11 +76,11 @@ func (r *Route) CompareReads(ctx context.Context, env decide.Env) words.Messages
 		p, _ := env.Cloud.Provider(res.Type) // It has been read.
 		look := decide.At(ctx, env.Cloud, p, r.graph.Scope, res.read.Key)
 		if look.Obs == nil {
-			found[i] = words.LeaveNotReread.With(res.Name, cmp.Or[error](look.Err, words.LeaveGone.With()))
+			found[i] = words.CFNExportNotReread.With(res.Name, cmp.Or[error](look.Err, words.CFNExportGone.With()))
 			return
 		}
 		if changed := changedParams(p.Schema(), res.read.Params, look.Obs.Params, env.Sealer); len(changed) > 0 {
-			found[i] = words.LeaveChanged.With(res.Name, strings.Join(changed, ", "))
+			found[i] = words.CFNExportChanged.With(res.Name, strings.Join(changed, ", "))
 		}
 	})
 	return slices.DeleteFunc(found, words.Message.IsZero)

@@ -86,7 +86,7 @@ func (st *Stage) ReachedBy(s *cfn.Stack) bool {
 // Check refuses a change set unless it shows exactly what the stage is for. s is the stack before it, and may be nil.
 func (st *Stage) Check(set cfn.ChangeSet, s *cfn.Stack) error {
 	if set.Status != "CREATE_COMPLETE" || !set.Available {
-		return words.LeaveSetFailed.With(st.Name, cmp.Or(set.Reason, set.Status))
+		return words.CFNExportSetFailed.With(st.Name, cmp.Or(set.Reason, set.Status))
 	}
 	var surprises []string
 	action := "Add"
@@ -106,7 +106,7 @@ func (st *Stage) Check(set cfn.ChangeSet, s *cfn.Stack) error {
 		}
 	}
 	if len(surprises) > 0 {
-		return words.LeaveWouldDo.With(st.Name, strings.Join(surprises, ", "))
+		return words.CFNExportWouldDo.With(st.Name, strings.Join(surprises, ", "))
 	}
 	return nil
 }

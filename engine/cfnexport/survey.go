@@ -51,11 +51,11 @@ func (r *Route) addResources(types Types, consent Consent) {
 		if !d.Exists {
 			return
 		}
-		res := Resource{ID: id, Name: r.names.Of(id), Type: d.Type, Importing: types[d.Type], Way: types[d.Type].Way}
+		res := Resource{ID: id, Name: r.names.Of(id), Type: d.Type, Importing: types[d.Type], Method: types[d.Type].Method}
 		if r.graph.Resource(id) == nil && template.MakesNothing(d.Type) {
-			res.Way = cfn.Added
+			res.Method = cfn.Added
 		}
-		res.Gap = res.Way == cfn.Swapped && slices.Contains(consent.Gaps, id)
+		res.Gap = res.Method == cfn.Swapped && slices.Contains(consent.Gaps, id)
 		r.Resources = append(r.Resources, res)
 	}
 	for _, d := range r.portable.Declared {
@@ -89,15 +89,15 @@ func withUsualIDs(known *plan.Known) template.AttributeFunc {
 
 func (r *Route) checkWhole() {
 	if r.portable.Transforms {
-		r.Block("", words.LeaveTransforms.With())
+		r.Block("", words.CFNExportTransforms.With())
 	}
 	if r.portable.Secrets {
-		r.Block("", words.LeaveSecretText.With())
+		r.Block("", words.CFNExportSecretText.With())
 	}
 	r.checkNames()
 	r.checkSizes()
-	if len(r.Taking(cfn.Imported, cfn.NoWay)) == 0 { // A resource without a way says more.
-		r.Block("", words.LeaveNothing.With())
+	if len(r.Taking(cfn.Imported, cfn.NoMethod)) == 0 { // A resource without a way says more.
+		r.Block("", words.CFNExportNothing.With())
 	}
 }
 
@@ -105,13 +105,13 @@ func (r *Route) checkWay(res *Resource, attributes template.AttributeFunc, conse
 	hasParts := slices.ContainsFunc(r.graph.Resources, func(part *template.Resource) bool { return strings.HasPrefix(part.ID, res.ID+"/") })
 	switch {
 	case res.Type == cfn.NestedType:
-		r.Block(res.ID, words.LeaveNested.With())
+		r.Block(res.ID, words.CFNExportNested.With())
 	case hasParts:
-		r.Block(res.ID, words.LeaveOpenAPI.With())
-	case res.Way == cfn.NoWay:
-		r.Block(res.ID, words.LeaveType.With(res.Type))
-	case res.Way == cfn.Recreated && !slices.Contains(consent.Recreates, res.ID):
-		r.Block(res.ID, words.LeaveRecreate.With(), RecreateFlag, r.names.Typed(res.ID))
+		r.Block(res.ID, words.CFNExportOpenAPI.With())
+	case res.Method == cfn.NoMethod:
+		r.Block(res.ID, words.CFNExportType.With(res.Type))
+	case res.Method == cfn.Recreated && !slices.Contains(consent.Recreates, res.ID):
+		r.Block(res.ID, words.CFNExportRecreate.With(), RecreateFlag, r.names.Typed(res.ID))
 	case res.Importing.Refuses != nil:
 		if why := res.Importing.Refuses(r.graph.Resource(res.ID).Sketch(attributes)); !why.IsZero() {
 			r.Block(res.ID, why)
@@ -128,7 +128,7 @@ func (r *Route) checkReferences() {
 			lacking = append(lacking, lists.Filter(r.declared[id].Refers, func(other string) bool { return slices.Contains(later, other) })...)
 		}
 		if len(lacking) > 0 {
-			r.Block(res.ID, words.LeaveRefers.With(strings.Join(r.names.OfEach(lacking), ", ")))
+			r.Block(res.ID, words.CFNExportRefers.With(strings.Join(r.names.OfEach(lacking), ", ")))
 		}
 	}
 }
@@ -160,14 +160,14 @@ func (r *Route) checkStackID() {
 				return strings.HasPrefix(path+"/", fixed+"/") || strings.HasPrefix(fixed, path+"/")
 			}
 			if slices.ContainsFunc(res.Importing.CreateOnly, overlaps) {
-				r.Block(res.ID, words.LeaveStackID.With(path))
-			} else if res.Way == cfn.Imported {
+				r.Block(res.ID, words.CFNExportStackID.With(path))
+			} else if res.Method == cfn.Imported {
 				others = append(others, res.Name+" ("+path+")")
 			}
 		}
 	}
 	if len(others) > 0 {
-		r.Notes = append(r.Notes, words.LeaveStackIDUsed.With(strings.Join(others, ", ")).String())
+		r.Notes = append(r.Notes, words.CFNExportStackIDUsed.With(strings.Join(others, ", ")).String())
 	}
 }
 
@@ -177,7 +177,7 @@ func (r *Route) CheckImported(output record.Output, importer string) {
 	for _, o := range lists.Filter(r.graph.Outputs, func(o template.OutputDef) bool { return o.Name == output.Name }) {
 		changing := lists.Filter(o.Refs(), func(name string) bool { return slices.Contains(renewed, name) })
 		if len(changing) > 0 {
-			r.Block("", words.LeaveExportChanges.With(output.Export, importer, changing[0]))
+			r.Block("", words.CFNExportExportChanges.With(output.Export, importer, changing[0]))
 		}
 	}
 }
@@ -197,7 +197,7 @@ func (r *Route) checkRoom(attributes template.AttributeFunc) {
 		full := slices.IndexFunc(shares[res.ID], func(share cfn.Share) bool { return used[share.Of]+share.Size > share.Limit })
 		if full >= 0 {
 			kind, _, _ := strings.Cut(shares[res.ID][full].Of, " ")
-			r.Block(res.ID, words.LeaveGap.With(kind), GapFlag, r.names.Typed(res.ID))
+			r.Block(res.ID, words.CFNExportGap.With(kind), GapFlag, r.names.Typed(res.ID))
 			continue
 		}
 		for _, share := range shares[res.ID] {
@@ -215,9 +215,9 @@ func (r *Route) addDoubts() {
 			r.Unconfirmed = append(r.Unconfirmed, code.With(words.Some(r.names.OfEach(idsOf(resources)), maxDoubted)).String())
 		}
 	}
-	doubt(words.LeaveDoubtCopy, r.Taking(cfn.Swapped))
-	doubt(words.LeaveDoubtCreate, r.Taking(cfn.Recreated))
-	doubt(words.LeaveDoubtSecret, r.Secrets())
+	doubt(words.CFNExportDoubtCopy, r.Taking(cfn.Swapped))
+	doubt(words.CFNExportDoubtCreate, r.Taking(cfn.Recreated))
+	doubt(words.CFNExportDoubtSecret, r.Secrets())
 }
 
 // Secrets returns the resources whose value must outlast the export.

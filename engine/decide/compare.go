@@ -54,12 +54,12 @@ func (s *Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
 	if obs == nil || !s.OwnTags(obs.Owner) {
 		return nil
 	}
-	for _, note := range slices.Backward(s.retainedOfType()) {
-		isThisObject := note.Key.Equal(obs.Key) && note.Nonce == obs.Owner[resource.TagNonce] && !note.Identity.Differs(obs.Identity)
-		if note.ID != s.ID || !isThisObject {
+	for _, tombstone := range slices.Backward(s.retainedOfType()) {
+		isThisObject := tombstone.Key.Equal(obs.Key) && tombstone.Nonce == obs.Owner[resource.TagNonce] && !tombstone.Identity.Differs(obs.Identity)
+		if tombstone.ID != s.ID || !isThisObject {
 			continue
 		}
-		params := maps.Clone(note.Params)
+		params := maps.Clone(tombstone.Params)
 		maps.DeleteFunc(params, func(name string, _ value.Value) bool {
 			f := s.Provider.Schema().Param(name)
 			return f == nil || f.Mode != resource.Mutable || f.WriteOnly

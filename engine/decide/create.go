@@ -64,18 +64,18 @@ func (s *Subject) planFirstCreate(it *plan.Item) {
 // suspectRetained marks a create with the resource's retained object if a search found that object, or if no search was
 // possible because the object's parent has no record either.
 func (s *Subject) suspectRetained(it *plan.Item) {
-	note := s.fate().Note
+	tombstone := s.fate().Tombstone
 	foundGone := s.retained != nil && s.retained.gone
-	if note == nil || foundGone {
+	if tombstone == nil || foundGone {
 		return
 	}
-	physical := s.Provider.Schema().Physical(note.Key)
+	physical := s.Provider.Schema().Physical(tombstone.Key)
 	isOfNewParent := len(s.absentDeps) > 0 && (it.Physical == "" || s.namesSecondParent(it.Physical))
-	if !isOfNewParent && !slices.Contains(s.Twins, physical) {
+	if !isOfNewParent && !slices.Contains(s.Lookalikes, physical) {
 		return
 	}
 	// A param that names the new parent is no edit: it gets its old value when that parent is taken back too.
-	unedited := *note
+	unedited := *tombstone
 	for name, desired := range s.Desired {
 		if s.namesSecondParent(desired.String()) {
 			unedited.Params = unedited.Params.With(name, desired)
@@ -98,8 +98,8 @@ func (s *Subject) namesSecondParent(text string) bool {
 // recogniseRetained tells the user that the object which blocks a create is the one that the resource retained or let
 // go earlier. It adds nothing if a store or CloudFormation has tagged the object as its own.
 func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
-	note := s.fate().Note
-	isNoted := note != nil && note.Key.Equal(obs.Key) && !note.Identity.Differs(obs.Identity)
+	tombstone := s.fate().Tombstone
+	isNoted := tombstone != nil && tombstone.Key.Equal(obs.Key) && !tombstone.Identity.Differs(obs.Identity)
 	isClaimed := obs.Owner[resource.TagStore] != "" || obs.Owner[resource.TagCloudFormation] != ""
 	switch {
 	case !isNoted || isClaimed:
@@ -107,7 +107,7 @@ func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 		it.Also(words.LetGoNamesake.With())
 	default:
 		it.Retained = it.Physical
-		it.RetainedDiffers = s.wouldReplace(note)
+		it.RetainedDiffers = s.wouldReplace(tombstone)
 		it.Also(words.RetainedNamesake.With())
 	}
 }
@@ -141,7 +141,7 @@ func (s *Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 
 // MayMeanTwin reports whether a create resembles an existing object, and the type is not a revision. Revisions are
 // excluded because those that earlier releases retained look the same, and a new logical ID asks for a new revision.
-func (s *Subject) MayMeanTwin() bool { return len(s.Twins) > 0 && !s.Provider.Schema().Revision }
+func (s *Subject) MayMeanTwin() bool { return len(s.Lookalikes) > 0 && !s.Provider.Schema().Revision }
 
 // warnOfTwin lists existing objects that the user may want to take over instead of creating a duplicate. It does not
 // block, because the create changes none of them.
@@ -153,7 +153,7 @@ func (s *Subject) warnOfTwin(it *plan.Item) {
 	if schema := s.Provider.Schema(); schema.IdentifiedOnlyByParams() || schema.Tags == resource.NonceOnly {
 		twin = words.TwinBySettings
 	}
-	it.Explain(twin.With(words.Some(s.Twins, 1)), takeOver(s.ID, s.Twins[0]))
+	it.Explain(twin.With(words.Some(s.Lookalikes, 1)), takeOver(s.ID, s.Lookalikes[0]))
 }
 
 // decideUncertain handles an interrupted create, according to its finding.

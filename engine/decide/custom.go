@@ -110,11 +110,11 @@ func (s *Subject) decideCustom(it *plan.Item) {
 		it.Block(verdict.Unsupported, words.CustomFixed.With("Type"))
 	case s.Look.Err != nil:
 		it.Block(verdict.ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
-	case takesOver && *s.adopt != "" && s.lostNote() != nil:
+	case takesOver && *s.adopt != "" && s.lostTombstone() != nil:
 		// Nothing can check the ID, so a take-over is allowed only where a record was lost.
 		it.Physical = *s.adopt
 		it.Act(action.Adopt, plan.GrantAdopt, words.LostTakenBack.With())
-	case takesOver && s.lostNote() == nil:
+	case takesOver && s.lostTombstone() == nil:
 		it.Block(verdict.Unsupported, words.CustomUnreadable.With())
 	case s.Finding != nil:
 		s.finishRequest(it)

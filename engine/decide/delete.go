@@ -143,8 +143,8 @@ func (s *Subject) noteRetainedUser(it *plan.Item) {
 		return
 	}
 	records := s.shared.records
-	user := records.RetainedUser(s.Record)
-	for _, ref := range records.Users(s.Record.Ref()) {
+	user := records.RetainedDependent(s.Record)
+	for _, ref := range records.Dependents(s.Record.Ref()) {
 		r := records.Generation(ref)
 		isToBeRetained := r != nil && !s.shared.inTemplate(r.ID) && state.Keeps(r.DeletionPolicy) && !records.OverridesPolicy(r)
 		if isToBeRetained && state.Mentions(value.OfMap(r.Params), s.Record) {

@@ -34,7 +34,7 @@ func (s *Subject) goWithout(it *plan.Item, why words.Message) {
 
 // concerns reports whether an unsupported request of the template applies to the change that an item makes.
 func (s *Subject) concerns(u template.Unmet, it *plan.Item) bool {
-	reusesObject := it.TakesBack || it.ReturnsTo > 0
+	reusesObject := it.ReclaimsRetained || it.ReturnsTo > 0
 	switch {
 	case !it.CanRun() || it.Action == action.Wait:
 		return false

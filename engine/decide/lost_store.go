@@ -21,9 +21,9 @@ func (s *Subject) MayDouble() bool {
 	return s.IsCustom() || s.Generated || onlyKnownByID
 }
 
-// lostNote returns the newest tombstone of a generation whose record this store has lost, or nil. It ignores a
+// lostTombstone returns the newest tombstone of a generation whose record this store has lost, or nil. It ignores a
 // tombstone that is not newer than the subject's record.
-func (s *Subject) lostNote() *record.Tombstone {
+func (s *Subject) lostTombstone() *record.Tombstone {
 	for i, t := range slices.Backward(s.shared.atStart.Tombstones()) {
 		if t.LostAs(s.ID, s.Provider.Schema().Type) && (s.Record == nil || s.Record.Gen < t.Gen) {
 			return &s.shared.atStart.Tombstones()[i]
@@ -39,22 +39,22 @@ func (s *Subject) blockIfLost(it *plan.Item) {
 	if !creates || !s.MayDouble() {
 		return
 	}
-	note := s.lostNote()
-	if note == nil {
+	tombstone := s.lostTombstone()
+	if tombstone == nil {
 		return
 	}
-	found := s.Twins
-	if len(note.Key) > 0 {
-		found = []string{s.Provider.Schema().Physical(note.Key)}
+	found := s.Lookalikes
+	if len(tombstone.Key) > 0 {
+		found = []string{s.Provider.Schema().Physical(tombstone.Key)}
 	}
 	why := words.RebuildUnproven.With()
 	switch {
-	case note.Why == record.WhyAfterRestore:
+	case tombstone.Why == record.WhyAfterRestore:
 		why = words.RestoreLater.With()
 	case s.IsCustom():
 		why = words.RebuildCustom.With()
 	}
-	forgetNote := s.flags.Line("state", "forget", s.Stack.String(), s.ID, "--note", "--gen", strconv.Itoa(note.Gen))
+	forgetNote := s.flags.Line("state", "forget", s.Stack.String(), s.ID, "--note", "--gen", strconv.Itoa(tombstone.Gen))
 	it.Block(verdict.Unsupported, why, words.LostAllowCreate.With(forgetNote))
 	if s.Record != nil {
 		it.Also(words.LostOlderRecord.With(s.Record.Physical, s.ForgetCommand()))

@@ -135,7 +135,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 	if rec == nil {
 		return s.explainUnrecorded(ctx)
 	}
-	return s.findTwins(ctx) // There may be some if findSuccessor has set the record aside.
+	return s.findLookalikes(ctx) // There may be some if findSuccessor has set the record aside.
 }
 
 // explainUnrecorded interprets the read of a resource that has no record. It hides objects that are deleted, retained
@@ -149,17 +149,17 @@ func (s *Subject) explainUnrecorded(ctx context.Context) error {
 		return err
 	}
 	if s.Look.Obs == nil {
-		return s.findTwins(ctx)
+		return s.findLookalikes(ctx)
 	}
 	var err error
 	s.claimant, err = record.ClaimantIn(ctx, s.shared.env.Store, s.Provider.Schema().Claim(s.Stack.Scope, s.Look.Obs.Key))
 	return err
 }
 
-// findTwins finds objects that a create would duplicate: unclaimed and unmarked, with the same name or, without tags, the same params.
-func (s *Subject) findTwins(ctx context.Context) error {
+// findLookalikes finds objects that a create would duplicate: unclaimed and unmarked, with the same name or, without tags, the same params.
+func (s *Subject) findLookalikes(ctx context.Context) error {
 	schema := s.Provider.Schema()
-	s.Twins = nil
+	s.Lookalikes = nil
 	if s.Record != nil || s.sendsNext() { // A deploy does what its plan has shown.
 		return nil
 	}
@@ -182,17 +182,17 @@ func (s *Subject) findTwins(ctx context.Context) error {
 		case err != nil:
 			return err
 		case r == nil:
-			s.Twins = append(s.Twins, schema.Physical(c.Key))
+			s.Lookalikes = append(s.Lookalikes, schema.Physical(c.Key))
 		}
 	}
-	if len(s.Twins) == 0 || !schema.IdentifiedOnlyByParams() {
+	if len(s.Lookalikes) == 0 || !schema.IdentifiedOnlyByParams() {
 		return nil
 	}
 	// An unresolved create of an equal sibling may have made the twin.
 	return s.shared.env.Store.Read(ctx, func(v record.View) error {
 		records, _, err := v.Records(s.Stack)
 		if slices.ContainsFunc(records, func(r record.Record) bool { return EqualCreate(&r, schema, sent) }) {
-			s.Twins = nil
+			s.Lookalikes = nil
 		}
 		return err
 	})

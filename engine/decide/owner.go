@@ -159,7 +159,7 @@ func (s *Subject) whyStranger(obs *resource.Observation) words.Message {
 		return words.Retagged.With(store)
 	}
 	if stack := s.CloudFormationByTags(obs); stack != "" && nonce != "" {
-		return words.LeaveTagsOfExport.With(stack)
+		return words.CFNExportTagsOfExport.With(stack)
 	}
 	tagsRead := s.recordedSchema().Taggable() && obs.Owner != nil
 	if !proven && nonce != "" && tagsRead {

@@ -166,7 +166,7 @@ func (s *Subject) blockIfParent(it *plan.Item) {
 			staying = append(staying, s.Label(child))
 		}
 	}
-	for _, ref := range s.shared.records.Users(s.Record.Ref()) {
+	for _, ref := range s.shared.records.Dependents(s.Record.Ref()) {
 		if user := s.shared.records.Generation(ref); user != nil && s.IsHeldBy(user.Type) && s.outlives(user) {
 			staying = append(staying, user.ID)
 		}

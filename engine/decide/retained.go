@@ -21,10 +21,10 @@ import (
 
 // retained is the object of the earlier deploy, which has only a note now.
 type retained struct {
-	note     *record.Tombstone
-	gone     bool          // a read has shown that it no longer exists
-	obstacle words.Message // why it cannot be taken back although it may exist
-	reason   verdict.Kind
+	tombstone *record.Tombstone
+	gone      bool          // a read has shown that it no longer exists
+	obstacle  words.Message // why it cannot be taken back although it may exist
+	reason    verdict.Kind
 }
 
 // UseHistory sets the history in which a plan's decisions look up what happened to an object. A run uses its plan
@@ -35,15 +35,15 @@ func (sh *Shared) UseHistory(h *state.History) { sh.history = h }
 func (s *Subject) fate() state.Fate {
 	typ := s.Provider.Schema().Type
 	if s.shared.history != nil {
-		if note := s.namedPredecessor(); note != nil {
-			return state.Fate{Kind: state.Retained, Note: note, Undone: true}
+		if tombstone := s.namedPredecessor(); tombstone != nil {
+			return state.Fate{Kind: state.Retained, Tombstone: tombstone, Undone: true}
 		}
 		return s.shared.history.Fate(s.ID, typ)
 	}
 	if key := s.runState().TakesBack; key != nil {
-		for _, note := range slices.Backward(s.retainedOfType()) {
-			if note.Key.Equal(key) {
-				return state.Fate{Kind: state.Retained, Note: &note, Undone: true}
+		for _, tombstone := range slices.Backward(s.retainedOfType()) {
+			if tombstone.Key.Equal(key) {
+				return state.Fate{Kind: state.Retained, Tombstone: &tombstone, Undone: true}
 			}
 		}
 	}
@@ -55,13 +55,15 @@ func (s *Subject) predecessors() []record.Tombstone {
 	if !s.hasObject() {
 		return nil
 	}
-	return lists.Filter(s.retainedOfType(), func(note record.Tombstone) bool { return note.ID == s.ID && !note.Key.Equal(s.Record.Key) })
+	return lists.Filter(s.retainedOfType(), func(tombstone record.Tombstone) bool {
+		return tombstone.ID == s.ID && !tombstone.Key.Equal(s.Record.Key)
+	})
 }
 
 // mayBePredecessor reports whether an object has the key of a retained predecessor, and no unique ID that rules that out.
 func (s *Subject) mayBePredecessor(obs *resource.Observation) bool {
-	return slices.ContainsFunc(s.predecessors(), func(note record.Tombstone) bool {
-		return note.Key.Equal(obs.Key) && !note.Identity.Differs(obs.Identity)
+	return slices.ContainsFunc(s.predecessors(), func(tombstone record.Tombstone) bool {
+		return tombstone.Key.Equal(obs.Key) && !tombstone.Identity.Differs(obs.Identity)
 	})
 }
 
@@ -70,9 +72,9 @@ func (s *Subject) namedPredecessor() *record.Tombstone {
 	if s.adopt == nil {
 		return nil
 	}
-	for _, note := range slices.Backward(s.predecessors()) {
-		if s.Provider.Schema().Physical(note.Key) == *s.adopt {
-			return &note
+	for _, tombstone := range slices.Backward(s.predecessors()) {
+		if s.Provider.Schema().Physical(tombstone.Key) == *s.adopt {
+			return &tombstone
 		}
 	}
 	return nil
@@ -81,7 +83,7 @@ func (s *Subject) namedPredecessor() *record.Tombstone {
 // fittingPredecessor returns the physical ID of the only retained object that matches the template, as after a revert,
 // or "". If several match, only the user knows which has the data.
 func (s *Subject) fittingPredecessor() string {
-	fitting := lists.Filter(s.predecessors(), func(note record.Tombstone) bool { return len(note.Params) > 0 && !s.wouldReplace(&note) })
+	fitting := lists.Filter(s.predecessors(), func(tombstone record.Tombstone) bool { return len(tombstone.Params) > 0 && !s.wouldReplace(&tombstone) })
 	wasTried := s.retained != nil
 	if len(fitting) != 1 || wasTried {
 		return ""
@@ -94,10 +96,10 @@ func (s *Subject) fittingPredecessor() string {
 func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 	fate := s.fate()
 	//seed:take-back
-	if fate.Note == nil || !fate.Undone || !s.mayTakeBack(fate.Note) {
+	if fate.Tombstone == nil || !fate.Undone || !s.mayTakeBack(fate.Tombstone) {
 		return s, nil
 	}
-	back, err := s.withCurrent(s.recordOf(fate.Note)).observed(ctx)
+	back, err := s.withCurrent(s.recordOf(fate.Tombstone)).observed(ctx)
 	if err != nil {
 		return s, err
 	}
@@ -109,10 +111,10 @@ func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 		return s, err
 	case s.hasObject():
 		s.earlier = &earlier{Subject: *back, item: it}
-		s.TakesBack = fate.Note
+		s.TakesBack = fate.Tombstone
 		return s, nil
 	}
-	back.TakesBack = fate.Note
+	back.TakesBack = fate.Tombstone
 	back.Gone = s.Gone
 	if s.Record != nil {
 		back.Gone = s.Record
@@ -124,7 +126,7 @@ func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 func (s *Subject) hasObject() bool { return s.wantsRecordedObject() && s.Finding == nil }
 
 // mayTakeBack reports whether a tombstone's object may take the place of the resource's current object, if it has one.
-func (s *Subject) mayTakeBack(note *record.Tombstone) bool {
+func (s *Subject) mayTakeBack(tombstone *record.Tombstone) bool {
 	r := s.Record
 	takesOver := s.adopt != nil && (*s.adopt != "" || s.Look.Obs != nil) // Without a name or a find, the flag means no object.
 	switch {
@@ -132,7 +134,7 @@ func (s *Subject) mayTakeBack(note *record.Tombstone) bool {
 		return false
 	case r == nil:
 		return true
-	case r.Key.Equal(note.Key) && !r.Refused(): // Somebody has taken it over since, or another object has its name.
+	case r.Key.Equal(tombstone.Key) && !r.Refused(): // Somebody has taken it over since, or another object has its name.
 		return false
 	case s.hasObject():
 		// A deploy keeps an object that fits, since that has the newer data. A rollback undoes its create.
@@ -151,16 +153,16 @@ func (s *Subject) createsAgain() bool {
 
 // recordOf builds a record from a tombstone. The record has no request, so no run is treated as having created the
 // object.
-func (s *Subject) recordOf(note *record.Tombstone) *record.Record {
-	r := &record.Record{Stack: s.Stack, ID: s.ID, Type: note.Type, Gen: s.LastGen + 1, Status: record.Created, Origin: record.ByAdopt,
-		Identity: note.Identity, Nonce: note.Nonce, Params: note.Params, TouchedAt: note.At, DependsOn: s.Refs, Construct: s.construct,
+func (s *Subject) recordOf(tombstone *record.Tombstone) *record.Record {
+	r := &record.Record{Stack: s.Stack, ID: s.ID, Type: tombstone.Type, Gen: s.LastGen + 1, Status: record.Created, Origin: record.ByAdopt,
+		Identity: tombstone.Identity, Nonce: tombstone.Nonce, Params: tombstone.Params, TouchedAt: tombstone.At, DependsOn: s.Refs, Construct: s.construct,
 		DeletionPolicy: s.Policies.Deletion, UpdateReplacePolicy: s.Policies.UpdateReplace}
-	r.SetKey(s.Provider.Schema(), note.Key)
-	r.Inherit(note)
-	if note.Nonce != "" {
+	r.SetKey(s.Provider.Schema(), tombstone.Key)
+	r.Inherit(tombstone)
+	if tombstone.Nonce != "" {
 		r.Origin = record.ByCreate
 	}
-	if last := note.LastAddress(); last != r.Address() || s.wasAwaySince(note) {
+	if last := tombstone.LastAddress(); last != r.Address() || s.wasAwaySince(tombstone) {
 		r.MovedFrom = slices.Concat(r.MovedFrom, s.movesFrom(last, r.Gen))
 		r.TagsBehind = true
 	}
@@ -169,9 +171,9 @@ func (s *Subject) recordOf(note *record.Tombstone) *record.Record {
 
 // wasAwaySince reports whether the resource has moved away from a tombstone's address since the object was retained,
 // even if the resource has moved back.
-func (s *Subject) wasAwaySince(note *record.Tombstone) bool {
-	hasMovedSince := s.Record != nil && len(s.Record.MovedFrom) > len(note.MovedFrom)
-	return hasMovedSince && slices.ContainsFunc(s.Record.Arrivals(), func(d record.Departure) bool { return d.From == note.LastAddress() })
+func (s *Subject) wasAwaySince(tombstone *record.Tombstone) bool {
+	hasMovedSince := s.Record != nil && len(s.Record.MovedFrom) > len(tombstone.MovedFrom)
+	return hasMovedSince && slices.ContainsFunc(s.Record.Arrivals(), func(d record.Departure) bool { return d.From == tombstone.LastAddress() })
 }
 
 // movesFrom returns the moves that lead from a retained object's last address to the subject's. If the resource has
@@ -197,7 +199,7 @@ func (s *Subject) movesFrom(last record.Address, gen int) []record.Departure {
 func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.Item) (*retained, error) {
 	obs := s.Look.Obs
 	physical := s.Record.Physical
-	found := &retained{note: fate.Note}
+	found := &retained{tombstone: fate.Tombstone}
 	obstacle := func(reason verdict.Kind, why words.Message) (*retained, error) {
 		found.reason = reason
 		found.obstacle = why
@@ -219,8 +221,8 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 		return obstacle(verdict.ClaimedTwice, plan.InStack(s.Provider.Schema(), physical, claimant.ID, claimant.Stack.Name))
 	case fate.Kind == state.LetGo:
 		return obstacle(verdict.Foreign, words.KeptByPerson.With(physical))
-	case fate.Note.Stack != s.Stack: // No transaction spans two stacks, so this one cannot drop that note.
-		return obstacle(verdict.Foreign, words.KeptByOtherStack.With(physical, fate.Note.Stack.Name))
+	case fate.Tombstone.Stack != s.Stack: // No transaction spans two stacks, so this one cannot drop that note.
+		return obstacle(verdict.Foreign, words.KeptByOtherStack.With(physical, fate.Tombstone.Stack.Name))
 	case !s.provesRetained(ctx, obs):
 		return obstacle(verdict.Foreign, words.KeptUnproven.With(physical))
 	case it.Action == action.Blocked && it.Reason != verdict.NotRolledBack:
@@ -270,7 +272,7 @@ func (s *Subject) noteTakeBack(it *plan.Item) {
 	if s.TakesBack == nil || it.Action == action.Blocked {
 		return
 	}
-	it.TakesBack = true
+	it.ReclaimsRetained = true
 	if it.Action == action.Replace {
 		it.Explain(words.TakenBack.With(it.Physical))
 		return
@@ -303,7 +305,7 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	// These were the new object's, which is not created now.
 	it.Name = ""
 	it.Key = nil
-	it.Physical = s.Provider.Schema().Physical(s.retained.note.Key)
+	it.Physical = s.Provider.Schema().Physical(s.retained.tombstone.Key)
 	it.Block(s.retained.reason, s.retained.obstacle)
 	switch {
 	case s.retained.reason != verdict.Foreign:
@@ -322,8 +324,8 @@ func (s *Subject) whereIsOldOne(gone words.Message) words.Message {
 	switch {
 	case foundGone, fate.Kind == state.Deleted:
 		return gone
-	case fate.Note != nil && fate.Undone:
-		return words.BackStillExists.With(s.Provider.Schema().Physical(fate.Note.Key))
+	case fate.Tombstone != nil && fate.Undone:
+		return words.BackStillExists.With(s.Provider.Schema().Physical(fate.Tombstone.Key))
 	case fate.Kind == state.Moved, fate.Kind == state.HandedOver:
 		return words.BackMovedOn.With(fate.Record.Address().In(s.Stack.Name))
 	case s.Record != nil: // A read has missed its object, or its predecessor has left no note.
@@ -334,9 +336,9 @@ func (s *Subject) whereIsOldOne(gone words.Message) words.Message {
 
 // wouldReplace reports whether the template has changed a create-only property of a tombstone's object. A generated
 // name is not a change, because the object would keep its name.
-func (s *Subject) wouldReplace(note *record.Tombstone) bool {
+func (s *Subject) wouldReplace(tombstone *record.Tombstone) bool {
 	schema := s.Provider.Schema()
-	return len(note.Params) > 0 && slices.ContainsFunc(diff.Edited(schema, s.Desired, note.Params, s.Sealer), func(name string) bool {
+	return len(tombstone.Params) > 0 && slices.ContainsFunc(diff.Edited(schema, s.Desired, tombstone.Params, s.Sealer), func(name string) bool {
 		f := schema.Param(name)
 		isName := schema.Name != nil && schema.Name.Param == name
 		isCreateOnly := f != nil && f.Mode == resource.Immutable
@@ -353,14 +355,14 @@ func (s *Subject) wouldReplace(note *record.Tombstone) bool {
 // ID would not collide with that object, so nothing else would reveal it.
 func (s *Subject) mentionRetained(it *plan.Item) {
 	schema := s.Provider.Schema()
-	note := s.fate().Note
+	tombstone := s.fate().Tombstone
 	hidesIt := s.Generated || schema.Identity == resource.Assigned
 	foundGone := s.retained != nil && s.retained.gone
-	if note == nil || !hidesIt || foundGone {
+	if tombstone == nil || !hidesIt || foundGone {
 		return
 	}
-	it.Retained = schema.Physical(note.Key)
-	it.RetainedDiffers = s.wouldReplace(note)
+	it.Retained = schema.Physical(tombstone.Key)
+	it.RetainedDiffers = s.wouldReplace(tombstone)
 	twin := words.TwinRetained
 	if s.fate().Kind == state.LetGo {
 		twin = words.TwinLetGo

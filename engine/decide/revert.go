@@ -97,7 +97,7 @@ func (s *Subject) RollbackAdvice(old *record.Record) words.Message {
 // outlasts reports whether a rollback of run would leave a record or one of its dependents in place (S23, S24).
 func outlasts(records *state.Stack, run string, r *record.Record, seen map[record.Ref]bool) bool {
 	seen[r.Ref()] = true
-	for _, ref := range records.Users(r.Ref()) {
+	for _, ref := range records.Dependents(r.Ref()) {
 		if seen[ref] {
 			continue
 		}

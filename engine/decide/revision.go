@@ -60,11 +60,11 @@ func (s *Subject) givesWayTo(r *template.Resource, schema *resource.Schema) bool
 
 // deployedAttribute is a template.AttributeFunc with the values of the last deploy, which a plan and its run agree on.
 func (sh *Shared) deployedAttribute(id, attribute string) (value.Value, bool) {
-	return RecordedFact(sh.env.Cloud, sh.atStart.Current(id), attribute)
+	return RecordedAttribute(sh.env.Cloud, sh.atStart.Current(id), attribute)
 }
 
-// RecordedFact returns the value of Ref or GetAtt for a record. r may be nil.
-func RecordedFact(cloud resource.Cloud, r *record.Record, attribute string) (value.Value, bool) {
+// RecordedAttribute returns the value of Ref or GetAtt for a record. r may be nil.
+func RecordedAttribute(cloud resource.Cloud, r *record.Record, attribute string) (value.Value, bool) {
 	if r == nil {
 		return value.Value{}, false
 	}
@@ -72,5 +72,5 @@ func RecordedFact(cloud resource.Cloud, r *record.Record, attribute string) (val
 	if !ok {
 		return value.Value{}, false
 	}
-	return plan.FactOf(p.Schema(), r.Params, plan.Readable(r.Output), attribute)
+	return plan.AttributeOf(p.Schema(), r.Params, plan.Readable(r.Output), attribute)
 }

@@ -177,7 +177,7 @@ func (s *Subject) pending(obs *resource.Observation) value.Map {
 // supported, the item requires approval.
 func (s *Subject) noteWork(it *plan.Item) {
 	var w Work
-	reusesObject := it.TakesBack || it.ReturnsTo > 0
+	reusesObject := it.ReclaimsRetained || it.ReturnsTo > 0
 	switch obs := s.objectToUpdate(); {
 	case !s.Wanted || !it.CanRun():
 	case it.Action == action.Wait:
@@ -261,27 +261,27 @@ func (s *Subject) objectToUpdate() *resource.Observation {
 
 // describeBeforeWrite returns messages that say what happens to an earlier run's rollout, and which rollout a rollback
 // skips.
-func (s *Subject) describeBeforeWrite(w Work, obs *resource.Observation, fields []diff.Field) (facts words.Messages) {
+func (s *Subject) describeBeforeWrite(w Work, obs *resource.Observation, fields []diff.Field) (messages words.Messages) {
 	switch owed := s.owed(); {
 	case w.Resumes:
-		facts = append(facts, words.ResumesWork.With(NameOfJob(owed.Job)))
+		messages = append(messages, words.ResumesWork.With(NameOfJob(owed.Job)))
 	case w.Supersedes && owed.Presumed:
-		facts = append(facts, words.OutwaitsWork.With(NameOfJob(owed.Job)))
+		messages = append(messages, words.OutwaitsWork.With(NameOfJob(owed.Job)))
 	case w.Supersedes:
-		facts = append(facts, words.StopsWork.With(NameOfJob(owed.Job)))
+		messages = append(messages, words.StopsWork.With(NameOfJob(owed.Job)))
 	case s.dropsOwedWork(w):
-		facts = append(facts, words.DropsWork.With(NameOfWork(owed.Kind)))
+		messages = append(messages, words.DropsWork.With(NameOfWork(owed.Kind)))
 	}
 	rolloutProvider, follows := s.Provider.(resource.RolloutProvider)
 	if !follows || !s.policy.Back || w.Next != nil {
-		return facts
+		return messages
 	}
 	asDeploy := s.changeToFollow(obs, fields)
 	asDeploy.Policy.Back = false
 	if skipped := s.askRolloutProvider(rolloutProvider, asDeploy).Next; skipped != nil {
-		facts = append(facts, words.BackAtOnce.With(NameOfWork(skipped.Kind)))
+		messages = append(messages, words.BackAtOnce.With(NameOfWork(skipped.Kind)))
 	}
-	return facts
+	return messages
 }
 
 // dropsOwedWork reports whether a deploy abandons a pending rollout. A rollout that was to set params is not abandoned,

@@ -65,7 +65,7 @@ type Subject struct {
 
 	withheld []template.Withheld // the secrets that a stored source lacks; see keepDeployedSecrets
 
-	heldForHeirs []plan.Member // see HoldForHeirs
+	heldForSuccessors []plan.Member // see HoldForSuccessors
 
 	current bool            // Record is the current generation of its ID; see Shared.staysCurrent
 	retired []record.Record // generations that were replaced and are not removed yet
@@ -77,7 +77,7 @@ type Observed struct {
 	Look       Look              // the read at the object's key
 	Finding    *recovery.Finding // of a record that needs a verdict
 	Custom     *Custom           // nil unless it is a custom resource
-	Twins      []string          // physical IDs of unclaimed objects that the user may mean
+	Lookalikes []string          // physical IDs of unclaimed objects that the user may mean
 	DeleteLags bool              // a read still showed an object that the stack has just deleted
 
 	// TakesBack is the note of the retained object that the resource gets back, or nil. See Retaken.

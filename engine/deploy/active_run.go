@@ -70,10 +70,10 @@ func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, pa
 	if err != nil {
 		return nil, err
 	}
-	if err := planner.CheckNotLeaving(env.Flags, records); err != nil && lock.Verb != record.VerbRecover { // A killed export needs its lock taken.
+	if err := planner.CheckNotExporting(env.Flags, records); err != nil && lock.Verb != record.VerbRecover { // A killed export needs its lock taken.
 		return nil, err
 	}
-	records.Respell(env.Cloud.Provider)
+	records.NormalizeRecords(env.Cloud.Provider)
 	s := newActiveRun(env, lock, records, parallel)
 	s.decisions = decide.NewShared(env.forPlan(), s.records, s.atStart, g)
 	return s, s.loadHosts(ctx)

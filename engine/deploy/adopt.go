@@ -17,7 +17,7 @@ import (
 // reclaim records an object that the evidence shows to be ours (S16).
 func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if s.TakesBack != nil {
-		return t.takeBack(ctx, s, t.dropGone(s)...)
+		return t.reclaimRetained(ctx, s, t.dropGone(s)...)
 	}
 	if s.Finding == nil {
 		return t.reclaimByTags(ctx, s, it)

@@ -41,7 +41,7 @@ func (t *task) dropChange(rec *record.Record, why string) change {
 // another checkout. It returns nil if there is no such record.
 func (t *task) dropGone(s *decide.Subject) []change {
 	if s.Elsewhere != nil {
-		return []change{t.dropElsewhere(s.Elsewhere)}
+		return []change{t.dropFromOtherCheckout(s.Elsewhere)}
 	}
 	if s.Gone == nil {
 		return nil

@@ -47,7 +47,7 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		tomb.Disowned = it.Why.Has(words.Disowned)
 		return c.drop(ctx, tomb, ends(event.Kept, it.Why))
 	case it.Action == action.Adopt:
-		return c.takeBack(ctx, it)
+		return c.reclaimRetained(ctx, it)
 	case s.Custom.Next.Type == "":
 		return c.updateRecord(ctx)
 	case it.Action == action.Delete && c.successor() != "":
@@ -114,9 +114,9 @@ func (c *customStep) updateRecord(ctx context.Context) ending {
 	return c.save(ctx, words.CustomRecordOnly.With())
 }
 
-// takeBack records a custom resource whose record was lost, under the physical ID that the user specified. It sends
+// reclaimRetained records a custom resource whose record was lost, under the physical ID that the user specified. It sends
 // nothing (S59).
-func (c *customStep) takeBack(ctx context.Context, it *plan.Item) ending {
+func (c *customStep) reclaimRetained(ctx context.Context, it *plan.Item) ending {
 	if waits := value.OfMap(c.s.Desired).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}

@@ -63,7 +63,7 @@ func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *
 	}
 	if status.State == resource.RequestRunning {
 		sendsNothing := it.Action == action.Update && len(it.Calls) == 0
-		if sendsNothing && rec.Failure() == "" && impatient(ctx, s.Look.Obs) {
+		if sendsNothing && rec.Failure() == "" && withoutWaiting(ctx, s.Look.Obs) {
 			return proceed
 		}
 		var end ending
@@ -219,7 +219,7 @@ func (t *task) resolveRunningCreate(ctx context.Context) ending {
 	}
 	r, err := t.reader().Request(ctx, rec.Running)
 	if r.State == resource.RequestRunning {
-		if len(t.planned.Calls) == 0 && impatient(ctx, &resource.Observation{Output: rec.Output}) {
+		if len(t.planned.Calls) == 0 && withoutWaiting(ctx, &resource.Observation{Output: rec.Output}) {
 			t.publish(plan.Readable(rec.Params), plan.Readable(rec.Output))
 			return ends(event.Done, words.NotAwaited.With())
 		}

@@ -118,13 +118,13 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 // warnOfUnmoved warns of the values that the service left unchanged although it acknowledged the write. It returns the
 // last warning, if any.
 func (t *task) warnOfUnmoved(w diff.Write) (note words.Message) {
-	for _, fact := range []words.Message{
+	for _, message := range []words.Message{
 		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),
 		words.NotApplied.With(plan.JoinPaths(w.Unmoved(diff.Lost))),
 	} {
-		if fact.Args[0] != "" {
-			t.warn(fact)
-			note = fact
+		if message.Args[0] != "" {
+			t.warn(message)
+			note = message
 		}
 	}
 	return note

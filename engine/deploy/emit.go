@@ -60,8 +60,8 @@ func (t *task) emitVerdict(f *recovery.Finding, c action.Kind, by string) {
 	t.out.emit(event.Judged{ID: f.ID, Gen: f.Gen, Row: f.Row, Verdict: f.Verdict, Choice: c, By: by})
 }
 
-func (t *task) warn(facts ...words.Message) {
-	for _, f := range facts {
+func (t *task) warn(messages ...words.Message) {
+	for _, f := range messages {
 		t.out.emit(event.Warning{ID: t.planned.ID, Text: f.String()})
 	}
 }

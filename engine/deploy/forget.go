@@ -58,7 +58,7 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	case len(r.Tombstones) > 0:
 		for _, t := range r.Tombstones {
 			item.Type = t.Type
-			if err := dropNote(tx, t, stepFor(words.RunForgottenNote.With(describeLost(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
+			if err := dropTombstone(tx, t, stepFor(words.RunForgottenNote.With(describeLost(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
 				return item, err
 			}
 		}
@@ -77,8 +77,8 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	return item, tx.DropRecord(&rec, nil, stepFor(what.String()))
 }
 
-// dropNote drops a tombstone. For the tombstone of a late request, it removes that request from its record instead.
-func dropNote(tx record.Tx, t record.Tombstone, step record.Step) error {
+// dropTombstone drops a tombstone. For the tombstone of a late request, it removes that request from its record instead.
+func dropTombstone(tx record.Tx, t record.Tombstone, step record.Step) error {
 	if t.Why != record.WhyLate {
 		return tx.DropTombstone(t, step)
 	}

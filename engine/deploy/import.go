@@ -129,30 +129,30 @@ func (t *task) tagImported(ctx context.Context) ending {
 	return ends(event.Done, note)
 }
 
-// noteAfterTrial builds a tombstone with the params that a trial deployed to an object and the address that it moved
+// tombstoneAfterTrial builds a tombstone with the params that a trial deployed to an object and the address that it moved
 // the object to, because CloudFormation's template has neither. It returns nil for a custom resource, and if the trial
 // did not change the object.
-func (t *task) noteAfterTrial(ctx context.Context, rec *record.Record) *record.Tombstone {
+func (t *task) tombstoneAfterTrial(ctx context.Context, rec *record.Record) *record.Tombstone {
 	hasMoved := len(rec.MovesSinceImport()) > 0
 	isChanged := hasMoved || t.writtenSinceImport(ctx, rec)
 	if rec.Custom != nil || !isChanged {
 		return nil
 	}
-	note := t.handoverTombstone(rec, "")
-	note.Params = state.SentParams(rec)
+	tombstone := t.handoverTombstone(rec, "")
+	tombstone.Params = state.SentParams(rec)
 	// A hash shows later whether the code is still the trial's. For code in S3, only a read has one.
 	schema := t.provider.Schema()
 	for name := range schema.Derived {
-		if note.Params[name].IsSet() {
+		if tombstone.Params[name].IsSet() {
 			continue
 		}
 		look := t.read(ctx, rec.Key)
 		if look.Obs != nil && look.Obs.Params[name].IsSet() {
-			shown := schema.Conceal(look.Obs.Params, note.Params)
-			note.Params = note.Params.With(name, t.env.Sealer.Seal(shown[name]))
+			shown := schema.Conceal(look.Obs.Params, tombstone.Params)
+			tombstone.Params = tombstone.Params.With(name, t.env.Sealer.Seal(shown[name]))
 		}
 	}
-	return note
+	return tombstone
 }
 
 // writtenSinceImport reports whether a later run than the import may have changed a record's object.

@@ -57,14 +57,14 @@ type change struct {
 
 // outdates reports whether a tombstone still lists the dropped record's object as retained, as happens after a
 // take-over, or lists a version that AWS has deleted with that object.
-func (c change) outdates(note record.Tombstone) bool {
-	isItsVersion := note.Why == record.WhyRetained && state.IsVersionOf(note.Type, note.Key, c.rec)
-	return isItsVersion || recovery.TakenOverBy(&note, c.rec)
+func (c change) outdates(tombstone record.Tombstone) bool {
+	isItsVersion := tombstone.Why == record.WhyRetained && state.IsVersionOf(tombstone.Type, tombstone.Key, c.rec)
+	return isItsVersion || recovery.TakenOverBy(&tombstone, c.rec)
 }
 
-// outdatedNotes returns the tombstones that still list a deleted object as retained. It searches only if the change
+// outdatedTombstones returns the tombstones that still list a deleted object as retained. It searches only if the change
 // finishes a delete, because searching for each retained resource too would take quadratic time.
-func (j *journal) outdatedNotes(c change) []record.Tombstone {
+func (j *journal) outdatedTombstones(c change) []record.Tombstone {
 	deleted := c.rec.Status == record.Deleting && (c.tomb == nil || c.tomb.Deleted())
 	if !deleted {
 		return nil
@@ -72,18 +72,18 @@ func (j *journal) outdatedNotes(c change) []record.Tombstone {
 	return lists.Filter(j.records.Tombstones(), c.outdates)
 }
 
-// dropOutdatedNotes drops the tombstones that still list a deleted object as retained, so that the object is not listed
+// dropOutdatedTombstones drops the tombstones that still list a deleted object as retained, so that the object is not listed
 // as an orphan again. Most drops have no such tombstone, and read nothing.
-func (j *journal) dropOutdatedNotes(tx record.Tx, c change, step record.Step) error {
-	if len(j.outdatedNotes(c)) == 0 {
+func (j *journal) dropOutdatedTombstones(tx record.Tx, c change, step record.Step) error {
+	if len(j.outdatedTombstones(c)) == 0 {
 		return nil
 	}
-	notes, err := tx.Tombstones(c.rec.Stack)
-	for _, note := range lists.Filter(notes, c.outdates) {
-		step.ID = note.ID
-		step.Gen = note.Gen
-		step.Name = record.StepConfirmed(note.ID) // A history must not take this for the drop of a second record.
-		err = cmp.Or(err, tx.DropTombstone(note, step))
+	tombstones, err := tx.Tombstones(c.rec.Stack)
+	for _, tombstone := range lists.Filter(tombstones, c.outdates) {
+		step.ID = tombstone.ID
+		step.Gen = tombstone.Gen
+		step.Name = record.StepConfirmed(tombstone.ID) // A history must not take this for the drop of a second record.
+		err = cmp.Or(err, tx.DropTombstone(tombstone, step))
 	}
 	return err
 }
@@ -134,7 +134,7 @@ func (j *journal) write(ctx context.Context, changes []change) error {
 				if err := tx.DropRecord(written[i], c.tomb, step); err != nil {
 					return err
 				}
-				if err := j.dropOutdatedNotes(tx, c, step); err != nil {
+				if err := j.dropOutdatedTombstones(tx, c, step); err != nil {
 					return err
 				}
 				continue
@@ -171,8 +171,8 @@ func (j *journal) write(ctx context.Context, changes []change) error {
 func (j *journal) cache(c change, written *record.Record) {
 	if c.drop {
 		j.records.Drop(written.Ref())
-		for _, note := range j.outdatedNotes(c) {
-			j.records.DropTombstone(note)
+		for _, tombstone := range j.outdatedTombstones(c) {
+			j.records.DropTombstone(tombstone)
 		}
 		if c.tomb != nil && !c.tomb.Unconfirmed() {
 			j.records.AddTombstone(*c.tomb)

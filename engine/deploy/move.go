@@ -126,16 +126,16 @@ func (w *rewrite) records() (left []record.Record, _ error) {
 
 // notes applies the moves to the stack's tombstones.
 func (w *rewrite) notes() error {
-	notes, err := w.tx.Tombstones(w.lock.Stack)
+	tombstones, err := w.tx.Tombstones(w.lock.Stack)
 	if err != nil {
 		return err
 	}
-	for _, note := range notes {
-		after, changed := move.Note(note, notes, w.moves)
+	for _, tombstone := range tombstones {
+		after, changed := move.Tombstone(tombstone, tombstones, w.moves)
 		if !changed {
 			continue
 		}
-		if err := w.tx.DropTombstone(note, w.step(note.ID, record.Move{})); err != nil {
+		if err := w.tx.DropTombstone(tombstone, w.step(tombstone.ID, record.Move{})); err != nil {
 			return err
 		}
 		if err := w.tx.PutTombstone(after, w.step(after.ID, record.Move{})); err != nil {

@@ -108,7 +108,7 @@ func (t transfer) run(ctx context.Context, moves []record.Move) error {
 		if err != nil {
 			return err
 		}
-		if err := planner.CheckNotLeaving(t.env.Flags, records); err != nil {
+		if err := planner.CheckNotExporting(t.env.Flags, records); err != nil {
 			return err
 		}
 	}
@@ -134,8 +134,8 @@ func (t transfer) announce(ctx context.Context, moves []record.Move) error {
 			if err != nil {
 				return err
 			}
-			note := t.note(t.to.Stack, m.To.ID, &leaving, &record.Transit{Move: m})
-			if err := tx.PutTombstone(note, t.step(t.to, note.ID, words.RunMoveBegun.With(m.From, m.To))); err != nil {
+			tombstone := t.tombstone(t.to.Stack, m.To.ID, &leaving, &record.Transit{Move: m})
+			if err := tx.PutTombstone(tombstone, t.step(t.to, tombstone.ID, words.RunMoveBegun.With(m.From, m.To))); err != nil {
 				return err
 			}
 		}
@@ -154,8 +154,8 @@ func (t transfer) depart(ctx context.Context, moves []record.Move) error {
 		for i := range left {
 			r := &left[i]
 			m := moves[slices.IndexFunc(moves, func(m record.Move) bool { return m.To == r.Address() })]
-			note := t.note(t.from.Stack, m.From.ID, r, &record.Transit{Move: m, Record: r})
-			if err := tx.PutTombstone(note, t.step(t.from, note.ID, words.RunMoveBegun.With(m.From, m.To))); err != nil {
+			tombstone := t.tombstone(t.from.Stack, m.From.ID, r, &record.Transit{Move: m, Record: r})
+			if err := tx.PutTombstone(tombstone, t.step(t.from, tombstone.ID, words.RunMoveBegun.With(m.From, m.To))); err != nil {
 				return err
 			}
 		}
@@ -168,27 +168,27 @@ func (t transfer) depart(ctx context.Context, moves []record.Move) error {
 func (t transfer) finish(ctx context.Context) ([]ItemResult, error) {
 	var announced, departed []record.Tombstone
 	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
-		announced, err = t.notesOf(v, t.to.Stack)
+		announced, err = t.tombstonesOf(v, t.to.Stack)
 		if err != nil {
 			return err
 		}
-		departed, err = t.notesOf(v, t.from.Stack)
+		departed, err = t.tombstonesOf(v, t.from.Stack)
 		return err
 	})
 	if err == nil && len(announced) > 0 {
 		err = t.env.Store.Write(ctx, t.to.Fence(), func(tx record.Tx) error { return t.arrive(tx, announced, departed) })
 	}
 	if err == nil && len(departed) > 0 {
-		err = t.env.Store.Write(ctx, t.from.Fence(), func(tx record.Tx) error { return t.dropNotes(tx, t.from, departed, departed) })
+		err = t.env.Store.Write(ctx, t.from.Fence(), func(tx record.Tx) error { return t.dropTombstones(tx, t.from, departed, departed) })
 	}
 	if err != nil {
 		return nil, fmt.Errorf("move from %s to %s: %w", t.from.Stack.Name, t.to.Stack.Name, err)
 	}
 	var results []ItemResult
-	byMove := func(note record.Tombstone) record.Move { return note.Transit.Move }
-	for _, notes := range lists.GroupBy(slices.Concat(announced, departed), byMove) {
-		m := notes[0].Transit.Move
-		results = append(results, ItemResult{ID: m.To.ID, Gen: m.Gen, Type: notes[0].Type, Action: record.VerbMove, Result: event.Done,
+	byMove := func(tombstone record.Tombstone) record.Move { return tombstone.Transit.Move }
+	for _, tombstones := range lists.GroupBy(slices.Concat(announced, departed), byMove) {
+		m := tombstones[0].Transit.Move
+		results = append(results, ItemResult{ID: m.To.ID, Gen: m.Gen, Type: tombstones[0].Type, Action: record.VerbMove, Result: event.Done,
 			Physical: m.Physical, Reason: fate(m, departed).String()})
 	}
 	return results, nil
@@ -197,23 +197,23 @@ func (t transfer) finish(ctx context.Context) ([]ItemResult, error) {
 // arrive writes the departed records in the destination stack, and drops the announcements. It is the third commit of a
 // transfer. A record whose announcement is gone is skipped, because it arrived earlier and may have been deleted since.
 func (t transfer) arrive(tx record.Tx, announced, departed []record.Tombstone) error {
-	for _, note := range departed {
-		m := note.Transit.Move
+	for _, tombstone := range departed {
+		m := tombstone.Transit.Move
 		if !hasMove(announced, m) {
 			continue
 		}
-		r := note.Transit.Record.Clone()
+		r := tombstone.Transit.Record.Clone()
 		r.UpdatedAt = t.env.Clock.Now().UTC()
 		if err := tx.PutRecord(r, t.step(t.to, r.ID, fate(m, departed))); err != nil {
 			return err
 		}
 	}
-	return t.dropNotes(tx, t.to, announced, departed)
+	return t.dropTombstones(tx, t.to, announced, departed)
 }
 
-func (t transfer) dropNotes(tx record.Tx, lock record.Lock, notes, departed []record.Tombstone) error {
-	for _, note := range notes {
-		if err := tx.DropTombstone(note, t.step(lock, note.ID, fate(note.Transit.Move, departed))); err != nil {
+func (t transfer) dropTombstones(tx record.Tx, lock record.Lock, tombstones, departed []record.Tombstone) error {
+	for _, tombstone := range tombstones {
+		if err := tx.DropTombstone(tombstone, t.step(lock, tombstone.ID, fate(tombstone.Transit.Move, departed))); err != nil {
 			return err
 		}
 	}
@@ -228,19 +228,19 @@ func fate(m record.Move, departed []record.Tombstone) words.Message {
 	return words.RunMoveUndone.With(m.From, m.To)
 }
 
-func hasMove(notes []record.Tombstone, m record.Move) bool {
-	return slices.ContainsFunc(notes, func(note record.Tombstone) bool { return note.Transit.Move == m })
+func hasMove(tombstones []record.Tombstone, m record.Move) bool {
+	return slices.ContainsFunc(tombstones, func(tombstone record.Tombstone) bool { return tombstone.Transit.Move == m })
 }
 
-// notesOf returns this transfer's tombstones in one of its two stacks.
-func (t transfer) notesOf(v record.View, stack record.StackID) ([]record.Tombstone, error) {
-	notes, err := v.Tombstones(stack)
-	return lists.Filter(notes, func(note record.Tombstone) bool {
-		return note.Transit != nil && note.Transit.Move.From.Stack == t.from.Stack.Name && note.Transit.Move.To.Stack == t.to.Stack.Name
+// tombstonesOf returns this transfer's tombstones in one of its two stacks.
+func (t transfer) tombstonesOf(v record.View, stack record.StackID) ([]record.Tombstone, error) {
+	tombstones, err := v.Tombstones(stack)
+	return lists.Filter(tombstones, func(tombstone record.Tombstone) bool {
+		return tombstone.Transit != nil && tombstone.Transit.Move.From.Stack == t.from.Stack.Name && tombstone.Transit.Move.To.Stack == t.to.Stack.Name
 	}), err
 }
 
-func (t transfer) note(stack record.StackID, id string, r *record.Record, transit *record.Transit) record.Tombstone {
+func (t transfer) tombstone(stack record.StackID, id string, r *record.Record, transit *record.Transit) record.Tombstone {
 	return record.Tombstone{Stack: stack, ID: id, Type: r.Type, Gen: r.Gen, Nonces: r.Nonces(), Key: r.Key, Identity: r.Identity,
 		Nonce: r.Nonce, Why: record.WhyMoving, Who: t.env.Owner.User, At: t.env.Clock.Now().UTC(), Transit: transit}
 }
@@ -281,8 +281,8 @@ func movePartners(ctx context.Context, env Env, lock record.Lock) (partners []re
 		ctx = record.LatestOfAll(ctx)
 	}
 	err = env.Store.Read(ctx, func(v record.View) error {
-		notes, err := v.Tombstones(lock.Stack)
-		partners = move.Stacks(lock.Stack.Scope, record.Moving(notes))
+		tombstones, err := v.Tombstones(lock.Stack)
+		partners = move.Stacks(lock.Stack.Scope, record.Moving(tombstones))
 		if err != nil || !diedMoving {
 			return err
 		}

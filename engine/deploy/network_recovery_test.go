@@ -112,8 +112,8 @@ func TestADestroyGivesUpALostCreateAndKeepsItsTag(t *testing.T) {
 	w.sim.AddFault(awssim.Fault{Operation: "CreateVpc", Kind: awssim.NotExecutedUnanswered})
 	w.exits(deploy.ExitUncertain, w.deployWith(stack(plainVpc), deploy.Request{Strict: true}))
 	w.exits(deploy.ExitDone, w.destroy())
-	if notes := w.state().Tombstones(); len(notes) != 1 || len(notes[0].Nonces) != 1 || w.requests("CreateVpc") != 1 {
-		t.Errorf("notes: %+v; CreateVpc was sent %d times", notes, w.requests("CreateVpc"))
+	if tombstones := w.state().Tombstones(); len(tombstones) != 1 || len(tombstones[0].Nonces) != 1 || w.requests("CreateVpc") != 1 {
+		t.Errorf("notes: %+v; CreateVpc was sent %d times", tombstones, w.requests("CreateVpc"))
 	}
 }
 

@@ -59,7 +59,7 @@ func (t *task) runState() *decide.RunState {
 		Restores:       t.planned.Restores > 0,
 		Replaced:       t.makesWay && t.mode == removingReplaced,
 	}
-	if t.planned.TakesBack && !t.acted {
+	if t.planned.ReclaimsRetained && !t.acted {
 		run.TakesBack = t.planned.Key
 	}
 	if t.deployment != nil {

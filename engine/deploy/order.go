@@ -15,7 +15,7 @@ import (
 )
 
 // A run has two phases, as in CloudFormation: it creates and updates, and then it cleans up (S60).
-// So a failure finds all that the stack had before still there. Only what makes way for a successor is deleted earlier; see way.go.
+// So a failure finds all that the stack had before still there. Only what makes way for a successor is deleted earlier; see delete_first.go.
 
 // node is a piece of work, with its place in the order.
 type node struct {
@@ -67,7 +67,7 @@ func (d *deployment) changeNodes() (nodes []node) {
 func (d *deployment) cleanupNodes() (nodes []node) {
 	afterUsers := func(ref record.Ref) schedule.Node {
 		n := schedule.Node{Name: cleanupName(ref)}
-		for _, user := range d.records.Users(ref) {
+		for _, user := range d.records.Dependents(ref) {
 			before := cleanupName(user)
 			if it := d.remover(user); it != nil && it.Removal && d.releasesEarly(it) {
 				before = released(before)

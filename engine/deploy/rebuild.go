@@ -36,8 +36,8 @@ func dropLostNotes(tx record.Tx, r *record.Record, step record.Step) error {
 	if r.Rev > 0 || r.Status == record.Creating {
 		return nil
 	}
-	notes, err := tx.Tombstones(r.Stack)
-	for _, t := range notes {
+	tombstones, err := tx.Tombstones(r.Stack)
+	for _, t := range tombstones {
 		if t.LostAs(r.ID, r.Type) && (len(t.Key) == 0 || t.Key.Equal(r.Key)) {
 			err = cmp.Or(err, tx.DropTombstone(t, step))
 		}

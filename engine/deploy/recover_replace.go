@@ -43,7 +43,7 @@ func (t *task) mayCreateAgain(ctx context.Context, s *decide.Subject) ending {
 	if !t.records.IsCurrent(ref) {
 		return ends(event.Blocked, words.RunReplaceNotCurrent.With())
 	}
-	if users := t.records.Users(ref); len(users) > 0 { // Without a template, nothing can point them at the new object.
+	if users := t.records.Dependents(ref); len(users) > 0 { // Without a template, nothing can point them at the new object.
 		return ends(event.Blocked, words.RunReplaceInUse.With(users[0].ID))
 	}
 	if other := t.equalCreate(s.Desired); other != "" {

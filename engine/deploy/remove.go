@@ -109,17 +109,17 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
-	note := t.stayingTombstone(s, record.WhyRetained, it.Detail)
-	note.Disowned = it.Why.Has(words.Disowned)
+	tombstone := t.stayingTombstone(s, record.WhyRetained, it.Detail)
+	tombstone.Disowned = it.Why.Has(words.Disowned)
 	if s.NoLongerOurs {
-		note = t.tombstone(s.Record, record.WhyNoLongerOurs, it.Detail)
+		tombstone = t.tombstone(s.Record, record.WhyNoLongerOurs, it.Detail)
 	}
 	if t.atStart.CloudFormationHas(s.Record) {
-		note = t.noteAfterTrial(ctx, s.Record)
+		tombstone = t.tombstoneAfterTrial(ctx, s.Record)
 		t.untagAfterTrial(ctx, s.Record)
 	}
-	t.mayGoWithParent = note != nil && note.Why == record.WhyRetained && t.hasRecordedParent(s.Record)
-	return t.dropRecord(ctx, s.Record, note, it.Detail, event.Kept, t.restoreChange(s)...)
+	t.mayGoWithParent = tombstone != nil && tombstone.Why == record.WhyRetained && t.hasRecordedParent(s.Record)
+	return t.dropRecord(ctx, s.Record, tombstone, it.Detail, event.Kept, t.restoreChange(s)...)
 }
 
 // sentDelete is a delete that the service has answered.

@@ -28,8 +28,8 @@ func (t *task) replace(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	}
 	t.replaced = true
 	t.refusedInPlace = nil // The refusal was the old object's.
-	if it.TakesBack {
-		return t.takeBack(ctx, s, retire(s, it))
+	if it.ReclaimsRetained {
+		return t.reclaimRetained(ctx, s, retire(s, it))
 	}
 	if it.ReturnsTo > 0 {
 		return t.returnToEarlier(ctx, s, it)
@@ -206,7 +206,7 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 
 // userOf returns the ID of a resource in the stack that still depends on a generation, or "" (S22).
 func (d *deployment) userOf(version record.Ref) string {
-	if users := d.records.Users(version); len(users) > 0 {
+	if users := d.records.Dependents(version); len(users) > 0 {
 		return users[0].ID
 	}
 	for _, id := range d.users[version.ID] {

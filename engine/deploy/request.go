@@ -5,7 +5,7 @@
 // what lets the next run find out what happened.
 //
 // Start with [Run], which takes the stack's lock and orders the items (order.go). Each item gets a task, which loops over read, decide,
-// permit and act until its resource is finished (task.go). permit.go keeps it within what was approved, and call.go is where every call
+// permit and act until its resource is finished (task.go). approval.go keeps it within what was approved, and call.go is where every call
 // is journaled and sent. Each action has a file: create.go, update.go, replace.go, remove.go and adopt.go. [Recover] runs the same tasks
 // without a plan.
 package deploy
@@ -133,7 +133,7 @@ type RecoverRequest struct {
 	Stack    record.StackID
 	TakeLock string            // run whose lock to take, or ""
 	Auto     bool              // recover automatically where that is safe (S19)
-	Decide   []record.Decision // bound to revision and facts
+	Decide   []record.Decision // bound to revision and input hash
 	Later    []string          // the IDs that the user has postponed; Auto does not apply to them
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).
 	AllowDataLoss []string

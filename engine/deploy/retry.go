@@ -72,7 +72,7 @@ func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
 	if !resource.Is(refusal, resource.InUse) || !t.provider.Schema().FreedLate {
 		return refusal
 	}
-	if user := t.records.RetainedUser(rec); user != "" {
+	if user := t.records.RetainedDependent(rec); user != "" {
 		return words.HeldByRetained.With(user)
 	}
 	return refusal

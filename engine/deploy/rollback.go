@@ -135,7 +135,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 // judge the data that the object has gained. The new object is the item's replacement, unless that is a revision. If
 // the item takes back a retained object, it is any new object that holds data.
 func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
-	if it.Restores == 0 && !it.TakesBack {
+	if it.Restores == 0 && !it.ReclaimsRetained {
 		return false
 	}
 	return p.Any(func(user *plan.Item) bool {

@@ -114,7 +114,7 @@ func (f *failedRun) hasFinished(rollback *record.Execution, id string) bool {
 // addEarlierMoves marks the resources that an earlier run moved as changed earlier, so that the rollback skips them. It
 // also marks those that cannot get their old logical ID back because of such a move.
 func (f *failedRun) addEarlierMoves() {
-	own := move.Back(f.records.Records(), func(run string) bool { return run == f.back.RolledBackRun })
+	own := move.ReverseMoves(f.records.Records(), func(run string) bool { return run == f.back.RolledBackRun })
 	for again := true; again; {
 		again = false
 		for _, m := range f.back.Moves {

@@ -158,7 +158,7 @@ type deployment struct {
 	results map[string]event.Result // by ID, without removals: those are tracked by their records
 	moved   map[string]bool         // IDs that got another object or other values, which the plan did not show
 	items   []ItemResult
-	holders []*decide.Subject // see awaitHeirs
+	holders []*decide.Subject // see awaitSuccessors
 }
 
 func newDeployment(sh *activeRun, r Request) *deployment {
@@ -193,7 +193,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.emitBegan()
 	d.watching(ctx, func() { d.runNodes(ctx, d.changeNodes()) })
 	d.stopUnattendedWork(ctx)
-	d.leaveToHeirs(ctx)
+	d.leaveToSuccessors(ctx)
 	d.unfinished = d.deletesWaitFor()
 	d.stripping = d.strippingDeletes()
 	d.live = d.isLive()
@@ -255,7 +255,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 		d.addResult(it, t.end(end))
 		return
 	}
-	result := t.reconcile(d.withPatience(ctx, it))
+	result := t.reconcile(d.withWaitOptions(ctx, it))
 	d.rereadFilled(ctx, t)
 	d.noteMove(t, result)
 	d.addResult(it, result)

@@ -31,7 +31,7 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 	}
 	records, err := state.Read(ctx, env.Store, lock.Stack, env.Clock.Now())
 	if err == nil {
-		err = planner.CheckNotLeaving(env.Flags, records)
+		err = planner.CheckNotExporting(env.Flags, records)
 	}
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)

@@ -220,7 +220,7 @@ func (t *task) round(ctx context.Context, n int) ending {
 		return end
 	}
 	if len(t.inTheWay) > 0 && it.CanRun() && it.Action != action.Wait {
-		return t.makeWay(ctx)
+		return t.runEarlyDeletes(ctx)
 	}
 	if t.firstAction == "" && it.Action != action.Wait && it.Action != action.Noop {
 		t.firstAction = it.Action

@@ -52,7 +52,7 @@ func (s *activeRun) lateCreateTombstone(rec *record.Record) *record.Tombstone {
 // handoverTombstone builds the tombstone for an object that is left to CloudFormation. It keeps the record's history
 // for the next import (S72).
 func (s *activeRun) handoverTombstone(rec *record.Record, text string) *record.Tombstone {
-	note := s.tombstone(rec, record.WhyHandedOver, text)
-	note.Inherit(rec, s.lock.Execution)
-	return note
+	tombstone := s.tombstone(rec, record.WhyHandedOver, text)
+	tombstone.Inherit(rec, s.lock.Execution)
+	return tombstone
 }

@@ -184,7 +184,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if unmoved := t.warnOfUnmoved(u.Write); !unmoved.IsZero() {
 		note = unmoved
 	}
-	if rec.InFlight.Accepted() || (u.After == nil && impatient(ctx, obs)) {
+	if rec.InFlight.Accepted() || (u.After == nil && withoutWaiting(ctx, obs)) {
 		note = words.NotAwaited.With()
 	}
 	isFirstEcho := u.Own == diff.OwnsAll || rec.Echo == nil
@@ -215,7 +215,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		return end
 	}
 	if rec.Pending != nil && len(u.Unmoved(diff.Lost)) == 0 {
-		t.awaitHeirs(s)
+		t.awaitSuccessors(s)
 	}
 	t.publish(s.Desired, output)
 	if !note.IsZero() {
@@ -237,7 +237,7 @@ func (t *task) recordWrite(s *decide.Subject, u preparedUpdate) {
 	applied := slices.DeleteFunc(slices.Clone(u.written), func(param string) bool { return slices.Contains(notApplied, param) })
 	rec.Resolved = t.secretHashes(s.Desired, u.resolved, applied, rec.Resolved)
 	if len(notApplied) == 0 { // Otherwise the write may still arrive, and what it adds is ours.
-		rec.Pending = s.PendingForHeirs(params)
+		rec.Pending = s.PendingForSuccessors(params)
 	}
 	if rec.Echo == nil || len(rec.Echo.Lacks) == 0 || u.After == nil {
 		rec.Filled = nil // The echo has taken its place, or the service may have filled in other values.

@@ -82,7 +82,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 		u.After = latest
 		return latest.Output, proceed
 	}
-	if impatient(ctx, latest) {
+	if withoutWaiting(ctx, latest) {
 		return latest.Output, proceed
 	}
 	keepsEcho := diff.KeepsEcho(schema, t.env.Sealer)

@@ -16,9 +16,9 @@ func sameRead(then, read value.Value) bool {
 	return value.Equal(then, read) || (then.IsNil() && read.IsNil())
 }
 
-// thenOf returns the echo of one item of the live list, or Absent if the item is new. If read is Absent, it returns the
+// itemEcho returns the echo of one item of the live list, or Absent if the item is new. If read is Absent, it returns the
 // first echo item that is no longer in the live list; align puts such items last.
-func (p place) thenOf(read value.Value) value.Value {
+func (p place) itemEcho(read value.Value) value.Value {
 	i := len(p.read.Items())
 	if read.IsSet() {
 		i = slices.IndexFunc(p.read.Items(), func(item value.Value) bool { return value.Equal(item, read) })
@@ -41,7 +41,7 @@ func (w *walker) echoedLeaf(p place) {
 	c.literal = !p.immutable
 	res, why := c.same(p.f, p.want, p.read)
 	switch {
-	case res == yes && !p.immutable && w.leftExactEcho(p.f, p.want, p.then, p.read):
+	case res == yes && !p.immutable && w.driftedFromExactEcho(p.f, p.want, p.then, p.read):
 		w.differs(p)
 	case res == yes:
 		w.matches(p)

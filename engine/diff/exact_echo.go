@@ -7,12 +7,12 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// leftExactEcho reports whether a part of a value that the service once returned exactly as sent has changed since. The
+// driftedFromExactEcho reports whether a part of a value that the service once returned exactly as sent has changed since. The
 // service evidently does not normalize that part, so even a change of case, or a missing false or empty object, is
 // drift.
 //
 // Known equivalences still apply. Policy documents and immutable members have their own rules, and are skipped.
-func (w *walker) leftExactEcho(f *resource.Field, want, then, read value.Value) bool {
+func (w *walker) driftedFromExactEcho(f *resource.Field, want, then, read value.Value) bool {
 	isPolicy := f.Equal == resource.IAMPolicy || isPolicyDocument(f, document(want))
 	hasOwnRules := !f.Loose || isPolicy || f.Mode == resource.Immutable
 	isNotCompared := f.ReadOnly || want.IsNil() || then.IsNil()
@@ -23,11 +23,11 @@ func (w *walker) leftExactEcho(f *resource.Field, want, then, read value.Value) 
 		return !f.WriteOnly && w.wasExact(f, want, then) && !w.isKnownAsAbsent(f, want)
 	case both(want, read, value.Object):
 		return slices.ContainsFunc(want.Fields().Keys(), func(name string) bool {
-			return w.leftExactEcho(member(f, name), want.Get(name), then.Get(name), read.Get(name))
+			return w.driftedFromExactEcho(member(f, name), want.Get(name), then.Get(name), read.Get(name))
 		})
 	case both(want, read, value.List):
 		return slices.ContainsFunc(want.Items(), func(item value.Value) bool {
-			return w.itemLeftExactEcho(elem(f), item, then.Items(), read.Items())
+			return w.itemDriftedFromExactEcho(elem(f), item, then.Items(), read.Items())
 		})
 	}
 	strict := comparer{sealer: w.compare.sealer, literal: true}
@@ -35,11 +35,11 @@ func (w *walker) leftExactEcho(f *resource.Field, want, then, read value.Value) 
 	return res == no && w.wasExact(f, want, then)
 }
 
-// itemLeftExactEcho is leftExactEcho for one item of a list, which may have any position in the echo and in the read.
-func (w *walker) itemLeftExactEcho(f *resource.Field, want value.Value, then, read []value.Value) bool {
+// itemDriftedFromExactEcho is driftedFromExactEcho for one item of a list, which may have any position in the echo and in the read.
+func (w *walker) itemDriftedFromExactEcho(f *resource.Field, want value.Value, then, read []value.Value) bool {
 	i := w.findEcho(f, want, then)
 	return i >= 0 && !slices.ContainsFunc(read, func(item value.Value) bool {
-		return w.mayShow(f, want, item) && !w.leftExactEcho(f, want, then[i], item)
+		return w.mayShow(f, want, item) && !w.driftedFromExactEcho(f, want, then[i], item)
 	})
 }
 

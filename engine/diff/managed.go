@@ -77,7 +77,7 @@ func (p place) descendTo(path value.Path) (place, bool) {
 // withoutRecordOnly removes the live values of RecordOnly paths from a param's new echo. At those paths the record
 // changed, but AWS was not updated. The live value must show as drift from now on, and including it in the echo would
 // hide that drift.
-func (r renewal) withoutRecordOnly(echo *record.Echo, param place, shown value.Value) value.Value {
+func (r echoBuilder) withoutRecordOnly(echo *record.Echo, param place, shown value.Value) value.Value {
 	for _, m := range r.Managed {
 		if !m.RecordOnly || !m.Path.Within(param.path) {
 			continue

@@ -52,8 +52,8 @@ func (w *walker) visitWitness(p place) {
 	}
 }
 
-// witnessMoved reports whether the witness has changed since Reclaim's last finished write.
-func (w *walker) witnessMoved() bool {
+// witnessChanged reports whether the witness has changed since Reclaim's last finished write.
+func (w *walker) witnessChanged() bool {
 	witness := w.in.witness()
 	if !w.in.Deployed || w.in.Own == OwnsAll || slices.Contains(w.late, witness.Name) {
 		return false
@@ -88,7 +88,7 @@ func (w *walker) judgeByWitness() {
 	switch {
 	case !isEdited && slices.ContainsFunc(w.in.Managed, func(m resource.Managed) bool { return witness.Covers(m.Path) }):
 		w.spareSources(declared)
-	case !w.witnessMoved():
+	case !w.witnessChanged():
 	case !isEdited && w.isWitnessAccepted():
 		w.spareSources(declared)
 		for _, f := range lists.Filter(declared, func(f *Field) bool { return f.Path.Top() == main && !f.Changes() }) {
@@ -96,10 +96,10 @@ func (w *walker) judgeByWitness() {
 			f.setReason(acceptedEarlier.reason())
 		}
 	case isEdited:
-		w.disprove(declared, main)
+		w.markSourceChanged(declared, main)
 		w.noteOverwritten(declared)
 	default:
-		w.disprove(declared, main)
+		w.markSourceChanged(declared, main)
 	}
 }
 
@@ -142,10 +142,10 @@ func (w *walker) noteOverwritten(declared []*Field) {
 	}
 }
 
-// disprove marks the main source as differing, after its witness has changed. It does nothing if a declared field
+// markSourceChanged marks the main source as differing, after its witness has changed. It does nothing if a declared field
 // already changes, or if Reclaim computes the witness (a hash), which is compared directly. A definition that equals
 // the template's string is still marked, because that string lacks the substitutions.
-func (w *walker) disprove(declared []*Field, main string) {
+func (w *walker) markSourceChanged(declared []*Field, main string) {
 	name := w.in.witness().Name
 	isComputed := w.in.Schema.Derived[name] != nil && w.in.Desired[name].IsSet()
 	if isComputed || slices.ContainsFunc(declared, (*Field).Changes) {
@@ -162,10 +162,10 @@ func (w *walker) disprove(declared []*Field, main string) {
 	}
 }
 
-// unarrived returns the written sources whose write is not visible: the witness still has its old value instead of the
+// unappliedSources returns the written sources whose write is not visible: the witness still has its old value instead of the
 // Promised value. Deploying the same code under a new S3 key is not reported, because the promised hash then equals the
 // old hash.
-func (w Write) unarrived() (paths []value.Path) {
+func (w Write) unappliedSources() (paths []value.Path) {
 	witness := w.witness()
 	after := witness.In(w.After)
 	if w.Promised.IsNil() || after.IsNil() || !value.Equal(witness.In(w.Observed), after) {
@@ -185,7 +185,7 @@ func (w Write) unarrived() (paths []value.Path) {
 
 // renewsWitness reports whether the write successfully deployed the witness's sources. The resulting witness then
 // becomes the baseline for drift.
-func (r renewal) renewsWitness() bool {
+func (r echoBuilder) renewsWitness() bool {
 	witness := r.witness()
 	isDeployed := func(f Field) bool { return witness.HasSource(f.Path) && (f.Changes() || f.Edited) }
 	wasSent := r.Promised.IsSet() || slices.ContainsFunc(r.Fields, isDeployed)
@@ -194,7 +194,7 @@ func (r renewal) renewsWitness() bool {
 
 // witnessAfter returns the witness's value after the write, or Absent if it is unknown. Without a read after the write,
 // it returns Promised, but only for a param in Reclaim's own schema, which the service is known not to normalize.
-func (r renewal) witnessAfter() value.Value {
+func (r echoBuilder) witnessAfter() value.Value {
 	witness := r.witness()
 	f := r.Schema.Param(witness.Name)
 	switch {
@@ -210,7 +210,7 @@ func (r renewal) witnessAfter() value.Value {
 
 // addRenewedWitness stores the witness's value after the write in the new echo. If the witness is an output, the value
 // is omitted, because the record already stores outputs.
-func (r renewal) addRenewedWitness(echo *record.Echo) {
+func (r echoBuilder) addRenewedWitness(echo *record.Echo) {
 	witness := r.witness()
 	after := r.witnessAfter()
 	if after.IsNil() {

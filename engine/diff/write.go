@@ -68,7 +68,7 @@ type Write struct {
 // meaning.
 func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	if meaning == Lost {
-		paths = w.unarrived()
+		paths = w.unappliedSources()
 	}
 	written := slices.DeleteFunc(slices.Clone(w.Fields), func(f Field) bool { return f.IfUnchanged != meaning || f.Immutable })
 	//seed:unmoved
@@ -114,7 +114,7 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	if !KeepsEcho(w.Schema, w.Sealer) {
 		return nil
 	}
-	r := renewal{Write: w, before: newWalker(w.Input), lost: w.Unmoved(Lost), kept: w.Unmoved(Kept)}
+	r := echoBuilder{Write: w, before: newWalker(w.Input), lost: w.Unmoved(Lost), kept: w.Unmoved(Kept)}
 	r.after = newWalker(Input{Schema: w.Schema, Desired: w.Desired, Recorded: deployed, Observed: w.After, Sealer: w.Sealer})
 	hashes := r.before.echo.hashes
 	echo := &record.Echo{Key: hashes.short(keyCheck), Schema: schemaHash(w.Schema), Shown: value.Map{}, Before: map[string]string{}}
@@ -155,15 +155,15 @@ func withoutWrites(fields []Field) []Field {
 	return fields
 }
 
-// renewal holds the state for computing the new echo after a write.
-type renewal struct {
+// echoBuilder holds the state for computing the new echo after a write.
+type echoBuilder struct {
 	Write
 	before, after *walker
 	lost, kept    []value.Path // see Unmoved
 }
 
 // addParam adds one param's entries to the new echo.
-func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
+func (r echoBuilder) addParam(echo *record.Echo, f *resource.Field) {
 	before := r.before.top(f)
 	after := r.after.top(f)
 	within := func(path value.Path) bool { return path.Within(before.path) }
@@ -192,7 +192,7 @@ func (r renewal) addParam(echo *record.Echo, f *resource.Field) {
 }
 
 // addShown stores a param's live value in the echo, unless it equals the deployed value and contains no secret.
-func (r renewal) addShown(echo *record.Echo, f *resource.Field, shown value.Value) {
+func (r echoBuilder) addShown(echo *record.Echo, f *resource.Field, shown value.Value) {
 	deployed := r.after.in.Recorded[f.Name]
 	if deployed.HasSensitive() || !sameRead(shown, deployed) {
 		echo.Shown[f.Name] = r.before.echo.seal(f, shown, deployed)
@@ -201,7 +201,7 @@ func (r renewal) addShown(echo *record.Echo, f *resource.Field, shown value.Valu
 
 // shown returns a param's new echo value, and whether it is known. A value in the echo is no longer reported as drift,
 // so shown uses only those parts of the read after the write that Reclaim's own calls can explain.
-func (r renewal) shown(before, after place, lost bool) (_ value.Value, known bool) {
+func (r echoBuilder) shown(before, after place, lost bool) (_ value.Value, known bool) {
 	f := before.f
 	old, hadEcho := r.before.echo.of(f)
 	_, unreadAfter := gapInside(temporaryGaps(r.after.gaps), after.path)
@@ -234,15 +234,15 @@ func temporaryGaps(gaps map[value.Path]resource.Gap) map[value.Path]resource.Gap
 	return gaps
 }
 
-func (r renewal) anyField(param *resource.Field, fits func(Field) bool) bool {
+func (r echoBuilder) anyField(param *resource.Field, fits func(Field) bool) bool {
 	return slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Path.Top() == param.Name && fits(f) })
 }
 
-func (r renewal) wrote(param *resource.Field) bool { return r.anyField(param, Field.Changes) }
+func (r echoBuilder) wrote(param *resource.Field) bool { return r.anyField(param, Field.Changes) }
 
 // merge returns the live value after a write, without the outside changes that preceded the write. Otherwise, editing a
 // role would copy a manually attached policy into the echo, and hide that drift. p is the place before the write.
-func (r renewal) merge(p place, after value.Value) value.Value {
+func (r echoBuilder) merge(p place, after value.Value) value.Value {
 	othersAddItems := p.f.Shared || p.want.IsNil()
 	switch {
 	case !p.drifted() || r.before.echo.lacks(p.path):
@@ -268,13 +268,13 @@ func (r renewal) merge(p place, after value.Value) value.Value {
 
 // mergeItems implements merge for a shared list. An item that existed before the write and is not in the template keeps
 // its old echo, or is omitted if it had none.
-func (r renewal) mergeItems(p place, after []value.Value) value.Value {
+func (r echoBuilder) mergeItems(p place, after []value.Value) value.Value {
 	var items []value.Value
 	for _, item := range after {
 		wanted := slices.ContainsFunc(p.want.Items(), func(want value.Value) bool { return r.isWanted(elem(p.f), want, item) })
 		wasThere := slices.ContainsFunc(p.read.Items(), func(read value.Value) bool { return value.Equal(read, item) })
 		if wasThere && !wanted {
-			item = p.thenOf(item)
+			item = p.itemEcho(item)
 		}
 		if item.IsSet() {
 			items = append(items, item)
@@ -284,7 +284,7 @@ func (r renewal) mergeItems(p place, after []value.Value) value.Value {
 }
 
 // isWanted reports whether a live value is equivalent to the template's value.
-func (r renewal) isWanted(f *resource.Field, want, read value.Value) bool {
+func (r echoBuilder) isWanted(f *resource.Field, want, read value.Value) bool {
 	c := r.after.compare
 	c.allowRespelling = true
 	c.literal = true
@@ -292,6 +292,6 @@ func (r renewal) isWanted(f *resource.Field, want, read value.Value) bool {
 	return !want.IsNil() && res == yes
 }
 
-func (r renewal) wrotePath(path value.Path) bool {
+func (r echoBuilder) wrotePath(path value.Path) bool {
 	return slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Changes() && (f.Path.Within(path) || path.Within(f.Path)) })
 }

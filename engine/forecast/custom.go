@@ -20,7 +20,7 @@ func (f *forecaster) askHandlerForLoss(r *row) {
 	withLoss := *r.schema
 	p, _ := f.env.Cloud.Provider(r.Type)
 	if handler, foresees := p.(resource.Foreseer); foresees {
-		withLoss.Data = handler.LostByDelete(r.old.Sketch(f.factsBefore), staying)
+		withLoss.Data = handler.LostByDelete(r.old.Sketch(f.attributesBefore), staying)
 	}
 	if withLoss.Data != "" {
 		r.lose(decide.DataLoss(&withLoss, nil))

@@ -49,7 +49,7 @@ func (f *forecaster) addDrift(r *row) {
 	}
 	for _, field := range drift {
 		if r.editsProperty(field.Path.Top()) {
-			next := r.next.Sketch(f.factsAfter)
+			next := r.next.Sketch(f.attributesAfter)
 			if live.AgreesWith(next, field) {
 				r.Also(words.ForecastHasAlready.With(field.Path))
 				continue
@@ -122,7 +122,7 @@ func (f *forecaster) addReopened(r *row, live *inspect.Resource) {
 	if f.mayWriteAll(r) {
 		r.Access = append(r.Access, lists.Filter(live.Closed, func(c exposure.Change) bool { return !r.editsProperty(c.Path.Top()) })...)
 	}
-	next := r.next.Sketch(f.factsAfter)
+	next := r.next.Sketch(f.attributesAfter)
 	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
 		for _, c := range live.ReopenedBy(e.name, next[e.name]) {
 			if !slices.ContainsFunc(r.Access, c.SameAs) {

@@ -43,8 +43,8 @@ const (
 	changes
 )
 
-// factsBefore gives what Ref and Fn::GetAtt give now. An attribute is known only once its resource is read.
-func (f *forecaster) factsBefore(id, attr string) (value.Value, bool) {
+// attributesBefore gives what Ref and Fn::GetAtt give now. An attribute is known only once its resource is read.
+func (f *forecaster) attributesBefore(id, attr string) (value.Value, bool) {
 	listed, exists := f.believed[id]
 	if !exists || attr == "" {
 		return value.Of(listed.Physical), exists
@@ -54,26 +54,26 @@ func (f *forecaster) factsBefore(id, attr string) (value.Value, bool) {
 		return value.Value{}, false
 	}
 	schema, _ := f.env.Schemas(listed.Type) // It has been read, so it has one.
-	v, known := plan.FactOf(schema, live.Declared, schema.Conceal(live.Object.Output, live.Declared), attr)
+	v, known := plan.AttributeOf(schema, live.Declared, schema.Conceal(live.Object.Output, live.Declared), attr)
 	return v, known && !v.IsNil()
 }
 
-// factsAfter leaves unknown what the update may change.
-func (f *forecaster) factsAfter(id, attr string) (value.Value, bool) {
+// attributesAfter leaves unknown what the update may change.
+func (f *forecaster) attributesAfter(id, attr string) (value.Value, bool) {
 	if !f.stays(id, attr) {
 		return value.Value{}, false
 	}
-	return f.factsBefore(id, attr)
+	return f.attributesBefore(id, attr)
 }
 
-// factsForNames adds to factsAfter what the template fixes of a new object, such as the function's name in /aws/lambda/${Function}.
+// attributesForNames adds to attributesAfter what the template fixes of a new object, such as the function's name in /aws/lambda/${Function}.
 // Edits do without that, since they tell by an unknown value what follows a new object.
-func (f *forecaster) factsForNames(id, attr string) (value.Value, bool) {
+func (f *forecaster) attributesForNames(id, attr string) (value.Value, bool) {
 	r := f.rows[id]
 	if r == nil || r.schema == nil || !r.takesName() {
-		return f.factsAfter(id, attr)
+		return f.attributesAfter(id, attr)
 	}
-	v, known := plan.FactOf(r.schema, r.foreseen, nil, attr)
+	v, known := plan.AttributeOf(r.schema, r.foreseen, nil, attr)
 	return v, known && !v.HasHash()
 }
 
@@ -147,8 +147,8 @@ type side func(template.AttributeFunc) map[string]template.Written
 
 // compare evaluates both sides with the present values. What differs then is edited, and the rest may follow other resources.
 func (f *forecaster) compare(old, next side) (edits []edit) {
-	was := old(f.factsBefore)
-	unmoved := next(f.factsBefore)
+	was := old(f.attributesBefore)
+	unmoved := next(f.attributesBefore)
 	names := slices.Concat(lists.SortedKeys(was), lists.SortedKeys(unmoved))
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
@@ -171,9 +171,9 @@ func (f *forecaster) compare(old, next side) (edits []edit) {
 	if len(edits) == 0 {
 		return nil
 	}
-	was = old(shown(f.factsBefore, always))
-	unmoved = next(shown(f.factsBefore, always))
-	after := next(shown(f.factsAfter, f.stays))
+	was = old(shown(f.attributesBefore, always))
+	unmoved = next(shown(f.attributesBefore, always))
+	after := next(shown(f.attributesAfter, f.stays))
 	for i := range edits {
 		e := &edits[i]
 		e.before = was[e.name].Value

@@ -46,8 +46,8 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 		f.checkPlace(r, changing)
 		f.checkStrayPolicy(r)
 	}
-	f.findTwins(rows)
-	f.findHandovers(rows)
+	f.findNameClashes(rows)
+	f.findRedeclaredObjects(rows)
 	f.noteFreed(changing)
 	if f.Exists() && f.top.PolicyErr != nil && slices.ContainsFunc(changing, func(r *row) bool { return !r.isNewToStack() }) {
 		f.addOwnRow(doubt(f.Name(), stackType, words.ForecastNoPolicy.With(f.top.PolicyErr)))
@@ -175,7 +175,7 @@ func (f *forecaster) checkName(ctx context.Context, r *row) {
 		r.fail(words.FailsOnlyCase.With(r.uniqueName()))
 		return
 	}
-	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.factsForNames)))
+	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.attributesForNames)))
 	switch {
 	case err != nil:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastNameUnread.With(err))

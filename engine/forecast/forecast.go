@@ -37,7 +37,7 @@ type row struct {
 	old, next *template.Resource // nil where a template lacks it
 	schema    *resource.Schema   // nil for a type that Reclaim does not know
 	edits     []edit
-	foreseen  value.Map // the new params of a row that changes, by factsForNames
+	foreseen  value.Map // the new params of a row that changes, by attributesForNames
 	risksLoss bool      // see riskLoss
 	floats    bool      // it reads SSM parameters, so a read may yet show that it is replaced
 
@@ -86,7 +86,7 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 	f.noteUnusedDefaults()
 	f.findExposedParameters()
 	f.findProblems(rows)
-	f.findDoubts(rows)
+	f.findPossibleFailures(rows)
 	f.notePublished(rows)
 	f.leaving = map[string]bool{}
 	for _, r := range rows {
@@ -212,7 +212,7 @@ func (f *forecaster) weighLeftovers(r *row) {
 }
 
 func (f *forecaster) foresee(r *row) {
-	r.foreseen = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(f.factsForNames)))
+	r.foreseen = f.sealer.SealMap(valuesOf(r.next.WrittenProperties(f.attributesForNames)))
 }
 
 func (r *row) takesName() bool {
@@ -228,11 +228,11 @@ func (r *row) fixedName() string {
 }
 
 func (f *forecaster) paramsBefore(r *row) value.Map {
-	return valuesOf(r.old.WrittenProperties(shown(f.factsBefore, always)))
+	return valuesOf(r.old.WrittenProperties(shown(f.attributesBefore, always)))
 }
 
 func (f *forecaster) paramsAfter(r *row) value.Map {
-	return valuesOf(r.next.WrittenProperties(shown(f.factsAfter, f.stays)))
+	return valuesOf(r.next.WrittenProperties(shown(f.attributesAfter, f.stays)))
 }
 
 func valuesOf(written map[string]template.Written) value.Map {

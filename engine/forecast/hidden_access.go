@@ -33,22 +33,22 @@ func (f *forecaster) weighHiddenAccess(r *row) {
 
 // paramsForAccess returns a row's new properties with what SSM has now. An attribute that could be any text has its value, or is hidden.
 func (f *forecaster) paramsForAccess(r *row) value.Map {
-	facts := func(id, attr string) (value.Value, bool) {
+	attributes := func(id, attr string) (value.Value, bool) {
 		if !f.isFreeText(template.Use{ID: id, Attr: attr}) {
 			return mention(id, attr)
 		}
-		if v, known := f.factsForNames(id, attr); known {
+		if v, known := f.attributesForNames(id, attr); known {
 			return v, true
 		}
 		return value.Wait().AsSensitive(), true
 	}
 	params := value.Map{}
-	for name, written := range r.next.WrittenProperties(facts) {
+	for name, written := range r.next.WrittenProperties(attributes) {
 		params[name] = written.Value
 		if !written.ReadsParameter() {
 			continue
 		}
-		if resolved := r.next.Sketch(facts)[name]; resolved.IsSet() && !resolved.HasUnknown() {
+		if resolved := r.next.Sketch(attributes)[name]; resolved.IsSet() && !resolved.HasUnknown() {
 			params[name] = resolved
 		}
 	}

@@ -69,7 +69,7 @@ func (f *forecaster) compareOutputs(ctx context.Context) {
 }
 
 func (f *forecaster) checkOutputAttributes(changed []edit) {
-	written := f.next.WrittenOutputs(f.factsAfter)
+	written := f.next.WrittenOutputs(f.attributesAfter)
 	for _, e := range changed {
 		if why, lacks := f.lackingAttribute(written[e.name].Uses); lacks {
 			f.addOwnRow(obstacle("Outputs."+e.name, templateType, why))

@@ -38,7 +38,7 @@ func (f *forecaster) notePublished(rows []*row) {
 
 // publishedValue leaves a secret unknown, because the reading stack would show it.
 func (f *forecaster) publishedValue(r *row, property string) value.Value {
-	v := r.next.Sketch(f.factsAfter)[property]
+	v := r.next.Sketch(f.attributesAfter)[property]
 	if !v.IsScalar() || v.HasSecret() {
 		return value.Wait(plan.Qualified(f.Name(), r.ID))
 	}

@@ -60,8 +60,8 @@ func (f *forecaster) askSchema(r *row, edited []string) {
 	if r.schema == nil || r.schema.RefusesUpdate == nil || hasProblem || hadProblem {
 		return
 	}
-	have := r.old.Sketch(shown(f.factsBefore, always))
-	want := r.next.Sketch(shown(f.factsAfter, f.stays))
+	have := r.old.Sketch(shown(f.attributesBefore, always))
+	want := r.next.Sketch(shown(f.attributesAfter, f.stays))
 	if r.schema.Normalize != nil {
 		have = r.schema.Normalize(have)
 		want = r.schema.Normalize(want)
@@ -152,9 +152,9 @@ func (f *forecaster) sharesOf(r *row, declared *template.Resource) []cfn.Share {
 	if fills == nil {
 		return nil
 	}
-	attributes := orShortest(f.factsForNames)
+	attributes := orShortest(f.attributesForNames)
 	if declared == r.old {
-		attributes = orShortest(f.factsBefore)
+		attributes = orShortest(f.attributesBefore)
 	}
 	params := valuesOf(declared.WrittenProperties(attributes))
 	if value.OfMap(params).HasUnknown() {

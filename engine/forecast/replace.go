@@ -131,9 +131,9 @@ func (f *forecaster) isSuperseded(r *row) bool {
 	if r.schema == nil || !r.schema.Revision || r.old == nil {
 		return false
 	}
-	of := r.old.WrittenProperties(f.factsBefore)[r.schema.RevisionOf].Form
+	of := r.old.WrittenProperties(f.attributesBefore)[r.schema.RevisionOf].Form
 	return of != "" && slices.ContainsFunc(f.next.Resources, func(other *template.Resource) bool {
-		return other.Type == r.Type && other.WrittenProperties(f.factsBefore)[r.schema.RevisionOf].Form == of
+		return other.Type == r.Type && other.WrittenProperties(f.attributesBefore)[r.schema.RevisionOf].Form == of
 	})
 }
 
@@ -274,16 +274,16 @@ func (r *row) lose(lost ...words.Message) {
 // riskLoss gives a row the risk of a loss, without saying that its object's data is destroyed.
 func (r *row) riskLoss(why words.Message) {
 	r.risksLoss = true
-	if !hasFact(r.Why, why) {
+	if !hasMessage(r.Why, why) {
 		r.Also(why)
 	}
 }
 
 // namesLoss reports whether the row has this very loss. Another one is not enough, since --allow excuses all of a row's losses at once.
-func (r *row) namesLoss(loss words.Message) bool { return hasFact(r.Lost, loss) }
+func (r *row) namesLoss(loss words.Message) bool { return hasMessage(r.Lost, loss) }
 
-func hasFact(facts words.Messages, wanted words.Message) bool {
-	return slices.ContainsFunc(facts, func(f words.Message) bool { return f.Code == wanted.Code && slices.Equal(f.Args, wanted.Args) })
+func hasMessage(messages words.Messages, wanted words.Message) bool {
+	return slices.ContainsFunc(messages, func(f words.Message) bool { return f.Code == wanted.Code && slices.Equal(f.Args, wanted.Args) })
 }
 
 // addUpdateLosses notes what an update destroys, as a shorter retention does, and what a replacement would if it came to that.
@@ -335,12 +335,12 @@ func (f *forecaster) pairRemovals(removals, rows []*row) {
 	creates := lists.Filter(rows, func(r *row) bool { return r.Action == action.Create && r.next != nil })
 	predecessors := map[*row][]*row{}
 	for _, gone := range lists.Filter(removals, func(r *row) bool { return r.old != nil && r.Action != action.Noop }) {
-		was := gone.old.WrittenProperties(f.factsBefore)
+		was := gone.old.WrittenProperties(f.attributesBefore)
 		alike := lists.Filter(creates, func(r *row) bool {
 			if r.Type != gone.Type {
 				return false
 			}
-			now := r.next.WrittenProperties(f.factsBefore)
+			now := r.next.WrittenProperties(f.attributesBefore)
 			if gone.Superseded {
 				return now[gone.schema.RevisionOf].Form == was[gone.schema.RevisionOf].Form
 			}

@@ -127,8 +127,8 @@ func (w *world) rows(p *plan.Plan, want ...string) {
 func (w *world) says(p *plan.Plan, id string, code words.Code) {
 	w.Helper()
 	for _, it := range slices.Concat(p.Forecast.Obstacles, p.Items) {
-		if facts := slices.Concat(it.Why, it.Outlook.Fails, it.Outlook.MayFail, it.Outlook.Unchecked); it.ID == id && !facts.Has(code) {
-			w.Errorf("%s lacks %s: %q", id, code, lists.Map(facts, words.Message.String))
+		if messages := slices.Concat(it.Why, it.Outlook.Fails, it.Outlook.MayFail, it.Outlook.Unchecked); it.ID == id && !messages.Has(code) {
+			w.Errorf("%s lacks %s: %q", id, code, lists.Map(messages, words.Message.String))
 		} else if it.ID == id {
 			return
 		}

@@ -217,8 +217,8 @@ func (s *stack) believesIn(r cfn.Resource) bool {
 	return r.Physical != ""
 }
 
-// facts gives what was read, and else the physical ID as the value of Ref.
-func (c *checker) facts(id, attr string) (value.Value, bool) {
+// attributes gives what was read, and else the physical ID as the value of Ref.
+func (c *checker) attributes(id, attr string) (value.Value, bool) {
 	if physical := c.stack.Resources[id].Physical; attr == "" && physical != "" {
 		return value.Of(physical), true
 	}
@@ -236,7 +236,7 @@ func (c *checker) declaration(id string) *template.Resource {
 // resolve returns the template's params, which are nil if they are not known.
 func (c *checker) resolve(ctx context.Context, p resource.Provider, id string) decide.Resolved {
 	if r := c.declaration(id); r != nil && r.Type == p.Schema().Type {
-		if res, err := decide.Resolve(ctx, p, r, c.facts, c.stack.Name, "", nil); err == nil {
+		if res, err := decide.Resolve(ctx, p, r, c.attributes, c.stack.Name, "", nil); err == nil {
 			return res
 		}
 	}

@@ -51,7 +51,7 @@ func TestTheCloudOfAnInspectionCannotWrite(t *testing.T) {
 		err = p.Delete(w.Context(), resource.Delete{Key: obs.Key, Expect: obs.Identity, Consent: true})
 		_, secretErr := env.Cloud.(resource.Vault).Secrets(w.Context(), []string{"{{resolve:secretsmanager:db}}"})
 		for _, err := range []error{err, secretErr} {
-			if fact, _ := errors.AsType[words.Message](err); fact.Code != words.InspectOnlyReads {
+			if message, _ := errors.AsType[words.Message](err); message.Code != words.InspectOnlyReads {
 				w.Errorf("got %v, want Reclaim's own refusal", err)
 			}
 		}
@@ -240,7 +240,7 @@ func TestTheOutlookAgreesWithImport(t *testing.T) {
 				set, err := w.app.Handover.PlanImport(w.Context(), handover.ImportRequest{Targets: []string{"shop"}, Folder: w.TempDir()})
 				w.must(err)
 				err = set.Stacks[0].Err
-				for _, why := range set.Stacks[0].Stranded {
+				for _, why := range set.Stacks[0].LastStepObstacles {
 					err = cmp.Or[error](err, why)
 				}
 				if refusal, _ := errors.AsType[words.Message](err); foreseen != c.obstacle || refusal.Code != c.obstacle {

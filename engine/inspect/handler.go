@@ -31,7 +31,7 @@ func (c *checker) checkHandler(ctx context.Context, r *Resource, cause Cause) {
 	sent := eventParams(c.env, r.Type, own.last(func(e cfn.Event) bool { return e.Properties != "" }).Properties)
 	params := sent
 	if declared := c.declaration(cause.logicalID); declared != nil && !sent[resource.ServiceToken].IsSet() {
-		params = declared.Sketch(c.facts)
+		params = declared.Sketch(c.attributes)
 	}
 	timeout := defaultServiceTimeout
 	if seconds, err := strconv.Atoi(params[resource.ServiceTimeout].Reveal()); err == nil {
@@ -68,7 +68,7 @@ func (c *checker) handlersMayGetSecrets() bool {
 		if !resource.IsCustom(r.Type) {
 			return false
 		}
-		params := value.OfMap(r.Sketch(c.facts))
+		params := value.OfMap(r.Sketch(c.attributes))
 		return params.HasSecret() || (params.HasUnknown() && c.stack.mayHaveSecrets())
 	})
 }

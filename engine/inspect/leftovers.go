@@ -21,7 +21,7 @@ func (c *checker) checkName(ctx context.Context, r *Resource, id string) bool {
 		return false
 	}
 	r.Type = declared.Type
-	occupant, err := c.Occupant(ctx, declared.Type, declared.Sketch(c.facts))
+	occupant, err := c.Occupant(ctx, declared.Type, declared.Sketch(c.attributes))
 	r.Physical = occupant
 	switch {
 	case err != nil:
@@ -37,7 +37,7 @@ func (c *checker) checkName(ctx context.Context, r *Resource, id string) bool {
 // fixesName reports whether the template names a resource that CloudFormation would otherwise name.
 func (c *checker) fixesName(id string) bool {
 	r := c.declaration(id)
-	return hasName(r) && r.Sketch(c.facts)[r.Schema.Name.Param].IsSet()
+	return hasName(r) && r.Sketch(c.attributes)[r.Schema.Name.Param].IsSet()
 }
 
 // hasName reports whether a resource, which may be nil, is of a type whose objects have names.

@@ -36,7 +36,7 @@ func (u Unmangling) Inspect(ctx context.Context, described *cfn.Stack) error {
 	texts := map[string][]string{}
 	for _, r := range s.declared() {
 		from, ok := reader(env, u.Scope, r.Type)
-		if !ok || !strings.Contains(value.OfMap(r.Sketch(c.facts)).String(), "?") {
+		if !ok || !strings.Contains(value.OfMap(r.Sketch(c.attributes)).String(), "?") {
 			continue
 		}
 		found := locate(ctx, from, s.Resources[r.ID].Physical, c.resolve(ctx, from.Provider, r.ID))

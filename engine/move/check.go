@@ -42,7 +42,7 @@ func (c *chooser) checkLeaving(m record.Move) error {
 		return nil
 	}
 	leaving := c.records.newest(m.From)
-	for _, user := range state.New(source.Records, nil).Users(leaving.Ref()) {
+	for _, user := range state.New(source.Records, nil).Dependents(leaving.Ref()) {
 		id := user.ID
 		if by, moves := destination(c.moves, source.address(id)); moves && by.To.Stack == m.From.Stack {
 			id = by.To.ID

@@ -18,15 +18,15 @@ type Choice struct {
 	// Unapplied are the moves listed under moved: in reclaim.yaml that are skipped although their source has a record.
 	Unapplied []record.Move
 	// Tentative are moves of revisions, such as Lambda versions, that are skipped until Request.Confirmed lists them.
-	Tentative []record.Move
-	Doubts    []Doubt
-	Notes     words.Messages
+	Tentative  []record.Move
+	Unresolved []UnresolvedMove
+	Notes      words.Messages
 
 	chooser *chooser
 }
 
-// Doubt is a resource of the stack that may be part of a move which cannot be applied.
-type Doubt struct {
+// UnresolvedMove is a resource of the stack that may be part of a move which cannot be applied.
+type UnresolvedMove struct {
 	ID  string
 	Why words.Message
 	// Blocks is set if the move could not even be checked. Otherwise a person may still approve the removal by name.
@@ -89,7 +89,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	}
 	choice.Moves = lists.Filter(c.moves, func(m record.Move) bool { return m.Involves(c.own().ID.Name) })
 	//seed:hold-unchecked-move
-	choice.Doubts = c.doubts()
+	choice.Unresolved = c.unresolvedMoves()
 	return choice, c.check(choice.Moves)
 }
 
@@ -136,7 +136,7 @@ func newChooser(stacks []Stack, r Request) *chooser {
 		}
 	}
 	for place, p := range r.Pairs {
-		if p.Standing {
+		if p.FromProject {
 			source := c.byStackName(p.Old)
 			c.entriesFrom[source] = append(c.entriesFrom[source], place)
 		}
@@ -162,7 +162,7 @@ func (c *chooser) isForOthers(p Pair, place int, elsewhere []string) bool {
 		return name != "" && (unreadable || slices.Contains(elsewhere, name))
 	}
 	isBetweenOthers := isOther(p.Old.Stack) && isOther(p.New.Stack)
-	if !isBetweenOthers || !p.Standing {
+	if !isBetweenOthers || !p.FromProject {
 		return isBetweenOthers
 	}
 	last, _ := c.followChain(p, place)
@@ -198,7 +198,7 @@ func (c *chooser) add(p Pair, place int) error {
 	switch {
 	case p.isWholeStack():
 		return c.addWholeStack(p)
-	case p.Standing:
+	case p.FromProject:
 		c.addEntry(p, place)
 		return nil
 	}

@@ -61,13 +61,13 @@ type side struct {
 	settings string // type and digest of its params, or "" if some are unknown
 	unnamed  string // like settings, without a generated name; see unhashedOf
 	place    string // type and digest of its resource.Schema.Footprint, or ""
-	namesake string // see namesakeOf
+	sameID   string // see idSignature
 	untagged string // see untaggedOf
 	pathless pathless
 }
 
-// likenesses lists the signatures by which two sides can match, strongest first. An empty signature never matches.
-var likenesses = []struct {
+// signatures lists the signatures by which two sides can match, strongest first. An empty signature never matches.
+var signatures = []struct {
 	of       func(side) string
 	evidence Evidence
 }{
@@ -81,7 +81,7 @@ var likenesses = []struct {
 	{func(s side) string { return within(s.at.Stack, s.pathless.withLastPart) }, SameSettings},
 	{func(s side) string { return within(s.at.Stack, s.pathless.settings) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.place) }, SameSettings},
-	{func(s side) string { return within(s.stage, s.namesake) }, SameID},
+	{func(s side) string { return within(s.stage, s.sameID) }, SameID},
 	{func(s side) string { return within(s.at.Stack, s.untagged) }, OtherTags},
 }
 
@@ -98,7 +98,7 @@ func within(place, likeness string) string {
 // A new resource can be compared only once its references are resolved. Each round therefore resolves the templates as
 // if the previous round's certain matches had moved, until the matches stop changing.
 func (d *detector) detect(ctx context.Context) []Match {
-	proven := d.returns()
+	proven := d.matchFormerAddresses()
 	matches := proven
 	for range len(d.removed) + len(proven) {
 		matches = d.splitByOwner(d.splitByConstruct(match(proven, d.removed, d.added(ctx))))
@@ -114,11 +114,11 @@ func (d *detector) detect(ctx context.Context) []Match {
 	return d.judgeByOwners(matches)
 }
 
-// returns matches each removed record with its most recent former address that a template declares again. This detects
+// matchFormerAddresses matches each removed record with its most recent former address that a template declares again. This detects
 // a reverted rename, even if properties were edited too.
-func (d *detector) returns() (matches []Match) {
+func (d *detector) matchFormerAddresses() (matches []Match) {
 	for _, r := range d.left {
-		for _, m := range d.wayBack(r, map[*record.Record]bool{}) {
+		for _, m := range d.reverseMoves(r, map[*record.Record]bool{}) {
 			i := slices.IndexFunc(matches, func(other Match) bool { return other.New[0] == m.To })
 			if i < 0 {
 				i = len(matches)
@@ -132,9 +132,9 @@ func (d *detector) returns() (matches []Match) {
 	return matches
 }
 
-// wayBack returns the moves that return a record to a former address, or nil. If another record occupies that address,
+// reverseMoves returns the moves that return a record to a former address, or nil. If another record occupies that address,
 // that record must be able to move back too.
-func (d *detector) wayBack(r *record.Record, tried map[*record.Record]bool) []record.Move {
+func (d *detector) reverseMoves(r *record.Record, tried map[*record.Record]bool) []record.Move {
 	if tried[r] {
 		return nil
 	}
@@ -148,7 +148,7 @@ func (d *detector) wayBack(r *record.Record, tried map[*record.Record]bool) []re
 		if holder == nil {
 			return []record.Move{back}
 		}
-		if further := d.wayBack(holder, tried); further != nil {
+		if further := d.reverseMoves(holder, tried); further != nil {
 			return append(further, back)
 		}
 	}
@@ -248,14 +248,14 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 		params = params.Without(schema.Name.Param)
 		s.unnamed = unhashedOf(schema, params)
 	}
-	s.namesake = namesakeOf(r.ID, schema, params)
+	s.sameID = idSignature(r.ID, schema, params)
 	s.untagged = untaggedOf(schema, params)
 	return s
 }
 
-// namesakeOf returns a signature of the logical ID and the create-only properties, which is unaffected by edits to tags
+// idSignature returns a signature of the logical ID and the create-only properties, which is unaffected by edits to tags
 // or other mutable properties. It returns "" for types that hold no data.
-func namesakeOf(id string, schema *resource.Schema, sealed value.Map) string {
+func idSignature(id string, schema *resource.Schema, sealed value.Map) string {
 	if !holdsData(schema) {
 		return ""
 	}
@@ -307,7 +307,7 @@ func (d *detector) added(ctx context.Context) (sides []side) {
 				name:     r.Schema.UniqueName(sealed),
 				settings: digest(r.Type, sealed),
 				place:    placeOf(r.Schema, sealed),
-				namesake: namesakeOf(r.ID, r.Schema, sealed),
+				sameID:   idSignature(r.ID, r.Schema, sealed),
 				untagged: untaggedOf(r.Schema, sealed),
 				pathless: pathlessOf(r.Schema, sealed),
 			}
@@ -369,7 +369,7 @@ func resolve(r *template.Resource, known *plan.Known) (value.Map, error) {
 func match(proven []Match, removed, added []side) []Match {
 	matches := slices.Clone(proven)
 	matched := endsOf(proven)
-	for _, likeness := range likenesses {
+	for _, likeness := range signatures {
 		groups := map[string]*Match{}
 		var order []*Match
 		for _, s := range removed {

@@ -3,7 +3,7 @@
 //
 // Start at [Choose], which turns the user's request into moves and suggests others from the templates. It also finds
 // dependents that would switch to a new resource and leave data behind. [Preview] shows the store as it will be after
-// the moves, so that an ordinary plan does the rest. Package deploy commits the same changes, which [Record] and [Note]
+// the moves, so that an ordinary plan does the rest. Package deploy commits the same changes, which [Record] and [Tombstone]
 // compute. This package must not read the cloud or write the store.
 package move
 
@@ -44,9 +44,9 @@ func Record(r *record.Record, moves []record.Move, execution string) (after *rec
 	return after, by, moved || !slices.Equal(after.DependsOn, r.DependsOn)
 }
 
-// Note returns a tombstone as it is after the moves. Tombstones never change stacks, so only a move within the stack
+// Tombstone returns a tombstone as it is after the moves. Tombstones never change stacks, so only a move within the stack
 // renames one.
-func Note(t record.Tombstone, all []record.Tombstone, moves []record.Move) (after record.Tombstone, changed bool) {
+func Tombstone(t record.Tombstone, all []record.Tombstone, moves []record.Move) (after record.Tombstone, changed bool) {
 	after = t
 	if by, moved := destination(moves, t.Address()); moved && !by.BetweenStacks() && !hasReusedID(t, all) {
 		after.ID = by.To.ID
@@ -161,9 +161,9 @@ func Stacks(scope resource.Scope, moves []record.Move) []record.StackID {
 	return lists.Map(slices.Compact(names), func(name string) record.StackID { return record.StackID{Name: name, Scope: scope} })
 }
 
-// Back returns the moves that restore the logical IDs from before the undone runs. It does not reverse moves between
+// ReverseMoves returns the moves that restore the logical IDs from before the undone runs. It does not reverse moves between
 // stacks.
-func Back(records []record.Record, undone func(execution string) bool) []record.Move {
+func ReverseMoves(records []record.Record, undone func(execution string) bool) []record.Move {
 	all := index{}
 	all.add(records)
 	var moves []record.Move

@@ -61,7 +61,7 @@ func TestAMoveKeepsTheObjectAndRetagsIt(t *testing.T) {
 		if tags := w.cloud.State().LogGroups[0].Tags; tags[resource.TagResource] != "Trail" || tags[resource.TagNonce] != before.Nonce {
 			w.Errorf("its tags are %v", tags)
 		}
-		back := move.Back(w.records("api"), func(string) bool { return true })
+		back := move.ReverseMoves(w.records("api"), func(string) bool { return true })
 		if len(back) != 1 || back[0].String() != "Trail=Audit" {
 			w.Errorf("the way back is %v", back)
 		}
@@ -237,7 +237,7 @@ func TestAResourceMovesToAStackThatItsOldOneImportsFrom(t *testing.T) {
 		if tags := w.cloud.State().LogGroups[0].Tags; tags[resource.TagStack] != moved.Stack.String() {
 			w.Errorf("its tags are %v", tags)
 		}
-		if back := move.Back(w.records("data"), func(string) bool { return true }); back != nil {
+		if back := move.ReverseMoves(w.records("data"), func(string) bool { return true }); back != nil {
 			w.Errorf("a rollback would move %v", back)
 		}
 	})

@@ -14,7 +14,7 @@ import (
 
 // OrphanMatch lists the objects, retained under other addresses, that a new resource may be meant to use.
 type OrphanMatch struct {
-	Notes []*record.Tombstone
+	Tombstones []*record.Tombstone
 	// Certain is set if exactly one object matches, and it would move to the new resource if it still had a record.
 	Certain bool
 }
@@ -23,30 +23,30 @@ type OrphanMatch struct {
 // records must already reflect the moves.
 func MatchOrphans(ctx context.Context, env Env, r Request, stacks []Stack, retained []*record.Tombstone) map[string]OrphanMatch {
 	own := stacks[0]
-	revived, notes := withOrphans(env, stacks, retained)
+	revived, tombstones := withOrphans(env, stacks, retained)
 	c := newChooser(revived, r)
 	for place, p := range r.Pairs {
-		if p.Standing {
+		if p.FromProject {
 			optional.Step(c.add(p, place)) // An entry that fails just produces no match.
 		}
 	}
 	found := map[string]OrphanMatch{}
 	for _, m := range c.moves {
-		if notes[m.From] != nil && m.To.Stack == own.ID.Name {
-			found[m.To.ID] = OrphanMatch{Notes: []*record.Tombstone{notes[m.From]}, Certain: true}
+		if tombstones[m.From] != nil && m.To.Stack == own.ID.Name {
+			found[m.To.ID] = OrphanMatch{Tombstones: []*record.Tombstone{tombstones[m.From]}, Certain: true}
 		}
 	}
-	isStillMeant := func(at record.Address) bool { return notes[at] != nil && c.isFreshFromTrial(notes[at]) }
-	if r.None || !slices.ContainsFunc(retained, func(note *record.Tombstone) bool { return isStillMeant(note.Address()) }) {
+	isStillMeant := func(at record.Address) bool { return tombstones[at] != nil && c.isFreshFromTrial(tombstones[at]) }
+	if r.None || !slices.ContainsFunc(retained, func(tombstone *record.Tombstone) bool { return isStillMeant(tombstone.Address()) }) {
 		return found
 	}
 	d := newDetector(env, c.stacksAfterMoves())
 	matches := d.detect(ctx)
 	for _, m := range append(matches, d.matchByType(own, matches)...) {
-		meant := lists.Map(lists.Filter(m.Old, isStillMeant), func(at record.Address) *record.Tombstone { return notes[at] })
+		meant := lists.Map(lists.Filter(m.Old, isStillMeant), func(at record.Address) *record.Tombstone { return tombstones[at] })
 		for _, at := range m.New {
 			if len(meant) > 0 && at.Stack == own.ID.Name {
-				found[at.ID] = OrphanMatch{Notes: meant, Certain: m.Certain() && m.Evidence != SameType}
+				found[at.ID] = OrphanMatch{Tombstones: meant, Certain: m.Certain() && m.Evidence != SameType}
 			}
 		}
 	}
@@ -57,33 +57,33 @@ func MatchOrphans(ctx context.Context, env Env, r Request, stacks []Stack, retai
 // It also returns the tombstones of those objects.
 func withOrphans(env Env, stacks []Stack, retained []*record.Tombstone) ([]Stack, map[record.Address]*record.Tombstone) {
 	stacks = slices.Clone(stacks)
-	notes := map[record.Address]*record.Tombstone{}
+	tombstones := map[record.Address]*record.Tombstone{}
 	for i := range stacks {
 		s := &stacks[i]
 		s.Records = slices.Clip(s.Records)
-		for _, note := range slices.Backward(retained) {
-			p, known := env.Cloud.Provider(note.Type)
-			isMovable := known && note.Stack == s.ID && KeepsItsObject(p.Schema())
-			if !isMovable || slices.ContainsFunc(s.Records, func(r record.Record) bool { return r.ID == note.ID }) {
+		for _, tombstone := range slices.Backward(retained) {
+			p, known := env.Cloud.Provider(tombstone.Type)
+			isMovable := known && tombstone.Stack == s.ID && KeepsItsObject(p.Schema())
+			if !isMovable || slices.ContainsFunc(s.Records, func(r record.Record) bool { return r.ID == tombstone.ID }) {
 				continue
 			}
-			r := record.Record{Stack: note.Stack, ID: note.ID, Type: note.Type, Gen: note.Gen, Status: record.Created,
-				Params: note.Params, Construct: note.Construct}
-			r.SetKey(p.Schema(), note.Key)
-			r.Inherit(note)
+			r := record.Record{Stack: tombstone.Stack, ID: tombstone.ID, Type: tombstone.Type, Gen: tombstone.Gen, Status: record.Created,
+				Params: tombstone.Params, Construct: tombstone.Construct}
+			r.SetKey(p.Schema(), tombstone.Key)
+			r.Inherit(tombstone)
 			s.Records = append(s.Records, r)
-			notes[note.Address()] = note
+			tombstones[tombstone.Address()] = tombstone
 		}
 	}
-	return stacks, notes
+	return stacks, tombstones
 }
 
 // isFreshFromTrial reports whether an object was retained when a trial ended, and the planned stack has had no complete
 // deploy since. Such a deploy shows that the stack does not need the object, and further guessing would hold up every
 // new resource of that type.
-func (c *chooser) isFreshFromTrial(note *record.Tombstone) bool {
-	deployedSince := slices.ContainsFunc(c.own().Runs, func(run record.Execution) bool { return run.Began.After(note.At) && run.DeploysAll() })
-	return !deployedSince && record.EndsTrial(c.stack(note.Stack.Name).Runs, note.DroppedBy())
+func (c *chooser) isFreshFromTrial(tombstone *record.Tombstone) bool {
+	deployedSince := slices.ContainsFunc(c.own().Runs, func(run record.Execution) bool { return run.Began.After(tombstone.At) && run.DeploysAll() })
+	return !deployedSince && record.EndsTrial(c.stack(tombstone.Stack.Name).Runs, tombstone.DroppedBy())
 }
 
 // matchByType matches a stack's remaining new and removed resources by type alone.

@@ -151,11 +151,11 @@ func (d *detector) splitByOwner(matches []Match) (split []Match) {
 // withLikeOwner returns the new resources whose owner may be the renamed owner of old. It prefers owners that kept
 // their own name while an enclosing construct was renamed.
 func (d *detector) withLikeOwner(old record.Address, news []record.Address) []record.Address {
-	namesakes := lists.Filter(news, func(at record.Address) bool {
+	sameName := lists.Filter(news, func(at record.Address) bool {
 		o, ok := d.ownersOf(old, at)
 		return ok && path.Base(o.from) == path.Base(o.to)
 	})
-	return lists.Filter(lists.Or(namesakes, news), func(at record.Address) bool {
+	return lists.Filter(lists.Or(sameName, news), func(at record.Address) bool {
 		o, ok := d.ownersOf(old, at)
 		return ok && o.mayBeOne()
 	})

@@ -369,7 +369,7 @@ func TestGoingBackFromAnotherStacksTableSaysWhatStaysBehind(t *testing.T) {
 		w.write("data", retainedTable("Carts", "id", standard)+"\nOutputs: {Table: {Value: !Ref Carts, Export: {Name: table}}}")
 		w.deploy("data", "none")
 		w.deploy("api", "none")
-		if it := back(good, w.lastRun("api")).Plan.Item("Carts", 0); !it.TakesBack || !it.LeavesData {
+		if it := back(good, w.lastRun("api")).Plan.Item("Carts", 0); !it.ReclaimsRetained || !it.LeavesData {
 			w.Errorf("it loses %q: %s", it.Loss, it.Detail)
 		}
 	})

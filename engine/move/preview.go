@@ -91,11 +91,11 @@ func (v previewView) Claimant(claim string) (record.Record, bool, error) {
 }
 
 func (v previewView) Tombstones(stack record.StackID) ([]record.Tombstone, error) {
-	notes, err := v.View.Tombstones(stack)
+	tombstones, err := v.View.Tombstones(stack)
 	if stack.Scope == v.preview.scope {
-		for i := range notes {
-			notes[i], _ = Note(notes[i], notes, v.preview.moves)
+		for i := range tombstones {
+			tombstones[i], _ = Tombstone(tombstones[i], tombstones, v.preview.moves)
 		}
 	}
-	return notes, err
+	return tombstones, err
 }

@@ -28,9 +28,9 @@ type Request struct {
 // Pair is one requested move, written as OLD=NEW.
 type Pair struct {
 	Old, New Name
-	// Standing is set for an entry under moved: in reclaim.yaml. Such an entry applies to every environment and every
+	// FromProject is set for an entry under moved: in reclaim.yaml. Such an entry applies to every environment and every
 	// later deploy, so it is not an error if it matches nothing.
-	Standing bool
+	FromProject bool
 }
 
 // Name is a logical ID or a construct path, with its stack if the user gave one.
@@ -88,7 +88,7 @@ func ParseRequest(flags, standing []string) (Request, error) {
 		if err != nil {
 			return r, err
 		}
-		p.Standing = i >= len(flags)
+		p.FromProject = i >= len(flags)
 		r.Pairs = append(r.Pairs, p)
 	}
 	return r, nil

@@ -27,8 +27,8 @@ type Stack struct {
 
 	// The following fields are loaded only if --move specifies a pair, or if the stack was exported to CloudFormation
 	// or has ended a trial.
-	Notes    []record.Tombstone
-	MovedIDs []string // the logical IDs that have ever taken part in a move
+	Tombstones []record.Tombstone
+	MovedIDs   []string // the logical IDs that have ever taken part in a move
 }
 
 func (s *Stack) address(id string) record.Address { return record.Address{Stack: s.ID.Name, ID: id} }

@@ -16,9 +16,9 @@ func (c Choice) HasTrialOrphan(at record.Address) bool {
 
 func (c *chooser) hasTrialOrphan(at record.Address) bool {
 	s := c.stack(at.Stack)
-	return slices.ContainsFunc(s.Notes, func(note record.Tombstone) bool {
-		isOfTrial := note.ID == at.ID && note.Why == record.WhyRetained && record.EndsTrial(s.Runs, note.DroppedBy())
-		hasIt := func(r record.Record) bool { return r.Type == note.Type && r.Key.Equal(note.Key) }
+	return slices.ContainsFunc(s.Tombstones, func(tombstone record.Tombstone) bool {
+		isOfTrial := tombstone.ID == at.ID && tombstone.Why == record.WhyRetained && record.EndsTrial(s.Runs, tombstone.DroppedBy())
+		hasIt := func(r record.Record) bool { return r.Type == tombstone.Type && r.Key.Equal(tombstone.Key) }
 		return isOfTrial && !slices.ContainsFunc(s.Records, hasIt)
 	})
 }
@@ -38,10 +38,10 @@ func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 
 // hasReusedID reports whether a trial renamed an imported resource, and then created the tombstone's object under the
 // old ID. The next import restores that ID to the imported resource, but the tombstone does not belong to it.
-func hasReusedID(note record.Tombstone, all []record.Tombstone) bool {
-	hasLeftID := func(d record.Departure) bool { return d.From == note.Address() }
-	return note.Why == record.WhyRetained && slices.ContainsFunc(all, func(other record.Tombstone) bool {
-		wentBackThen := other.Why == record.WhyHandedOver && other.DroppedBy() == note.DroppedBy()
+func hasReusedID(tombstone record.Tombstone, all []record.Tombstone) bool {
+	hasLeftID := func(d record.Departure) bool { return d.From == tombstone.Address() }
+	return tombstone.Why == record.WhyRetained && slices.ContainsFunc(all, func(other record.Tombstone) bool {
+		wentBackThen := other.Why == record.WhyHandedOver && other.DroppedBy() == tombstone.DroppedBy()
 		return wentBackThen && slices.ContainsFunc(other.MovedFrom, hasLeftID)
 	})
 }

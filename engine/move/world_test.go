@@ -131,7 +131,7 @@ func (w *world) wantSuggested(change *prepare.Change, want ...string) {
 
 func (w *world) wantRefused(err error, want words.Code) {
 	w.Helper()
-	if fact, _ := errors.AsType[words.Message](err); fact.Code != want {
+	if message, _ := errors.AsType[words.Message](err); message.Code != want {
 		w.Errorf("the error is %v, want %s", err, want)
 	}
 }

@@ -60,17 +60,17 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 			firsts = append(firsts, pattern)
 		}
 	}
-	mayDelete := anyFits(table, a.Deletes)
-	mayReplace := anyFits(table, replaces)
-	mayDeleteFirst := anyFits(table, firsts)
-	mayGoUnguarded := anyFits(table, a.Unguarded)
+	mayDelete := anyMatches(table, a.Deletes)
+	mayReplace := anyMatches(table, replaces)
+	mayDeleteFirst := anyMatches(table, firsts)
+	mayGoUnguarded := anyMatches(table, a.Unguarded)
 	find := p.Finder()
 	return func(it *Item, g Grant) bool {
 		if g == GrantUnguarded { // This grant deletes nothing. Data loss still needs its own approval.
 			return len(it.Lifted) == 0 && mayGoUnguarded(it) // A guard that was just removed needs an exact name (S80).
 		}
 		losesData := it.Asks(GrantDataLoss) || it.LeavesData
-		if losesData || it.hasDoubtfulMove() || it.InDoubt() {
+		if losesData || it.hasSuspectedMove() || it.IsSuspectedMove() {
 			return false
 		}
 		revision := a.Revisions && it.Superseded
@@ -86,8 +86,8 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	}
 }
 
-// anyFits returns a predicate that reports whether any pattern matches the object that an item removes.
-func anyFits(table *names.Table, patterns []string) func(*Item) bool {
+// anyMatches returns a predicate that reports whether any pattern matches the object that an item removes.
+func anyMatches(table *names.Table, patterns []string) func(*Item) bool {
 	var matchers []func(id, typ string) bool
 	for _, pattern := range patterns {
 		matchers = append(matchers, table.Matcher(pattern))
@@ -115,11 +115,11 @@ func (g Grants) Allow(p *Plan, a Allowance) {
 // GiveEveryDelete adds the grants for --allow-delete '*'. It skips a resource that may only have moved, unless the user
 // also named that resource in --allow-data-loss (S25).
 func (g Grants) GiveEveryDelete(p *Plan) {
-	inDoubt := map[string]bool{}
-	for _, it := range lists.Where(p.Items, (*Item).InDoubt) {
-		inDoubt[it.ID] = !g.Has(it.ID, GrantDataLoss)
+	suspectedMove := map[string]bool{}
+	for _, it := range lists.Where(p.Items, (*Item).IsSuspectedMove) {
+		suspectedMove[it.ID] = !g.Has(it.ID, GrantDataLoss)
 	}
-	g.GiveAll(p.Filter(func(it *Item) bool { return !inDoubt[it.ID] }), GrantDelete)
+	g.GiveAll(p.Filter(func(it *Item) bool { return !suspectedMove[it.ID] }), GrantDelete)
 }
 
 // GiveThrowaway adds the grants for "destroy --throwaway": every delete, and data loss for Disposable items (S25). An

@@ -11,7 +11,7 @@ import (
 // IsCleanUp reports whether the item is a removal that later stacks need not wait for. They must wait if a guard
 // forbids the removal, or if the resource moves or may have moved, because a later stack could then create a duplicate.
 func (it *Item) IsCleanUp() bool {
-	mayMove := it.InDoubt() || it.MovesTo.ID != ""
+	mayMove := it.IsSuspectedMove() || it.MovesTo.ID != ""
 	return it.Removal && !mayMove && !it.Forbidden()
 }
 
@@ -19,7 +19,7 @@ func (it *Item) IsCleanUp() bool {
 // No approval unblocks it, so a release is complete without it. Otherwise, an imported Lambda version would make every
 // release of its function incomplete until the import is finished.
 func (it *Item) AwaitsImport() bool {
-	return it.Removal && it.Why.Has(words.StillInCloudFormation) && !it.InDoubt()
+	return it.Removal && it.Why.Has(words.StillInCloudFormation) && !it.IsSuspectedMove()
 }
 
 // IsLive reports whether the plan has nothing to do, except for clean-up removals that are blocked.
@@ -34,6 +34,6 @@ func (p *Plan) IsLive() bool {
 // IsComplete reports whether the plan is a deploy with nothing to do, except for removals that wait for an import from
 // CloudFormation to finish.
 func (p *Plan) IsComplete() bool {
-	needsMending := func(it *Item) bool { return it.Action == action.Blocked && !it.AwaitsImport() }
-	return p.Verb == VerbDeploy && p.IsLive() && !p.Any(needsMending)
+	needsFix := func(it *Item) bool { return it.Action == action.Blocked && !it.AwaitsImport() }
+	return p.Verb == VerbDeploy && p.IsLive() && !p.Any(needsFix)
 }

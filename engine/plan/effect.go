@@ -110,7 +110,7 @@ func (p *Plan) UnusedLosses(ids []string) []string {
 // the objects of such items (S24).
 func (i *Item) MayCreate() bool {
 	switch {
-	case i.Removal || i.ReturnsTo > 0 || i.TakesBack:
+	case i.Removal || i.ReturnsTo > 0 || i.ReclaimsRetained:
 		return false
 	case i.Action == action.Create || i.Action == action.Replace || i.Action == action.Wait:
 		return true

@@ -137,7 +137,7 @@ func (g Grants) MissingFlags(p *Plan) string {
 	var repeated, joined []string
 	for _, flag := range slices.Sorted(maps.Keys(values)) {
 		switch ids := slices.Compact(slices.Sorted(slices.Values(values[flag]))); {
-		case flag == GrantDelete.Flag() && len(ids) > maxNamedDeletes && !p.Any((*Item).InDoubt):
+		case flag == GrantDelete.Flag() && len(ids) > maxNamedDeletes && !p.Any((*Item).IsSuspectedMove):
 			joined = append(joined, flag, command.Quote("*"))
 		case strings.HasPrefix(flag, "--allow-"):
 			joined = append(joined, flag, strings.Join(ids, ","))

@@ -162,8 +162,8 @@ type Item struct {
 	// MayBecome identifies a new resource that could take over this removal's object. It is set only if the type holds
 	// data, and the plan has exactly one removal and one new resource of the type.
 	MayBecome string `json:"mayBecome,omitempty"`
-	// TakesBack is set if the resource resumes managing the object at Key, which a Retain policy left in AWS.
-	TakesBack bool `json:"takesBack,omitempty"`
+	// ReclaimsRetained is set if the resource resumes managing the object at Key, which a Retain policy left in AWS.
+	ReclaimsRetained bool `json:"takesBack,omitempty"`
 	// LeavesData is set if dependents switch from an object that holds data to another object, and the data is not
 	// copied. Lost has the details.
 	LeavesData bool `json:"leavesData,omitempty"`
@@ -233,9 +233,9 @@ func (i *Item) SpareCall(name string) {
 	}
 }
 
-// InDoubt reports whether the item removes a resource that may only have been moved or renamed. Such a removal must be
+// IsSuspectedMove reports whether the item removes a resource that may only have been moved or renamed. Such a removal must be
 // approved by name, not by a pattern (S25).
-func (i *Item) InDoubt() bool { return i.Removal && (i.MayHaveMoved || i.hasDoubtfulMove()) }
+func (i *Item) IsSuspectedMove() bool { return i.Removal && (i.MayHaveMoved || i.hasSuspectedMove()) }
 
 // MayBeReplaced reports whether an update could turn into a replacement during the run.
 func (i *Item) MayBeReplaced() bool { return len(i.MaybeReplace) > 0 || i.Incomplete != "" }
@@ -286,8 +286,8 @@ func (i *Item) Lose(lost ...words.Message) {
 	i.Loss = LossText(lost)
 }
 
-// GivesUp returns a short list of the safeguards that the item skips, or "".
-func (i *Item) GivesUp() string {
+// SkippedSafeguards returns a short list of the safeguards that the item skips, or "".
+func (i *Item) SkippedSafeguards() string {
 	return strings.Join(slices.Compact(lists.Map(i.Unguarded, words.Message.Row)), ", ")
 }
 

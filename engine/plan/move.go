@@ -20,8 +20,8 @@ type Suggestion struct {
 	ParentStays bool `json:"parentStays,omitempty"`
 }
 
-// hasDoubtfulMove reports whether the item has a suggested move that prevents approving the item by a pattern.
-func (i *Item) hasDoubtfulMove() bool {
+// hasSuspectedMove reports whether the item has a suggested move that prevents approving the item by a pattern.
+func (i *Item) hasSuspectedMove() bool {
 	return slices.ContainsFunc(i.LooksMoved, func(s Suggestion) bool { return !s.ParentStays })
 }
 

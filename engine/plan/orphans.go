@@ -35,14 +35,14 @@ func (o *CheckedOrphan) ref() record.Ref { return record.Ref{ID: o.ID, Gen: o.Ge
 // such as deleting an orphan that still has dependents.
 func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 	orphaned := map[record.Ref]*CheckedOrphan{}
-	noteStays := map[record.Ref]bool{}
+	tombstoneStays := map[record.Ref]bool{}
 	recorded := map[string]bool{}
 	for _, o := range orphans {
 		o.Allowed = append(o.Resolutions(&o.Seen), action.Noop, action.Later)
 		if o.Record != nil {
 			orphaned[o.ref()] = o
 		} else if !slices.Contains(o.Allowed, action.Forget) {
-			noteStays[o.ref()] = true
+			tombstoneStays[o.ref()] = true
 		}
 	}
 	for i := range records {
@@ -58,7 +58,7 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 		refused := map[action.Kind]bool{
 			action.Delete:  o.Removal == nil || !o.Removal.CanRun() || len(o.Users) > 0,
 			action.Reclaim: o.Tombstone != nil && recorded[o.ID],
-			action.Forget:  noteStays[o.ref()], // A generation's tombstones are forgotten together.
+			action.Forget:  tombstoneStays[o.ref()], // A generation's tombstones are forgotten together.
 		}
 		o.Allowed = slices.DeleteFunc(o.Allowed, func(to action.Kind) bool { return refused[to] })
 	}

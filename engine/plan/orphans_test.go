@@ -13,8 +13,8 @@ import (
 func TestOrphanAnswersRespectTheStacksOtherRecords(t *testing.T) {
 	records := []record.Record{{ID: "Old", Gen: 1, Status: record.Retired}, {ID: "Free", Gen: 1},
 		{ID: "User", Gen: 1, DependsOn: []record.Ref{{ID: "Old", Gen: 1}}}}
-	orphan := func(id string, r *record.Record, note *record.Tombstone) *CheckedOrphan {
-		return &CheckedOrphan{Orphan: recovery.Orphan{ID: id, Gen: 1, Record: r, Tombstone: note},
+	orphan := func(id string, r *record.Record, tombstone *record.Tombstone) *CheckedOrphan {
+		return &CheckedOrphan{Orphan: recovery.Orphan{ID: id, Gen: 1, Record: r, Tombstone: tombstone},
 			Seen: recovery.OrphanCheck{State: verdict.OrphanFound}, Removal: &Item{Action: action.Delete}}
 	}
 	used, free := orphan("Old", &records[0], nil), orphan("Free", &records[1], nil)

@@ -51,8 +51,8 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	for i := range p.Items {
 		it := &p.Items[i]
 		waitsFor := held[it]
-		makesWay := it.Removal && it.Order == DeleteFirst // It does not wait for its dependents.
-		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] }); j >= 0 && waitsFor == "" && !makesWay {
+		deletesEarly := it.Removal && it.Order == DeleteFirst // It does not wait for its dependents.
+		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] }); j >= 0 && waitsFor == "" && !deletesEarly {
 			waitsFor = it.DependsOn[j]
 		}
 		switch {

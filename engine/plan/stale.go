@@ -46,17 +46,17 @@ func Moved(planned, now *Item) []string {
 		before := cmp.Or(planned.Seen[SeenObject], "absent")
 		after := cmp.Or(now.Seen[SeenObject], "absent")
 		compare(SeenObject, before, after)
-		facts := maps.Clone(now.Seen)
-		if before == after && facts != nil {
-			maps.Copy(facts, planned.Seen)
+		inputs := maps.Clone(now.Seen)
+		if before == after && inputs != nil {
+			maps.Copy(inputs, planned.Seen)
 		}
-		delete(facts, SeenObject)
-		for _, f := range slices.Sorted(maps.Keys(facts)) {
+		delete(inputs, SeenObject)
+		for _, f := range slices.Sorted(maps.Keys(inputs)) {
 			compare(f, planned.Seen[f], now.Seen[f])
 		}
 	}
 	if len(planned.Fields) > 0 && len(now.Fields) > 0 {
-		out = append(out, movedFields(planned, now.Fields)...)
+		out = append(out, changedFields(planned, now.Fields)...)
 	}
 	return out
 }
@@ -76,8 +76,8 @@ func candidates(f *recovery.Finding) string {
 	return "[" + strings.Join(out, ", ") + "]"
 }
 
-// movedFields describes each template-set field whose live value has changed since the plan was made.
-func movedFields(planned *Item, now []diff.Field) []string {
+// changedFields describes each template-set field whose live value has changed since the plan was made.
+func changedFields(planned *Item, now []diff.Field) []string {
 	before := map[value.Path]value.Value{}
 	for _, f := range planned.Fields {
 		if f.By == diff.ByConfig && !planned.Manages(f.Path) {

@@ -138,7 +138,7 @@ func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 		for _, r := range m.state.Generations(used) {
 			add(used, value.Of(r.Physical))
 			for _, attribute := range identifiers {
-				v, _ := decide.RecordedFact(m.env.Cloud, &r, attribute)
+				v, _ := decide.RecordedAttribute(m.env.Cloud, &r, attribute)
 				add(used, v)
 			}
 		}
@@ -153,7 +153,7 @@ var identifiers = []string{"", "Arn"}
 // deployed value, because a replacement rarely changes an attribute such as a port.
 func (m *maker) standIn(awaited string) string {
 	id, attribute, _ := strings.Cut(awaited, ".")
-	deployed, _ := decide.RecordedFact(m.env.Cloud, m.state.Current(id), attribute)
+	deployed, _ := decide.RecordedAttribute(m.env.Cloud, m.state.Current(id), attribute)
 	if text, ok := deployed.Str(); ok {
 		return text
 	}

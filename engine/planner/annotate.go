@@ -64,9 +64,9 @@ func (t tracer) gapsOf(it *plan.Item, table *names.Table) map[string]plan.Gap {
 		return nil
 	}
 	subject := t.subjects[it.Ref()]
-	var moved map[template.Use]movedAnswer
+	var moved map[template.Use]changedReference
 	if subject != nil {
-		moved = t.movedAnswers(subject)
+		moved = t.changedReferences(subject)
 	}
 	gaps := map[string]plan.Gap{}
 	for _, ref := range refs {

@@ -140,9 +140,9 @@ func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, 
 	})
 }
 
-// Overtaken checks a saved plan against the current state, and returns the lookups whose results have changed. It
+// RecheckSavedPlan checks a saved plan against the current state, and returns the lookups whose results have changed. It
 // refuses a plan whose exports, imports or creates are no longer valid.
-func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.Answered, error) {
+func RecheckSavedPlan(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.Answered, error) {
 	if err := CheckMadeSinceHandover(ctx, env, p); err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func Overtaken(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.An
 	if err := recheckCreates(ctx, env, p); err != nil {
 		return nil, err
 	}
-	return MovedAnswers(ctx, env, p)
+	return ChangedLookups(ctx, env, p)
 }
 
 // basisOf returns the stack ID and the lookup results that a run must reuse.

@@ -71,8 +71,8 @@ func wantedByID(items []plan.Item) map[string]*plan.Item {
 	return wanted
 }
 
-// movedAnswer is a Ref or Fn::GetAtt whose value differs from its value at the last deploy.
-type movedAnswer struct {
+// changedReference is a Ref or Fn::GetAtt whose value differs from its value at the last deploy.
+type changedReference struct {
 	id          string
 	before, now value.Value
 	// predecessor is the removed resource that the reference used to point to, if the resource id is new.
@@ -82,7 +82,7 @@ type movedAnswer struct {
 // traceCause sets Follows on each field that changes because of another resource. If the item has no direct edit, it
 // also sets the item's CausedBy.
 func (t tracer) traceCause(ctx context.Context, it *plan.Item, s *decide.Subject) {
-	moved := t.movedAnswers(s)
+	moved := t.changedReferences(s)
 	unedited := t.uneditedParams(ctx, s, moved)
 	answers := slices.Collect(maps.Values(moved))
 
@@ -113,8 +113,8 @@ func (t tracer) traceCause(ctx context.Context, it *plan.Item, s *decide.Subject
 	}
 }
 
-// movedAnswers returns the subject's references whose values may have changed since its last deploy.
-func (t tracer) movedAnswers(s *decide.Subject) map[template.Use]movedAnswer {
+// changedReferences returns the subject's references whose values may have changed since its last deploy.
+func (t tracer) changedReferences(s *decide.Subject) map[template.Use]changedReference {
 	changes := func(id string) bool { return t.wanted[id].Action != action.Noop }
 	if !slices.ContainsFunc(s.DependsOn, changes) {
 		return nil
@@ -122,7 +122,7 @@ func (t tracer) movedAnswers(s *decide.Subject) map[template.Use]movedAnswer {
 	r := t.graph.Resource(s.ID)
 	attributes := t.attributesFor(r)
 	deployed := plan.NewKnown()
-	moved := map[template.Use]movedAnswer{}
+	moved := map[template.Use]changedReference{}
 	for _, use := range r.Uses() {
 		used := t.usedBefore(s, use.ID)
 		if used == nil || !changes(use.ID) {
@@ -134,7 +134,7 @@ func (t tracer) movedAnswers(s *decide.Subject) map[template.Use]movedAnswer {
 		if !wasKnown || (isKnown && value.Equal(before, now)) {
 			continue
 		}
-		answer := movedAnswer{id: use.ID, before: before, now: now}
+		answer := changedReference{id: use.ID, before: before, now: now}
 		if used.ID != use.ID {
 			answer.predecessor = used.ID
 		}
@@ -165,7 +165,7 @@ func (t tracer) usedBefore(s *decide.Subject, id string) *record.Record {
 
 // uneditedParams reports, for each param affected by a changed reference, whether the param would equal the record if
 // the reference had kept its old value.
-func (t tracer) uneditedParams(ctx context.Context, s *decide.Subject, moved map[template.Use]movedAnswer) map[string]bool {
+func (t tracer) uneditedParams(ctx context.Context, s *decide.Subject, moved map[template.Use]changedReference) map[string]bool {
 	if len(moved) == 0 {
 		return nil
 	}
@@ -189,7 +189,7 @@ func (t tracer) uneditedParams(ctx context.Context, s *decide.Subject, moved map
 
 // explains reports whether a field changes because of this reference, and not because of an edit. If the enclosing
 // param was edited, the field must consist of the reference alone.
-func (a movedAnswer) explains(f *diff.Field, paramUnedited bool) bool {
+func (a changedReference) explains(f *diff.Field, paramUnedited bool) bool {
 	if !paramUnedited && !value.Equal(f.Recorded, a.before) {
 		return false
 	}
@@ -213,7 +213,7 @@ func mentions(v, answer value.Value) bool {
 
 // noteSuccessor marks a new resource as caused by the removal of its predecessor, so that the two are treated as one
 // edit.
-func (t tracer) noteSuccessor(a movedAnswer) {
+func (t tracer) noteSuccessor(a changedReference) {
 	if successor := t.wanted[a.id]; a.predecessor != "" && len(successor.CausedBy) == 0 {
 		successor.CausedBy = []string{a.predecessor}
 	}

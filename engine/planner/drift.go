@@ -42,8 +42,8 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	for _, it := range d.Items {
 		d.Notes = append(d.Notes, lists.Map(acceptedEarlier(it.ID, it.Fields), words.Message.String)...)
 	}
-	if m.state.Leaving != nil {
-		d.Notes = append(d.Notes, words.LeaveDriftMeanwhile.With().String())
+	if m.state.Exporting != nil {
+		d.Notes = append(d.Notes, words.CFNExportDriftMeanwhile.With().String())
 	}
 	return d, ctx.Err()
 }
@@ -82,14 +82,14 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 // changes. The export's copy of a policy may be a role's only source of permissions, so the user must not be told to
 // remove it (S83).
 func (m *maker) allowForExport(it *plan.DriftItem) {
-	if m.state.Leaving == nil {
+	if m.state.Exporting == nil {
 		return
 	}
-	export := m.state.Leaving.Basis.Leave
+	export := m.state.Exporting.Basis.CFNExport
 	isCopy := func(f diff.Field) bool { return f.Outside && strings.Contains(string(f.Path), export.Name) }
 	it.Fields = slices.DeleteFunc(it.Fields, isCopy)
 	if it.State == verdict.DriftGone {
-		it.Set(verdict.DriftGone, words.LeaveGoneMeanwhile.With())
+		it.Set(verdict.DriftGone, words.CFNExportGoneMeanwhile.With())
 	}
 }
 

@@ -64,7 +64,7 @@ func (m *maker) checkRollbackExports(ctx context.Context, execution string) erro
 	uses = lists.Filter(uses, func(u state.Use) bool { return !slices.Contains(m.opts.Others, u.By.Name) })
 	for _, o := range lists.Filter(now, changed) {
 		if importers := uses.Importers(m.stack, o); len(importers) > 0 {
-			return m.refuseGoingBack(ctx, "", o, importers[0])
+			return m.refuseRollback(ctx, "", o, importers[0])
 		}
 	}
 	return err
@@ -169,7 +169,7 @@ func (m *maker) checkRepairedExports(ctx context.Context, p *plan.Plan) error {
 	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
 	for _, u := range uses {
 		o, isRepaired := u.In(repaired)
-		importsOurs := u.Of == m.stack && !u.IsWeak() && u.Standing != state.Ended
+		importsOurs := u.Of == m.stack && !u.IsWeak() && u.OutputStatus != state.Ended
 		isInDeploy := slices.Contains(m.opts.Others, u.By.Name)
 		if !isRepaired || !importsOurs || isInDeploy {
 			continue

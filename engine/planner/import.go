@@ -43,7 +43,7 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 	if err := cmp.Or(im.checkCanRecord(ctx, env, stack), im.match()); err != nil {
 		return err
 	}
-	notes, err := handoverNotes(ctx, env.Store, stack)
+	tombstones, err := handoverTombstones(ctx, env.Store, stack)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID
 	if err != nil {
 		return err
 	}
-	finder := &importer{Import: im, env: env, stack: stack, known: plan.NewKnown(), handedOver: notes}
+	finder := &importer{Import: im, env: env, stack: stack, known: plan.NewKnown(), handedOver: tombstones}
 	err = env.Store.Read(ctx, func(v record.View) error {
 		finder.ancestors = v.Ancestors()
 		return nil
@@ -244,14 +244,14 @@ func (im *Import) hasSecrets() bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(im.Stacks[0].Parameters)), isMasked)
 }
 
-// waysPast returns advice for the resources that differ from the template. --allow-drift can accept the drifted
+// adviceOnDifferences returns advice for the resources that differ from the template. --allow-drift can accept the drifted
 // resources, but not those in unfit.
-func (im *Import) waysPast(drifted, unfit []string) (ways words.Messages) {
+func (im *Import) adviceOnDifferences(drifted, unfit []string) (advice words.Messages) {
 	if im.hasSecrets() {
-		ways = append(ways, words.ImportCheckSecrets.With())
+		advice = append(advice, words.ImportCheckSecrets.With())
 	}
 	if len(unfit) > 0 {
-		ways = append(ways, words.ImportUnfit.With(strings.Join(unfit, ", ")))
+		advice = append(advice, words.ImportUnfit.With(strings.Join(unfit, ", ")))
 	}
 	if len(drifted) > 0 {
 		ids := lists.Map(drifted, func(id string) string { return im.FlagPrefix + id })
@@ -259,9 +259,9 @@ func (im *Import) waysPast(drifted, unfit []string) (ways words.Messages) {
 		if im.afterTrial {
 			allow = words.ImportAfterTrial
 		}
-		ways = append(ways, allow.With(strings.Join(ids, ",")))
+		advice = append(advice, allow.With(strings.Join(ids, ",")))
 	}
-	return ways
+	return advice
 }
 
 // differences lists the resources that a plan would change without approval. Those in drifted need an in-place update,
@@ -297,7 +297,7 @@ func (im *Import) DriftToAllow() []string {
 func (im *Import) Check(p *plan.Plan) error {
 	drifted, unfit := im.differences(p)
 	if len(drifted)+len(unfit) > 0 {
-		return words.ImportDiffers.With(strings.Join(slices.Concat(drifted, unfit), ", "), im.waysPast(drifted, unfit)).AsRefusal()
+		return words.ImportDiffers.With(strings.Join(slices.Concat(drifted, unfit), ", "), im.adviceOnDifferences(drifted, unfit)).AsRefusal()
 	}
 	// Only exports are compared, because other stacks may import them. A plain output may just be outdated.
 	for _, o := range p.Outputs {

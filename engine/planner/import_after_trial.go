@@ -13,19 +13,19 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// handoverNotes returns the tombstones of the objects that a stack exported or returned to CloudFormation, newest
+// handoverTombstones returns the tombstones of the objects that a stack exported or returned to CloudFormation, newest
 // first.
-func handoverNotes(ctx context.Context, st record.Store, stack record.StackID) (notes []record.Tombstone, _ error) {
+func handoverTombstones(ctx context.Context, st record.Store, stack record.StackID) (tombstones []record.Tombstone, _ error) {
 	err := st.Read(ctx, func(v record.View) error {
 		all, err := v.Tombstones(stack)
-		notes = lists.Filter(all, func(t record.Tombstone) bool { return t.Why == record.WhyHandedOver })
+		tombstones = lists.Filter(all, func(t record.Tombstone) bool { return t.Why == record.WhyHandedOver })
 		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("read the tombstones of %s: %w", stack, err)
 	}
-	slices.SortFunc(notes, func(a, b record.Tombstone) int { return cmp.Compare(b.Seq, a.Seq) })
-	return notes, nil
+	slices.SortFunc(tombstones, func(a, b record.Tombstone) int { return cmp.Compare(b.Seq, a.Seq) })
+	return tombstones, nil
 }
 
 // followsTrial reports whether an ended trial has deployed to a stack's resources.
@@ -42,8 +42,8 @@ func followsTrial(ctx context.Context, st record.Store, stack record.StackID) (b
 	return deployed != nil, nil
 }
 
-func isNoteOf(note record.Tombstone, rec *record.Record) bool {
-	return note.Type == rec.Type && note.Key.Equal(rec.Key) && !note.Identity.Differs(rec.Identity)
+func isTombstoneOf(tombstone record.Tombstone, rec *record.Record) bool {
+	return tombstone.Type == rec.Type && tombstone.Key.Equal(rec.Key) && !tombstone.Identity.Differs(rec.Identity)
 }
 
 // recallMoves restores a re-imported object's move history from its tombstone, because a template may still use a
@@ -52,15 +52,15 @@ func isNoteOf(note record.Tombstone, rec *record.Record) bool {
 func (im *importer) recallMoves(rec *record.Record) {
 	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool {
 		hasPast := len(t.DroppedFrom) > 0
-		return hasPast && isNoteOf(t, rec)
+		return hasPast && isTombstoneOf(t, rec)
 	})
 	if i < 0 {
 		return
 	}
-	note := im.handedOver[i]
-	rec.MovedFrom = lists.Map(note.MovedFrom, record.Departure.BeforeImport)
-	if last := note.LastAddress(); last != rec.Address() {
-		byImport := record.Departure{From: last, Execution: note.DroppedBy(), Construct: note.Construct, Back: rec.WasAt(rec.Address())}
+	tombstone := im.handedOver[i]
+	rec.MovedFrom = lists.Map(tombstone.MovedFrom, record.Departure.BeforeImport)
+	if last := tombstone.LastAddress(); last != rec.Address() {
+		byImport := record.Departure{From: last, Execution: tombstone.DroppedBy(), Construct: tombstone.Construct, Back: rec.WasAt(rec.Address())}
 		rec.MovedFrom = append(rec.MovedFrom, byImport)
 	}
 }
@@ -69,7 +69,7 @@ func (im *importer) recallMoves(rec *record.Record) {
 // later change. For example, a function still runs the trial's code, which CloudFormation does not know about. The plan
 // then shows an update rather than drift.
 func (im *importer) recallTrial(rec *record.Record, schema *resource.Schema, desired value.Map, obs *resource.Observation) {
-	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool { return isNoteOf(t, rec) })
+	i := slices.IndexFunc(im.handedOver, func(t record.Tombstone) bool { return isTombstoneOf(t, rec) })
 	if i < 0 || len(im.handedOver[i].Params) == 0 { // An export stores no params, because CloudFormation gets the deployed template.
 		return
 	}

@@ -27,7 +27,7 @@ type importer struct {
 	known *plan.Known
 
 	ancestors  []string           // the stores from which this one was moved or copied
-	handedOver []record.Tombstone // see handoverNotes
+	handedOver []record.Tombstone // see handoverTombstones
 }
 
 // records locates every resource in dependency order. It returns their records, sorted by ID, and the first error.

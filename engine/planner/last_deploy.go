@@ -54,7 +54,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		noteTrialParameters(p, ofTrial)
 	}
 	m.noteLostPolicies(p, source)
-	if err := m.checkMovesIntoNamesakes(ctx, p); err != nil {
+	if err := m.checkMovesForNameConflicts(ctx, p); err != nil {
 		return err
 	}
 	return m.checkMovesOutOfImports(ctx)

@@ -15,7 +15,7 @@ func (m *maker) matchOrphans(ctx context.Context) (err error) {
 	retained := m.history.Retained()
 	mayMeanOne := func(r *template.Resource) bool {
 		isNew := m.state.Peek(r.ID) == nil && move.KeepsItsObject(r.Schema)
-		return isNew && slices.ContainsFunc(retained, func(note *record.Tombstone) bool { return note.Type == r.Type })
+		return isNew && slices.ContainsFunc(retained, func(tombstone *record.Tombstone) bool { return tombstone.Type == r.Type })
 	}
 	isEarlierTemplate := m.opts.Stored != nil // The history already knows that template's objects.
 	if len(retained) == 0 || isEarlierTemplate || !slices.ContainsFunc(m.graph.Resources, mayMeanOne) {
@@ -34,9 +34,9 @@ func (m *maker) matchOrphans(ctx context.Context) (err error) {
 	}
 	m.orphans = move.MatchOrphans(ctx, m.moveEnv(), m.opts.Move, stacks, retained)
 	for id, match := range m.orphans {
-		note := match.Notes[0]
-		holder := slices.IndexFunc(stacks, func(s move.Stack) bool { return s.ID == note.Stack })
-		m.history.Assign(id, note, stacks[holder].Runs)
+		tombstone := match.Tombstones[0]
+		holder := slices.IndexFunc(stacks, func(s move.Stack) bool { return s.ID == tombstone.Stack })
+		m.history.Assign(id, tombstone, stacks[holder].Runs)
 	}
 	return nil
 }

@@ -46,7 +46,7 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 	request := m.opts.Move
 	if m.opts.Stored != nil {
 		m.since = runsAfter(m.runs, m.opts.Stored.Run.ID)
-		request.Back = m.movesBack()
+		request.Back = m.reverseMoves()
 	}
 	if request.None { // --move none accepts the current IDs where a move cannot be reversed.
 		m.stuck = nil
@@ -106,7 +106,7 @@ func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 			s.MovedIDs = append(s.MovedIDs, step.ID)
 		}
 	}
-	s.Notes, err = v.Tombstones(s.ID)
+	s.Tombstones, err = v.Tombstones(s.ID)
 	return cmp.Or(journalErr, err)
 }
 
@@ -121,7 +121,7 @@ func departure(r *record.Record, to record.Address) plan.Item {
 
 // moveIsTyped reports whether the command line names a move, and not only reclaim.yaml.
 func (m *maker) moveIsTyped() bool {
-	return slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.Standing })
+	return slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.FromProject })
 }
 
 // neighbours loads the app's other templates, but only if a resource may have moved. Most plans skip this work.
@@ -196,7 +196,7 @@ func (m *maker) noteMoves(p *plan.Plan) {
 	for _, note := range m.moves.Notes {
 		p.Note(note)
 	}
-	m.doubtInput().NoteEarlierObjects(p)
+	m.moveCheckInput().NoteEarlierObjects(p)
 	for i := range p.Items {
 		it := &p.Items[i]
 		r := m.state.Peek(it.ID)

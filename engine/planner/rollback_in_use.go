@@ -30,7 +30,7 @@ func (b PartialRollback) Stripping() map[*plan.Item]string {
 	steps := b.steps()
 	stripping := map[*plan.Item]string{}
 	for _, object := range steps.leftInUse() {
-		for _, user := range b.Records.Users(object.Ref) {
+		for _, user := range b.Records.Dependents(object.Ref) {
 			for _, it := range steps.undoing(user, object.Ref) {
 				stripping[it] = object.anchor
 			}
@@ -51,16 +51,16 @@ func (m *maker) keepWhole(items []plan.Item, undone ...string) {
 	blockDependents(items)
 }
 
-// backSteps indexes a rollback's items by the IDs of their records.
-type backSteps struct {
+// rollbackSteps indexes a rollback's items by the IDs of their records.
+type rollbackSteps struct {
 	PartialRollback
 	changes  map[string]*plan.Item
 	removals map[record.Ref]*plan.Item
 	runs     map[*plan.Item]bool
 }
 
-func (b PartialRollback) steps() *backSteps {
-	s := &backSteps{PartialRollback: b, changes: map[string]*plan.Item{}, removals: map[record.Ref]*plan.Item{}, runs: map[*plan.Item]bool{}}
+func (b PartialRollback) steps() *rollbackSteps {
+	s := &rollbackSteps{PartialRollback: b, changes: map[string]*plan.Item{}, removals: map[record.Ref]*plan.Item{}, runs: map[*plan.Item]bool{}}
 	for i := range b.Items {
 		it := &b.Items[i]
 		ref := it.Ref()
@@ -78,7 +78,7 @@ func (b PartialRollback) steps() *backSteps {
 }
 
 // onlyOrders reports whether a dependent depends on a new object only for ordering, and uses none of its values.
-func (s *backSteps) onlyOrders(dependent, object record.Ref) bool {
+func (s *rollbackSteps) onlyOrders(dependent, object record.Ref) bool {
 	removal := s.removals[object]
 	return removal != nil && slices.Contains(removal.OnlyOrders, dependent)
 }
@@ -93,7 +93,7 @@ type keptObject struct {
 
 // leftInUse returns the objects created by the undone runs that are still needed by a resource which is not rolled
 // back. It follows both dependencies and dependents: a route table needs its route, and the route needs its gateway.
-func (s *backSteps) leftInUse() (objects []keptObject) {
+func (s *rollbackSteps) leftInUse() (objects []keptObject) {
 	seen := map[record.Ref]bool{}
 	var visit func(ref record.Ref, anchor string)
 	visit = func(ref record.Ref, anchor string) {
@@ -105,7 +105,7 @@ func (s *backSteps) leftInUse() (objects []keptObject) {
 		if s.created(ref) {
 			anchor = cmp.Or(anchor, ref.ID)
 			objects = append(objects, keptObject{Ref: ref, anchor: anchor})
-			linked = append(linked, s.Records.Users(ref)...)
+			linked = append(linked, s.Records.Dependents(ref)...)
 		}
 		for _, next := range lists.Filter(linked, s.created) {
 			visit(next, anchor)
@@ -121,7 +121,7 @@ func (s *backSteps) leftInUse() (objects []keptObject) {
 
 // staysInService reports whether a resource existed before the undone runs, and is not rolled back from the state they
 // left it in.
-func (s *backSteps) staysInService(r *record.Record) bool {
+func (s *rollbackSteps) staysInService(r *record.Record) bool {
 	if r.Refused() || !s.Records.IsCurrent(r.Ref()) {
 		return false
 	}
@@ -133,14 +133,14 @@ func (s *backSteps) staysInService(r *record.Record) bool {
 }
 
 // created reports whether an undone run may have created a generation's object.
-func (s *backSteps) created(ref record.Ref) bool {
+func (s *rollbackSteps) created(ref record.Ref) bool {
 	r := s.Records.Generation(ref)
 	mayHaveObject := r != nil && !r.Refused()
 	return mayHaveObject && r.Made() != nil && slices.Contains(s.Undone, r.Made().Maker())
 }
 
 // undoing returns the runnable items that would delete a dependent of an object, or detach it from the object.
-func (s *backSteps) undoing(user, object record.Ref) []*plan.Item {
+func (s *rollbackSteps) undoing(user, object record.Ref) []*plan.Item {
 	if s.Records.Generation(user).Refused() || s.onlyOrders(user, object) {
 		return nil
 	}

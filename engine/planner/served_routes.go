@@ -64,7 +64,7 @@ func (m *maker) copiesRoute(deployment *template.Resource, route *record.Record)
 	switch {
 	case createsObject(it), route.FirstSend() == nil: // An imported route is older than every deployment that Reclaim created.
 		return true
-	case it.TakesBack, recorded == nil, recorded.FirstSend() == nil:
+	case it.ReclaimsRetained, recorded == nil, recorded.FirstSend() == nil:
 		return false
 	}
 	return !recorded.FirstSend().SentAt.Before(route.FirstSend().SentAt)

@@ -30,7 +30,7 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 		return err
 	}
 	if mayAsk {
-		asking, cancel := context.WithTimeout(ctx, namesakeGrace)
+		asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
 		defer cancel()
 		found, err := m.opts.InCloudFormation(asking, m.stack.Name)
 		if err == nil && !found { // The fixes suggested below both need the CloudFormation stack.
@@ -44,7 +44,7 @@ func (m *maker) checkTrialRecords(ctx context.Context) error {
 }
 
 // trialReadGrace is how long a plan waits for CloudFormation's stacks. Reading them takes several calls for each.
-const trialReadGrace = 6 * namesakeGrace
+const trialReadGrace = 6 * nameConflictGrace
 
 // checkGainedOnTrial refuses to create a resource that CloudFormation has added or replaced since the import, for
 // example through a pipeline that still runs. The create would produce a duplicate (S5).
@@ -126,13 +126,13 @@ func DisownedIn(p *plan.Plan) []record.Ref {
 // refuseUnrecorded returns an error that lists the CloudFormation resources without a record, and explains how to
 // record them.
 func (m *maker) refuseUnrecorded(ctx context.Context, stackID string, ids []string) error {
-	wayOn := restartTrial(m.env, m.state)
+	advice := restartTrial(m.env, m.state)
 	if CanImport(ctx, m.unmoved, m.stack, stackID) == nil {
 		again := decide.ImportCommand(m.env.Flags, m.stack) + " --keep-stack"
 		choice := words.TrialRecordAgain.With(again, endTrialCommand(m.env.Flags, m.stack, m.state.TrialImporters))
-		wayOn = append(slices.Clip(m.state.TrialObstacles), choice)
+		advice = append(slices.Clip(m.state.TrialObstacles), choice)
 	}
-	return words.TrialLacksRecords.With(words.Some(ids, 10), wayOn).AsRefusal()
+	return words.TrialLacksRecords.With(words.Some(ids, 10), advice).AsRefusal()
 }
 
 // droppedSinceImport returns the ID of CloudFormation's stack, and the resources that were imported from it and have no record now.

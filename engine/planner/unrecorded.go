@@ -21,9 +21,9 @@ type search struct {
 	inventory    resource.Inventory // nil where there is none to use
 	ownStoreOnly bool               // ignore objects that other stores have tagged
 
-	mu       sync.Mutex
-	failures map[string]bool // the errors of searches
-	twins    []string        // IDs whose create may duplicate an existing object
+	mu                 sync.Mutex
+	failures           map[string]bool // the errors of searches
+	possibleDuplicates []string        // IDs whose create may duplicate an existing object
 }
 
 func newSearch(ctx context.Context, cloud resource.Cloud, records *state.Stack) *search {
@@ -135,17 +135,17 @@ func (se *search) noteFailure(err error) {
 	}
 }
 
-func (se *search) noteTwin(id string) {
+func (se *search) notePossibleDuplicate(id string) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
-	se.twins = append(se.twins, id)
+	se.possibleDuplicates = append(se.possibleDuplicates, id)
 }
 
 // addNotes warns of creates that may duplicate an existing object.
 func (se *search) addNotes(p *plan.Plan) {
-	if len(se.twins) > 0 {
-		slices.Sort(se.twins)
-		p.Note(words.SecondOne.With(strings.Join(se.twins, ", ")))
+	if len(se.possibleDuplicates) > 0 {
+		slices.Sort(se.possibleDuplicates)
+		p.Note(words.SecondOne.With(strings.Join(se.possibleDuplicates, ", ")))
 	}
 	if len(se.failures) > 0 {
 		p.Note(words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(se.failures)), "; ")))

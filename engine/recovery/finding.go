@@ -7,7 +7,7 @@
 // The package must never write to the store or send a call that can create something. Package deploy carries out the decisions.
 // A failed or incomplete read must never count as absence, because a retry would then create a second object.
 //
-// Start with the table in judge.go. Its conditions are in inquiry.go and ruleout.go, and what each row says and offers is in rows.go.
+// Start with the table in judge.go. Its conditions are in inquiry.go and rule_out.go, and what each row says and offers is in verdicts.go.
 // docs/reference/glossary.md explains intent, attempt, nonce, window and tombstone.
 package recovery
 
@@ -113,7 +113,7 @@ type Finding struct {
 	RequestEnded bool `json:"-"`
 	// Incomplete is the service's reason, if the object is half made.
 	Incomplete string        `json:"incomplete,omitempty"`
-	InputHash  string        `json:"facts"` // SHA-256 of the facts used (S17)
+	InputHash  string        `json:"facts"` // SHA-256 of the inputs of the verdict (S17)
 	Looks      []record.Look `json:"looks"`
 	// NeverRan is set if the service refused every try of the create, so that nothing about it is uncertain.
 	NeverRan bool `json:"neverRan,omitempty"`

@@ -200,7 +200,7 @@ func (q *inquiry) refusesSecond() bool {
 func (q *inquiry) leftNoTrace() bool {
 	unanswered := q.intent.Unanswered() && q.intent.Request() == ""
 	searchedTwice := q.Searches >= 2 && q.SearchedAll()
-	return q.schema.HarmlessTwin && unanswered && searchedTwice
+	return q.schema.HarmlessDuplicate && unanswered && searchedTwice
 }
 
 // existsUnexplained reports whether the service responded "already exists", and it is too late for the cause to be an

@@ -103,7 +103,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 			out = append(out, o)
 		}
 	}
-	tombs = OrphanNotes(tombs, records)
+	tombs = OrphanTombstones(tombs, records)
 	for i := range tombs {
 		t := &tombs[i]
 		if onlyRetained(t) && named.renamed(t.ID, t.Type, t.Key) {
@@ -124,14 +124,14 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	return out, nil
 }
 
-// OrphanNotes returns the tombstones whose objects none of the stack's records manages.
-func OrphanNotes(all []record.Tombstone, records []record.Record) []record.Tombstone {
-	notes, _ := record.SplitTombstones(withoutRepeats(slices.Clone(all)))
-	return slices.DeleteFunc(notes, func(t record.Tombstone) bool {
+// OrphanTombstones returns the tombstones whose objects none of the stack's records manages.
+func OrphanTombstones(all []record.Tombstone, records []record.Record) []record.Tombstone {
+	tombstones, _ := record.SplitTombstones(withoutRepeats(slices.Clone(all)))
+	return slices.DeleteFunc(tombstones, func(t record.Tombstone) bool {
 		if t.Why == record.WhyOldDefaultID { // The handler may have returned to that ID.
 			return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID && r.Key.Equal(t.Key) })
 		}
-		if t.Why == record.WhyElsewhere { // The next deploy from that checkout uses it again.
+		if t.Why == record.WhyOtherCheckout { // The next deploy from that checkout uses it again.
 			return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == t.ID })
 		}
 		return slices.ContainsFunc(records, func(r record.Record) bool { return TakenOverBy(&t, &r) })
@@ -299,15 +299,15 @@ func OrphanOf(t *record.Tombstone) Orphan {
 
 // UnconfirmedDeletes lists the deletes that no read has confirmed, and whose names no record has taken since (S21).
 func UnconfirmedDeletes(v record.View, stack record.StackID, lookup func(typ string) (*resource.Schema, bool)) (out []Orphan, _ error) {
-	notes, err := v.Tombstones(stack)
-	for _, note := range notes {
-		if schema, known := lookup(note.Type); known && note.Unconfirmed() {
-			_, taken, err := v.Claimant(schema.Claim(stack.Scope, note.Key))
+	tombstones, err := v.Tombstones(stack)
+	for _, tombstone := range tombstones {
+		if schema, known := lookup(tombstone.Type); known && tombstone.Unconfirmed() {
+			_, taken, err := v.Claimant(schema.Claim(stack.Scope, tombstone.Key))
 			if err := record.SkipDamaged(err); err != nil { // With a damaged claim, the delete stays listed.
 				return nil, err
 			}
 			if !taken {
-				out = append(out, OrphanOf(&note))
+				out = append(out, OrphanOf(&tombstone))
 			}
 		}
 	}

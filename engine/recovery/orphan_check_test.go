@@ -140,10 +140,10 @@ func TestARetainedObjectIsUnprovenOnlyWithoutEvidenceAgainstIt(t *testing.T) {
 	} {
 		schema := classes[c.class]
 		there := candidate(schema, c.is)
-		note := &record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Why: c.why, Key: there.Key}
-		note.Identity.UniqueID = c.was
+		tombstone := &record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Why: c.why, Key: there.Key}
+		tombstone.Identity.UniqueID = c.was
 		r := &rig{schema: schema, there: []resource.Candidate{there}}
-		s, err := r.gatherer(t).CheckOrphan(t.Context(), &Orphan{Stack: stack, ID: "Orders", Type: schema.Type, Tombstone: note})
+		s, err := r.gatherer(t).CheckOrphan(t.Context(), &Orphan{Stack: stack, ID: "Orders", Type: schema.Type, Tombstone: tombstone})
 		if err != nil || s.State != verdict.OrphanAnother || s.Unproven != c.want {
 			t.Errorf("%+v: %v, got %+v", c, err, s)
 		}

@@ -76,10 +76,10 @@ func TestWhichRecordsAreOrphans(t *testing.T) {
 
 // The old generation is no orphan until its replacement exists.
 func TestAnOldVersionWithoutASuccessorIsNotAnOrphan(t *testing.T) {
-	notes := []record.Tombstone{{Stack: stack, ID: "Table", Type: "T", Gen: 2, At: t0}}
+	tombstones := []record.Tombstone{{Stack: stack, ID: "Table", Type: "T", Gen: 2, At: t0}}
 	for why, v := range map[string]memoryView{
 		"the new one was refused or is uncertain": {records: []record.Record{of("Table", 1, record.Retired), of("Table", 2, record.Creating)}},
-		"the new one was given up":                {records: []record.Record{of("Table", 1, record.Retired)}, tombstones: notes},
+		"the new one was given up":                {records: []record.Record{of("Table", 1, record.Retired)}, tombstones: tombstones},
 	} {
 		list, err := Orphans(orphanView{memoryView: v}, stack, nil, func(record.Owner) resource.Tri { return resource.No })
 		if err != nil {
@@ -108,11 +108,11 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 
 // Stores keep these texts, which were written for the moment of the drop.
 func TestANoteThatWatchesForALateCreateSaysSo(t *testing.T) {
-	for want, note := range map[words.Code]record.Tombstone{
+	for want, tombstone := range map[words.Code]record.Tombstone{
 		words.OrphanWatched: {Why: "deleted", Note: "an earlier create request was never answered"},
 		words.OrphanGivenUp: {Why: "not found when given up", Note: words.NotWritten.With().String()},
 	} {
-		if got := OrphanOf(&note).Why; got != want.With().String() {
+		if got := OrphanOf(&tombstone).Why; got != want.With().String() {
 			t.Errorf("%s: %q", want, got)
 		}
 	}

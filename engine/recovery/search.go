@@ -105,7 +105,7 @@ func (s *searcher) bySearch(ctx context.Context) error {
 func (s *searcher) bySecondSearch(ctx context.Context) error {
 	r := &s.e.Record
 	unanswered := r.Status == record.Creating && r.Intent != nil && r.Intent.Unanswered()
-	if !unanswered || !s.e.Schema.HarmlessTwin || slices.ContainsFunc(s.e.Candidates, func(c resource.Candidate) bool { return c.ByNonce }) {
+	if !unanswered || !s.e.Schema.HarmlessDuplicate || slices.ContainsFunc(s.e.Candidates, func(c resource.Candidate) bool { return c.ByNonce }) {
 		return nil
 	}
 	return s.bySearch(ctx)

@@ -79,7 +79,7 @@ func exclusiveSize(e *Evidence) {
 // harmlessTwin makes the type one of a network, and has searched twice.
 func harmlessTwin(e *Evidence) {
 	e.Schema = new(*e.Schema)
-	e.Schema.HarmlessTwin = true
+	e.Schema.HarmlessDuplicate = true
 	e.Searches = 2
 }
 

@@ -29,9 +29,9 @@ func isSincePlanOf(v record.View, run, other *record.Execution) bool {
 // nameAtPath is the name that the CDK gives a stack unless the app chooses another.
 func nameAtPath(path string) string { return strings.ReplaceAll(path, "/", "-") }
 
-// targetsFit reports whether a deploy's targets select the whole app or match the named stack. A deploy may select only
+// targetsMatch reports whether a deploy's targets select the whole app or match the named stack. A deploy may select only
 // some of an app's stages.
-func targetsFit(run *record.Execution, stack string) bool {
+func targetsMatch(run *record.Execution, stack string) bool {
 	targets := run.Request.Targets
 	namesWholeApp := len(targets) == 1 && targets[0] != run.Stack.Name
 	fits := func(path string) bool { return names.Glob(nameAtPath(path))(stack) }

@@ -29,7 +29,7 @@ func WithNewerParameters(v record.View, stopped *record.Execution, values []stri
 		if last != nil && last.Of != "" { // A rollback uses its target's values.
 			last = OriginOf(last, runs)
 		}
-		if last == nil || areTogether(last, stopped) || !last.Began.After(stopped.Began) {
+		if last == nil || areOfSameCommand(last, stopped) || !last.Began.After(stopped.Began) {
 			continue
 		}
 		for _, newer := range optional.Value(GivenAtDeploy(v, stack)) {

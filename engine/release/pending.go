@@ -18,14 +18,14 @@ func (e *Entry) NeverStarted(v record.View) ([]record.StackID, error) {
 		pending = append(pending, run.Release.Pending()...)
 	}
 	return stacksWithout(v, lists.Unique(pending), func(run record.Execution) bool {
-		return ranPlan(&run) && areTogether(&run, &e.Runs[0])
+		return ranPlan(&run) && areOfSameCommand(&run, &e.Runs[0])
 	})
 }
 
 // StillPending returns the stacks that the command of a run meant to run, and that neither this command nor a later one has reached.
 func StillPending(v record.View, run *record.Execution) ([]record.StackID, error) {
 	return stacksWithout(v, run.Release.Pending(), func(other record.Execution) bool {
-		return ranPlan(&other) && (areTogether(&other, run) || other.Began.After(run.Began))
+		return ranPlan(&other) && (areOfSameCommand(&other, run) || other.Began.After(run.Began))
 	})
 }
 

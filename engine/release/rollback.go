@@ -154,7 +154,7 @@ func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRoll
 		}
 		return slices.Contains(attempts, l.attemptOf[e.ID])
 	}
-	first := firstStanding(runs[:l.lastRunOf(attempts, stack)+1], isOfRelease)
+	first := firstInEffect(runs[:l.lastRunOf(attempts, stack)+1], isOfRelease)
 	if first < 0 {
 		return nil
 	}

@@ -104,8 +104,8 @@ func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, 
 		if last == nil || last.Of != "" || !IsOfSeveral(last) {
 			continue
 		}
-		isNewerRequest := newest == nil || (!areTogether(last, newest) && last.Began.After(newest.Began))
-		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && areTogether(last, own)
+		isNewerRequest := newest == nil || (!areOfSameCommand(last, newest) && last.Began.After(newest.Began))
+		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && areOfSameCommand(last, own)
 		wasLeftBehind := last.Began.After(own.Began) && selects(last, stack)
 		concernsStack := isTogether || wasLeftBehind
 		if !isNewerRequest || !concernsStack {

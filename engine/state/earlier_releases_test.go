@@ -16,7 +16,7 @@ func TestRespellingOnlyRewritesWhatARecordHas(t *testing.T) {
 		return value.Map{"Rule": rule("tcp"), "Egress": value.Of(false), "Added": value.Of(true)}
 	}
 	want := value.Map{"Rule": rule("tcp"), "Egress": secret, "Ports": value.Of(80)}
-	if got := respelled(recorded, normalize); !value.Equal(value.OfMap(got), value.OfMap(want)) {
+	if got := normalizedParams(recorded, normalize); !value.Equal(value.OfMap(got), value.OfMap(want)) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 	if !value.Equal(recorded["Rule"], rule("6")) {

@@ -25,10 +25,10 @@ const (
 
 // Fate is what became of the object that a stack had under a logical ID.
 type Fate struct {
-	Kind   FateKind
-	Record *record.Record    // set for Here and Moved; for HandedOver, only the address, type and key are set
-	Note   *record.Tombstone // set for Retained and LetGo; the tombstone may belong to another stack
-	Run    string            // the run that moved or dropped the record, if known
+	Kind      FateKind
+	Record    *record.Record    // set for Here and Moved; for HandedOver, only the address, type and key are set
+	Tombstone *record.Tombstone // set for Retained and LetGo; the tombstone may belong to another stack
+	Run       string            // the run that moved or dropped the record, if known
 	// Undone is set if Run is one of the undone runs that were passed to ReadHistory.
 	Undone bool
 }
@@ -65,34 +65,34 @@ func ReadHistory(ctx context.Context, st record.Store, s *Stack, undone []string
 }
 
 func (h *History) read(v record.View) error {
-	elsewhere, err := h.otherNotes(v)
+	elsewhere, err := h.otherTombstones(v)
 	if err != nil {
 		return err
 	}
-	notes := slices.Clone(h.stack.Tombstones())
+	tombstones := slices.Clone(h.stack.Tombstones())
 	if len(h.undone) > 0 || h.unread {
-		if err := h.readJournal(v, notes); err != nil {
+		if err := h.readJournal(v, tombstones); err != nil {
 			return err
 		}
 	}
 	for r := range h.stack.All {
 		h.trace(Fate{Kind: Moved, Record: r}, r.CreatedBy, r.MovedFrom, r.DroppedFrom)
 	}
-	notes = append(elsewhere, notes...)
-	for i := range notes {
-		h.traceNote(&notes[i])
+	tombstones = append(elsewhere, tombstones...)
+	for i := range tombstones {
+		h.traceTombstone(&tombstones[i])
 	}
 	for _, fates := range h.traces {
 		for _, fate := range fates {
 			if fate.Kind != Retained {
 				continue
 			}
-			if err := h.readRuns(v, fate.Note.Stack); err != nil {
+			if err := h.readRuns(v, fate.Tombstone.Stack); err != nil {
 				return err
 			}
 		}
 	}
-	return h.readHandovers(v, notes)
+	return h.readCFNTombstones(v, tombstones)
 }
 
 // readRuns loads and caches a stack's runs. It ignores damaged runs, because the stack's tombstones are valid without
@@ -106,33 +106,33 @@ func (h *History) readRuns(v record.View, stack record.StackID) (err error) {
 
 // KeptByTrial reports whether an object was retained by the run that ended its stack's trial.
 func (h *History) KeptByTrial(f Fate) bool {
-	return f.Kind == Retained && record.EndsTrial(h.runs[f.Note.Stack], f.Note.DroppedBy())
+	return f.Kind == Retained && record.EndsTrial(h.runs[f.Tombstone.Stack], f.Tombstone.DroppedBy())
 }
 
-// readHandovers indexes the tombstones of objects that were exported or returned to CloudFormation. Such tombstones are
+// readCFNTombstones indexes the tombstones of objects that were exported or returned to CloudFormation. Such tombstones are
 // never dropped, so the stack's later runs determine whether they still apply.
-func (h *History) readHandovers(v record.View, notes []record.Tombstone) error {
-	for i := range notes {
-		note := &notes[i]
-		if note.Why != record.WhyHandedOver {
+func (h *History) readCFNTombstones(v record.View, tombstones []record.Tombstone) error {
+	for i := range tombstones {
+		tombstone := &tombstones[i]
+		if tombstone.Why != record.WhyHandedOver {
 			continue
 		}
-		if err := h.readRuns(v, note.Stack); err != nil {
+		if err := h.readRuns(v, tombstone.Stack); err != nil {
 			return err
 		}
 		var isBack, isRedeployed bool
-		for _, run := range h.runs[note.Stack] {
-			if run.Began.After(note.At) {
+		for _, run := range h.runs[tombstone.Stack] {
+			if run.Began.After(tombstone.At) {
 				isBack = isBack || (run.EndsImport() && run.Verb == record.VerbLetGo) // Only a finished import counts.
 				isRedeployed = isRedeployed || run.DeploysAll()
 			}
 		}
-		if len(note.Params) > 0 && !isRedeployed {
-			h.trials = append(h.trials, note)
+		if len(tombstone.Params) > 0 && !isRedeployed {
+			h.trials = append(h.trials, tombstone)
 		}
-		if note.Stack != h.stack.ID && len(note.MovedFrom) > 0 && !isBack && !h.isRecorded(note) {
-			last := &record.Record{Stack: note.Stack, ID: note.ID, Type: note.Type, Key: note.Key}
-			h.trace(Fate{Kind: HandedOver, Record: last}, note.CreatedBy, note.MovedFrom, nil)
+		if tombstone.Stack != h.stack.ID && len(tombstone.MovedFrom) > 0 && !isBack && !h.isRecorded(tombstone) {
+			last := &record.Record{Stack: tombstone.Stack, ID: tombstone.ID, Type: tombstone.Type, Key: tombstone.Key}
+			h.trace(Fate{Kind: HandedOver, Record: last}, tombstone.CreatedBy, tombstone.MovedFrom, nil)
 		}
 	}
 	return nil
@@ -142,8 +142,8 @@ func (h *History) readHandovers(v record.View, notes []record.Tombstone) error {
 // an ended trial. Records do not show those values, because an import records the values of CloudFormation's template.
 func (h *History) LeftByTrials() []*record.Tombstone { return h.trials }
 
-// otherNotes returns the tombstones of the other stacks in the scope.
-func (h *History) otherNotes(v record.View) (notes []record.Tombstone, _ error) {
+// otherTombstones returns the tombstones of the other stacks in the scope.
+func (h *History) otherTombstones(v record.View) (tombstones []record.Tombstone, _ error) {
 	stacks, err := v.Stacks()
 	for _, other := range stacks {
 		if other.Scope != h.stack.ID.Scope || other == h.stack.ID {
@@ -151,14 +151,14 @@ func (h *History) otherNotes(v record.View) (notes []record.Tombstone, _ error) 
 		}
 		theirs, err := v.Tombstones(other)
 		h.unread = h.unread || err != nil
-		notes = append(notes, theirs...)
+		tombstones = append(tombstones, theirs...)
 	}
-	return notes, err
+	return tombstones, err
 }
 
 // readJournal finds the last journal step of each resource. It also fills in the dropping run of tombstones written by
 // earlier versions of Reclaim, which did not store that run.
-func (h *History) readJournal(v record.View, notes []record.Tombstone) error {
+func (h *History) readJournal(v record.View, tombstones []record.Tombstone) error {
 	steps, err := v.Steps(h.stack.ID, 0, 0)
 	droppedBy := map[uint64]string{}
 	h.lastStep = map[string]record.Step{}
@@ -170,53 +170,53 @@ func (h *History) readJournal(v record.View, notes []record.Tombstone) error {
 			h.lastStep[step.ID] = step
 		}
 	}
-	for i := range notes {
-		if note := &notes[i]; len(note.DroppedFrom) == 0 {
-			note.DroppedFrom = []record.Departure{{From: note.Address(), Gen: note.Gen, Execution: droppedBy[note.Seq]}}
+	for i := range tombstones {
+		if tombstone := &tombstones[i]; len(tombstone.DroppedFrom) == 0 {
+			tombstone.DroppedFrom = []record.Departure{{From: tombstone.Address(), Gen: tombstone.Gen, Execution: droppedBy[tombstone.Seq]}}
 		}
 	}
 	return err
 }
 
-func (h *History) traceNote(note *record.Tombstone) {
+func (h *History) traceTombstone(tombstone *record.Tombstone) {
 	switch {
-	case note.Transit != nil && note.Transit.Record != nil:
-		r := note.Transit.Record
+	case tombstone.Transit != nil && tombstone.Transit.Record != nil:
+		r := tombstone.Transit.Record
 		h.trace(Fate{Kind: CannotTell}, r.CreatedBy, r.MovedFrom, r.DroppedFrom)
-	case len(note.Key) == 0: // The create got no response, so there is no evidence of an object.
-	case note.Why == record.WhyRetained, note.Why == record.WhyLetGo:
-		if !h.isUndone(note.DroppedBy()) && h.hasMovedOn(note) { // The object's record is traced instead.
+	case len(tombstone.Key) == 0: // The create got no response, so there is no evidence of an object.
+	case tombstone.Why == record.WhyRetained, tombstone.Why == record.WhyLetGo:
+		if !h.isUndone(tombstone.DroppedBy()) && h.hasMovedOn(tombstone) { // The object's record is traced instead.
 			return
 		}
-		fate := Fate{Kind: Retained, Note: note}
-		if note.Why == record.WhyLetGo {
+		fate := Fate{Kind: Retained, Tombstone: tombstone}
+		if tombstone.Why == record.WhyLetGo {
 			fate.Kind = LetGo
 		}
-		if fate.Kind == Retained && !h.isRecorded(note) {
-			h.retained = append(h.retained, note)
+		if fate.Kind == Retained && !h.isRecorded(tombstone) {
+			h.retained = append(h.retained, tombstone)
 		}
 		// A tombstone is renamed along with its resource, so DroppedFrom may lack its current address.
-		present := []record.Departure{{From: note.Address(), Execution: note.DroppedBy()}}
-		h.trace(fate, note.CreatedBy, note.MovedFrom, slices.Concat(note.DroppedFrom, present))
+		present := []record.Departure{{From: tombstone.Address(), Execution: tombstone.DroppedBy()}}
+		h.trace(fate, tombstone.CreatedBy, tombstone.MovedFrom, slices.Concat(tombstone.DroppedFrom, present))
 	}
 }
 
 // recordOf returns the record that manages a tombstone's object again, as after a take-over, or nil.
-func (h *History) recordOf(note *record.Tombstone) *record.Record {
+func (h *History) recordOf(tombstone *record.Tombstone) *record.Record {
 	for r := range h.stack.All {
-		if r.Type == note.Type && r.Key.Equal(note.Key) {
+		if r.Type == tombstone.Type && r.Key.Equal(tombstone.Key) {
 			return r
 		}
 	}
 	return nil
 }
 
-func (h *History) isRecorded(note *record.Tombstone) bool { return h.recordOf(note) != nil }
+func (h *History) isRecorded(tombstone *record.Tombstone) bool { return h.recordOf(tombstone) != nil }
 
 // hasMovedOn reports whether a tombstone's object was recorded at its old address again, and then moved.
-func (h *History) hasMovedOn(note *record.Tombstone) bool {
-	r := h.recordOf(note)
-	return r != nil && r.Address() != note.LastAddress() && r.WasAt(note.LastAddress())
+func (h *History) hasMovedOn(tombstone *record.Tombstone) bool {
+	r := h.recordOf(tombstone)
+	return r != nil && r.Address() != tombstone.LastAddress() && r.WasAt(tombstone.LastAddress())
 }
 
 // trace indexes an object's fate under each logical ID of this stack from which the object was moved or dropped.
@@ -254,9 +254,9 @@ func (h *History) Retained() []*record.Tombstone { return h.retained }
 
 // Assign associates a new logical ID with a retained object, so that Fate finds the object under that ID. runs are the
 // runs of the tombstone's stack.
-func (h *History) Assign(id string, note *record.Tombstone, runs []record.Execution) {
-	h.traces[id] = append(h.traces[id], Fate{Kind: Retained, Note: note, Run: note.DroppedBy()})
-	h.runs[note.Stack] = runs
+func (h *History) Assign(id string, tombstone *record.Tombstone, runs []record.Execution) {
+	h.traces[id] = append(h.traces[id], Fate{Kind: Retained, Tombstone: tombstone, Run: tombstone.DroppedBy()})
+	h.runs[tombstone.Stack] = runs
 }
 
 // AnyType makes Fate match an object of any type.
@@ -281,7 +281,7 @@ func (h *History) Fate(id, typ string) Fate {
 		}
 	}
 	logged := h.logged(id)
-	if logged.Undone && best.Note != nil { // The tombstone is not for the object that the undone runs removed.
+	if logged.Undone && best.Tombstone != nil { // The tombstone is not for the object that the undone runs removed.
 		return logged
 	}
 	return cmp.Or(best, logged)
@@ -293,8 +293,8 @@ func (f Fate) isOf(typ string) bool {
 		return true
 	case f.Record != nil:
 		return f.Record.Type == typ
-	case f.Note != nil:
-		return f.Note.Type == typ
+	case f.Tombstone != nil:
+		return f.Tombstone.Type == typ
 	}
 	return true
 }
@@ -307,7 +307,7 @@ func (h *History) weight(f Fate) int {
 		return 4
 	case f.Kind == HandedOver, f.Kind == Moved && f.Record.Stack != h.stack.ID:
 		return 3
-	case f.Note != nil:
+	case f.Tombstone != nil:
 		return 2
 	case f.Kind == Moved:
 		return 1

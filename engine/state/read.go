@@ -37,10 +37,10 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	if err != nil {
 		return nil, err
 	}
-	notes, unconfirmed := record.SplitTombstones(all)
+	tombstones, unconfirmed := record.SplitTombstones(all)
 	clampTimes(records, unconfirmed, now)
 
-	s := New(records, notes)
+	s := New(records, tombstones)
 	s.ID = id
 	s.Stores = append([]string{v.StoreID()}, v.Ancestors()...)
 	s.Bad = bad
@@ -68,7 +68,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	}
 	s.unreleased = record.UnreleasedRuns(runs)
 	custody := record.CustodyOf(runs)
-	s.Leaving = custody.Export()
+	s.Exporting = custody.Export()
 	s.HandedOver = custody.Holder == record.HandedOver
 	s.LeftToCloudFormation = custody.IsLeftToCloudFormation()
 	if id.Scope.IsLocal() {
@@ -127,11 +127,11 @@ func (s *Stack) readOthers(v record.View) error {
 		}
 		records = append(records, list)
 		s.OthersBad = s.OthersBad || len(bad) > 0
-		notes, err := v.Tombstones(other)
+		tombstones, err := v.Tombstones(other)
 		if err != nil {
 			return err
 		}
-		s.OthersRetained = append(s.OthersRetained, lists.Filter(notes, func(t record.Tombstone) bool { return t.Why == record.WhyRetained })...)
+		s.OthersRetained = append(s.OthersRetained, lists.Filter(tombstones, func(t record.Tombstone) bool { return t.Why == record.WhyRetained })...)
 	}
 	s.Others = slices.Concat(records...)
 	return nil

@@ -37,20 +37,20 @@ func SentParams(r *record.Record) value.Map {
 // been applied, so its pending value is kept where desired merely restores the deployed value (S31).
 func NextPending(r *record.Record, desired value.Map) value.Map {
 	if len(r.Pending) > 0 {
-		desired = departures(desired, r.Params, r.Pending)
+		desired = changedParams(desired, r.Params, r.Pending)
 	}
 	return JoinMembers(r.Pending, desired)
 }
 
-// departures returns the parts of desired that differ from deployed.
-func departures(desired, deployed, pending value.Map) value.Map {
+// changedParams returns the parts of desired that differ from deployed.
+func changedParams(desired, deployed, pending value.Map) value.Map {
 	out := value.Map{}
 	for name, v := range desired {
 		switch {
 		case value.Equal(v, deployed[name]):
 			// Unchanged values are omitted.
 		case v.Kind() == value.Object && pending[name].Kind() == value.Object:
-			out[name] = value.OfMap(departures(v.Fields(), deployed[name].Fields(), pending[name].Fields()))
+			out[name] = value.OfMap(changedParams(v.Fields(), deployed[name].Fields(), pending[name].Fields()))
 		default:
 			out[name] = v
 		}

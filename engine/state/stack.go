@@ -34,8 +34,8 @@ type Stack struct {
 	// Moving lists the unfinished moves to and from other stacks. Until they finish, the records may not reflect which
 	// resources the stack owns.
 	Moving []record.Move
-	// Leaving is the last run of an unfinished export to CloudFormation, or nil.
-	Leaving *record.Execution
+	// Exporting is the last run of an unfinished export to CloudFormation, or nil.
+	Exporting *record.Execution
 	// HandedOver is set if the stack was exported to CloudFormation, and Reclaim has not managed it since.
 	HandedOver bool
 	// LeftToCloudFormation is like HandedOver, but is also set if the stack's trial has ended.
@@ -68,25 +68,25 @@ type Stack struct {
 }
 
 // New returns an in-memory stack with the given records and tombstones.
-func New(records []record.Record, notes []record.Tombstone) *Stack {
+func New(records []record.Record, tombstones []record.Tombstone) *Stack {
 	s := &Stack{}
-	s.Reset(records, notes)
+	s.Reset(records, tombstones)
 	return s
 }
 
 // Reset replaces all records and tombstones. It takes ownership of records, so do not change them afterwards.
-func (s *Stack) Reset(records []record.Record, notes []record.Tombstone) {
+func (s *Stack) Reset(records []record.Record, tombstones []record.Tombstone) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.byID = make(map[string][]*record.Record, len(records))
 	s.lastGen = make(map[string]int, len(records))
 	s.dependents = map[string]map[record.Ref]bool{}
 	s.passedOver = map[record.Ref]bool{}
-	s.tombstones = slices.Clone(notes)
+	s.tombstones = slices.Clone(tombstones)
 	for i := range records {
 		s.link(&records[i])
 	}
-	for _, t := range notes {
+	for _, t := range tombstones {
 		s.lastGen[t.ID] = max(s.lastGen[t.ID], t.Gen)
 	}
 	s.list = records
@@ -276,9 +276,9 @@ func (s *Stack) LastGen(id string) int {
 	return s.lastGen[id]
 }
 
-// Users returns the records of other resources that depend on a generation, sorted.
+// Dependents returns the records of other resources that depend on a generation, sorted.
 // A reference to a generation that is no longer recorded counts too, because it may mean this one.
-func (s *Stack) Users(of record.Ref) []record.Ref {
+func (s *Stack) Dependents(of record.Ref) []record.Ref {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	means := func(d record.Ref) bool { return d == of || (d.ID == of.ID && s.generation(d) == nil) }

@@ -57,15 +57,15 @@ func TestUsersFollowCommits(t *testing.T) {
 	before := s.Snapshot()
 	handler := s.Current("Handler")
 	handler.DependsOn[0] = next
-	if len(s.Users(old)) != 1 {
+	if len(s.Dependents(old)) != 1 {
 		t.Error("a change of a copy reached the stack before its commit")
 	}
 	s.Put(handler)
-	if len(s.Users(old)) != 0 || len(s.Users(next)) != 1 || len(before.Users(old)) != 1 {
-		t.Errorf("users of old %v, of next %v, in the snapshot %v", s.Users(old), s.Users(next), before.Users(old))
+	if len(s.Dependents(old)) != 0 || len(s.Dependents(next)) != 1 || len(before.Dependents(old)) != 1 {
+		t.Errorf("users of old %v, of next %v, in the snapshot %v", s.Dependents(old), s.Dependents(next), before.Dependents(old))
 	}
 	s.Drop(next)
-	if len(s.Users(old)) != 1 {
+	if len(s.Dependents(old)) != 1 {
 		t.Error("a reference to a dropped generation may mean the old one")
 	}
 }

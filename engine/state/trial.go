@@ -29,7 +29,7 @@ func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messa
 		}
 		exports := map[string][]string{} // by importer
 		for _, u := range uses {
-			endsWithTrial := u.Of == id && u.Standing != Ended && !u.IsWeak() && !u.OutlastsTrial
+			endsWithTrial := u.Of == id && u.OutputStatus != Ended && !u.IsWeak() && !u.OutlastsTrial
 			if endsWithTrial && !slices.Contains(ending, u.By) {
 				exports[u.By.Name] = append(exports[u.By.Name], u.Lookup.Name)
 			}

@@ -22,10 +22,10 @@ import (
 // A Use is a value that the stack By got from the stack Of: through Fn::ImportValue, Fn::GetStackOutput, or a direct
 // reference between two resources that a move has since separated.
 type Use struct {
-	By, Of   record.StackID
-	Lookup   resource.Lookup // empty if the use results from a move between stacks
-	Value    value.Value
-	Standing Standing
+	By, Of       record.StackID
+	Lookup       resource.Lookup // empty if the use results from a move between stacks
+	Value        value.Value
+	OutputStatus OutputStatus
 	// OutlastsTrial is set if the stack Of is on trial, and its CloudFormation stack outputs the same value.
 	OutlastsTrial bool
 	// MovedOut is set if the value refers to an object that has moved from Of to the stack passed to UsesOf.
@@ -34,13 +34,13 @@ type Use struct {
 	origins []origin // more than one if Of read the value from yet another stack
 }
 
-// Standing says whether a stack still outputs a value.
-type Standing int
+// OutputStatus says whether a stack still outputs a value.
+type OutputStatus int
 
 const (
-	Offered   Standing = iota
-	Withdrawn          // a run has marked the output stale, and has not stored its new value
-	Ended              // the output is gone, or has another value
+	Offered   OutputStatus = iota
+	Withdrawn              // a run has marked the output stale, and has not stored its new value
+	Ended                  // the output is gone, or has another value
 )
 
 // An origin describes the last run that output a value, and the resources that the value came from.
@@ -60,12 +60,12 @@ func (u *Use) IsWeak() bool { return u.Lookup.Kind != resource.LookupExport }
 
 // IsOutdatedImportFrom reports whether the use is an import of a value that a stack no longer exports.
 func (u *Use) IsOutdatedImportFrom(exporter record.StackID) bool {
-	return u.Of == exporter && !u.IsWeak() && u.Standing == Ended
+	return u.Of == exporter && !u.IsWeak() && u.OutputStatus == Ended
 }
 
 // HoldsObject reports whether the value's object must be kept until the dependent stack is deployed again, regardless
 // of the current outputs of the object's stack.
-func (u *Use) HoldsObject() bool { return u.Standing == Ended || u.MovedOut }
+func (u *Use) HoldsObject() bool { return u.OutputStatus == Ended || u.MovedOut }
 
 func (u *Use) isPartedByMove() bool { return u.Lookup == resource.Lookup{} }
 
@@ -123,16 +123,16 @@ func (u *Use) Same(other Use) bool {
 // Names reports whether the value was derived from a record's object, even if the record has since moved.
 func (u *Use) Names(r *record.Record) bool {
 	inScope := r.Stack.Scope == u.Of.Scope
-	return inScope && r.Stack != u.By && slices.ContainsFunc(u.origins, func(o origin) bool { return o.names(r, u.Standing) })
+	return inScope && r.Stack != u.By && slices.ContainsFunc(u.origins, func(o origin) bool { return o.names(r, u.OutputStatus) })
 }
 
 // AsEnded returns a copy of the use as it will be after its output is removed or changed.
 func AsEnded(u Use) Use {
-	u.Standing = Ended
+	u.OutputStatus = Ended
 	return u
 }
 
-func (o origin) names(r *record.Record, standing Standing) bool {
+func (o origin) names(r *record.Record, standing OutputStatus) bool {
 	if slices.Contains(o.later, r.CreatedBy) { // A newer object, but it may have been recreated under the same name.
 		hasItsAddress := slices.ContainsFunc(o.sources, func(source record.Ref) bool { return source.ID == r.ID })
 		return hasItsAddress && o.spells(r)
@@ -201,7 +201,7 @@ func (all Uses) Has(a resource.Answered) bool {
 // Importers returns the stacks that import the present value of an export.
 func (all Uses) Importers(of record.StackID, o record.Output) (stacks []record.StackID) {
 	for _, u := range all {
-		imports := u.Of == of && !u.IsWeak() && u.Lookup.Name == o.Export && u.Standing != Ended
+		imports := u.Of == of && !u.IsWeak() && u.Lookup.Name == o.Export && u.OutputStatus != Ended
 		if imports && !slices.Contains(stacks, u.By) {
 			stacks = append(stacks, u.By)
 		}
@@ -231,13 +231,13 @@ func (all Uses) Keep(leaving []*record.Record) map[record.Ref]Use {
 	return kept
 }
 
-// OfNote returns a use of a tombstone's object. It skips values that are still output, because those come from objects
+// OfTombstone returns a use of a tombstone's object. It skips values that are still output, because those come from objects
 // that have records.
-func (all Uses) OfNote(t *record.Tombstone, physical string) (Use, bool) {
+func (all Uses) OfTombstone(t *record.Tombstone, physical string) (Use, bool) {
 	r := &record.Record{Stack: t.Stack, ID: t.ID, Gen: t.Gen, Physical: physical}
 	r.Inherit(t)
 	for _, u := range all {
-		if u.Standing != Offered && u.Names(r) {
+		if u.OutputStatus != Offered && u.Names(r) {
 			return u, true
 		}
 	}
@@ -309,7 +309,7 @@ func (l *runReader) partedByMove(stack, other record.StackID, known Uses) (uses 
 		isKnown := func(u Use) bool { return u.Names(&r) }
 		if slices.ContainsFunc(users, usesIt) && !slices.ContainsFunc(known, isKnown) {
 			from := origin{stack: stack.Name, sources: []record.Ref{r.Ref()}}
-			uses = append(uses, Use{By: other, Of: stack, Value: value.Of(r.Physical), Standing: Ended, origins: []origin{from}})
+			uses = append(uses, Use{By: other, Of: stack, Value: value.Of(r.Physical), OutputStatus: Ended, origins: []origin{from}})
 		}
 	}
 	return uses
@@ -431,19 +431,19 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 			if record.CustodyOf(runs).Holder == record.TrialEnded && u.isInCloudFormation(runs[:i]) { // The value is CloudFormation's again.
 				return Use{}, false
 			}
-			u.Standing = Ended
+			u.OutputStatus = Ended
 		case e.Outputs == nil:
 			stale = append(stale, e.StaleOutputs...)
 		case has && value.Equal(o.Value, u.Value):
-			if u.Standing == Offered && slices.Contains(stale, o.Name) {
-				u.Standing = Withdrawn
+			if u.OutputStatus == Offered && slices.Contains(stale, o.Name) {
+				u.OutputStatus = Withdrawn
 			}
 			text, _ := o.Value.Str()
 			own := origin{stack: u.Of.Name, text: text, sources: e.OutputSources[o.Name], guessed: e.OutputSources == nil, later: later, unseen: unseen}
-			u.origins = append(l.passedOn(u.Of, e, text, depth), own)
+			u.origins = append(l.forwardedOrigins(u.Of, e, text, depth), own)
 			return u, true
 		case !has || !o.Value.HasUnknown(): // A failed deploy can leave a value unknown without having changed it.
-			u.Standing = Ended
+			u.OutputStatus = Ended
 		}
 		if e.Outputs != nil {
 			unseen = later
@@ -453,8 +453,8 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 	return Use{}, false
 }
 
-// passedOn returns the origins of the values that a run read from other stacks and included in an output.
-func (l *runReader) passedOn(stack record.StackID, run *record.Execution, output string, depth int) (origins []origin) {
+// forwardedOrigins returns the origins of the values that a run read from other stacks and included in an output.
+func (l *runReader) forwardedOrigins(stack record.StackID, run *record.Execution, output string, depth int) (origins []origin) {
 	for _, a := range lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return isMadeOf(output, a.Value) }) {
 		u, _ := l.trace(stack, a, depth+1)
 		origins = append(origins, u.origins...)

@@ -22,7 +22,7 @@ func CodeOfOldNote(text string) Code {
 // formerSentences.
 var oldNotes = []Code{
 	AssemblyNewer, AssemblyTopics, AssetsCollectable, AssetsToUpload, ChangeTogether, Disowned, ForecastNoDrift,
-	ImportLettingGo, ImportUnfinished, IsThrowaway, LeaveAlready, NoBootstrap, NoRefresh, ParametersImported,
+	ImportLettingGo, ImportUnfinished, IsThrowaway, CFNExportAlready, NoBootstrap, NoRefresh, ParametersImported,
 	ParametersKept, PlanAwaits, RevisionStaysBehind, RouteStaysServed, StageStaysBehind, TrialEnds, TrialUnfinishedHeld,
 	VersionKept, WatchesAfter, Watches, AssemblyWarning,
 }
@@ -70,7 +70,7 @@ var formerSentences = map[Code][]string{
 		"%1 is a throwaway stack: destroy --throwaway deletes what it has created, with the " +
 			"data, and asks nothing.",
 	},
-	LeaveAlready: {"%1 has been handed to CloudFormation already"},
+	CFNExportAlready: {"%1 has been handed to CloudFormation already"},
 	NoRefresh: {
 		"This plan did not check for drift: it read only what the template edited, and what " +
 			"depends on that.",

@@ -23,7 +23,7 @@ var (
 		"This resource is shared with %1, and is deleted only when no template resource declares it any more.")
 	OldGoesWithLast = define("network.old-goes-with-last",
 		"%1 is shared with %2, and is deleted only when no template resource declares it any more.")
-	StaysForHeirs = define("network.stays-for-heirs",
+	StaysForSuccessors = define("network.stays-for-heirs",
 		"Rules that move from this resource's list to %1 are not revoked, and stay in force.")
 	TakesIn = defineRow("network.takes-in", "takes in somebody's rule",
 		"The template now lists a rule that someone added outside Reclaim. The stack then owns that rule, and "+

@@ -128,7 +128,7 @@ func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
 	p := shown.Plan
 	g := shown.Given
 	covered := shown.CoveredByYes()
-	items := shown.UpToYes()
+	items := shown.ItemsToConfirm()
 	if len(items) == 0 {
 		return nil
 	}
@@ -203,7 +203,7 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 	case plan.GrantOverwrite:
 		return fmt.Sprintf("Rolling back %s also undoes changes that the deploy did not make. Overwrite them?", name)
 	case plan.GrantUnguarded:
-		return fmt.Sprintf("%s: %s Continue without %s?", name, table.In(it.Unguarded.String()), it.GivesUp())
+		return fmt.Sprintf("%s: %s Continue without %s?", name, table.In(it.Unguarded.String()), it.SkippedSafeguards())
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:

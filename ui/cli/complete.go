@@ -147,8 +147,8 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 		for _, bad := range state.Unreadable {
 			c.add(bad.ID, "cannot be read")
 		}
-		for _, note := range state.Notes {
-			c.addResource(table, note.ID, "note: "+words.WhyDropped(note.Why))
+		for _, tombstone := range state.Tombstones {
+			c.addResource(table, tombstone.ID, "note: "+words.WhyDropped(tombstone.Why))
 		}
 	case "FINGERPRINT", "DEPLOY":
 		if p, _ := c.app.StackInfo.LastPlan(c.ctx, id); p != nil && (kind != "DEPLOY" || p.Verb == plan.VerbDeploy) {

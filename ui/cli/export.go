@@ -44,7 +44,7 @@ exists in several of the stacks, write it as STACK:ID in flags.`,
 func (s *session) export(ctx context.Context) error {
 	switch {
 	case !s.opt.ToCloudFormation:
-		return words.LeaveWhichExport.With(s.app.Line("state", "export"))
+		return words.CFNExportWhichExport.With(s.app.Line("state", "export"))
 	case s.arg(0) == "":
 		return errors.New("export takes a STACK, or the folder of an app")
 	}
@@ -119,7 +119,7 @@ func (s *session) runExports(ctx context.Context, sel *selection, exports []*han
 			_, err := s.execute(func(ctl prepare.Control) (runner.Result, error) {
 				r, err := s.app.Handover.Export(ctx, e, ctl, exports[i+1:]...)
 				if !sel.OfApp && r.Exit == deploy.ExitDone {
-					r.Advice = s.app.Handover.ProveExports(sel.Selection, exports)
+					r.Advice = s.app.Handover.SuggestVerification(sel.Selection, exports)
 				}
 				if r.Exit != deploy.ExitDone && !isLast {
 					sel.result.Advice = r.Advice
@@ -140,7 +140,7 @@ func (s *session) runExports(ctx context.Context, sel *selection, exports []*han
 		return notStarted(exit, sel.Members[i+1:])
 	}
 	if sel.OfApp {
-		s.adviseOnExports(sel, s.app.Handover.ProveExports(sel.Selection, exports))
+		s.adviseOnExports(sel, s.app.Handover.SuggestVerification(sel.Selection, exports))
 	}
 	return nil
 }

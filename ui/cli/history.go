@@ -62,8 +62,8 @@ func (s *session) history(ctx context.Context) error {
 		s.args = []string{id.String(), s.arg(0)}
 	}
 	err := onInferredStack((*session).stackHistory)(s, ctx)
-	fact, _ := errors.AsType[words.Message](err)
-	if fact.Code == words.NameStack && len(s.args) == 0 && !s.json {
+	message, _ := errors.AsType[words.Message](err)
+	if message.Code == words.NameStack && len(s.args) == 0 && !s.json {
 		return s.releases(ctx)
 	}
 	return err

@@ -164,7 +164,7 @@ func (s *session) replyWithImport(im *handover.Import, r *runner.Result, needsHe
 	if r != nil {
 		s.reportResult(s.page(), r)
 	}
-	failures := im.Stranded
+	failures := im.LastStepObstacles
 	if s.opt.dryRun {
 		failures = im.InvalidSources
 	}

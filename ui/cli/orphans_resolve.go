@@ -131,7 +131,7 @@ func (s *session) deleteOrphan(ctx context.Context, list *repair.OrphanList, ref
 
 // resolveNotes answers for a resource of which the store has only notes.
 func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to action.Kind) error {
-	check, err := s.app.Repair.CheckNotes(ctx, list.Orphans, to)
+	check, err := s.app.Repair.CheckTombstones(ctx, list.Orphans, to)
 	s.rep.text = s.page().Orphans(list.Orphans, 0, nil)
 	id := s.names.Typed(list.Orphans[0].ID)
 	approve := func(question string) error { return s.requireYes(ctx, list.Stack.Scope, question, id) }

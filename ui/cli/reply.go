@@ -111,9 +111,9 @@ func (s *session) fail(err error) {
 }
 
 func problemOf(err error) Problem {
-	fact, _ := errors.AsType[words.Message](err)
-	p := Problem{Exit: workspace.ExitCode(err), Code: fact.Code, Message: err.Error()}
-	if line := fact.Next(); line != "" {
+	message, _ := errors.AsType[words.Message](err)
+	p := Problem{Exit: workspace.ExitCode(err), Code: message.Code, Message: err.Error()}
+	if line := message.Next(); line != "" {
 		p.Next = []string{line}
 	}
 	return p

@@ -31,12 +31,12 @@ type stackJSON struct {
 	Counts       map[record.Status]int `json:"counts"`
 	Uncertain    []string              `json:"uncertain"`
 	Refused      []string              `json:"refused"` // AWS refused to create these
-	Notes        int                   `json:"tombstones"`
+	Tombstones   int                   `json:"tombstones"`
 	Unconfirmed  int                   `json:"unconfirmed,omitempty"` // deletes
 	Unreadable   []record.BadRecord    `json:"unusable"`
 	Template     string                `json:"template,omitempty"`
 	HalfImported bool                  `json:"halfImported,omitempty"`
-	Leaving      bool                  `json:"exporting,omitempty"`
+	Exporting    bool                  `json:"exporting,omitempty"`
 	HandedOver   bool                  `json:"exported,omitempty"`
 	Removed      bool                  `json:"removed,omitempty"` // from its CDK app
 	Destroyed    bool                  `json:"destroyed,omitempty"`
@@ -54,12 +54,12 @@ func stackToJSON(s *stackinfo.Status, records []record.Record) stackJSON {
 		Counts:       s.Counts,
 		Uncertain:    orEmpty(s.Uncertain),
 		Refused:      orEmpty(s.Refused),
-		Notes:        s.Notes,
+		Tombstones:   s.Tombstones,
 		Unconfirmed:  s.Unconfirmed,
 		Unreadable:   orEmpty(s.Unreadable),
 		Template:     s.Template,
 		HalfImported: s.HalfImported,
-		Leaving:      s.Leaving,
+		Exporting:    s.Exporting,
 		HandedOver:   s.HandedOver,
 		Removed:      s.Removed,
 		Destroyed:    s.Destroyed,

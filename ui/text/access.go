@@ -43,7 +43,7 @@ func (w *page) accessLine(l *describe.AccessLine, subjects, whats int) {
 	}
 	if l.Opens || l.Grants || w.All {
 		for _, d := range l.Details {
-			w.facts(6, 9).add(d.Label, d.Text)
+			w.labelledLines(6, 9).add(d.Label, d.Text)
 		}
 	}
 }

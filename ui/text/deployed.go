@@ -81,7 +81,7 @@ func (w *page) sections(indent int, sections ...describe.Topic) {
 		}
 		w.blank()
 		w.para(indent, title, w.spoken(s.Title))
-		f := w.facts(indent+2, s.LabelWidth(w.width()/2))
+		f := w.labelledLines(indent+2, s.LabelWidth(w.width()/2))
 		for _, e := range s.Entries {
 			if e.Text != "" {
 				f.add(e.Label, w.spoken(e.Text))

@@ -79,7 +79,7 @@ func (pg Page) newSettings(e *describe.Entry) (out []detail) {
 	return out
 }
 
-// reasons say why a row is in the plan, and what it risks. Facts with a code in omit are left out.
+// reasons say why a row is in the plan, and what it risks. Messages with a code in omit are left out.
 func (r review) reasons(e *describe.Entry, omit ...words.Code) (out []detail) {
 	it := e.Item()
 	for _, reason := range describe.Reasons(it, append(omit, words.WaitsForBlocked)...) {
@@ -161,7 +161,7 @@ var (
 
 func (w *page) details(list ...detail) {
 	for _, d := range list {
-		switch f := w.facts(3+2*int(d.level), labelWidths[d.level]); {
+		switch f := w.labelledLines(3+2*int(d.level), labelWidths[d.level]); {
 		case d.label == "":
 			w.para(f.indent, d.tone, d.text)
 		case d.flags && d.text != "":

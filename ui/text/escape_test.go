@@ -64,7 +64,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 		"flaws": pg.Flaws([]record.Flaw{{Kind: record.FlawKey, Stack: evil, ID: evil, Where: evil, Text: evil, Remedy: evil,
 			Next: []string{evil}}}, ""),
 		"process": pg.Lock(h, record.Owner{Host: evil}, nil),
-		"forgets": pg.Forgets(&repair.Forgetting{ID: evil, What: evil, Facts: []repair.Fact{{Name: evil, Text: evil}}, Lost: []string{evil}}),
+		"forgets": pg.Forgets(&repair.Forgetting{ID: evil, What: evil, Details: []repair.Detail{{Name: evil, Text: evil}}, Lost: []string{evil}}),
 		"orphans": pg.Orphans([]repair.Orphan{{Orphan: recovery.Orphan{ID: evil, Type: evil, Why: evil, Physical: evil},
 			Seen: &recovery.OrphanCheck{Summary: evil}, Next: []string{evil}}}, 1, nil),
 	} {

@@ -12,8 +12,8 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// ways say what becomes of a resource that is not simply imported.
-var ways = map[cfn.Way]string{
+// exportMethods say what becomes of a resource that is not simply imported.
+var exportMethods = map[cfn.Method]string{
 	cfn.Swapped:     "a temporary copy grants their permissions while CloudFormation recreates them",
 	cfn.Overwritten: "CloudFormation overwrites them with the same properties",
 	cfn.Recreated:   "their handlers receive a second Create request",
@@ -37,17 +37,17 @@ func (pg Page) Export(e *handover.Export) string {
 		return w.String()
 	}
 	w.blank()
-	shown := lists.Filter(e.Resources, func(r cfnexport.Resource) bool { return r.Way != cfn.Added })
+	shown := lists.Filter(e.Resources, func(r cfnexport.Resource) bool { return r.Method != cfn.Added })
 	w.table(2, lists.Map(shown, func(r cfnexport.Resource) []string {
-		return []string{cmp.Or(string(r.Way), "blocked"), r.Name, describe.Noun(r.Type), r.Physical}
+		return []string{cmp.Or(string(r.Method), "blocked"), r.Name, describe.Noun(r.Type), r.Physical}
 	}))
 	w.blank()
 	w.para(0, plain, "CloudFormation gets the template as it was deployed, without later edits.")
-	w.ways(e.Route)
+	w.exportMethods(e.Route)
 	w.notes(e.Notes)
-	w.para(0, warn, words.LeaveUntried.With().String()+".")
+	w.para(0, warn, words.CFNExportUntried.With().String()+".")
 	for _, doubt := range e.Unconfirmed {
-		w.facts(0, 15).toned(warn, "not confirmed:", doubt)
+		w.labelledLines(0, 15).toned(warn, "not confirmed:", doubt)
 	}
 	w.obstacles(words.Count(len(e.Obstacles), "obstacle")+":", e.Obstacles, e.FlagPrefix)
 	w.blank()
@@ -57,11 +57,11 @@ func (pg Page) Export(e *handover.Export) string {
 	return w.String()
 }
 
-func (w *page) ways(route *cfnexport.Route) {
-	f := w.facts(0, 11)
-	for _, way := range []cfn.Way{cfn.Swapped, cfn.Overwritten, cfn.Recreated} {
-		if len(route.Taking(way)) > 0 {
-			f.add(string(way)+":", ways[way])
+func (w *page) exportMethods(route *cfnexport.Route) {
+	f := w.labelledLines(0, 11)
+	for _, method := range []cfn.Method{cfn.Swapped, cfn.Overwritten, cfn.Recreated} {
+		if len(route.Taking(method)) > 0 {
+			f.add(string(method)+":", exportMethods[method])
 		}
 	}
 	for _, r := range lists.Filter(route.Resources, func(r cfnexport.Resource) bool { return r.Gap }) {

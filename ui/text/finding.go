@@ -84,7 +84,7 @@ func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 	w := pg.open()
 	w.line(bold, f.Label(), fmt.Sprintf("  %s  %s  (%d of %d)", describe.Noun(f.Type), describe.Finding(f).Row, n, total))
 	w.para(2, bold, f.Names.In(f.Summary))
-	w.facts(2, 9).add("name", f.Physical)
+	w.labelledLines(2, 9).add("name", f.Physical)
 	if !f.Until.IsZero() {
 		w.para(2, plain, "It is checked again after "+words.Stamp(f.Until)+".")
 	}
@@ -93,7 +93,7 @@ func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 	w.candidates(f)
 	w.section(plain, "WHAT HAPPENED")
 	for _, m := range f.Timeline {
-		w.facts(2, 14).add(clock(m.At), m.Text)
+		w.labelledLines(2, 14).add(clock(m.At), m.Text)
 	}
 	w.section(plain, "WHAT YOU CAN DO")
 	for _, o := range f.Offered {
@@ -146,10 +146,10 @@ func (w *page) evidence(f *recovery.Finding) {
 	for _, side := range []recovery.Side{recovery.For, recovery.Neutral, recovery.Against, recovery.Missing} {
 		lines := lists.Filter(f.Lines, func(l recovery.Line) bool { return l.Side == side })
 		for _, l := range lines {
-			w.facts(2, 9).toned(sideTones[side], string(side), w.evidenceLine(l))
+			w.labelledLines(2, 9).toned(sideTones[side], string(side), w.evidenceLine(l))
 		}
 		if len(lines) == 0 && side != recovery.Neutral {
-			w.facts(2, 9).add(string(side), w.or(""))
+			w.labelledLines(2, 9).add(string(side), w.or(""))
 		}
 	}
 }

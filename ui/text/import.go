@@ -17,7 +17,7 @@ import (
 func (pg Page) Import(set *handover.ImportSet) string {
 	w := pg.open()
 	for _, im := range set.Stacks {
-		if im.Err == nil || im.Plan != nil || len(im.Stranded) > 0 {
+		if im.Err == nil || im.Plan != nil || len(im.LastStepObstacles) > 0 {
 			w.importOfStack(im)
 			w.blank()
 		}
@@ -41,7 +41,7 @@ func (pg Page) Import(set *handover.ImportSet) string {
 
 func (w *page) importOfStack(im *handover.Import) {
 	w.para(0, bold, "import "+im.Stack.String()+" from CloudFormation")
-	w.facts(0, 10).add("template", strings.Join(im.Files, ", "))
+	w.labelledLines(0, 10).add("template", strings.Join(im.Files, ", "))
 	switch {
 	case im.Finished:
 		w.linef("The stack is already imported.")
@@ -54,17 +54,17 @@ func (w *page) importOfStack(im *handover.Import) {
 		w.linef("Its resources are already recorded.")
 	}
 	w.carriedGuards(im)
-	if len(im.Stranded) > 0 {
+	if len(im.LastStepObstacles) > 0 {
 		w.section(warn, "These problems block only the last step, which deletes CloudFormation's stack:")
-		for _, why := range im.Stranded {
+		for _, why := range im.LastStepObstacles {
 			w.para(2, plain, why.String())
 		}
 	}
-	if im.WayBack != nil && len(im.WayBack) == 0 {
+	if im.ExportObstacles != nil && len(im.ExportObstacles) == 0 {
 		w.section(plain, "A later export --to-cloudformation has no obstacle.")
 	}
-	w.obstacles("A later export --to-cloudformation has "+words.Count(len(im.WayBack), "obstacle")+
-		". You can still import the stack, or end a trial:", im.WayBack, im.FlagPrefix)
+	w.obstacles("A later export --to-cloudformation has "+words.Count(len(im.ExportObstacles), "obstacle")+
+		". You can still import the stack, or end a trial:", im.ExportObstacles, im.FlagPrefix)
 }
 
 // Trial explains the commands that are suggested after "import --keep-stack".
@@ -113,7 +113,7 @@ func (w *page) imported(p *plan.Plan) {
 // Survey shows what a rebuild would record. s has found something.
 func (pg Page) Survey(s *plan.Survey) string {
 	w := pg.open()
-	f := w.facts(0, 12)
+	f := w.labelledLines(0, 12)
 	newest := s.Found[0]
 	f.toned(bold, "stack", s.Stack.String())
 	f.add("lost store", strings.Join(s.Stores, ", "))
@@ -126,7 +126,7 @@ func (pg Page) Survey(s *plan.Survey) string {
 	w.surveyed("Custom resources cannot be found. A deploy sends no second Create request until you allow it:", s.Custom)
 	if len(s.Unnamed) > 0 {
 		w.section(warn, "Tagged for this stack, but not matched to this template. They are left alone:")
-		w.facts(2, 0).lines(plain, "", s.Unnamed)
+		w.labelledLines(2, 0).lines(plain, "", s.Unnamed)
 	}
 	w.section(warn, "If somebody still uses the old store, stop here: two stores would manage these resources.")
 	return w.String()

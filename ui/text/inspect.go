@@ -34,10 +34,10 @@ func (pg Page) Chapters(chapters []describe.Chapter) string {
 
 func (w *page) point(p describe.Point) {
 	const indent = 2
-	head := w.facts(0, indent)
+	head := w.labelledLines(0, indent)
 	head.add(w.sign(p.Sign, ""), words.Join(w.sign("  ", ", "), p.Name, p.Noun, p.Text))
 	if p.Command != "" {
-		w.facts(2*indent, 0).commands("", p.Command)
+		w.labelledLines(2*indent, 0).commands("", p.Command)
 	}
 	w.table(2*indent, p.Table)
 	for _, l := range p.Diff {
@@ -46,5 +46,5 @@ func (w *page) point(p describe.Point) {
 	for _, sentence := range p.Sentences {
 		w.para(2*indent, plain, sentence)
 	}
-	w.facts(3*indent, 0).commands("", p.Log...)
+	w.labelledLines(3*indent, 0).commands("", p.Log...)
 }

@@ -22,7 +22,7 @@ func LockLine(h *workspace.Lock) string {
 func (pg Page) Lock(h workspace.Lock, here record.Owner, next []string) string {
 	w := pg.open()
 	w.line(bad, "locked "+h.Stack.String())
-	f := w.facts(2, 11)
+	f := w.labelledLines(2, 11)
 	f.add("run", h.Execution)
 	f.add("command", h.Verb)
 	f.add("since", words.Stamp(h.Since))
@@ -72,7 +72,7 @@ func startOf(o record.Owner) string {
 // signsOfLife helps to judge a run on another machine.
 func (w *page) signsOfLife(h workspace.Lock) {
 	if !h.LastWrite.IsZero() {
-		w.facts(2, 11).add("last wrote", words.Age(w.Now, h.LastWrite))
+		w.labelledLines(2, 11).add("last wrote", words.Age(w.Now, h.LastWrite))
 	}
-	w.facts(2, 11).add("job", h.Owner.Job)
+	w.labelledLines(2, 11).add("job", h.Owner.Job)
 }

@@ -127,7 +127,7 @@ func (m *markdown) approvals(r review) {
 		return
 	}
 	var condition string
-	if merged.Any((*plan.Item).InDoubt) {
+	if merged.Any((*plan.Item).IsSuspectedMove) {
 		condition = ", only if nothing was renamed"
 	}
 	m.linef("\n**Needs approval%s:** %s", condition, sentence(flags))

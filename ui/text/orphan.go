@@ -21,7 +21,7 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 	if len(list) == 0 {
 		w.para(0, plain, "No orphans.")
 	}
-	f := w.facts(2, 7)
+	f := w.labelledLines(2, 7)
 	for _, o := range list {
 		w.line(bold, o.Label(), fmt.Sprintf("  generation %d  %s  %s  %s", o.Gen, describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
 		f.add("why", o.Names.In(o.Why))
@@ -58,7 +58,7 @@ func (pg Page) ClearedNotes(notes []repair.Orphan, alone bool) string {
 			name = "An earlier " + name
 		}
 		w.para(0, plain, fmt.Sprintf("%s of %s is deleted. Its tombstone remains in case a request to create it runs late.", name, o.Stack.Name))
-		w.facts(2, 19).commands("to stop watching:", o.Next...)
+		w.labelledLines(2, 19).commands("to stop watching:", o.Next...)
 	}
 	return w.String()
 }

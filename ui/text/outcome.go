@@ -78,11 +78,11 @@ func (w *page) outcome(o *deploy.Outcome) {
 	switch {
 	case !w.Brief:
 		w.para(0, t, o.Summary)
-		w.facts(0, 9).toned(bad, "cause:", datedCause(o, describe.Cause(o.Cause)))
+		w.labelledLines(0, 9).toned(bad, "cause:", datedCause(o, describe.Cause(o.Cause)))
 		w.para(0, plain, labelled("run ", o.Execution))
 	case !w.ResultFollows || o.Exit != deploy.ExitDone || len(o.LeftToDelete) > 0:
 		w.para(0, t, words.Join(": ", w.Stack, o.Summary)+bracketed(labelled("run ", o.Execution)))
-		w.facts(0, 9).toned(bad, "cause:", datedCause(o, w.wholeCause(o)))
+		w.labelledLines(0, 9).toned(bad, "cause:", datedCause(o, w.wholeCause(o)))
 	}
 	if o.Cause == nil && !w.KnownOutputs {
 		w.outputs(w.withoutCDKExports(o.Outputs))
@@ -130,7 +130,7 @@ func (w *page) results(r event.Result, items []deploy.ItemResult) {
 	head := "  " + fit(describe.Result(r).Row, 10)
 	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
 		if w.Brief && !w.All {
-			w.facts(2, 10).toned(resultTone(r), describe.Result(r).Row, words.Join(": ", cmp.Or(it.Name, it.ID), w.reason(r, it.Reason)))
+			w.labelledLines(2, 10).toned(resultTone(r), describe.Result(r).Row, words.Join(": ", cmp.Or(it.Name, it.ID), w.reason(r, it.Reason)))
 			return
 		}
 		w.line(resultTone(r), head, tried(it.Action, it.Moved, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
@@ -152,7 +152,7 @@ func (pg Page) reason(r event.Result, reason string) string {
 // skipped sums up in one entry what a run did not get to.
 func (w *page) skipped(items []deploy.ItemResult) {
 	names := lists.Map(items, func(it deploy.ItemResult) string { return cmp.Or(it.Name, it.ID) })
-	w.facts(2, 10).toned(warn, describe.Result(event.Skipped).Row, words.Some(names, 3))
+	w.labelledLines(2, 10).toned(warn, describe.Result(event.Skipped).Row, words.Some(names, 3))
 }
 
 var resultTones = map[event.Result]tone{event.Done: good, event.Kept: good, event.Unchanged: faint, event.Skipped: warn}

@@ -44,7 +44,7 @@ func (pg Page) Outputs(e *record.Execution) string {
 			shown = "(not shown)"
 		}
 		w.output(o.Name, shown)
-		w.facts(4, 24).toned(faint, "why", why)
+		w.labelledLines(4, 24).toned(faint, "why", why)
 		w.para(28, faint, o.Description)
 	}
 	return w.String()
@@ -71,7 +71,7 @@ func (w *page) output(name, shown string) {
 		w.para(2*indent, plain, shown)
 		return
 	}
-	w.facts(indent, outputColumn).add(name, shown)
+	w.labelledLines(indent, outputColumn).add(name, shown)
 }
 
 // withoutCDKExports drops the outputs that the CDK makes for references between stacks. Nobody has written those.

@@ -115,7 +115,7 @@ func (w *page) section(t tone, title string) {
 }
 
 // para writes wrapped text, unless it is empty.
-func (w *page) para(indent int, t tone, text string) { w.facts(indent, 0).toned(t, "", text) }
+func (w *page) para(indent int, t tone, text string) { w.labelledLines(indent, 0).toned(t, "", text) }
 
 // next suggests commands.
 func (w *page) next(commands []string) { w.advice(command.Advice{Next: commands}) }
@@ -123,7 +123,7 @@ func (w *page) next(commands []string) { w.advice(command.Advice{Next: commands}
 // advice writes the commands to suggest. One that loses data has a line before it that says which.
 func (w *page) advice(advice command.Advice) {
 	advice = advice.Printed()
-	f := w.facts(0, 9)
+	f := w.labelledLines(0, 9)
 	if len(advice.Moved) > 0 {
 		f.lines(plain, "moved:", []string{clean.Clean(advice.MovedList()) + "  # in reclaim.yaml, instead of --move"})
 	}
@@ -141,27 +141,31 @@ func (w *page) advice(advice command.Advice) {
 	}
 }
 
-// facts writes labels in one column and their texts in the next.
-type facts struct {
+// labelledLines writes labels in one column and their texts in the next.
+type labelledLines struct {
 	w              *page
 	indent, column int
 }
 
-func (w *page) facts(indent, column int) facts { return facts{w, indent, column} }
+func (w *page) labelledLines(indent, column int) labelledLines {
+	return labelledLines{w, indent, column}
+}
 
-// add writes one fact, unless its text is empty.
-func (f facts) add(label, text string) { f.toned(plain, label, text) }
+// add writes one labelled line, unless its text is empty.
+func (f labelledLines) add(label, text string) { f.toned(plain, label, text) }
 
-func (f facts) addf(label, format string, args ...any) { f.add(label, fmt.Sprintf(format, args...)) }
+func (f labelledLines) addf(label, format string, args ...any) {
+	f.add(label, fmt.Sprintf(format, args...))
+}
 
-func (f facts) toned(t tone, label, text string) {
+func (f labelledLines) toned(t tone, label, text string) {
 	f.lines(t, label, wrap(clean.Clean(text), max(f.w.width()-f.indent-f.column, 20)))
 }
 
 // commands stay on one line each, so that they can be copied.
-func (f facts) commands(label string, commands ...string) { f.lines(plain, label, commands) }
+func (f labelledLines) commands(label string, commands ...string) { f.lines(plain, label, commands) }
 
-func (f facts) lines(t tone, label string, lines []string) {
+func (f labelledLines) lines(t tone, label string, lines []string) {
 	for i, line := range lines {
 		head := strings.Repeat(" ", f.indent+f.column)
 		if i == 0 && label != "" {

@@ -337,7 +337,7 @@ func (pg Page) parameterLines(r *describe.Review) []string {
 func (w *page) parameters(r *describe.Review) {
 	label := "parameters"
 	for _, line := range w.parameterLines(r) {
-		w.facts(0, 11).add(label, line)
+		w.labelledLines(0, 11).add(label, line)
 		label = ""
 	}
 }

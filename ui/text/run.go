@@ -52,7 +52,7 @@ func (pg Page) Steps(e *record.Execution, lock *workspace.Lock, journal stackinf
 
 func (w *page) runHead(e *record.Execution, lock *workspace.Lock) {
 	w.line(bold, words.Join("  ", e.ID, verbOf(e), e.Stack.String()))
-	f := w.facts(2, 10)
+	f := w.labelledLines(2, 10)
 	f.addf("by", "%s, pid %d", describe.Who(e.Owner), e.Owner.PID)
 	f.add("began", words.Stamp(e.Began))
 	end, t := endOf(e, lock)
@@ -82,7 +82,7 @@ func (w *page) problems(story *describe.Story) {
 		w.section(plain, "not done")
 	}
 	folded(w, others, resultFold, "  and %d more; --all lists them", func(t **runevents.Task) {
-		w.facts(2, 11).toned(resultTone((*t).Result), describe.Result((*t).Result).Row, (*t).Label()+": "+story.Reason(*t))
+		w.labelledLines(2, 11).toned(resultTone((*t).Result), describe.Result((*t).Result).Row, (*t).Label()+": "+story.Reason(*t))
 	})
 }
 
@@ -106,7 +106,7 @@ func (w *page) timeline(story *describe.Story) {
 	} else {
 		w.drawnTimeline(story, rows)
 	}
-	w.facts(2, 14).add("longest path", w.spoken(story.Path()))
+	w.labelledLines(2, 14).add("longest path", w.spoken(story.Path()))
 }
 
 // says leaves out the reason of a problem, which stands above the timeline in full.
@@ -192,8 +192,8 @@ func (w *page) decisions(decisions []record.Decision) {
 	for _, d := range decisions {
 		w.para(2, plain, fmt.Sprintf("%s: %s, by %s at %s; the finding was %q",
 			d.ID, Choice(d.Choice, d.Physical), d.Who, words.Stamp(d.At), describe.Verdict(d.Verdict)))
-		w.facts(4, 9).add("note", d.Note)
-		w.facts(4, 9).add("result", d.Outcome)
+		w.labelledLines(4, 9).add("note", d.Note)
+		w.labelledLines(4, 9).add("result", d.Outcome)
 	}
 }
 

@@ -56,7 +56,7 @@ func (w *page) records(list []record.Record, unusable []record.BadRecord, table 
 func (pg Page) Record(r *record.Record, table *names.Table) string {
 	w := pg.open()
 	w.line(bold, fmt.Sprintf("%s  generation %d", table.Of(r.ID), r.Gen))
-	f := w.facts(2, 16)
+	f := w.labelledLines(2, 16)
 	if table.Of(r.ID) != r.ID {
 		f.add("logical ID", r.ID)
 	}
@@ -110,7 +110,7 @@ func (w *page) values(title string, values value.Map) {
 		w.para(2, plain, title)
 	}
 	for _, name := range values.Keys() {
-		w.facts(4, 26).add(name, w.value(values[name]))
+		w.labelledLines(4, 26).add(name, w.value(values[name]))
 	}
 }
 
@@ -129,7 +129,7 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 	if len(list) == 0 {
 		w.para(0, good, "Nothing is wrong: "+checked+".")
 	}
-	f := w.facts(2, 8)
+	f := w.labelledLines(2, 8)
 	for _, flaw := range list {
 		about := flaw.Stack
 		if flaw.ID != "" {
@@ -153,10 +153,10 @@ func (pg Page) Flaws(list []record.Flaw, checked string) string {
 func (pg Page) Forgets(gone *repair.Forgetting) string {
 	w := pg.open()
 	w.line(bad, "forget", fmt.Sprintf("  %s  %s  generation %d", gone.What, gone.Names.Of(gone.ID), gone.Gen))
-	f := w.facts(2, 11)
+	f := w.labelledLines(2, 11)
 	f.add("stack", gone.Stack.String())
-	for _, fact := range gone.Facts {
-		f.add(fact.Name, fact.Text)
+	for _, detail := range gone.Details {
+		f.add(detail.Name, detail.Text)
 	}
 	for _, loss := range gone.Lost {
 		f.toned(warn, "lost", gone.Names.In(loss))

@@ -48,7 +48,7 @@ func (pg Page) Status(stacks []stackinfo.Status) string {
 func (pg Page) stack(s stackinfo.Status) string {
 	w := pg.open()
 	w.line(bold, s.ID.String())
-	f := w.facts(2, 11)
+	f := w.labelledLines(2, 11)
 	if s.Lock != nil {
 		f.toned(warn, "lock", LockLine(s.Lock))
 		w.signsOfLife(*s.Lock)
@@ -95,7 +95,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 	case s.TrialEnded:
 		f.add("import", "left to CloudFormation after a trial")
 	}
-	if s.Leaving {
+	if s.Exporting {
 		f.toned(warn, "export", "unfinished: no other command can change this stack")
 	}
 	if s.HandedOver {
@@ -110,8 +110,8 @@ func (pg Page) stack(s stackinfo.Status) string {
 	if s.Unconfirmed > 0 && !s.HandedOver {
 		f.add("deleted", words.Count(s.Unconfirmed, "resource")+"; the next run checks that AWS has finished")
 	}
-	if s.Notes > 0 {
-		f.add("orphans", words.Count(s.Notes, "tombstone"))
+	if s.Tombstones > 0 {
+		f.add("orphans", words.Count(s.Tombstones, "tombstone"))
 	}
 	for _, b := range s.Unreadable {
 		f.toned(bad, "unusable", b.Key+": "+b.Reason)

@@ -34,7 +34,7 @@ func (pg Page) Types(list []*resource.Schema, ofAll int) string {
 func (pg Page) Actions(by map[string][]string) string {
 	w := pg.open()
 	for _, call := range []string{"create", "read", "list", "update", "delete"} {
-		w.facts(2, 12).add(call, strings.Join(by[call], ", "))
+		w.labelledLines(2, 12).add(call, strings.Join(by[call], ", "))
 	}
 	return labelled("\nIAM actions\n", w.String())
 }
@@ -42,7 +42,7 @@ func (pg Page) Actions(by map[string][]string) string {
 // OtherTypes names types that a search found too; "" for none.
 func (pg Page) OtherTypes(names []string) string {
 	w := pg.open()
-	w.facts(2, 0).lines(plain, "", names)
+	w.labelledLines(2, 0).lines(plain, "", names)
 	return labelled("\nalso found\n", w.String())
 }
 
@@ -51,7 +51,7 @@ func (pg Page) Type(s *resource.Schema) string {
 	w := pg.open()
 	w.line(bold, s.Type)
 	w.para(0, plain, s.Doc)
-	f := w.facts(2, 12)
+	f := w.labelledLines(2, 12)
 	f.addf("identity", "%s: %s", s.Identity, describe.SecondCreate(s.Identity))
 	f.addf("key", "%s, unique per %s", strings.Join(s.Key, " + "), s.Space)
 	f.add("Ref", pg.or(s.Ref))
@@ -75,13 +75,13 @@ func (pg Page) Type(s *resource.Schema) string {
 		w.para(2, plain, "none")
 	}
 	for _, o := range s.Attributes() {
-		w.facts(2, 26).add(o.Name, cmp.Or(o.Doc, " ")) // listed even without a text
+		w.labelledLines(2, 26).add(o.Name, cmp.Or(o.Doc, " ")) // listed even without a text
 	}
 	if len(s.Unsupported) > 0 {
 		w.section(plain, "not supported")
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Unsupported)) {
-		w.facts(2, 26).add(name, pg.or(s.Unsupported[name]))
+		w.labelledLines(2, 26).add(name, pg.or(s.Unsupported[name]))
 	}
 	return w.String()
 }
@@ -98,7 +98,7 @@ func (w *page) typeFields(fields, ancestors []resource.Field) {
 				nested = nil
 			}
 		}
-		w.facts(indent, max(28-indent, 8)).add(f.Name, traits)
+		w.labelledLines(indent, max(28-indent, 8)).add(f.Name, traits)
 		w.para(indent+4, faint, f.Doc)
 		w.typeFields(nested, append(ancestors, f))
 	}
@@ -195,7 +195,7 @@ func (pg Page) Waits(list []*resource.Schema, waitOf func(typ string) resource.W
 	w := pg.open()
 	w.table(0, rows)
 	w.section(plain, "Other types are waited for until AWS reports them as done.")
-	f := w.facts(0, 13)
+	f := w.labelledLines(0, 13)
 	f.add("--no-wait", "skips the marked waits where nothing needs the resource ready")
 	f.add("--full-wait", "also waits for DNS to be in sync and every change to be visible")
 	f.add("--timeout", "sets a type's deadlines: --timeout AWS::ECS::Service=20m")

@@ -78,11 +78,11 @@ func (s *accessScreen) frame() widget.Frame {
 	d.Title = l.Subject
 	d.Lead.Say(accessRole(l), capital(l.EffectWord())+": "+words.Join(" ", l.What, l.Reach, l.Note))
 	for _, detail := range l.Details {
-		d.Facts.Fact(detail.Label, detail.Text)
+		d.Body.Labelled(detail.Label, detail.Text)
 	}
-	d.Facts.Fact("set by", l.Stack.Names.Of(l.Item.ID)+", "+describe.Noun(l.Item.Type))
-	d.Facts.Gap()
-	d.Facts.Say(theme.Dim, describe.AccessCaveat)
+	d.Body.Labelled("set by", l.Stack.Names.Of(l.Item.ID)+", "+describe.Noun(l.Item.Type))
+	d.Body.Gap()
+	d.Body.Say(theme.Dim, describe.AccessCaveat)
 	return f
 }
 

@@ -81,7 +81,7 @@ func (m *model) addAppProgress(f *widget.Frame, v *view) {
 	switch {
 	case len(v.list.Rows()) == 0:
 		f.Banner = widget.Detail{}
-		f.Detail = widget.Detail{Lead: widget.Text{line(dim(title))}, Facts: m.lastLines(app.lines, progressLines)}
+		f.Detail = widget.Detail{Lead: widget.Text{line(dim(title))}, Body: m.lastLines(app.lines, progressLines)}
 	case len(app.lines) > 0:
 		f.Message = line(dim(widget.Cut("app: "+strings.TrimSpace(app.lines[len(app.lines)-1]), m.canvas.Width/2)))
 	default:
@@ -108,7 +108,7 @@ func (m *model) addAppFailure(d *widget.Detail) {
 	if len(lines) == 0 {
 		return
 	}
-	d.Facts = m.lastLines(slices.DeleteFunc(slices.Clone(lines), isLibraryFrame), errorLines)
+	d.Body = m.lastLines(slices.DeleteFunc(slices.Clone(lines), isLibraryFrame), errorLines)
 	offer(&d.Choices, "b", "build output", plain("shows everything that the app printed"))
 }
 

@@ -22,7 +22,7 @@ import (
 type deployedScreen struct {
 	view
 	deployed  *stackinfo.Deployed // nil until the store was read
-	histories map[string][]stackinfo.Touch
+	histories map[string][]stackinfo.HistoryEntry
 	tab       int // an index into deployedTabs
 	flat      bool
 	drifted   bool
@@ -64,10 +64,10 @@ func (s *deployedScreen) take(d *stackinfo.Deployed) {
 	s.deployed = d
 	s.drifted = slices.ContainsFunc(d.Resources, func(r stackinfo.Resource) bool { return r.Drift != nil && r.Drift.Drifted() })
 	s.arrange()
-	read := func(ctx context.Context) (map[string][]stackinfo.Touch, error) {
+	read := func(ctx context.Context) (map[string][]stackinfo.HistoryEntry, error) {
 		return s.app.StackInfo.Histories(ctx, s.stack)
 	}
-	background(&s.view, read, func(histories map[string][]stackinfo.Touch, err error) {
+	background(&s.view, read, func(histories map[string][]stackinfo.HistoryEntry, err error) {
 		s.histories = histories
 		if err != nil {
 			s.tell("The history cannot be read: " + err.Error())

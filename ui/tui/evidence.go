@@ -35,10 +35,10 @@ func (m *model) why(f *recovery.Finding) widget.Text {
 	var out, timeline widget.Text
 	out.Section("IS IT YOURS?", evidence(f))
 	for _, moment := range f.Timeline {
-		timeline.Fact(m.clock(moment.At), moment.Text)
+		timeline.Labelled(m.clock(moment.At), moment.Text)
 	}
 	for _, check := range f.Looks {
-		timeline.Fact(m.clock(check.At), "checked: "+check.Result)
+		timeline.Labelled(m.clock(check.At), "checked: "+check.Result)
 	}
 	out.Section("WHAT HAPPENED", timeline)
 	out.Section("SAME NAME, LEFT ALONE", lists.Map(f.Namesakes, func(c recovery.Candidate) widget.Line { return line(plain(c.Physical)) }))
@@ -49,13 +49,13 @@ func (m *model) why(f *recovery.Finding) widget.Text {
 func (m *model) candidates(f *recovery.Finding) widget.Text {
 	var out widget.Text
 	for _, c := range f.Candidates {
-		facts := likeness(c)
+		summary := likeness(c)
 		if !c.CreatedAt.IsZero() {
-			facts = "created " + m.clock(c.CreatedAt) + ", " + facts
+			summary = "created " + m.clock(c.CreatedAt) + ", " + summary
 		}
-		facts += counted("; unverified %d", len(describe.Unverified(c.Fields)))
-		facts += counted("; blocked %d", len(describe.BlockedFields(c.Fields)))
-		out.Pair(dim(candidateLabel(f, c)), 10, plain(c.Physical+": "+facts))
+		summary += counted("; unverified %d", len(describe.Unverified(c.Fields)))
+		summary += counted("; blocked %d", len(describe.BlockedFields(c.Fields)))
+		out.Pair(dim(candidateLabel(f, c)), 10, plain(c.Physical+": "+summary))
 	}
 	return out
 }
@@ -91,9 +91,9 @@ func (s *recoveryScreen) openEvidence() {
 	f := t.finding
 	p := s.openPage(func(p *page) widget.Detail {
 		d := s.reasons()
-		d.Facts = append(d.Facts, s.candidates(f)...)
-		d.Facts.Section("", fullComparison(f, s.canvas.Width, p.unfolded))
-		d.Facts.Section("", s.why(f))
+		d.Body = append(d.Body, s.candidates(f)...)
+		d.Body.Section("", fullComparison(f, s.canvas.Width, p.unfolded))
+		d.Body.Section("", s.why(f))
 		d.Choices.Say(theme.Dim, f.NoReplace)
 		return d
 	})

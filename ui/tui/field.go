@@ -91,7 +91,7 @@ func (m *model) askName(title, cost, name string, then func()) {
 	f := m.top().base().askTyped("To confirm, type "+name, "confirm", name, then)
 	f.about = &widget.Detail{Title: title}
 	f.about.Lead.Say(theme.Bad, cost)
-	f.about.Facts.Say(theme.Dim, "Nothing changes yet. D shows a summary and asks you to confirm.")
+	f.about.Body.Say(theme.Dim, "Nothing changes yet. D shows a summary and asks you to confirm.")
 }
 
 // nameToType is the name in AWS, or the one in the template where that is a long path, URL or ARN, or hard to type.

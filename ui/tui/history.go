@@ -91,7 +91,7 @@ func problemsText(e *record.Execution) string {
 func (m *model) recentRuns(h stackinfo.History) (out widget.Text) {
 	for i := range min(len(h.Runs), 3) {
 		row := m.runRow(&h.Runs[i], h.Lock)
-		out.Fact(row.Name, row.Type+", "+row.Text)
+		out.Labelled(row.Name, row.Type+", "+row.Text)
 	}
 	return out
 }
@@ -110,20 +110,20 @@ func (s *historyScreen) frame() widget.Frame {
 	d.Lead.Say(theme.Plain, capital(s.list.Current().Text)+".")
 	failed := event.Cause(e.Problems) != nil
 	if failed {
-		d.Facts.Fact("result", describe.RunCounts(e))
+		d.Body.Labelled("result", describe.RunCounts(e))
 	}
-	d.Facts.Fact("began", s.clock(e.Began))
+	d.Body.Labelled("began", s.clock(e.Began))
 	if !e.Ended.IsZero() {
-		d.Facts.Fact("took", fmt.Sprintf("%s, exit code %d", describe.Stopwatch(e.Ended.Sub(e.Began)), e.Exit))
+		d.Body.Labelled("took", fmt.Sprintf("%s, exit code %d", describe.Stopwatch(e.Ended.Sub(e.Began)), e.Exit))
 	}
-	d.Facts.Fact("template", s.shortPath(e.Template))
-	d.Facts.Fact("commit", describe.Commit(e).Full)
-	d.Facts.Fact("only", some(e.Only))
-	d.Facts.Fact("job", e.Owner.Job)
-	d.Facts.Fact("run", e.ID)
-	d.Facts.Fact("undoes", e.Of)
+	d.Body.Labelled("template", s.shortPath(e.Template))
+	d.Body.Labelled("commit", describe.Commit(e).Full)
+	d.Body.Labelled("only", some(e.Only))
+	d.Body.Labelled("job", e.Owner.Job)
+	d.Body.Labelled("run", e.ID)
+	d.Body.Labelled("undoes", e.Of)
 	if !failed {
-		d.Facts.Section("OUTPUTS", outputText(e.Outputs))
+		d.Body.Section("OUTPUTS", outputText(e.Outputs))
 	}
 	return f
 }

@@ -159,12 +159,12 @@ func (s *inspectScreen) detail() (d widget.Detail) {
 		d.Lead.Say(theme.Strong, p.Command)
 		offer(&d.Choices, "c", "copy", plain("Reclaim does not run it"))
 	}
-	d.Facts = append(tableText(p.Table), diffText(p.Diff, 0)...)
+	d.Body = append(tableText(p.Table), diffText(p.Diff, 0)...)
 	for _, sentence := range p.Sentences {
-		d.Facts.Say(theme.Plain, sentence)
+		d.Body.Say(theme.Plain, sentence)
 	}
 	for _, logged := range p.Log {
-		d.Facts.Say(theme.Dim, logged)
+		d.Body.Say(theme.Dim, logged)
 	}
 	return d
 }

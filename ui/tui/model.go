@@ -227,7 +227,7 @@ func (m *model) errorDetail(err error) widget.Detail {
 	d := widget.Detail{Title: "Error"}
 	d.Lead.Say(theme.Bad, err.Error())
 	if missing, ok := errors.AsType[prepare.ParameterError](err); ok {
-		d.Facts.Fact(missing.Name, missing.Choices())
+		d.Body.Labelled(missing.Name, missing.Choices())
 		offer(&d.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
 	}
 	m.addAppFailure(&d)

@@ -103,7 +103,7 @@ func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error)
 		for _, siblings := range lists.GroupBy(notes, func(t *topic) string { return t.task }) {
 			for _, t := range siblings {
 				t.siblings = siblings
-				t.facts = fmt.Sprint(t.facts, len(siblings))
+				t.inputHash = fmt.Sprint(t.inputHash, len(siblings))
 			}
 		}
 		return topics, err
@@ -112,23 +112,23 @@ func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error)
 
 // topicOf puts an orphan in the group that says whose it is, with the answers that the engine allows.
 func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
-	note := cmp.Or(o.Tombstone, &record.Tombstone{})
+	tombstone := cmp.Or(o.Tombstone, &record.Tombstone{})
 	state := o.Seen.State
 	task := refKey(o.Stack, o.ID, o.Gen)
 	t := &topic{
-		orphan:   o,
-		Text:     describe.Orphan(&o.Orphan, &o.Seen),
-		headline: describe.OrphanHeadline(&o.Orphan, &o.Seen),
-		key:      fmt.Sprint(task, "/", note.Seq),
-		task:     task,
-		id:       o.ID,
-		name:     o.Label(),
-		typ:      o.Type,
-		physical: o.Name(),
-		group:    unclear,
-		facts:    o.InputHash(),
-		answers:  s.answersOf(o),
-		terms:    fmt.Sprintf("stack:%s status:%s seen:%s", o.Stack, o.Status, state),
+		orphan:    o,
+		Text:      describe.Orphan(&o.Orphan, &o.Seen),
+		headline:  describe.OrphanHeadline(&o.Orphan, &o.Seen),
+		key:       fmt.Sprint(task, "/", tombstone.Seq),
+		task:      task,
+		id:        o.ID,
+		name:      o.Label(),
+		typ:       o.Type,
+		physical:  o.Name(),
+		group:     unclear,
+		inputHash: o.InputHash(),
+		answers:   s.answersOf(o),
+		terms:     fmt.Sprintf("stack:%s status:%s seen:%s", o.Stack, o.Status, state),
 	}
 	if state == verdict.OrphanAbsent && slices.Contains(o.Allowed, action.Forget) {
 		t.fold = fmt.Sprint(o.Stack, o.Type, o.Superseded)
@@ -147,9 +147,9 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	case copied(o):
 		t.group = notOwned
 		t.Row = "probably a copy"
-		t.Full = "This is probably somebody's copy, because " + note.Who + " chose another resource as " + o.Label() + "."
+		t.Full = "This is probably somebody's copy, because " + tombstone.Who + " chose another resource as " + o.Label() + "."
 		t.headline = "It may be somebody's copy: a recovery chose another " + describe.Noun(o.Type) + "."
-	case note.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
+	case tombstone.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
 		t.group = gone
 		t.Full += " There is nothing to do."
 		t.chosen = t.answerTo(action.Later, "")
@@ -278,12 +278,12 @@ func (s *orphansScreen) frame() widget.Frame {
 		f.Detail.Lead.Say(theme.Warn, whyNoDelete(o))
 	}
 	if o.ID != "" {
-		f.Detail.Facts.Fact("stack", o.Stack.Name+", "+where(o.Stack))
+		f.Detail.Body.Labelled("stack", o.Stack.Name+", "+where(o.Stack))
 	}
 	if o.Seen.Finding != nil {
-		f.Detail.Facts.Section("", s.briefComparison(o.Seen.Finding))
+		f.Detail.Body.Section("", s.briefComparison(o.Seen.Finding))
 	} else {
-		f.Detail.Facts.Fact("since", s.clock(o.Since))
+		f.Detail.Body.Labelled("since", s.clock(o.Since))
 	}
 	return f
 }
@@ -352,6 +352,6 @@ func (s *orphansScreen) askCleanUp() {
 		})
 	q.refusal = func() string { return cmp.Or(lists.Map(decided, s.whyLocked)...) }
 	q.where = someScopes(lists.Map(decided, func(t *topic) string { return whereExactly(t.orphan.Stack) }))
-	q.facts.Fact("first", "checks each resource again, and skips any that has changed")
+	q.body.Labelled("first", "checks each resource again, and skips any that has changed")
 	s.confirm(q)
 }

@@ -163,7 +163,7 @@ func TestARetainedBucketWithObjectsIsRefusedBeforeItsNameIsAskedFor(t *testing.T
 		u := w.open("").press("o").seesNo("3 delete it").refused("3").sees("has objects")
 		notes, err := u.m.app.Repair.Orphans(w.Context(), repair.OrphanQuery{})
 		w.must(err)
-		if _, err := u.m.app.Repair.CheckNotes(w.Context(), notes.Orphans, action.Delete); workspace.ExitCode(err) != deploy.ExitBlocked {
+		if _, err := u.m.app.Repair.CheckTombstones(w.Context(), notes.Orphans, action.Delete); workspace.ExitCode(err) != deploy.ExitBlocked {
 			w.Errorf("the command is not refused: %v", err)
 		}
 		w.byHand("DeleteObject", object, nil)

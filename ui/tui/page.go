@@ -67,7 +67,7 @@ func (m *model) zoom() {
 			d = m.errorDetail(err)
 		}
 		if m.canvas.Short() { // the choices must not be a page away
-			d.Facts, d.Choices = d.Choices, d.Facts
+			d.Body, d.Choices = d.Choices, d.Body
 		}
 		return d
 	}).live = true

@@ -256,7 +256,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	it := r.Items[0]
 	if r.detail == nil && r.Kind == describe.OneResource {
 		r.detail = new(s.itemDetail(it))
-		r.detail.Facts.Section("", followerText(r.Entry))
+		r.detail.Body.Section("", followerText(r.Entry))
 	} else if r.detail == nil && r.Kind == describe.OneEdit {
 		r.detail = new(s.editDetail(r.Entry))
 	} else if r.detail == nil {

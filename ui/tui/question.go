@@ -17,7 +17,7 @@ type question struct {
 	overlay
 	title, verb string
 	dangers     widget.Text // come first, and must all have been on the screen
-	rest, facts widget.Text
+	rest, body  widget.Text
 	brief       widget.Text   // replaces rest where that does not fit; may be nil
 	where       string        // the accounts and Regions, which stay in view; may be ""
 	typed       string        // must be typed after Y; "" for nothing
@@ -56,7 +56,7 @@ func (q *question) frame() widget.Frame {
 		rest = q.brief
 	}
 	f.Text = slices.Concat(q.dangers, rest)
-	f.Text.Section("", q.facts)
+	f.Text.Section("", q.body)
 	f.Pinned = q.pinned()
 	return f
 }
@@ -64,7 +64,7 @@ func (q *question) frame() widget.Frame {
 // pinned returns the lines that stay in view below the text. An open field shows its own keys instead of the buttons.
 func (q *question) pinned() widget.Text {
 	out := widget.Text{{}}
-	out.Fact("where", q.where)
+	out.Labelled("where", q.where)
 	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]")).With(q.buttons...)
 	switch why := q.refusal(); {
 	case why != "":
@@ -79,7 +79,7 @@ func (q *question) pinned() widget.Text {
 func (q *question) fits() bool {
 	const frameAndGap = 5
 	room := q.canvas.Height - frameAndGap - len(q.pinned().Wrap(q.canvas.Width-2))
-	return len(q.rest) <= room && len(slices.Concat(q.dangers, q.rest, q.facts).Wrap(q.canvas.Width-2)) <= room
+	return len(q.rest) <= room && len(slices.Concat(q.dangers, q.rest, q.body).Wrap(q.canvas.Width-2)) <= room
 }
 
 // keys puts a key in the footer only if no button shows it.

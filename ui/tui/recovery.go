@@ -119,18 +119,18 @@ func (s *recoveryScreen) tick() {
 func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 	key := refKey(f.Stack, f.ID, f.Gen)
 	t := &topic{
-		finding:  &f,
-		Text:     describe.Finding(&f),
-		headline: describe.Headline(&f),
-		key:      key,
-		task:     key,
-		id:       f.ID,
-		name:     s.qualified(f.Stack, f.Label()),
-		typ:      f.Type,
-		physical: f.Physical,
-		group:    needsYou,
-		facts:    fmt.Sprintln(f.Rev, f.InputHash, f.Verdict),
-		kind:     f.Row,
+		finding:   &f,
+		Text:      describe.Finding(&f),
+		headline:  describe.Headline(&f),
+		key:       key,
+		task:      key,
+		id:        f.ID,
+		name:      s.qualified(f.Stack, f.Label()),
+		typ:       f.Type,
+		physical:  f.Physical,
+		group:     needsYou,
+		inputHash: fmt.Sprintln(f.Rev, f.InputHash, f.Verdict),
+		kind:      f.Row,
 	}
 	if len(describe.Contenders(&f)) > 1 { // The comparison has their IDs.
 		t.physical = ""
@@ -255,7 +255,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 		if left > 0 {
 			d.Lead.Say(theme.Info, "Reclaim checks again automatically in "+describe.Countdown(left)+".")
 		}
-		d.Facts = s.briefComparison(t.finding)
+		d.Body = s.briefComparison(t.finding)
 	}
 	return f
 }

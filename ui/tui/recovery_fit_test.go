@@ -143,7 +143,7 @@ var typeVariants = []variant{
 	},
 	func(e *recovery.Evidence) { e.Schema.Identity = resource.Upsert },
 	func(e *recovery.Evidence) { e.Schema.Tags = resource.NoTags },
-	func(e *recovery.Evidence) { e.Schema.HarmlessTwin = true },
+	func(e *recovery.Evidence) { e.Schema.HarmlessDuplicate = true },
 	func(e *recovery.Evidence) { e.Schema.Params[0].Mode = resource.Immutable },
 	func(e *recovery.Evidence) {
 		e.Schema.TokenLife = 30 * time.Minute

@@ -155,8 +155,8 @@ func (s *recoveryScreen) laterText() (out widget.Text) {
 func (s *recoveryScreen) stepsText() widget.Text {
 	out := widget.Text{{}}
 	if locks := s.locks(); len(locks) > 0 {
-		out.Fact("first", "takes the lock from "+describe.Who(locks[0].Lock.Owner)+", and waits until no request of that run can still arrive")
+		out.Labelled("first", "takes the lock from "+describe.Who(locks[0].Lock.Owner)+", and waits until no request of that run can still arrive")
 	}
-	out.Fact("then", "checks each resource again, and skips any that has changed")
+	out.Labelled("then", "checks each resource again, and skips any that has changed")
 	return out
 }

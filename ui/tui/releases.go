@@ -76,14 +76,14 @@ func (s *releasesScreen) frame() widget.Frame {
 	first := &r.Runs[0]
 	d.Title = capital(describe.Verb(first)) + " by " + describe.Who(first.Owner)
 	d.Lead.Say(theme.Bad, r.Cause())
-	d.Facts.Fact("began", s.clock(first.Began))
-	d.Facts.Fact("commit", describe.Commit(first).Full)
-	d.Facts.Fact("runs", r.RunIDs())
+	d.Body.Labelled("began", s.clock(first.Began))
+	d.Body.Labelled("commit", describe.Commit(first).Full)
+	d.Body.Labelled("runs", r.RunIDs())
 	edits := lists.Map(r.Edits[:min(len(r.Edits), listedInDetail)], func(e *describe.Entry) listedEntry {
 		return listedEntry{roleOf(e.Class), e.Sign, e.Stack.Path, e.Label, e.SaysWithNoun()}
 	})
-	d.Facts.Section("ITS PLAN", entryText(edits))
-	d.Facts.Say(theme.Dim, counted("and %d more", len(r.Edits)-listedInDetail))
+	d.Body.Section("ITS PLAN", entryText(edits))
+	d.Body.Say(theme.Dim, counted("and %d more", len(r.Edits)-listedInDetail))
 	return f
 }
 

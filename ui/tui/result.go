@@ -172,21 +172,21 @@ func (r *runScreen) resultDetail() (d widget.Detail) {
 			d.Lead.Say(stageRoles[e.stage], e.task.Label()+": "+e.run.story.Reason(e.task))
 		}
 		if e.Item().Intended() != action.Create {
-			d.Facts = diffText(e.Diff(), 0)
+			d.Body = diffText(e.Diff(), 0)
 		}
 	}
 	d.Lead = append(d.Lead, r.remnantText()...)
-	d.Facts.Gap()
-	d.Facts.Fact("deletes wait", some(s.paths(func(run *seriesRun) bool { return run.keptForOthers() })))
-	d.Facts.Fact("not started", some(s.left()))
+	d.Body.Gap()
+	d.Body.Labelled("deletes wait", some(s.paths(func(run *seriesRun) bool { return run.keptForOthers() })))
+	d.Body.Labelled("not started", some(s.left()))
 	for _, run := range s.runs {
-		d.Facts.Fact("saved in", run.outcome.Emergency)
+		d.Body.Labelled("saved in", run.outcome.Emergency)
 		for _, w := range run.timeline.Warnings {
-			d.Facts.Fact("warning", words.Join(": ", run.path(), run.timeline.Label(w.ID), w.Text))
+			d.Body.Labelled("warning", words.Join(": ", run.path(), run.timeline.Label(w.ID), w.Text))
 		}
 	}
 	if len(s.causes()) > 0 { // They have taken the banner.
-		d.Facts.Section("OUTPUTS", outputText(s.outputs()))
+		d.Body.Section("OUTPUTS", outputText(s.outputs()))
 	}
 	_, d.Choices = r.nextSteps()
 	return d

@@ -253,8 +253,8 @@ func (r *runScreen) askStop() {
 		q.rest = paragraphs(fmt.Sprintf("%d in progress, %d not started. The run continues while you read this.", running, queued))
 	}
 	const effectColumn = 19
-	q.facts.Pair(strong("Finish, then stop"), effectColumn, plain("the changes in progress finish, and no others start."))
-	q.facts.Pair(strong("Stop now"), effectColumn, warn("the resources in progress may stay uncertain until you recover the stack."))
+	q.body.Pair(strong("Finish, then stop"), effectColumn, plain("the changes in progress finish, and no others start."))
+	q.body.Pair(strong("Stop now"), effectColumn, warn("the resources in progress may stay uncertain until you recover the stack."))
 	r.confirm(q)
 	q.command = ""
 }

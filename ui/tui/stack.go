@@ -177,7 +177,7 @@ func (m *model) pendingWork(s *stack) string {
 		return "on trial"
 	case s.HalfImported:
 		return "import unfinished"
-	case s.Leaving:
+	case s.Exporting:
 		return "export unfinished"
 	case s.plannedLast():
 		parts := []string{words.Count(c.Changes+c.Blocked, "resource") + " to change"}

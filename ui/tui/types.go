@@ -47,15 +47,15 @@ func (s *typesScreen) frame() widget.Frame {
 	s.command = s.app.Line("types", schema.Type)
 	d.Title = schema.Type
 	d.Lead.Say(theme.Plain, schema.Doc)
-	d.Facts.Fact("if killed", "Reclaim checks what exists first; "+describe.SecondCreate(schema.Identity))
+	d.Body.Labelled("if killed", "Reclaim checks what exists first; "+describe.SecondCreate(schema.Identity))
 	if len(fixed) > 0 {
-		d.Facts.Fact("replaced", "when you change "+some(fixed))
+		d.Body.Labelled("replaced", "when you change "+some(fixed))
 	}
 	if schema.DataBearing {
-		d.Facts.Fact("its data", schema.Data)
+		d.Body.Labelled("its data", schema.Data)
 	}
 	if schema.Window > 0 {
-		d.Facts.Fact("appears", "within "+words.Span(schema.Window))
+		d.Body.Labelled("appears", "within "+words.Span(schema.Window))
 	}
 	return f
 }

@@ -27,7 +27,7 @@ func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *
 	}
 	if len(stop.Passable) == 0 {
 		if c.PlanSet != nil {
-			c.PlanSet.AwaitsMending.Store(true)
+			c.PlanSet.AwaitsAlarmFix.Store(true)
 		}
 		return advice
 	}
@@ -44,7 +44,7 @@ func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *
 	if p.deploysOnlySaved() && canNamePlans {
 		p.inv = a.invocationOfSamePlans(c)
 	}
-	passing := a.allowing(p.inv, p.parts.Merged())
+	passing := a.suggestWithApprovals(p.inv, p.parts.Merged())
 	passing.Approvals = words.Join(" ", passing.Approvals, command.Shell(plan.GrantUnguarded.Flag(), strings.Join(flags, ",")))
 	advice.Add(passing.Losing(words.Join(", ", passing.Loses, "the watch of "+workspace.ShortList(alarms))))
 	return advice

@@ -16,8 +16,8 @@ import (
 
 // This file adds approval flags to a suggested command, and lists the data and guards that approving would lose.
 
-// allowing returns a suggestion for inv that includes the approval flags that p needs, and lists what would be lost.
-func (a *Adviser) allowing(inv command.Invocation, p *plan.Plan) command.Suggestion {
+// suggestWithApprovals returns a suggestion for inv that includes the approval flags that p needs, and lists what would be lost.
+func (a *Adviser) suggestWithApprovals(inv command.Invocation, p *plan.Plan) command.Suggestion {
 	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p)}
 }
 
@@ -35,18 +35,18 @@ func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.
 		it.Needs = append(slices.Clone(it.Needs), plan.GrantReclaim)
 		failed = append(failed, table.Of(it.ID))
 	}
-	advice.Add(stackinfo.Remarked(a.allowing(inv, &accepting), words.AcceptIfWorking, words.Some(failed, 3)))
+	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(inv, &accepting), words.AcceptIfWorking, words.Some(failed, 3)))
 }
 
-// allowingParts is like allowing for several plans, but omits the approvals that reclaim.yaml already grants.
-func (a *Adviser) allowingParts(inv command.Invocation, parts plan.Bundle) command.Suggestion {
+// suggestPartsWithApprovals is like allowing for several plans, but omits the approvals that reclaim.yaml already grants.
+func (a *Adviser) suggestPartsWithApprovals(inv command.Invocation, parts plan.Bundle) command.Suggestion {
 	open := slices.Clone(parts)
 	for i, e := range parts {
 		standing := plan.Grants{}
 		standing.Allow(e.Plan, optional.Value(a.planner.Standing(e.Plan)))
 		open[i].Plan = standing.Subtract(e.Plan)
 	}
-	return a.allowing(inv, open.Merged()).Losing(stackinfo.Losses(parts.Merged()))
+	return a.suggestWithApprovals(inv, open.Merged()).Losing(stackinfo.Losses(parts.Merged()))
 }
 
 // maxNamedRevisions is the most revisions that a suggested command approves by name. Above that number the command uses
@@ -55,7 +55,7 @@ const maxNamedRevisions = 3
 
 // approvalFlags returns the approval flags that must be added to inv for the whole plan to run.
 func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
-	p = withRemakes(p)
+	p = withReplacements(p)
 	given := plan.Grants{}
 	given.GiveAll(p, plan.GrantAdopt)
 	for _, it := range given.Lacking(p, plan.GrantReclaim) {
@@ -76,11 +76,11 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	return words.Join(" ", plan.RevisionsFlag, given.MissingFlags(p))
 }
 
-// withRemakes returns a copy of p that also asks for approval to replace two kinds of resources. One is a failed resource
+// withReplacements returns a copy of p that also asks for approval to replace two kinds of resources. One is a failed resource
 // that no update would fix, because the deploy would fail again. The other is a custom resource that will get a new
 // physical ID, because the old ID would block the clean-up. Replacements that lose data or bypass a guard are not added,
 // since the user must decide on those.
-func withRemakes(p *plan.Plan) *plan.Plan {
+func withReplacements(p *plan.Plan) *plan.Plan {
 	remaking := *p
 	remaking.Items = slices.Clone(p.Items)
 	for _, it := range lists.Where(remaking.Items, (*plan.Item).CanRun) {

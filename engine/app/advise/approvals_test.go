@@ -50,7 +50,7 @@ func TestASuggestedCommandNamesItsApprovalsAndItsLosses(t *testing.T) {
 		"but not the data that it has not made": {asked: throwaway, items: []plan.Item{removalWithData("Orders")},
 			approvals: "--allow-data-loss Orders", loses: "Orders"},
 	} {
-		got := adviserOf(workspace.Options{Asked: c.asked}).allowing(c.asked, deployOf(c.items...).Plan)
+		got := adviserOf(workspace.Options{Asked: c.asked}).suggestWithApprovals(c.asked, deployOf(c.items...).Plan)
 		loses, _, _ := strings.Cut(got.Loses, " ")
 		if got.Approvals != c.approvals || loses != c.loses {
 			t.Errorf("%s: %q loses %q, want %q to lose %q", why, got.Approvals, got.Loses, c.approvals, c.loses)

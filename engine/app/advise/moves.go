@@ -104,7 +104,7 @@ func (a *Adviser) addAnswers(ctx context.Context, advice *command.Suggestions, p
 	}
 	followsMove := len(*advice) > before // People and scripts take the first command.
 	if approvalsSuffice && followsMove {
-		approving := stackinfo.Remarked(a.allowingParts(run, p.parts), words.IfNothingMoved)
+		approving := stackinfo.Remarked(a.suggestPartsWithApprovals(run, p.parts), words.IfNothingMoved)
 		approving.OnlyPrinted = hasCertainMove
 		advice.Add(approving)
 	}
@@ -144,12 +144,12 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 		if p.looksMoved() {
 			continue
 		}
-		if slices.ContainsFunc(p.plans(), TearsDownInVain) || p.hasBlockedFollower() {
+		if slices.ContainsFunc(p.plans(), DeletesFirstWhileBlocked) || p.hasBlockedFollower() {
 			// The suggested plan will show what is blocked.
 			break
 		}
-		a.addTakingBack(ctx, advice, p)
-		way := a.newWay(p.inv, p.parts.Merged())
+		a.addRetainedTakeOvers(ctx, advice, p)
+		way := a.suggestReplan(p.inv, p.parts.Merged())
 		way.Loses = words.Join(", ", way.Loses, retainedBehindMoves(unmoved, p.parts))
 		way.Moved = entries
 		advice.Add(way)
@@ -191,11 +191,11 @@ func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestio
 		return
 	}
 	merged := p.parts.Merged()
-	runsUnattended := merged.HasChanges() && !merged.Any(needsPerson)
-	if !runsUnattended || a.getsNowhere(p.inv, merged) || p.isStuck() {
+	runsUnattended := merged.HasChanges() && !merged.Any(needsRenameDecision)
+	if !runsUnattended || a.isFullyBlocked(p.inv, merged) || p.isStuck() {
 		return
 	}
-	way := a.newWay(p.inv, merged)
+	way := a.suggestReplan(p.inv, merged)
 	if way.Loses != "" { // People and scripts take the first command.
 		advice.Add(naming...)
 	}
@@ -263,7 +263,7 @@ func forbidsAMove(p *plan.Plan) bool {
 	})
 }
 
-// planAgain replans every change with the invocation's moves and the take-overs in p.takesBack, and replaces p.parts with
+// planAgain replans every change with the invocation's moves and the take-overs in p.retainedTakeOvers, and replaces p.parts with
 // the results. The new plans are not saved.
 func (p *prospect) planAgain(ctx context.Context) error {
 	parts := slices.Clone(p.parts)
@@ -272,7 +272,7 @@ func (p *prospect) planAgain(ctx context.Context) error {
 		if c.PlanWith == nil {
 			return errSavedPlan
 		}
-		again, err := c.PlanWith(ctx, prepare.Variation{Moves: p.inv.Moves, TakeOver: p.takesBack[c], Earlier: earlier})
+		again, err := c.PlanWith(ctx, prepare.Variation{Moves: p.inv.Moves, TakeOver: p.retainedTakeOvers[c], Earlier: earlier})
 		if err == nil {
 			parts[i].Plan, err = again.Select(nil)
 		}

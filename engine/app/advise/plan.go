@@ -26,8 +26,8 @@ type prospect struct {
 	parts   plan.Bundle
 	begun   bool // part of the plans has already run
 
-	heldUp    map[*prepare.Change]bool              // changes that cannot start, because another stack is blocked
-	takesBack map[*prepare.Change]map[string]string // the retained resources to take over, by logical ID
+	heldUp            map[*prepare.Change]bool              // changes that cannot start, because another stack is blocked
+	retainedTakeOvers map[*prepare.Change]map[string]string // the retained resources to take over, by logical ID
 }
 
 func prospectOf(inv command.Invocation, c *prepare.Change, part *plan.Plan) prospect {
@@ -97,7 +97,7 @@ func (a *Adviser) OnPlanSet(ctx context.Context, r *prepare.PlanSet, file string
 }
 
 func (a *Adviser) onPlanSet(ctx context.Context, r *prepare.PlanSet, file string, reached []*prepare.Step) command.Suggestions {
-	if r.AwaitsMending.Load() {
+	if r.AwaitsAlarmFix.Load() {
 		return nil
 	}
 	p := a.prospectOfPlanSet(r, reached)
@@ -163,7 +163,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		return advice
 	}
 	merged := p.parts.Merged()
-	if merged.Any(needsPerson) {
+	if merged.Any(needsRenameDecision) {
 		a.addNothingMoved(ctx, &advice, p)
 		return advice
 	}
@@ -172,12 +172,12 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		return advice
 	}
 	a.addEndingTrials(ctx, &advice, p)
-	a.addTakingBack(ctx, &advice, p)
+	a.addRetainedTakeOvers(ctx, &advice, p)
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	isStuck := len(advice) == 0 && p.isStuck() // A command suggested above may remove the block.
-	getsFurther := hasWork && !a.getsNowhere(run, merged) && !isStuck
+	getsFurther := hasWork && !a.isFullyBlocked(run, merged) && !isStuck
 	if getsFurther {
 		a.addReaders(ctx, &advice, p)
 	}
@@ -188,15 +188,15 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
 		a.addUndoingUpdates(ctx, &advice, run, p)
 	case getsFurther && needsPlanFile && run.SavedPlan == "":
-		advice.Add(a.newWay(p.inv, merged))
+		advice.Add(a.suggestReplan(p.inv, merged))
 	case getsFurther:
-		advice.Add(a.allowingParts(run, p.parts))
+		advice.Add(a.suggestPartsWithApprovals(run, p.parts))
 		a.addAcceptingFailures(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.selector.AddIgnoringProtection(&advice, run, merged)
 	}
 	if len(advice) == 0 {
-		a.addStacksBehind(ctx, &advice, p)
+		a.addDependentStacks(ctx, &advice, p)
 	}
 	if len(p.parts) == 1 { // --as-of deploys one stack, so it cannot replace a rollback of several.
 		advice.Add(a.onRecreating(ctx, p.parts[0].Plan)...)
@@ -212,9 +212,11 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	return advice
 }
 
-// needsPerson reports whether an item removes a resource that may only have been renamed. A suggested command must not
+// needsRenameDecision reports whether an item removes a resource that may only have been renamed. A suggested command must not
 // approve such a removal without a warning.
-func needsPerson(it *plan.Item) bool { return it.InDoubt() && it.CanRun() && !it.NeedsOnlyYes() }
+func needsRenameDecision(it *plan.Item) bool {
+	return it.IsSuspectedMove() && it.CanRun() && !it.NeedsOnlyYes()
+}
 
 // Blockers names the blocked resources of a plan. It prefers those that do not merely wait for another.
 func Blockers(p *plan.Plan) string {
@@ -240,7 +242,7 @@ func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggest
 			return
 		}
 	}
-	advice.Add(a.allowing(inv, part))
+	advice.Add(a.suggestWithApprovals(inv, part))
 }
 
 // unlockCommands returns a command for each planned stack that another process has locked. The command watches or
@@ -291,8 +293,8 @@ func (a *Adviser) needsRecovery(ctx context.Context, p *plan.Plan) bool {
 	return hasBegunOne || err != nil // The recovery reports an unreadable store.
 }
 
-// getsNowhere reports whether blocked resources would keep a command from changing anything, even with every approval.
-func (a *Adviser) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
+// isFullyBlocked reports whether blocked resources would keep a command from changing anything, even with every approval.
+func (a *Adviser) isFullyBlocked(inv command.Invocation, p *plan.Plan) bool {
 	if p.CountBlocked() == 0 {
 		return false
 	}
@@ -305,7 +307,7 @@ func (a *Adviser) getsNowhere(inv command.Invocation, p *plan.Plan) bool {
 // isStuck reports whether a blocked resource makes running the prospect pointless or harmful: either no change could
 // start, whatever is approved, or the deploy would delete a resource and then stop.
 func (p prospect) isStuck() bool {
-	if p.inv.Verb == command.Deploy && (p.allChangesWait() || slices.ContainsFunc(p.plans(), TearsDownInVain)) {
+	if p.inv.Verb == command.Deploy && (p.allChangesWait() || slices.ContainsFunc(p.plans(), DeletesFirstWhileBlocked)) {
 		return true
 	}
 	if len(p.parts) < 2 {
@@ -320,9 +322,9 @@ func (p prospect) isStuck() bool {
 	return !p.begun && slices.ContainsFunc(p.changes, (*prepare.Change).HasBlockedImporter)
 }
 
-// TearsDownInVain reports whether a plan has both a blocked change and a delete-first replacement. The deploy would
+// DeletesFirstWhileBlocked reports whether a plan has both a blocked change and a delete-first replacement. The deploy would
 // delete a resource although it cannot finish. Other deletes are safe, because they wait (S60).
-func TearsDownInVain(p *plan.Plan) bool {
+func DeletesFirstWhileBlocked(p *plan.Plan) bool {
 	return p.Any(prepare.IsBlockedChange) && p.Any(func(it *plan.Item) bool { return it.Action == action.Replace && it.Order == plan.DeleteFirst })
 }
 
@@ -346,16 +348,16 @@ func AllWaitsForBlocked(p *plan.Plan) bool {
 	return p.CountBlocked() > 0 && len(p.Approve(approved, plan.NoneChosen).Ready) == 0
 }
 
-// addTakingBack suggests taking over retained resources instead of creating new ones, because a take-over keeps their
+// addRetainedTakeOvers suggests taking over retained resources instead of creating new ones, because a take-over keeps their
 // data. It replans to learn which approvals the command needs (S63). If replanning fails, the approvals come from the
 // other items of the current plan.
-func (a *Adviser) addTakingBack(ctx context.Context, advice *command.Suggestions, p prospect) {
+func (a *Adviser) addRetainedTakeOvers(ctx context.Context, advice *command.Suggestions, p prospect) {
 	var taken []string
-	p.takesBack = map[*prepare.Change]map[string]string{}
+	p.retainedTakeOvers = map[*prepare.Change]map[string]string{}
 	// Repeat, because one take-over can reveal another. For example, a function cannot be planned while a policy that it
 	// depends on has a name conflict.
 	for {
-		more := p.takeBackMore()
+		more := p.takeOverMoreRetained()
 		if len(more) == 0 {
 			break
 		}
@@ -367,19 +369,19 @@ func (a *Adviser) addTakingBack(ctx context.Context, advice *command.Suggestions
 	}
 	rest := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained || it.Action == action.Replace })
 	for i := range rest.Items {
-		unsayLeaving(&rest.Items[i], taken)
+		dropRetainedWarnings(&rest.Items[i], taken)
 	}
-	if !a.getsNowhere(p.inv, rest) {
-		advice.Add(a.newWay(p.inv, rest))
+	if !a.isFullyBlocked(p.inv, rest) {
+		advice.Add(a.suggestReplan(p.inv, rest))
 	}
 }
 
-// takeBackMore adds a --take-over value for each item that has a retained resource and no take-over yet. It returns the
+// takeOverMoreRetained adds a --take-over value for each item that has a retained resource and no take-over yet. It returns the
 // physical IDs that it added.
-func (p *prospect) takeBackMore() (added []string) {
+func (p *prospect) takeOverMoreRetained() (added []string) {
 	for i, e := range p.parts {
 		objects := map[string]string{}
-		maps.Copy(objects, p.takesBack[p.changes[i]])
+		maps.Copy(objects, p.retainedTakeOvers[p.changes[i]])
 		lacksTakeOver := func(it *plan.Item) bool { return it.RetainedObject() != "" && objects[it.ID] == "" }
 		for _, it := range lists.Where(e.Plan.Items, lacksTakeOver) {
 			object := it.RetainedObject()
@@ -387,27 +389,27 @@ func (p *prospect) takeBackMore() (added []string) {
 			added = append(added, object)
 			p.inv.TakeOver = append(slices.Clip(p.inv.TakeOver), p.parts.Qualify(e, e.Plan.Names().Typed(it.ID))+"="+object)
 		}
-		p.takesBack[p.changes[i]] = objects
+		p.retainedTakeOvers[p.changes[i]] = objects
 	}
 	return added
 }
 
-// unsayLeaving removes an item's warnings about abandoning the retained resources in taken. The warnings are still
+// dropRetainedWarnings removes an item's warnings about abandoning the retained resources in taken. The warnings are still
 // present if replanning was impossible, as for a saved plan.
-func unsayLeaving(it *plan.Item, taken []string) {
+func dropRetainedWarnings(it *plan.Item, taken []string) {
 	it.Lost = lists.Filter(it.Lost, func(f words.Message) bool {
 		return f.Code != words.LeavesRetained || !slices.Contains(taken, f.Args[0])
 	})
 	it.LeavesData = it.LeavesData && len(it.Lost) > 0
 }
 
-// newWay returns the command to suggest when the current plan cannot be reused. If the user asked for a plan file, the
+// suggestReplan returns the command to suggest when the current plan cannot be reused. If the user asked for a plan file, the
 // command writes a new one.
-func (a *Adviser) newWay(inv command.Invocation, p *plan.Plan) command.Suggestion {
+func (a *Adviser) suggestReplan(inv command.Invocation, p *plan.Plan) command.Suggestion {
 	if inv.Out != "" {
 		return inv.As(command.Plan).Suggest()
 	}
-	return a.allowing(inv, p)
+	return a.suggestWithApprovals(inv, p)
 }
 
 // onRecreating suggests "deploy --as-of" for a rollback that is blocked because it would have to recreate a resource. It

@@ -61,7 +61,7 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 		return &back, &plan.Plan{}
 	}
 	merged := r.Selected().Merged()
-	if !r.GetsBack() || !merged.HasChanges() {
+	if !r.CanRollBack() || !merged.HasChanges() {
 		return nil, nil
 	}
 	return &back, merged
@@ -73,7 +73,7 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change, rollback *plan.Plan) (added bool) {
 	// A failed read only omits advice.
 	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) {
-		return release.StillStanding(v, rollback), nil
+		return release.StillInEffect(v, rollback), nil
 	}))
 	standing = slices.DeleteFunc(standing, func(run record.Execution) bool { return release.IsUndoneBy(rollback, run) || c.PlanSet.Undoes(run) })
 	if len(standing) == 0 || c.RollsBackRelease() {
@@ -85,12 +85,12 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 		a.Tell(words.ReleaseCannotGoBack.With(stacks))
 		return false
 	}
-	advice.Add(stackinfo.Remarked(a.allowing(*back, p), words.ReleaseStaysIn, stacks))
+	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(*back, p), words.ReleaseStaysIn, stacks))
 	return true
 }
 
-// isAllBack reports whether every stack that a rollback changes is among the finished attempts. r may be nil.
-func isAllBack(r *prepare.PlanSet, finished []*Attempt) bool {
+// isAllRolledBack reports whether every stack that a rollback changes is among the finished attempts. r may be nil.
+func isAllRolledBack(r *prepare.PlanSet, finished []*Attempt) bool {
 	return r == nil || !slices.ContainsFunc(r.Planned(), func(s *prepare.Step) bool {
 		isBack := slices.ContainsFunc(finished, func(at *Attempt) bool { return at.Part.Stack == s.PlannedStack() })
 		return !isBack && s.Change.Plan.HasChanges()

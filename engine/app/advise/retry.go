@@ -36,7 +36,7 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	p.inv.Only = stillNamed(at.Only, left)
 	isDeploy := left.Verb == plan.VerbDeploy
 	wasApproved := at.Grants.MissingFlags(left) == ""
-	if isDeploy && wasApproved && onlyAwaitsUsers(o) { // --only excluded the dependents that must be updated.
+	if isDeploy && wasApproved && onlyAwaitsDependents(o) { // --only excluded the dependents that must be updated.
 		p.inv.Only = nil
 	}
 	p.inv.Moves = a.openMoves(ctx, a.planner.Invocation(c).Moves, c)
@@ -52,12 +52,12 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	p.inv.NoRefresh = false // A skipped read may have caused the failure.
 	p.begun = true
 	planning := command.Suggestions{p.inv.As(command.Plan).Suggest()}
-	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.getsNowhere(p.inv, p.parts.Merged())
+	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.isFullyBlocked(p.inv, p.parts.Merged())
 	if isDeploy && onlyForbidden { // No command helps until the user edits a file. The plan's row names that file.
 		return
 	}
 	if wasApproved && onlyRemovalsAreBlocked(left, o) {
-		planning = lists.Or(a.planWithStacksBehind(ctx, p.inv, c), planning)
+		planning = lists.Or(a.planWithDependentStacks(ctx, p.inv, c), planning)
 	}
 	needsNewPlan := isDeploy && (wasApproved || retained)
 	if needsNewPlan && !p.looksMoved() {
@@ -65,7 +65,7 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 		return
 	}
 	rest := a.onProspect(ctx, p, p.inv)
-	needsChoice := p.looksMoved() || p.parts.Merged().Any((*plan.Item).InDoubt)
+	needsChoice := p.looksMoved() || p.parts.Merged().Any((*plan.Item).IsSuspectedMove)
 	switch {
 	case len(rest) > 0, onlyForbidden:
 	case !needsChoice: // Only blocked resources remain. Suggest the command to run after the user has unblocked them.
@@ -122,7 +122,7 @@ func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggest
 // orphansCommand returns the command that continues a clean-up of orphans. If all remaining orphans are still in use, it
 // suggests planning a deploy, because only a deploy updates their dependents.
 func (a *Adviser) orphansCommand(ctx context.Context, c *prepare.Change, o *deploy.Outcome) command.Suggestion {
-	if onlyAwaitsUsers(o) {
+	if onlyAwaitsDependents(o) {
 		status, err := a.stackInfo.Status(ctx, c.Plan.Stack)
 		if err == nil && status.Replan != nil {
 			return status.Replan.Suggest()
@@ -134,8 +134,8 @@ func (a *Adviser) orphansCommand(ctx context.Context, c *prepare.Change, o *depl
 	return command.Words("orphans", "--check", "--stack", c.Plan.Stack.String())
 }
 
-// onlyAwaitsUsers reports whether a run's only remaining work is to remove resources that still have dependents.
-func onlyAwaitsUsers(o *deploy.Outcome) bool {
+// onlyAwaitsDependents reports whether a run's only remaining work is to remove resources that still have dependents.
+func onlyAwaitsDependents(o *deploy.Outcome) bool {
 	refused := func(it deploy.ItemResult) bool { return it.Result == event.Blocked || it.Result == event.Stale }
 	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused)
 }

@@ -20,8 +20,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// onWayBack suggests a rollback after a failed run, unless the rollback would achieve nothing. at may be nil.
-func (a *Adviser) onWayBack(ctx context.Context, e deploy.Ending, at *Attempt) command.Suggestions {
+// suggestRollback suggests a rollback after a failed run, unless the rollback would achieve nothing. at may be nil.
+func (a *Adviser) suggestRollback(ctx context.Context, e deploy.Ending, at *Attempt) command.Suggestions {
 	if whole := a.onFailedRelease(ctx, at); whole != nil {
 		return whole
 	}
@@ -61,7 +61,7 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 		return command.Suggestions{back.Suggest()}
 	case len(p.Items) == 0, p.Any(stackinfo.IsElsewhere):
 		return nil
-	case a.getsNowhere(back, p):
+	case a.isFullyBlocked(back, p):
 		return a.onRecreating(ctx, p)
 	}
 	return command.Suggestions{back.Suggest()}
@@ -75,15 +75,15 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 		return state.UsesOf(v, p.Stack)
 	}))
 	var readers []string
-	for _, u := range lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.Standing == state.Ended }) {
+	for _, u := range lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.OutputStatus == state.Ended }) {
 		runs := optional.Value(a.Runs(ctx, u.By))
 		readers = append(readers, planner.RunThatBeganToUse(runs, u.Lookup))
 	}
 	before := len(*advice)
 	for _, run := range lists.Unique(readers) {
 		r, err := a.planner.PlanWholeRollback(ctx, stackinfo.Undoing(run), nil)
-		if err == nil && r.GetsBack() {
-			advice.Add(a.allowing(stackinfo.Undoing(run), r.Selected().Merged()))
+		if err == nil && r.CanRollBack() {
+			advice.Add(a.suggestWithApprovals(stackinfo.Undoing(run), r.Selected().Merged()))
 		}
 	}
 	canFinish := !p.Any(stackinfo.IsBlockedForGood)

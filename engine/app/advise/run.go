@@ -71,7 +71,7 @@ func (a *Adviser) OnRun(ctx context.Context, e deploy.Ending) command.Suggestion
 		return advice
 	}
 	a.addResumption(ctx, &advice, e)
-	advice.Add(a.onWayBack(ctx, e, nil)...)
+	advice.Add(a.suggestRollback(ctx, e, nil)...)
 	return append(advice, forgetCommands(e)...)
 }
 
@@ -107,20 +107,20 @@ func (a *Adviser) onAftermath(ctx context.Context, after Aftermath) (advice comm
 	if len(stoppedEarly) > 0 && len(advice) == 0 {
 		return a.OnEarlyAlarm(ctx, stoppedEarly[0].ending.AlarmStop, stoppedEarly[0])
 	}
-	var waysBack, forgetting command.Suggestions
+	var rollbacks, forgetting command.Suggestions
 	for _, at := range after.Attempts {
-		back := a.onWayBack(ctx, at.ending, at)
+		back := a.suggestRollback(ctx, at.ending, at)
 		if at.ending.AlarmStop != nil {
 			// An alarm suggests that the release is faulty, so list the rollback before the retry.
 			advice.Add(back...)
 		} else {
-			waysBack.Add(back...)
+			rollbacks.Add(back...)
 		}
 		forgetting.Add(forgetCommands(at.ending)...)
 	}
-	a.addGoingOn(ctx, &advice, after)
-	a.addGoingBack(ctx, &advice, after)
-	return slices.Concat(advice, waysBack, forgetting)
+	a.addContinuation(ctx, &advice, after)
+	a.addAfterRollbacks(ctx, &advice, after)
+	return slices.Concat(advice, rollbacks, forgetting)
 }
 
 // firstCommands returns the commands that must run before a stack can continue: renewing credentials, recovering, or
@@ -150,10 +150,10 @@ func needsRecovering(e deploy.Ending) bool {
 	return slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain
 }
 
-// addGoingOn suggests how to continue an unfinished deploy or destroy, once for all its stacks. It skips stacks that are
+// addContinuation suggests how to continue an unfinished deploy or destroy, once for all its stacks. It skips stacks that are
 // locked or need recovery, which firstCommands covers. A failed stack takes priority over one that lacks an approval,
 // because a failure requires a new plan.
-func (a *Adviser) addGoingOn(ctx context.Context, advice *command.Suggestions, after Aftermath) {
+func (a *Adviser) addContinuation(ctx context.Context, advice *command.Suggestions, after Aftermath) {
 	stopped := lists.Filter(after.Attempts, func(at *Attempt) bool {
 		waits := needsRecovering(at.ending) || slices.Contains(at.ending.Exits, deploy.ExitLocked)
 		return at.Part.Verb != plan.VerbRollback && at.hasStoppedShort() && !waits
@@ -170,9 +170,9 @@ func (a *Adviser) addGoingOn(ctx context.Context, advice *command.Suggestions, a
 	a.addRetry(ctx, advice, last, after.Reached)
 }
 
-// addGoingBack adds the suggestions that follow a rollback. Each automatic rollback covers one stack and gets its own
+// addAfterRollbacks adds the suggestions that follow a rollback. Each automatic rollback covers one stack and gets its own
 // suggestion. An unfinished manual rollback gets one suggestion for all stacks.
-func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions, after Aftermath) {
+func (a *Adviser) addAfterRollbacks(ctx context.Context, advice *command.Suggestions, after Aftermath) {
 	var back, stopped []*Attempt
 	for _, at := range after.Attempts {
 		e := at.ending
@@ -192,7 +192,7 @@ func (a *Adviser) addGoingBack(ctx context.Context, advice *command.Suggestions,
 	}
 	for i, at := range slices.Backward(back) {
 		offeredRest := false
-		if isLast := i == len(back)-1; isLast && isAllBack(at.Change.PlanSet, back) {
+		if isLast := i == len(back)-1; isLast && isAllRolledBack(at.Change.PlanSet, back) {
 			offeredRest = a.addRestOfRelease(ctx, advice, at.Change, at.Change.Plan)
 		}
 		if !offeredRest {

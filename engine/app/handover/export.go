@@ -46,7 +46,7 @@ func (e *Export) Refusal() error {
 	if e.Route == nil || len(e.Obstacles) == 0 {
 		return nil
 	}
-	return words.LeaveRefused.With(e.Member.Path, words.Count(len(e.Obstacles), "obstacle")).AsRefusal()
+	return words.CFNExportRefused.With(e.Member.Path, words.Count(len(e.Obstacles), "obstacle")).AsRefusal()
 }
 
 // OrderExports drops the selected stacks that have nothing to export or cancel, and sorts the rest. A stack goes before
@@ -68,13 +68,13 @@ func (ho *Handover) OrderExports(ctx context.Context, s *prepare.Selection) erro
 		case err != nil:
 			return err
 		case s.Asked.Cancel && custody.Holder == record.HandedOver:
-			ho.Tell(words.LeaveFinished.With(m.Path, ho.Line(ho.InRegion(id.Scope, record.ImportArgs(id.Name))...)))
-		case s.Asked.Cancel && custody.Holder != record.Leaving:
-			ho.Tell(words.LeaveNotBegun.With(m.Path))
+			ho.Tell(words.CFNExportFinished.With(m.Path, ho.Line(ho.InRegion(id.Scope, record.ImportArgs(id.Name))...)))
+		case s.Asked.Cancel && custody.Holder != record.Exporting:
+			ho.Tell(words.CFNExportNotBegun.With(m.Path))
 		case custody.Holder == record.HandedOver:
-			ho.Tell(words.LeaveAlready.With(m.Path))
+			ho.Tell(words.CFNExportAlready.With(m.Path))
 		case s.OfApp && custody.Holder == record.TrialEnded:
-			ho.Tell(words.LeaveTrialEnded.With(m.Path))
+			ho.Tell(words.CFNExportTrialEnded.With(m.Path))
 			undeployed++
 		case s.OfApp && !isDeployed:
 			ho.Tell(words.NotDeployed.With(m.Path))
@@ -86,21 +86,21 @@ func (ho *Handover) OrderExports(ctx context.Context, s *prepare.Selection) erro
 		}
 	}
 	if undeployed == len(s.Members) { // This usually means the wrong store, so a pipeline must not see a success.
-		return words.LeaveNoStacks.With(ho.Line("status"))
+		return words.CFNExportNoStacks.With(ho.Line("status"))
 	}
 	ids, err := ho.selector.ExportersFirst(ctx, ids)
 	if s.Asked.Cancel {
 		slices.Reverse(ids)
 	}
 	ordered := lists.Map(ids, func(id record.StackID) *prepare.Member { return byID[id] })
-	err = cmp.Or(err, ho.distributeConsent(ctx, s))
+	err = cmp.Or(err, ho.distributeApprovals(ctx, s))
 	s.Members = ordered
 	return err
 }
 
-// distributeConsent assigns the values of the approval flags to their stacks. It considers all named stacks, so that the
+// distributeApprovals assigns the values of the approval flags to their stacks. It considers all named stacks, so that the
 // same command still works after some of them have been exported.
-func (ho *Handover) distributeConsent(ctx context.Context, s *prepare.Selection) error {
+func (ho *Handover) distributeApprovals(ctx context.Context, s *prepare.Selection) error {
 	gaps, gapErr := ho.selector.ByResource(ctx, s, cfnexport.GapFlag, s.Asked.Gaps)
 	recreates, recreateErr := ho.selector.ByResource(ctx, s, cfnexport.RecreateFlag, s.Asked.Recreates)
 	overwrites, overwriteErr := ho.selector.ByResource(ctx, s, cfnexport.OverwriteFlag, s.Asked.Overwrites)
@@ -116,7 +116,7 @@ func (ho *Handover) distributeConsent(ctx context.Context, s *prepare.Selection)
 // secret parameter is an obstacle in a dry run, and otherwise a ParameterError.
 func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *prepare.Member, dryRun bool) (*Export, error) {
 	if m.ID.Scope.IsLocal() {
-		return nil, words.LeaveLocal.With(m.Path)
+		return nil, words.CFNExportLocal.With(m.Path)
 	}
 	if err := ho.CheckUnlocked(ctx, m.ID); err != nil {
 		return nil, err
@@ -131,21 +131,21 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 		return nil, err
 	}
 	e := &Export{Member: m, FlagPrefix: s.FlagPrefix(m), Cancels: s.Asked.Cancel, selection: s, opened: w}
-	e.request.Leaving = deploy.Leaving{Stack: m.ID, Service: w.Cloud.CloudFormation(), FlagPrefix: e.FlagPrefix}
+	e.request.StackExport = deploy.StackExport{Stack: m.ID, Service: w.Cloud.CloudFormation(), FlagPrefix: e.FlagPrefix}
 	last := record.CompleteBefore(runs, len(runs))
 	custody := record.CustodyOf(runs)
 	switch begun := custody.Export(); {
 	case begun != nil:
 		e.Resumes = true
-		e.request.Leave = *begun.Basis.Leave
+		e.request.CFNExport = *begun.Basis.CFNExport
 	case custody.Holder == record.TrialEnded:
-		return nil, words.LeaveTrialEnded.With(m.Path).AsRefusal()
+		return nil, words.CFNExportTrialEnded.With(m.Path).AsRefusal()
 	case last < 0 && custody.IsOnTrial(): // Its import has stopped half way.
-		return nil, ho.wayOutOfTrial(ctx, m.ID).AsRefusal()
+		return nil, ho.trialExportRefusal(ctx, m.ID).AsRefusal()
 	case last < 0:
-		return nil, words.LeaveNotDeployed.With(m.Path).AsRefusal()
+		return nil, words.CFNExportNotDeployed.With(m.Path).AsRefusal()
 	default:
-		e.request.Leave = record.Leave{Name: deploy.NewExportName(), Of: cmp.Or(newestOnTrial(runs), runs[last].ID)}
+		e.request.CFNExport = record.CFNExport{Name: deploy.NewExportName(), Of: cmp.Or(newestOnTrial(runs), runs[last].ID)}
 	}
 	e.request.LastRun = runs[len(runs)-1].ID
 	if e.Cancels {
@@ -153,13 +153,13 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 		return e, ho.checkCanCancel(ctx, e)
 	}
 	later := s.Members[slices.Index(s.Members, m)+1:]
-	e.request.Leave.Then = lists.Map(later, func(m *prepare.Member) string { return m.ID.String() })
-	e.request.Leave.ThenSecrets = nil
+	e.request.CFNExport.Then = lists.Map(later, func(m *prepare.Member) string { return m.ID.String() })
+	e.request.CFNExport.ThenSecrets = nil
 	for _, other := range later {
 		if other.ExportSecrets == nil {
 			other.ExportSecrets = new(ho.secretsOfExport(ctx, other.ID))
 		}
-		e.request.Leave.ThenSecrets = append(e.request.Leave.ThenSecrets, *other.ExportSecrets...)
+		e.request.CFNExport.ThenSecrets = append(e.request.CFNExport.ThenSecrets, *other.ExportSecrets...)
 	}
 	return e, (&exportSurvey{Handover: ho, Export: e, runs: runs, dryRun: dryRun}).make(ctx)
 }
@@ -195,7 +195,7 @@ func (ho *Handover) secretsOfExport(ctx context.Context, id record.StackID) []st
 // recallSentTemplate rebuilds the template that the export sent to CloudFormation, so that a cancellation can add Retain
 // policies to it. Errors are ignored, because most cancellations need no template, and the change set is checked anyway.
 func (ho *Handover) recallSentTemplate(ctx context.Context, e *Export, runs []record.Execution) {
-	i := slices.IndexFunc(runs, func(run record.Execution) bool { return run.ID == e.request.Leave.Of })
+	i := slices.IndexFunc(runs, func(run record.Execution) bool { return run.ID == e.request.CFNExport.Of })
 	if i < 0 {
 		return
 	}
@@ -216,7 +216,7 @@ func (ho *Handover) checkCanCancel(ctx context.Context, e *Export) error {
 	id := e.Member.ID
 	state, err := ho.Records(ctx, id)
 	if err == nil && len(state.Records)+len(state.Unreadable) == 0 {
-		return words.LeaveTooLate.With(e.Member.Path, ho.Line(new(record.Leave).Args(ho.ShortName(ctx, id), false)...)).AsRefusal()
+		return words.CFNExportTooLate.With(e.Member.Path, ho.Line(new(record.CFNExport).Args(ho.ShortName(ctx, id), false)...)).AsRefusal()
 	}
 	return err
 }
@@ -234,10 +234,10 @@ func (ho *Handover) Export(ctx context.Context, e *Export, ctl prepare.Control, 
 	}
 	run := func(ctx context.Context, env deploy.Env, request deploy.ExportRequest) (deploy.Outcome, error) {
 		env.Advise = func(ctx context.Context, ending deploy.Ending) command.Advice {
-			return ho.Advice(ho.adviseOnLeaving(ctx, ending, append([]*Export{e}, later...))...)
+			return ho.Advice(ho.adviseOnExport(ctx, ending, append([]*Export{e}, later...))...)
 		}
 		if e.Cancels {
-			return deploy.CancelExport(ctx, env, request.Leaving)
+			return deploy.CancelExport(ctx, env, request.StackExport)
 		}
 		return deploy.Export(ctx, env, request)
 	}

@@ -15,10 +15,10 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// adviseOnLeaving suggests both resuming and cancelling an export that has stopped. exports[0] is the stopped export, and
+// adviseOnExport suggests both resuming and cancelling an export that has stopped. exports[0] is the stopped export, and
 // the others have not begun. If there are others, it suggests the original command, because their approvals are not
 // stored yet.
-func (ho *Handover) adviseOnLeaving(ctx context.Context, e deploy.Ending, exports []*Export) command.Suggestions {
+func (ho *Handover) adviseOnExport(ctx context.Context, e deploy.Ending, exports []*Export) command.Suggestions {
 	advice := ho.adviser.OnRun(ctx, e)
 	if e.Exit == deploy.ExitDone || e.Exit == deploy.ExitStore {
 		return advice
@@ -31,7 +31,7 @@ func (ho *Handover) adviseOnLeaving(ctx context.Context, e deploy.Ending, export
 	} else {
 		advice.Add(command.Words(slices.Concat(run.ResumeArgs(stack), command.Optional(cfnexport.GapFlag, e.NeededGap))...))
 	}
-	advice.Add(command.Words(run.Basis.Leave.Args(stack, run.Verb != record.VerbCancel)...))
+	advice.Add(command.Words(run.Basis.CFNExport.Args(stack, run.Verb != record.VerbCancel)...))
 	return advice
 }
 
@@ -41,7 +41,7 @@ func (ho *Handover) cancelAndDeploy(ctx context.Context, e *Export) command.Sugg
 }
 
 func (ho *Handover) cancelCommand(ctx context.Context, e *Export) command.Suggestion {
-	return command.Words(e.request.Leave.Args(ho.ShortName(ctx, e.Member.ID), true)...)
+	return command.Words(e.request.CFNExport.Args(ho.ShortName(ctx, e.Member.ID), true)...)
 }
 
 // AdviseOnExports suggests the command that runs the reviewed exports, with the flags that their obstacles require. If no
@@ -61,7 +61,7 @@ func adviseOnExports(s *prepare.Selection, exports []*Export) (advice command.Su
 			values = lists.Map(values, func(v string) string { return e.FlagPrefix + v })
 			flags = append(flags, command.Each(flag, values)...)
 		}
-		add("--parameters", lists.Map(e.request.Leave.Secrets, command.Secret)...)
+		add("--parameters", lists.Map(e.request.CFNExport.Secrets, command.Secret)...)
 		add(cfnexport.GapFlag, e.Member.Request.Gaps...)
 		if e.neededGap != "" {
 			add(cfnexport.GapFlag, e.neededGap)
@@ -82,9 +82,9 @@ func adviseOnExports(s *prepare.Selection, exports []*Export) (advice command.Su
 	return advice
 }
 
-// ProveExports suggests commands, such as "cdk diff", that verify that the exported CloudFormation stacks match their
+// SuggestVerification suggests commands, such as "cdk diff", that verify that the exported CloudFormation stacks match their
 // sources.
-func (ho *Handover) ProveExports(s *prepare.Selection, exports []*Export) command.Advice {
+func (ho *Handover) SuggestVerification(s *prepare.Selection, exports []*Export) command.Advice {
 	var advice command.Suggestions
 	var inApp []string
 	appContext := printableContext(s.Asked.Context, exports)

@@ -32,7 +32,7 @@ func TestAnExportIsSuggestedOnlyIfItWouldGetPastItsObstacles(t *testing.T) {
 		"consent and secrets name their stack in an app": {func(e *Export) {
 			e.FlagPrefix = "data:"
 			e.Member.Request.Overwrites = []string{"Table"}
-			e.request.Leave.Secrets = []string{"Password"}
+			e.request.CFNExport.Secrets = []string{"Password"}
 		}, []string{export + " --parameters 'data:Password=…' --allow-overwrite data:Table"}},
 	} {
 		asked := command.Invocation{Verb: command.Export, Targets: []string{"shop"}}
@@ -54,7 +54,7 @@ func TestTheAdviceOnAnExportShowsNoSecretContext(t *testing.T) {
 	member := &prepare.Member{Path: "Shop", Request: prepare.Request{CDK: &assembly.Stack{}}}
 	exports := []*Export{{Route: &cfnexport.Route{}, Member: member}}
 	ho := &Handover{Workspace: &workspace.Workspace{Env: workspace.Env{Getenv: func(string) string { return "" }}}}
-	for _, advice := range []command.Advice{ho.AdviseOnExports(s, exports), ho.ProveExports(s, exports)} {
+	for _, advice := range []command.Advice{ho.AdviseOnExports(s, exports), ho.SuggestVerification(s, exports)} {
 		if next := strings.Join(advice.Next, "\n"); strings.Contains(next, "hunter22") || !strings.Contains(next, "stage=prod") {
 			t.Errorf("it suggests %s", next)
 		}

@@ -18,16 +18,16 @@ import (
 
 func (v *exportSurvey) addNotes(ctx context.Context) error {
 	if shown := v.opened.Graph.ImpliedSecrets; len(shown) > 0 {
-		v.Notes = append(v.Notes, words.LeaveShownSecrets.With(workspace.ShortList(shown)).String())
+		v.Notes = append(v.Notes, words.CFNExportShownSecrets.With(workspace.ShortList(shown)).String())
 	}
 	if kept := v.source.Run.Basis.Tags; len(kept) > 0 {
-		v.Notes = append(v.Notes, words.LeaveKeptTags.With(workspace.ShortList(lists.SortedKeys(kept))).String())
+		v.Notes = append(v.Notes, words.CFNExportKeptTags.With(workspace.ShortList(lists.SortedKeys(kept))).String())
 	}
 	if err := v.notePendingMoves(ctx); err != nil {
 		return err
 	}
 	if v.source.IsSAM() {
-		v.Unconfirmed = append(v.Unconfirmed, words.LeaveDoubtSAM.With().String())
+		v.Unconfirmed = append(v.Unconfirmed, words.CFNExportDoubtSAM.With().String())
 	}
 	return v.noteTrialOrphans(ctx)
 }
@@ -35,12 +35,12 @@ func (v *exportSurvey) addNotes(ctx context.Context) error {
 // noteUnreviewed warns if the reviewed template differs from what a trial has deployed.
 func (v *exportSurvey) noteUnreviewed() {
 	if v.exportedRun() != record.CompleteBefore(v.runs, len(v.runs)) {
-		v.Notes = append(v.Notes, words.LeaveOfIncomplete.With(v.request.Leave.Of).String())
+		v.Notes = append(v.Notes, words.CFNExportOfIncomplete.With(v.request.CFNExport.Of).String())
 	}
 	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.opened.Graph.Resource(r.ID) == nil })
 	if len(lacking) > 0 {
 		ids := lists.Map(lacking, func(r record.Record) string { return r.ID })
-		v.Notes = append(v.Notes, words.LeaveUnreviewed.With(v.request.Leave.Of, workspace.ShortList(ids)).String())
+		v.Notes = append(v.Notes, words.CFNExportUnreviewed.With(v.request.CFNExport.Of, workspace.ShortList(ids)).String())
 	}
 }
 
@@ -55,7 +55,7 @@ func (v *exportSurvey) noteTrialOrphans(ctx context.Context) error {
 		}
 	}
 	if len(added) > 0 {
-		v.Notes = append(v.Notes, words.LeaveTrialOrphans.With(workspace.ShortList(added)).String())
+		v.Notes = append(v.Notes, words.CFNExportTrialOrphans.With(workspace.ShortList(added)).String())
 	}
 	return err
 }
@@ -81,7 +81,7 @@ func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 		}), nil
 	})
 	if len(pending) > 0 {
-		v.Notes = append(v.Notes, words.LeaveEntriesPending.With(workspace.ShortList(lists.Map(pending, move.Pair.String))).String())
+		v.Notes = append(v.Notes, words.CFNExportEntriesPending.With(workspace.ShortList(lists.Map(pending, move.Pair.String))).String())
 	}
 	return err
 }

@@ -54,12 +54,12 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	if v.Resumes && len(v.records.Records())+len(v.records.Bad) == 0 {
 		return nil // The export was killed between its last commit and the end of its run.
 	}
-	namesake, isOurs, err := v.findStack(ctx)
+	cfnStack, isOurs, err := v.findStack(ctx)
 	if err != nil {
 		return fmt.Errorf("ask CloudFormation about %s: %w", w.ID.Name, err)
 	}
-	nameIsTaken := namesake != nil && !isOurs
-	v.hasStack = isOurs && !namesake.InReview() && !namesake.NeverMade()
+	nameIsTaken := cfnStack != nil && !isOurs
+	v.hasStack = isOurs && !cfnStack.InReview() && !cfnStack.NeverMade()
 	if err := v.bind(ctx); err != nil {
 		return err
 	}
@@ -77,29 +77,29 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	case record.CustodyOf(v.runs).IsOnTrial() && v.stackInfo.LettingGo(ctx, w.ID):
 		v.Block("", words.ImportLettingGo.With(v.stackInfo.FinishImportCommand(ctx, w.ID)))
 	case record.CustodyOf(v.runs).IsOnTrial():
-		v.Block("", v.wayOutOfTrial(ctx, w.ID))
+		v.Block("", v.trialExportRefusal(ctx, w.ID))
 	case nameIsTaken:
-		v.Block("", words.LeaveNamesake.With(w.ID.Name))
+		v.Block("", words.CFNExportNamesake.With(w.ID.Name))
 	}
 	for _, name := range lists.SortedKeys(v.lacking) {
 		v.Block("", v.lacking[name], "--parameters", command.Secret(name))
 	}
-	if err := errors.Join(v.checkDeployed(ctx), v.checkSSMParameters(ctx, w, &v.source.Target, v.Route), v.checkOtherStacks(ctx), v.carryGuardsOut()); err != nil {
+	if err := errors.Join(v.checkDeployed(ctx), v.checkSSMParameters(ctx, w, &v.source.Target, v.Route), v.checkOtherStacks(ctx), v.exportGuards()); err != nil {
 		return err
 	}
 	v.Route.Identify(ctx, v.PlanEnv(w), v.records.Records())
 	if v.emptyPlan != nil && !v.Resumes { // A resumed export passed this check when it began.
 		v.CheckOutside(v.emptyPlan, w.Ignores.For, v.overwrites)
 	}
-	if slices.ContainsFunc(v.Obstacles, func(o cfnexport.Obstacle) bool { return o.Code == words.LeaveGone }) {
+	if slices.ContainsFunc(v.Obstacles, func(o cfnexport.Obstacle) bool { return o.Code == words.CFNExportGone }) {
 		v.needsDeploy = true // A resumed export may have no plan that would have found the missing resource.
 	}
 	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))
 	switch {
 	case nameIsTaken && v.Resumes:
-		v.Notes = append(v.Notes, words.LeaveCancelBeside.With(v.Flags().Write(v.cancelCommand(ctx, v.Export))).String())
+		v.Notes = append(v.Notes, words.CFNExportCancelBeside.With(v.Flags().Write(v.cancelCommand(ctx, v.Export))).String())
 	case v.needsDeploy && v.Resumes:
-		v.Block("", words.LeaveCancelFirst.With())
+		v.Block("", words.CFNExportCancelFirst.With())
 		v.remedy = v.cancelAndDeploy(ctx, v.Export)
 	case v.needsDeploy && deployIsEnough:
 		v.remedy = v.adviser.DeployAlone(ctx, w.ID)
@@ -127,7 +127,7 @@ func (v *exportSurvey) blockUntilDeployed(id string, why words.Message) {
 
 // exportedRun returns the index of the deploy that is exported.
 func (v *exportSurvey) exportedRun() int {
-	return slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.Leave.Of })
+	return slices.IndexFunc(v.runs, func(e record.Execution) bool { return e.ID == v.request.CFNExport.Of })
 }
 
 // bind loads the stored templates of the deploy to export, and builds the stack's resource graph from them.
@@ -136,7 +136,7 @@ func (v *exportSurvey) bind(ctx context.Context) error {
 	run := &v.runs[v.exportedRun()]
 	s, err := v.planner.LoadStored(ctx, w, v.runs, run)
 	if lacking, ok := errors.AsType[prepare.NoSourceError](err); ok {
-		return words.LeaveNoSource.With(run.ID, lacking).AsRefusal()
+		return words.CFNExportNoSource.With(run.ID, lacking).AsRefusal()
 	}
 	if err != nil {
 		return err
@@ -163,7 +163,7 @@ func (v *exportSurvey) takeSecrets() error {
 	}
 	for _, name := range lists.SortedKeys(given) {
 		if !s.Withholds(name) {
-			return words.LeaveParameter.With(name)
+			return words.CFNExportParameter.With(name)
 		}
 	}
 	v.planner.GiveSecrets(v.opened, s, prepare.Secrets{Typed: given})
@@ -172,17 +172,17 @@ func (v *exportSurvey) takeSecrets() error {
 			v.Tell(words.SecretNotTheOld.With(name, s.Run.ID))
 		}
 	}
-	v.request.Leave.Secrets = s.Withheld.Keys()
+	v.request.CFNExport.Secrets = s.Withheld.Keys()
 	v.lacking = map[string]words.Message{}
 	for _, p := range s.Template.Parameters() {
 		if _, known := s.Params.Values[p.Name]; known || !s.Withholds(p.Name) {
 			continue
 		}
-		obstacle := words.LeaveNoSecret.With(p.Name)
-		question := words.LeaveAskSecret.With(p.Name, command.Secret(p.Name))
+		obstacle := words.CFNExportNoSecret.With(p.Name)
+		question := words.CFNExportAskSecret.With(p.Name, command.Secret(p.Name))
 		isWrong := given[p.Name] != "" || v.Getenv(params.Variable(p.Name)) != ""
 		if isWrong {
-			obstacle = words.LeaveWrongSecret.With(p.Name)
+			obstacle = words.CFNExportWrongSecret.With(p.Name)
 			question = obstacle
 		}
 		if !v.dryRun {
@@ -197,21 +197,21 @@ func (v *exportSurvey) takeSecrets() error {
 func (v *exportSurvey) consent(types cfnexport.Types) (cfnexport.Consent, error) {
 	g := v.opened.Graph
 	table := plan.TemplateNames(g)
-	add := func(ids []string, flag string, typed []string, way cfn.Way, noun string) ([]string, error) {
-		fits := func(id string) bool { return g.Resource(id) != nil && types[g.Resource(id).Type].Way == way }
+	add := func(ids []string, flag string, typed []string, method cfn.Method, noun string) ([]string, error) {
+		fits := func(id string) bool { return g.Resource(id) != nil && types[g.Resource(id).Type].Method == method }
 		for _, name := range typed {
 			id, err := table.Resolve(name, fits)
 			if err != nil {
 				return nil, fmt.Errorf("%s %w", flag, err)
 			}
 			if !fits(id) {
-				return nil, words.LeaveNoSuchID.With(flag, name, noun)
+				return nil, words.CFNExportNoSuchID.With(flag, name, noun)
 			}
 			ids = append(slices.Clip(ids), id)
 		}
 		return slices.Compact(slices.Sorted(slices.Values(ids))), nil
 	}
-	kept := &v.request.Leave
+	kept := &v.request.CFNExport
 	typed := v.Member.Request.Allow
 	var gapErr, recreateErr, overwriteErr error
 	kept.Gaps, gapErr = add(kept.Gaps, cfnexport.GapFlag, typed.Gaps, cfn.Swapped, "inline policy")
@@ -236,13 +236,13 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		isFinished := r.Status == record.Created && r.Current() && r.PendingRollout == nil && !r.AwaitsSuccess()
 		if !isFinished && !named[r.ID] {
 			named[r.ID] = true
-			v.blockUntilDeployed(r.ID, words.LeaveUnfinished.With())
+			v.blockUntilDeployed(r.ID, words.CFNExportUnfinished.With())
 		}
 	}
 	v.checkExportsDeployed()
 	if v.hasStack {
 		inspect := v.Line(v.InRegion(w.ID.Scope, []string{"inspect", w.ID.Name})...)
-		v.Notes = append(v.Notes, words.LeaveNotCompared.With(inspect).String())
+		v.Notes = append(v.Notes, words.CFNExportNotCompared.With(inspect).String())
 		return nil
 	}
 	p, err := v.planExported(ctx)
@@ -254,7 +254,7 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		return err
 	}
 	if run != "" && !p.Unchanged() { // Do not suggest a deploy, which would restore the release that is being rolled back.
-		v.Block("", words.LeaveHalfBack.With(run, v.Line("status", v.ShortName(ctx, w.ID))))
+		v.Block("", words.CFNExportHalfBack.With(run, v.Line("status", v.ShortName(ctx, w.ID))))
 		return nil
 	}
 	for i := range p.Items {
@@ -268,17 +268,17 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0:
 			// The next review checks this item, once its dependency is unblocked.
 		case it.Action == action.Blocked && staysInStack:
-			v.Block(it.ID, words.LeaveBlocked.With(strings.TrimSuffix(it.Detail, ".")))
+			v.Block(it.ID, words.CFNExportBlocked.With(strings.TrimSuffix(it.Detail, ".")))
 			isUnread := it.Reason == verdict.Denied || it.Reason == verdict.ReadFailed
 			if v.Resumes && !isUnread { // The item's advice would be refused until the export is cancelled.
 				v.needsDeploy = true
 			}
 		default:
-			v.blockUntilDeployed(it.ID, words.LeaveDiffers.With(whatDiffers(it)))
+			v.blockUntilDeployed(it.ID, words.CFNExportDiffers.With(whatDiffers(it)))
 		}
 	}
 	if paths := p.LeftAlone(); len(paths) > 0 {
-		v.Notes = append(v.Notes, words.LeaveLeftAlone.With(strings.Join(paths, ", ")).String())
+		v.Notes = append(v.Notes, words.CFNExportLeftAlone.With(strings.Join(paths, ", ")).String())
 	}
 	v.emptyPlan = p
 	return v.checkImportedValues(ctx, p)
@@ -330,7 +330,7 @@ func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) er
 	}
 	impacts, err := planner.Impacts(ctx, v.opened.Store, p)
 	for _, i := range lists.Filter(impacts, planner.Impact.NeedsFollower) {
-		v.Block("", words.LeaveExportOutdated.With(i.Lookup.Name, i.By.Name))
+		v.Block("", words.CFNExportExportOutdated.With(i.Lookup.Name, i.By.Name))
 		v.needsDeploy = true
 	}
 	return err
@@ -347,7 +347,7 @@ func (v *exportSurvey) checkExportsDeployed() {
 			return o.Export == stored.Export && !differs
 		}
 		if stored.Export != "" && !slices.ContainsFunc(deployed, isSame) {
-			v.blockUntilDeployed("", words.LeaveExportUnfinished.With(stored.Export))
+			v.blockUntilDeployed("", words.CFNExportExportUnfinished.With(stored.Export))
 		}
 	}
 }
@@ -375,25 +375,25 @@ func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, 
 		switch q := questions[name]; {
 		case answers[q].Found():
 		case name == prepare.BootstrapParameter:
-			route.Block("", words.LeaveNoBootstrap.With())
+			route.Block("", words.CFNExportNoBootstrap.With())
 		default:
-			route.Block("", words.LeaveNoSSM.With(name, q.Name))
+			route.Block("", words.CFNExportNoSSM.With(name, q.Name))
 		}
 	}
 	return nil
 }
 
-// carryGuardsOut copies termination protection to the export request, and warns about the other guards, which are lost.
-func (v *exportSurvey) carryGuardsOut() error {
+// exportGuards copies termination protection to the export request, and warns about the other guards, which are lost.
+func (v *exportSurvey) exportGuards() error {
 	given, err := v.ListedGuards(v.opened.ID)
 	guards := record.StoredGuards(v.runs).And(given.Guards...)
 	v.request.Protect = guards.Protect()
 	if v.request.Protect {
-		v.Notes = append(v.Notes, words.LeaveProtection.With().String())
+		v.Notes = append(v.Notes, words.CFNExportProtection.With().String())
 	}
 	ending := lists.Map(guards.Without(record.Guards{record.Protection}), func(g record.Guard) string { return string(g.Key) + " " + g.Value })
 	if len(ending) > 0 {
-		v.Notes = append(v.Notes, words.LeaveGuardsEnd.With(workspace.ShortList(ending)).String())
+		v.Notes = append(v.Notes, words.CFNExportGuardsEnd.With(workspace.ShortList(ending)).String())
 	}
 	return err
 }

@@ -45,14 +45,14 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 		switch goesFirst := slices.Contains(earlier, id); {
 		case goesFirst && lock != nil:
 			staying = append(staying, id)
-			v.Block("", words.LeaveProducerLocked.With(id.Name))
+			v.Block("", words.CFNExportProducerLocked.With(id.Name))
 		case goesFirst:
 			v.checkStillOffered(used, runs)
 		case record.CustodyOf(runs).IsOnTrial(), record.LastDeploy(runs) == nil:
 			fromCloudFormation = append(fromCloudFormation, used)
 		default:
 			staying = append(staying, id)
-			v.Block("", words.LeaveProducer.With(id.Name))
+			v.Block("", words.CFNExportProducer.With(id.Name))
 		}
 	}
 	return v.checkValuesInCloudFormation(ctx, fromCloudFormation)
@@ -64,7 +64,7 @@ func (v *exportSurvey) checkStillOffered(used resource.Answered, producer []reco
 	use := state.Use{Lookup: used.Lookup}
 	_, isOffered := use.In(record.LastOutputs(producer))
 	if used.Found() && !isOffered && !record.DestroyedLast(producer) {
-		v.Block("", words.LeaveImportGone.With(used.Lookup))
+		v.Block("", words.CFNExportImportGone.With(used.Lookup))
 	}
 }
 
@@ -93,9 +93,9 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 			continue
 		}
 		id := producerOf(used, v.opened.ID)
-		obstacle := words.LeaveImportGone.With(used.Lookup)
+		obstacle := words.CFNExportImportGone.With(used.Lookup)
 		if optional.Value(v.stackInfo.HalfImported(ctx, id)) {
-			obstacle = words.LeaveTrialValue.With(used.Lookup, id.Name, v.stackInfo.FinishImportCommand(ctx, id))
+			obstacle = words.CFNExportTrialValue.With(used.Lookup, id.Name, v.stackInfo.FinishImportCommand(ctx, id))
 		}
 		v.Block("", obstacle)
 		v.needsDeploy = true
@@ -122,7 +122,7 @@ func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackI
 		}
 	}
 	if len(staying) > 0 {
-		v.Notes = append(v.Notes, words.LeaveUsersStay.With(workspace.ShortList(staying)).String())
+		v.Notes = append(v.Notes, words.CFNExportUsersStay.With(workspace.ShortList(staying)).String())
 	}
 	return err
 }

@@ -42,15 +42,15 @@ type Import struct {
 	Finished bool `json:"finished,omitempty"`
 	// Gone says that CloudFormation no longer has the stack, although the import is unfinished. Its resources may have gone with it.
 	Gone bool `json:"gone,omitempty"`
-	// Stranded lists the reasons why the CloudFormation stack cannot be deleted, although its resources can be recorded.
+	// LastStepObstacles lists the reasons why the CloudFormation stack cannot be deleted, although its resources can be recorded.
 	// Stays has the same reasons for JSON output.
-	Stranded words.Messages   `json:"-"`
-	Stays    []inspect.Remark `json:"stays,omitempty"`
+	LastStepObstacles words.Messages   `json:"-"`
+	Stays             []inspect.Remark `json:"stays,omitempty"`
 	// InvalidSources are those reasons in Stranded that come from validating the app. They also make a dry run fail.
 	InvalidSources words.Messages `json:"-"`
-	// WayBack lists the obstacles to exporting the stack to CloudFormation later. It is non-nil only for a dry run that
+	// ExportObstacles lists the obstacles to exporting the stack to CloudFormation later. It is non-nil only for a dry run that
 	// has a Plan.
-	WayBack []cfnexport.Obstacle `json:"wayBack,omitzero"`
+	ExportObstacles []cfnexport.Obstacle `json:"wayBack,omitzero"`
 	// Guards are the CloudFormation stack's termination protection, stack policy and rollback triggers. GuardLines
 	// formats them for reclaim.yaml, and GuardNotes explains how they behave differently in Reclaim.
 	Guards     record.Guards `json:"guards,omitempty"`
@@ -104,7 +104,7 @@ func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out strin
 	if err != nil {
 		return err
 	}
-	if err := planner.CheckNotLeaving(ho.Flags(), records); err != nil {
+	if err := planner.CheckNotExporting(ho.Flags(), records); err != nil {
 		return err
 	}
 	recorded, err := ho.alreadyImported(ctx, im, typed)
@@ -200,16 +200,16 @@ func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 	return im.survey.Check(p)
 }
 
-// surveyWayBack finds the obstacles to a later export to CloudFormation, using the records that the import would write.
-func (ho *Handover) surveyWayBack(ctx context.Context, im *Import) {
+// findExportObstacles finds the obstacles to a later export to CloudFormation, using the records that the import would write.
+func (ho *Handover) findExportObstacles(ctx context.Context, im *Import) {
 	g := im.survey.Graph
 	route := cfnexport.Survey(g, im.survey.Records, cfnexport.ReadTypes(ctx, im.service, g), cfnexport.Consent{})
 	route.CheckParameters(im.target.Params.Values)
 	if err := ho.checkSSMParameters(ctx, im.opened, im.target, route); err != nil {
-		route.Block("", words.LeaveUnchecked.With(err)) // It would stop an export, but must not stop the import.
+		route.Block("", words.CFNExportUnchecked.With(err)) // It would stop an export, but must not stop the import.
 	}
 	route.Identify(ctx, ho.PlanEnv(im.opened), im.survey.Records)
-	im.WayBack = route.Obstacles
+	im.ExportObstacles = route.Obstacles
 }
 
 // bindImport binds the saved template with the stack's own parameters and IDs.

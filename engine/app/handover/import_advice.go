@@ -159,14 +159,14 @@ func (ho *Handover) endOfTrial(ctx context.Context, set *ImportSet, onTrial []re
 	return ho.adviser.DestroyEach(ctx, ids)
 }
 
-// wayOutOfTrial returns the message that tells a user who tries to export a stack on trial how to finish or end the
+// trialExportRefusal returns the message that tells a user who tries to export a stack on trial how to finish or end the
 // trial.
-func (ho *Handover) wayOutOfTrial(ctx context.Context, id record.StackID) words.Message {
+func (ho *Handover) trialExportRefusal(ctx context.Context, id record.StackID) words.Message {
 	obstacles := ho.stackInfo.TrialObstacles(ctx, id)
 	if len(obstacles) > 0 {
 		return words.TrialUnfinishedHeld.With(ho.stackInfo.FinishImportCommand(ctx, id), obstacles)
 	}
-	return words.LeaveOnTrial.With(ho.stackInfo.FinishImportCommand(ctx, id), ho.adviser.DestroyEach(ctx, ho.adviser.WithTrialImporters(ctx, id)))
+	return words.CFNExportOnTrial.With(ho.stackInfo.FinishImportCommand(ctx, id), ho.adviser.DestroyEach(ctx, ho.adviser.WithTrialImporters(ctx, id)))
 }
 
 // plansAfterImport suggests planning the app, if the user named one. Otherwise it suggests planning each stack from the

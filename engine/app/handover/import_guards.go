@@ -15,9 +15,9 @@ import (
 // Termination protection, the stack policy and rollback triggers disappear with the CloudFormation stack, so an import
 // stores them as guards of the Reclaim stack (S80).
 
-// carryGuards copies the guards of the CloudFormation stacks to the import. GuardLines also includes the guards that an
+// importGuards copies the guards of the CloudFormation stacks to the import. GuardLines also includes the guards that an
 // earlier import stored, because the user may have disabled them in CloudFormation to let the import finish.
-func (ho *Handover) carryGuards(ctx context.Context, im *Import) error {
+func (ho *Handover) importGuards(ctx context.Context, im *Import) error {
 	recorded, err := ho.Records(ctx, im.Stack)
 	if err != nil {
 		return err

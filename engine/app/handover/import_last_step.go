@@ -20,9 +20,9 @@ import (
 // An import's last step deletes the CloudFormation stack. This file finds the obstacles to that step. They appear in the
 // review, but do not prevent a trial.
 
-// strand adds a reason why CloudFormation's stack must stay.
-func (im *Import) strand(why words.Message) {
-	im.Stranded = append(im.Stranded, why.AsRefusal())
+// blockLastStep adds a reason why CloudFormation's stack must stay.
+func (im *Import) blockLastStep(why words.Message) {
+	im.LastStepObstacles = append(im.LastStepObstacles, why.AsRefusal())
 	im.Stays = append(im.Stays, inspect.Remark{Code: why.Code, Text: why.String()})
 }
 
@@ -42,11 +42,11 @@ func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Impor
 		im.consent = append(im.consent, im.Stack.Name)
 		im.consentLoses = words.Join(", ", im.consentLoses, "the stack policy of "+unread[0].Name)
 		if !slices.Contains(allowed, im.Stack.Name) {
-			im.strand(words.ImportPolicyUnread.With(unread[0].Name, unread[0].PolicyErr, command.Shell(plan.GrantUnguarded.Flag(), im.Stack.Name)))
+			im.blockLastStep(words.ImportPolicyUnread.With(unread[0].Name, unread[0].PolicyErr, command.Shell(plan.GrantUnguarded.Flag(), im.Stack.Name)))
 		}
 	}
 	if top.Protected {
-		im.strand(words.ImportProtected.With(top.Name))
+		im.blockLastStep(words.ImportProtected.With(top.Name))
 	}
 	if err := set.checkExports(ctx, im); err != nil {
 		return err
@@ -69,7 +69,7 @@ func (ho *Handover) checkReaders(ctx context.Context, set *ImportSet, im *Import
 		}
 		goesFirst := slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other.Stack == reader })
 		if !goesFirst && readsOutputOf(answers, reader, im.Stack) {
-			im.strand(words.ImportOutputRead.With(name))
+			im.blockLastStep(words.ImportOutputRead.With(name))
 			indirect := optional.Value(ho.stackInfo.TrialImporters(ctx, reader)) // They are only named in the advice.
 			im.importers = lists.Unique(slices.Concat(im.importers, indirect, []string{name}))
 		}
@@ -104,7 +104,7 @@ func (set *ImportSet) checkExports(ctx context.Context, im *Import) error {
 		for _, export := range s.Exports {
 			users := slices.DeleteFunc(slices.Clone(s.Importers[export]), goesFirst)
 			if len(users) > 0 {
-				im.strand(words.ImportExportUsed.With(export, strings.Join(users, ", ")))
+				im.blockLastStep(words.ImportExportUsed.With(export, strings.Join(users, ", ")))
 			}
 			outside = append(outside, users...)
 		}

@@ -262,7 +262,7 @@ func (ho *Handover) reviewImport(ctx context.Context, set *ImportSet, im *Import
 	if len(im.stacks) == 0 {
 		return nil
 	}
-	if err := ho.carryGuards(ctx, im); err != nil {
+	if err := ho.importGuards(ctx, im); err != nil {
 		return err
 	}
 	var surveyErr error
@@ -283,7 +283,7 @@ func (ho *Handover) reviewImport(ctx context.Context, set *ImportSet, im *Import
 		im.answers = im.Plan.Basis.Answers
 	}
 	if set.request.DryRun && im.Plan != nil {
-		ho.surveyWayBack(ctx, im)
+		ho.findExportObstacles(ctx, im)
 	}
 	if set.request.DryRun && im.survey == nil { // An export would take what the trial has deployed, not CloudFormation's template.
 		ho.Tell(words.TrialWayBack.With(ho.Line("export", ho.ShortName(ctx, im.Stack), "--to-cloudformation", "--dry-run")))
@@ -326,7 +326,7 @@ func (set *ImportSet) IsRefused() bool {
 // LetsGo reports whether the import will delete the CloudFormation stacks. If one must stay, all stay, because a partly
 // imported app is harder to return to CloudFormation.
 func (set *ImportSet) LetsGo() bool {
-	mustStay := func(im *Import) bool { return im.Err != nil || len(im.Stranded) > 0 }
+	mustStay := func(im *Import) bool { return im.Err != nil || len(im.LastStepObstacles) > 0 }
 	return !set.request.KeepStack && len(set.Open()) > 0 && !slices.ContainsFunc(set.Stacks, mustStay)
 }
 

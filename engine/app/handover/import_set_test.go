@@ -69,7 +69,7 @@ func TestHowFarAnImportGoes(t *testing.T) {
 	type steps struct{ refused, letsGo, hasWork bool }
 	fresh := Import{survey: &planner.Import{}}
 	protected := fresh
-	protected.strand(words.ImportProtected.With("data"))
+	protected.blockLastStep(words.ImportProtected.With("data"))
 	imported := protected
 	imported.importers = []string{"outside"}
 	for why, c := range map[string]struct {
@@ -126,7 +126,7 @@ func TestAStackStaysUntilItsImportersHaveLeftCloudFormation(t *testing.T) {
 		data.service = cloud
 		set := &ImportSet{Stacks: []*Import{data, importOf(stackWith("api"))}}
 		err := set.checkExports(t.Context(), data)
-		stays := data.Stranded.Has(words.ImportExportUsed)
+		stays := data.LastStepObstacles.Has(words.ImportExportUsed)
 		if got := strings.Join(data.importers, " "); got != c.first || stays != (c.first != "") || err != nil {
 			t.Errorf("%s: stays: %t, until %q has left, %v; want %q", why, stays, got, err, c.first)
 		}

@@ -24,7 +24,7 @@ func (ho *Handover) checkSources(ctx context.Context, set *ImportSet, selected [
 		// The problem of a stack that CloudFormation does not have is shown with the first stack.
 		im := standing[max(slices.IndexFunc(standing, func(im *Import) bool { return im.member == m }), 0)]
 		why := words.ImportAppInvalid.With(m.Path, err.Error()).AsRefusal()
-		im.strand(why)
+		im.blockLastStep(why)
 		im.InvalidSources = append(im.InvalidSources, why)
 	}
 }

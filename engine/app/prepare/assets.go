@@ -25,7 +25,7 @@ func hasAssets(w *workspace.Stack) bool {
 // and its cache.
 func (pl *Planner) publisher(w *workspace.Stack) asset.Publisher {
 	if w.Publisher == nil {
-		w.Publisher = &recentAnswers{Publisher: w.Cloud.Publisher(), now: pl.Now}
+		w.Publisher = &cachingPublisher{Publisher: w.Cloud.Publisher(), now: pl.Now}
 	}
 	return w.Publisher
 }

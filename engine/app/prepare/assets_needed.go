@@ -62,9 +62,9 @@ func wordsOf(text string) []string {
 // checks again.
 const answerLife = time.Minute
 
-// recentAnswers is a Publisher that caches whether each asset is published. Otherwise the plan, CheckAssets and the
+// cachingPublisher is a Publisher that caches whether each asset is published. Otherwise the plan, CheckAssets and the
 // upload would each make the same request.
-type recentAnswers struct {
+type cachingPublisher struct {
 	asset.Publisher
 	now     func() time.Time
 	answers sync.Map // destination → recentAnswer
@@ -76,7 +76,7 @@ type recentAnswer struct {
 }
 
 // Published implements asset.Publisher.
-func (r *recentAnswers) Published(ctx context.Context, a asset.Asset) (bool, error) {
+func (r *cachingPublisher) Published(ctx context.Context, a asset.Asset) (bool, error) {
 	kept, _ := r.answers.Load(a.Destination())
 	if answer, ok := kept.(recentAnswer); ok && r.now().Sub(answer.at) < answerLife {
 		return answer.published, nil
@@ -90,7 +90,7 @@ func (r *recentAnswers) Published(ctx context.Context, a asset.Asset) (bool, err
 }
 
 // Upload implements asset.Publisher.
-func (r *recentAnswers) Upload(ctx context.Context, a asset.Asset, content *os.File) error {
+func (r *cachingPublisher) Upload(ctx context.Context, a asset.Asset, content *os.File) error {
 	r.answers.Delete(a.Destination())
 	return r.Publisher.Upload(ctx, a, content)
 }

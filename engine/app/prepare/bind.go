@@ -45,8 +45,8 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if len(variables) > 0 {
 		sl.TellOnce(words.UsingVariables.With(workspace.ShortList(variables)))
 	}
-	for _, doubt := range t.Params.Doubts(t.Template.Parameters(), sl.Getenv) {
-		sl.Tell(doubt)
+	for _, warning := range t.Params.Warnings(t.Template.Parameters(), sl.Getenv) {
+		sl.Tell(warning)
 	}
 	sl.recallParameters(t)
 	return err
@@ -150,11 +150,11 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 		return nil, err
 	}
 	// The account is not known yet, so try the stored parameters of each stack with this name.
-	namesakes, storeErr := sl.StacksNamed(ctx, t.Name)
+	sameNamed, storeErr := sl.StacksNamed(ctx, t.Name)
 	if storeErr != nil {
 		return nil, storeErr
 	}
-	for _, id := range namesakes {
+	for _, id := range sameNamed {
 		candidate := *t
 		runs, storeErr := sl.Runs(ctx, id)
 		if storeErr == nil {
@@ -232,7 +232,7 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 		return err
 	}
 	if len(t.runs) == 0 {
-		sl.warnOfNamesake(ctx, w.ID)
+		sl.warnOfSameName(ctx, w.ID)
 	}
 	sl.warnOfSameFile(ctx, w.ID, t)
 	last, err := sl.KeepParameters(ctx, w.ID, t.runs, t)

@@ -46,19 +46,19 @@ func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) f
 		if err != nil || sl.Asked.Transform || file.Transform {
 			return err
 		}
-		return macroConsentError{words.MacroConsent.With(macros, w.ID.Scope)}
+		return macroApprovalError{words.MacroConsent.With(macros, w.ID.Scope)}
 	}
 	return func(x template.Expansion) ([]byte, error) { return e.Expand(ctx, x) }
 }
 
-// macroConsentError means that a template has macros, and the user has not allowed CloudFormation to expand them.
-type macroConsentError struct{ words.Message }
+// macroApprovalError means that a template has macros, and the user has not allowed CloudFormation to expand them.
+type macroApprovalError struct{ words.Message }
 
-func (e macroConsentError) Unwrap() error { return e.Message }
+func (e macroApprovalError) Unwrap() error { return e.Message }
 
 // TransformQuestion returns the question to ask the user if planning failed because macro expansion was not approved.
 func TransformQuestion(err error) (question string, ok bool) {
-	lacking, ok := errors.AsType[macroConsentError](err)
+	lacking, ok := errors.AsType[macroApprovalError](err)
 	return words.Message{Code: words.MacroQuestion, Args: lacking.Args}.String(), ok
 }
 

@@ -100,11 +100,11 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 		cdk.Region = sl.offlineRegion(ctx, settings)
 		return sl.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
 	}
-	routes, err := sl.newCrossroads(settings, use)
+	routes, err := sl.newRouteChoice(settings, use)
 	if err != nil {
 		return nil, err
 	}
-	return routes.travel(ctx, func(caller *workspace.Destination) (*assembly.Assembly, error) { // The app needs the account.
+	return routes.runWithRoute(ctx, func(caller *workspace.Destination) (*assembly.Assembly, error) { // The app needs the account.
 		cdk.Profile = cmp.Or(sl.Profile, caller.Profile)
 		cdk.Account = caller.Scope.Account
 		cdk.Region = caller.Scope.Region
@@ -239,7 +239,7 @@ func (sl *Selector) blameUndeployed(ctx context.Context, t *Target, err error) e
 		case len(undeployed) > 0:
 			problems[i].Hint = words.DeployFirst.With(workspace.ShortList(assembly.Paths(undeployed))).String()
 		case len(left) > 0:
-			problems[i].Hint = words.LeaveHasExporter.With(workspace.ShortList(assembly.Paths(left))).String()
+			problems[i].Hint = words.CFNExportHasExporter.With(workspace.ShortList(assembly.Paths(left))).String()
 		}
 	}
 	return err
@@ -282,10 +282,10 @@ func (t *Target) hasBootstrapAssets() bool {
 	return t.CDK != nil && slices.ContainsFunc(t.CDK.Assets, func(a asset.Asset) bool { return strings.HasPrefix(a.Store, "cdk-") })
 }
 
-// warnOfCleanUp warns that cdk gc can delete the stack's assets, unless the last deploy already had assets. cdk gc
+// warnOfCDKGC warns that cdk gc can delete the stack's assets, unless the last deploy already had assets. cdk gc
 // treats an asset as unused if no CloudFormation stack's template refers to it:
 // https://docs.aws.amazon.com/cdk/v2/guide/ref-cli-cmd-gc.html
-func (t *Target) warnOfCleanUp() words.Messages {
+func (t *Target) warnOfCDKGC() words.Messages {
 	if !t.hasBootstrapAssets() || t.lastDeploy().Basis.CDK.HasAssets {
 		return nil
 	}

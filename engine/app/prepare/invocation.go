@@ -206,7 +206,7 @@ func (sl *Selector) withAppFolder(inv command.Invocation) []string {
 func (c *Change) TakeOversIn(part *plan.Plan) map[string]string {
 	needed := part.TakeOvers()
 	for id, physical := range c.takeOver {
-		if it := part.Item(id, 0); it != nil && (it.Action == action.Reclaim || it.TakesBack) {
+		if it := part.Item(id, 0); it != nil && (it.Action == action.Reclaim || it.ReclaimsRetained) {
 			needed[id] = physical
 		}
 	}

@@ -91,9 +91,9 @@ func lackingExporters(lacked []lackedOutput) (undeployed, behind []string) {
 	return undeployed, behind
 }
 
-// hintAtLeftExporters replaces the hint on a missing-import error if the providing stack has been exported to
+// hintAtExportersInCFN replaces the hint on a missing-import error if the providing stack has been exported to
 // CloudFormation, where Reclaim cannot deploy it.
-func (pl *Planner) hintAtLeftExporters(ctx context.Context, file project.File, s *Step) {
+func (pl *Planner) hintAtExportersInCFN(ctx context.Context, file project.File, s *Step) {
 	problems, hasProblems := errors.AsType[template.Problems](s.Err)
 	if !hasProblems {
 		return
@@ -101,7 +101,7 @@ func (pl *Planner) hintAtLeftExporters(ctx context.Context, file project.File, s
 	for _, lack := range optional.Value(pl.lackedOutputs(ctx, file, s)) {
 		for i := range problems {
 			if problems[i].Lookup == lack.lookup && record.CustodyOf(lack.runs).IsLeftToCloudFormation() {
-				problems[i].Hint = words.LeaveHasExporter.With(lack.exporter.Name).String()
+				problems[i].Hint = words.CFNExportHasExporter.With(lack.exporter.Name).String()
 			}
 		}
 	}

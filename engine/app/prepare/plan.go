@@ -178,7 +178,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Template.Tags = t.TagArgs
 	o.Tags = t.StoredTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	o.Notes = slices.Concat(o.Notes, t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCleanUp())
+	o.Notes = slices.Concat(o.Notes, t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCDKGC())
 	pl.addCloudFormationOptions(&o, w)
 	if err := pl.makePlan(ctx, c, t, moves, o); err != nil {
 		for _, note := range renamed { // A rename may explain the error, as when the former stack still owns the exports.

@@ -29,7 +29,7 @@ func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, e
 		return nil, words.ReleaseLacksImport.With(stale.Import.Lookup, stale.Import.From).AsRefusal()
 	}
 	if err != nil {
-		return nil, pl.withWayBack(ctx, r.Steps[0].ID, err)
+		return nil, pl.withRollbackAdvice(ctx, r.Steps[0].ID, err)
 	}
 	for _, stack := range s.hotfixed {
 		pl.Tell(words.ReleaseKeepsHotfix.With(stack))
@@ -121,35 +121,35 @@ func (r Request) rollback(known Secrets) rollbackRequest {
 // the rollback only removes what the run created.
 func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollbackRequest) (*Change, error) {
 	env := pl.PlanEnv(w)
-	way, err := planner.FindWayBack(ctx, env, w.ID, r.run)
+	target, err := planner.FindRollbackTarget(ctx, env, w.ID, r.run)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
 	var notes []words.Message
-	way.Requested = !r.automatic
+	target.Requested = !r.automatic
 	if r.ofRelease != nil {
-		return pl.planPartOfRelease(ctx, w, way, r)
+		return pl.planPartOfRelease(ctx, w, target, r)
 	}
-	if r.undoUpdates && way.Target != nil {
-		c, err := pl.planBack(ctx, w, way, r.known)
+	if r.undoUpdates && target.Target != nil {
+		c, err := pl.planRollbackTo(ctx, w, target, r.known)
 		lacking, ok := errors.AsType[NoSourceError](err)
 		if !ok {
 			return c, err
 		}
-		notes = []words.Message{words.BackNoSource.With(way.Target.ID, lacking, r.run)}
-		way.Target = nil
+		notes = []words.Message{words.BackNoSource.With(target.Target.ID, lacking, r.run)}
+		target.Target = nil
 	}
-	p, err := planner.MakeUndoCreates(ctx, env, w.ID, way, notes)
+	p, err := planner.MakeUndoCreates(ctx, env, w.ID, target, notes)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
 	return &Change{Plan: p, Stack: w}, nil
 }
 
-// planBack plans a rollback to the stored template and parameters of an earlier deploy.
-func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner.WayBack, known Secrets, notes ...words.Message,
+// planRollbackTo plans a rollback to the stored template and parameters of an earlier deploy.
+func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, target planner.RollbackTarget, known Secrets, notes ...words.Message,
 ) (*Change, error) {
-	s, err := pl.LoadStored(ctx, w, way.Runs, way.Target)
+	s, err := pl.LoadStored(ctx, w, target.Runs, target.Target)
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	for _, name := range slices.Sorted(maps.Keys(known.Typed)) {
 		s.Params.Given = append(s.Params.Given, command.Secret(name))
 	}
-	basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, way.Target.Basis)
+	basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, target.Target.Basis)
 	if err == nil {
 		basis, err = planner.WithRecreatedImports(ctx, pl.PlanEnv(w), w.ID, basis)
 	}
@@ -178,16 +178,16 @@ func (pl *Planner) planBack(ctx context.Context, w *workspace.Stack, way planner
 	o := s.Options(w)
 	o.Others = w.Others
 	o.Notes = append(o.Notes, notes...)
-	way.BindWith = func(ctx context.Context, answer resource.Answered) (*template.Graph, error) {
+	target.BindWith = func(ctx context.Context, answer resource.Answered) (*template.Graph, error) {
 		other := basis
 		other.Answers = append(lists.Filter(basis.Answers, func(a resource.Answered) bool { return a.Lookup != answer.Lookup }), answer)
 		return planner.Bind(ctx, pl.PlanEnv(w), s.Template, pl.storedBinding(w, s), w.ID, s.runs, &other)
 	}
-	p, err := planner.MakeBack(ctx, pl.PlanEnv(w), w.Graph, w.ID, way, o)
+	p, err := planner.MakeRollbackTo(ctx, pl.PlanEnv(w), w.Graph, w.ID, target, o)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	c := &Change{Plan: p, Stack: w, stored: s, runs: way.Runs, params: s.Params.Values}
+	c := &Change{Plan: p, Stack: w, stored: s, runs: target.Runs, params: s.Params.Values}
 	return c, c.findImpacts(ctx)
 }
 

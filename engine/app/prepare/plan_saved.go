@@ -211,7 +211,7 @@ func (pl *Planner) checkDeclared(p *plan.Plan) error {
 // recheckSaved rejects a saved plan that no longer matches the store or CloudFormation. It returns the lookups whose
 // values have changed.
 func (pl *Planner) recheckSaved(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]resource.Answered, error) {
-	changed, err := planner.Overtaken(ctx, pl.PlanEnv(w), p)
+	changed, err := planner.RecheckSavedPlan(ctx, pl.PlanEnv(w), p)
 	if err != nil {
 		return changed, err
 	}

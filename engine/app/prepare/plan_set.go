@@ -36,9 +36,9 @@ type PlanSet struct {
 
 	left sync.Map // stack ID → the *plan.Plan of the work that remains after its run
 
-	// AwaitsMending is set once a stack has stopped because an alarm is missing or unreadable. The user must fix the
+	// AwaitsAlarmFix is set once a stack has stopped because an alarm is missing or unreadable. The user must fix the
 	// alarm before retrying.
-	AwaitsMending atomic.Bool
+	AwaitsAlarmFix atomic.Bool
 	// LacksApproval is set once a stack was left out because none of its changes is approved.
 	LacksApproval atomic.Bool
 }
@@ -375,7 +375,7 @@ func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	moved, err := planner.MovedAnswers(ctx, env, s.Change.Plan)
+	moved, err := planner.ChangedLookups(ctx, env, s.Change.Plan)
 	if err != nil || s.Saved == nil {
 		return len(moved) > 0, err
 	}

@@ -27,7 +27,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	pl.warnOfLateWriters(r.Steps)
 	pl.saveAll(ctx, r.Planned())
 	for _, step := range r.Steps {
-		pl.hintAtLeftExporters(ctx, s.Project, step)
+		pl.hintAtExportersInCFN(ctx, s.Project, step)
 	}
 	tieToImporters(r.Planned())
 	r.adopt()
@@ -109,7 +109,7 @@ func (o *ordering) place(wave []*Step) {
 	first := len(o.done)
 	for _, s := range wave {
 		unseen := o.done[first:] // These were planned at the same time, so the step's plan does not account for them.
-		if !s.leavesToAny(unseen) && !s.takesNameOfAny(unseen) && !o.makesWay(s, wave) {
+		if !s.leavesToAny(unseen) && !s.takesNameOfAny(unseen) && !o.postponeIfNeeded(s, wave) {
 			o.accept(s)
 		}
 	}
@@ -134,9 +134,9 @@ func (o *ordering) accept(s *Step) {
 	o.todo = lists.Without(o.todo, s)
 }
 
-// makesWay postpones a step that must be planned again after other stacks, because it lacks a value or imports from
+// postponeIfNeeded postpones a step that must be planned again after other stacks, because it lacks a value or imports from
 // them. It reports whether it postponed the step.
-func (o *ordering) makesWay(s *Step, wave []*Step) bool {
+func (o *ordering) postponeIfNeeded(s *Step, wave []*Step) bool {
 	planned := lists.Without(wave, s)
 	progress := s.postponedAt < len(o.done) // Without progress, another attempt would have the same result.
 	othersMayHelp := len(plansOf(planned)) > 0 || (progress && len(o.todo) > 1)
@@ -223,7 +223,7 @@ func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, er
 		return nil, words.NothingToDestroy.With(pl.Line("status"))
 	}
 	var err error
-	r.Steps, err = pl.usersFirst(ctx, r.Steps, stacks)
+	r.Steps, err = pl.importersFirst(ctx, r.Steps, stacks)
 	if err != nil {
 		return nil, err
 	}
@@ -235,10 +235,10 @@ func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, er
 	return r, nil
 }
 
-// usersFirst orders the steps of a destroy and sets their After, so that importing stacks are destroyed before their
+// importersFirst orders the steps of a destroy and sets their After, so that importing stacks are destroyed before their
 // exporters. The app's declared dependencies apply only where they do not contradict the deployed imports, because the
 // app may have changed since the deploy.
-func (pl *Planner) usersFirst(ctx context.Context, steps []*Step, stacks map[*Step]record.StackID) ([]*Step, error) {
+func (pl *Planner) importersFirst(ctx context.Context, steps []*Step, stacks map[*Step]record.StackID) ([]*Step, error) {
 	importers := map[*Step][]*Step{}
 	for _, s := range steps {
 		runs, err := pl.Runs(ctx, stacks[s])

@@ -251,7 +251,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	pl.selector.addThrowawayOptions(&o, w.ID)
 	c := &Change{Stack: w, params: s.Params.Values, takeOver: takeOver}
 	if err := pl.makePlan(ctx, c, &s.Target, r.Moves, o); err != nil {
-		return nil, pl.withWayBack(ctx, w.ID, err)
+		return nil, pl.withRollbackAdvice(ctx, w.ID, err)
 	}
 	c.Asked = asked
 	c.Asked.Only = r.Only

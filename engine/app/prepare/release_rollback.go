@@ -55,9 +55,9 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 
 // planPartOfRelease plans one stack's part of a release rollback. Unlike the rollback of a single run, it fails if the
 // earlier template is no longer stored.
-func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, way planner.WayBack, r rollbackRequest) (*Change, error) {
+func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, target planner.RollbackTarget, r rollbackRequest) (*Change, error) {
 	if r.ofRelease.IsAdded() {
-		p, err := planner.MakeUndoStack(ctx, pl.PlanEnv(w), w.ID, way, w.Others)
+		p, err := planner.MakeUndoStack(ctx, pl.PlanEnv(w), w.ID, target, w.Others)
 		if err != nil {
 			return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 		}
@@ -67,14 +67,14 @@ func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, wa
 	if readers := r.ofRelease.Before; len(readers) > 0 {
 		notes = append(notes, words.ReleaseProducerFirst.With(workspace.ShortList(readers)))
 	}
-	c, err := pl.planBack(ctx, w, way, r.known, notes...)
+	c, err := pl.planRollbackTo(ctx, w, target, r.known, notes...)
 	if lacking, ok := errors.AsType[NoSourceError](err); ok {
 		return nil, words.ReleaseLacksTemplates.With(w.ID.Name, lacking).AsRefusal()
 	}
 	if err != nil {
 		return nil, err
 	}
-	c.storedOutputs = record.LastOutputs(way.Runs)
+	c.storedOutputs = record.LastOutputs(target.Runs)
 	return c, nil
 }
 

@@ -376,7 +376,7 @@ func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 		case len(fitting) == 1:
 			m.ID = fitting[0]
 		case sl.IsLeftToCloudFormation(ctx, m.Name):
-			sl.Tell(words.LeaveAlready.With(m.Path))
+			sl.Tell(words.CFNExportAlready.With(m.Path))
 		default:
 			sl.Tell(words.NotDeployed.With(m.Path))
 		}
@@ -387,9 +387,9 @@ func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 
 // deployedAmong returns the deployed stacks among several with the same name. If more than one is deployed, it filters
 // them with Narrow.
-func (sl *Selector) deployedAmong(ctx context.Context, namesakes []record.StackID) ([]record.StackID, error) {
+func (sl *Selector) deployedAmong(ctx context.Context, sameNamed []record.StackID) ([]record.StackID, error) {
 	return workspace.Read(ctx, sl.Workspace, func(v record.View) (deployed []record.StackID, _ error) {
-		for _, id := range namesakes {
+		for _, id := range sameNamed {
 			runs, err := v.Executions(id)
 			if err != nil {
 				return nil, err

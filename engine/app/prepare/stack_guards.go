@@ -41,7 +41,7 @@ func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) err
 	switch custody := record.CustodyOf(runs); {
 	case custody.IsOnTrial(): // The end of a trial deletes nothing, and CloudFormation keeps its guards.
 		return nil
-	case custody.Holder == record.Leaving: // The plan refuses a stack that is being exported, whatever the flags.
+	case custody.Holder == record.Exporting: // The plan refuses a stack that is being exported, whatever the flags.
 		return nil
 	}
 	found, err := sl.Records(ctx, id)

@@ -78,7 +78,7 @@ func (sl *Selector) warnOfIdleTypes(t *Target, g *template.Graph) {
 		switch {
 		case guard.Value == cfn.NestedType:
 			sl.Tell(words.GuardFitsNoNested.With(guard.Key, guard.Value, stack))
-		case isTypeGlob && !sl.Types.AnyFits(guard.Value, g):
+		case isTypeGlob && !sl.Types.MatchesAnyType(guard.Value, g):
 			sl.Tell(words.GuardFitsNoType.With(guard.Key, guard.Value, stack))
 		}
 	}

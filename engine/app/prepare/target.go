@@ -250,8 +250,8 @@ func (sl *Selector) recordedTarget(ctx context.Context, arg string) (*stackinfo.
 	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
 		return nil, nil
 	}
-	namesakes, err := sl.StacksNamed(ctx, arg)
-	if len(namesakes) == 0 {
+	sameNamed, err := sl.StacksNamed(ctx, arg)
+	if len(sameNamed) == 0 {
 		return nil, err
 	}
 	id, err := sl.FindStack(ctx, arg)

@@ -29,28 +29,28 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 	}
 	custody := record.CustodyOf(runs)
 	if custody.IsLeftToCloudFormation() { // Fail, or a nightly check would pass without comparing anything.
-		return nil, nil, words.LeaveNoDrift.With(id, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...))
+		return nil, nil, words.CFNExportNoDrift.With(id, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...))
 	}
 	w, err := rp.Connect(ctx, id)
 	if err != nil {
 		return nil, nil, err
 	}
-	asking, cancel := context.WithTimeout(ctx, twinTimeout)
+	asking, cancel := context.WithTimeout(ctx, nameConflictTimeout)
 	defer cancel()
-	twin := make(chan bool, 1)
-	go func() { twin <- hasTwin(asking, w, custody) }()
+	nameConflict := make(chan bool, 1)
+	go func() { nameConflict <- hasNameConflict(asking, w, custody) }()
 	d, err = planner.FindDrift(ctx, rp.PlanEnv(w), id)
 	if err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
 	}
-	hasTwin := <-twin
+	hasTwin := <-nameConflict
 	if hasTwin && len(d.Items) > 0 {
 		d.Notes = append(d.Notes, words.DriftTwin.With(id.Name, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...)).String())
 	}
 	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
 		next = append(next, rp.Line("recover", rp.ShortName(ctx, id)))
 	}
-	if custody.Holder == record.Leaving { // A plan would be refused.
+	if custody.Holder == record.Exporting { // A plan would be refused.
 		status, err := rp.stackInfo.Status(ctx, id)
 		return d, status.Next, err
 	}
@@ -67,14 +67,14 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 	return d, next, err
 }
 
-// twinTimeout is how long a check for drift waits for CloudFormation, which a private network may not reach.
-const twinTimeout = 5 * time.Second
+// nameConflictTimeout is how long a check for drift waits for CloudFormation, which a private network may not reach.
+const nameConflictTimeout = 5 * time.Second
 
-// hasTwin reports whether CloudFormation has a separate stack with the same name. During a trial or an export, the
+// hasNameConflict reports whether CloudFormation has a separate stack with the same name. During a trial or an export, the
 // CloudFormation stack is not separate. An error is treated as false, because a role for drift checks may lack
 // CloudFormation permissions.
-func hasTwin(ctx context.Context, w *workspace.Stack, custody record.Custody) bool {
-	if w.ID.Scope.IsLocal() || custody.IsOnTrial() || custody.Holder == record.Leaving {
+func hasNameConflict(ctx context.Context, w *workspace.Stack, custody record.Custody) bool {
+	if w.ID.Scope.IsLocal() || custody.IsOnTrial() || custody.Holder == record.Exporting {
 		return false
 	}
 	found, err := w.Cloud.InCloudFormation(ctx, w.ID.Name)

@@ -21,29 +21,29 @@ import (
 
 // ForgetRequest names what to remove from the store.
 type ForgetRequest struct {
-	Stack record.StackID
-	ID    string // a name or logical ID, or the key of an unreadable record
-	Gen   int    // needed if there are several generations
-	Note  bool   // forget the resource's tombstones instead of its record
-	Why   string // for the journal
+	Stack      record.StackID
+	ID         string // a name or logical ID, or the key of an unreadable record
+	Gen        int    // needed if there are several generations
+	Tombstones bool   // forget the resource's tombstones instead of its record
+	Why        string // for the journal
 }
 
 // Forgetting describes what Forget would remove, and what would be lost with it.
 type Forgetting struct {
-	Stack record.StackID `json:"stack"`
-	ID    string         `json:"id"`
-	Gen   int            `json:"gen"`
-	What  string         `json:"what"` // "record", "unusable record", "2 notes"
-	Facts []Fact         `json:"facts"`
-	Lost  []string       `json:"lost"`
+	Stack   record.StackID `json:"stack"`
+	ID      string         `json:"id"`
+	Gen     int            `json:"gen"`
+	What    string         `json:"what"` // "record", "unusable record", "2 notes"
+	Details []Detail       `json:"facts"`
+	Lost    []string       `json:"lost"`
 
 	Names *names.Table `json:"-"` // of the stack
 
 	request deploy.ForgetRequest
 }
 
-// Fact is one labelled detail of a record or tombstone, such as its type.
-type Fact struct {
+// Detail is one labelled detail of a record or tombstone, such as its type.
+type Detail struct {
 	Name string `json:"name"`
 	Text string `json:"text"`
 }
@@ -52,10 +52,10 @@ type Fact struct {
 // changes nothing.
 func (rp *Repair) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetting, error) {
 	state, err := rp.State(ctx, r.Stack)
-	if err == nil && r.Note && r.Gen > 0 { // Only "orphans --check" lists late requests, and its suggestion includes --gen.
+	if err == nil && r.Tombstones && r.Gen > 0 { // Only "orphans --check" lists late requests, and its suggestion includes --gen.
 		var late []record.Tombstone
-		late, err = rp.lateNotes(ctx, r.Stack)
-		state.Notes = append(state.Notes, late...)
+		late, err = rp.lateTombstones(ctx, r.Stack)
+		state.Tombstones = append(state.Tombstones, late...)
 	}
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func (rp *Repair) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetti
 		if err := rp.checkMayForget(ctx, found[0], state.Records); err != nil {
 			return nil, err
 		}
-		if !r.Note && optional.Value(rp.stackInfo.HalfImported(ctx, r.Stack)) {
+		if !r.Tombstones && optional.Value(rp.stackInfo.HalfImported(ctx, r.Stack)) {
 			rp.Tell(words.TrialForget.With(rp.stackInfo.FinishImportCommand(ctx, r.Stack)))
 		}
 		found[0].Names = table
@@ -81,9 +81,9 @@ func (rp *Repair) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetti
 	case len(found) > 1:
 		gens := lists.Map(found, func(f *Forgetting) string { return strconv.Itoa(f.Gen) })
 		return nil, words.ForgetWhichVersion.With(r.ID, len(found), strings.Join(gens, ", "))
-	case r.Note:
+	case r.Tombstones:
 		return nil, words.ForgetNoNote.With(r.ID, stack, rp.Line("orphans", "--stack", stack))
-	case slices.ContainsFunc(state.Notes, func(t record.Tombstone) bool { return r.matches(t.ID, t.Gen) }):
+	case slices.ContainsFunc(state.Tombstones, func(t record.Tombstone) bool { return r.matches(t.ID, t.Gen) }):
 		return nil, words.ForgetOnlyNote.With(r.ID, rp.Line("state", "forget", stack, r.ID, "--note"))
 	default:
 		return nil, words.ForgetNoRecord.With(r.ID, stack, rp.Line("state", "list", stack))
@@ -95,10 +95,10 @@ func (r *ForgetRequest) matches(id string, gen int) bool {
 }
 
 func (r *ForgetRequest) candidates(state workspace.State) (found []*Forgetting) {
-	if r.Note {
-		notes := slices.DeleteFunc(state.Notes, func(t record.Tombstone) bool { return !r.matches(t.ID, t.Gen) })
-		for _, version := range lists.GroupBy(notes, func(t record.Tombstone) int { return t.Gen }) {
-			found = append(found, forgettingNotes(r.Stack, version))
+	if r.Tombstones {
+		tombstones := slices.DeleteFunc(state.Tombstones, func(t record.Tombstone) bool { return !r.matches(t.ID, t.Gen) })
+		for _, version := range lists.GroupBy(tombstones, func(t record.Tombstone) int { return t.Gen }) {
+			found = append(found, forgettingTombstones(r.Stack, version))
 		}
 		return found
 	}
@@ -110,8 +110,8 @@ func (r *ForgetRequest) candidates(state workspace.State) (found []*Forgetting) 
 	for _, bad := range state.Unreadable {
 		if bad.Key == r.ID || r.matches(bad.ID, bad.Gen) {
 			f := newForgetting("unusable record", deploy.ForgetRequest{Stack: r.Stack, ID: r.ID, Gen: bad.Gen, Unusable: bad.Key})
-			f.addFact("key", bad.Key)
-			f.addFact("because", bad.Reason)
+			f.addDetail("key", bad.Key)
+			f.addDetail("because", bad.Reason)
 			f.Lost = []string{words.ForgetsContent.With().String()}
 			found = append(found, f)
 		}
@@ -125,11 +125,11 @@ func newForgetting(what string, r deploy.ForgetRequest) *Forgetting {
 
 func forgettingRecord(r *record.Record, all []record.Record) *Forgetting {
 	f := newForgetting("record", deploy.ForgetRequest{Stack: r.Stack, ID: r.ID, Gen: r.Gen, Rev: r.Rev})
-	f.addFact("type", r.Type)
-	f.addFact("status", string(r.Status))
-	f.addFact("object", r.Physical)
-	f.addFact("unique ID", r.Identity.UniqueID)
-	f.addFact("tags", strings.Join(r.Nonces(), ", "))
+	f.addDetail("type", r.Type)
+	f.addDetail("status", string(r.Status))
+	f.addDetail("object", r.Physical)
+	f.addDetail("unique ID", r.Identity.UniqueID)
+	f.addDetail("tags", strings.Join(r.Nonces(), ", "))
 	if r.Physical == "" {
 		f.addLoss(words.ForgetsMeansToFind.With())
 	} else {
@@ -149,18 +149,18 @@ func forgettingRecord(r *record.Record, all []record.Record) *Forgetting {
 	return f
 }
 
-func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting {
-	f := newForgetting(words.Count(len(notes), "note"),
-		deploy.ForgetRequest{Stack: stack, ID: notes[0].ID, Gen: notes[0].Gen, Tombstones: notes})
-	for _, t := range notes {
-		f.addFact("type", t.Type)
+func forgettingTombstones(stack record.StackID, tombstones []record.Tombstone) *Forgetting {
+	f := newForgetting(words.Count(len(tombstones), "note"),
+		deploy.ForgetRequest{Stack: stack, ID: tombstones[0].ID, Gen: tombstones[0].Gen, Tombstones: tombstones})
+	for _, t := range tombstones {
+		f.addDetail("type", t.Type)
 		if t.Lost() || t.Why == record.WhyRetained { // No user chose to drop this record.
 			t.Who = ""
 		}
-		f.addFact("why", words.Join(", ", words.Join(", by ", words.WhyDropped(t.Why), t.Who), words.Stamp(t.At)))
-		f.addFact("tags", strings.Join(t.Nonces, ", "))
+		f.addDetail("why", words.Join(", ", words.Join(", by ", words.WhyDropped(t.Why), t.Who), words.Stamp(t.At)))
+		f.addDetail("tags", strings.Join(t.Nonces, ", "))
 	}
-	if notes[0].Lost() {
+	if tombstones[0].Lost() {
 		f.addLoss(words.ForgetsBlock.With())
 	} else {
 		f.addLoss(words.ForgetsTags.With())
@@ -170,9 +170,9 @@ func forgettingNotes(stack record.StackID, notes []record.Tombstone) *Forgetting
 
 func (f *Forgetting) addLoss(loss words.Message) { f.Lost = append(f.Lost, loss.String()) }
 
-func (f *Forgetting) addFact(name, what string) {
+func (f *Forgetting) addDetail(name, what string) {
 	if what != "" {
-		f.Facts = append(f.Facts, Fact{Name: name, Text: what})
+		f.Details = append(f.Details, Detail{Name: name, Text: what})
 	}
 }
 
@@ -207,7 +207,7 @@ func (rp *Repair) checkForgotten(ctx context.Context, r *deploy.ForgetRequest) e
 		left = slices.ContainsFunc(state.Records, func(x record.Record) bool { return x.ID == r.ID && x.Gen == r.Gen })
 	}
 	for _, t := range r.Tombstones {
-		left = left || slices.ContainsFunc(state.Notes, func(x record.Tombstone) bool { return x.ID == t.ID && x.Gen == t.Gen && x.Seq == t.Seq })
+		left = left || slices.ContainsFunc(state.Tombstones, func(x record.Tombstone) bool { return x.ID == t.ID && x.Gen == t.Gen && x.Seq == t.Seq })
 	}
 	if left {
 		return fmt.Errorf("%w: %s is still in the store", record.ErrWrite, r.ID)

@@ -20,15 +20,15 @@ func TestWhatAForgetCanMean(t *testing.T) {
 		"either version of a record":     {ForgetRequest{ID: "Jobs"}, "record 3, record 4"},
 		"the version that is named":      {ForgetRequest{ID: "Jobs", Gen: 3}, "record 3"},
 		"a note needs --note":            {ForgetRequest{ID: "Jobs", Gen: 1}, ""},
-		"--note never means a record":    {ForgetRequest{ID: "Jobs", Note: true}, "2 notes 1, 1 note 2"},
-		"a version's notes go together":  {ForgetRequest{ID: "Jobs", Note: true, Gen: 1}, "2 notes 1"},
+		"--note never means a record":    {ForgetRequest{ID: "Jobs", Tombstones: true}, "2 notes 1, 1 note 2"},
+		"a version's notes go together":  {ForgetRequest{ID: "Jobs", Tombstones: true, Gen: 1}, "2 notes 1"},
 		"an unusable record, by its ID":  {ForgetRequest{ID: "Logs"}, "unusable record 1"},
 		"an unusable record, by its key": {ForgetRequest{ID: "Logs/1"}, "unusable record 1"},
 		"a part of a name":               {ForgetRequest{ID: "Job"}, ""},
 	} {
 		found := c.request.candidates(workspace.State{
 			Records:    []record.Record{{ID: "Jobs", Gen: 3}, {ID: "Jobs", Gen: 4}},
-			Notes:      []record.Tombstone{{ID: "Jobs", Gen: 1}, {ID: "Jobs", Gen: 2}, {ID: "Jobs", Gen: 1}, {ID: "Logs", Gen: 1}},
+			Tombstones: []record.Tombstone{{ID: "Jobs", Gen: 1}, {ID: "Jobs", Gen: 2}, {ID: "Jobs", Gen: 1}, {ID: "Logs", Gen: 1}},
 			Unreadable: []record.BadRecord{{Key: "Logs/1", ID: "Logs", Gen: 1}},
 		})
 		got := strings.Join(lists.Map(found, func(f *Forgetting) string { return fmt.Sprintf("%s %d", f.What, f.Gen) }), ", ")

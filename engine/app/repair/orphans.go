@@ -87,9 +87,9 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 	}
 	found, err := rp.orphansOf(ctx, wanted, ids...)
 	for _, o := range found {
-		note := cmp.Or(o.Tombstone, &record.Tombstone{})
-		unconfirmed := note.Unconfirmed()
-		late := note.Why == record.WhyLate
+		tombstone := cmp.Or(o.Tombstone, &record.Tombstone{})
+		unconfirmed := tombstone.Unconfirmed()
+		late := tombstone.Why == record.WhyLate
 		matches := q.matches(&o.Orphan, rp.Now())
 		switch {
 		case matches && late:
@@ -122,9 +122,9 @@ func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...
 			records, _, recordErr := v.Records(id)
 			deployed, deployErr := rp.namedByDeploy(v, id, records)
 			found, err := rp.StoredOrphans(v, id, cmp.Or(wanted, deployed))
-			deleted, noteErr := recovery.UnconfirmedDeletes(v, id, rp.Types.Lookup)
+			deleted, tombstoneErr := recovery.UnconfirmedDeletes(v, id, rp.Types.Lookup)
 			late, lateErr := recovery.LateRequests(v, id, rp.Types.Lookup)
-			if err := cmp.Or(err, noteErr, lateErr, recordErr, deployErr); err != nil {
+			if err := cmp.Or(err, tombstoneErr, lateErr, recordErr, deployErr); err != nil {
 				return nil, err
 			}
 			generations := map[string][]*record.Record{}
@@ -136,7 +136,7 @@ func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...
 			for _, o := range found {
 				o.Naming = recovery.NamingOf(table, o.ID)
 				if schema, ok := rp.Types.Lookup(o.Type); ok && o.Tombstone != nil {
-					o.Physical = nameInNote(schema, o.Tombstone)
+					o.Physical = nameInTombstone(schema, o.Tombstone)
 				}
 				o.Superseded = isSuperseded(&o, generations[o.ID])
 				all = append(all, Orphan{Orphan: o})

@@ -269,13 +269,13 @@ func (rp *Repair) FindDuplicates(ctx context.Context, list *OrphanList) error {
 	return nil
 }
 
-// lateNotes returns the tombstones that represent a stack's create requests which AWS may execute late.
-func (rp *Repair) lateNotes(ctx context.Context, id record.StackID) ([]record.Tombstone, error) {
-	return workspace.Read(ctx, rp.Workspace, func(v record.View) (notes []record.Tombstone, _ error) {
+// lateTombstones returns the tombstones that represent a stack's create requests which AWS may execute late.
+func (rp *Repair) lateTombstones(ctx context.Context, id record.StackID) ([]record.Tombstone, error) {
+	return workspace.Read(ctx, rp.Workspace, func(v record.View) (tombstones []record.Tombstone, _ error) {
 		late, err := recovery.LateRequests(v, id, rp.Types.Lookup)
 		for _, o := range late {
-			notes = append(notes, *o.Tombstone)
+			tombstones = append(tombstones, *o.Tombstone)
 		}
-		return notes, err
+		return tombstones, err
 	})
 }

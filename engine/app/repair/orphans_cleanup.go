@@ -70,13 +70,13 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer)
 	if err := cl.resolveRecords(ctx, id, answers); err != nil {
 		return err
 	}
-	notes := slices.DeleteFunc(answers, func(c Answer) bool { return c.Tombstone == nil })
-	for _, group := range lists.GroupBy(notes, func(c Answer) [3]any { return [3]any{c.ID, c.Gen, c.To} }) {
+	tombstones := slices.DeleteFunc(answers, func(c Answer) bool { return c.Tombstone == nil })
+	for _, group := range lists.GroupBy(tombstones, func(c Answer) [3]any { return [3]any{c.ID, c.Gen, c.To} }) {
 		first := group[0]
 		if cl.skips(ctx, first) {
 			continue
 		}
-		switch r, err := cl.resolveNotes(ctx, w, group); {
+		switch r, err := cl.resolveTombstones(ctx, w, group); {
 		case err != nil:
 			cl.outcomes = append(cl.outcomes, notStarted(&first.Orphan, resultOf(err), workspace.ExitCode(err), err.Error()))
 		case first.To == action.Delete && r.Exit == deploy.ExitDone:
@@ -86,7 +86,7 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer)
 			cl.outcomes = append(cl.outcomes, r.Outcome)
 		}
 	}
-	return cl.deleteAsConsented(ctx, id)
+	return cl.deleteAsApproved(ctx, id)
 }
 
 // skips reports an orphan as skipped if the user has stopped the clean-up.
@@ -138,22 +138,22 @@ func (cl *cleaner) add(r runner.Result, err error) error {
 	return err
 }
 
-// resolveNotes applies the user's answer to the tombstones of one generation, provided that AWS still shows what the user
+// resolveTombstones applies the user's answer to the tombstones of one generation, provided that AWS still shows what the user
 // saw.
-func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace.Stack, group []Answer) (runner.Result, error) {
-	notes, err := cl.currentNotes(ctx, group)
+func (cl *cleaner) resolveTombstones(ctx context.Context, w *workspace.Stack, group []Answer) (runner.Result, error) {
+	tombstones, err := cl.currentTombstones(ctx, group)
 	if err != nil {
 		return runner.Result{}, err
 	}
 	to := group[0].To
-	sawStranger := slices.ContainsFunc(group, func(r Answer) bool { return r.Seen.State == verdict.OrphanAnother })
-	switch c, err := cl.CheckNotes(ctx, notes, to); {
+	sawNameTaken := slices.ContainsFunc(group, func(r Answer) bool { return r.Seen.State == verdict.OrphanAnother })
+	switch c, err := cl.CheckTombstones(ctx, tombstones, to); {
 	case err != nil:
 		return runner.Result{}, err
-	case to == action.Forget && (sawStranger || !c.stranger):
+	case to == action.Forget && (sawNameTaken || !c.nameIsTaken):
 		return cl.forget(ctx, w, c.Drop, cl.ctl)
 	case c.Found == nil || c.Found.Tombstone.Seq != group[0].Tombstone.Seq:
-		return runner.Result{}, refuseAnswer(&notes[0], to)
+		return runner.Result{}, refuseAnswer(&tombstones[0], to)
 	case to == action.Delete: // only the delete is reported
 		return cl.Restore(ctx, c.Found, to, prepare.Control{Stop: cl.ctl.Stop})
 	default:
@@ -161,8 +161,8 @@ func (cl *cleaner) resolveNotes(ctx context.Context, w *workspace.Stack, group [
 	}
 }
 
-// currentNotes reads a group's tombstones again, and fails if they are not the ones that the user answered for (S17).
-func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Orphan, _ error) {
+// currentTombstones reads a group's tombstones again, and fails if they are not the ones that the user answered for (S17).
+func (cl *cleaner) currentTombstones(ctx context.Context, group []Answer) (tombstones []Orphan, _ error) {
 	first := group[0]
 	all, err := cl.orphansOf(ctx, nil, first.Stack)
 	if err != nil {
@@ -174,17 +174,17 @@ func (cl *cleaner) currentNotes(ctx context.Context, group []Answer) (notes []Or
 		if !sameVersion || o.Tombstone == nil || o.Tombstone.Unconfirmed() {
 			continue
 		}
-		notes = append(notes, o)
+		tombstones = append(tombstones, o)
 		if slices.ContainsFunc(group, func(r Answer) bool { return r.Tombstone.Seq == o.Tombstone.Seq }) {
 			answered++
 		}
 	}
 	// The tombstones of one generation are dropped together, so the answer must cover exactly those that are there now.
-	coversAll := answered == len(notes) && answered == len(group)
+	coversAll := answered == len(tombstones) && answered == len(group)
 	if answered == 0 || (first.To == action.Forget && !coversAll) {
 		return nil, fmt.Errorf("the tombstones of %s changed after you answered: %w. Nothing was changed", first.ID, record.ErrConflict)
 	}
-	return notes, nil
+	return tombstones, nil
 }
 
 // resultOf is the result of an orphan whose answer ended in an error.
@@ -199,9 +199,9 @@ func resultOf(err error) event.Result {
 	}
 }
 
-// deleteAsConsented plans and runs the collected deletes. It approves a delete only if the physical resource and its
+// deleteAsApproved plans and runs the collected deletes. It approves a delete only if the physical resource and its
 // record are still the ones that the user saw.
-func (cl *cleaner) deleteAsConsented(ctx context.Context, id record.StackID) error {
+func (cl *cleaner) deleteAsApproved(ctx context.Context, id record.StackID) error {
 	if len(cl.deletes) == 0 {
 		return nil
 	}

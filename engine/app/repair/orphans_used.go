@@ -56,7 +56,7 @@ func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan) (*words.Messa
 	var use state.Use
 	var isUsed bool
 	if o.Tombstone != nil {
-		use, isUsed = uses.OfNote(o.Tombstone, o.Physical)
+		use, isUsed = uses.OfTombstone(o.Tombstone, o.Physical)
 	} else if o.Record != nil {
 		use, isUsed = uses.Keep([]*record.Record{o.Record})[o.Record.Ref()]
 	}

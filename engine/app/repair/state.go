@@ -43,7 +43,7 @@ func (rp *Repair) CheckStore(ctx context.Context) (StoreCheck, error) {
 		return StoreCheck{}, err
 	}
 	for i := range flaws {
-		for _, args := range flaws[i].Ways {
+		for _, args := range flaws[i].Fixes {
 			flaws[i].Next = append(flaws[i].Next, rp.Line(args...))
 		}
 	}

@@ -64,7 +64,7 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 		return nil, err
 	}
 	p := &Proposal{PlanSet: r, Given: plan.Grants{}, standing: plan.Grants{}, steps: r.Steps}
-	var consents []consent
+	var consents []planApprovals
 	for _, step := range r.Planned() {
 		part, given, err := rn.proposePart(ctx, step)
 		if err != nil && len(r.Steps) > 1 {
@@ -110,35 +110,35 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 	return p, err
 }
 
-func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, consent, error) {
+func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, planApprovals, error) {
 	whole := step.Change.Plan
 	if err := step.Change.CheckStoreCurrent(ctx); err != nil {
-		return nil, consent{}, err
+		return nil, planApprovals{}, err
 	}
 	inv := step.Request.Invocation
 	only, err := rn.withoutSpentSelection(ctx, whole, inv.Only)
 	if err != nil {
-		return nil, consent{}, err
+		return nil, planApprovals{}, err
 	}
 	part := &Part{Step: step, only: only}
 	if len(inv.Only) > 0 && len(part.only) == 0 {
 		part.Spent = true
 		part.Plan = whole.Filter(func(*plan.Item) bool { return false })
 		part.Plan.Outputs = nil
-		return part, consent{}, nil
+		return part, planApprovals{}, nil
 	}
 	part.Plan, err = whole.Select(part.only)
 	if err != nil {
-		return nil, consent{}, err
+		return nil, planApprovals{}, err
 	}
 	if inv.Verb == command.Watch {
-		return part, consent{given: rn.watchGrants(part.Plan)}, nil
+		return part, planApprovals{given: rn.watchGrants(part.Plan)}, nil
 	}
 	inv, err = rn.withoutSpentApprovals(ctx, whole, inv)
 	if err != nil {
-		return nil, consent{}, err
+		return nil, planApprovals{}, err
 	}
-	c, err := rn.consentTo(part.Plan, inv)
+	c, err := rn.approvalsFor(part.Plan, inv)
 	part.AllowDataLoss = c.losses
 	part.alarms = c.alarms
 	if step.Reviewed != nil && err == nil {
@@ -215,9 +215,9 @@ func (p *Proposal) Approvals(part *Part) []plan.Approval {
 	return own.Approvals(part.Plan)
 }
 
-// UpToYes returns the items that the first confirmation prompt covers, or nil if no prompt is needed. They include items
+// ItemsToConfirm returns the items that the first confirmation prompt covers, or nil if no prompt is needed. They include items
 // that flags already approve, because a user who declines a deploy does not expect its deletes to run (S25).
-func (p *Proposal) UpToYes() []*plan.Item {
+func (p *Proposal) ItemsToConfirm() []*plan.Item {
 	covered := p.CoveredByYes()
 	if len(covered) == 0 {
 		return nil
@@ -228,14 +228,14 @@ func (p *Proposal) UpToYes() []*plan.Item {
 	})
 }
 
-// SayYes approves the picked items of UpToYes, and withdraws all approvals from its other items.
+// SayYes approves the picked items of ItemsToConfirm, and withdraws all approvals from its other items.
 func (p *Proposal) SayYes(picked []*plan.Item) {
 	covered := p.CoveredByYes()
 	approved := plan.Grants{}
 	for _, it := range picked {
 		approved[it.ID] = slices.Concat(p.Given[it.ID], covered[it.ID])
 	}
-	for _, it := range p.UpToYes() {
+	for _, it := range p.ItemsToConfirm() {
 		delete(p.Given, it.ID)
 	}
 	maps.Copy(p.Given, approved)

@@ -173,7 +173,7 @@ func (p *Proposal) howToAllow(merged *plan.Plan) string {
 		return missing + "\n" + words.TrialHoldsMove.With().String()
 	}
 	namesApprovals := missing != "" && !p.needsMove(merged)
-	if namesApprovals && merged.Verb == plan.VerbDeploy && advise.TearsDownInVain(merged) {
+	if namesApprovals && merged.Verb == plan.VerbDeploy && advise.DeletesFirstWhileBlocked(merged) {
 		return missing + "\n" + words.ApprovalInVain.With(advise.Blockers(merged)).String()
 	}
 	lacksRevisions := merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) })

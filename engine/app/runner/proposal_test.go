@@ -117,7 +117,7 @@ func TestWhatATypedYesApproves(t *testing.T) {
 	} {
 		p := proposalOf(t, step, command.Allow{Deletes: c.deletes})
 		p.standing = c.standing
-		picked := p.UpToYes()
+		picked := p.ItemsToConfirm()
 		if c.saysNo {
 			picked = nil
 		}

@@ -106,7 +106,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		}
 		if part := runs[step].Part; part != nil {
 			part.others = p.PlanSet.OthersOf(step)
-			part.fellows = p.PlanSet.FellowsOf(step)
+			part.fellows = p.PlanSet.CleanUpPeersOf(step)
 			part.awaitOthers = func(users []string) string { return stacks.Pause(step, users) }
 		}
 		return func() { rn.runStack(ctx, runs[step], ctl) }
@@ -163,7 +163,7 @@ func (p *Proposal) restAfter(stacks *prepare.Dispatcher, runs map[*prepare.Step]
 	}
 	isPlannedAgain := len(stacks.StepsIn(prepare.StepFailed)) == 0 && len(stacks.StepsIn(prepare.StepPutBack)) > 0
 	return p.PlanSet.Rest(lists.Filter(p.steps, func(s *prepare.Step) bool {
-		return slices.Contains(left, s) || (isPlannedAgain && runs[s].awaitedInVain())
+		return slices.Contains(left, s) || (isPlannedAgain && runs[s].postponedDeletes())
 	}))
 }
 
@@ -215,9 +215,9 @@ func (r *StackRun) holdUp() error {
 	return nil
 }
 
-// awaitedInVain reports whether the stack succeeded but postponed deletes, because other stacks still use the old
+// postponedDeletes reports whether the stack succeeded but postponed deletes, because other stacks still use the old
 // resources.
-func (r *StackRun) awaitedInVain() bool {
+func (r *StackRun) postponedDeletes() bool {
 	return r.Result != nil && r.Result.Exit == deploy.ExitDone && len(r.Result.LeftToDelete) > 0
 }
 

@@ -71,8 +71,8 @@ func (s AppStack) HasLeft(ctx context.Context, last *record.Execution) bool {
 	return found && slices.Contains(checkout.Names, was.Name) && s.isInside(filepath.Join(top, was.Path))
 }
 
-// Succeeds reports whether another stack seems to be this one under its former name.
-func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackID) (bool, error) {
+// IsSuccessorOf reports whether another stack seems to be this one under its former name.
+func (s AppStack) IsSuccessorOf(ctx context.Context, v record.View, old record.StackID) (bool, error) {
 	if s.IsListed(old.Name) {
 		return false, nil
 	}
@@ -110,10 +110,10 @@ func (s AppStack) Succeeds(ctx context.Context, v record.View, old record.StackI
 // mayNeed reports whether this stack may be old under a new name, or declares a resource that it had moved to old. It
 // returns true if the store cannot be read, so that destroying old is not suggested.
 func (s AppStack) mayNeed(ctx context.Context, v record.View, old record.StackID) bool {
-	if succeeds, err := s.Succeeds(ctx, v, old); succeeds || err != nil {
+	if succeeds, err := s.IsSuccessorOf(ctx, v, old); succeeds || err != nil {
 		return true
 	}
-	wants, err := s.wantsBack(v, old)
+	wants, err := s.redeclaresMovedResource(v, old)
 	return wants || err != nil
 }
 
@@ -140,8 +140,8 @@ func (s AppStack) isOtherEnvironment(v record.View, other record.StackID) (bool,
 	return ours != nil && ours.Basis.Throwaway != theirs.Basis.Throwaway, err
 }
 
-// wantsBack reports whether this stack's template again declares a resource that was moved from this stack to old.
-func (s AppStack) wantsBack(v record.View, old record.StackID) (bool, error) {
+// redeclaresMovedResource reports whether this stack's template again declares a resource that was moved from this stack to old.
+func (s AppStack) redeclaresMovedResource(v record.View, old record.StackID) (bool, error) {
 	theirs, err := record.UsableRecords(v, old)
 	var movedOut []string
 	for i := range theirs {
@@ -184,7 +184,7 @@ func (s AppStack) Uses(v record.View, old record.StackID) (bool, error) {
 func (s AppStack) SourcesOf(pairs []move.Pair) (stacks []string) {
 	for _, p := range slices.Backward(pairs) { // A chain of entries ends with the app's stack.
 		leadsHere := s.IsListed(p.New.Stack) || slices.Contains(stacks, p.New.Stack)
-		if p.Old.Stack != "" && (leadsHere || !p.Standing) {
+		if p.Old.Stack != "" && (leadsHere || !p.FromProject) {
 			stacks = append(stacks, p.Old.Stack)
 		}
 	}

@@ -43,7 +43,7 @@ type Resource struct {
 	UsedBy    []string      `json:"usedBy,omitempty"` // logical IDs
 	InOutputs []StackOutput `json:"inOutputs,omitempty"`
 
-	History []Touch         `json:"history,omitempty"` // newest first; see Histories
+	History []HistoryEntry  `json:"history,omitempty"` // newest first; see Histories
 	Drift   *plan.DriftItem `json:"drift,omitempty"`   // nil unless it was compared with AWS
 
 	Record *record.Record `json:"-"`

@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Touch is what one run did to one generation of a resource.
-type Touch struct {
+// HistoryEntry is what one run did to one generation of a resource.
+type HistoryEntry struct {
 	Run     string       `json:"run"`
 	Verb    string       `json:"verb"`
 	Owner   record.Owner `json:"owner"`
@@ -26,8 +26,8 @@ type Touch struct {
 }
 
 // Histories returns what runs did to each resource of a stack, by logical ID and newest first. It reads only the store.
-func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string][]Touch, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string][]Touch, error) {
+func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string][]HistoryEntry, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string][]HistoryEntry, error) {
 		runs, runErr := v.Executions(id)
 		byID := map[string]*record.Execution{}
 		for i := range runs {
@@ -35,7 +35,7 @@ func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string]
 		}
 		records, _, recordErr := v.Records(id)
 		renames := renamesOf(records)
-		histories := map[string][]Touch{}
+		histories := map[string][]HistoryEntry{}
 		stepErr := eachStep(v, id, func(step *record.Step) {
 			if step.ID != "" && !renames.carry(histories, step) {
 				histories[step.ID] = withStep(histories[step.ID], step, cmp.Or(byID[step.Execution], &record.Execution{}))
@@ -57,13 +57,13 @@ type moveStep struct {
 
 // renames carries histories from one ID to the next while a journal is read.
 type renames struct {
-	ahead    map[moveStep]string  // the new ID, by the step that leaves the old one
-	underway map[moveStep][]Touch // histories in transit, by the step at the new ID; two resources can swap IDs
+	ahead    map[moveStep]string         // the new ID, by the step that leaves the old one
+	underway map[moveStep][]HistoryEntry // histories in transit, by the step at the new ID; two resources can swap IDs
 }
 
 // renamesOf finds the moves of recorded resources within their stack.
 func renamesOf(records []record.Record) renames {
-	all := renames{ahead: map[moveStep]string{}, underway: map[moveStep][]Touch{}}
+	all := renames{ahead: map[moveStep]string{}, underway: map[moveStep][]HistoryEntry{}}
 	for i := range records {
 		to := records[i].Address()
 		for _, d := range slices.Backward(records[i].MovedFrom) {
@@ -77,7 +77,7 @@ func renamesOf(records []record.Record) renames {
 }
 
 // carry moves a history if the step is part of a rename. It reports whether the step leaves the old ID, which then has no history.
-func (r renames) carry(histories map[string][]Touch, step *record.Step) (left bool) {
+func (r renames) carry(histories map[string][]HistoryEntry, step *record.Step) (left bool) {
 	if step.Name != record.StepMove(step.ID) {
 		return false
 	}
@@ -96,15 +96,15 @@ func (r renames) carry(histories map[string][]Touch, step *record.Step) (left bo
 }
 
 // withStep adds a step of a run to a resource's history, which has the oldest touch first.
-func withStep(history []Touch, step *record.Step, run *record.Execution) []Touch {
+func withStep(history []HistoryEntry, step *record.Step, run *record.Execution) []HistoryEntry {
 	// Skip bookkeeping steps, whose effect another entry already shows.
 	if step.Name == record.StepRetired(step.ID, step.Gen) || step.Name == record.StepConfirmed(step.ID) {
 		return history
 	}
-	i := slices.IndexFunc(history, func(t Touch) bool { return t.Run == step.Execution && t.Gen == step.Gen })
+	i := slices.IndexFunc(history, func(t HistoryEntry) bool { return t.Run == step.Execution && t.Gen == step.Gen })
 	if i < 0 {
 		i = len(history)
-		history = append(history, Touch{Run: step.Execution, Verb: run.Verb, Owner: run.Owner, Gen: step.Gen})
+		history = append(history, HistoryEntry{Run: step.Execution, Verb: run.Verb, Owner: run.Owner, Gen: step.Gen})
 	}
 	t := &history[i]
 	t.At = step.At

@@ -126,7 +126,7 @@ func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, erro
 			return out, err
 		case record.CustodyOf(runs).IsLeftToCloudFormation():
 			describe := []string{"aws", "cloudformation", "describe-stacks", "--stack-name", id.Name, "--region", id.Scope.Region}
-			return out, words.LeaveNoOutputs.With(id, command.Shell(append(describe, command.Optional("--profile", si.Profile)...)...))
+			return out, words.CFNExportNoOutputs.With(id, command.Shell(append(describe, command.Optional("--profile", si.Profile)...)...))
 		case out.Run == nil:
 			return out, words.NoOutputsYet.With(id, si.Line("status", workspace.ShortName(v, id)))
 		case !stands:

@@ -22,7 +22,7 @@ func LostGuards(p *plan.Plan) string {
 		return ""
 	}
 	table := p.Names()
-	return workspace.ShortList(lists.Map(unguarded, func(it *plan.Item) string { return table.Typed(it.ID) + " (" + it.GivesUp() + ")" }))
+	return workspace.ShortList(lists.Map(unguarded, func(it *plan.Item) string { return table.Typed(it.ID) + " (" + it.SkippedSafeguards() + ")" }))
 }
 
 // LostData names the data that a plan deletes or leaves behind, or is "".

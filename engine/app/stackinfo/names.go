@@ -42,7 +42,7 @@ func NamesWithOrphans(records []record.Record, orphans []recovery.Orphan) *names
 	state := workspace.State{Records: records}
 	for _, o := range orphans {
 		if o.Tombstone != nil {
-			state.Notes = append(state.Notes, *o.Tombstone)
+			state.Tombstones = append(state.Tombstones, *o.Tombstone)
 		}
 	}
 	return state.Names()

@@ -23,14 +23,14 @@ func (si *Reader) InThisCheckout(p *plan.Plan) *plan.Plan {
 		return p
 	}
 	root := project.Root(fileutil.Absolute("."))
-	if here := MovedPlan(p, theirs, root); root != theirs && si.templateFits(here) {
+	if here := MovedPlan(p, theirs, root); root != theirs && si.templateMatches(here) {
 		return here
 	}
 	return p
 }
 
-// templateFits reports whether the file that a plan names is that stack's template, even if it has been edited since.
-func (si *Reader) templateFits(p *plan.Plan) bool {
+// templateMatches reports whether the file that a plan names is that stack's template, even if it has been edited since.
+func (si *Reader) templateMatches(p *plan.Plan) bool {
 	if listed := optional.Value(si.Listed(p.Stack.Name)); listed.Template != "" {
 		return listed.Template == p.Template.Path
 	}

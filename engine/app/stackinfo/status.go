@@ -40,14 +40,14 @@ type Status struct {
 	Deleting    []string     // those whose delete has begun
 	Names       *names.Table // for the three lists above; nil if they are empty
 	Uncompared  int          // how many updating records are uncompared; see record.Record.Uncompared
-	Notes       int
+	Tombstones  int
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
 	Moving      []record.Move // to and from other stacks, unfinished
 
 	HalfImported bool // on trial: the import from CloudFormation is not finished
 	LettingGo    bool // it is HalfImported, but CloudFormation may have deleted its stack
-	Leaving      bool // its export to CloudFormation is unfinished
+	Exporting    bool // its export to CloudFormation is unfinished
 	HandedOver   bool // that export has finished
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
 	TrialEnded   bool // a destroy ended its trial, and it has not been planned again
@@ -148,13 +148,13 @@ func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error)
 func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) (Status, error) {
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := si.LockOf(v, id)
-	notes, noteErr := v.Tombstones(id)
-	moving := record.Moving(notes)
-	_, unconfirmed := record.SplitTombstones(notes)
-	notes, ownerErr := recovery.WithoutTakenOver(v, si.Types.Lookup, recovery.OrphanNotes(notes, records),
+	tombstones, tombstoneErr := v.Tombstones(id)
+	moving := record.Moving(tombstones)
+	_, unconfirmed := record.SplitTombstones(tombstones)
+	tombstones, ownerErr := recovery.WithoutTakenOver(v, si.Types.Lookup, recovery.OrphanTombstones(tombstones, records),
 		func(t *record.Tombstone) *record.Tombstone { return t })
-	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Notes: len(notes), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
-	s.mayHaveOrphans = slices.ContainsFunc(notes, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
+	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Tombstones: len(tombstones), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
+	s.mayHaveOrphans = slices.ContainsFunc(tombstones, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
 	for i := range records {
 		r := &records[i]
 		s.Counts[r.Status]++
@@ -173,7 +173,7 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting) > 0 {
 		s.Names = record.Names(records)
 	}
-	if err := cmp.Or(recordErr, lockErr, noteErr, ownerErr, si.addLastRun(v, &s, apps)); err != nil {
+	if err := cmp.Or(recordErr, lockErr, tombstoneErr, ownerErr, si.addLastRun(v, &s, apps)); err != nil {
 		return s, err
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
@@ -245,10 +245,10 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 		si.addRestOfImport(v, s, runs)
 	}
 	if export := custody.Export(); export != nil {
-		s.Leaving = true
+		s.Exporting = true
 		s.Resume = new(command.Words(export.ResumeArgs(workspace.ShortName(v, s.ID))...))
 		if export.Verb == record.VerbExport {
-			s.cancel = new(command.Words(export.Basis.Leave.Args(workspace.ShortName(v, s.ID), true)...))
+			s.cancel = new(command.Words(export.Basis.CFNExport.Args(workspace.ShortName(v, s.ID), true)...))
 		}
 	}
 	s.HandedOver = custody.Holder == record.HandedOver
@@ -263,7 +263,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 		}
 	}
 	s.Replan = si.replanning(v, s, onlyPlan)
-	s.failedRelease = release.LeftInFailed(v, s.ID, runs)
+	s.failedRelease = release.FailedReleaseRun(v, s.ID, runs)
 	if err := si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan)); err != nil {
 		return err
 	}
@@ -352,7 +352,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 
 func (s *Status) leavesNothing() bool {
 	hasRecords := len(s.Counts) > 0 || len(s.Unreadable) > 0
-	return s.Lock == nil && !hasRecords && s.Notes == 0
+	return s.Lock == nil && !hasRecords && s.Tombstones == 0
 }
 
 // markEnded records in s that the last run has destroyed the stack or ended its trial, unless a deploy was planned since.
@@ -398,7 +398,7 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 // it however large the stacks are. It is "" while a run may be changing records.
 func (si *Reader) Revision(ctx context.Context) (string, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (string, error) {
-		var facts []byte
+		var summary []byte
 		ids, err := v.Stacks()
 		for _, id := range ids {
 			last, planErr := v.LastPlan(id)
@@ -408,11 +408,11 @@ func (si *Reader) Revision(ctx context.Context) (string, error) {
 			if err := cmp.Or(planErr, runErr, lockErr); err != nil || mayRun {
 				return "", err
 			}
-			facts = fmt.Appendln(facts, id, last, lock != nil)
+			summary = fmt.Appendln(summary, id, last, lock != nil)
 			for i := range runs {
-				facts = fmt.Appendln(facts, runs[i].ID, runs[i].Ended)
+				summary = fmt.Appendln(summary, runs[i].ID, runs[i].Ended)
 			}
 		}
-		return fileutil.Digest(facts), err
+		return fileutil.Digest(summary), err
 	})
 }

@@ -78,7 +78,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		}
 		advice.Add(*s.Resume)
 		if s.cancel != nil {
-			advice.Add(Remarked(*s.cancel, words.LeaveCancelInstead))
+			advice.Add(Remarked(*s.cancel, words.CFNExportCancelInstead))
 		}
 	case s.TrialEnded && s.mayHaveOrphans:
 		advice.Add(command.Words("orphans", "--stack", name))

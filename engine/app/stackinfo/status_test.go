@@ -21,17 +21,17 @@ var shop = record.StackID{Name: "shop", Scope: resource.Scope{Account: "1", Regi
 // shopView has one stack.
 type shopView struct {
 	record.View
-	runs    []record.Execution
-	records []record.Record
-	bad     []record.BadRecord
-	notes   []record.Tombstone
-	lock    record.Lock
-	plan    []byte // of every run; nil if the store no longer keeps it
+	runs       []record.Execution
+	records    []record.Record
+	bad        []record.BadRecord
+	tombstones []record.Tombstone
+	lock       record.Lock
+	plan       []byte // of every run; nil if the store no longer keeps it
 }
 
 func (v shopView) Stacks() ([]record.StackID, error)                     { return []record.StackID{shop}, nil }
 func (v shopView) Executions(record.StackID) ([]record.Execution, error) { return v.runs, nil }
-func (v shopView) Tombstones(record.StackID) ([]record.Tombstone, error) { return v.notes, nil }
+func (v shopView) Tombstones(record.StackID) ([]record.Tombstone, error) { return v.tombstones, nil }
 func (v shopView) Plan(string) ([]byte, bool, error)                     { return v.plan, v.plan != nil, nil }
 func (v shopView) LastPlan(record.StackID) (string, error)               { return "", nil }
 
@@ -102,7 +102,7 @@ func TestAStatusLeadsOnFromWhatTheStoreHas(t *testing.T) {
 	halfImported := imported
 	halfImported.Exit = deploy.ExitError
 	halfExported := endedRun("e-2", record.VerbExport, deploy.ExitError)
-	halfExported.Basis.Leave = &record.Leave{}
+	halfExported.Basis.CFNExport = &record.CFNExport{}
 	exported := halfExported
 	exported.Exit = deploy.ExitDone
 
@@ -123,7 +123,7 @@ func TestAStatusLeadsOnFromWhatTheStoreHas(t *testing.T) {
 			[]string{"state check"}},
 
 		"it is destroyed":                  {shopView{runs: runs{deployed, destroyed}}, nil},
-		"its destroy has retained a table": {shopView{runs: runs{deployed, destroyed}, notes: retained}, []string{"orphans --stack shop"}},
+		"its destroy has retained a table": {shopView{runs: runs{deployed, destroyed}, tombstones: retained}, []string{"orphans --stack shop"}},
 		"its destroy has failed":           {shopView{runs: runs{deployed, halfDestroyed}, records: created}, []string{"destroy shop"}},
 		"only a part was to be destroyed":  {shopView{runs: runs{deployed, partDestroyed}, records: created}, []string{"plan shop.yaml"}},
 		"its rollback has failed": {shopView{runs: runs{deployed, second, halfBack}, records: created},

@@ -44,16 +44,16 @@ func (e *LockedError) Error() string {
 	if l.Alive == resource.Perhaps {
 		next = words.LockNextIfEnded
 	}
-	facts := words.Messages{
+	messages := words.Messages{
 		words.LockHeld.With(l.Stack, l.Verb, l.Execution, l.Owner.User, l.Owner.Host, l.Owner.PID, words.Stamp(l.Since), l.Liveness()),
 	}
 	if !l.LastWrite.IsZero() {
-		facts = append(facts, words.LockLastWrite.With(words.Stamp(l.LastWrite)))
+		messages = append(messages, words.LockLastWrite.With(words.Stamp(l.LastWrite)))
 	}
 	if l.Owner.Job != "" {
-		facts = append(facts, words.LockJob.With(l.Owner.Job))
+		messages = append(messages, words.LockJob.With(l.Owner.Job))
 	}
-	return append(facts, next.With(strings.Join(e.Next, "; "))).String()
+	return append(messages, next.With(strings.Join(e.Next, "; "))).String()
 }
 
 // Unwrap returns the engine's error.

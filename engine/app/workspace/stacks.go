@@ -142,8 +142,8 @@ func IsSimulated(scope resource.Scope) bool { return strings.HasPrefix(scope.End
 func OnlyPlanned(v record.View, id record.StackID) (bool, error) {
 	runs, err := v.Executions(id)
 	records, bad, recordErr := v.Records(id)
-	notes, noteErr := v.Tombstones(id)
-	return len(runs)+len(records)+len(bad)+len(notes) == 0, errors.Join(err, recordErr, noteErr)
+	tombstones, tombstoneErr := v.Tombstones(id)
+	return len(runs)+len(records)+len(bad)+len(tombstones) == 0, errors.Join(err, recordErr, tombstoneErr)
 }
 
 // PlannedByMistake reports whether a stack was never deployed, and a deployed stack with the same name in another Region

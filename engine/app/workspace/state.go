@@ -12,15 +12,15 @@ import (
 type State struct {
 	Records    []record.Record // all generations, sorted by ID
 	Unreadable []record.BadRecord
-	Notes      []record.Tombstone
+	Tombstones []record.Tombstone
 }
 
 // State returns a stack's records and tombstones. It reads only the store.
 func (ws *Workspace) State(ctx context.Context, id record.StackID) (State, error) {
 	return Read(ctx, ws, func(v record.View) (State, error) {
 		records, bad, recordErr := v.Records(id)
-		notes, noteErr := v.Tombstones(id)
-		return State{records, bad, notes}, cmp.Or(recordErr, noteErr)
+		tombstones, tombstoneErr := v.Tombstones(id)
+		return State{records, bad, tombstones}, cmp.Or(recordErr, tombstoneErr)
 	})
 }
 
@@ -45,8 +45,8 @@ func (s State) Names() *names.Table {
 				return
 			}
 		}
-		for i := range s.Notes {
-			if !yield(s.Notes[i].ID, s.Notes[i].Construct) {
+		for i := range s.Tombstones {
+			if !yield(s.Tombstones[i].ID, s.Tombstones[i].Construct) {
 				return
 			}
 		}

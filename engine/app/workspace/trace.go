@@ -23,8 +23,8 @@ func (ws *Workspace) ShowToTracer(ctx context.Context, w *Stack) {
 	for _, r := range append(recorded.Records(), recorded.Others...) {
 		all = append(all, valuesOf(r)...)
 	}
-	for _, note := range append(recorded.Tombstones(), recorded.Unconfirmed...) {
-		all = append(all, note.Params, note.Output)
+	for _, tombstone := range append(recorded.Tombstones(), recorded.Unconfirmed...) {
+		all = append(all, tombstone.Params, tombstone.Output)
 	}
 	if w.Graph != nil {
 		all = append(all, w.Graph.Parameters)

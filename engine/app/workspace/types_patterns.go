@@ -49,9 +49,9 @@ func (t Types) CheckPattern(entry string, grant plan.Grant) error {
 	return nil
 }
 
-// AnyFits reports whether a pattern matches some resource type. Besides the built-in types, it accepts custom types and
+// MatchesAnyType reports whether a pattern matches some resource type. Besides the built-in types, it accepts custom types and
 // the template's own types, which may be newer than the built-in list.
-func (t Types) AnyFits(pattern string, g *template.Graph) bool {
+func (t Types) MatchesAnyType(pattern string, g *template.Graph) bool {
 	used := lists.Map(g.Resources, func(r *template.Resource) string { return r.Type })
 	return resource.IsCustom(pattern) || slices.ContainsFunc(slices.Concat(used, t.Names()), names.Glob(pattern))
 }

@@ -147,8 +147,8 @@ func (w world) onStart(f awssim.Fault) {
 func (w world) wantThen(change *prepare.Change, codes ...words.Code) *plan.Item {
 	w.Helper()
 	it := &change.Plan.Items[slices.IndexFunc(change.Plan.Items, func(it plan.Item) bool { return it.Type == aliasType })]
-	isFact := func(f words.Message, code words.Code) bool { return f.Code == code }
-	if it.Action != action.Update || !slices.EqualFunc(it.Then, codes, isFact) {
+	isMessage := func(f words.Message, code words.Code) bool { return f.Code == code }
+	if it.Action != action.Update || !slices.EqualFunc(it.Then, codes, isMessage) {
 		w.Fatalf("the plan says %s: %s %s\nwant an update with %v", it.Action, it.Detail, it.Then, codes)
 	}
 	return it

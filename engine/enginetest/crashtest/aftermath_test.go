@@ -47,12 +47,12 @@ func (w *world) commits() (lines []string) {
 	w.t.Helper()
 	w.readsEach(func(v record.View, of record.StackID) error {
 		records, _, recordsErr := v.Records(of)
-		notes, notesErr := v.Tombstones(of)
+		tombstones, notesErr := v.Tombstones(of)
 		steps, stepsErr := v.Steps(of, 0, 0)
 		runs, runsErr := v.Executions(of)
 		_, locked, lockErr := v.Lock(of)
 		ended := lists.Filter(runs, func(e record.Execution) bool { return !e.Ended.IsZero() })
-		lines = append(lines, fmt.Sprintln(of.Name, locked, len(notes), len(steps), len(runs), len(ended)))
+		lines = append(lines, fmt.Sprintln(of.Name, locked, len(tombstones), len(steps), len(runs), len(ended)))
 		for _, r := range records {
 			lines = append(lines, fmt.Sprintln(r.ID, r.Gen, r.Status, r.Rev))
 		}

@@ -144,7 +144,7 @@ func (x *run) runRecovery(p *process) {
 					}
 				}
 			}
-			d.on = x.facts(d)
+			d.on = x.attributes(d)
 		}
 	}
 	o, err := deploy.Recover(ctx, x.env(p), r)
@@ -228,8 +228,8 @@ func (x *run) decide(p *process, f *recovery.Finding) (recovery.Option, bool) {
 	return o, true
 }
 
-// facts describes the visible objects that a decision may concern.
-func (x *run) facts(d *decided) string {
+// attributes describes the visible objects that a decision may concern.
+func (x *run) attributes(d *decided) string {
 	var b strings.Builder
 	others := slices.DeleteFunc(slices.Clone(x.state().Records()), func(r record.Record) bool { return r.ID == d.id && r.Gen == d.gen })
 	for _, o := range x.cloud.objects {
@@ -257,7 +257,7 @@ func (x *run) facts(d *decided) string {
 func (x *run) looked(p *process, typ string) {
 	for i := range p.decided {
 		if d := &p.decided[i]; d.typ == typ && !d.looked {
-			d.looked, d.void = true, d.on != x.facts(d)
+			d.looked, d.void = true, d.on != x.attributes(d)
 		}
 	}
 }

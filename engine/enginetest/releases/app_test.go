@@ -38,9 +38,11 @@ func TestTheStoreOfAnAppOpensWhole(t *testing.T) {
 				p.Errorf("%s has the records %v, want %v", stack, got, ids)
 			}
 		}
-		isRetainedTable := func(note record.Tombstone) bool { return note.ID == "Sessions" && note.Why == record.WhyRetained }
-		if notes := p.state("api").Notes; !slices.ContainsFunc(notes, isRetainedTable) {
-			p.Errorf("the retained table is not among the notes %+v", notes)
+		isRetainedTable := func(tombstone record.Tombstone) bool {
+			return tombstone.ID == "Sessions" && tombstone.Why == record.WhyRetained
+		}
+		if tombstones := p.state("api").Tombstones; !slices.ContainsFunc(tombstones, isRetainedTable) {
+			p.Errorf("the retained table is not among the notes %+v", tombstones)
 		}
 	})
 }

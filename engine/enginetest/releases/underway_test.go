@@ -40,7 +40,7 @@ func (p *pinned) wantAllUnderway() {
 	if status := p.status("left"); !status.HandedOver {
 		p.Errorf("left is not handed over: %+v", status)
 	}
-	if status := p.status("leaving"); !status.Leaving || status.Lock == nil {
+	if status := p.status("leaving"); !status.Exporting || status.Lock == nil {
 		p.Errorf("leaving has no killed export: %+v", status)
 	}
 	if last := p.status("jobs").Last; last.Exit != deploy.ExitError {

@@ -7,16 +7,16 @@ import (
 	"reclaim/engine/words"
 )
 
-// Says reports whether text has the fact's sentence, however it is wrapped. A missing argument, or * in one, matches anything.
-func Says(text string, fact words.Message) bool {
+// Says reports whether text has the message's sentence, however it is wrapped. A missing argument, or * in one, matches anything.
+func Says(text string, message words.Message) bool {
 	const wildcard = "\x00"
 	args := slices.Repeat([]string{wildcard}, 9)
-	for i, arg := range fact.Args {
+	for i, arg := range message.Args {
 		args[i] = strings.ReplaceAll(arg, "*", wildcard)
 	}
-	fact.Args = args
+	message.Args = args
 	rest := Unwrap(text)
-	for part := range strings.SplitSeq(Unwrap(fact.String()), wildcard) {
+	for part := range strings.SplitSeq(Unwrap(message.String()), wildcard) {
 		_, after, found := strings.Cut(rest, part)
 		if !found {
 			return false

@@ -216,8 +216,8 @@ func (b *binder) types() {
 		at, known := missing[d.typ]
 		if !known {
 			at = len(b.problems)
-			kind, hint, fact := b.typeProblem(d.typ)
-			b.fail(d.typeNode, hint, fact)
+			kind, hint, message := b.typeProblem(d.typ)
+			b.fail(d.typeNode, hint, message)
 			b.problems.about(d.typ, at)
 			b.problems.mark(at, kind)
 			missing[d.typ] = at
@@ -252,7 +252,7 @@ func (b *binder) attributes() {
 	}
 }
 
-// evaluation returns an evaluation without facts that reports to the binder.
+// evaluation returns an evaluation without resource attributes that reports to the binder.
 func (b *binder) evaluation() *evaluation {
 	return &evaluation{bound: b.bound, problems: &b.problems, asked: b.asked, optional: b.optionalStack}
 }
@@ -272,7 +272,7 @@ func (b *binder) graph(g *Graph) {
 		e.warns = true
 		if !d.badProps {
 			params := e.properties(r)
-			if needsNoFacts := len(e.needs) == 0 && b.parent == nil; needsNoFacts && !e.optional {
+			if needsNoAttributes := len(e.needs) == 0 && b.parent == nil; needsNoAttributes && !e.optional {
 				r.constant = params
 			}
 			g.Notices = append(g.Notices, e.warnings...)

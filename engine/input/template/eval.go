@@ -60,7 +60,7 @@ func (e *evaluation) eval(n *node) result {
 	case opRef:
 		return e.ref(n)
 	case opGetAtt:
-		return e.fact(n)
+		return e.resourceAttribute(n)
 	case opIf:
 		return e.ifElse(n)
 	case opSelect:
@@ -143,7 +143,7 @@ func (e *evaluation) ref(n *node) result {
 		}
 		return e.bad(n, words.HintUseParameter, words.NoCloudValue.With(n.text))
 	}
-	return e.fact(n)
+	return e.resourceAttribute(n)
 }
 
 // parameter gives a parameter's value; that of an SSM type is read from SSM under the name that was given.
@@ -175,8 +175,8 @@ func (n *node) source() string {
 	return n.text + "." + n.attr
 }
 
-// fact returns a resource's Ref or attribute.
-func (e *evaluation) fact(n *node) result {
+// resourceAttribute returns a resource's Ref or attribute.
+func (e *evaluation) resourceAttribute(n *node) result {
 	if cond := e.excluded[n.text]; cond != "" {
 		if e.optional {
 			return result{v: value.Wait(notGiven), at: n}
@@ -193,7 +193,7 @@ func (e *evaluation) fact(n *node) result {
 		e.needs[n.text] = n
 	}
 	if e.byID[n.text].typ == stackType {
-		return e.nestedFact(n)
+		return e.nestedAttribute(n)
 	}
 	isID := n.attr == "" || strings.HasSuffix(n.attr, "Arn") || strings.HasSuffix(n.attr, "Id")
 	if e.statedNames {

@@ -14,7 +14,7 @@ const extended = "Transform: AWS::LanguageExtensions\nParameters:\n  Names: {Typ
 	"  Attr: {Type: String, Default: Arn}\n  Keep: {Type: String, Default: Retain}\n"
 
 func TestLanguageExtensions(t *testing.T) {
-	facts := func(id, attr string) (value.Value, bool) { return value.Of(id + ">" + attr), true }
+	known := func(id, attr string) (value.Value, bool) { return value.Of(id + ">" + attr), true }
 	tests := map[string]struct {
 		expr string
 		want any
@@ -31,7 +31,7 @@ func TestLanguageExtensions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := bind(t, extended+"Resources:\n  A: {Type: Test::Any}\n"+
 				"  R: {Type: Test::Any, DeletionPolicy: !Ref Keep, Properties: {Doc: {V: "+tt.expr+"}}}\n")
-			if d := cmp.Diff(plain(value.Of(tt.want)), plain(resolve(t, g, "R", facts)["Doc"].Get("V"))); d != "" {
+			if d := cmp.Diff(plain(value.Of(tt.want)), plain(resolve(t, g, "R", known)["Doc"].Get("V"))); d != "" {
 				t.Error(d)
 			}
 			if g.Resource("R").DeletionPolicy != "Retain" {

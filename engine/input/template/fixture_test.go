@@ -67,6 +67,8 @@ func resolve(t *testing.T, g *Graph, id string, f AttributeFunc) value.Map {
 }
 
 // says reports whether err has the fact's sentence.
-func says(err error, fact words.Message) bool { return err != nil && testtool.Says(err.Error(), fact) }
+func says(err error, message words.Message) bool {
+	return err != nil && testtool.Says(err.Error(), message)
+}
 
 func format(s string, args ...any) string { return fmt.Sprintf(s, args...) }

@@ -190,7 +190,7 @@ func TestUnknownScopeWaitsForPseudoParameters(t *testing.T) {
 }
 
 func TestFactsReplaceUnknowns(t *testing.T) {
-	facts := func(id, attr string) (value.Value, bool) {
+	known := func(id, attr string) (value.Value, bool) {
 		switch id + "." + attr {
 		case "A.":
 			return value.Of("a-1"), true
@@ -215,7 +215,7 @@ func TestFactsReplaceUnknowns(t *testing.T) {
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			if d := cmp.Diff(tt.want, plain(evaluate(t, tt.expr, facts))); d != "" {
+			if d := cmp.Diff(tt.want, plain(evaluate(t, tt.expr, known))); d != "" {
 				t.Error(d)
 			}
 		})

@@ -105,9 +105,9 @@ type Resource struct {
 
 	declared *declared
 	bound    *bound
-	constant value.Map // its params, if no facts can change them
+	constant value.Map // its params, if no resource attributes can change them
 
-	creationPolicy, updatePolicy value.Map // evaluated without facts; see guards.go
+	creationPolicy, updatePolicy value.Map // evaluated without resource attributes; see guards.go
 }
 
 // OutputDef is one output that exists under the conditions.

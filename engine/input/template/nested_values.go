@@ -71,8 +71,8 @@ func (e *evaluation) argument(n *node) result {
 	return r
 }
 
-// nestedFact is Ref or GetAtt of a nested stack.
-func (e *evaluation) nestedFact(n *node) result {
+// nestedAttribute is Ref or GetAtt of a nested stack.
+func (e *evaluation) nestedAttribute(n *node) result {
 	child := e.children[n.text]
 	if child == nil {
 		return result{v: value.Wait(e.prefix + n.source()), at: n}

@@ -79,9 +79,9 @@ Resources:
 	if len(is.Resources) != 5 || len(was.Resources) != 5 {
 		t.Fatalf("%d resources, were %d", len(is.Resources), len(was.Resources))
 	}
-	facts := func(id, attr string) (value.Value, bool) { return value.Of(id + attr), true }
+	known := func(id, attr string) (value.Value, bool) { return value.Of(id + attr), true }
 	for _, r := range was.Resources {
-		want, got := value.OfMap(resolve(t, was, r.ID, facts)), value.OfMap(resolve(t, is, r.ID, facts))
+		want, got := value.OfMap(resolve(t, was, r.ID, known)), value.OfMap(resolve(t, is, r.ID, known))
 		if !value.Equal(got, want) {
 			t.Errorf("%s is %v, was %v", r.ID, got, want)
 		}

@@ -3,7 +3,7 @@
 // Unsupported features are refused up front, with their position. A value that is not known yet is an explicit Unknown, never nil or empty.
 //
 // Parse reads one file and knows no types. Bind adds parameters, scope and schemas, and expands loops and includes. Resolve gives one
-// resource's params from the facts known so far. All three work offline; macros run through Binding.Expand.
+// resource's params from the resource attributes known so far. All three work offline; macros run through Binding.Expand.
 //
 // A value from the account, such as an SSM parameter, is a resource.Lookup. A graph lists the open lookups, and Bind takes the answers.
 //
@@ -15,7 +15,7 @@
 // # Where to start
 //
 // A file becomes a tree of nodes (tree.go), in which a parser compiles the functions (sections.go, function.go). A binder then makes a
-// bound template of it (bind.go), and an evaluation computes its values (eval.go) and fits them to their schemas (fit.go).
+// bound template of it (bind.go), and an evaluation computes its values (eval.go) and fits them to their schemas (coerce.go).
 // Each function has a method of parser that compiles it, and one of evaluation that computes it, side by side in the file of its topic.
 package template
 

@@ -32,7 +32,7 @@ func (r *Resource) Awaits(id string) bool {
 	return listed || !slices.Contains(r.reads(), id)
 }
 
-// Sketch is Resolve for facts that may be made up. A value that cannot be computed from them is Unknown, and no error.
+// Sketch is Resolve for resource attributes that may be made up. A value that cannot be computed from them is Unknown, and no error.
 func (r *Resource) Sketch(f AttributeFunc) value.Map {
 	e := &evaluation{bound: r.bound, attributes: f, problems: new(Problems)}
 	return e.properties(r)

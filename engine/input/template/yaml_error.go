@@ -90,9 +90,9 @@ func ExplainYAML(path string, src []byte, err error) Problems {
 func (p *parser) yamlSyntax(src []byte, err error) {
 	got := yamlErrorOf(err)
 	hint := cmp.Or(yamlHints[got.text], words.HintSyntax)
-	fact := words.NotYAML.With(printable(got.text))
+	message := words.NotYAML.With(printable(got.text))
 	if len(src) > maxDiagnosed || !utf8.Valid(src) || bytes.ContainsAny(src, "\u0085\u2028\u2029") { // the library ends lines at those too
-		p.failAt(got.line, 1, "", hint, fact)
+		p.failAt(got.line, 1, "", hint, message)
 		return
 	}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(src))
@@ -107,11 +107,11 @@ func (p *parser) yamlSyntax(src []byte, err error) {
 	} else if at := oddlySpaced(lines[:stop+1], got); at > 0 {
 		fail(at, oddIndent(), words.HintPlainSpaces, words.OddSpace.With(strconv.QuoteToASCII(oddIndent().FindStringSubmatch(lines[at])[1])))
 	} else if strings.HasPrefix(got.text, inBrackets) { // every start that ends inside the brackets fails alike
-		fail(min(got.line, stop), openBracket(), hint, fact)
+		fail(min(got.line, stop), openBracket(), hint, message)
 	} else if indentTab().MatchString(lines[stop]) {
 		fail(stop, indentTab(), words.HintPlainSpaces, words.TabIndents.With())
 	} else {
-		fail(stop, firstWord(), hint, fact)
+		fail(stop, firstWord(), hint, message)
 	}
 }
 

@@ -8,7 +8,7 @@ const (
 	Ours       Holder = iota
 	OnTrial           // an import has begun, and CloudFormation has not let go yet
 	TrialEnded        // a destroy has left the stack to CloudFormation
-	Leaving           // an export is neither finished nor cancelled
+	Exporting         // an export is neither finished nor cancelled
 	HandedOver        // an export has finished
 )
 
@@ -38,7 +38,7 @@ func (c Custody) IsLeftToCloudFormation() bool {
 func (c Custody) Trial() *Execution { return c.runOf(OnTrial) }
 
 // Export returns the last run of an unfinished export, or nil.
-func (c Custody) Export() *Execution { return c.runOf(Leaving) }
+func (c Custody) Export() *Execution { return c.runOf(Exporting) }
 
 func (c Custody) runOf(h Holder) *Execution {
 	if c.Holder != h {
@@ -48,21 +48,21 @@ func (c Custody) runOf(h Holder) *Execution {
 }
 
 func (c Custody) after(e *Execution) Custody {
-	isOfExport := e.Basis.Leave != nil && !e.Refused
+	isOfExport := e.Basis.CFNExport != nil && !e.Refused
 	switch {
 	case e.Refused && c.IsLeftToCloudFormation(): // Not even an import has recorded anything then.
 		return c
-	case c.Holder == Leaving && !isOfExport: // CloudFormation may have a part, and only the export or its cancelling settles that.
+	case c.Holder == Exporting && !isOfExport: // CloudFormation may have a part, and only the export or its cancelling settles that.
 		return c
 	case e.BeginsTrial():
 		return Custody{OnTrial, e}
 	case e.HandsOver():
 		return Custody{Holder: HandedOver}
 	case isOfExport && !e.completed(e.Verb):
-		return Custody{Leaving, e}
+		return Custody{Exporting, e}
 	case c.IsOnTrial() && e.completed(VerbDestroy):
 		return Custody{Holder: TrialEnded}
-	case c.IsOnTrial() && e.completed(VerbLetGo), c.Holder == Leaving, c.IsLeftToCloudFormation() && e.bringsRecords():
+	case c.IsOnTrial() && e.completed(VerbLetGo), c.Holder == Exporting, c.IsLeftToCloudFormation() && e.bringsRecords():
 		return Custody{Holder: Ours}
 	}
 	return c

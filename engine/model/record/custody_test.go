@@ -20,9 +20,9 @@ func TestWhoHasAStack(t *testing.T) {
 		"import destroy import:refused":       TrialEnded,
 		"import destroy import":               OnTrial,
 		"deploy export:refused":               Ours,
-		"deploy export:failed cancel:failed":  Leaving,
-		"deploy export:failed import:refused": Leaving,
-		"deploy export:failed recover":        Leaving,
+		"deploy export:failed cancel:failed":  Exporting,
+		"deploy export:failed import:refused": Exporting,
+		"deploy export:failed recover":        Exporting,
 		"deploy export:failed cancel":         Ours,
 		"deploy export:failed export":         HandedOver,
 		"deploy export import:refused":        HandedOver,
@@ -36,12 +36,12 @@ func TestWhoHasAStack(t *testing.T) {
 				e.Exit = 1
 			}
 			if verb == VerbExport || verb == VerbCancel {
-				e.Basis.Leave = &Leave{}
+				e.Basis.CFNExport = &CFNExport{}
 			}
 			runs = append(runs, e)
 		}
 		got := CustodyOf(runs)
-		if got.Holder != want || (got.Trial() != nil) != (want == OnTrial) || (got.Export() != nil) != (want == Leaving) {
+		if got.Holder != want || (got.Trial() != nil) != (want == OnTrial) || (got.Export() != nil) != (want == Exporting) {
 			t.Errorf("%q: got %+v, want holder %d", history, got, want)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/model/verdict"
 )
 
-// Decision is the user's answer for one uncertain record. It is valid only for this revision and these facts (S17).
+// Decision is the user's answer for one uncertain record. It is valid only for this revision and this input hash (S17).
 type Decision struct {
 	Stack     StackID      `json:"stack"`
 	ID        string       `json:"id"`

@@ -35,7 +35,7 @@ type Flaw struct {
 	Where  string   `json:"where,omitempty"` // key in the store, or path of a file
 	Text   string   `json:"text"`            // what is wrong, one sentence
 	Remedy string   `json:"remedy"`          // the next step
-	// Ways are commands that fix it, without the program's name and the flags for store and cloud.
-	Ways [][]string `json:"-"`
-	Next []string   `json:"next,omitempty"` // Ways as whole command lines; the caller fills it in
+	// Fixes are commands that fix it, without the program's name and the flags for store and cloud.
+	Fixes [][]string `json:"-"`
+	Next  []string   `json:"next,omitempty"` // Ways as whole command lines; the caller fills it in
 }

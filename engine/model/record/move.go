@@ -91,10 +91,10 @@ type Transit struct {
 }
 
 // Moving returns the unfinished moves that a stack's tombstones describe.
-func Moving(notes []Tombstone) (moves []Move) {
-	for _, note := range notes {
-		if note.Transit != nil && !slices.Contains(moves, note.Transit.Move) {
-			moves = append(moves, note.Transit.Move)
+func Moving(tombstones []Tombstone) (moves []Move) {
+	for _, tombstone := range tombstones {
+		if tombstone.Transit != nil && !slices.Contains(moves, tombstone.Transit.Move) {
+			moves = append(moves, tombstone.Transit.Move)
 		}
 	}
 	return moves

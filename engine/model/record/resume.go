@@ -17,8 +17,8 @@ func (e *Execution) ResumeArgs(stack string) []string {
 		return slices.Concat(ImportArgs(e.Stack.Name, e.Basis.ImportedWith...), e.Basis.ImportFlags, []string{"--keep-stack"})
 	case e.Verb == VerbLetGo:
 		return ImportArgs(e.Stack.Name, e.Basis.ImportedWith...)
-	case e.Basis.Leave != nil:
-		return e.Basis.Leave.Args(stack, e.Verb == VerbCancel, e.Basis.Leave.Then...)
+	case e.Basis.CFNExport != nil:
+		return e.Basis.CFNExport.Args(stack, e.Verb == VerbCancel, e.Basis.CFNExport.Then...)
 	case e.Release.IsRollback():
 		return command.ReleaseRollback(e.Release.Undoes).Args()
 	case e.Of != "":
@@ -39,7 +39,7 @@ func (e *Execution) ResumeArgs(stack string) []string {
 
 // Args returns the arguments that go on with the export, or cancel it. The export keeps its consent, so they have none.
 // further are stacks that have not begun, and so have nothing to cancel.
-func (l *Leave) Args(stack string, cancel bool, further ...string) []string {
+func (l *CFNExport) Args(stack string, cancel bool, further ...string) []string {
 	inv := command.Invocation{Verb: command.Export, Targets: []string{stack}}
 	inv.ToCloudFormation = true
 	inv.Cancel = cancel
@@ -54,7 +54,7 @@ func (l *Leave) Args(stack string, cancel bool, further ...string) []string {
 }
 
 // secretsOfAll names the secrets of a stack and of those after it. Each has its stack, since two may share a parameter's name.
-func (l *Leave) secretsOfAll(stack string) []string {
+func (l *CFNExport) secretsOfAll(stack string) []string {
 	name, _, _ := strings.Cut(stack, "@")
 	own := lists.Map(l.Secrets, func(secret string) string { return name + ":" + secret })
 	return append(own, l.ThenSecrets...)

@@ -19,7 +19,7 @@ type Tombstone struct {
 	Place    resource.Key      `json:"place,omitempty"` // where to search if the service assigns the key: a queue's name, a child's parent
 	Identity resource.Identity `json:"identity,omitzero"`
 	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
-	Output   value.Map         `json:"output,omitempty"` // of WhyElsewhere: has the hash of the file, sealed
+	Output   value.Map         `json:"output,omitempty"` // of WhyOtherCheckout: has the hash of the file, sealed
 	Why      DropReason        `json:"why"`
 	Note     string            `json:"note,omitempty"`
 	Who      string            `json:"who"`
@@ -75,7 +75,7 @@ const (
 	WhyRetained         DropReason = "retained"                 // a policy kept the object
 	WhyLetGo            DropReason = "abandoned"                // a person gave the object up (S18)
 	WhyNotChosen        DropReason = "not chosen"               // a recovery chose another candidate (S18)
-	WhyElsewhere        DropReason = "left in another checkout" // a local file, after a deploy from another checkout (S58)
+	WhyOtherCheckout    DropReason = "left in another checkout" // a local file, after a deploy from another checkout (S58)
 	WhyUnconfirmed      DropReason = "deleted, to be confirmed" // the service acknowledged the delete, and no read has confirmed it (S21)
 	WhyStoreLost        DropReason = "lost with its store"      // a rebuild cannot tell whether this resource exists (S59)
 	WhyAfterRestore     DropReason = "newer than its store"     // a run after the time of a store restore recorded it (S59)

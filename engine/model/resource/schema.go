@@ -98,9 +98,9 @@ type Schema struct {
 	// RefusesRepeat is set if the service refuses the same create a second time whatever its params are, because the provider names the
 	// object after the one-time tag.
 	RefusesRepeat bool `json:"-"`
-	// HarmlessTwin is set if the create itself sets our tags, a list by tags finds the object, and a second one has no data and serves nobody.
+	// HarmlessDuplicate is set if the create itself sets our tags, a list by tags finds the object, and a second one has no data and serves nobody.
 	// A create that has left no trace is then sent again without a question (S19).
-	HarmlessTwin bool `json:"-"`
+	HarmlessDuplicate bool `json:"-"`
 	// Ends names the params of a link without tags that have the IDs of the objects which it connects.
 	Ends []string `json:"-"`
 	// HeldBy names the types, or whole services, whose objects keep one of this type from being deleted while they refer to it.

@@ -32,24 +32,24 @@ const (
 	OnReady
 )
 
-// Patience tells a provider how long to wait in one resource's calls. The zero value is the default.
-type Patience struct {
+// WaitOptions tells a provider how long to wait in one resource's calls. The zero value is the default.
+type WaitOptions struct {
 	// Enough, if set, lets a create return once it accepts the new object's output (Created.Running), and an update once it has begun.
 	Enough func(output value.Map) bool
 	// Full asks for Wait.Full.
 	Full bool
 }
 
-type patienceKey struct{}
+type waitOptionsKey struct{}
 
-// WithPatience sets the patience of the calls that are made with the result.
-func WithPatience(ctx context.Context, p Patience) context.Context {
-	return context.WithValue(ctx, patienceKey{}, p)
+// WithWaitOptions sets the patience of the calls that are made with the result.
+func WithWaitOptions(ctx context.Context, p WaitOptions) context.Context {
+	return context.WithValue(ctx, waitOptionsKey{}, p)
 }
 
-// PatienceOf returns what WithPatience has set.
-func PatienceOf(ctx context.Context) Patience {
-	p, _ := ctx.Value(patienceKey{}).(Patience)
+// WaitOptionsOf returns what WithWaitOptions has set.
+func WaitOptionsOf(ctx context.Context) WaitOptions {
+	p, _ := ctx.Value(waitOptionsKey{}).(WaitOptions)
 	return p
 }
 

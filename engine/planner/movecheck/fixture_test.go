@@ -114,7 +114,7 @@ func (s *scene) match(from, to record.Address, evidence move.Evidence) {
 	s.Moves.Matches = append(s.Moves.Matches, move.Match{Old: []record.Address{from}, New: []record.Address{to}, Evidence: evidence})
 }
 
-// question returns the plan of a scene after Input.Question. Its template has all items but the removals.
+// question returns the plan of a scene after Input.MarkSuspectedMoves. Its template has all items but the removals.
 func question(t *testing.T, arrange func(*scene)) *plan.Plan {
 	t.Helper()
 	s := &scene{Input: Input{Stack: record.StackID{Name: "shop"}, Provider: providerOf, Moves: &move.Choice{}, Items: map[string]*plan.Item{}}}
@@ -138,7 +138,7 @@ func question(t *testing.T, arrange func(*scene)) *plan.Plan {
 	s.History, err = state.ReadHistory(t.Context(), noNotes{}, s.State, nil)
 	check(t, err)
 
-	s.Question(s.items)
+	s.MarkSuspectedMoves(s.items)
 	return &plan.Plan{Verb: plan.VerbDeploy, Items: s.items}
 }
 

@@ -50,10 +50,10 @@ func (in *Input) addressOnLastTrial(r *record.Record) (_ record.Address, found b
 	return record.Address{}, false
 }
 
-// blockTwinOnTrial blocks the create in a suspected move if the old resource cannot be removed during a trial. Both
+// blockDuplicateOnTrial blocks the create in a suspected move if the old resource cannot be removed during a trial. Both
 // resources, such as two consumers of a queue, would run until the import is finished, and the move would no longer be
 // possible.
-func (in *Input) blockTwinOnTrial(own ends, match move.Match) {
+func (in *Input) blockDuplicateOnTrial(own ends, match move.Match) {
 	staysForTrial := func(it *plan.Item) bool { return it.Why.Has(words.StillInCloudFormation) }
 	if !slices.ContainsFunc(own.among(match.Old...), staysForTrial) {
 		return

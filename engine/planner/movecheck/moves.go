@@ -35,7 +35,7 @@ func (e ends) among(addresses ...record.Address) (items []*plan.Item) {
 // Targets that take over an existing object are returned only if there are no others, because the old resource would
 // otherwise be removed without a warning.
 func (e ends) openTargets(targets []record.Address) []record.Address {
-	open := lists.Filter(targets, func(at record.Address) bool { return e[at] == nil || !e[at].TakesBack })
+	open := lists.Filter(targets, func(at record.Address) bool { return e[at] == nil || !e[at].ReclaimsRetained })
 	withoutObject := lists.Filter(open, func(at record.Address) bool { return !existsAlready(e[at]) })
 	if len(withoutObject) > 0 {
 		return withoutObject
@@ -53,9 +53,9 @@ func (in *Input) endsOf(items []plan.Item) ends {
 	return own
 }
 
-// Question flags the items that may be renames or moves, and holds back the changes that would lose their objects or
+// MarkSuspectedMoves flags the items that may be renames or moves, and holds back the changes that would lose their objects or
 // data (S67, S74).
-func (in *Input) Question(items []plan.Item) {
+func (in *Input) MarkSuspectedMoves(items []plan.Item) {
 	own := in.endsOf(items)
 	for _, match := range slices.Concat(in.Moves.Matches, in.matchesByUsers(own), in.matchesOfRevisions(items, own)) {
 		match.New = own.openTargets(match.New)
@@ -66,8 +66,8 @@ func (in *Input) Question(items []plan.Item) {
 	}
 	in.blockRenamesUndoneByImport(own)
 	in.guardData(own)
-	in.raiseDoubts(own)
-	in.recallDoubts(own)
+	in.markUnresolvedMoves(own)
+	in.markWithheldDeletes(own)
 	in.warnOfMovedRevisions(own)
 	if !in.NothingMoved {
 		in.hintAtMoves(items, own)
@@ -177,7 +177,7 @@ func (in *Input) holdBothEnds(own ends, match move.Match) {
 	withinStack := len(ours) == len(match.Old)+len(match.New)
 	losesAddress := withinStack && slices.ContainsFunc(match.Old, in.deletesAddress)
 	if !declared && !losesData && !losesAddress {
-		in.blockTwinOnTrial(own, match)
+		in.blockDuplicateOnTrial(own, match)
 		if withinStack && slices.ContainsFunc(ours, (*plan.Item).DeletesObject) {
 			joinGroup(ours)
 		}
@@ -227,7 +227,7 @@ func aboutMove(it *plan.Item, match move.Match) words.Messages {
 // holdRetained prevents --yes alone from dropping the record of a retained resource that may have moved.
 func (in *Input) holdRetained(it *plan.Item) {
 	if schema := in.schemaOf(it.Type); schema.DataBearing {
-		needConsentToLeave(it, words.LeftUnused.With(schema.Data))
+		needApprovalToLeaveData(it, words.LeftUnused.With(schema.Data))
 		return
 	}
 	it.Block(verdict.ClaimedTwice, append(it.Why.Without(words.Retained), words.NotMovedAtAll.With())...)
@@ -256,10 +256,10 @@ func (in *Input) recordAt(at record.Address) *record.Record {
 	return nil
 }
 
-// raiseDoubts flags the items affected by a moved: entry that could not be applied. When an earlier template is
+// markUnresolvedMoves flags the items affected by a moved: entry that could not be applied. When an earlier template is
 // deployed, it also flags the removal of resources that moved in from another stack.
-func (in *Input) raiseDoubts(own ends) {
-	for _, doubt := range in.Moves.Doubts {
+func (in *Input) markUnresolvedMoves(own ends) {
+	for _, doubt := range in.Moves.Unresolved {
 		for _, it := range own.among(in.address(doubt.ID)) {
 			it.MayHaveMoved = it.Removal
 			if doubt.Blocks {
@@ -287,12 +287,12 @@ func (in *Input) raiseDoubts(own ends) {
 	}
 }
 
-// recallDoubts flags the deletes that an earlier run withheld as possible moves. That run may have created the new
+// markWithheldDeletes flags the deletes that an earlier run withheld as possible moves. That run may have created the new
 // resource, so the move can no longer be detected.
-func (in *Input) recallDoubts(own ends) {
+func (in *Input) markWithheldDeletes(own ends) {
 	for id, run := range in.Withheld {
 		it := own[in.address(id)]
-		if it != nil && it.Removal && it.Action == action.Delete && !isGone(it) && !it.InDoubt() {
+		if it != nil && it.Removal && it.Action == action.Delete && !isGone(it) && !it.IsSuspectedMove() {
 			it.MayHaveMoved = true
 			it.Also(words.WithheldEarlier.With(run))
 		}
@@ -401,9 +401,9 @@ func (in *Input) blockMovedAway(items []plan.Item) {
 		it.Physical = fate.Record.Physical
 		if fate.Kind == state.HandedOver {
 			it.Physical = in.schemaOf(it.Type).Physical(it.Key)
-			it.Block(verdict.ClaimedTwice, words.LeaveMovedAway.With(back.From, fate.Run, back.From.Stack))
+			it.Block(verdict.ClaimedTwice, words.CFNExportMovedAway.With(back.From, fate.Run, back.From.Stack))
 			if !in.IsEarlierSource {
-				it.Also(words.LeaveIfAnother.With())
+				it.Also(words.CFNExportIfAnother.With())
 			}
 			continue
 		}

@@ -83,8 +83,8 @@ func TestAPatternDeletesNothingThatIsInDoubt(t *testing.T) {
 			s.Withheld = map[string]string{"Api": "e-1"}
 			s.items[0].Calls = nil
 		}), review{sends: "Api"}},
-		"an entry under moved: does not apply": {dropped(func(s *scene) { s.Moves.Doubts = []move.Doubt{{ID: "Api"}} }), review{}},
-		"the entry could not be checked": {dropped(func(s *scene) { s.Moves.Doubts = []move.Doubt{{ID: "Api", Blocks: true}} }),
+		"an entry under moved: does not apply": {dropped(func(s *scene) { s.Moves.Unresolved = []move.UnresolvedMove{{ID: "Api"}} }), review{}},
+		"the entry could not be checked": {dropped(func(s *scene) { s.Moves.Unresolved = []move.UnresolvedMove{{ID: "Api", Blocks: true}} }),
 			review{blocks: "Api"}},
 		"going back would take it from another stack": {dropped(func(s *scene) {
 			s.IsEarlierSource = true

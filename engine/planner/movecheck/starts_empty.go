@@ -79,7 +79,7 @@ func (in *Input) guardData(own ends) {
 	}
 	for _, it := range own {
 		in.noteRetainedVersion(it)
-		in.guardSecondOne(own, it)
+		in.guardCreateBesideRetained(own, it)
 	}
 	in.guardSettings(own)
 }
@@ -108,7 +108,7 @@ func (in *Input) guardLeaving(own ends, s move.Switch) {
 	switch {
 	case old.Action != action.Retain: // A delete is already reported as data loss.
 	case waits:
-		needConsentToLeave(old, words.StartsEmptyAs.With(successors, data))
+		needApprovalToLeaveData(old, words.StartsEmptyAs.With(successors, data))
 	case startsEmpty:
 		leaveData(old, words.StartsEmptyAs.With(successors, data))
 	default:
@@ -131,7 +131,7 @@ func (in *Input) guardSuccessorsOfOtherStack(own ends, s move.Switch) {
 			it.Old = old.Physical
 			how := words.StartsEmptyFor.With(s.Old, in.schemaOf(old.Type).Data)
 			if s.Leaves && !s.Auxiliary {
-				needConsentToLeave(it, how)
+				needApprovalToLeaveData(it, how)
 			} else {
 				leaveData(it, how)
 			}
@@ -142,7 +142,7 @@ func (in *Input) guardSuccessorsOfOtherStack(own ends, s move.Switch) {
 
 // usersAmong returns the items of the deployed resources that depend on used's object.
 func (in *Input) usersAmong(own ends, used *plan.Item) []*plan.Item {
-	users := lists.Map(in.State.Users(used.Ref()), func(ref record.Ref) record.Address { return in.address(ref.ID) })
+	users := lists.Map(in.State.Dependents(used.Ref()), func(ref record.Ref) record.Address { return in.address(ref.ID) })
 	if old := in.State.Generation(used.Ref()); old != nil && old.MovedIn() { // Dependencies on it are not recorded yet.
 		for _, r := range in.State.Records() {
 			if r.ID != old.ID && !slices.Contains(users, r.Address()) && state.Mentions(value.OfMap(r.Params), old) {
@@ -162,11 +162,11 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 	}
 }
 
-// guardSecondOne flags the create of a resource whose earlier object was retained, as when a removal is reverted. A
+// guardCreateBesideRetained flags the create of a resource whose earlier object was retained, as when a removal is reverted. A
 // stateful create needs approval if something still uses the retained object, or if the object was retained only
 // because a trial ended. An object left by a trial is also flagged if its name blocks the create, so that one command
 // can take over all such objects.
-func (in *Input) guardSecondOne(own ends, it *plan.Item) {
+func (in *Input) guardCreateBesideRetained(own ends, it *plan.Item) {
 	creates := it.Action == action.Create
 	nameIsTaken := it.Action == action.Blocked && it.Reason == verdict.Foreign
 	isSecond := (creates || nameIsTaken) && it.Retained != ""
@@ -193,7 +193,7 @@ func (in *Input) guardSecondOne(own ends, it *plan.Item) {
 	if len(others) > 0 {
 		it.Also(words.MoreRetained.With(words.Some(others, maxNamed)))
 	}
-	in.doubtOrphan(it)
+	in.markGuessedOrphan(it)
 	if startsEmpty && (isOfTrial || in.isStillNamed(own, retained)) {
 		needLossInsteadOfYes(it)
 	}
@@ -218,19 +218,19 @@ func (in *Input) isStillNamed(own ends, physical string) bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc(in.History.LeftByTrials(), func(note *record.Tombstone) bool {
-		return state.MentionsID(value.OfMap(note.Params), physical)
+	return slices.ContainsFunc(in.History.LeftByTrials(), func(tombstone *record.Tombstone) bool {
+		return state.MentionsID(value.OfMap(tombstone.Params), physical)
 	})
 }
 
 // retainedBeside lists the other objects that were retained under an item's logical ID. Only the user knows which of
 // them has the data.
 func (in *Input) retainedBeside(it *plan.Item, named string) (others []string) {
-	for _, note := range in.History.Retained() {
-		if note.Address() != in.address(it.ID) || note.Type != it.Type {
+	for _, tombstone := range in.History.Retained() {
+		if tombstone.Address() != in.address(it.ID) || tombstone.Type != it.Type {
 			continue
 		}
-		if physical := in.schemaOf(it.Type).Physical(note.Key); physical != named {
+		if physical := in.schemaOf(it.Type).Physical(tombstone.Key); physical != named {
 			others = append(others, physical)
 		}
 	}
@@ -243,24 +243,24 @@ func (in *Input) NoteEarlierObjects(p *plan.Plan) {
 	if !in.IsEarlierSource || in.IsRollback {
 		return
 	}
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && !it.TakesBack && it.Status == record.Created }) {
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && !it.ReclaimsRetained && it.Status == record.Created }) {
 		fate := in.History.Fate(it.ID, it.Type)
-		if fate.Kind == state.Retained && fate.Undone && in.holdsAppData(it.Type) && !fate.Note.Key.Equal(it.Key) {
-			p.Note(in.wayBackTo(fate.Note, it.ID, fate.Run))
+		if fate.Kind == state.Retained && fate.Undone && in.holdsAppData(it.Type) && !fate.Tombstone.Key.Equal(it.Key) {
+			p.Note(in.restoreAdvice(fate.Tombstone, it.ID, fate.Run))
 		}
 	}
 }
 
-// wayBackTo returns a message that identifies the object which a run retained and, if possible, the command that
+// restoreAdvice returns a message that identifies the object which a run retained and, if possible, the command that
 // restores it.
-func (in *Input) wayBackTo(note *record.Tombstone, id, run string) words.Message {
-	physical := in.schemaOf(note.Type).Physical(note.Key)
+func (in *Input) restoreAdvice(tombstone *record.Tombstone, id, run string) words.Message {
+	physical := in.schemaOf(tombstone.Type).Physical(tombstone.Key)
 	byRollback := slices.ContainsFunc(in.Runs, func(e record.Execution) bool { return e.ID == run && e.Of != "" })
 	switch {
 	case !byRollback:
 		return words.EarlierOne.With(id, physical, run, RollbackLine(in.Flags, run))
 	case !in.IsEarlierSource: // A rollback cannot be rolled back.
-		return words.EarlierOne.With(id, physical, run, in.Flags.Line("deploy", "--as-of", note.CreatedBy))
+		return words.EarlierOne.With(id, physical, run, in.Flags.Line("deploy", "--as-of", tombstone.CreatedBy))
 	}
 	return words.EarlierOneStays.With(id, physical, run)
 }
@@ -289,9 +289,9 @@ func (in *Input) noteRetainedVersion(it *plan.Item) {
 		it.Also(words.EarlierOneFits.With(it.Retained, plan.ApprovalLine(plan.GrantAdopt, it.ID, it.Retained)))
 	default:
 		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
-		for _, note := range slices.Backward(in.State.Tombstones()) {
-			if note.ID == it.ID && note.Type == it.Type && note.Why == record.WhyRetained && note.DroppedBy() != "" {
-				it.Also(in.wayBackTo(&note, it.ID, note.DroppedBy()))
+		for _, tombstone := range slices.Backward(in.State.Tombstones()) {
+			if tombstone.ID == it.ID && tombstone.Type == it.Type && tombstone.Why == record.WhyRetained && tombstone.DroppedBy() != "" {
+				it.Also(in.restoreAdvice(&tombstone, it.ID, tombstone.DroppedBy()))
 				return
 			}
 		}
@@ -305,9 +305,9 @@ func leaveData(it *plan.Item, how words.Message) {
 	it.Lose(append(lost, how)...) // Keep other losses: updating a restored object may lose data too.
 }
 
-// needConsentToLeave calls leaveData, and makes the item require approval of data loss, so that --yes alone does not
+// needApprovalToLeaveData calls leaveData, and makes the item require approval of data loss, so that --yes alone does not
 // run it.
-func needConsentToLeave(it *plan.Item, how words.Message) {
+func needApprovalToLeaveData(it *plan.Item, how words.Message) {
 	leaveData(it, how)
 	needLossInsteadOfYes(it)
 }
@@ -322,14 +322,14 @@ func needLossInsteadOfYes(it *plan.Item) {
 	}
 }
 
-// doubtOrphan omits the take-over from the suggested command if the item's match with a retained object is only a
+// markGuessedOrphan omits the take-over from the suggested command if the item's match with a retained object is only a
 // guess.
-func (in *Input) doubtOrphan(it *plan.Item) {
+func (in *Input) markGuessedOrphan(it *plan.Item) {
 	match, found := in.Orphans[it.ID]
 	if !found || match.Certain {
 		return
 	}
-	candidates := lists.Map(match.Notes, func(note *record.Tombstone) string { return note.Address().In(in.Stack.Name) })
+	candidates := lists.Map(match.Tombstones, func(tombstone *record.Tombstone) string { return tombstone.Address().In(in.Stack.Name) })
 	it.BesideRetained = false
 	it.Also(words.MayBeOrphan.With(words.Some(candidates, maxNamed)))
 }

@@ -32,7 +32,7 @@ func TestStartingEmptyIsALoss(t *testing.T) {
 		"a rollback takes the earlier table back": {switching((*scene).retain, table, func(s *scene) {
 			s.IsRollback = true
 			s.items[1].Action = action.Reclaim
-			s.items[1].TakesBack = true
+			s.items[1].ReclaimsRetained = true
 		}), review{leaves: "Carts", sends: all}},
 	}.run(t)
 }

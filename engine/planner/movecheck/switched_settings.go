@@ -38,7 +38,7 @@ func (in *Input) guardSettings(own ends) {
 		}
 	}
 	for _, it := range own {
-		if returns := it.TakesBack || it.Restores > 0; returns && !it.LeavesData && in.holdsAppData(it.Type) {
+		if returns := it.ReclaimsRetained || it.Restores > 0; returns && !it.LeavesData && in.holdsAppData(it.Type) {
 			in.markReturn(own, it)
 		}
 		getsUsers := it.Action == action.Create && in.Referenced[it.ID]
@@ -46,10 +46,10 @@ func (in *Input) guardSettings(own ends) {
 			in.markStandInForOtherStack(own, it)
 		}
 	}
-	for _, note := range in.History.Retained() {
-		if in.holdsAppData(note.Type) {
-			schema := in.schemaOf(note.Type)
-			retained := &record.Record{Physical: schema.Physical(note.Key)}
+	for _, tombstone := range in.History.Retained() {
+		if in.holdsAppData(tombstone.Type) {
+			schema := in.schemaOf(tombstone.Type)
+			retained := &record.Record{Physical: schema.Physical(tombstone.Key)}
 			markLeavers(own, retained, words.LeavesRetained.With(retained.Physical, schema.Data))
 		}
 	}
@@ -195,13 +195,13 @@ func (in *Input) blockUnfollowedEntries(own ends) {
 	}
 	for _, mv := range lists.Filter(in.Moves.Unapplied, func(mv record.Move) bool { return len(followers[mv]) > 0 }) {
 		isVacated := slices.ContainsFunc(in.Moves.Unapplied, func(other record.Move) bool { return other.From == mv.To })
-		way := words.SwitchIsMeant.With()
+		advice := words.SwitchIsMeant.With()
 		if !mv.BetweenStacks() && (in.recordAt(mv.To) == nil || isVacated) {
-			way = words.MoveOrNone.With(strings.Join(flags, " "))
+			advice = words.MoveOrNone.With(strings.Join(flags, " "))
 		}
 		creates := lists.Filter(own.among(mv.To), func(it *plan.Item) bool { return it.Action == action.Create })
 		for _, it := range slices.Concat(followers[mv], creates) {
-			it.Block(verdict.ClaimedTwice, words.EntryNotFollowed.With(mv.From.ID, mv.To.In(in.Stack.Name)), way)
+			it.Block(verdict.ClaimedTwice, words.EntryNotFollowed.With(mv.From.ID, mv.To.In(in.Stack.Name)), advice)
 		}
 	}
 }
@@ -261,12 +261,12 @@ func (in *Input) guardLetGo(it *plan.Item, old *record.Record, users []*plan.Ite
 	hasItsID := func(other *record.Record) bool {
 		return other.ID == old.ID || departureFrom(old, other.Address()) != nil
 	}
-	namesake := slices.IndexFunc(others, hasItsID)
-	if namesake < 0 || in.IsRollback {
+	sameID := slices.IndexFunc(others, hasItsID)
+	if sameID < 0 || in.IsRollback {
 		leaveData(it, how(others[0]))
 		return
 	}
-	needConsentToLeave(it, how(others[namesake]))
+	needApprovalToLeaveData(it, how(others[sameID]))
 	waitFor(it, users)
 }
 

@@ -8,7 +8,7 @@ import (
 
 // early returns what a running create has made, if the caller does not want to wait and the object carries our nonce.
 func (p *provider) early(ctx context.Context, c resource.Create, s status) (resource.Created, bool) {
-	enough := resource.PatienceOf(ctx).Enough
+	enough := resource.WaitOptionsOf(ctx).Enough
 	if enough == nil {
 		return resource.Created{}, false
 	}
@@ -32,5 +32,5 @@ func (p *provider) early(ctx context.Context, c resource.Create, s status) (reso
 // begun reports whether an update is under way and the caller does not want to wait for its end.
 func begun(ctx context.Context, s status) bool {
 	underWay := s.event.Text("Operation") == "UPDATE" && s.event.Text("OperationStatus") == "IN_PROGRESS"
-	return underWay && resource.PatienceOf(ctx).Enough != nil
+	return underWay && resource.WaitOptionsOf(ctx).Enough != nil
 }

@@ -92,7 +92,7 @@ func databasesNotIn(list, other value.Value) value.Value {
 func (p *provider) changeProxyTargetGroup(ctx context.Context, request api.Request) error {
 	rds := api.Open(p.session, snapshot.RDS)
 	_, reply, err := rds.Call(ctx, request)
-	if err != nil || request.Operation != registerTargets || resource.PatienceOf(ctx).Enough != nil {
+	if err != nil || request.Operation != registerTargets || resource.WaitOptionsOf(ctx).Enough != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(resource.AfterAccepted(ctx), crash.Scale(p.schema.Deadlines.Settle))

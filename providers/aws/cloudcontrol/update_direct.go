@@ -56,7 +56,7 @@ func inSequence(patches, direct []resource.Call) []resource.Call {
 	calls := slices.Concat(patches, direct)
 	for i := range len(calls) - 1 {
 		run := calls[i].Run
-		calls[i].Run = func(ctx context.Context) error { return run(resource.WithPatience(ctx, resource.Patience{})) }
+		calls[i].Run = func(ctx context.Context) error { return run(resource.WithWaitOptions(ctx, resource.WaitOptions{})) }
 	}
 	return calls
 }

@@ -137,7 +137,7 @@ func (p *provider) configureDomain(ctx context.Context, name string, members val
 	if change != "" {
 		hooks.Accepted(change)
 	}
-	if resource.PatienceOf(ctx).Enough != nil {
+	if resource.WaitOptionsOf(ctx).Enough != nil {
 		hooks.LeftRunning()
 		return nil
 	}

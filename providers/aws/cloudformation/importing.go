@@ -15,7 +15,7 @@ import (
 // Importing implements cfn.Receiver. Types only gain read handlers, so it asks about those that lack one in the built-in registry.
 func (c *Client) Importing(ctx context.Context, typ string) cfn.Importing {
 	known := BuiltInImporting(typ)
-	if known.Way != cfn.NoWay || !strings.HasPrefix(typ, "AWS::") {
+	if known.Method != cfn.NoMethod || !strings.HasPrefix(typ, "AWS::") {
 		return known
 	}
 	out, err := c.Call(ctx, "DescribeType", map[string]any{"Type": "RESOURCE", "TypeName": typ})
@@ -33,11 +33,11 @@ func (c *Client) Importing(ctx context.Context, typ string) cfn.Importing {
 func BuiltInImporting(typ string) cfn.Importing {
 	switch {
 	case resource.IsCustom(typ):
-		return cfn.Importing{Way: cfn.Recreated}
+		return cfn.Importing{Method: cfn.Recreated}
 	case typ == "AWS::IAM::Policy":
-		return cfn.Importing{Way: cfn.Swapped, NameParam: "PolicyName", CreateOnly: []string{"PolicyName"}, Fills: sharedPolicyFills}
+		return cfn.Importing{Method: cfn.Swapped, NameParam: "PolicyName", CreateOnly: []string{"PolicyName"}, Fills: sharedPolicyFills}
 	case typ == "AWS::SQS::QueuePolicy", typ == "AWS::SNS::TopicPolicy":
-		return cfn.Importing{Way: cfn.Overwritten}
+		return cfn.Importing{Method: cfn.Overwritten}
 	}
 	t, known := registry.Lookup(typ)
 	if !known {
@@ -57,7 +57,7 @@ func importingOf(t *registry.Type) cfn.Importing {
 	if _, readable := t.Handlers["read"]; !readable {
 		return cfn.Importing{}
 	}
-	im := cfn.Importing{Way: cfn.Imported, Identifier: t.Identifier, CreateOnly: t.CreateOnly}
+	im := cfn.Importing{Method: cfn.Imported, Identifier: t.Identifier, CreateOnly: t.CreateOnly}
 	im.LeavesOutside = slices.Contains(onlyTagged, t.Name)
 	switch kind := strings.TrimPrefix(t.Name, "AWS::IAM::"); kind {
 	case "Role", "User", "Group":
@@ -85,7 +85,7 @@ func importingOf(t *registry.Type) cfn.Importing {
 // outsideDefaultGroup refuses a schedule that its name alone does not find.
 func outsideDefaultGroup(params value.Map) words.Message {
 	if group := params["GroupName"]; group.IsSet() && group.Reveal() != "default" {
-		return words.LeaveSchedule.With()
+		return words.CFNExportSchedule.With()
 	}
 	return words.Message{}
 }

@@ -135,8 +135,8 @@ func TestWhichWorkFollows(t *testing.T) {
 func TestWhatCannotBeCarriedOutIsNamed(t *testing.T) {
 	why := func(update value.Map) words.Code {
 		_, err := new(follower).FollowUp(resource.Change{Write: []string{"LaunchTemplate"}, Policy: resource.Policy{Update: update}})
-		fact, _ := errors.AsType[words.Message](err)
-		return fact.Code
+		message, _ := errors.AsType[words.Message](err)
+		return message.Code
 	}
 	for policy, want := range map[string]words.Code{
 		`"AutoScalingRollingUpdate":true`:                                                                    words.GroupSettingBad,

@@ -134,12 +134,12 @@ func repeatUntil(ts *testscript.TestScript, _ bool, args []string) {
 
 // says FILE CODE ARGS… checks for the sentence of a code in engine/words. A missing argument, or * in one, matches anything.
 func says(ts *testscript.TestScript, neg bool, args []string) {
-	fact := words.Message{Code: words.Code(args[1]), Args: args[2:]}
-	if fact.Code.With().String() == args[1] {
-		ts.Fatalf("unknown code %s", fact.Code)
+	message := words.Message{Code: words.Code(args[1]), Args: args[2:]}
+	if message.Code.With().String() == args[1] {
+		ts.Fatalf("unknown code %s", message.Code)
 	}
-	if testtool.Says(ts.ReadFile(args[0]), fact) == neg {
-		ts.Fatalf("%s has %q: %t", args[0], fact, neg)
+	if testtool.Says(ts.ReadFile(args[0]), message) == neg {
+		ts.Fatalf("%s has %q: %t", args[0], message, neg)
 	}
 }
 

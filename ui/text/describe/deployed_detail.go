@@ -157,9 +157,9 @@ func DeployedUses(r *stackinfo.Resource, table *names.Table) []Topic {
 }
 
 // DeployedHistory lists what runs did to a resource. clock writes a time.
-func DeployedHistory(history []stackinfo.Touch, clock func(time.Time) string) []Topic {
+func DeployedHistory(history []stackinfo.HistoryEntry, clock func(time.Time) string) []Topic {
 	s := Topic{Title: "HISTORY"}
-	several := slices.ContainsFunc(history, func(t stackinfo.Touch) bool { return t.Gen != history[0].Gen })
+	several := slices.ContainsFunc(history, func(t stackinfo.HistoryEntry) bool { return t.Gen != history[0].Gen })
 	for _, t := range history {
 		what := touched(t)
 		if several {
@@ -171,7 +171,7 @@ func DeployedHistory(history []stackinfo.Touch, clock func(time.Time) string) []
 }
 
 // touched names the calls that were sent. Whether they took effect is in the resource's status.
-func touched(t stackinfo.Touch) string {
+func touched(t stackinfo.HistoryEntry) string {
 	var parts []string
 	if t.Create {
 		parts = append(parts, "create")

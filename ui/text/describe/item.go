@@ -79,7 +79,7 @@ func unguardedRow(it *plan.Item) string {
 	if len(it.Unguarded) == 0 {
 		return ""
 	}
-	return "without " + it.GivesUp()
+	return "without " + it.SkippedSafeguards()
 }
 
 // ownRow is what a row says of the resource itself.
@@ -137,11 +137,11 @@ func createRow(it *plan.Item, opens string, names *names.Table) string {
 	if it.Why.Has(words.DataStaysInRetained) {
 		why = words.Join(", ", why, words.DataStaysInRetained.With("").Row())
 	}
-	facts := slices.Compact([]string{opens, gist(it, mainParams, partParams), chosenName(it)})
+	parts := slices.Compact([]string{opens, keyProperties(it, mainParams, partParams), chosenName(it)})
 	if opens != "" && it.Physical != "" { // What opens access is mostly named after what it is attached to, and the row has said that.
-		facts = slices.DeleteFunc(facts, func(fact string) bool { return fact == it.Physical })
+		parts = slices.DeleteFunc(parts, func(part string) bool { return part == it.Physical })
 	}
-	return cmp.Or(words.Join(": ", why, words.Join(", ", facts...)), "new")
+	return cmp.Or(words.Join(": ", why, words.Join(", ", parts...)), "new")
 }
 
 // chosenName is the name that the template gives a new resource. One that was generated only repeats the logical ID.
@@ -215,7 +215,7 @@ func openedByDelete(it *plan.Item) string {
 	return "This opens access: " + AccessRow(it, func(id string) string { return id }) + "."
 }
 
-// Reasons are the sentences that say more than an item's action, loss and list of changes. Facts with a code in omit are left out.
+// Reasons are the sentences that say more than an item's action, loss and list of changes. Messages with a code in omit are left out.
 func Reasons(it *plan.Item, omit ...words.Code) []string {
 	why := it.Why.Without(words.WillBeDeleted, words.ChangesSettings, words.AssignedID, words.AssignedIDOf).Without(omit...).String()
 	if len(it.Why) == 0 && it.Detail != it.Physical { // a plan of an older version has no codes

@@ -149,7 +149,7 @@ func (e *Entry) describeConstruct(path string) {
 		if opened == "" || part.broad {
 			opened = cmp.Or(AccessRow(part.Item(), e.Stack.Names.Of), opened)
 		}
-		main = cmp.Or(main, gist(part.Item(), mainParams))
+		main = cmp.Or(main, keyProperties(part.Item(), mainParams))
 	}
 	if route := routeOf(parts); route != "" {
 		e.Name = route

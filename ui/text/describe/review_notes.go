@@ -148,7 +148,7 @@ func (r *Review) Sentence(n Note) string {
 	if n.ListsKeptParameters() && len(n.paths) < len(r.Stacks) { // The others may keep other values.
 		return words.Some(n.paths, 4) + ": " + n.Text
 	}
-	namesItsPlace := n.IsAppWarning() || n.code == words.LeaveAlready
+	namesItsPlace := n.IsAppWarning() || n.code == words.CFNExportAlready
 	if n.Stack == nil || !r.Several() || namesItsPlace {
 		return n.Text
 	}

@@ -6,13 +6,13 @@ import (
 )
 
 // sideEffects are the changes beside an item's resource that its row and its reasons name. Calls has the routine ones.
-func sideEffects(it *plan.Item) (facts words.Messages) {
+func sideEffects(it *plan.Item) (messages words.Messages) {
 	for _, e := range it.SideEffects {
 		if e.Kind != plan.SentAsRoutine {
-			facts = append(facts, e.Message())
+			messages = append(messages, e.Message())
 		}
 	}
-	return facts
+	return messages
 }
 
 // reachesFurther reports whether an item does more than its edits say, so that no fold may hide it.

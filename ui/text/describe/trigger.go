@@ -45,7 +45,7 @@ func (r *Review) nameTriggers(ctx context.Context, a *app.App) {
 
 // deletesForGood reports whether an item deletes an object that is still in use, and does not seem to have been renamed.
 func deletesForGood(it *plan.Item) bool {
-	return it.Action == action.Delete && it.Status != record.Retired && !it.DropsOnlyRecord() && !it.InDoubt()
+	return it.Action == action.Delete && it.Status != record.Retired && !it.DropsOnlyRecord() && !it.IsSuspectedMove()
 }
 
 // A stop is what ends with a trigger.

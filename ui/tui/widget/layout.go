@@ -28,7 +28,7 @@ func (c Canvas) listAndDetail(f Frame, height int) string {
 		if !f.Wide && c.Width-left >= 2*narrowestPane {
 			third = []Detail{side}
 		} else {
-			f.Detail.Facts.Section(strings.ToUpper(side.Title), side.Facts)
+			f.Detail.Body.Section(strings.ToUpper(side.Title), side.Body)
 		}
 	}
 	if left == c.Width {
@@ -86,8 +86,8 @@ func (c Canvas) sideBySide(block string, width int, pane string, height int) str
 	return strings.Join(lines, "\n")
 }
 
-// leastFacts is how many lines of facts a detail below the list keeps, unless a tall row needs them.
-const leastFacts = 3
+// leastBody is how many lines of the body a detail below the list keeps, unless a tall row needs them.
+const leastBody = 3
 
 // stacked draws the detail below the list.
 func (c Canvas) stacked(f Frame, height int) string {
@@ -98,8 +98,8 @@ func (c Canvas) stacked(f Frame, height int) string {
 	width := c.lineWidth(f, c.Width)
 	share = max(share, height-titleLines-f.List.roomForDetail(f.Detail, width, usefulDetail))
 	tall := f.List.furtherTallLines(c.Width)
-	facts := max(leastFacts-tall, 1) // The last line says how to see the rest.
-	most := min(share+tall, height-titleLines-f.Detail.needs(width, facts))
+	bodyLines := max(leastBody-tall, 1) // The last line says how to see the rest.
+	most := min(share+tall, height-titleLines-f.Detail.needs(width, bodyLines))
 	if f.Question {
 		most = height - titleLines - f.List.roomForDetail(f.Detail, width, height)
 	}

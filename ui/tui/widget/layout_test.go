@@ -113,7 +113,7 @@ func TestALongListUsesTheLinesThatItsDetailLeavesEmpty(t *testing.T) {
 	l := listOf(rows...)
 	rowsShown := func(detailLines int) int {
 		f := Frame{List: l, Diff: true}
-		f.Detail.Facts.Say(theme.Plain, strings.Repeat("fact\n", detailLines))
+		f.Detail.Body.Say(theme.Plain, strings.Repeat("fact\n", detailLines))
 		return strings.Count(Canvas{Theme: &dark, Width: 80, Height: 24}.Draw(f), "row")
 	}
 	short, long, shortAgain := rowsShown(1), rowsShown(20), rowsShown(1)

@@ -162,8 +162,8 @@ func (t *Text) Pair(label Span, width int, text Span) {
 	*t = append(*t, Line{Spans: []Span{label, text}, Hang: width})
 }
 
-// Fact adds a labelled value, unless it is empty.
-func (t *Text) Fact(label, text string) {
+// Labelled adds a labelled value, unless it is empty.
+func (t *Text) Labelled(label, text string) {
 	if text != "" {
 		t.Pair(T(theme.Dim, label), 12, T(theme.Plain, text))
 	}

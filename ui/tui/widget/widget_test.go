@@ -65,7 +65,7 @@ func TestTheCursorStaysOnItsRowAndInView(t *testing.T) {
 func TestADetailCutsFactsBeforeChoices(t *testing.T) {
 	var d Detail
 	d.Lead.Say(theme.Plain, "lead")
-	d.Facts.Say(theme.Plain, strings.Repeat("fact\n", 50))
+	d.Body.Say(theme.Plain, strings.Repeat("fact\n", 50))
 	d.Choices.Say(theme.Plain, "1\n2")
 	if got := d.fit(40, 4); len(got) != 4 || got[0].String() != "lead" || !strings.HasPrefix(got[1].String(), "…") || got[3].String() != "2" {
 		t.Errorf("got %v", got)

@@ -80,7 +80,7 @@ func adapted(name string, adapt func(*resource.Schema)) *resource.Schema {
 		s.Deadlines.Delete = known.Deadlines.Delete
 	}
 	adapt(&s)
-	s.HarmlessTwin = s.Taggable() && !s.DataBearing
+	s.HarmlessDuplicate = s.Taggable() && !s.DataBearing
 	_, page, _ := strings.Cut(known.Doc, ". ") // where AWS describes the properties
 	s.Doc += " " + page
 	return &s

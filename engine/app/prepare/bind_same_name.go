@@ -1,0 +1,65 @@
+package prepare
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// warnOfSameName warns if a new stack has the same name as a stack in another account or Region, because the user may
+// have chosen the wrong Region or profile.
+func (sl *Selector) warnOfSameName(ctx context.Context, stack record.StackID) {
+	for _, id := range optional.Value(sl.StacksNamed(ctx, stack.Name)) {
+		if id == stack {
+			continue
+		}
+		if state := optional.Value(sl.Records(ctx, id)); len(state.Records)+len(state.Unreadable) > 0 {
+			sl.Tell(words.NewNamesake.With(stack, id, howToReach(id.Scope, stack.Scope)))
+			return
+		}
+	}
+}
+
+func howToReach(wanted, current resource.Scope) words.Message {
+	switch {
+	case wanted.Endpoint == current.Endpoint:
+		return words.ReachByRegion.With()
+	case workspace.IsSimulated(wanted):
+		return words.ReachInSimulation.With(command.Flags(nil).Line("sim", "--state", "FILE"))
+	default:
+		return words.ReachByEndpoint.With()
+	}
+}
+
+// warnOfSameFile warns if a new stack would be named after its template file, although reclaim.yaml or the store
+// already has other stacks for that file.
+func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t *Target) {
+	if !t.namedByFile {
+		return
+	}
+	file := t.project
+	names := lists.Filter(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.File) })
+	ids := optional.Value(sl.StackIDs(ctx))
+	for _, id := range ids {
+		if id.Name == stack.Name || id.Scope != stack.Scope || slices.Contains(names, id.Name) {
+			continue
+		}
+		if last := optional.Value(sl.LastDeploy(ctx, id)); last.Template == fileutil.Absolute(t.File) {
+			names = append(names, id.Name)
+		}
+	}
+	if len(names) == 0 {
+		return
+	}
+	if state := optional.Value(sl.Records(ctx, stack)); len(state.Records) == 0 {
+		sl.Tell(words.NewOfSameFile.With(stack.Name, workspace.ShortList(names)))
+	}
+}

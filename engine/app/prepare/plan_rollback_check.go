@@ -1,0 +1,81 @@
+package prepare
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// MovesBetweenStacks reports whether a plan moves a resource to or from another stack.
+func MovesBetweenStacks(p *plan.Plan) bool {
+	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
+}
+
+// canRollBackFully reports whether a rollback of run with --undo-updates, including the other stacks involved, could
+// proceed. It returns false if run is "".
+func (pl *Planner) canRollBackFully(ctx context.Context, run string) bool {
+	r, err := pl.PlanWholeRollback(ctx, stackinfo.Undoing(run), nil)
+	if err != nil { // For any other error, still suggest the rollback, which will report the error itself.
+		return !words.IsRefusal(err) && !errors.Is(err, errNoRollback)
+	}
+	return r.CanRollBack()
+}
+
+// CanRollBack reports whether a planned rollback would run, and no blocked change would stop it in its first stack.
+func (r *PlanSet) CanRollBack() bool {
+	first := r.Steps[0].Change
+	return !r.IsRefused() && !first.Plan.Any(func(it *plan.Item) bool { return IsBlockedChange(it) && first.IsHeldUpBy(it) })
+}
+
+var errNoRollback = errors.New("there is no run to roll back")
+
+// PlanWholeRollback plans the rollback that inv requests for all stacks involved, without saving the plans. It reuses
+// the deployed steps' secret parameters where they match the earlier values.
+func (pl *Planner) PlanWholeRollback(ctx context.Context, inv command.Invocation, deployed []*Step) (*PlanSet, error) {
+	s := newSelection(inv, pl.Now())
+	if inv.Targets[0] == "" || pl.selector.selectRun(ctx, s) != nil {
+		return nil, errNoRollback
+	}
+	known := map[record.StackID]Secrets{}
+	for _, step := range deployed {
+		known[step.PlannedStack()] = Secrets{inMemory: step.Change.params}
+	}
+	r := s.planSet()
+	err := r.planInTurn(ctx, func(ctx context.Context, stack record.StackID, request Request) (*Change, error) {
+		w, err := pl.connectForRollback(ctx, stack, request)
+		if err != nil {
+			return nil, err
+		}
+		return pl.planRollback(ctx, w, request.rollback(known[stack]))
+	})
+	return r, err
+}
+
+// withRollbackAdvice improves the error for a rollback that an import or export prevents. If rolling back another stack would
+// resolve the conflict and could proceed, the new error suggests that command.
+func (pl *Planner) withRollbackAdvice(ctx context.Context, stack record.StackID, refusal error) error {
+	line := func(run string) string { return pl.Line("rollback", run, "--undo-updates") }
+	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)
+	if isHeld && pl.canRollBackFully(ctx, held.Run) {
+		return words.ExportGoesBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
+	}
+	stale, lacksImport := errors.AsType[planner.StaleImportError](refusal)
+	if !lacksImport {
+		return refusal
+	}
+	exporter := record.StackID{Name: stale.Import.From, Scope: stack.Scope}
+	runs := optional.Value(pl.Runs(ctx, exporter)) // the refusal stands if the store cannot say more
+	run := planner.RunThatWithdrew(runs, stale.Import)
+	if !pl.canRollBackFully(ctx, run) {
+		return refusal
+	}
+	return words.ImportGoesBack.With(exporter.Name, line(run)).AsRefusal()
+}

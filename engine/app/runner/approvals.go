@@ -1,0 +1,213 @@
+package runner
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// planApprovals holds the approvals that the flags and reclaim.yaml grant for one plan.
+type planApprovals struct {
+	given    plan.Grants
+	standing plan.Grants // from reclaim.yaml; applies once the user confirms, and --yes adds it to given
+	losses   []string    // the IDs that --allow-data-loss names
+	alarms   []string    // the entries under alarms that --allow-unguarded names
+}
+
+// Grants returns the approvals that the flags and reclaim.yaml grant, for a plan that does not run through a Proposal.
+func (rn *Runner) Grants(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
+	c, err := rn.approvalsFor(p, inv)
+	return c.given, err
+}
+
+// approvalsFor checks the approval flags against a plan, and returns the approvals. An unknown ID is an error, because it
+// may be a typo.
+func (rn *Runner) approvalsFor(p *plan.Plan, inv command.Invocation) (planApprovals, error) {
+	mayUse := func(id string, grant plan.Grant) bool {
+		return p.Any(func(it *plan.Item) bool { return it.ID == id && it.MayUse(grant) })
+	}
+	table := p.Names()
+	var alarms []string
+	alarms, inv.Unguarded = prepare.SplitAlarms(p, inv.Unguarded)
+	if err := ResolveNames(&inv, table, mayUse); err != nil {
+		return planApprovals{}, err
+	}
+	given, err := grantsByName(p, inv)
+	if err != nil {
+		return planApprovals{}, err
+	}
+	for _, note := range rn.needless(p, given, inv) {
+		rn.PassOn(table.In(note.String()))
+	}
+	c := planApprovals{given: given, standing: plan.Grants{}, losses: inv.Losses, alarms: alarms}
+	return c, rn.giveByKind(p, inv.Allow, c)
+}
+
+// CheckFlags validates a step's approval flags as a deploy would, and warns about flags that have no effect.
+func (rn *Runner) CheckFlags(s *prepare.Step) error {
+	_, err := rn.approvalsFor(s.Change.Plan, s.Request.Invocation)
+	return err
+}
+
+// ResolveNames replaces the names in the approval flags with logical IDs. If two resources share a path, it picks the one
+// that the approval can apply to, so that "--allow-delete Api/Deployment" works for every release.
+func ResolveNames(inv *command.Invocation, table *names.Table, mayUse func(id string, grant plan.Grant) bool) error {
+	for _, flag := range prepare.ApprovingFlags(inv) {
+		resolved := slices.Clone(*flag.Values)
+		for i, v := range resolved {
+			name := command.NameOf(v)
+			id, err := table.Resolve(name, func(id string) bool { return mayUse(id, flag.Grant) })
+			if err != nil {
+				return fmt.Errorf("%s %w", flag.Grant.Flag(), err)
+			}
+			resolved[i] = id + v[len(name):]
+		}
+		*flag.Values = resolved
+	}
+	return nil
+}
+
+// isPattern reports whether an approval flag's value, NAME or NAME=VALUE, is a pattern rather than one resource's name.
+func isPattern(value string) bool { return names.IsPattern(command.NameOf(value)) }
+
+// grantsByName returns what --yes and the logical IDs in the flags approve.
+func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
+	g := plan.Grants{}
+	if inv.Yes {
+		g.GiveAll(p, plan.GrantChange)
+	}
+	give := func(grant plan.Grant, ids []string) error {
+		for _, id := range ids {
+			switch {
+			case id == "*" && grant == plan.GrantDelete:
+				g.GiveEveryDelete(p)
+			case isPattern(id) && (grant == plan.GrantDelete || grant == plan.GrantUnguarded): // see giveByKind
+			case isPattern(id):
+				return words.ApprovalPattern.With(grant.Flag(), id)
+			case p.Item(id, 0) == nil:
+				return p.NoSuchItem(grant.Flag(), id)
+			default:
+				g.Give(id, grant)
+			}
+		}
+		return nil
+	}
+	takeOvers, err := workspace.Assignments("--take-over", inv.TakeOver)
+	for id, physical := range takeOvers {
+		grant := plan.GrantAdopt
+		if it := p.Item(id, 0); it != nil && it.Physical == physical && slices.Contains(it.Needs, plan.GrantReclaim) {
+			grant = plan.GrantReclaim // the named resource turned out to be ours
+		}
+		g.Give(id, grant)
+	}
+	err = cmp.Or(err, give(plan.GrantDataLoss, inv.Losses), give(plan.GrantPresumed, inv.ProbablyYours), give(plan.GrantOverwrite, inv.Overwrites),
+		give(plan.GrantUnguarded, inv.Unguarded), give(plan.GrantDelete, inv.Deletes),
+		giveReplacements(p, g, inv.Replaces), giveReclaims(p, g, inv.Decide))
+	g.FinishReplacements(p)
+	return g, err
+}
+
+// giveReplacements handles --allow-replace ID[=delete-first].
+func giveReplacements(p *plan.Plan, g plan.Grants, values []string) error {
+	replaces, err := workspace.Assignments("--allow-replace", values)
+	for id, order := range replaces {
+		switch {
+		case isPattern(id): // see giveByKind
+		case p.Item(id, 0) == nil:
+			return p.NoSuchItem("--allow-replace", id)
+		case order == "":
+			g.Give(id, plan.GrantReplace)
+		case order == string(plan.DeleteFirst):
+			g.Give(id, plan.GrantReplace, plan.GrantDeleteFirst)
+		default:
+			return words.ApprovalOrder.With(id, order, plan.DeleteFirst)
+		}
+	}
+	return err
+}
+
+// giveReclaims handles deploy's --decide, which can only confirm what the plan proposes to reclaim.
+func giveReclaims(p *plan.Plan, g plan.Grants, decisions []string) error {
+	for _, d := range decisions {
+		id, choice, physical, err := ParseDecision(d)
+		switch it := p.Item(id, 0); {
+		case err != nil:
+			return err
+		case it == nil:
+			return p.NoSuchItem("--decide", id)
+		case choice != action.Reclaim:
+			return words.DecideOnlyReclaim.With(d)
+		case it.Action == action.Create && it.Why.Has(words.TwinLetGo):
+			return workspace.BlockedBy(words.DecideAfterLetGo.With(id, plan.ApprovalLine(plan.GrantAdopt, id, it.Retained)))
+		case it.Action == action.Create && it.Physical == "": // The object has gone since it was offered.
+			continue
+		case physical != "" && physical != it.Physical:
+			return workspace.BlockedBy(words.DecideOtherObject.With(id, it.Physical, physical))
+		}
+		g.Give(id, plan.GrantReclaim)
+	}
+	return nil
+}
+
+// giveByKind adds what --allow-revisions, patterns, --throwaway and reclaim.yaml approve.
+func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c planApprovals) error {
+	flags := plan.Allowance{
+		Revisions: allow.Revisions,
+		Deletes:   lists.Filter(allow.Deletes, isPattern),
+		Replaces:  lists.Filter(allow.Replaces, isPattern),
+		Unguarded: lists.Filter(allow.Unguarded, isPattern),
+	}
+	err := cmp.Or(rn.checkPatterns(plan.GrantDelete, flags.Deletes), rn.checkPatterns(plan.GrantReplace, flags.Replaces),
+		rn.checkPatterns(plan.GrantUnguarded, flags.Unguarded))
+	if err != nil {
+		return err
+	}
+	c.given.Allow(p, flags)
+	if rn.DestroysThrowaway() {
+		c.given.GiveThrowaway(p)
+	}
+	standing, err := rn.planner.Standing(p)
+	c.standing.Allow(p, standing)
+	if allow.Yes {
+		c.given.Allow(p, standing)
+	}
+	return err
+}
+
+func (rn *Runner) checkPatterns(grant plan.Grant, patterns []string) error {
+	for _, pattern := range patterns {
+		if err := rn.Types.CheckPattern(pattern, grant); err != nil {
+			return fmt.Errorf("%s: %w", grant.Flag(), err)
+		}
+	}
+	return nil
+}
+
+// watchGrants returns what "reclaim watch" approves of a plan: creates, updates, safe recovery, and removing superseded
+// revisions. Nobody reviews these plans, and a file may be saved half way through an edit. So it removes nothing else,
+// not even a record whose object would be retained, and the approvals in reclaim.yaml do not apply (S70).
+func (rn *Runner) watchGrants(p *plan.Plan) plan.Grants {
+	grants := plan.Grants{}
+	grants.GiveAll(p, plan.GrantChange)
+	grants.Allow(p, plan.Allowance{Revisions: true})
+	find := p.Finder()
+	for i := range p.Items {
+		it := &p.Items[i]
+		schema, known := rn.Types.Lookup(it.Type)
+		isRevision := known && schema.Revision
+		leavesStack := find(it.ID, 0).Removal && it.MovesTo.ID == ""
+		if leavesStack && !isRevision && !it.DropsOnlyRecord() {
+			delete(grants, it.ID)
+		}
+	}
+	return grants
+}

@@ -1,0 +1,173 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// This file tolerates flags whose work is already done or that have no effect, because pipelines reuse their flags and
+// users repeat killed commands. An unknown name is still rejected as a typo, unless the store shows that the resource was
+// removed.
+
+// withoutSpentApprovals removes approvals for resources that were already removed. It never adds an approval. An unknown
+// name remains an error, except when destroying a throwaway stack, whose deploy may not have created every resource.
+func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) (command.Invocation, error) {
+	var readErr error
+	present := sync.OnceValue(p.Names)
+	removed := sync.OnceValue(func() *names.Table {
+		table, err := rn.stackInfo.RemovedNames(ctx, p.Stack)
+		readErr = cmp.Or(readErr, err)
+		return table
+	})
+	inv.Unguarded = lists.Filter(inv.Unguarded, func(typed string) bool {
+		_, rest := prepare.SplitAlarms(p, []string{typed})
+		isUnknown := len(rest) > 0 && !isPattern(typed) && present().Lookup(typed) == nil
+		if !isUnknown {
+			return true
+		}
+		isAlarm, err := rn.selector.HasOrHadAlarm(ctx, p.Stack.Name, typed)
+		readErr = cmp.Or(readErr, err)
+		return !isAlarm
+	})
+	var spent []string
+	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
+		*ids = lists.Filter(*ids, func(id string) bool {
+			absent := !isPattern(id) && present().Lookup(id) == nil
+			alarms, _ := prepare.SplitAlarms(p, []string{id})
+			switch {
+			case !absent, len(alarms) > 0:
+				return true
+			case slices.Contains(spent, id): // Another flag has named it, and one notice is enough.
+			case removed().Lookup(id) != nil:
+				rn.Tell(words.ApprovalSpent.With(id))
+			case rn.DestroysThrowaway():
+				rn.PassOn(p.NoSuchItem("skipping the approval of", id).Error())
+			default:
+				return true
+			}
+			spent = append(spent, id)
+			return false
+		})
+	}
+	return inv, readErr
+}
+
+// withoutSpentSelection returns the --only names without the resources that an earlier run has removed.
+func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only []string) ([]string, error) {
+	if len(only) == 0 {
+		return nil, nil
+	}
+	_, unknown := p.WithDependencies(only)
+	if len(unknown) == 0 {
+		return only, nil
+	}
+	removed, err := rn.stackInfo.RemovedNames(ctx, p.Stack)
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(only, func(id string) bool {
+		spent := slices.Contains(unknown, id) && prepare.Knows(removed, id)
+		if spent {
+			rn.Tell(words.OnlySpent.With(id))
+		}
+		return !spent
+	}), nil
+}
+
+// deletedSince returns the deletes of a saved plan whose records are gone.
+func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) (map[record.Ref]bool, error) {
+	deletes := lists.Where(p.Items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Delete })
+	if len(deletes) == 0 || len(p.Moves) > 0 { // Before a move, a record is still under its old ID.
+		return nil, nil
+	}
+	return workspace.Read(ctx, rn.Workspace, func(v record.View) (map[record.Ref]bool, error) {
+		gone := map[record.Ref]bool{}
+		for _, it := range deletes {
+			_, found, err := v.Record(p.Stack, it.ID, it.Gen)
+			if err != nil {
+				return nil, err
+			}
+			if !found {
+				gone[it.Ref()] = true
+			}
+		}
+		return gone, nil
+	})
+}
+
+// toApprove returns the plan without the deletes that have already happened. The user is not asked about those deletes,
+// and they stay unapproved.
+func (p *Part) toApprove() *plan.Plan {
+	if len(p.deleted) == 0 {
+		return p.Plan
+	}
+	return p.Plan.Filter(func(it *plan.Item) bool { return !p.deleted[it.Ref()] })
+}
+
+var grantEffects = map[plan.Grant]string{
+	plan.GrantAdopt: "take it over", plan.GrantReplace: "replace it", plan.GrantDelete: "delete it", plan.GrantReclaim: "ask about it",
+	plan.GrantUnguarded: "change it without a guard",
+}
+
+// needless returns a warning for each approval that has no effect.
+func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Message) {
+	takeOvers := optional.Value(workspace.Assignments("--take-over", inv.TakeOver))
+	used := usedGrants(p, given)
+	for _, id := range slices.Sorted(maps.Keys(given)) {
+		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }
+		var it *plan.Item
+		if given.Has(id, plan.GrantAdopt) { // A search for each resource that --yes approves would take quadratic time.
+			it = p.Item(id, 0)
+		}
+		takesBack := it != nil && it.ReclaimsRetained
+		hasAnother := it != nil && it.Status == record.Created && it.Physical != takeOvers[id]
+		for _, grant := range given[id] {
+			switch {
+			case grant == plan.GrantChange, used.Has(id, grant), grant == plan.GrantAdopt && takesBack:
+			case grantEffects[grant] != "" && p.Any(isBlocked):
+				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
+			case grant == plan.GrantAdopt && hasAnother && planner.IsOfTrial(p):
+				notes = append(notes, words.TrialTakeOver.With(id, cmp.Or(it.Old, it.Physical)))
+			case grant == plan.GrantAdopt && hasAnother:
+				notes = append(notes, words.NeedlessTakeOver.With(id, cmp.Or(it.Old, it.Physical), rn.Line("state", "forget", p.Stack.Name, id)))
+			case grantEffects[grant] != "":
+				notes = append(notes, words.Needless.With(grant.Flag(), id, grantEffects[grant]))
+			case grant == plan.GrantDeleteFirst && used.Has(id, plan.GrantReplace):
+				notes = append(notes, words.NeedlessDeleteFirst.With(id, rn.Line("destroy", p.Stack.String(), "--only", id)))
+			}
+		}
+	}
+	return notes
+}
+
+// usedGrants returns those of the given grants that the plan has a use for. It leaves out --yes, which is never needless.
+func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
+	used := plan.Grants{}
+	for i := range p.Items {
+		it := &p.Items[i]
+		for _, grant := range given[it.ID] {
+			// --allow-replace also approves deleting the old generation, and is the flag that approves delete-first.
+			viaReplace := (it.MayUse(plan.GrantDelete) && given.Has(it.ID, plan.GrantDelete)) || it.MayUse(plan.GrantDeleteFirst)
+			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace)
+			if hasUse && grant != plan.GrantChange {
+				used.Give(it.ID, grant)
+			}
+		}
+	}
+	return used
+}

@@ -1,0 +1,90 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+)
+
+// A member can leave a list in the deploy that makes it a resource of its own, its heir. The heir depends on the list's owner, and so
+// runs after it. The owner therefore removes nothing, and keeps the member among its pending params until the heir has a record (S81).
+
+// SuccessorOfMember returns the ID of an item that declares a member which so far only the subject's list has, or "". Blocked
+// items are included, because the template still wants the member, and a rollback blocks every such create.
+func (s *Subject) SuccessorOfMember(m plan.Member, items []plan.Item) string {
+	if m.Type == s.Record.Type || len(s.Keepers(m)) > 0 {
+		return ""
+	}
+	for i := range items {
+		it := &items[i]
+		mayInherit := it.Type == m.Type && !it.Removal && it.Action != action.Noop
+		if mayInherit && s.isSameMember(m, askedFor(it)) {
+			return it.ID
+		}
+	}
+	return ""
+}
+
+// askedFor returns the member that an item declares. It combines the item's params and fields, because a plan keeps the
+// params only for a create or a blocked item.
+func askedFor(it *plan.Item) plan.Member {
+	params := it.Desired
+	for _, f := range it.Fields {
+		if !f.Desired.IsNil() {
+			params = params.With(string(f.Path), f.Desired)
+		}
+	}
+	return plan.Member{Type: it.Type, Params: params}
+}
+
+// HoldForSuccessors keeps an update from removing the members that another item will declare (see SuccessorOfMember). It reports
+// whether there are any.
+func (s *Subject) HoldForSuccessors(items []plan.Item) bool {
+	s.heldForSuccessors = slices.DeleteFunc(s.DroppedMembers(), func(m plan.Member) bool { return s.SuccessorOfMember(m, items) == "" })
+	return len(s.heldForSuccessors) > 0
+}
+
+func (s *Subject) isHeldForSuccessor(m plan.Member) bool {
+	return slices.ContainsFunc(s.heldForSuccessors, func(held plan.Member) bool { return s.isSameMember(m, held) })
+}
+
+// PendingForSuccessors returns params plus the held members, which stay pending after the update. It returns nil if no
+// member is held.
+func (s *Subject) PendingForSuccessors(params value.Map) value.Map {
+	if len(s.heldForSuccessors) == 0 {
+		return nil
+	}
+	for _, m := range s.heldForSuccessors {
+		m.Params = m.Params.Without(s.schemaOf(m.Type).MemberOf.Owner)
+		params = state.JoinMembers(params, s.Declaring(m))
+	}
+	return params
+}
+
+// SuccessorsHaveAll reports whether another record now declares each held member.
+func (s *Subject) SuccessorsHaveAll() bool {
+	return !slices.ContainsFunc(s.heldForSuccessors, func(m plan.Member) bool { return len(s.Keepers(m)) == 0 })
+}
+
+// returnsToList reports whether the template lists a member inline in its owner again.
+func (s *Subject) returnsToList(member value.Map) bool {
+	sh := s.shared
+	schema := s.recordedSchema()
+	owners := sh.records.Find(func(r *record.Record) bool {
+		return r.Physical == member.Text(schema.MemberOf.Owner) && s.templateHas(r.ID, schema.MemberOf.Type)
+	})
+	recorded := func(id, attribute string) (value.Value, bool) {
+		return RecordedAttribute(sh.env.Cloud, sh.records.Peek(id), attribute)
+	}
+	return slices.ContainsFunc(owners, func(r record.Record) bool {
+		params, err := sh.graph.Resource(r.ID).Resolve(recorded)
+		if err != nil { // That resource cannot be deployed, so its list takes nothing back.
+			return false
+		}
+		return s.listHas(params, schema, member)
+	})
+}

@@ -1,0 +1,116 @@
+package deploy
+
+import (
+	"context"
+	"sync/atomic"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// earlyDelete is a delete that makes way. Several successors may need it, and the first one sends it.
+type earlyDelete struct {
+	claimed atomic.Bool
+	ended   chan struct{}
+	tried   bool
+}
+
+// once runs the delete in the first caller, and makes the other callers wait for it. Unlike a sync.Once, it lets a
+// simulated clock advance while they wait.
+func (e *earlyDelete) once(try func() (tried bool)) {
+	if e.claimed.CompareAndSwap(false, true) {
+		e.tried = try()
+		close(e.ended)
+	}
+	<-e.ended
+}
+
+func earlyDeletes(p *plan.Plan) map[record.Ref]*earlyDelete {
+	out := map[record.Ref]*earlyDelete{}
+	for i := range p.Items {
+		for _, ref := range p.Items[i].DeletesFirst {
+			out[ref] = &earlyDelete{ended: make(chan struct{})}
+		}
+	}
+	return out
+}
+
+// goneInPlan returns the records whose objects the plan found gone and creates again. That happens, for example, after
+// a kill between an early delete and the drop of its record.
+func goneInPlan(p *plan.Plan, records *state.Stack) []record.Ref {
+	var gone []record.Ref
+	for i := range p.Items {
+		it := &p.Items[i]
+		if r := records.Current(it.ID); r != nil && it.FoundGone(r) {
+			gone = append(gone, r.Ref())
+		}
+	}
+	return gone
+}
+
+// runEarlyDeletes runs the deletes that must precede the task. It is called only once the task is known to be approved and not
+// stale, so that nothing is deleted needlessly.
+func (t *task) runEarlyDeletes(ctx context.Context) ending {
+	d := t.deployment
+	if !d.approved(t.planned) {
+		return notApproved(t.planned, t.lacking(t.planned.Needs))
+	}
+	for _, ref := range t.inTheWay {
+		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref) })
+		if d.records.Has(ref) {
+			return ends(event.Skipped, words.RunWayNotFree.With(ref.ID))
+		}
+	}
+	t.inTheWay = nil
+	t.acted = true
+	return proceed
+}
+
+// deleteEarly removes one generation before the clean-up, and reports whether it attempted to. The plan has already
+// ordered the dependents: those that remain stay in the stack, and do not prevent the delete.
+func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
+	it := d.remover(ref)
+	old := d.records.Generation(ref)
+	if it == nil || old == nil {
+		return false
+	}
+	stillCurrent := !it.Removal && d.records.IsCurrent(ref)
+	if stillCurrent && (it.Order != plan.DeleteFirst || old.Rev != it.Rev) {
+		return false
+	}
+	if stillCurrent {
+		d.records.RuleOutReturn(ref)
+	}
+	t, err := d.newTask(it)
+	if !it.Removal {
+		t, err = d.oldVersionTask(it, old)
+	}
+	if err != nil {
+		d.addResult(t.planned, t.end(failed(err)))
+		return true
+	}
+	t.makesWay = true
+	d.addResult(t.planned, t.reconcile(ctx))
+	return true
+}
+
+// wentFirst reports whether the first phase has handled a generation's delete. Call it only after that phase.
+func (d *deployment) wentFirst(ref record.Ref) bool {
+	return d.early[ref] != nil && d.early[ref].tried
+}
+
+// deletedEarly returns the old generation of a replacement that this run has already deleted for the sake of another
+// resource, or 0.
+func (d *deployment) deletedEarly(it *plan.Item) (gen int) {
+	if it.Removal || it.Order != plan.DeleteFirst {
+		return 0
+	}
+	old := d.atStart.Current(it.ID)
+	if old == nil || d.records.Current(it.ID) != nil {
+		return 0
+	}
+	return old.Gen
+}

@@ -1,0 +1,173 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Deletes come last in the app, not in each stack (S60). A run that is about to remove what another stack uses stores its new outputs,
+// and lets the other stacks of its deploy go first. It keeps its lock meanwhile. Then it removes only what nobody names any more.
+
+// otherStacks is what a run knows of the stacks that use its objects.
+type otherStacks struct {
+	// loose are the weak references that do not keep their objects, because the plan has named them and their stacks stay as they are.
+	loose state.Uses
+	kept  map[record.Ref]state.Use // the versions that the clean-up leaves
+	users []string                 // all stacks of the deploy that use one of those; kept has only one for each
+	// mayKeep also counts the versions that would be kept if the new outputs ended a use.
+	mayKeep bool
+	// behind names an awaited stack that has not got the release. Then the whole clean-up waits, since the app may yet go back.
+	behind string
+}
+
+func (d *deployment) isInDeploy(stack record.StackID) bool {
+	return slices.Contains(d.req.Others, stack.Name)
+}
+
+// findLooseUses finds the uses of this stack's current outputs, other than imports of an exported output, by stacks
+// that are not part of the deploy. The clean-up keeps nothing for those uses. It must run before any output is
+// withdrawn.
+func (d *deployment) findLooseUses(ctx context.Context) error {
+	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
+		return nil
+	}
+	goesBack := d.req.Plan.Verb == plan.VerbRollback || d.req.Plan.Basis.AsOf != ""
+	if goesBack { // No stack can be added to a way back, so nobody has chosen to leave one out.
+		return nil
+	}
+	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
+	d.others.loose = lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.OutputStatus == state.Offered && !d.isInDeploy(u.By) })
+	return err
+}
+
+// awaitUsers finds the generations that other stacks still use, which the clean-up must keep. If new outputs may end
+// those uses, it publishes the outputs and waits for the other stacks of the deploy. It runs between the changes and
+// the clean-up.
+func (d *deployment) awaitUsers(ctx context.Context) {
+	if d.unfinished != "" || d.halt.draining() != "" { // Nothing is removed anyway.
+		return
+	}
+	err := d.findKept(ctx)
+	mayWait := d.others.mayKeep || (len(d.req.Fellows) > 0 && len(d.leaving()) > 0)
+	switch {
+	case err != nil:
+	case d.req.Release.IsRollback():
+		err = d.awaitRestOfRollback(ctx)
+	case mayWait && d.hasNewOutputs():
+		err = d.handOver(ctx)
+	}
+	if err != nil && ctx.Err() == nil { // Without the users, nothing may be removed.
+		d.halt.onWrite(err)
+		d.halt.drain(whyStoreFailed)
+	}
+}
+
+// awaitRestOfRollback holds back the deletes of a release's rollback until all stacks have made their updates, and the stack's
+// fellows have made their deletes. The stored uses cannot decide that, because they lack the values that pass through SSM.
+func (d *deployment) awaitRestOfRollback(ctx context.Context) error {
+	if len(d.leaving()) == 0 || len(d.req.Others) == 0 {
+		return nil
+	}
+	if d.firstUnfinished() != "" { // A pause would let the next stack start.
+		d.others.behind = d.stack.Name
+		return nil
+	}
+	if err := d.publishOutputs(ctx); err != nil {
+		return err
+	}
+	d.others.behind = d.req.AwaitOthers(d.req.Fellows)
+	return d.findKept(ctx)
+}
+
+// hasNewOutputs reports whether the run has a template, and has made all the changes that its outputs may need.
+func (d *deployment) hasNewOutputs() bool { return d.req.Graph != nil && d.firstUnfinished() == "" }
+
+func (d *deployment) handOver(ctx context.Context) error {
+	if err := d.publishOutputs(ctx); err != nil {
+		return err
+	}
+	if err := d.findKept(ctx); err != nil { // A value that has stayed is now made of the successor.
+		return err
+	}
+	awaited := slices.Concat(d.req.Fellows, d.others.users)
+	for ref, u := range d.others.kept {
+		if d.isInDeploy(u.By) {
+			d.out.emit(event.Phase{ID: ref.ID, Gen: ref.Gen, Phase: "wait", Detail: words.RunAwaitsStacks.With(u.By.Name).String()})
+		}
+	}
+	if len(awaited) == 0 {
+		return nil
+	}
+	d.others.behind = d.req.AwaitOthers(awaited)
+	d.awaitedOthers = true
+	return d.findKept(ctx)
+}
+
+// publishOutputs stores the outputs before the run has ended.
+func (d *deployment) publishOutputs(ctx context.Context) error {
+	run := d.lock.Begun()
+	run.Outputs = d.keptOutputs(d.outputs())
+	if run.Outputs == nil {
+		return nil
+	}
+	run.OutputSources = d.outputSources
+	return d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutExecution(run) })
+}
+
+func (d *deployment) findKept(ctx context.Context) error {
+	leaving := d.leaving()
+	endsTrial := d.req.Plan.DestroysStack() && d.atStart.InCloudFormation() // That takes no object away.
+	if len(leaving) == 0 || endsTrial {
+		return nil
+	}
+	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
+	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return slices.ContainsFunc(d.others.loose, u.Same) })
+	d.others.kept = uses.Keep(leaving)
+	isAwaited := func(u state.Use) bool { return d.isInDeploy(u.By) && slices.ContainsFunc(leaving, u.Names) }
+	d.others.users = lists.Map(lists.Filter(uses, isAwaited), func(u state.Use) string { return u.By.Name })
+	d.others.mayKeep = len(state.Uses(lists.Map(uses, state.AsEnded)).Keep(leaving)) > 0
+	return err
+}
+
+// leaving returns the generations that the clean-up will remove.
+func (d *deployment) leaving() (records []*record.Record) {
+	for i := range d.part.Items {
+		it := &d.part.Items[i]
+		r := d.replacedBy(it)
+		removesObject := it.Removal && it.MovesTo.ID == ""
+		if removesObject && it.CanRun() && d.approved(it) {
+			r = d.records.Generation(it.Ref())
+		}
+		if r != nil && !d.wentFirst(r.Ref()) {
+			records = append(records, r)
+		}
+	}
+	return records
+}
+
+// keptForOther ends the removal of a generation that another stack still uses or may roll back to. Otherwise it lets
+// the removal proceed.
+func (d *deployment) keptForOther(it *plan.Item) ending {
+	u, isKept := d.others.kept[it.Ref()]
+	mayGoBack := d.others.behind != "" && d.req.Plan.Verb == plan.VerbDeploy && it.MovesTo.ID == ""
+	switch {
+	case it.Removal && d.others.behind != "" && d.req.Release.IsRollback():
+		return ends(event.Skipped, words.ReleaseDeleteWaits.With(d.others.behind))
+	case !it.Removal, !isKept && !mayGoBack:
+		return proceed
+	case !isKept:
+		return ends(event.Skipped, words.RunKeepsWayBack.With(d.others.behind))
+	}
+	why := u.WhyKept()
+	if d.isInDeploy(u.By) { // That stack's own result says why it has not moved on.
+		return ends(event.Skipped, why)
+	}
+	return ends(event.Blocked, why)
+}

@@ -1,0 +1,204 @@
+package plan
+
+import (
+	"slices"
+	"sync"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Ref returns the item's logical ID and generation. For a replacement, that is the new generation.
+func (i *Item) Ref() record.Ref { return record.Ref{ID: i.ID, Gen: i.Gen} }
+
+// RunsAfter returns the resources whose changes must succeed before the item starts.
+func (i *Item) RunsAfter() []string {
+	if len(i.After) == 0 {
+		return i.DependsOn
+	}
+	return slices.Concat(i.DependsOn, i.After)
+}
+
+// BringsNew reports whether the item adds a physical resource to the stack, or would if it were not blocked.
+func (i *Item) BringsNew() bool {
+	switch {
+	case i.Removal:
+		return false
+	case i.Action == action.Blocked:
+		exists := i.Status == record.Created || i.Status == record.Updating
+		return !exists || i.Order != ""
+	}
+	return i.Action != action.Update && i.Action != action.Noop
+}
+
+// DelaysDeletes reports whether the plan's deletes must wait if this item does not run. That holds for a new object,
+// which may be the successor of any deleted resource (S60). It also holds for an unguarded change, because the previous
+// release stays in service and may still use those resources (S78).
+func (i *Item) DelaysDeletes() bool { return i.BringsNew() || slices.Contains(i.Needs, GrantUnguarded) }
+
+// EarlyDeletes finds the items whose old object is deleted before the final clean-up. It maps each to the item that
+// requires the early delete, which may be the same item. Item.Order is not enough to tell: a subnet that is replaced by
+// creating first is still deleted early if another subnet needs its CIDR range.
+func (p *Plan) EarlyDeletes() map[*Item]*Item {
+	neededBy := map[*Item]*Item{}
+	remover := p.Remover()
+	for i := range p.Items {
+		it := &p.Items[i]
+		if it.Order == DeleteFirst && neededBy[it] == nil {
+			neededBy[it] = it
+		}
+		for _, ref := range it.DeletesFirst {
+			if holder := remover(ref); holder != nil && it.CanRun() {
+				neededBy[holder] = it
+			}
+		}
+	}
+	return neededBy
+}
+
+// Remover returns a function that finds the item that removes a generation. If the generation has no removal item, the
+// function returns the template's item for that logical ID, such as a replacement.
+func (p *Plan) Remover() func(record.Ref) *Item {
+	removals := map[record.Ref]*Item{}
+	wanted := make(map[string]*Item, len(p.Items))
+	for i := range p.Items {
+		if it := &p.Items[i]; it.Removal {
+			removals[it.Ref()] = it
+		} else {
+			wanted[it.ID] = it
+		}
+	}
+	return func(ref record.Ref) *Item {
+		if it := removals[ref]; it != nil {
+			return it
+		}
+		return wanted[ref.ID]
+	}
+}
+
+// HeldBack returns the approved items of a deploy that must not run yet, each mapped to the logical ID that it waits
+// for.
+//
+// A blocked or unapproved item holds back its dependents, the rest of its Group, and the resources that exist only to
+// support it. It may also hold back deletes; see DelaysDeletes. chosen reports whether the user selected an item
+// explicitly. Such an item waits only for its dependencies.
+func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
+	return p.heldBackBy(p.leftOut(approved), approved, chosen)
+}
+
+// leftOut returns the changes that are blocked or not approved, in the plan's order.
+func (p *Plan) leftOut(approved func(*Item) bool) []*Item {
+	return lists.Where(p.Items, func(it *Item) bool { return it.Action != action.Noop && !(it.CanRun() && approved(it)) })
+}
+
+func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) map[*Item]string {
+	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
+	stopped := slices.Clip(leftOut)
+	if len(stopped) == 0 || !p.HasTemplate() {
+		return nil
+	}
+	held := map[*Item]string{}
+	ties := p.ties(chosen)
+	// Each stopped item stops those that wait for it. They join the list, and may stop others in turn.
+	for i := 0; i < len(stopped); i++ {
+		cause := stopped[i]
+		for _, it := range slices.Concat(ties.waiters[cause], ties.groups[cause.Group]) {
+			if runs(it) && held[it] == "" {
+				held[it] = cause.ID
+				stopped = append(stopped, it)
+			}
+		}
+		delete(ties.groups, cause.Group)
+	}
+	if i := slices.IndexFunc(stopped, (*Item).DelaysDeletes); i >= 0 {
+		starts := func(it *Item) bool { return runs(it) && held[it] == "" }
+		for _, it := range ties.lastDeletes(starts) {
+			if runs(it) && !chosen(it) {
+				held[it] = stopped[i].ID
+			}
+		}
+	}
+	return held
+}
+
+// ties indexes the relationships through which one item can hold back another.
+type ties struct {
+	waiters    map[*Item][]*Item  // for each item, the items that cannot run without it
+	groups     map[string][]*Item // for each group, the members that the user did not select explicitly
+	removals   []*Item
+	deletedFor map[record.Ref][]*Item // for each generation, the items that need it deleted first
+}
+
+// ties builds the index in a single pass over the items, because the terminal UI calls it often.
+func (p *Plan) ties(chosen func(*Item) bool) ties {
+	t := ties{waiters: map[*Item][]*Item{}, groups: map[string][]*Item{}, deletedFor: map[record.Ref][]*Item{}}
+	remover := sync.OnceValue(p.Remover)
+	waitsFor := func(it *Item, ref record.Ref) {
+		needed := remover()(ref)
+		t.waiters[needed] = append(t.waiters[needed], it)
+	}
+	for i := range p.Items {
+		it := &p.Items[i]
+		for _, ref := range it.DeletesFirst {
+			t.deletedFor[ref] = append(t.deletedFor[ref], it)
+		}
+		if it.Removal {
+			t.removals = append(t.removals, it)
+			continue
+		}
+		for _, id := range it.RunsAfter() {
+			waitsFor(it, record.Ref{ID: id})
+		}
+		for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {
+			waitsFor(it, ref)
+		}
+		if it.Group != "" && !chosen(it) {
+			t.groups[it.Group] = append(t.groups[it.Group], it)
+		}
+		if it.Serves != "" && !chosen(it) {
+			waitsFor(it, record.Ref{ID: it.Serves})
+		}
+	}
+	return t
+}
+
+// lastDeletes returns the removals that run at the end of a deploy. It omits a removal that must precede an item for
+// which starts is true.
+func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
+	return lists.Filter(t.removals, func(it *Item) bool { return !slices.ContainsFunc(t.deletedFor[it.Ref()], starts) })
+}
+
+// SplitBy reports whether approving only these items splits changes that belong together. A deploy would then hold back
+// some of the approved work, unless the user selects it explicitly.
+func (p *Plan) SplitBy(approved func(*Item) bool) bool {
+	deletesWait := p.Any(func(it *Item) bool { return it.DelaysDeletes() && !approved(it) })
+	replaces := p.Any(func(it *Item) bool { return it.Action == action.Replace && approved(it) })
+	return (deletesWait && replaces) || len(p.HeldBack(approved, NoneChosen)) > 0
+}
+
+// NoneChosen is the chosen argument for HeldBack when the user has selected no item explicitly.
+func NoneChosen(*Item) bool { return false }
+
+// WhyHeld explains why an item waits for the resource that HeldBack names.
+func (p *Plan) WhyHeld(i *Item, by string) words.Message {
+	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
+	switch {
+	case i.Removal && i.MovesTo.ID == "":
+		return words.RunDeletesComeLast.With(by)
+	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Forbidden() }):
+		return words.RunAwaitsGuarded.With(by)
+	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Action == action.Blocked }): // No approval would help.
+		return words.RunAwaitsBlocked.With(by)
+	case succeeds:
+		return words.RunAwaitsData.With(by)
+	case slices.ContainsFunc(i.LooksMoved, func(s Suggestion) bool { return s.From.ID == by }):
+		return words.RunAwaitsRename.With(by)
+	case i.Serves == by:
+		return words.RunOnlyServes.With(by)
+	case i.Group != "" && !slices.Contains(i.RunsAfter(), by):
+		return words.RunHeldWith.With(by)
+	}
+	return words.RunWaitsFor.With(by)
+}

@@ -1,0 +1,84 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file detects stacks that were exported to CloudFormation through another copy of the store. An older copy still
+// has the stack's records, so only the objects' tags show the current owner (S4).
+
+// A loss is a recorded object that a plan removes or replaces.
+type loss struct {
+	id       string
+	deletes  bool   // if false, only the record is dropped
+	taggedBy string // the CloudFormation stack ID, if that stack's tag has replaced Reclaim's tags
+	untagged bool   // it was imported or taken over, and lacks our tags
+}
+
+// lossOf describes the object that an item removes or replaces. It returns the zero value if the item keeps its object,
+// or if s is nil.
+func lossOf(it *plan.Item, s *decide.Subject) loss {
+	if s == nil {
+		return loss{}
+	}
+	deletes := it.MayUse(plan.GrantDelete) || it.Action == action.Replace || it.MayBeReplaced()
+	dropsRecord := it.Action == action.Delete || s.NoLongerOurs
+	if !deletes && !dropsRecord {
+		return loss{}
+	}
+	return loss{id: it.ID, deletes: deletes, taggedBy: s.CloudFormationByTags(s.Look.Obs), untagged: s.LacksAdoptionTags(s.Look.Obs)}
+}
+
+// lossesOfTemplate returns the objects that the template's resources replace.
+func (m *maker) lossesOfTemplate() (losses []loss) {
+	for _, it := range m.items {
+		if l := lossOf(it, m.subjects[it.Ref()]); l.deletes {
+			losses = append(losses, l)
+		}
+	}
+	return losses
+}
+
+// checkNotExported refuses a plan with deletes if CloudFormation now owns one of the affected objects. It refuses the
+// whole plan, because objects without tags, such as policies, may have been exported too.
+func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
+	cloud, canAsk := m.env.Cloud.(resource.StackFinder)
+	bothHaveIt := m.state.InCloudFormation() || m.opts.importing || m.opts.Exporting
+	deletes := slices.ContainsFunc(losses, func(l loss) bool { return l.deletes })
+	if !canAsk || bothHaveIt || !deletes {
+		return nil
+	}
+	byStack := map[string][]string{}
+	for _, l := range losses {
+		if l.taggedBy != "" {
+			byStack[l.taggedBy] = append(byStack[l.taggedBy], l.id)
+		}
+		if l.untagged { // CloudFormation does not tag every type, but an export keeps the stack's name.
+			byStack[m.stack.Name] = append(byStack[m.stack.Name], l.id)
+		}
+	}
+	for _, stack := range lists.SortedKeys(byStack) {
+		ids := slices.Sorted(slices.Values(byStack[stack]))
+		asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
+		found, err := cloud.InCloudFormation(asking, stack)
+		cancel()
+		isNamedByTag := stack != m.stack.Name // Missing tags alone must not stop somebody who cannot reach CloudFormation.
+		switch {
+		case err != nil && isNamedByTag:
+			return words.CFNExportOwnerUnchecked.With(words.Some(ids, maxNamed), cfn.NameOf(stack), err).AsRefusal()
+		case found:
+			forget := m.env.Flags.Line("state", "forget", m.stack.String(), ids[0])
+			return words.CFNExportOlderStore.With(words.Some(ids, maxNamed), cfn.NameOf(stack), forget).AsRefusal()
+		}
+	}
+	return nil
+}

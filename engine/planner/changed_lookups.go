@@ -1,0 +1,66 @@
+package planner
+
+import (
+	"context"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ChangedLookups lists the SSM parameters and S3 objects that a plan has read from AWS, and that have changed since.
+func ChangedLookups(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.Answered, error) {
+	read := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool {
+		isFromAWS := (a.Kind == resource.LookupParameter && !a.IsPredicted()) || a.Kind == resource.LookupObject
+		return isFromAWS && a.Name != resource.SecretName
+	})
+	cloud, canAsk := env.Cloud.(resource.Answerer)
+	if !canAsk || len(read) == 0 {
+		return nil, nil
+	}
+	now, err := cloud.Answer(ctx, lookupsOf(read))
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(read, func(a resource.Answered) bool { return !isSameAnswer(env, a.Answer, now[a.Lookup]) }), nil
+}
+
+// checkPredictedParameters refuses a plan, with a StaleImportError, if an SSM parameter does not have the value that the plan took
+// from another stack's plan. A stored template is exempt, because it keeps the values that its deploy read.
+func checkPredictedParameters(ctx context.Context, env decide.Env, p *plan.Plan) error {
+	predicted := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.IsPredicted() && !a.Value.HasUnknown() })
+	if len(predicted) == 0 || p.Basis.AsOf != "" {
+		return nil
+	}
+	now, err := answer(ctx, env, p.Stack, lookupsOf(predicted))
+	if err != nil {
+		return err
+	}
+	for _, a := range predicted {
+		if !isSameAnswer(env, a.Answer, now[a.Lookup]) {
+			return StaleImportError{words.ParameterUnexpected.With(a.Lookup, a.From).AsRefusal(), a}
+		}
+	}
+	return nil
+}
+
+// isSameAnswer reports whether a lookup still returns the planned value. For a secret, the plan may have only a hash.
+func isSameAnswer(env decide.Env, planned, now resource.Answer) bool {
+	switch {
+	case !planned.Found() || !now.Found():
+		return planned.Found() == now.Found()
+	case planned.Version != "" && planned.Version == now.Version:
+		return true
+	case planned.Value.HasHash():
+		equal, _ := env.Sealer.Matches(planned.Value, now.Value) // A hash that cannot be checked counts as different.
+		return equal
+	}
+	return value.Equal(planned.Value, now.Value)
+}
+
+func lookupsOf(answers []resource.Answered) []resource.Lookup {
+	return lists.Map(answers, func(a resource.Answered) resource.Lookup { return a.Lookup })
+}

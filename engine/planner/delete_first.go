@@ -1,0 +1,366 @@
+package planner
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// deleteFirstPlanner plans the deletes that must run early. Deletes normally come last, unless they free something that another item
+// needs, such as a name (S60).
+type deleteFirstPlanner struct {
+	*maker
+	remover func(record.Ref) *plan.Item
+	holders map[string][]*record.Record // by type: the objects that this plan deletes or changes
+	byClaim map[string]*record.Record   // by claim: the holders that a removal deletes
+	waiters map[string][]string         // by ID: the items that run after it
+}
+
+// planEarlyDeletes orders the deletes that must come first, and blocks the items for which no order works.
+func (m *maker) planEarlyDeletes(items []plan.Item) {
+	if len(m.subjects) == 0 {
+		return
+	}
+	w := &deleteFirstPlanner{maker: m, remover: (&plan.Plan{Items: items}).Remover(), holders: map[string][]*record.Record{},
+		byClaim: map[string]*record.Record{}, waiters: map[string][]string{}}
+	for i := range items {
+		w.index(&items[i])
+	}
+	for i := range items {
+		if it := &items[i]; !it.Removal && it.CanRun() {
+			(&prerequisites{deleteFirstPlanner: w, successor: it, seen: map[record.Ref]bool{}}).clear()
+		}
+	}
+}
+
+// index adds an item's dependencies and its existing object to the indexes.
+func (w *deleteFirstPlanner) index(it *plan.Item) {
+	if !it.Removal {
+		for _, id := range it.DependsOn {
+			w.waiters[id] = append(w.waiters[id], it.ID)
+		}
+	}
+	s := w.subjects[it.Ref()]
+	if s == nil {
+		return
+	}
+	hasNoObject := s.Record.Refused() || it.FreesKey() || it.Action == action.Create
+	if hasNoObject {
+		return
+	}
+	w.holders[s.Record.Type] = append(w.holders[s.Record.Type], s.Record)
+	if it.Removal && s.Record.Claim != "" {
+		w.byClaim[s.Record.Claim] = s.Record
+	}
+}
+
+// sealedParams returns an item's desired params with secrets hashed, so that they can be compared with a record.
+func (w *deleteFirstPlanner) sealedParams(it *plan.Item) value.Map {
+	if s := w.subjects[it.Ref()]; s != nil {
+		return w.env.Sealer.SealMap(s.Desired)
+	}
+	return it.Desired
+}
+
+// prerequisites collects the deletes and updates that must finish before one item, the successor, can run. The order is written
+// to the plan only when all of it is known to work.
+type prerequisites struct {
+	*deleteFirstPlanner
+	successor  *plan.Item
+	downstream map[string]bool // see waitsForSuccessor
+
+	seen    map[record.Ref]bool
+	first   []record.Ref // the generations to delete first, dependents before their dependencies
+	after   []string
+	later   []*plan.Item // replacements that must wait for the successor, although the template does not say so
+	staying []string     // dependents that prevent a delete
+
+	optional bool // the current delete can wait until the end; see addDeleteIfFree
+}
+
+// clear schedules the successor's prerequisites, or blocks the successor if they cannot be met.
+func (w *prerequisites) clear() {
+	it := w.successor
+	if s := w.subjects[it.Ref()]; s != nil && it.Order == plan.DeleteFirst && !s.IsCustom() {
+		w.seen[s.Record.Ref()] = true
+		w.addDependents(s)
+		if len(w.staying) > 0 {
+			s.BlockAsParent(it, w.staying)
+			return
+		}
+	}
+	if s := w.subjects[it.Ref()]; s != nil && it.Action == action.Update && s.Reconnects(it) {
+		w.addLinkDependents(s)
+		if len(w.staying) > 0 {
+			it.Block(verdict.StillUsed, words.StillCarries.With(strings.Join(w.staying, ", ")))
+			return
+		}
+	}
+	for _, c := range w.conflicts() {
+		if !w.settle(c) {
+			return
+		}
+	}
+	w.apply()
+}
+
+// conflict is a conflict over a unique value, such as a name, that the successor needs and another object holds.
+type conflict struct {
+	holder  *record.Record
+	what    string // for messages
+	sameKey bool   // the successor identifies the same physical resource as the holder
+}
+
+// conflicts returns the successor's conflicts with objects that the plan deletes or changes.
+func (w *prerequisites) conflicts() (out []conflict) {
+	it := w.successor
+	if it.Action != action.Create && it.Action != action.Replace && it.Action != action.Update {
+		return nil
+	}
+	schema := w.graph.Resource(it.ID).Schema
+	if schema.Sharing != nil { // The successor shares the object, which then stays without a gap (S81).
+		return nil
+	}
+	if len(it.Key) > 0 && it.Action != action.Update {
+		if r := w.byClaim[schema.Claim(w.stack.Scope, it.Key)]; r != nil {
+			out = append(out, conflict{holder: r, what: "name", sameKey: true})
+		}
+	}
+	if len(w.holders[it.Type]) == 0 || len(schema.Exclusive)+len(schema.Natural) == 0 {
+		return out
+	}
+	params := w.sealedParams(it)
+	for _, r := range w.holders[it.Type] {
+		param := schema.Contested(params, state.SentParams(r))
+		by := w.remover(r.Ref())
+		alreadyListed := len(out) > 0 && out[0].holder == r
+		if param == "" || by == it || alreadyListed {
+			continue
+		}
+		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // Then the template has it twice, which the service refuses.
+		if !keepsIt {
+			// Callers see a Lambda alias with the same name as the same alias. Deleting and recreating it would bypass
+			// its UpdatePolicy (S79).
+			isSameObject := slices.Contains(schema.Natural, param) || w.graph.Resource(it.ID).HasUpdatePolicy()
+			out = append(out, conflict{holder: r, what: param, sameKey: by.Removal && isSameObject})
+		}
+	}
+	return out
+}
+
+// settle resolves a conflict by scheduling the holder's update or delete before the successor. If that is impossible,
+// it blocks the successor and returns false.
+func (w *prerequisites) settle(c conflict) bool {
+	it := w.successor
+	by := w.remover(c.holder.Ref())
+	deletes := by.Action == action.Delete || (by.Action == action.Replace && by.Order == plan.CreateFirst)
+	switch {
+	case by.Removal && by.ID != it.ID && slices.Contains(by.Needs, plan.GrantDataLoss):
+		it.Block(verdict.ClaimedTwice)
+		w.blockRename(by, it)
+		return false
+	case by.ID == it.ID && !deletes && w.subjects[it.Ref()] != nil:
+		it.Block(verdict.ClaimedTwice, w.subjects[it.Ref()].RollbackAdvice(c.holder))
+		return false
+	case by.Action == action.Blocked, w.retains(by), by.Removal && !deletes:
+		it.Block(verdict.ClaimedTwice, words.CannotMakeWay.With(c.what, by.ID))
+		return false
+	case !by.Removal && w.waitsForSuccessor(by.ID):
+		it.Block(verdict.ClaimedTwice, words.WayInCircle.With(c.what, by.ID))
+		return false
+	}
+	if !by.Removal {
+		w.after = append(w.after, by.ID)
+	}
+	if !deletes {
+		it.Also(words.AfterRelease.With(c.what, by.ID))
+		return true
+	}
+	w.addDelete(c.holder.Ref())
+	if len(w.staying) > 0 {
+		it.Block(verdict.StillUsed, words.StaysInTheWay.With(c.what, by.ID, strings.Join(w.staying, ", ")))
+		return false
+	}
+	if by.Removal {
+		it.Also(words.AfterDeletes.With(c.what, by.ID))
+	} else { // The holder has its new object by then, so there is no gap to warn of.
+		it.Also(words.AfterRelease.With(c.what, by.ID))
+	}
+	if c.sameKey && by.ID != it.ID { // The object could be kept, so approving deletes in general is not enough (S3).
+		it.Need(plan.GrantDeleteFirst)
+		it.Also(w.keepRenamed(by, it))
+	}
+	return true
+}
+
+// retains reports whether a removal or replacement leaves the old object where it is.
+func (w *prerequisites) retains(it *plan.Item) bool {
+	if it.Action != action.Replace {
+		return it.Action == action.Retain
+	}
+	return state.Keeps(it.PolicyReplace) || state.Keeps(w.subjects[it.Ref()].Record.UpdateReplacePolicy)
+}
+
+// addDelete schedules the early delete of a generation, after the deletes of its dependents.
+func (w *prerequisites) addDelete(ref record.Ref) {
+	if w.seen[ref] {
+		return
+	}
+	w.seen[ref] = true
+	w.addDependents(w.subjects[w.remover(ref).Ref()])
+	w.first = append(w.first, ref)
+}
+
+// addDeleteIfFree is like addDelete, for a dependent that depends on the deleted object only for ordering. If a
+// remaining resource needs that dependent, its delete stays at the end. For example, the CDK makes an API deployment
+// depend on the API's paths, and the stage uses that deployment.
+func (w *prerequisites) addDeleteIfFree(ref record.Ref) {
+	before := *w // Its lists only grow, so they need no copy.
+	before.seen = maps.Clone(w.seen)
+	before.downstream = maps.Clone(w.downstream)
+	w.optional = true
+	w.addDelete(ref)
+	w.optional = before.optional
+	if len(w.staying) > len(before.staying) {
+		*w = before
+	}
+}
+
+// uses reports whether a dependent uses an object's values, and does not depend on it only for ordering. A custom
+// resource is always assumed to, because its handler may use any dependency.
+func (w *prerequisites) uses(dependent *plan.Item, object *record.Record) bool {
+	s := w.subjects[dependent.Ref()]
+	return s.IsCustom() || state.IdentifiersOf(object).InDependent(value.OfMap(s.Record.Params))
+}
+
+// addDependents schedules the deletes and updates of an object's dependents before its early delete. It adds the
+// dependents that prevent the delete to w.staying.
+func (w *prerequisites) addDependents(s *decide.Subject) {
+	w.addLinkDependents(s)
+	isChild := map[record.Ref]bool{}
+	users := w.state.Dependents(s.Record.Ref())
+	dependents := slices.Clone(users)
+	for _, child := range s.Children() {
+		if child.Stack != w.stack {
+			w.stays(s.Label(child))
+			continue
+		}
+		isChild[child.Ref()] = true
+		dependents = append(dependents, child.Ref())
+	}
+	for _, ref := range dependents {
+		prevents := isChild[ref] || s.IsHeldBy(w.state.Generation(ref).Type)
+		movesAway := slices.Contains(users, ref) && !w.waitsForSuccessor(ref.ID)
+		switch it := w.remover(ref); {
+		case w.seen[ref], it.FoundGone(w.state.Generation(ref)):
+			// It is handled already, or has no object that could be in the way.
+		case w.deletedBefore(it, prevents, movesAway):
+			if prevents || w.uses(it, s.Record) {
+				w.addDelete(ref)
+			} else {
+				w.addDeleteIfFree(ref)
+			}
+		case it.Action == action.Update && movesAway && !isChild[ref]:
+			w.after = append(w.after, it.ID)
+		case prevents, w.optional && state.Mentions(value.OfMap(w.state.Generation(ref).Params), s.Record):
+			w.stays(ref.ID)
+		}
+	}
+}
+
+// deletedBefore reports whether a dependent is deleted early along with its dependency. A dependent with data is kept
+// until the end if possible, and always if it may only have been renamed.
+func (w *prerequisites) deletedBefore(it *plan.Item, prevents, movesAway bool) bool {
+	hasData := slices.Contains(it.Needs, plan.GrantDataLoss)
+	switch {
+	case w.retains(it):
+		return false
+	case it.Action == action.Delete && w.subjects[it.Ref()].IsCustom():
+		return true // Its Delete needs the handler, and whatever else it depends on (S48).
+	case hasData && !prevents:
+		return false
+	case it.Action == action.Delete:
+		return !hasData || !w.createsAnother(it.Type)
+	case it.Action == action.Replace:
+		comesBack := w.waitsForSuccessor(it.ID) && it.ReturnsTo == 0 && !w.subjects[it.Ref()].IsCustom()
+		return movesAway || comesBack
+	}
+	return false
+}
+
+// createsAnother reports whether the plan creates a resource of a type, which may be a removed one under a new logical ID.
+func (w *prerequisites) createsAnother(typ string) bool {
+	for _, it := range w.items {
+		if it.Type == typ && it.Action == action.Create {
+			return true
+		}
+	}
+	return false
+}
+
+// stays notes a dependent that prevents the delete.
+func (w *prerequisites) stays(label string) {
+	if !slices.Contains(w.staying, label) {
+		w.staying = append(w.staying, label)
+	}
+}
+
+// waitsForSuccessor reports whether a resource is the successor or runs after it. The successor never waits for these, so no cycle forms.
+func (w *prerequisites) waitsForSuccessor(id string) bool {
+	if w.downstream == nil {
+		w.downstream = map[string]bool{}
+		w.markWaiters(w.successor.ID, w.downstream)
+	}
+	return w.downstream[id]
+}
+
+// markWaiters marks a resource and all that run after it.
+func (w *deleteFirstPlanner) markWaiters(id string, marked map[string]bool) {
+	if marked[id] {
+		return
+	}
+	marked[id] = true
+	for _, waiter := range w.waiters[id] {
+		w.markWaiters(waiter, marked)
+	}
+}
+
+// apply writes the order into the items.
+func (w *prerequisites) apply() {
+	successor := w.successor
+	successor.DeletesFirst = w.first
+	for _, it := range w.later {
+		it.After = append(it.After, successor.ID)
+		w.waiters[successor.ID] = append(w.waiters[successor.ID], it.ID)
+	}
+	for _, ref := range w.first {
+		switch it := w.remover(ref); {
+		case it.Removal && it.Order == "":
+			it.Order = plan.DeleteFirst
+			it.Also(words.MakesWay.With(successor.ID))
+		case it.Removal:
+			// The removal is already scheduled early for another successor.
+		case w.waitsForSuccessor(it.ID):
+			w.subjects[it.Ref()].DeleteFirstFor(it, successor.ID)
+			w.after = append(w.after, it.DependsOn...) // Its other dependencies come first, so that a failure there leaves no gap here.
+		default:
+			w.after = append(w.after, it.ID)
+		}
+	}
+	for _, id := range w.after {
+		needless := w.items[id].Action == action.Noop || slices.Contains(successor.RunsAfter(), id)
+		if !needless && !w.waitsForSuccessor(id) {
+			successor.After = append(successor.After, id)
+			w.waiters[id] = append(w.waiters[id], successor.ID)
+		}
+	}
+}

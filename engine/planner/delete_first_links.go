@@ -1,0 +1,56 @@
+package planner
+
+import (
+	"maps"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+)
+
+// addLinkDependents schedules the deletes of objects that prevent a link from being detached. For example, a NAT gateway
+// prevents detaching its VPC's internet gateway, even if the template declares no dependency between them.
+func (w *prerequisites) addLinkDependents(link *decide.Subject) {
+	carried := w.state.CarriedBy(w.env.Cloud, link.Record, w.objectOf)
+	for _, ref := range carried {
+		if it := w.remover(ref); it.Action == action.Replace {
+			w.postpone(it)
+		}
+	}
+	for _, ref := range carried {
+		movesAway := !w.waitsForSuccessor(ref.ID)
+		if w.deletedBefore(w.remover(ref), true, movesAway) {
+			w.addDelete(ref)
+		} else {
+			w.stays(ref.ID)
+		}
+	}
+}
+
+// objectOf returns a record's object as the plan read it, or nil if there is none. For an unchanged resource, it uses
+// the recorded values.
+func (w *deleteFirstPlanner) objectOf(r *record.Record) *resource.Observation {
+	it := w.remover(r.Ref())
+	if it == nil || r.Refused() || it.FoundGone(r) {
+		return nil
+	}
+	if s := w.subjects[it.Ref()]; s != nil && s.Look.Err == nil {
+		return s.Look.Obs
+	}
+	return state.RecordedObject(r)
+}
+
+// postpone schedules a replacement after the successor, because the new object needs the new link. It does nothing if
+// the two are already ordered.
+func (w *prerequisites) postpone(it *plan.Item) {
+	waiters := map[string]bool{}
+	w.markWaiters(it.ID, waiters)
+	if w.waitsForSuccessor(it.ID) || waiters[w.successor.ID] {
+		return
+	}
+	maps.Copy(w.downstream, waiters)
+	w.later = append(w.later, it)
+}

@@ -1,0 +1,351 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// An Impact is a plan's effect on a value that another stack uses. It is not saved, because that stack may be deployed
+// at any time.
+type Impact struct {
+	state.Use
+	Changes    bool   // the output is removed or gets a new value
+	Removes    bool   // an object that the value refers to is removed or replaced
+	GoesFirst  string // that object's name, if it is deleted before the other stack can be updated
+	DeletedFor string // the name of the resource that requires this early delete
+	Returns    bool   // an output will have the same value afterwards
+	Repairs    bool   // the value's object is gone, and recreating it may change the value
+	GivenBack  bool   // the plan ends a trial, and CloudFormation continues to output the value
+}
+
+// NeedsFollower reports whether the plan may run only in a deploy that also updates the importer.
+func (i Impact) NeedsFollower() bool { return i.Changes && !i.IsWeak() }
+
+// Breaks reports whether an imported value's object is deleted before the importer can be updated, and the value does
+// not become valid again.
+func (i Impact) Breaks() bool { return i.GoesFirst != "" && !i.Returns && !i.IsWeak() }
+
+// Refusal says why the plan cannot run while the importer stays as it is.
+func (i Impact) Refusal(p *plan.Plan) words.Message {
+	name, importer := i.Lookup.Name, i.By.Name
+	planned, stays := i.In(p.Outputs)
+	switch {
+	case p.Verb == plan.VerbDestroy:
+		return words.StackImported.With(name, importer).AsRefusal()
+	case i.Breaks():
+		return words.ImportDeletedFirst.With(i.Lookup, importer, i.GoesFirst, i.DeletedFor).AsRefusal()
+	case !stays:
+		return words.ExportInUse.With(name, importer).AsRefusal()
+	}
+	for _, s := range p.Suggestions() { // If a rename is the cause, a move avoids it.
+		isCause := s.To.Stack == p.Stack.Name && slices.Contains(plan.Awaited(planned.Value), s.To.ID)
+		if isCause && s.Certain {
+			flag := command.Shell("--move", s.Typed.String())
+			return words.ExportMovesByRename.With(name, importer, s.Typed.From.In(p.Stack.Name), flag).AsRefusal()
+		}
+	}
+	return words.ExportMoves.With(name, importer).AsRefusal()
+}
+
+// Impacts returns a plan's effects on the values that other stacks currently use.
+func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []Impact, _ error) {
+	err := store.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(p.Stack)
+		if err != nil {
+			return err
+		}
+		changesNothing := p.Unchanged() && p.HasTemplate() && !p.OnlyOutputsChange(runs)
+		if changesNothing {
+			return nil
+		}
+		uses, err := state.UsesOf(v, p.Stack)
+		if len(uses) == 0 || err != nil {
+			return err
+		}
+		records, _, err := v.Records(p.Stack)
+		impacts = impactsOn(uses, p, records)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read who uses the outputs of %s: %w", p.Stack, err)
+	}
+	return impacts, nil
+}
+
+func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts []Impact) {
+	leaving := leavingVersions(p, records)
+	early := p.EarlyDeletes()
+	for _, u := range uses {
+		if GivesBack(p, u) {
+			impacts = append(impacts, Impact{Use: u, GivenBack: true})
+			continue
+		}
+		i := Impact{Use: u, Changes: changesOutput(p, &u), Returns: returns(p, u.Value), Repairs: repairsOutput(p, &u)}
+		if i.Changes {
+			u = state.AsEnded(u)
+		}
+		for _, l := range lists.Filter(leaving, func(l leavingVersion) bool { return u.Names(l.record) }) {
+			i.Removes = true
+			if successor := early[l.item]; successor != nil {
+				i.GoesFirst = p.Names().Typed(l.item.ID)
+				i.DeletedFor = p.Names().Typed(successor.ID)
+			}
+		}
+		if i.Changes || i.Removes || i.Repairs {
+			impacts = append(impacts, i)
+		}
+	}
+	return impacts
+}
+
+// A leavingVersion is a record that an item removes or replaces.
+type leavingVersion struct {
+	item   *plan.Item
+	record *record.Record
+}
+
+func leavingVersions(p *plan.Plan, records []record.Record) (all []leavingVersion) {
+	byID := map[string][]*record.Record{}
+	for i := range records {
+		byID[records[i].ID] = append(byID[records[i].ID], &records[i])
+	}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && it.MovesTo.ID == "" }) {
+		for _, r := range slices.Concat(byID[it.ID], byID[it.MovedFrom.ID]) {
+			isRemoved := it.Removal && r.Gen == it.Gen
+			isReplaced := it.Action == action.Replace && r.Physical == it.Old
+			if isRemoved || isReplaced {
+				all = append(all, leavingVersion{it, r})
+			}
+		}
+	}
+	return all
+}
+
+func repairsOutput(p *plan.Plan, u *state.Use) bool {
+	planned, stays := u.In(p.Outputs)
+	return stays && u.Of == p.Stack && isRecreated(p, planned.Value)
+}
+
+func changesOutput(p *plan.Plan, u *state.Use) bool {
+	setsOutputs := p.HasTemplate() || p.DestroysStack()
+	if !setsOutputs || u.Of != p.Stack || u.OutputStatus == state.Ended {
+		return false
+	}
+	planned, stays := u.In(p.Outputs)
+	return !stays || !(value.Equal(planned.Value, u.Value) || isRecreated(p, planned.Value))
+}
+
+// returns reports whether a plan will output the old value again. An unknown output is assumed to do so if the old
+// value, such as an ARN or URL, ends with the name that the replacement keeps.
+func returns(p *plan.Plan, was value.Value) bool {
+	text, _ := was.Str()
+	keepsName := func(id string) bool {
+		it := p.Item(id, 0)
+		if it == nil || it.Physical == "" {
+			return false
+		}
+		name := state.OwnName(it.Physical)
+		return name != "" && strings.HasSuffix(text, name)
+	}
+	return slices.ContainsFunc(p.Outputs, func(o plan.Output) bool {
+		return value.Equal(o.Value, was) || slices.ContainsFunc(plan.Awaited(o.Value), keepsName)
+	})
+}
+
+// isRecreated reports whether a value is unknown only because deleted resources are created again.
+// A refusal would then protect nobody: what the importers use is gone.
+func isRecreated(p *plan.Plan, planned value.Value) bool {
+	ids := plan.Awaited(planned)
+	recreated := func(id string) bool {
+		return p.Any(func(it *plan.Item) bool {
+			// Without a record (Rev), nothing says that the earlier object is gone.
+			hadObject := it.Gen > 1 && it.Rev > 0
+			creates := it.Action == action.Create || it.Finding != nil
+			return it.ID == id && hadObject && creates
+		})
+	}
+	return len(ids) > 0 && !slices.ContainsFunc(ids, func(id string) bool { return !recreated(id) })
+}
+
+// awaitedUsers returns a function that reports whether a stack is part of this deploy and uses a record's object.
+func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.Record) bool {
+	readUses := sync.OnceValues(func() (state.Uses, error) { return state.ReadUses(ctx, m.env.Store, m.stack) })
+	return func(user record.StackID, r *record.Record) bool {
+		uses, err := readUses()
+		m.fail(record.SkipDamaged(err)) // If an entry is damaged, the delete stays blocked.
+		isUser := slices.ContainsFunc(uses, func(u state.Use) bool { return u.By == user && u.Names(r) })
+		return isUser && slices.Contains(m.opts.Others, user.Name)
+	}
+}
+
+// keepForOthers blocks the removal of objects that another stack still uses, unless that stack is part of this deploy.
+func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
+	removals := lists.Where(items, func(it *plan.Item) bool {
+		letsGo := it.Action == action.Retain && it.MovesTo.ID == ""
+		return it.Removal && (it.Action == action.Delete || letsGo) && it.Order != plan.DeleteFirst
+	})
+	if len(removals) == 0 || m.endsTrial() { // Ending a trial deletes no object.
+		return nil
+	}
+	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
+	removesOrphans := len(m.state.Removes) > 0 // Outputs do not change then, so every use applies.
+	uses = lists.Filter(uses, func(u state.Use) bool {
+		movesOn := slices.Contains(m.opts.Others, u.By.Name) || m.env.Earlier.Releases(u.By, u.Lookup)
+		return (u.HoldsObject() || removesOrphans) && !movesOn
+	})
+	if len(uses) == 0 {
+		return err
+	}
+	kept := uses.Keep(lists.Map(removals, func(it *plan.Item) *record.Record { return m.state.Generation(it.Ref()) }))
+	for _, it := range removals {
+		if u, isKept := kept[it.Ref()]; isKept {
+			it.Block(verdict.StillUsed, u.WhyKept())
+		}
+	}
+	return err
+}
+
+// refusalAmong returns Refusal. For a destroy, it also lists the other importers that prevent the plan.
+func (i Impact) refusalAmong(p *plan.Plan, all []Impact) error {
+	others := lists.Filter(all, func(other Impact) bool { return other.By != i.By && other.NeedsFollower() })
+	if len(others) == 0 || p.Verb != plan.VerbDestroy { // A rollback may include some of the importers.
+		return i.Refusal(p)
+	}
+	names := lists.Unique(lists.Map(others, func(other Impact) string { return other.By.Name }))
+	return fmt.Errorf("%w. %w", i.Refusal(p), words.OtherImporters.With(words.Some(names, maxNamed)))
+}
+
+// reviewUsers adds notes about the other stacks that a plan affects. It refuses a destroy or rollback that would change
+// a value imported by a stack that is not updated with it. For a deploy, package app makes that decision.
+func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
+	if m.opts.Exporting { // This plan never runs. The export reports any differences itself.
+		return nil
+	}
+	impacts, err := Impacts(ctx, m.env.Store, p)
+	var unprotected []string
+	impacts = lists.Filter(impacts, func(i Impact) bool { return !m.env.Earlier.Releases(i.By, i.Lookup) })
+	for _, i := range impacts {
+		isOutside := !slices.Contains(m.opts.Others, i.By.Name)
+		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
+		goesBackAlone := m.opts.Stored != nil && isOutside && i.NeedsFollower()
+		losesObject := i.Removes && isOutside && m.opts.Stored == nil
+		switch {
+		case i.GivenBack:
+			unprotected = append(unprotected, i.By.Name)
+		case m.endsTrial() && i.NeedsFollower():
+			finish := decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)
+			return words.TrialExportUsed.With(i.Lookup.Name, i.By.Name, finish).AsRefusal()
+		case goesBackAlone:
+			return m.refuseRollback(ctx, p.Basis.AsOf, record.Output{Export: i.Lookup.Name, Value: i.Value}, i.By)
+		case p.Verb == plan.VerbDestroy && i.NeedsFollower() && m.importsFrom(ctx, i.By):
+			return words.ImportCycle.With(i.Lookup.Name, i.By.Name, m.stack.Name).AsRefusal()
+		case !canBeFollowed && (i.NeedsFollower() || i.Breaks()):
+			return i.refusalAmong(p, impacts)
+		case i.GoesFirst != "":
+			noteOnce(p, i.Interruption(i.GoesFirst))
+		case i.NeedsFollower() && isOutside:
+			noteOnce(p, words.ExportCause.With(i.Lookup, m.causeOf(p, i), i.By.Name))
+		case i.Changes && losesObject:
+			noteOnce(p, words.WeakUserLoses.With(i.Lookup, i.By.Name))
+		case i.Changes && isOutside:
+			noteOnce(p, words.WeakUserOutside.With(i.Lookup, i.By.Name))
+		}
+	}
+	if len(unprotected) > 0 {
+		slices.Sort(unprotected)
+		noteOnce(p, words.CFNExportUsersStay.With(words.Some(slices.Compact(unprotected), maxNamed)))
+	}
+	return err
+}
+
+// importsFrom reports whether the stack imports from another, however indirectly.
+func (m *maker) importsFrom(ctx context.Context, exporter record.StackID) bool {
+	reached := []record.StackID{exporter}
+	for i := 0; i < len(reached); i++ {
+		uses := optional.Value(state.ReadUses(ctx, m.env.Store, reached[i])) // An error only affects which message is shown.
+		for _, u := range uses {
+			if !u.IsWeak() && !slices.Contains(reached, u.By) {
+				reached = append(reached, u.By)
+			}
+		}
+	}
+	return slices.Contains(reached, m.stack)
+}
+
+// causeOf returns the names of the resources whose changes alter an output, for use in a message.
+func (m *maker) causeOf(p *plan.Plan, i Impact) string {
+	planned, stays := i.In(p.Outputs)
+	ids := plan.Awaited(planned.Value)
+	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
+		canBeCause := stays || it.Removal // An update can change an output's value, but cannot take the output away.
+		if r := m.state.Current(it.ID); canBeCause && r != nil && i.Names(r) {
+			ids = append(ids, it.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return words.EditOfOutputs.With().String()
+	}
+	return words.Some(slices.Compact(slices.Sorted(slices.Values(lists.Map(ids, p.Names().Typed)))), 3)
+}
+
+// keptImports returns the values that a stack still uses although their stacks no longer output them, or will not after
+// this deploy. An Fn::GetStackOutput value is included only while its object has a record.
+func keptImports(ctx context.Context, env decide.Env, stack record.StackID) (kept state.Uses, _ error) {
+	isPast := func(u state.Use) bool {
+		return u.OutputStatus != state.Offered || env.Earlier.Ends(stack.Scope, u.Of.Name, u.Lookup)
+	}
+	err := env.Store.Read(ctx, func(v record.View) error {
+		uses, err := state.UsesBy(v, stack)
+		for _, u := range lists.Filter(uses, isPast) {
+			records, _, err := v.Records(u.Of)
+			if err != nil {
+				return err
+			}
+			if !u.IsWeak() || len(lists.Where(records, u.Names)) > 0 {
+				kept = append(kept, u)
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the imports of %s: %w", stack, err)
+	}
+	return kept, nil
+}
+
+// noteKeptImports adds a note for each value that the plan reuses from an earlier deploy because the other stack no
+// longer outputs it.
+func (m *maker) noteKeptImports(ctx context.Context, p *plan.Plan) error {
+	if !slices.ContainsFunc(p.Basis.Answers, resource.Answered.IsFromStack) {
+		return nil
+	}
+	kept, err := keptImports(ctx, m.env, m.stack)
+	for _, u := range kept {
+		if _, isComing := m.env.Earlier.Answer(m.stack.Scope, u.Lookup); !isComing && u.IsAmong(p.Basis.Answers) {
+			noteOnce(p, words.ImportKept.With(u.Lookup, u.Of.Name))
+		}
+	}
+	return err
+}
+
+func noteOnce(p *plan.Plan, note words.Message) {
+	if !slices.Contains(p.Notes, note.String()) {
+		p.Note(note)
+	}
+}

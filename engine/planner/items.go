@@ -1,0 +1,300 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// templateItems plans the template's resources in dependency order. The items are valid only if m.err is nil.
+func (m *maker) templateItems(ctx context.Context, planOne func(context.Context, *template.Resource) (plan.Item, error)) []plan.Item {
+	g := m.graph
+	nodes := make([]schedule.Node, len(g.Resources))
+	items := schedule.Results[plan.Item](len(g.Resources))
+	m.items = make(map[string]*plan.Item, len(g.Resources))
+	for i, r := range g.Resources {
+		nodes[i] = schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID))}
+		m.items[r.ID] = &items[i]
+	}
+	m.writes = map[string]bool{}
+	m.desired = map[string]value.Map{}
+	m.memberTypes = m.findMemberTypes()
+	m.referenced = referenced(g)
+	m.prefetched = m.prefetch(ctx)
+	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, id string) {
+		it, err := planOne(ctx, g.Resource(id))
+		m.fail(err)
+		*m.items[id] = it
+		m.reading.note(g.Resource(id), &it)
+		writesFile := g.Resource(id).Schema.Local && it.Action != action.Noop
+		if writesFile || len(m.writers(it.DependsOn)) > 0 {
+			m.mu.Lock()
+			defer m.mu.Unlock()
+			m.writes[id] = true
+		}
+	})
+	return items
+}
+
+// planResource plans one resource of the template, and reads its object if necessary.
+func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.Item, error) {
+	in, err := m.input(ctx, r, m.attributesFor(r), m.planned)
+	if err != nil {
+		return plan.Item{}, err
+	}
+	if m.skipsRead(r, in) {
+		return m.unreadItem(in), nil
+	}
+	s, err := m.observeInput(ctx, in)
+	if err != nil {
+		return plan.Item{}, err
+	}
+	return m.makeItem(ctx, s)
+}
+
+func (m *maker) planned(id string) *plan.Item { return m.items[id] }
+
+// input resolves a resource's params into the input for package decide. planned returns the items of its dependencies.
+// If planned is nil, their records are used instead.
+func (m *maker) input(ctx context.Context, r *template.Resource, attributes template.AttributeFunc, planned func(string) *plan.Item) (decide.Input, error) {
+	p, ok := m.env.Cloud.Provider(r.Type)
+	if !ok {
+		return decide.Input{}, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
+	}
+	rec := m.state.Peek(r.ID)
+	res, err := decide.Resolve(ctx, p, r, attributes, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
+	if err != nil {
+		return decide.Input{}, err
+	}
+	goal := m.goal(r, m.decisions.KeepDeployed(r, res, attributes))
+	goal.Planned = planned
+	return m.decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: goal, Prefetched: m.prefetched[r.ID]}), nil
+}
+
+// observe resolves a resource's params and reads its object.
+func (m *maker) observe(ctx context.Context, r *template.Resource) (*decide.Subject, error) {
+	in, err := m.input(ctx, r, m.attributesFor(r), m.planned)
+	if err != nil {
+		return nil, err
+	}
+	return m.observeInput(ctx, in)
+}
+
+func (m *maker) observeInput(ctx context.Context, in decide.Input) (*decide.Subject, error) {
+	s, err := decide.ObserveConclusively(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	if s.RefusedCreate != nil && s.Record != nil {
+		m.mu.Lock()
+		m.restored[s.Record.Ref()] = true
+		m.mu.Unlock()
+	}
+	return s, nil
+}
+
+// goal returns a resource's desired state, including a generated name and any requested take-over.
+func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
+	g := &decide.Goal{Resolved: res, Reclaims: slices.Contains(m.opts.Reclaim, r.ID)}
+	if res.Generated {
+		g.NewName = decide.NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
+	}
+	if physical, ok := m.opts.Adopt[r.ID]; ok {
+		g.Adopt = &physical
+	}
+	return g
+}
+
+// makeItem decides the action for a subject, and then adjusts the item for rollbacks, dependencies, secrets and access
+// changes.
+func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, error) {
+	it, err := m.search.decide(ctx, s)
+	if err != nil {
+		return plan.Item{}, err
+	}
+	if m.back != nil {
+		m.fitToRollback(ctx, &it, s)
+	}
+	m.blockIfStuck(&it)
+	m.blockIfAssetGone(ctx, &it, s)
+	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
+	m.orderAfterSiblings(&it, s.Provider.Schema())
+	m.inheritBlock(&it)
+	if m.reading != nil {
+		s.CheckUnreadDependencies(ctx, &it)
+	}
+	m.foreseeReplacement(&it, s)
+	mayReplace := it.Action == action.Replace || it.MayBeReplaced() || slices.Contains(it.Needs, plan.GrantReplace)
+	it.Superseded = mayReplace && s.Superseded()
+	noteNotKept(&it, s.Provider.Schema())
+	m.noteUndoneCode(&it, s)
+	m.hideSecrets(it.Fields)
+	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
+	m.findAccess(&it, s)
+	findEndOfRetain(&it, s)
+	m.keepSubject(&it, s)
+	m.publish(&it, s)
+	if it.Action == action.Create && s.MayMeanTwin() {
+		m.search.notePossibleDuplicate(it.ID)
+	}
+	return it, nil
+}
+
+// keepSubject saves the subject of an item that changes a recorded resource, for the checks that compare items.
+func (m *maker) keepSubject(it *plan.Item, s *decide.Subject) {
+	isCompared := m.graph != nil || len(it.Leaves) > 0
+	if !isCompared || s.Record == nil || it.Action == action.Noop {
+		return
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.subjects == nil {
+		m.subjects = map[record.Ref]*decide.Subject{}
+	}
+	m.subjects[it.Ref()] = s
+	if it.ReturnsTo > 0 {
+		m.restored[record.Ref{ID: it.ID, Gen: it.ReturnsTo}] = true
+	}
+}
+
+// writers returns the dependencies that may still write local files, directly or through their own dependencies.
+func (m *maker) writers(ids []string) []string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	var out []string
+	for _, id := range ids {
+		if m.writes[id] {
+			out = append(out, id)
+		}
+	}
+	return out
+}
+
+// inheritBlock blocks a change whose dependency is blocked.
+func (m *maker) inheritBlock(it *plan.Item) {
+	if it.Action == action.Noop || it.Action == action.Blocked {
+		return
+	}
+	for _, id := range it.DependsOn {
+		if m.items[id].Action == action.Blocked {
+			it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(id))
+			return
+		}
+	}
+}
+
+// blockDependents blocks the dependents of items that were blocked after their own decision. items must be in
+// dependency order. It also blocks the removal of an old generation whose successor must itself be replaced by a later
+// plan.
+func blockDependents(items []plan.Item) {
+	blocked := map[string]bool{}
+	replacedNext := map[string]bool{}
+	for i := range items {
+		it := &items[i]
+		if it.Removal && replacedNext[it.ID] && it.CanRun() {
+			it.Block(verdict.DependencyBlocked, words.WaitsForReplacement.With(it.ID))
+		}
+		if len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt) {
+			replacedNext[it.ID] = true
+		}
+		if blocked[it.ID] && slices.Contains(it.DependsOn, it.ID) && it.CanRun() {
+			it.Block(verdict.DependencyBlocked, words.OldOneWaits.With())
+		}
+		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
+			it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
+		}
+		if it.Action == action.Blocked {
+			blocked[it.ID] = true
+		}
+	}
+}
+
+// trim drops unneeded data from an item to keep plans small. A create keeps Desired, other changes keep Fields, and an
+// unchanged item keeps only the fields worth showing.
+func trim(it *plan.Item, schema *resource.Schema) {
+	if it.Action == action.Create {
+		it.Fields = nil
+		return
+	}
+	if it.Action == action.Blocked && schema.Sharing != nil { // A list needs Desired to keep the shared member (S81).
+		return
+	}
+	it.Desired = nil
+	if it.Action != action.Noop {
+		return
+	}
+	it.Seen = nil // It only serves to explain a stale approval, and this item needs none.
+	var notable []diff.Field
+	for _, f := range it.Fields {
+		if f.Verdict != diff.Match && !f.Folded {
+			notable = append(notable, f)
+		}
+	}
+	it.Fields = notable
+}
+
+// referenced returns the IDs that a resource or output depends on. Keeping the values of the others would only cost memory.
+func referenced(g *template.Graph) map[string]bool {
+	ids := map[string]bool{}
+	for _, r := range g.Resources {
+		for _, id := range r.DependsOn {
+			ids[id] = true
+		}
+	}
+	g.VisitOutputSources(func(id, _ string) (value.Value, bool) {
+		ids[id] = true
+		return value.Value{}, false
+	})
+	return ids
+}
+
+// publish makes the item's values available to its dependents.
+func (m *maker) publish(it *plan.Item, s *decide.Subject) {
+	desired := s.Desired
+	if it.Name != s.Name && it.Name != "" {
+		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))
+	}
+	if m.referenced[it.ID] {
+		params := desired
+		if s.Generated && decide.AwaitsImmutable(it) { // A replacement would get a new name.
+			params = params.Without(s.Provider.Schema().Name.Param)
+		}
+		m.known.Set(it.ID, s.Provider.Schema(), params, decide.PlannedOutput(it, s))
+	}
+	if m.memberTypes[it.Type] {
+		m.mu.Lock()
+		m.desired[it.ID] = desired
+		m.mu.Unlock()
+	}
+	if !m.opts.Exporting { // An export must see the values that were accepted or ignored too, and its plan is never saved.
+		trim(it, s.Provider.Schema())
+	}
+}
+
+// attributesFor returns the function that resolves Ref and Fn::GetAtt for a resource or, if user is nil, for the
+// stack's outputs. An attribute is unknown if a resource that contributes to it changes first. For example, a new
+// VPCCidrBlock extends its VPC's list of blocks.
+func (m *maker) attributesFor(user *template.Resource) template.AttributeFunc {
+	changesFirst := func(filler string) bool {
+		first := user == nil || m.graph.Precedes(filler, user.ID)
+		return first && m.items[filler].CanRun()
+	}
+	return func(id, attr string) (value.Value, bool) {
+		if slices.ContainsFunc(m.graph.Fillers(id, attr), changesFirst) {
+			return value.Value{}, false
+		}
+		return m.known.Attribute(id, attr)
+	}
+}

@@ -1,0 +1,447 @@
+// Package planner plans a whole stack: a deploy, a destroy or a rollback. It also finds drift, and prepares imports and rebuilds.
+//
+// Start at [Make]. It asks package decide about each resource in dependency order, and then makes the checks that compare items.
+// [MakeRollbackTo] does the same for a stored source. [MakeDestroy] and [MakeRollback] work from records alone.
+//
+// The package must never change a resource or a record, and must never plan a template that is only partly read,
+// because what is missing would be planned as deleted.
+package planner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/words"
+)
+
+// Options are what a caller adds to a deploy's plan.
+type Options struct {
+	Adopt map[string]string // ID → physical ID, or "" for what is at the key
+	// Reclaim has the IDs of the resources that --decide names.
+	Reclaim []string
+	// Template describes how the user specified the template and its parameters. The planner adds the resolved values
+	// and the assets.
+	Template plan.TemplateRef
+	// Set lists the parameters that have explicit values instead of their defaults.
+	Set []string
+	// Source says where the template is kept.
+	Source Source
+	// Throwaway declares the stack throwaway. Only its first deploy can.
+	Throwaway bool
+	// Notes are added to Plan.Notes.
+	Notes []words.Message
+	// Selected lists the resources passed to --only. Other resources are read only if the selected ones need them.
+	Selected []string
+	// NoRefresh skips reading unedited resources, and assumes that they match their records.
+	NoRefresh bool
+	// Early has reads that were made before the template was known. It may be nil.
+	Early *EarlyReads
+	// Uploads is given the plan's items and selection. It returns TemplateRef.Assets, and notes about them. It may be nil.
+	Uploads func(*plan.Plan) (hashes map[string]string, notes []words.Message)
+	// CDK, AppStacks and Tags are copied into the plan's Basis.
+	CDK       record.CDK
+	AppStacks []string
+	Tags      map[string]string
+	// Stored is set if the graph is from an earlier run's source.
+	Stored *Stored
+	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
+	InCloudFormation func(ctx context.Context, stack string) (bool, error)
+	// CloudFormation returns the client used to check whether the CloudFormation stack has changed during a trial. Nil
+	// skips that check.
+	CloudFormation func() cfn.Service
+	// Others names the stacks that are deployed together with this one.
+	Others []string
+	// Move holds the moves that the user requested.
+	Move move.Request
+	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.
+	Neighbours func(context.Context, NeighbourQuery) (Neighbours, error)
+
+	// Exporting is set if the plan only verifies, for an export to CloudFormation, that nothing differs from the
+	// template.
+	Exporting bool
+
+	// importing says that CloudFormation is expected to have the stack and its exports still.
+	importing bool
+}
+
+// maker holds the state needed to build one plan.
+type maker struct {
+	env       decide.Env
+	stack     record.StackID
+	opts      Options
+	state     *state.Stack
+	decisions *decide.Shared
+	known     *plan.Known
+	search    *search // nil without a template
+	graph     *template.Graph
+	undo      *rollback        // set only for a rollback
+	back      *rollbackPlanner // set only for a rollback to an earlier deploy's template
+
+	since   []string             // the runs after the deploy that a rollback or --as-of goes back to
+	history *state.History       // see readHistory
+	stuck   map[string]stuckMove // by ID: the objects that cannot move back to it
+
+	moves      move.Choice
+	confirmed  []record.Move               // tentative moves that were confirmed, which requires planning again
+	implied    []record.Move               // implied moves, which require it too; see movecheck.Input.ImpliedMoves
+	orphans    map[string]move.OrphanMatch // by logical ID
+	departures []plan.Item                 // the items of resources that move to other stacks
+	unmoved    record.Store                // the real store; env.Store shows the moves as done
+
+	guards *stackGuards
+
+	reading    *reading                      // nil if every resource is read
+	prefetched map[string]*decide.Prefetched // by ID
+	items      map[string]*plan.Item         // by ID; each is complete before its dependents are planned
+	runs       []record.Execution            // of the stack; only a deploy reads them
+	referenced map[string]bool               // IDs that another resource or an output refers to
+	byText     func() map[string][]*record.Record
+
+	importAliases func() exposure.Aliases // see replacedImports
+
+	mu          sync.Mutex
+	restored    map[record.Ref]bool            // replaced generations that are current again; see decide.Observed.RefusedCreate
+	subjects    map[record.Ref]*decide.Subject // the subjects of the items that change a recorded resource
+	writes      map[string]bool                // see writers
+	memberTypes map[string]bool                // see findMemberTypes
+	desired     map[string]value.Map           // by ID: the params of resources of these types, since items drop them
+	users       map[string][]string            // see usersByID
+	err         error
+}
+
+func idsOf(g *template.Graph) (ids []string) {
+	for _, r := range g.Resources {
+		ids = append(ids, r.ID)
+	}
+	return ids
+}
+
+// Make plans a deploy. It reads every resource that the template or the stack's records name, unless the options limit that.
+func Make(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options) (*plan.Plan, error) {
+	narrow := newReading(g, o)
+	p, err := makeReading(ctx, env, g, stack, o, narrow)
+	if err == nil && narrow.needsOthers(p, g) {
+		return makeReading(ctx, env, g, stack, o, narrow.widened())
+	}
+	return p, err
+}
+
+func makeReading(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options, r *reading) (*plan.Plan, error) {
+	m, err := newTemplateMaker(ctx, env, g, stack, o)
+	if err != nil {
+		return nil, err
+	}
+	m.reading = r
+	if err := m.chooseMoves(ctx); err != nil {
+		return nil, err
+	}
+	if m.mayHaveNameConflict(m.state) {
+		return m.planFirstDeploy(ctx)
+	}
+	p, err := m.planDeploy(ctx)
+	if err != nil || len(m.confirmed)+len(m.implied) == 0 {
+		return p, err
+	}
+	o.Move.Confirmed = slices.Concat(o.Move.Confirmed, m.confirmed)
+	o.Move.Implied = slices.Concat(o.Move.Implied, m.implied)
+	return makeReading(ctx, env, g, stack, o, r)
+}
+
+func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options) (*maker, error) {
+	if len(g.Unread) > 0 { // Their resources would be planned as deletes (S52).
+		return nil, PartialError{words.TemplatePartial.With(strings.Join(g.Unread, ", "))}
+	}
+	m, err := newMaker(ctx, env, stack, g)
+	if err != nil {
+		return nil, err
+	}
+	if err := CheckNotExporting(env.Flags, m.state); err != nil && !o.Exporting {
+		return nil, err
+	}
+	m.opts = o
+	m.search = newSearch(ctx, env.Cloud, m.state)
+	if o.Throwaway && !m.state.MayBeThrowaway() { // Nobody has agreed to lose the data that it has (S25).
+		return nil, words.ThrowawayTooLate.With(stack.Name)
+	}
+	for id := range o.Adopt {
+		if g.Resource(id) == nil {
+			known := append(plan.TemplateNames(g).All(), idsOf(g)...)
+			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, template.DidYouMean(id, known))
+		}
+	}
+	return m, nil
+}
+
+func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
+	if err := m.checkTrialRecords(ctx); err != nil {
+		return nil, err
+	}
+	items, err := m.deployItems(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := m.checkGainedOnTrial(ctx, idsOf(m.graph), items); err != nil {
+		return nil, err
+	}
+	return m.assemble(ctx, append(items, m.departures...))
+}
+
+// deployItems plans each resource individually, and then runs the checks that compare items. The order of the checks
+// matters.
+func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
+	m.decisions.AwaitUsers(m.awaitedUsers(ctx))
+	if err := m.readHistory(ctx); err != nil {
+		return nil, err
+	}
+	if err := m.matchOrphans(ctx); err != nil {
+		return nil, err
+	}
+	items := m.templateItems(ctx, m.planResource)
+	items = append(items, m.removals(ctx, m.unwanted())...)
+	if m.err != nil {
+		return nil, m.err
+	}
+	m.attributeEdited(m.comparisonsOf(items))
+	// These order or block items. Each sees the blocks of those before it.
+	m.blockNamedElsewhere(items)
+	m.blockNamedEarlier(items)
+	m.planEarlyDeletes(items)
+	if err := m.blockClaimed(ctx, items); err != nil {
+		return nil, err
+	}
+	if err := m.keepForOthers(ctx, items); err != nil {
+		return nil, err
+	}
+	m.blockRenamed(items)
+	m.blockDoubleMembers(items)
+	if err := m.markSuspectedMoves(ctx, items); err != nil {
+		return nil, err
+	}
+	m.obeyNever(items)
+	if err := m.obeyGuardsOfMoves(ctx, items); err != nil {
+		return nil, err
+	}
+	m.noteForbiddenMoves(items)
+	blockDependents(items)
+	if m.back != nil {
+		m.keepWhole(items, m.since...)
+	}
+
+	// These steps only group and annotate the items.
+	m.groupChanges(items)
+	m.relateAccess(items)
+	m.traceCauses(ctx, items)
+	m.markSupportingResources(items)
+	m.holdSourcesOfGuarded(items)
+	m.holdForcingUpdates(items)
+	return items, nil
+}
+
+// assemble adds the template's inputs, outputs and notes to the items.
+func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, error) {
+	env := m.env
+	g := m.graph
+	o := m.opts
+	outputs, err := m.resolveOutputs()
+	if err != nil {
+		return nil, err
+	}
+	p := m.newPlan(plan.VerbDeploy, items)
+	p.Template = m.templateRef()
+	p.Note(o.Notes...)
+	p.Selected = o.Selected
+	p.Basis = basis(env, g)
+	p.Basis.CDK = o.CDK
+	p.Basis.Throwaway = m.throwaway()
+	p.Basis.Tags = o.Tags
+	p.NoRefresh = o.NoRefresh
+	p.AsksCloudFormation = o.InCloudFormation != nil && !m.stack.Scope.IsLocal()
+	if o.NoRefresh {
+		p.Note(words.NoRefresh.With())
+	}
+	noteCodeThatStays(p)
+	if o.Uploads != nil {
+		hashes, notes := o.Uploads(p)
+		p.Template.Assets = hashes
+		p.Note(notes...)
+	}
+	if first := p.Awaits(); first != "" {
+		p.Note(words.PlanAwaits.With(first))
+	}
+	if err := m.compareWithLastDeploy(ctx, p); err != nil {
+		return nil, err
+	}
+	m.annotate(p)
+	if o.Stored != nil {
+		o.Stored.describe(p)
+	}
+	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
+	m.noteMoves(p)
+	m.noteGuards(p)
+	m.noteMissingAlarms(ctx, p)
+	m.search.addNotes(p)
+	m.noteLost(p)
+	m.noteRevisionsBehind(p)
+	m.noteServedRoutes(p)
+	noteGroups(p)
+	noteInit(p, g)
+	for _, notice := range g.Notices {
+		p.Note(notice.Message)
+	}
+	if err := m.reviewExports(ctx, p); err != nil {
+		return nil, err
+	}
+	return m.finish(p)
+}
+
+// resolveOutputs returns the outputs that the plan leads to. An output that fails refuses the plan, unless the template is that of an
+// earlier deploy: nobody can correct a stored template, and a rollback must still be able to return to it.
+func (m *maker) resolveOutputs() ([]template.ResolvedOutput, error) {
+	if m.opts.Stored == nil {
+		return m.graph.ResolveOutputs(m.attributesFor(nil))
+	}
+	outputs, _ := m.graph.ResolveEachOutput(m.attributesFor(nil)) // The run reports each failure.
+	return outputs, nil
+}
+
+// templateRef says which template and inputs the plan is made from.
+func (m *maker) templateRef() plan.TemplateRef {
+	ref := m.opts.Template
+	ref.Path = m.graph.Path
+	ref.SHA256 = m.graph.SHA256
+	ref.Sources = m.graph.Sources
+	ref.Parameters = m.env.Sealer.SealMap(m.graph.Parameters)
+	return ref
+}
+
+// newMaker reads a stack's records and runs. g is nil where there is no template.
+func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *template.Graph) (*maker, error) {
+	records, err := state.Read(ctx, env.Store, stack, env.Now())
+	if err != nil {
+		return nil, err
+	}
+	if len(records.Moving) > 0 {
+		return nil, words.MoveInterrupted.With(records.Moving[0], env.Flags.Line("recover", stack.String())).AsRefusal()
+	}
+	runs, err := records.Runs()
+	if err != nil {
+		return nil, fmt.Errorf("read the runs of %s: %w", stack, err)
+	}
+	env.Store = record.WithRuns(env.Store, stack, runs)
+	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}, unmoved: env.Store}
+	m.use(records)
+	m.guards, err = m.readGuards(records)
+	return m, err
+}
+
+// use sets the records on which the plan is based, and rebuilds the state derived from them.
+func (m *maker) use(records *state.Stack) {
+	records.NormalizeRecords(m.env.Cloud.Provider)
+	m.state = records
+	m.decisions = decide.NewShared(m.env, records, records, m.graph)
+	if m.back != nil {
+		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
+		m.decisions.LeaveUnsent(m.back.started.onlyRecorded)
+	}
+	if m.back != nil && m.back.Requested {
+		m.decisions.RecreateRevisions(m.back.published)
+	}
+	m.byText = sync.OnceValue(records.ByText)
+	m.importAliases = sync.OnceValue(m.replacedImports)
+}
+
+// readHistory loads the history of moved, retained and deleted objects. Call it after choosing the moves, which it
+// treats as done.
+func (m *maker) readHistory(ctx context.Context) (err error) {
+	m.history, err = state.ReadHistory(ctx, m.env.Store, m.state, m.since)
+	m.decisions.UseHistory(m.history)
+	return err
+}
+
+func (m *maker) parallel() int { return cmp.Or(m.env.Parallel, plan.DefaultParallel) }
+
+// fail keeps the first error.
+func (m *maker) fail(err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.err == nil {
+		m.err = err
+	}
+}
+
+// inTemplate reports whether the template names a resource.
+func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Resource(id) != nil }
+
+func (m *maker) address(id string) record.Address { return record.Address{Stack: m.stack.Name, ID: id} }
+
+// schemaOf returns a type's schema. The type must be supported, as that of a decided item always is.
+func (m *maker) schemaOf(typ string) *resource.Schema {
+	p, _ := m.env.Cloud.Provider(typ)
+	return p.Schema()
+}
+
+// newPlan returns a plan of the items, with the notes that every kind of plan has.
+func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
+	for i := range items {
+		it := &items[i]
+		m.label(it)
+		if s := m.subjects[it.Ref()]; s != nil {
+			s.SpareRemovals(it, m.itemsByStack(items))
+		}
+	}
+	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
+	if m.throwaway() {
+		p.Note(words.IsThrowaway.With(m.stack.Name))
+	}
+	for _, b := range m.state.Bad {
+		p.Note(words.BadRecord.With(b.Key, b.Reason))
+	}
+	if h := m.state.Lock; h != nil {
+		p.Locked = true
+		p.Note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
+	}
+	return p
+}
+
+// label sets an item's Construct and HandsOver from the template, or else from its record. A run stores them even if
+// the resource is unchanged.
+func (m *maker) label(it *plan.Item) {
+	if m.inTemplate(it.ID) {
+		r := m.graph.Resource(it.ID)
+		it.Construct = r.Construct()
+		it.HandsOver = r.HandedOver()
+	} else if r := m.state.Generation(it.Ref()); r != nil {
+		it.Construct = r.Construct
+		it.HandsOver = r.HandsOver
+	}
+}
+
+func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway() }
+
+// finish completes a plan whose items are final, and gives the plan its fingerprint.
+func (m *maker) finish(p *plan.Plan) (*plan.Plan, error) {
+	m.showVersionsOfDeleted(p)
+	var err error
+	p.Fingerprint, err = plan.Fingerprint(p)
+	return p, err
+}
+
+// PartialError means that some nested templates could not be read.
+type PartialError struct{ words.Message }
+
+// Unwrap returns the underlying message.
+func (e PartialError) Unwrap() error { return e.Message }

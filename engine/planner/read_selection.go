@@ -1,0 +1,173 @@
+package planner
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// reading chooses the objects that a plan with --no-refresh or --only reads (S69). A plan without one reads them all.
+//
+//   - Every plan reads what is removed, and what has an unfinished record.
+//   - With --only it reads the selection. It reads the rest, as --no-refresh would, only if needsOthers says so.
+//   - With --no-refresh it reads what is edited or about to be published, and what depends on that: of the selection, if there is one.
+type reading struct {
+	noRefresh  bool
+	selected   map[string]bool // the selected IDs and their dependencies; nil without --only
+	othersWait bool            // edits outside the selection are not read
+
+	changing sync.Map // IDs of the planned items that change, or depend on one that does
+}
+
+// newReading returns nil for a plan that reads everything.
+func newReading(g *template.Graph, o Options) *reading {
+	if !o.NoRefresh && len(o.Selected) == 0 {
+		return nil
+	}
+	r := &reading{noRefresh: o.NoRefresh}
+	if len(o.Selected) == 0 {
+		return r
+	}
+	r.othersWait = true
+	r.selected = map[string]bool{}
+	var add func(id string)
+	add = func(id string) {
+		if declared := g.Resource(id); declared != nil && !r.selected[id] {
+			r.selected[id] = true
+			policyNeeds, _ := g.PolicyNeeds(declared)
+			for _, dependency := range slices.Concat(declared.DependsOn, policyNeeds) {
+				add(dependency)
+			}
+		}
+	}
+	table := plan.TemplateNames(g)
+	for _, name := range o.Selected {
+		for _, id := range slices.Concat([]string{name}, table.Lookup(name), table.Under(name)) {
+			add(id)
+		}
+	}
+	return r
+}
+
+// widened returns a reading that also reads the edited resources outside the selection.
+func (r *reading) widened() *reading { return &reading{noRefresh: r.noRefresh, selected: r.selected} }
+
+// needsOthers reports whether a plan's selection may depend on an edit outside it. That is so if it deletes, replaces or is blocked,
+// or if another resource of the same type may have to give up a name or a route first (S60).
+func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
+	if r == nil || !r.othersWait {
+		return false
+	}
+	holdsAPlace := func(it *plan.Item) bool { return it.Unread && it.Action != action.Noop }
+	selected, _ := p.WithDependencies(p.Selected)
+	editedTypes := map[string]bool{}
+	for i := range p.Items {
+		if it := &p.Items[i]; holdsAPlace(it) && it.Action == action.Update {
+			editedTypes[it.Type] = true
+		}
+	}
+	return p.Any(func(it *plan.Item) bool {
+		if !selected[it.ID] || it.Action == action.Noop {
+			return false
+		}
+		endsAnObject := it.Removal || it.Action == action.Replace
+		if holdsAPlace(it) || endsAnObject || it.Action == action.Blocked {
+			return true
+		}
+		schema := g.Resource(it.ID).Schema
+		mayTakeSomething := it.Action != action.Update || len(schema.Exclusive)+len(schema.Natural) > 0
+		return mayTakeSomething && editedTypes[it.Type]
+	})
+}
+
+// mustRead reports whether a resource needs a read. follows says that one of its dependencies changes, however indirectly.
+func (m *maker) mustRead(r *template.Resource, in decide.Input, follows bool) bool {
+	choice := m.reading
+	selected := choice.selected[r.ID]
+	switch {
+	case !in.Settled(), selected && !choice.noRefresh:
+		return true
+	case follows || in.Edited() || m.isAboutToBePublished(r):
+		return selected || !choice.othersWait
+	}
+	return m.referenced[r.ID] && in.LacksOutputs()
+}
+
+// isAboutToBePublished reports whether the plan may publish a new version of a resource's code. The resource must then
+// be read, or the version could publish an unnoticed hotfix.
+func (m *maker) isAboutToBePublished(r *template.Resource) bool {
+	if r.Schema.Witness.Name == "" {
+		return false
+	}
+	return slices.ContainsFunc(m.graph.Resources, func(version *template.Resource) bool {
+		if !version.Schema.Captures || !slices.Contains(version.DependsOn, r.ID) {
+			return false
+		}
+		recorded := m.state.Peek(version.ID)
+		return recorded == nil || recorded.Uncertain() || m.state.IsProvisional(recorded)
+	})
+}
+
+// costsNoCall reports whether planning a resource needs no AWS call, so that skipping its read would save nothing.
+func costsNoCall(r *template.Resource) bool { return r.Schema.Local || resource.IsCustom(r.Type) }
+
+// skipsRead reports whether a resource is planned from its record, without reading AWS.
+func (m *maker) skipsRead(r *template.Resource, in decide.Input) bool {
+	return m.reading != nil && !costsNoCall(r) && !m.mustRead(r, in, m.reading.follows(r))
+}
+
+func (r *reading) follows(dependent *template.Resource) bool {
+	return slices.ContainsFunc(dependent.DependsOn, func(id string) bool {
+		_, changes := r.changing.Load(id)
+		return changes
+	})
+}
+
+// note remembers that a resource or one of its dependencies changes, so that its dependents are read.
+func (r *reading) note(planned *template.Resource, it *plan.Item) {
+	if r != nil && (it.Action != action.Noop || r.follows(planned)) {
+		r.changing.Store(planned.ID, true)
+	}
+}
+
+// unreadItem plans a resource without a read.
+func (m *maker) unreadItem(in decide.Input) plan.Item {
+	it, s := in.Unread()
+	m.publish(&it, s)
+	return it
+}
+
+// likelyReads predicts from the records which resources the plan will read, so that they can be prefetched in parallel.
+// A resource that it misses is read when it is planned.
+func (m *maker) likelyReads(ctx context.Context) (likely []*template.Resource) {
+	if m.reading == nil {
+		return m.graph.Resources
+	}
+	recorded := func(id, attribute string) (value.Value, bool) {
+		return decide.RecordedAttribute(m.env.Cloud, m.state.Current(id), attribute)
+	}
+	changing := map[string]bool{}
+	for _, r := range m.graph.Resources {
+		follows := slices.ContainsFunc(r.DependsOn, func(id string) bool { return changing[id] })
+		changing[r.ID] = follows
+		if r.Schema.Local { // resolving it would read its files once more
+			continue
+		}
+		in, err := m.input(ctx, r, recorded, nil)
+		if err != nil { // the plan reports it
+			continue
+		}
+		changing[r.ID] = follows || !in.Settled() || in.Edited()
+		if m.mustRead(r, in, follows) {
+			likely = append(likely, r)
+		}
+	}
+	return likely
+}

@@ -1,0 +1,288 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
+)
+
+// MakeDestroy plans the destruction of a stack from its records alone. For a stack on trial, present holds the current
+// CloudFormation stacks.
+func MakeDestroy(ctx context.Context, env decide.Env, stack record.StackID, present ...*cfn.Stack) (*plan.Plan, error) {
+	return makeRemovals(ctx, env, stack, nil, present)
+}
+
+// MakeRemoval plans the removal of one or more generations, from records alone. Its run is limited to them too.
+func MakeRemoval(ctx context.Context, env decide.Env, stack record.StackID, refs ...record.Ref) (*plan.Plan, error) {
+	return makeRemovals(ctx, env, stack, refs, nil)
+}
+
+// makeRemovals plans the removal of the given generations, or of all if none is given.
+func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, only []record.Ref, present []*cfn.Stack) (*plan.Plan, error) {
+	m, err := newMaker(ctx, env, stack, nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := CheckNotExporting(env.Flags, m.state); err != nil {
+		return nil, err
+	}
+	m.state.Removes = only
+	m.state.Disowned = m.disownedBy(present)
+	var records []*record.Record
+	for i := range m.state.Records() {
+		if r := &m.state.Records()[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {
+			records = append(records, r)
+		}
+	}
+	items := m.removals(ctx, records)
+	if m.err != nil {
+		return nil, m.err
+	}
+	if err := m.keepForOthers(ctx, items); err != nil {
+		return nil, err
+	}
+	m.keepInService(items)
+	if !env.IgnoreProtection {
+		m.obeyNever(items)
+	}
+	blockDependents(items)
+	p := m.newPlan(plan.VerbDestroy, items)
+	p.Removes = only
+	if m.state.HandedOver && len(items) == 0 { // CloudFormation now owns the stack's guards and exports.
+		p.Note(words.CFNExportAlready.With(stack.Name))
+		return m.finish(p)
+	}
+	if m.state.LeftToCloudFormation && len(items) == 0 {
+		p.Note(words.CFNExportTrialEnded.With(stack.Name))
+		return m.finish(p)
+	}
+	m.noteGuards(p)
+	m.noteInCloudFormation(p)
+	if err := m.noteImportsFromReclaim(ctx, p); err != nil {
+		return nil, err
+	}
+	if len(only) == 0 {
+		m.noteLost(p)
+		if err := m.reviewUsers(ctx, p); err != nil {
+			return nil, err
+		}
+	}
+	return m.finish(p)
+}
+
+// keepInService blocks the delete of an orphan whose successor has not become healthy (S79).
+func (m *maker) keepInService(items []plan.Item) {
+	if len(m.state.Removes) == 0 {
+		return
+	}
+	for i := range items {
+		it := &items[i]
+		deletesObject := it.Action == action.Delete && !it.DropsOnlyRecord()
+		if deletesObject && record.AwaitsSuccessor(m.state.Records(), it.Ref()) {
+			it.Block(verdict.StillUsed, words.SuccessorNotReady.With())
+		}
+	}
+}
+
+// unwanted returns the records of removed resources and replaced generations.
+func (m *maker) unwanted() []*record.Record {
+	var out []*record.Record
+	for i := range m.state.Records() {
+		r := &m.state.Records()[i]
+		if m.graph.Resource(r.ID) == nil || (!m.state.IsCurrent(r.Ref()) && !m.restored[r.Ref()]) {
+			out = append(out, r)
+		}
+	}
+	out = slices.DeleteFunc(out, func(r *record.Record) bool { return m.staysMoved(r.ID) }) // The earlier template has it under another ID.
+	if m.back != nil {
+		return m.createdSince(out)
+	}
+	return out
+}
+
+// removals plans the removal of the given records, and orders dependents first. Call it after the template's resources
+// have been planned.
+func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.Item {
+	m.users = m.usersByID()
+	items := make([]*plan.Item, len(records))
+	losses := make([]loss, len(records))
+	schedule.Each(ctx, len(records), m.parallel(), func(i int) {
+		it, s, err := m.remove(ctx, records[i])
+		m.fail(err)
+		items[i] = it
+		losses[i] = lossOf(it, s)
+	})
+	m.fail(m.checkNotExported(ctx, slices.Concat(losses, m.lossesOfTemplate())))
+	keepParts(records, items)
+	var out []plan.Item
+	for _, it := range items {
+		if it != nil {
+			out = append(out, *it)
+		}
+	}
+	if m.undo != nil {
+		keepUsed(out, m.isNewWithRetainPolicy)
+	}
+	return afterDependents(out, m.userTest())
+}
+
+// remove reads one record's object and decides about its removal. The subject is nil if nothing could be read.
+func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *decide.Subject, error) {
+	it := plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Removal: true, DependsOn: m.dependents(r)}
+	p, ok := m.env.Cloud.Provider(r.Type)
+	if !ok {
+		it.Block(verdict.Unsupported, words.TypeUnknown.With(r.Type))
+		return &it, nil, nil
+	}
+	request := decide.Request{ID: r.ID, Gen: r.Gen, Provider: p}
+	waitsFor := it.DependsOn
+	var users undoneUsers
+	if m.undo != nil {
+		users = m.usersInRollback(r)
+		request.Rollback = &decide.Rollback{Execution: m.undo.execution, UsedBy: users.staying}
+		waitsFor = users.first
+	}
+	s, err := decide.Observe(ctx, m.decisions.NewInput(request))
+	if err != nil {
+		return nil, nil, err
+	}
+	it = decide.Decide(s)
+	it.DependsOn = waitsFor
+	it.OnlyOrders = users.onlyOrder
+	if successor := s.SupersededBy(); successor != "" && it.MayUse(plan.GrantDelete) {
+		it.Superseded = true
+		// Until its successor exists, this is the last revision, which counts as data (S25).
+		mayBeMissing := m.undo == nil || createsObject(m.items[successor])
+		if mayBeMissing && !slices.Contains(it.DependsOn, successor) {
+			it.DependsOn = append(it.DependsOn, successor)
+		}
+	}
+	it.Disposable = s.Disposable()
+	m.findLostAccess(&it, r, p.Schema())
+	m.keepSubject(&it, s)
+	return &it, s, nil
+}
+
+// dependents returns the IDs of the resources that must be deleted or updated before r can be removed.
+func (m *maker) dependents(r *record.Record) []string {
+	out := slices.DeleteFunc(slices.Clone(m.users[r.ID]), func(id string) bool { return id == r.ID })
+	if m.inTemplate(r.ID) {
+		out = append(out, r.ID) // This stands for the generation that replaced it.
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// usersByID maps each ID to its dependents in records and template, possibly with repeats.
+func (m *maker) usersByID() map[string][]string {
+	out := map[string][]string{}
+	for i := range m.state.Records() {
+		for _, d := range m.state.Records()[i].DependsOn {
+			out[d.ID] = append(out[d.ID], m.state.Records()[i].ID)
+		}
+	}
+	if m.graph != nil {
+		for _, g := range m.graph.Resources {
+			for _, id := range g.DependsOn {
+				out[id] = append(out[id], g.ID)
+			}
+		}
+	}
+	return out
+}
+
+// userTest returns a test for whether one removal's record depends on another's. It compares generations, because older ones may depend
+// the other way round. Generations of one resource count as using each other.
+func (m *maker) userTest() func(user, used *plan.Item) bool {
+	users := map[*plan.Item][]record.Ref{}
+	return func(user, used *plan.Item) bool {
+		if users[used] == nil {
+			users[used] = m.state.Dependents(record.Ref{ID: used.ID, Gen: used.Gen})
+		}
+		return user.ID == used.ID || slices.Contains(users[used], record.Ref{ID: user.ID, Gen: user.Gen})
+	}
+}
+
+// afterDependents sorts removals so that each comes after the removals of its dependents. Unrelated items appear in
+// reverse input order.
+func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) []plan.Item {
+	byID := map[string][]int{}
+	for i, it := range items {
+		byID[it.ID] = append(byID[it.ID], i)
+	}
+	var out []plan.Item
+	seen := make([]bool, len(items))
+	var visit func(int)
+	visit = func(i int) {
+		if seen[i] {
+			return
+		}
+		seen[i] = true
+		for _, d := range items[i].DependsOn {
+			for _, j := range byID[d] {
+				if uses(&items[j], &items[i]) {
+					visit(j)
+				}
+			}
+		}
+		out = append(out, items[i])
+	}
+	for i := len(items) - 1; i >= 0; i-- {
+		visit(i)
+	}
+	return out
+}
+
+// keepParts blocks the deletes of resources attached to an object that cannot be deleted, such as the policy of a
+// non-empty bucket (S42). items[i] belongs to records[i].
+func keepParts(records []*record.Record, items []*plan.Item) {
+	for i, holder := range records {
+		if items[i] == nil || items[i].Reason != verdict.Unsupported {
+			continue
+		}
+		for j, part := range records {
+			if items[j] == nil || items[j].Action != action.Delete {
+				continue
+			}
+			sameService := state.Service(part.Type) == state.Service(holder.Type)
+			if sameService && slices.Contains(part.DependsOn, holder.Ref()) && state.RefersTo(part, holder) {
+				items[j].Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(holder.ID))
+			}
+		}
+	}
+}
+
+// noteLost warns, in a plan with deletes, about resources that will not be deleted because their records were lost. The
+// plan may delete the handler that such a custom resource needs (S48).
+func (m *maker) noteLost(p *plan.Plan) {
+	if !p.Any(func(it *plan.Item) bool { return it.Action == action.Delete }) {
+		return
+	}
+	var custom, others []string
+	for _, t := range m.state.Tombstones() {
+		switch {
+		case !t.Lost() || m.inTemplate(t.ID):
+			continue
+		case resource.IsCustom(t.Type):
+			custom = append(custom, t.ID)
+		default:
+			others = append(others, t.ID)
+		}
+	}
+	for _, id := range slices.Compact(custom) {
+		p.Note(words.LostNoDelete.With(id, plan.ApprovalLine(plan.GrantAdopt, id, "ID")))
+	}
+	if len(others) > 0 {
+		p.Note(words.LostNotDeleted.With(words.Join(", ", slices.Compact(others)...)))
+	}
+}

@@ -1,0 +1,338 @@
+package planner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner/movecheck"
+	"reclaim/engine/release"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// rollback is the state of planning one rollback.
+type rollback struct {
+	execution string
+	made      map[record.Ref]bool // the generations to remove, because the undone runs created them
+	onlyNoted map[string]bool     // see onlyNotedSince
+}
+
+// add reports whether the run being rolled back created r, and saves the result in b.made.
+func (b *rollback) add(r *record.Record) bool {
+	b.made[r.Ref()] = r.Made() != nil && r.Made().Maker() == b.execution
+	return b.made[r.Ref()]
+}
+
+// undoneUsers lists the dependents of a generation that a rollback removes.
+type undoneUsers struct {
+	first     []string     // dependents that the rollback deletes or updates first
+	onlyOrder []record.Ref // dependents that stay, but depend on it only for ordering
+	staying   string       // a dependent that stays and may still use it
+}
+
+// usersInRollback classifies the dependents of a generation by what the rollback does to them.
+func (m *maker) usersInRollback(r *record.Record) (users undoneUsers) {
+	for _, user := range m.state.Dependents(r.Ref()) {
+		switch {
+		case m.undo.made[user], m.inTemplate(user.ID) && m.state.IsCurrent(user):
+			users.first = append(users.first, user.ID)
+		case m.onlyWaitsFor(m.state.Generation(user), r):
+			users.onlyOrder = append(users.onlyOrder, user)
+		default:
+			users.staying = user.ID
+		}
+	}
+	if m.inTemplate(r.ID) {
+		users.first = append(users.first, r.ID) // Wait until the earlier generation is restored.
+	}
+	users.first = slices.Compact(users.first)
+	return users
+}
+
+// onlyWaitsFor reports whether a dependent depends on r only for ordering. If its object is older than r and has not
+// changed since, it cannot be using r. A DependsOn on a nested stack creates such a dependency on every resource added
+// to that stack.
+func (m *maker) onlyWaitsFor(user, r *record.Record) bool {
+	// The object may have been recreated under a name that the dependent already referred to.
+	namesIt := state.RefersTo(user, r) || state.IdentifiersOf(r).InDependent(value.OfMap(user.Params))
+	return m.undo.onlyNoted[user.ID] && user.Status == record.Created && !namesIt
+}
+
+// onlyNotedSince returns the IDs whose records a run has rewritten without any call, and that no later run has touched.
+func onlyNotedSince(steps []record.Step, execution string) map[string]bool {
+	noted := map[string]bool{}
+	for _, s := range steps {
+		_, seen := noted[s.ID]
+		justNoted := s.Execution == execution && s.Name == record.StepPersist(s.ID)
+		noted[s.ID] = justNoted && !seen
+	}
+	return noted
+}
+
+// MakeRollback plans to remove what a run created, newest first, from records and journal alone. It restores only replaced generations
+// (S23, S24).
+func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, execution string) (*plan.Plan, error) {
+	target, err := FindRollbackTarget(ctx, env, stack, execution)
+	if err != nil {
+		return nil, err
+	}
+	return MakeUndoCreates(ctx, env, stack, target, nil)
+}
+
+// MakeUndoCreates is like MakeRollback, for a caller that has already called FindRollbackTarget. It adds notes to the plan.
+func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, target RollbackTarget, notes []words.Message) (*plan.Plan, error) {
+	m, err := newRollbackMaker(ctx, env, stack, target)
+	if err != nil {
+		return nil, err
+	}
+	execution := target.Run
+	since, err := stepsOf(ctx, env.Store, stack, target.since...)
+	if err != nil {
+		return nil, err
+	}
+	steps := lists.Filter(since, func(s record.Step) bool { return s.Execution == execution })
+	m.undo = &rollback{execution: execution, made: map[record.Ref]bool{}, onlyNoted: onlyNotedSince(since, execution)}
+	var made []*record.Record
+	for i := range m.state.Records() {
+		if r := &m.state.Records()[i]; m.undo.add(r) {
+			made = append(made, r)
+		}
+	}
+	sortByFirstStep(made, steps)
+	p, err := m.planUndoing(ctx, made, execution)
+	if err != nil {
+		return nil, err
+	}
+	p.Note(notes...)
+	var earlier release.EarlierWork
+	err = env.Store.Read(ctx, func(v record.View) (err error) {
+		earlier, err = release.EarlierWorkOf(v, target.run)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read what earlier attempts have changed in %s: %w", stack, err)
+	}
+	m.noteWhatStays(p, target, steps, earlier.Updated)
+	return m.finish(p)
+}
+
+// MakeUndoStack plans the rollback of a stack that a release has added. It removes what way.Run and all later runs have created.
+// others names the stacks that are rolled back together with it.
+func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, target RollbackTarget, others []string) (*plan.Plan, error) {
+	m, err := newRollbackMaker(ctx, env, stack, target)
+	if err != nil {
+		return nil, err
+	}
+	m.opts.Others = others
+	m.decisions.GoBack("", target.since, len(others) > 0)
+	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
+	made := m.createdSince(lists.Where(m.state.Records(), m.decisions.MadeByUndone))
+	p, err := m.planUndoing(ctx, made, target.since...)
+	if err != nil {
+		return nil, err
+	}
+	p.Undone = target.since
+	m.noteKeptRecords(p)
+	return m.finish(p)
+}
+
+// newRollbackMaker returns the maker of a rollback that has no template.
+func newRollbackMaker(ctx context.Context, env decide.Env, stack record.StackID, target RollbackTarget) (*maker, error) {
+	m, err := newMaker(ctx, env, stack, nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := CheckNotExporting(env.Flags, m.state); err != nil {
+		return nil, err
+	}
+	m.since = target.since
+	return m, m.readHistory(ctx)
+}
+
+// planUndoing plans the removal of the records that some undone runs have made.
+func (m *maker) planUndoing(ctx context.Context, made []*record.Record, undone ...string) (*plan.Plan, error) {
+	items := m.removals(ctx, made)
+	if m.err != nil {
+		return nil, m.err
+	}
+	if len(items) > 0 {
+		if err := m.checkRollbackExports(ctx, m.undo.execution); err != nil {
+			return nil, err
+		}
+	}
+	m.obeyNever(items)
+	blockDependents(items)
+	m.keepWhole(items, undone...)
+	p := m.newPlan(plan.VerbRollback, items)
+	m.noteGuards(p)
+	p.RolledBackRun = m.undo.execution
+	return p, nil
+}
+
+// A lastingChange is something that a run did to a resource, and that removing its creates does not undo.
+type lastingChange int
+
+const (
+	lastingUpdate lastingChange = iota + 1
+	lastingDelete
+	lastingOfOtherRun
+	lastingRetain
+	lastingTakeOver
+)
+
+var stayingSentences = map[lastingChange]words.Code{
+	lastingUpdate:     words.StaysChanged,
+	lastingDelete:     words.StaysDeleted,
+	lastingOfOtherRun: words.StaysOfOtherRun,
+	lastingRetain:     words.StaysRetained,
+	lastingTakeOver:   words.StaysTakenOver,
+}
+
+// noteWhatStays adds plan notes about the changes that a rollback without a template does not undo, including updates
+// by the run's earlier attempts.
+func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []record.Step, updatedEarlier []string) {
+	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
+	if len(updatedEarlier) > 0 {
+		staying[lastingUpdate] = lists.Unique(slices.Concat(staying[lastingUpdate], updatedEarlier))
+	}
+	p.LeavesUpdates = target.HasSource() && len(staying[lastingUpdate])+len(staying[lastingRetain]) > 0
+	sentences := maps.Clone(stayingSentences)
+	if target.HasSource() && len(staying[lastingUpdate]) > 0 {
+		sentences[lastingUpdate] = words.StaysWithoutFlag
+		// Remove the advice to forget a record, because --undo-updates is the better option.
+		for i := range p.Items {
+			if it := &p.Items[i]; it.Why.Has(words.BackByForgetting) {
+				it.Explain(it.Why.Without(words.BackByForgetting)...)
+			}
+		}
+	}
+	if withdrawn := withdrawnOutputs(p, target); len(withdrawn) > 0 {
+		p.LeavesUpdates = true
+		p.Note(words.OutputsStayWithdrawn.With(strings.Join(withdrawn, ", "), movecheck.RollbackLine(m.env.Flags, target.Run)))
+	}
+	recorded := record.Names(m.state.Records()) // These resources have no items, so take their names from the records.
+	for _, why := range slices.Sorted(maps.Keys(staying)) {
+		p.Note(sentences[why].With(strings.Join(recorded.OfEach(staying[why]), ", "), target.Run))
+	}
+}
+
+// withdrawnOutputs lists the target deploy's outputs that now refer to objects which the rollback removes. Restoring
+// those outputs requires a template.
+func withdrawnOutputs(p *plan.Plan, target RollbackTarget) (names []string) {
+	if !target.HasSource() {
+		return nil
+	}
+	isUndone := func(source record.Ref) bool {
+		return p.Any(func(it *plan.Item) bool { return it.ID == source.ID && it.CanRun() })
+	}
+	for _, o := range target.Target.Outputs {
+		if slices.ContainsFunc(target.Target.OutputSources[o.Name], isUndone) {
+			names = append(names, o.Name)
+		}
+	}
+	return names
+}
+
+// stepsOf returns the journal steps of the given runs.
+func stepsOf(ctx context.Context, st record.Store, stack record.StackID, executions ...string) ([]record.Step, error) {
+	var out []record.Step
+	err := st.Read(ctx, func(v record.View) error {
+		all, err := v.Steps(stack, 0, 0)
+		out = slices.DeleteFunc(all, func(s record.Step) bool { return !slices.Contains(executions, s.Execution) })
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the journal of %s: %w", stack, err)
+	}
+	return out, nil
+}
+
+// sortByFirstStep sorts records in the order in which the run began them.
+func sortByFirstStep(records []*record.Record, steps []record.Step) {
+	first := map[record.Ref]uint64{}
+	for _, s := range slices.Backward(steps) {
+		first[record.Ref{ID: s.ID, Gen: s.Gen}] = s.Seq
+	}
+	slices.SortFunc(records, func(a, b *record.Record) int {
+		return cmp.Or(cmp.Compare(first[a.Ref()], first[b.Ref()]), cmp.Compare(a.ID, b.ID))
+	})
+}
+
+// isNewWithRetainPolicy reports whether a rollback removes a resource entirely, and its DeletionPolicy keeps the object.
+func (m *maker) isNewWithRetainPolicy(id string) bool {
+	generations := m.state.Generations(id)
+	return !m.inTemplate(id) && len(generations) == 1 && state.Keeps(generations[0].DeletionPolicy)
+}
+
+// keepUsed blocks the removal of a retained resource's dependencies. If the retained resource is new and its dependency
+// stays, it keeps its record too. For example, a function that stays keeps its name, so the next deploy needs the log
+// group that is named after it.
+func keepUsed(items []plan.Item, isNew func(id string) bool) {
+	retained := map[string]*plan.Item{}
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Retain }) {
+		retained[it.ID] = it
+	}
+	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
+		users := lists.Filter(it.DependsOn, func(id string) bool { return retained[id] != nil && id != it.ID })
+		if len(users) > 0 {
+			it.Block(verdict.StillUsed, words.StillUsed.With(users[0]))
+		}
+		for _, id := range users {
+			if isNew(id) && retained[id].CanRun() {
+				retained[id].Block(verdict.StillUsed, words.BackKeepsRetained.With(it.ID))
+			}
+		}
+	}
+}
+
+// notUndone returns the IDs of the resources whose changes the rollback does not undo, grouped by kind of change.
+func (b *rollback) notUndone(records *state.Stack, history *state.History, steps []record.Step, items []plan.Item) map[lastingChange][]string {
+	ordersOnly := map[string]bool{}
+	for i := range items {
+		for _, user := range items[i].OnlyOrders {
+			ordersOnly[user.ID] = true
+		}
+	}
+	what := map[string]lastingChange{}
+	recorded := map[record.Ref]bool{}
+	ids := map[string]bool{}
+	for i := range records.Records() {
+		r := &records.Records()[i]
+		recorded[r.Ref()] = true
+		ids[r.ID] = true
+		if in := r.Made(); r.CreatedBy == b.execution && in == nil {
+			what[r.ID] = lastingTakeOver
+		} else if r.CreatedBy == b.execution && !b.made[r.Ref()] {
+			what[r.ID] = lastingOfOtherRun
+		}
+	}
+	for _, s := range steps {
+		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {
+		case what[s.ID] != 0 || b.made[ref] || ordersOnly[s.ID]:
+			continue
+		case s.Name == record.StepDropped(s.ID) && !ids[s.ID]:
+			what[s.ID] = lastingDelete
+			if history.Fate(s.ID, state.AnyType).Kind == state.Retained {
+				what[s.ID] = lastingRetain
+			}
+		case recorded[ref] && (s.Name == record.StepPersist(s.ID) || strings.HasPrefix(s.Name, "call:")):
+			what[s.ID] = lastingUpdate
+		}
+	}
+	by := map[lastingChange][]string{}
+	for _, id := range slices.Sorted(maps.Keys(what)) {
+		by[what[id]] = append(by[what[id]], id)
+	}
+	return by
+}

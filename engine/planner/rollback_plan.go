@@ -1,0 +1,367 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// RollbackTarget describes the rollback of a run: the deploy that it returns to, and the runs that it undoes.
+type RollbackTarget struct {
+	Run    string
+	Runs   []record.Execution // all runs of the stack
+	Target *record.Execution  // the last complete deploy before Run, or nil
+	Undone []record.Execution // all runs after Target
+	// Requested is set if a person or a script asks for the rollback. Only then does it recreate revisions (S24).
+	Requested bool
+	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
+	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
+
+	run   *record.Execution // the execution whose ID is Run
+	since []string          // Run, and the runs after it
+}
+
+// FindRollbackTarget finds the deploy that rolling back a run returns to. It returns an error if the run cannot be rolled
+// back.
+func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackID, execution string) (RollbackTarget, error) {
+	var all []record.Execution
+	err := env.Store.Read(ctx, func(v record.View) (err error) {
+		all, err = v.Executions(stack)
+		return err
+	})
+	if err != nil {
+		return RollbackTarget{}, fmt.Errorf("read the history of %s: %w", stack, err)
+	}
+	i := slices.IndexFunc(all, func(e record.Execution) bool { return e.ID == execution })
+	switch {
+	case i < 0:
+		return RollbackTarget{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
+	case record.CustodyOf(all).Holder == record.TrialEnded: // Without records it would find nothing to undo, although the resources keep what the run did.
+		again := decide.ImportCommand(env.Flags, stack) + " --keep-stack"
+		return RollbackTarget{}, words.TrialNoRollback.With(stack.Name, again).AsRefusal()
+	case all[i].Verb == record.VerbDestroy:
+		return RollbackTarget{}, refuseDestroy(env, stack, all[i:])
+	case all[i].Of != "":
+		return RollbackTarget{}, words.RollbackOfRollback.With(execution, env.Flags.Line(all[i].ResumeArgs(stack.String())...))
+	}
+	if err := CheckNotHandedOver(all[i:]); err != nil {
+		return RollbackTarget{}, err
+	}
+	target := RollbackTarget{Run: execution, Runs: all, run: &all[i], since: runIDs(all[i:])}
+	if at := record.CompleteBefore(all, i); at >= 0 {
+		target.Target = &all[at]
+		target.Undone = all[at+1:]
+	}
+	return target, nil
+}
+
+// refuseDestroy returns the error for rolling back runs[0], which is a destroy. It suggests finishing the destroy only
+// if that covered the whole stack and no deploy has run since.
+func refuseDestroy(env decide.Env, stack record.StackID, runs []record.Execution) error {
+	destroy := &runs[0]
+	deployedSince := record.LastDeploy(runs) != nil
+	if len(destroy.Only) > 0 || deployedSince {
+		return words.RollbackOfRemoval.With(destroy.ID, env.Flags.Line("history", stack.String()))
+	}
+	return words.RollbackOfDestroy.With(destroy.ID, env.Flags.Line("destroy", stack.String()))
+}
+
+// HasSource reports whether the target's deploy stored its source.
+func (w RollbackTarget) HasSource() bool { return w.Target != nil && w.Target.Basis.Source != "" }
+
+func runIDs(runs []record.Execution) []string {
+	return lists.Map(runs, func(e record.Execution) string { return e.ID })
+}
+
+// rollbackPlanner is the state of planning a rollback to an earlier deploy.
+type rollbackPlanner struct {
+	RollbackTarget
+	touched  map[string]bool // the IDs in the journal of the undone runs
+	restores map[string]int  // by ID: the replaced generation that becomes current again
+	started  startedItems    // only for an automatic rollback
+
+	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
+	published map[string]resource.Copies // by ID; see driftToOverwrite
+}
+
+// MakeRollbackTo plans a rollback to way.Target. g is the graph of that deploy's stored template. Unlike an ordinary deploy,
+// the rollback changes only what the undone runs touched, creates only revisions, and removes only what those runs
+// created (S23, S24).
+func MakeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, target RollbackTarget, o Options) (*plan.Plan, error) {
+	return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target}, o)
+}
+
+// makeRollbackTo implements MakeRollbackTo. If a recreated snapshot, such as a Lambda version, would publish drift, it plans again
+// to overwrite that drift. Only the first plan reveals which snapshots are recreated.
+func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, b *rollbackPlanner, o Options) (*plan.Plan, error) {
+	target := b.RollbackTarget
+	m, err := newTemplateMaker(ctx, env, g, stack, o)
+	if err != nil {
+		return nil, err
+	}
+	undone := runIDs(target.Undone)
+	steps, err := stepsOf(ctx, env.Store, stack, undone...)
+	if err != nil {
+		return nil, err
+	}
+	if !target.Requested {
+		b.started, err = readStartedItems(ctx, env.Store, target.Undone, steps)
+		if err != nil {
+			return nil, err
+		}
+	}
+	b.touched = map[string]bool{}
+	b.restores = map[string]int{}
+	b.leftDrift = map[string][]value.Path{}
+	m.back = b
+	for _, s := range steps {
+		m.back.touched[s.ID] = true
+	}
+	m.since = undone
+	m.decisions.GoBack(target.Target.ID, undone, len(o.Others) > 0)
+	if err := m.assumeMovedBack(ctx); err != nil {
+		return nil, err
+	}
+	m.assumeRestored()
+	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
+	p, err := m.planDeploy(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if drifted := m.driftToOverwrite(); len(drifted) > 0 && b.published == nil {
+		return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target, published: drifted}, o)
+	}
+	if err := RecheckImports(ctx, env, p); err != nil {
+		return nil, err
+	}
+	if err := checkSendsNoDeleted(ctx, env, p); err != nil {
+		return nil, err
+	}
+	if err := m.reviewChangedOutputs(ctx, p); err != nil {
+		return nil, err
+	}
+	p.Verb = plan.VerbRollback
+	p.RolledBackRun = target.Run
+	p.Undone = undone
+	m.noteRollbackTarget(p)
+	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
+		return nil, err
+	}
+	return m.finish(p)
+}
+
+// assumeRestored makes the replaced generations current again in the in-memory records, so that dependents are planned
+// with the old objects' values.
+func (m *maker) assumeRestored() {
+	for _, r := range m.graph.Resources {
+		versions := m.state.Generations(r.ID)
+		i := slices.IndexFunc(versions, func(v record.Record) bool { return !m.decisions.MadeByUndone(&v) })
+		if i < 1 || !versions[i].Restorable() || versions[i].Type != r.Type {
+			continue
+		}
+		if versions[i].Custom != nil { // Only the handler can restore an earlier physical ID.
+			continue
+		}
+		for _, newer := range versions[:i] {
+			newer.RollBack()
+			m.state.Put(&newer)
+		}
+		versions[i].Restore()
+		m.state.Put(&versions[i])
+		m.back.restores[r.ID] = versions[i].Gen
+	}
+	m.use(m.state) // Rebuild the indexes, which depend on the current generations.
+}
+
+// createdSince returns the unwanted records that the undone runs created, and marks them for removal. A rollback keeps
+// all others, such as resources that were taken over.
+func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
+	made := lists.Filter(unwanted, m.decisions.MadeByUndone)
+	for _, r := range made {
+		m.undo.made[r.Ref()] = true
+	}
+	return made
+}
+
+// fitToRollback adjusts the item of a resource in the target's template for a rollback. It leaves untouched resources
+// alone, requires approval to overwrite drift, and restores replaced generations.
+func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	if it.ReclaimsRetained {
+		return
+	}
+	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
+	_, isPublished := m.back.published[it.ID]
+	untouched := !m.back.touched[it.ID] && !follows && !renumbersOnly(it, s) && !isPublished
+	m.noteLeftDrift(it.ID, s.LeftDrift())
+	if r := s.Record; r != nil && untouched && it.Action != action.Noop {
+		changed := lists.Filter(it.Fields, diff.Field.Changes)
+		m.noteLeftDrift(it.ID, lists.Map(changed, func(f diff.Field) value.Path { return f.Path }))
+		*it = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,
+			Construct: it.Construct, DependsOn: it.DependsOn, Action: action.Noop}
+		it.Explain(words.BackUntouched.With())
+		return
+	}
+	if it.Action == action.Update {
+		m.guardRepairs(ctx, it, s)
+	}
+	if isPublished && slices.Contains(it.Needs, plan.GrantOverwrite) {
+		it.Also(words.BackOverwritesToPublish.With())
+	}
+	m.guardLastingDrift(it, s.Provider.Schema())
+	if gen := m.back.restores[it.ID]; gen > 0 && it.Action != action.Blocked {
+		it.Restores = gen
+		why := it.Why
+		if it.Action == action.Noop {
+			it.Act(action.Update, plan.GrantChange)
+			why = nil
+		}
+		it.Explain(words.BackCurrentAgain.With(it.Physical))
+		it.Also(why...)
+	}
+}
+
+// renumbersOnly reports whether an item makes no calls, and only records new generation numbers for its dependencies. A
+// restored generation gets a new number. Until its dependents record that number, they appear to use every generation,
+// so none can be removed.
+func renumbersOnly(it *plan.Item, s *decide.Subject) bool {
+	sendsNothing := it.Action == action.Update && len(it.Calls) == 0
+	return sendsNothing && !slices.Equal(s.Record.DependsOn, s.Refs)
+}
+
+// outsideChangeMessage returns the message that a field was changed outside Reclaim. It omits the value for code, which a read
+// does not return.
+func outsideChangeMessage(f diff.Field, schema *resource.Schema) words.Message {
+	if schema.Witness.HasSource(f.Path) && f.Observed.IsNil() {
+		return words.BackThirdContent.With(f.Path)
+	}
+	return words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed))
+}
+
+// guardRepairs requires approval by name before a rollback overwrites a value that the undone runs did not write.
+func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	for _, f := range s.ChangedSince(it) {
+		// Check the earlier plans, because a record keeps only its last unfinished write, and several runs may have
+		// failed.
+		isExplained := func(p *plan.Plan, earlier *plan.Item) bool { return explains(p, earlier, f) }
+		if !m.plannedEarlier(ctx, it.ID, isExplained) {
+			it.Need(plan.GrantOverwrite)
+			it.Also(outsideChangeMessage(f, s.Provider.Schema()))
+		}
+	}
+	hadDrifted := func(o record.ImportedObject) bool { return o.ID == it.ID && o.Drifted }
+	if slices.ContainsFunc(m.back.Target.Basis.ImportedObjects, hadDrifted) && slices.ContainsFunc(it.Fields, diff.Field.Changes) {
+		it.Need(plan.GrantOverwrite)
+		it.Also(words.BackToDriftedImport.With())
+	}
+	m.guardQuestionMarks(it)
+	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Why.Has(words.TakesIn) }
+	if len(it.Leaves) > 0 && m.plannedEarlier(ctx, it.ID, tookIn) {
+		it.Need(plan.GrantOverwrite)
+		it.Also(words.BackRevokesTakenIn.With())
+	}
+}
+
+// plannedEarlier reports whether the plan of an undone run has a matching item for a resource.
+func (m *maker) plannedEarlier(ctx context.Context, id string, match func(*plan.Plan, *plan.Item) bool) (found bool) {
+	m.fail(m.env.Store.Read(ctx, func(v record.View) error {
+		for _, run := range m.back.Undone {
+			p, err := plan.LoadUsable(v, run.Plan)
+			if err != nil {
+				return err
+			}
+			if p == nil { // A plan that is pruned or damaged explains nothing.
+				continue
+			}
+			found = found || p.Any(func(it *plan.Item) bool { return it.ID == id && match(p, it) })
+		}
+		return nil
+	}))
+	return found
+}
+
+// explains reports whether an earlier plan's item accounts for a field's live value: it planned to write that value, or
+// it was a rollback that attributed the value to Reclaim.
+func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
+	foundOurs := p.Verb == plan.VerbRollback && it.CanRun() && !slices.Contains(it.Needs, plan.GrantOverwrite)
+	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+		sent := f.Desired.IsSet() && value.Equal(f.Desired, now.Observed)
+		seenAsOurs := foundOurs && value.Equal(f.Observed, now.Observed)
+		changedIt := f.Path == now.Path && f.Changes()
+		return changedIt && (sent || seenAsOurs)
+	})
+}
+
+// noteRollbackTarget adds plan notes about the rollback's target, the other deploys that it undoes, and the records that it
+// keeps.
+func (m *maker) noteRollbackTarget(p *plan.Plan) {
+	var others []string
+	for _, run := range m.back.Undone {
+		if run.Verb == string(plan.VerbDeploy) && run.ID != m.back.Run && !run.Refused {
+			others = append(others, run.ID)
+		}
+	}
+	p.Note(words.BackTo.With(m.back.Target.ID, words.Stamp(m.back.Target.Ended)))
+	if len(others) > 0 {
+		p.Note(words.BackUndoesMore.With(strings.Join(others, ", ")))
+	}
+	m.noteKeptRecords(p)
+}
+
+// noteKeptRecords adds plan notes about the records that the rollback keeps, although a deploy of the same template
+// would remove them.
+func (m *maker) noteKeptRecords(p *plan.Plan) {
+	var foreign, replaced []string
+	for _, r := range m.state.Records() {
+		// A custom resource's handler may respond to an Update with a replaced generation's physical ID, which makes
+		// that generation current again.
+		it := m.items[r.ID] // nil if the template lacks the resource
+		mayComeBack := r.Custom != nil && it != nil && it.CanRun()
+		switch {
+		case m.undo.made[r.Ref()], m.staysMoved(r.ID):
+		case !m.inTemplate(r.ID):
+			foreign = append(foreign, r.ID)
+		case !m.state.IsCurrent(r.Ref()) && !mayComeBack:
+			replaced = append(replaced, r.ID)
+		}
+	}
+	if len(foreign) > 0 {
+		p.Note(words.BackNotCreated.With(strings.Join(slices.Compact(foreign), ", ")))
+	}
+	if len(replaced) > 0 {
+		p.Note(words.BackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
+	}
+}
+
+// guardQuestionMarks warns before a rollback restores an imported value containing "?", which CloudFormation may have
+// substituted for a non-ASCII character. Code has many real question marks, so approval is required only if the
+// deployed value contains such a character.
+func (m *maker) guardQuestionMarks(it *plan.Item) {
+	counts := m.back.Target.Basis.QuestionMarks
+	for _, f := range lists.Filter(it.Fields, diff.Field.Changes) {
+		isUnchecked := counts[it.ID]+counts[it.ID+"."+f.Path.Top()] > 0
+		imported := strings.Join(state.Scalars(f.Desired), "")
+		deployed := strings.Join(state.Scalars(f.Recorded), "")
+		wasRestored := cfn.Mangle(imported) != imported
+		if !isUnchecked || wasRestored || !strings.Contains(imported, "?") {
+			continue
+		}
+		it.Also(words.BackToMangledImport.With(f.Path))
+		if cfn.Mangle(deployed) != deployed {
+			it.Need(plan.GrantOverwrite)
+		}
+	}
+}

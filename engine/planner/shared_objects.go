@@ -1,0 +1,76 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// settleShared keeps an item from reporting that it removes a shared member, such as a security group rule, that
+// another resource still declares (S81). If several stacks drop the member in one deploy, the last one reports the
+// removal, because only it sees all the plans.
+func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
+	s := m.subjects[it.Ref()]
+	if s == nil {
+		return
+	}
+	itemsOf := m.itemsByStack(items)
+	var successors []string
+	for _, member := range it.Leaves {
+		if successor := s.SuccessorOfMember(member, items); successor != "" {
+			successors = append(successors, successor)
+		} else if !s.Stays(member, itemsOf) {
+			continue
+		}
+		for _, keeper := range s.Keepers(member) {
+			it.LeavesTo = append(it.LeavesTo, keeper.Stack.Name)
+		}
+		alone := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, s.DependsOn), Old: s.Declaring(member)}
+		kept := exposure.Compare(s.Provider.Schema().Exposure, alone)
+		for i := range it.Access {
+			if slices.ContainsFunc(kept, it.Access[i].SameAs) {
+				it.Access[i].Effect = exposure.Same
+			}
+		}
+	}
+	if m.undo != nil && onlyHoldsForBlocked(*s, it, items) { // Otherwise the rollback would seem to have work left, however often it ran.
+		it.Action = action.Noop
+		it.Calls = nil
+		it.Fields = nil
+		it.Leaves = nil
+		it.Explain()
+	}
+	if len(successors) > 0 {
+		it.Also(words.StaysForSuccessors.With(strings.Join(successors, ", ")))
+	}
+}
+
+// itemsByStack returns a function that looks up the items planned so far for any stack. items are this stack's items.
+func (m *maker) itemsByStack(items []plan.Item) func(record.StackID) []plan.Item {
+	return func(stack record.StackID) []plan.Item {
+		if stack == m.stack {
+			return items
+		}
+		return m.env.Earlier.ItemsOf(stack)
+	}
+}
+
+// onlyHoldsForBlocked reports whether an update is complete, except for removing members that blocked items are to take
+// over. It takes the subject by value because it modifies the subject.
+func onlyHoldsForBlocked(s decide.Subject, it *plan.Item, items []plan.Item) bool {
+	if it.Action != action.Update || len(it.Leaves) == 0 || s.Record.Status != record.Created {
+		return false
+	}
+	isDeployed := value.Equal(value.OfMap(s.Record.Params), value.OfMap(s.Sealer.SealMap(s.Desired)))
+	blocked := lists.Filter(items, func(other plan.Item) bool { return other.Action == action.Blocked })
+	holds := s.HoldForSuccessors(blocked)
+	return isDeployed && holds && len(decide.Decide(&s).Calls) == 0
+}

@@ -1,0 +1,106 @@
+package release
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// Pipelines are cancelled and run again all the time. An earlier attempt of the same templates and parameters that
+// failed, was killed or was cancelled belongs to the same release (S24).
+
+// earlierAttempts returns the unfinished deploys of the same templates and parameters that came right before a run, the
+// latest first. They may have been rolled back in this stack, but not in the others, where the repeated deploy then had
+// nothing to do.
+func earlierAttempts(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
+	for _, e := range slices.Backward(before(runs, run)) {
+		if e.Verb != record.VerbDeploy {
+			continue
+		}
+		if !haveSameInputs(&e, run) || !e.HasStoppedShort() {
+			break
+		}
+		tries = append(tries, e)
+	}
+	return tries
+}
+
+// before returns the runs that precede run, or all runs if run has not begun.
+func before(runs []record.Execution, run *record.Execution) []record.Execution {
+	if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.ID }); i >= 0 {
+		return runs[:i]
+	}
+	return runs
+}
+
+// EarlierWork describes what the earlier attempts of a deploy have changed since the last complete deploy.
+type EarlierWork struct {
+	// Runs has the IDs of those attempts, and of the recoveries that finished their calls.
+	Runs []string
+	// ChangedAny is set if those runs have created or updated something.
+	ChangedAny bool
+	// Updated names the resources that those runs have changed in place, and that no other run has changed. It is sorted.
+	Updated []string
+}
+
+// EarlierWorkOf returns the work of the earlier attempts of a deploy, which need not have begun. The result is empty if
+// there is no complete deploy to roll back to.
+func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
+	all, err := v.Executions(run.Stack)
+	if err != nil || run.Verb != record.VerbDeploy {
+		return EarlierWork{}, err
+	}
+	target := record.CompleteBefore(all, len(before(all, run)))
+	since := before(all, run)[target+1:]
+	tries := earlierAttempts(since, run)
+	if len(tries) == 0 || target < 0 || all[target].Basis.Source == "" {
+		return EarlierWork{}, nil
+	}
+	var work EarlierWork
+	var others []string
+	firstAttempt := len(before(since, &tries[len(tries)-1]))
+	for i, e := range since {
+		if i >= firstAttempt && (e.Verb == record.VerbDeploy || e.Verb == record.VerbRecover) {
+			work.Runs = append(work.Runs, e.ID)
+		} else {
+			others = append(others, e.ID)
+		}
+	}
+	steps, stepErr := v.Steps(run.Stack, 0, 0)
+	records, _, recordErr := v.Records(run.Stack)
+	changed := ChangedBy(stepsOf(steps, work.Runs))
+	changedByOthers := ChangedBy(stepsOf(steps, others))
+	for _, versions := range lists.GroupBy(records, func(r record.Record) string { return r.ID }) {
+		id := versions[0].ID
+		gotNewObject := slices.ContainsFunc(versions, func(r record.Record) bool { return slices.Contains(work.Runs, r.CreatedBy) })
+		work.ChangedAny = work.ChangedAny || changed[id]
+		if changed[id] && !changedByOthers[id] && !gotNewObject {
+			work.Updated = append(work.Updated, id)
+		}
+	}
+	return work, cmp.Or(stepErr, recordErr)
+}
+
+func stepsOf(steps []record.Step, runs []string) []record.Step {
+	return lists.Filter(steps, func(s record.Step) bool { return slices.Contains(runs, s.Execution) })
+}
+
+// ChangedBy returns the IDs whose objects or records some steps have changed. A call that AWS refused has changed nothing.
+func ChangedBy(steps []record.Step) map[string]bool {
+	changes := map[string]int{}
+	for _, s := range steps {
+		if s.IsCall() && strings.HasSuffix(s.Name, ":rejected") {
+			changes[s.ID]-- // Cancel out the step that announced the call.
+		} else {
+			changes[s.ID]++
+		}
+	}
+	changed := map[string]bool{}
+	for id, n := range changes {
+		changed[id] = n > 0
+	}
+	return changed
+}

@@ -1,0 +1,145 @@
+package release
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+)
+
+// This file finds the stacks in which a failed release is still in effect after one of its stacks was rolled back.
+
+// FailedReleaseRun returns the run that deployed a failed release to this stack, if that release is still in effect here and
+// another stack has rolled it back. Otherwise it returns "".
+func FailedReleaseRun(v record.View, stack record.StackID, runs []record.Execution) string {
+	runs = withoutRolledBack(runs)
+	if len(runs) == 0 {
+		return ""
+	}
+	last := &runs[len(runs)-1]
+	if last.Verb != record.VerbDeploy || !IsOfSeveral(last) {
+		return ""
+	}
+	for _, rollback := range lastRollbacksInApp(v, last) {
+		for _, run := range StillInEffect(v, rollback) {
+			if run.Stack == stack {
+				return run.ID
+			}
+		}
+	}
+	return ""
+}
+
+// StillInEffect returns the deploys that belong to the release which a rollback undoes, and that are still in effect in
+// their stacks, oldest first. It returns nil unless that release failed in some stack.
+func StillInEffect(v record.View, rollback *plan.Plan) (standing []record.Execution) {
+	undone := undoneBy(v, rollback)
+	if undone == nil {
+		return nil
+	}
+	isUndone := func(e record.Execution) bool { return undone.have(v, e) }
+	// A stack that failed twice is rolled back past both releases, so the other stacks must be too.
+	for _, other := range lastRollbacksInApp(v, &undone[0]) {
+		theirs := undoneBy(v, other)
+		if slices.ContainsFunc(theirs, isUndone) {
+			undone = append(undone, theirs...)
+		}
+	}
+	hasFailed := false
+	for _, name := range undone[0].Basis.AppStacks {
+		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}))
+		released := lists.Filter(runs, isUndone)
+		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
+		runs = withoutRolledBack(runs)
+		began := firstInEffect(runs, isUndone)
+		if began < 0 || !isUndone(runs[len(runs)-1]) {
+			continue
+		}
+		hasEarlierRelease := record.CompleteBefore(runs, began) >= 0
+		if hasEarlierRelease || isAllCreatedBy(v, &runs[began]) {
+			standing = append(standing, runs[began])
+		}
+	}
+	if !hasFailed {
+		return nil
+	}
+	slices.SortFunc(standing, func(x, y record.Execution) int { return x.Began.Compare(y.Began) })
+	return standing
+}
+
+// deployRuns lists deploy commands of an app. Each command is represented by the run of one of its stacks.
+type deployRuns []record.Execution
+
+// have reports whether e, a run of any stack, is a deploy that belongs to one of the commands.
+func (t deployRuns) have(v record.View, e record.Execution) bool {
+	return e.Verb == record.VerbDeploy && slices.ContainsFunc(t, func(try record.Execution) bool {
+		return areOfSameCommand(&try, &e) && (try.Release != nil || isSincePlanOf(v, &try, &e))
+	})
+}
+
+// undoneBy returns the deploys of an app that a rollback undoes, with their earlier attempts.
+func undoneBy(v record.View, rollback *plan.Plan) deployRuns {
+	own := optional.Value(v.Executions(rollback.Stack))
+	undone := lists.Filter(own, func(e record.Execution) bool { return IsOfSeveral(&e) && IsUndoneBy(rollback, e) })
+	if len(undone) == 0 {
+		return nil
+	}
+	hadSameFlags := func(try record.Execution) bool { // This also compares the other stacks' parameters.
+		return try.Request != nil && slices.Equal(try.Request.Parameters, undone[0].Request.Parameters)
+	}
+	return append(undone, lists.Filter(earlierAttempts(own, &undone[0]), hadSameFlags)...)
+}
+
+// IsUndoneBy reports whether a rollback's plan undoes the given run.
+func IsUndoneBy(rollback *plan.Plan, run record.Execution) bool {
+	return run.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, run.ID)
+}
+
+// lastRollbacksInApp returns the plans of the rollbacks that are the last runs of their stacks, in the app of a deploy.
+func lastRollbacksInApp(v record.View, deployed *record.Execution) (rollbacks []*plan.Plan) {
+	for _, name := range deployed.Basis.AppStacks {
+		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: deployed.Stack.Scope}))
+		if len(runs) == 0 || runs[len(runs)-1].Of == "" {
+			continue
+		}
+		if p := optional.Value(plan.Load(v, runs[len(runs)-1].Plan)); p != nil { // the store keeps only the newest plans
+			rollbacks = append(rollbacks, p)
+		}
+	}
+	return rollbacks
+}
+
+// withoutRolledBack returns the runs up to and including the rollback's target, if the stack's last run is a rollback.
+// Otherwise it returns all runs.
+func withoutRolledBack(runs []record.Execution) []record.Execution {
+	if len(runs) == 0 || runs[len(runs)-1].Of == "" {
+		return runs
+	}
+	origin := OriginOf(&runs[len(runs)-1], runs)
+	return runs[:slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == origin.ID })+1]
+}
+
+// isAllCreatedBy reports whether one run created every resource of its stack, so that its rollback empties the stack. A
+// resource that was moved in or taken over would remain, and may depend on the deleted resources.
+func isAllCreatedBy(v record.View, run *record.Execution) bool {
+	records := optional.Value(record.UsableRecords(v, run.Stack))
+	cameOtherwise := func(r record.Record) bool { return r.CreatedBy != run.ID || r.Origin == record.ByAdopt }
+	return len(records) > 0 && !slices.ContainsFunc(records, cameOtherwise)
+}
+
+// firstInEffect returns the index of a release's first run after the last complete run of any other release, or -1.
+// Rolling back further would also undo a hotfix between two attempts. Refused runs are skipped, because they changed
+// nothing.
+func firstInEffect(runs []record.Execution, isOfRelease func(record.Execution) bool) int {
+	first := -1
+	for i, e := range slices.Backward(runs) {
+		if isOfRelease(e) && !e.Refused {
+			first = i
+		} else if e.Complete() {
+			break
+		}
+	}
+	return first
+}

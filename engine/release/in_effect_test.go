@@ -1,0 +1,35 @@
+package release
+
+import (
+	"testing"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+func TestARollbackLeavesTheRestOfAFailedReleaseStanding(t *testing.T) {
+	t.Parallel()
+	first, second, third := selecting("r1", "Db", "Web"), selecting("r2", "Db", "Web"), selecting("r3", "Db", "Web")
+	again := func(e *record.Execution) { e.Basis.Source = "web2" }
+	db2 := deployed("db2", "shop-db", 0, second)
+	web2 := deployed("web2", "shop-web", 1, second)
+	for why, c := range map[string]struct {
+		later []record.Execution
+		want  string
+	}{
+		"one command":           {[]record.Execution{db2, web2}, "db2"},
+		"nothing has failed":    {[]record.Execution{db2, deployed("web2", "shop-web", 0, second)}, ""},
+		"another command":       {[]record.Execution{db2, deployed("web3", "shop-web", 1, third)}, ""},
+		"the job ran again":     {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third, again)}, "db2"},
+		"other templates":       {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third)}, ""},
+		"a hotfix has followed": {[]record.Execution{db2, deployed("db3", "shop-db", 0, third), web2}, ""},
+	} {
+		h := inOrder(append([]record.Execution{deployed("db1", "shop-db", 0, first), deployed("web1", "shop-web", 0, first)}, c.later...)...)
+		rollback := &plan.Plan{Stack: stack("shop-web"), RolledBackRun: h.runs[len(h.runs)-1].ID}
+		inDB := lists.Filter(StillInEffect(h, rollback), func(e record.Execution) bool { return e.Stack.Name == "shop-db" })
+		if got := ids(inDB); got != c.want {
+			t.Errorf("%s: got %q, want %q", why, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,99 @@
+package text
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+)
+
+// OnFailure previews an automatic rollback. losses are the IDs in --allow-data-loss, and updatedEarlier those of runner.Part.
+func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Schema, bool), losses, updatedEarlier []string,
+	undoesUpdates bool) string {
+	mayLose := p.UnusedLosses(losses)
+	var deleted, kept, undone []string
+	for _, it := range lists.Where(p.Items, (*plan.Item).MayCreate) {
+		schema, known := schemaOf(it.Type)
+		switch {
+		case it.PolicyDelete == record.PolicyRetain:
+			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
+		case it.Order == plan.DeleteFirst || len(it.DeletesFirst) > 0:
+			kept = append(kept, it.ID+" (the original is deleted first, so the replacement and its dependencies stay)")
+		case !known || !schema.DataBearing || slices.Contains(mayLose, it.ID):
+			deleted = append(deleted, it.ID)
+		case resource.IsCustom(it.Type) || (schema.Revision && undoesUpdates): // only the rollback's own plan can tell
+			deleted = append(deleted, it.ID+" (unless that loses data)")
+		case it.Asks(plan.GrantDataLoss):
+			kept = append(kept, it.ID+" (the replacement may have "+schema.Data+")")
+		default:
+			kept = append(kept, it.ID+" (has "+schema.Data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
+		}
+	}
+	for i := range p.Items {
+		if it := &p.Items[i]; undoesUpdates && it.Action == action.Update && slices.Contains(mayLose, it.ID) {
+			undone = append(undone, it.ID+" (even if the old values lose data)")
+		}
+	}
+	for _, id := range updatedEarlier {
+		undone = append(undone, id+" (updated by an earlier attempt)")
+	}
+	table := p.Names()
+	w := pg.open()
+	w.line(warn, "if a resource fails: rollback")
+	w.labelledLines(2, 10).add("deleted", table.In(strings.Join(deleted, ", ")))
+	if tied := tiedToUpdates(p); len(tied) > 0 && !undoesUpdates {
+		w.labelledLines(2, 10).add("may stay", strings.Join(table.OfEach(tied), ", ")+" (if an updated resource already uses one of them)")
+	}
+	w.labelledLines(2, 10).add("kept", table.In(strings.Join(kept, ", ")))
+	w.labelledLines(2, 10).add("undone", table.In(strings.Join(undone, ", ")))
+	if len(deleted)+len(kept) == 0 {
+		w.para(2, plain, "nothing is deleted: this plan creates nothing")
+	}
+	return w.String()
+}
+
+// tiedToUpdates returns the new resources that an updated one depends on, and the new ones that hang together with those.
+// A rollback that leaves the update deletes none of them (S24).
+func tiedToUpdates(p *plan.Plan) []string {
+	created := lists.Where(p.Items, (*plan.Item).BringsNew)
+	isNew := map[string]bool{}
+	links := map[string][]string{}
+	for _, it := range created {
+		isNew[it.ID] = it.MayCreate()
+		for _, used := range it.DependsOn {
+			links[it.ID] = append(links[it.ID], used)
+			links[used] = append(links[used], it.ID)
+		}
+	}
+	var reached []string
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Update }) {
+		reached = append(reached, it.DependsOn...)
+	}
+	tied := map[string]bool{}
+	for i := 0; i < len(reached); i++ {
+		if id := reached[i]; isNew[id] && !tied[id] {
+			tied[id] = true
+			reached = append(reached, links[id]...)
+		}
+	}
+	ids := lists.Map(created, func(it *plan.Item) string { return it.ID })
+	return lists.Filter(ids, func(id string) bool { return tied[id] })
+}
+
+// HowRollbacksWork follows the last OnFailure of a deploy.
+func (pg Page) HowRollbacksWork(undoesUpdates bool) string {
+	w := pg.open()
+	updates := "Updates stay, unless you add --undo-updates."
+	if undoesUpdates {
+		updates = "It also undoes the updates of this run and of its earlier attempts, unless that needs a separate approval. " +
+			"It skips resources that another run has also changed since the last complete deploy."
+	}
+	w.para(2, plain, "A rollback deletes what this run has created, newest first. "+
+		"It returns to a replaced resource if no dependent has switched to the replacement yet. "+updates)
+	return w.String()
+}

@@ -1,0 +1,371 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// sheet is a screen that collects one numbered answer for each resource. Recovery and orphans are sheets.
+type sheet struct {
+	view
+	verb      string       // what D does
+	headings  []widget.Row // topic.group is an index into them
+	sameAs    func() string
+	spent     func() // called when the answers have gone to a run
+	topics    []*topic
+	answered  int
+	mixed     bool // the topics are of several stacks
+	checkedAt time.Time
+}
+
+// topic is one resource on a sheet. It has either a finding or an orphan.
+type topic struct {
+	finding *recovery.Finding
+	orphan  *plan.CheckedOrphan
+
+	describe.Text
+	headline          string // the short form of Full
+	key, task         string // identify its row, and its task in a run
+	id, typ, physical string
+	name              string // what id is shown as
+	terms             string // for find and filter
+	group             int
+	inputHash         string   // an answer is void once these change (S17)
+	kind              string   // B answers all of one kind
+	fold              string   // equal ones share a row; "" for a row of its own
+	siblings          []*topic // notes that can only be dropped together
+
+	answers []*answer
+	chosen  *answer // nil while it is open
+	byHand  bool
+}
+
+// answer is one thing that can be done about a topic.
+type answer struct {
+	describe.Answer
+	consequence   string // the short form of Full
+	alias         string // a hidden key that chooses it
+	typed         string // must be typed to choose it; "" for nothing
+	sign, section string // in the question
+	instead       func() // asks for more instead of being chosen; may be nil
+}
+
+// Sections of a sheet's question.
+const (
+	deletes      = "DELETES"
+	sendsCalls   = "SENDS REQUESTS TO AWS"
+	sendsNothing = "CHANGES NOTHING IN AWS"
+	changesOwner = "RECLAIMS OR LETS GO"
+	dropsNotes   = "DROPS TOMBSTONES"
+)
+
+// decided reports whether D would do something about it.
+func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
+
+// title names the resource in one line of a given width.
+func (t *topic) title(width int) string {
+	room := width - widget.Width(title(t.name, t.typ, "")) - 1
+	return title(t.name, t.typ, widget.CutMiddle(describe.ShortID(t.physical), max(room, shortestID)))
+}
+
+// shortestID is the width below which a shortened ID is no longer recognizable.
+const shortestID = 12
+
+func topicName(t *topic) string { return t.name }
+
+// answerTo returns the only answer with an action, or nil. physical may be "" for any resource.
+func (t *topic) answerTo(to action.Kind, physical string) *answer {
+	same := lists.Filter(t.answers, func(a *answer) bool {
+		return a.Option.Choice == to && (physical == "" || a.Option.Physical == physical)
+	})
+	if len(same) != 1 {
+		return nil
+	}
+	return same[0]
+}
+
+// choose gives a topic its answer, and brings the answers of its sibling notes in line with it.
+func (t *topic) choose(a *answer) {
+	t.chosen = a
+	t.byHand = true
+	for _, other := range t.siblings {
+		switch {
+		case other == t:
+		case a != nil && a.section == dropsNotes:
+			other.chosen = other.answerTo(action.Forget, "")
+			other.byHand = true
+		case other.decided() && (t.decided() || other.chosen.section == dropsNotes): // a run handles one of them, or drops all
+			other.chosen = nil
+		}
+	}
+}
+
+// take shows the result of a check. It keeps the answers whose input hashes are still the same, also those from before an esc.
+func (s *sheet) take(topics []*topic) {
+	s.uncover()
+	before := map[string]*topic{}
+	for _, t := range s.answers[s.stack] {
+		before[t.key] = t
+	}
+	var void []string
+	for _, t := range topics {
+		old := before[t.key]
+		if old == nil || !old.byHand {
+			continue
+		}
+		t.chosen = nil
+		t.byHand = true
+		if old.chosen != nil && old.inputHash == t.inputHash {
+			t.chosen = t.answerTo(old.chosen.Option.Choice, old.chosen.Option.Physical)
+		}
+		if old.chosen != nil && t.chosen == nil {
+			void = append(void, t.name)
+		}
+	}
+	s.topics = topics
+	s.answers[s.stack] = topics
+	s.checkedAt = s.now()
+	s.arrange()
+	if len(void) > 0 {
+		s.tell("These resources changed after you answered, so answer again: " + some(void) + ".")
+	}
+}
+
+func (s *sheet) arrange() {
+	s.mixed = slices.ContainsFunc(s.topics, func(t *topic) bool { return t.orphan != nil && t.orphan.Stack != s.topics[0].orphan.Stack })
+	var rows []widget.Row
+	for i, h := range s.headings {
+		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i })
+		folded := lists.GroupBy(members, func(t *topic) string {
+			if t.fold == "" || s.showsAll() {
+				return t.key
+			}
+			return t.fold + cmp.Or(t.chosen, &answer{}).Row
+		})
+		rows = append(rows, group(h.Role, h.Name, len(members), h.Note, lists.Map(folded, s.row))...)
+	}
+	s.list.Set(rows)
+	s.command = s.sameAs()
+	s.answered = len(lists.Filter(s.topics, func(t *topic) bool { return t.chosen != nil }))
+}
+
+func (s *sheet) row(same []*topic) widget.Row {
+	t := same[0]
+	row := widget.Row{
+		Key:    t.key,
+		Mark:   "?",
+		Name:   rowName(len(same), t.name, t.typ),
+		Type:   describe.Noun(t.typ),
+		Text:   t.Row,
+		Note:   "what to do?",
+		Urgent: t.chosen == nil,
+		Data:   same,
+		Values: func() string { return strings.Join([]string{t.id, t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") },
+	}
+	if s.mixed {
+		row.Place = s.home.lookup(t.orphan.Stack).word
+	}
+	switch {
+	case t.chosen != nil:
+		row.Role = sectionRole(t.chosen.section)
+		row.Change = changeRole(t.chosen.sign, row.Role)
+		row.Note = t.chosen.Row
+		row.Mark = "."
+		if t.decided() {
+			row.Mark = "✓"
+		}
+	case s.whyLocked(t) != "":
+		row.Note = ""
+	case t.finding != nil:
+		row.Role = theme.Warn
+		if len(describe.Contenders(t.finding)) > 1 {
+			row.Note = "which is yours?"
+		}
+	}
+	return row
+}
+
+func sectionRole(section string) theme.Role {
+	if section == deletes {
+		return theme.Bad
+	}
+	return theme.Plain
+}
+
+// selected returns the topics of the row under the cursor, and the first of them or an empty one.
+func (s *sheet) selected() (row []*topic, first *topic) {
+	row = current[[]*topic](&s.view)
+	if row == nil {
+		return nil, &topic{}
+	}
+	return row, row[0]
+}
+
+func (s *sheet) decided() []*topic { return lists.Filter(s.topics, (*topic).decided) }
+
+// whyLocked refuses answers for the orphans of a locked stack. A recovery takes the lock instead.
+func (s *sheet) whyLocked(t *topic) string {
+	if t.orphan == nil {
+		return ""
+	}
+	return s.home.lookup(t.orphan.Stack).whyLocked()
+}
+
+func (s *sheet) frame() widget.Frame {
+	row, t := s.selected()
+	f := widget.Frame{Count: fmt.Sprintf("%d of %d answered", s.answered, len(s.topics)), Status: dim(""), Question: true}
+	if !s.checkedAt.IsZero() {
+		f.Status = dim("checked " + s.ago(s.checkedAt))
+	}
+	f.Detail = widget.Detail{Title: s.list.Current().Name, Choices: answerText(s.choices())}
+	f.Detail.Lead.Say(theme.Plain, t.headline)
+	f.Detail.Lead.Say(theme.Warn, s.whyLocked(t))
+	if len(row) == 1 {
+		f.Detail.Title = t.title(s.canvas.Width - 4)
+	} else {
+		f.Detail.Body.Labelled("names", some(lists.Map(row, topicName)))
+	}
+	return f
+}
+
+// reasons is the long form of the selected row's detail.
+func (s *sheet) reasons() widget.Detail {
+	_, t := s.selected()
+	d := widget.Detail{Title: title(t.name, t.typ, "") + ": reasons", Lead: paragraphs(t.Full)}
+	d.Body.Labelled("logical ID", unlessSame(t.id, t.name))
+	choices := s.choices()
+	for i := range choices {
+		choices[i].effect = t.answers[i].Full
+	}
+	d.Choices.Section("THE ANSWERS", answerText(choices))
+	return d
+}
+
+func (s *sheet) choices() []choice {
+	row, t := s.selected()
+	if s.whyLocked(t) != "" {
+		return nil
+	}
+	return lists.Map(t.answers, func(a *answer) choice {
+		c := choice{number: a.Key, name: a.Row, effect: a.consequence, alias: a.alias}
+		c.risky = a.typed != "" || a.section == deletes
+		c.chosen = a == t.chosen
+		choose := func() { s.choose(row, a) }
+		switch {
+		case a.typed != "":
+			c.do = func() { s.askName(title(t.name, t.typ, a.Option.Physical), a.Full, a.typed, choose) }
+		case a.instead != nil:
+			c.do = a.instead
+		default:
+			c.do = choose
+		}
+		return c
+	})
+}
+
+// choose leaves the cursor where it is, so that a second key cannot answer a row that was not read. nil takes the answer back.
+func (s *sheet) choose(row []*topic, a *answer) {
+	first := row[0]
+	hadOwnAnswer := first.byHand && first.chosen != nil
+	changed := hadOwnAnswer && a != nil && a != first.chosen
+	for _, t := range row {
+		if a == nil || t == first {
+			t.choose(a)
+		} else {
+			t.choose(t.answerTo(a.Option.Choice, ""))
+		}
+	}
+	s.arrange()
+	if s.guide != nil { // The demo's hint names the next step.
+		return
+	}
+	notice := "Nothing has changed yet. Press tab for the next unanswered row."
+	if s.answered == len(s.topics) {
+		notice = "All rows are answered. Press D to review and apply the answers."
+	}
+	if changed {
+		notice = "You changed your answer for " + first.name + ". " + notice
+	}
+	s.tell(notice)
+}
+
+// chooseAlike gives the row's answer to the open rows of its kind that pass the filter, where it can mean only one resource.
+func (s *sheet) chooseAlike() {
+	_, like := s.selected()
+	to := like.chosen.Option.Choice
+	before := s.answered
+	for _, row := range s.list.Rows() {
+		same, _ := row.Data.([]*topic)
+		for _, t := range same {
+			open := t.chosen == nil && t.kind == like.kind && s.whyLocked(t) == ""
+			if a := t.answerTo(to, ""); open && a != nil && a.typed == "" {
+				t.choose(a)
+			}
+		}
+	}
+	s.arrange()
+	s.tell(fmt.Sprint(s.answered-before, " more answered. Answer rows that need a typed name one at a time."))
+}
+
+// keysAround adds the keys of all sheets to a screen's own.
+func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
+	row, t := s.selected()
+	const unanswered = "This row has no answer yet."
+	next := widget.Key{Names: "tab n", Word: "next", Help: "next unanswered row", Do: s.next}
+	alike := widget.Key{Names: "B", Word: "all like it", Help: "same answer for similar rows", Effect: widget.Chooses, Off: s.waiting(), Do: s.chooseAlike}
+	undo := widget.Key{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: s.waiting(), Do: func() { s.choose(row, nil) }}
+	more := s.answered < len(s.topics)
+	return slices.Concat(choiceKeys(s.choices(), s.waiting()), widget.Keys{next.InFooterIf(more)}, own, widget.Keys{
+		alike.InFooterIf(more).OffIf(t.chosen == nil, unanswered),
+		undo.OffIf(t.chosen == nil, unanswered),
+	})
+}
+
+// question lists the answers, deletes first. On yes, it starts a run of work.
+func (s *sheet) question(title string, explain func(*topic) string, work work) (*question, *runScreen) {
+	s.command = s.sameAs()
+	q := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}
+	run := s.newRun(s.stack, s.verb, s.command)
+	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsNotes} {
+		topics := lists.Filter(s.decided(), func(t *topic) bool { return t.chosen.section == section })
+		role := sectionRole(section)
+		var lines widget.Text
+		for _, t := range topics {
+			entry(&lines, role, t.chosen.sign, t.name, explain(t)+": "+t.chosen.Full)
+			run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
+		}
+		if section == dropsNotes {
+			lines = widget.Text{line(plain(" .  " + some(lists.Map(topics, topicName))))}
+		}
+		switch {
+		case section != deletes:
+			titled(&q.rest, role, section, len(topics), lines)
+		case len(topics) > 0:
+			titled(&q.dangers, role, section, len(topics), lines)
+		default:
+			q.rest.Say(theme.Plain, "No resource is deleted.")
+		}
+	}
+	q.yes = func() {
+		delete(s.answers, s.stack)
+		s.spent()
+		run.start(work)
+	}
+	return q, run
+}
+
+// nameClips offers a resource's name for copying, and its logical ID if that is another text.
+func nameClips(name, id string) []clip {
+	return []clip{{"name", name}, {"logical ID", unlessSame(id, name)}}
+}

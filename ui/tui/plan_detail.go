@@ -1,0 +1,360 @@
+package tui
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+func title(id, typ, physical string) string {
+	return strings.TrimSpace(id + "   " + describe.Noun(typ) + " " + physical)
+}
+
+// itemTitle ends with the place in the CDK app or in the template, or else with the object's ID.
+func (s *stackPlan) itemTitle(it *plan.Item) string {
+	if site := s.change.SiteOf(it.ID); site.File != "" {
+		return title(s.qualified(it), it.Type, fmt.Sprintf("  %s:%d", s.shortPath(site.File), site.Line))
+	}
+	if source := it.Source.String(); source != "" {
+		return title(s.qualified(it), it.Type, "  "+source)
+	}
+	return s.objectTitle(it)
+}
+
+func (s *stackPlan) objectTitle(it *plan.Item) string {
+	return title(s.names.Of(it.ID), it.Type, cmp.Or(it.Old, it.Physical, it.Name))
+}
+
+// warnings stand above an item's diff: what it destroys, and why it cannot run.
+func (s *stackPlan) warnings(it *plan.Item) widget.Text {
+	var out widget.Text
+	above, _ := sentences(it)
+	role := roleOf(describe.ClassOf(it)) // for the first sentence, which says what happens
+	for _, sentence := range above {
+		out.Say(role, s.names.In(describe.WithShortID(it, sentence)))
+		role = theme.Plain
+	}
+	return out
+}
+
+// sentences divides what is said about an item into what stands above its diff and what below.
+func sentences(it *plan.Item) (above, below []string) {
+	all := describe.Sentences(it)
+	switch {
+	case it.Action != action.Update && it.Action != action.Replace:
+		return all, nil
+	case describe.Loss(it).Full != "", it.Outlook.WouldFail():
+		return all[:1], all[1:]
+	case it.Action == action.Update: // The diff says that it changes.
+		return nil, describe.Reasons(it, words.TakeOverWith)
+	}
+	return nil, all
+}
+
+// explanation is what follows an item's diff.
+func (s *stackPlan) explanation(it *plan.Item) widget.Text {
+	_, below := sentences(it)
+	return paragraphs(s.names.In(describe.WithShortID(it, strings.Join(below, "\n"))))
+}
+
+// itemDetail describes a resource of the plan.
+func (s *stackPlan) itemDetail(it *plan.Item) widget.Detail {
+	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Body: s.changeText(it)}
+	if it.Reason == verdict.Foreign { // its tags may say whom to ask
+		d.Body = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
+	} else {
+		d.Body.Section("", uncomparedText(it))
+		d.Body.Section("", s.explanation(it))
+		d.Body.Section("", driftText(it, false))
+		d.Body.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
+		d.Body.Section("LEFT ALONE", leftAlone(it))
+	}
+	if it.Action == action.Noop {
+		d.Body.Section("", valueText(s.recordOf(it).Output))
+		d.Body.Section("OUTPUTS OF THE STACK", outputText(s.plan.Outputs))
+		d.Body.Section("PROPERTIES", valueText(s.recordOf(it).Params))
+	}
+	return d
+}
+
+// uncomparedText has the blocked and then the unverified settings of an item. Those with the same reason share a line.
+func uncomparedText(it *plan.Item) (out widget.Text) {
+	add := func(label widget.Span, changes []describe.Change, why func(describe.Change) string) {
+		for _, same := range lists.GroupBy(changes, why) {
+			paths := lists.Map(same, func(c describe.Change) string { return describe.Path(c.Field.Path) })
+			out.Pair(label, len("? UNVERIFIED  "), plain(some(paths)+"  "+strings.TrimSuffix(why(same[0]), ".")))
+		}
+	}
+	add(warn("! BLOCKED"), describe.BlockedFields(it.Fields), describe.WhyUnread)
+	unverified := describe.Unverified(it.Fields)
+	hasSameCode := slices.ContainsFunc(unverified, describe.Change.IsUneditedCode)
+	add(info("? UNVERIFIED"), slices.DeleteFunc(unverified, describe.Change.IsUneditedCode), func(c describe.Change) string { return c.Why })
+	if hasSameCode {
+		out.Say(theme.Dim, "The code was not edited since the last deploy.")
+	}
+	return out
+}
+
+func (r *review) recordOf(it *plan.Item) *record.Record {
+	return cmp.Or(r.records[it.ID], &record.Record{})
+}
+
+func valueText(values value.Map) (out widget.Text) {
+	for _, name := range values.Keys() {
+		out.Pair(dim(describe.Label(value.Path(name))), 16, plain(describe.Value(values[name])))
+	}
+	return out
+}
+
+// attributes are what AWS gave a resource, such as its ARN and URL, and a link to it in the console.
+func attributes(r *record.Record) []clip {
+	clips := lists.Map(r.Output.Keys(), func(name string) clip { return clip{name, describe.Value(r.Output[name])} })
+	return append(clips, clip{"console link", describe.ConsoleLink(r)})
+}
+
+func setByOthers(f diff.Field) bool { return f.Outside }
+func matches(f diff.Field) bool     { return f.Verdict == diff.Match }
+
+// withheld stands for a value that only the resource's own page shows.
+const withheld = "… enter shows it"
+
+// changeText is the diff of an item. A create has only new values, so it lists its settings.
+func (r *review) changeText(it *plan.Item) widget.Text {
+	if it.Action != action.Create {
+		return diffText(r.outline.Entry(it).Diff(), 0)
+	}
+	changes := describe.Changes(it)
+	column := 10
+	for _, c := range changes {
+		column = max(column, min(len(c.Field.Path), 28))
+	}
+	var out widget.Text
+	for _, c := range changes {
+		shown := dim(withheld)
+		if c.FitsOnALine() {
+			shown = plain(c.New)
+		}
+		out.Pair(dim(string(c.Field.Path)), column+2, shown)
+	}
+	return out
+}
+
+// driftText is what a forecast has found changed by somebody.
+func driftText(it *plan.Item, all bool) (out widget.Text) {
+	for _, part := range describe.DriftOf(it, all) {
+		out.Say(theme.Warn, part.Title)
+		out = append(out, diffText(part.Lines, 0)...)
+	}
+	return out
+}
+
+func (s *stackPlan) relations(it *plan.Item) widget.Text {
+	var out widget.Text
+	out.Labelled("caused by", some(s.names.OfEach(it.CausedBy)))
+	out.Labelled("calls", describe.Calls(it))
+	leaves := it.Removal || it.Action == action.Delete || !s.plan.HasTemplate() // then the order is reversed
+	if leaves {
+		out.Labelled("goes after", some(s.names.OfEach(it.DependsOn)))
+	} else {
+		out.Labelled("needs", some(s.names.OfEach(it.DependsOn)))
+		out.Labelled("needed by", some(s.names.OfEach(s.users[it.ID])))
+	}
+	out.Labelled("logical ID", unlessSame(it.ID, s.names.Of(it.ID)))
+	return out
+}
+
+// settings lists the values that some fields have now.
+func settings(fields []diff.Field, wanted func(diff.Field) bool, reveal bool) (out widget.Text) {
+	for _, f := range lists.Filter(fields, wanted) {
+		shown := plain(describe.Observed(&f))
+		if describe.MayBeSecret(&f) && !reveal {
+			shown = dim(cmp.Or(describe.ObservedRule(&f), withheld))
+		}
+		out.Pair(dim(describe.Label(f.Path)), 22, shown)
+	}
+	return out
+}
+
+// leftAlone lists the settings that something else has moved.
+func leftAlone(it *plan.Item) (out widget.Text) {
+	for _, f := range describe.LeftAlone(it) {
+		out.Pair(dim(describe.Label(f.Path)), 22, plain(describe.ManagedBy(f)))
+	}
+	return out
+}
+
+// openItem shows everything about one resource.
+func (s *stackPlan) openItem(it *plan.Item) {
+	p := s.openPage(func(p *page) widget.Detail {
+		d := widget.Detail{Title: s.itemTitle(it)}
+		if s.ticked[it] {
+			d.Title += "   [x] ticked"
+		}
+		if p.raw {
+			now, next := versions(it)
+			d.Body.Section("NOW", paragraphs(cmp.Or(now, "No property changes.")))
+			d.Body.Section("NEW", paragraphs(next))
+		} else {
+			d.Body = s.itemText(it, p.unfolded || it.Action == action.Noop)
+		}
+		return d
+	})
+	p.own = widget.Keys{
+		{Names: "tab", Word: "next change", Help: "next change", Do: p.next},
+		p.foldKey("equal parts"),
+		p.switchKey("v", "as JSON", "as JSON", &p.raw),
+		{Names: "e", Word: "editor", Help: "old and new in your editor", Do: func() { s.editVersions(versions(it)) }},
+	}
+}
+
+func (s *stackPlan) itemText(it *plan.Item, all bool) widget.Text {
+	out := s.warnings(it)
+	out.Section("", choiceText(s.waysOut(it)))
+	out.Section("", diffText(describe.Lines(describe.Changes(it), all), s.canvas.Width))
+	out.Section("", s.explanation(it))
+	out.Section("", driftText(it, all))
+	out.Section("BLOCKED", reasons(describe.BlockedFields(it.Fields)))
+	out.Section("UNVERIFIED", reasons(describe.Unverified(it.Fields)))
+	out.Section("SET BY OTHERS", settings(it.Fields, setByOthers, true))
+	out.Section("LEFT ALONE", leftAlone(it))
+	equal := settings(it.Fields, matches, true)
+	if all {
+		if it.Action == action.Noop { // its plan has no fields that match
+			equal = valueText(s.recordOf(it).Params)
+		}
+		out.Section("AS THE TEMPLATE SAYS", equal)
+		out.Section("RETURNED BY AWS", valueText(s.recordOf(it).Output))
+		out.Section("DEFAULTS", settings(it.Fields, func(f diff.Field) bool { return f.By == diff.ByCloud && !f.Outside && !matches(f) }, true))
+	} else if len(equal) > 0 {
+		out.Section("", widget.Text{line(dim("… " + words.Plural(len(equal), "equal property", "equal properties") + ": x shows them"))})
+	}
+	out.Section("", s.relations(it))
+	if it.Action == action.Create {
+		out.Labelled("ID in AWS", it.Physical)
+	} else {
+		out.Labelled("ID in AWS", cmp.Or(it.Old, it.Physical))
+	}
+	out.Labelled("type", it.Type)
+	return out
+}
+
+func reasons(changes []describe.Change) widget.Text {
+	var out widget.Text
+	for _, c := range changes {
+		out.Pair(plain(c.Label), 22, plain(c.Why))
+		out.Pair(dim(""), 22, dim("template: "+describe.Value(c.Field.Desired)))
+	}
+	return out
+}
+
+// diffText draws a diff. Code stands side by side where there is room.
+func diffText(lines []describe.Line, width int) widget.Text {
+	half := width/2 - 1
+	var out, left, right widget.Text
+	for i, l := range lines {
+		if width < widget.ThreePanes || l.Kind != describe.Code {
+			out = append(out, diffLine(l))
+			continue
+		}
+		if l.Op != delta.Added {
+			left = append(left, diffLine(l))
+		}
+		if l.Op != delta.Gone {
+			right = append(right, diffLine(l))
+		}
+		blockGoesOn := i+1 < len(lines) && lines[i+1].Kind == describe.Code && lines[i+1].Op != delta.Same
+		if l.Op == delta.Same || !blockGoesOn {
+			out = append(out, widget.Beside(left.Wrap(half-2), right.Wrap(half), half)...)
+			left = nil
+			right = nil
+		}
+	}
+	return out
+}
+
+var (
+	opRoles   = map[delta.Op]theme.Role{delta.Added: theme.Good, delta.Gone: theme.Bad}
+	markRoles = map[describe.Mark]theme.Role{
+		describe.Reworded: theme.Change, describe.Comes: theme.Good, describe.Goes: theme.Bad, describe.Arrow: theme.Change,
+	}
+)
+
+func diffLine(l describe.Line) widget.Line {
+	role := cmp.Or(opRoles[l.Op], theme.Plain)
+	margin := l.Sign() + l.Margin()
+	out := widget.Line{Spans: []widget.Span{widget.T(role, margin)}, Hang: min(widget.Width(margin)+2, maxHang), Stop: l.Op != delta.Same}
+	if l.Kind == describe.Folded || l.Kind == describe.Remark {
+		return out.With(dim(l.Text(describe.Piece.String)))
+	}
+	for _, p := range l.Pieces {
+		out = out.With(widget.T(cmp.Or(markRoles[p.Mark], role), p.String()))
+	}
+	return out.With(warn(labelled("   ", l.Note)))
+}
+
+// maxHang leaves room for the text of a wrapped line in a narrow pane.
+const maxHang = 16
+
+// asJSON shows secrets only in their sealed form.
+func asJSON(v any) string {
+	var b bytes.Buffer
+	enc := json.NewEncoder(&b)
+	enc.SetIndent("", "  ")
+	enc.SetEscapeHTML(false)
+	if err := enc.Encode(v); err != nil {
+		return err.Error()
+	}
+	return b.String()
+}
+
+// versions writes out both sides of every change of an item.
+func versions(it *plan.Item) (now, next string) {
+	side := func(v value.Value) string {
+		if v.Kind() == value.String {
+			return describe.Value(v) + "\n"
+		}
+		return asJSON(v)
+	}
+	for _, c := range describe.Changes(it) {
+		old := c.Field.Observed
+		if !old.IsSet() {
+			old = c.Field.Recorded
+		}
+		now += "# " + c.Label + "\n" + side(old)
+		next += "# " + c.Label + "\n" + side(c.Field.Desired)
+	}
+	return now, next
+}
+
+// searchText is what find and filter see of an item, including the filters action:, type: and field:.
+func searchText(it *plan.Item) string {
+	parts := []string{it.ID, it.Physical, it.Detail, "action:" + string(it.Action), typeTerms(it.Type), value.OfMap(it.Desired).String()}
+	for _, f := range it.Fields {
+		parts = append(parts, string(f.Path), f.Desired.String(), f.Observed.String())
+		if !f.Folded {
+			parts = append(parts, "field:"+string(f.Verdict), "verdict:"+string(f.Verdict))
+		}
+	}
+	return strings.ToLower(strings.Join(parts, "\n"))
+}
+
+// typeTerms lets the filter type: match a type or any of its parts.
+func typeTerms(typ string) string {
+	return "type:" + typ + " " + strings.ReplaceAll(typ, "::", " type:")
+}

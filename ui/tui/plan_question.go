@@ -1,0 +1,301 @@
+package tui
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// askAbout opens one question for all stacks that send something. It has the rows of the list in their order, so it begins with the most
+// dangerous one.
+func (s *planScreen) askAbout(sending []*stackPlan) *question {
+	first := sending[0]
+	q := &question{verb: first.verb(), title: s.questionTitle(sending), body: s.circumstances(sending)}
+	q.where = someScopes(lists.Map(sending, (*stackPlan).destination))
+	var toType []string
+	for _, st := range sending {
+		owner := st.plan.Template.Displaces
+		if owner != "" {
+			q.dangers.Say(theme.Warn, words.SourceQuestion.With(st.stack.Name, owner).String())
+		}
+		onlySavesOutputs := s.ofApp() && len(st.plan.Items) == 0
+		if (st.emptiesStack() || owner != "") && !onlySavesOutputs {
+			toType = append(toType, st.stack.Name)
+		}
+	}
+	q.typed = s.nameToConfirmStacks(toType)
+	s.listSent(q, sending)
+	if s.ofApp() {
+		s.confirm(q)
+		q.command = "" // no one command has the ticks of several stacks
+		return q
+	}
+	first.spellCommand()
+	s.confirm(q)
+	background(&q.view, func(ctx context.Context) (string, error) { return s.app.Identity(ctx, first.stack), nil },
+		func(arn string, _ error) { q.where += labelled(", as ", arn[strings.LastIndex(arn, ":")+1:]) })
+	return q
+}
+
+func (s *planScreen) questionTitle(sending []*stackPlan) string {
+	subject := s.whole.App
+	if len(s.stacks) == 1 {
+		subject = sending[0].stack.Name
+	}
+	if s.whole.Size.Resources == 0 && slices.ContainsFunc(sending, (*stackPlan).savesGuards) {
+		return "Deploy the guards of " + subject + "?"
+	}
+	if s.whole.Size.Runnable() == 0 {
+		return "Save the outputs and parameters of " + subject + "?"
+	}
+	verb := capital(sending[0].verb())
+	doesMore := func(st *stackPlan) bool { return !st.plan.EndsTrial() }
+	if !slices.ContainsFunc(sending, doesMore) {
+		verb = "End the trial of"
+	}
+	return fmt.Sprintf("%s %s?   %s", verb, subject+s.rollbackTarget(), s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
+}
+
+// listSent fills a question with what would be sent, the dangers apart from the rest.
+func (s *planScreen) listSent(q *question, sending []*stackPlan) {
+	var byClass [describe.Unchanged]sentPart
+	for _, e := range s.whole.Edits() {
+		s.addSent(&byClass, e)
+	}
+	var all []listedEntry
+	for _, part := range byClass {
+		all = append(all, part.lines...)
+	}
+	place, name := entryColumns(all)
+	for c := range describe.Unchanged {
+		part := byClass[c]
+		lines := alignedText(part.lines, place, name)
+		isExpected := c == describe.Deletes && s.isDestroy() // Listing these first would push the losses of data out of view.
+		if c < describe.UndoesDrift && !isExpected {
+			titled(&q.dangers, roleOf(c), s.headingOf(c), part.count, lines)
+			continue
+		}
+		brief := lines
+		summary := append(byType(part.items), line(dim("    x lists them")))
+		if (c == describe.Ordinary || isExpected) && len(summary) < len(part.lines) {
+			brief = summary
+		}
+		if s.isPlainHeading(c) && len(part.lines) == len(all) && !s.hasSplits() {
+			q.rest = lines
+			q.brief = brief
+			continue
+		}
+		titled(&q.rest, roleOf(c), s.headingOf(c), part.count, lines)
+		titled(&q.brief, roleOf(c), s.headingOf(c), part.count, brief)
+	}
+	for _, row := range s.whole.Guards() {
+		if slices.Contains(sending, s.stackOf[row.Stack]) {
+			q.dangers.Say(theme.Warn, capital(s.whole.GuardText(row))+", "+row.When()+".")
+		}
+	}
+	for _, st := range sending {
+		q.dangers = append(q.dangers, st.splitWarning()...)
+		q.dangers = append(q.dangers, st.acceptedFailures()...)
+		if st.onlyOutputs {
+			q.dangers.Section(s.whole.Qualified(st.outline, "OUTPUTS"), outputText(st.plan.Outputs))
+		}
+	}
+	if !slices.ContainsFunc(sending, func(st *stackPlan) bool { return !st.harmless() }) {
+		q.dangers.Say(theme.Plain, "Deletes and replaces no resource.")
+	}
+}
+
+// sentPart is what a question lists under one heading.
+type sentPart struct {
+	count int // in the unit of the title
+	lines []listedEntry
+	items []*plan.Item
+}
+
+// addSent adds what would be sent of one row. That is the plan's row, unless only some of its resources are sent.
+// A row never hides a loss of data, because a loss either has its own row or is named in the text of a rename.
+func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.Entry) {
+	sent := lists.Filter(e.All(), s.isSent)
+	if len(sent) == 0 {
+		return
+	}
+	own := lists.Filter(e.Resources(), s.isSent)
+	class := describe.Ordinary // Its followers alone are no danger.
+	for _, resource := range own {
+		class = min(class, resource.Class)
+	}
+	isWhole := len(own) == len(e.Items)
+	if isWhole {
+		class = e.Class
+	}
+	part := &byClass[class]
+	part.items = append(part.items, lists.Map(sent, (*describe.Entry).Item)...)
+	if s.whole.Size.Edits > 0 {
+		part.count++
+	} else {
+		part.count += len(sent)
+	}
+	switch {
+	case isWhole:
+		listed := s.sentLine(e, class)
+		listed.what += counted("; %d more change with it", len(sent)-len(own))
+		part.lines = append(part.lines, listed)
+	case e.Kind == describe.SameChange && len(own) > 1:
+		listed := s.sentLine(e, class)
+		listed.name = fmt.Sprint(len(own), " of ", e.Name)
+		part.lines = append(part.lines, listed)
+	default:
+		for _, resource := range sent {
+			listed := s.sentLine(resource, class)
+			listed.name = resource.ShortName()
+			part.lines = append(part.lines, listed)
+		}
+	}
+	s.addReplacement(byClass, e)
+}
+
+func (s *planScreen) sentLine(e *describe.Entry, class describe.Class) listedEntry {
+	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, e.SaysOnceApproved()}
+}
+
+// addReplacement adds the replacement that the user has allowed an update to turn into. Such a resource is never within another row.
+func (s *planScreen) addReplacement(byClass *[describe.Unchanged]sentPart, e *describe.Entry) {
+	st := s.stackOf[e.Stack]
+	it := e.Item()
+	if !st.mayReplace[it] || !st.sends(it) {
+		return
+	}
+	class := describe.Deletes
+	if mayLoseData(it) {
+		class = describe.LosesData
+	}
+	part := &byClass[class]
+	part.count++
+	part.lines = append(part.lines, listedEntry{roleOf(class), "-+", s.whole.Where(e), e.Label, st.replacementCost(it)})
+}
+
+// byType counts items by action and type, for a list that does not fit.
+func byType(items []*plan.Item) (out widget.Text) {
+	for _, same := range lists.GroupBy(items, func(it *plan.Item) action.Kind { return it.Action }) {
+		nouns := lists.Map(lists.GroupBy(same, func(it *plan.Item) string { return it.Type }),
+			func(of []*plan.Item) string { return describe.Nouns(len(of), of[0].Type) })
+		entry(&out, theme.Plain, describe.Sign(same[0]), describe.Action(same[0].Action), strings.Join(nouns, ", "))
+	}
+	return out
+}
+
+func (s *planScreen) hasSplits() bool {
+	return slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return len(st.split()) > 0 })
+}
+
+// splitWarning names what a tick by hand sends without the rest of its change.
+func (s *stackPlan) splitWarning() (out widget.Text) {
+	split := s.split()
+	var lines widget.Text
+	for _, it := range s.itemsWhere(func(it *plan.Item) bool { return split[it].For != "" }) {
+		entry(&lines, theme.Warn, s.outline.Entry(it).Sign, s.qualified(it), "is sent without "+s.names.Of(split[it].For))
+	}
+	titled(&out, theme.Warn, "SPLIT BY YOUR TICK", len(split), lines)
+	return out
+}
+
+func (s *stackPlan) qualified(it *plan.Item) string {
+	return s.whole.Qualified(s.outline, s.nameOf(it))
+}
+
+func (s *stackPlan) destination() string { return whereExactly(s.stack) }
+
+// circumstances are the facts below the list of a question.
+func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
+	out := s.leftOut()
+	if len(sending) > 1 {
+		order := strings.Join(lists.Map(sending, (*stackPlan).path), ", ")
+		if s.planSet.Selection.Asked.Release {
+			order += ", then the deletes"
+		} else if s.app.Planner.Overlap(stepsOf(sending)) {
+			order += ", independent ones together"
+		}
+		out.Labelled("order", order+"; it stops after a stack that fails")
+	}
+	if byScope := lists.GroupBy(sending, (*stackPlan).destination); len(byScope) > 1 {
+		for _, same := range byScope {
+			out.Labelled("stacks", some(lists.Map(same, (*stackPlan).path))+" in "+same[0].destination())
+		}
+	}
+	if !s.ofApp() {
+		out.Labelled("template", s.shortPath(sending[0].plan.Template.Path))
+	}
+	for _, st := range sending {
+		if set := st.plan.SetParameters(); len(set) > 0 {
+			out.Labelled("parameters", s.whole.Qualified(st.outline, plan.Assignments(set, set.Keys())))
+		}
+	}
+	for _, note := range slices.DeleteFunc(s.whole.NotesOf(describe.News, describe.Explains), describe.Note.IsAboutUploads) {
+		out.Labelled("note", s.noteText(note))
+	}
+	out.Labelled("not compared", s.whole.Unread.What())
+	out.Labelled("also", s.whole.Rest(s.whole.NotesOf(describe.Repeats)))
+	return out
+}
+
+// omission is a row of the plan that is not sent, or one such resource of a row that is sent in part.
+type omission struct {
+	name     string
+	waitsFor string // "" unless all of it is ticked
+}
+
+func (s *planScreen) omissions() (out []omission) {
+	for _, row := range s.whole.Edits() {
+		unsent := slices.DeleteFunc(row.All(), s.isSent)
+		if len(unsent) == len(row.All()) {
+			out = append(out, omission{s.whole.Qualified(row.Stack, row.Label), s.awaitedBy(row)})
+			continue
+		}
+		for _, e := range unsent {
+			out = append(out, omission{s.whole.Qualified(e.Stack, e.ShortName()), s.awaitedBy(e)})
+		}
+	}
+	return out
+}
+
+// awaitedBy names the unticked resource that holds a row back. It returns "" unless all of the row's resources wait.
+func (s *planScreen) awaitedBy(row *describe.Entry) string {
+	if slices.ContainsFunc(row.Resources(), func(e *describe.Entry) bool { return !s.stackOf[e.Stack].waits(e.Item()) }) {
+		return ""
+	}
+	st := s.stackOf[row.Stack]
+	cause := st.selection.Waits[row.Item()].LeftOut
+	if cause == st.heldBy {
+		return cause
+	}
+	return s.whole.Qualified(st.outline, st.names.Of(cause))
+}
+
+// leftOut names the rows that are not ticked, and the rows that are held back together with them.
+func (s *planScreen) leftOut() (out widget.Text) {
+	var together widget.Text
+	waiting := 0
+	for _, same := range lists.GroupBy(s.omissions(), func(o omission) string { return o.waitsFor }) {
+		rows := some(lists.Map(same, func(o omission) string { return o.name }))
+		if same[0].waitsFor == "" {
+			out.Labelled(fmt.Sprint("LEFT OUT ", len(same)), rows+": listed again next time")
+			continue
+		}
+		together.Pair(plain(" with "+same[0].waitsFor), 12, plain(rows))
+		waiting += len(same)
+	}
+	titled(&out, theme.Warn, "LEFT OUT TOGETHER", waiting, together)
+	for _, row := range s.openRenames() {
+		out.Say(theme.Warn, "Was "+row.Label+" renamed? Go back to answer.")
+	}
+	return out
+}

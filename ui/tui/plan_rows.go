@@ -1,0 +1,411 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// planRow is an entry of a review in the list.
+type planRow struct {
+	*describe.Entry
+	screen *planScreen
+
+	revision int // of the ticks that box and aside are from
+	box      string
+	aside    widget.Aside
+
+	values string         // made on first use
+	detail *widget.Detail // made on first use
+}
+
+// first returns the resource of the row, or the first one of its fold.
+func (p *planRow) first() *describe.Entry {
+	e := p.Entry
+	for e.Kind != describe.OneResource {
+		e = e.Entries[0]
+	}
+	return e
+}
+
+// restRow is the last row, which sums up all that is no news.
+type restRow struct{}
+
+// listing says how a plan's rows are arranged.
+type listing struct {
+	flat      bool // T: one row for each resource
+	runOrder  bool // v
+	unchanged bool // also the resources that do not change
+}
+
+var classStyles = [describe.Unchanged + 1]struct {
+	role theme.Role
+	hint string
+}{
+	describe.WouldFail:       {theme.Bad, ""},
+	describe.NotChecked:      {theme.Warn, ""},
+	describe.DriftStays:      {theme.Warn, ""},
+	describe.LosesData:       {theme.Bad, "you confirm each by its name"},
+	describe.OpensAccess:     {theme.Warn, "a shows more"},
+	describe.DropsProtection: {theme.Warn, "a shows more"},
+	describe.Deletes:         {theme.Bad, ""},
+	describe.Unguarded:       {theme.Warn, "you confirm each by its name"},
+	describe.Blocked:         {theme.Warn, "these cannot be sent"},
+	describe.TakesOver:       {theme.Warn, ""},
+	describe.NeedsAttention:  {theme.Warn, ""},
+	describe.UndoesDrift:     {theme.Warn, ""},
+	describe.PartlyRead:      {theme.Warn, ""},
+	describe.Ordinary:        {theme.Plain, ""},
+}
+
+func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
+
+// rows returns the list of the whole app. refreshPlanRow keeps them up to date with the ticks.
+func (s *planScreen) rows() []widget.Row {
+	news := s.whole.NotesOf(describe.News)
+	warnings := lists.Map(lists.Filter(news, func(n describe.Note) bool { return n.Warns }), s.noteRow)
+	notes := lists.Map(lists.Filter(news, func(n describe.Note) bool { return !n.Warns }), s.noteRow)
+	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
+	return s.withoutLoneHeading(rows)
+}
+
+// withoutLoneHeading removes the heading of the ordinary rows if there is no other heading to set them apart from.
+func (s *planScreen) withoutLoneHeading(rows []widget.Row) []widget.Row {
+	isHeading := func(row widget.Row) bool { return row.Key == "" }
+	isOnlyOrdinary := len(s.whole.Sections) == 1 && s.isPlainHeading(s.whole.Sections[0].Class)
+	isByClass := !s.listing.runOrder && s.staleCount() == 0
+	if isOnlyOrdinary && isByClass && len(lists.Filter(rows, isHeading)) == 1 {
+		return slices.DeleteFunc(rows, isHeading)
+	}
+	return rows
+}
+
+// isPlainHeading reports whether the heading of a class says nothing by itself. In a destroy, every heading does.
+func (s *planScreen) isPlainHeading(c describe.Class) bool {
+	return c == describe.Ordinary && !s.isDestroy()
+}
+
+// noteRow lets a warning take the whole width and all the lines that it needs, because its reason and its remedy come last.
+func (s *planScreen) noteRow(note describe.Note) widget.Row {
+	text := s.noteText(note)
+	if note.Warns {
+		return widget.Row{Key: text, Role: theme.Warn, Mark: "    !", Wraps: true, Tall: true, Text: text, Data: text}
+	}
+	return widget.Row{Key: text, Mark: "    i", Name: "note", Wraps: true, Text: text, Data: text}
+}
+
+const refusalsTitle = "NOTHING CAN BE SENT"
+
+// refusalRows come first, so that nobody confirms losses for a deploy that cannot start.
+// All reasons share one row, which leaves room for those losses on a small screen.
+func (s *planScreen) refusalRows() []widget.Row {
+	reasons := s.whole.Refusals
+	if len(reasons) == 0 {
+		return nil
+	}
+	text := strings.Join(lists.Map(reasons, capital), ". ") + "."
+	row := widget.Row{Key: text, Mark: "    !", Name: "refused", Lead: refusalsTitle, Wraps: true, Text: text, Data: text, Role: theme.Warn}
+	return group(theme.Warn, refusalsTitle, len(reasons), "whatever you tick", []widget.Row{row})
+}
+
+// guardRows have no ticks: a run stores its stack's guards, whichever rows it sends.
+func (s *planScreen) guardRows() []widget.Row {
+	rows := lists.Map(s.whole.Guards(), func(g describe.GuardRow) widget.Row {
+		text := s.whole.GuardText(g)
+		row := widget.Row{Key: text, Mark: "    ~", Name: "guard", Text: text, Data: capital(text) + ". This takes effect " + g.When() + "."}
+		if g.Loosens {
+			row.Role = theme.Warn
+		}
+		return row
+	})
+	return group(theme.Warn, describe.GuardsTitle, len(rows), "a deploy saves them", rows)
+}
+
+func (s *planScreen) resourceRows() []widget.Row {
+	listed := func(it *plan.Item) bool { return s.listing.unchanged || it.Action != action.Noop }
+	if s.listing.runOrder {
+		heading := widget.Heading(theme.Strong, "IN THE ORDER OF THE RUN", "v: danger first")
+		return append([]widget.Row{heading}, lists.Map(s.whole.Resources(listed), s.flatRow)...)
+	}
+	var stale []*describe.Entry
+	for _, st := range s.stacks {
+		stale = append(stale, lists.Map(st.itemsWhere(st.isStale), st.outline.Entry)...)
+	}
+	rows := group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", lists.Map(stale, s.flatRow))
+	if s.listing.flat || len(stale) > 0 { // a fold cannot do without the rows that stand on top
+		for _, section := range s.whole.Flat(listed) {
+			fresh := lists.Filter(section.Entries, func(e *describe.Entry) bool { return !s.stackOf[e.Stack].isStale(e.Item()) })
+			rows = append(rows, s.section(section.Class, len(fresh), lists.Map(fresh, s.flatRow))...)
+		}
+		return rows
+	}
+	sections := s.whole.Sections
+	if s.listing.unchanged {
+		idle := s.whole.Flat(func(it *plan.Item) bool { return it.Action == action.Noop })
+		sections = slices.Concat(sections, lists.Filter(idle, func(section describe.Section) bool { return section.Class.IsIdle() }))
+	}
+	for _, section := range sections {
+		var tree []widget.Row
+		for _, e := range section.Entries {
+			tree = s.appendTree(tree, e, 0)
+		}
+		rows = append(rows, s.section(section.Class, section.Count, tree)...)
+	}
+	return rows
+}
+
+// needsNoName reports whether a row can be ticked without typing a name, as one can that only leaves data behind.
+func needsNoName(row widget.Row) bool {
+	r, isResource := row.Data.(*planRow)
+	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !needsName(r.Item())
+}
+
+func isRenameQuestion(row widget.Row) bool {
+	r, isResource := row.Data.(*planRow)
+	return isResource && asksAboutRename(r.Entry)
+}
+
+func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []widget.Row {
+	hint := classStyles[c].hint
+	if c == describe.LosesData && slices.ContainsFunc(rows, needsNoName) {
+		hint = ""
+	}
+	switch {
+	case s.whole.IsForecast(): // The hints are about ticks.
+		hint = ""
+	case slices.ContainsFunc(rows, isRenameQuestion): // The user should answer the question, not confirm the delete.
+		hint = ""
+	case c == describe.LosesData && s.isDestroy():
+		hint = "you confirm all at once"
+	case c == describe.Blocked && s.whole.Size.Runnable() == 0:
+		hint = "nothing can be deployed yet"
+	}
+	return group(roleOf(c), s.headingOf(c), count, hint, rows)
+}
+
+// appendTree appends an entry's row, closed, with the rows within it and those that follow from it.
+func (s *planScreen) appendTree(rows []widget.Row, e *describe.Entry, depth int) []widget.Row {
+	row := s.flatRow(e)
+	row.Name = e.Label
+	row.Depth = depth
+	row.Closed = true
+	if depth > 0 {
+		row.Lead = ""
+	}
+	if len(e.Entries)+len(e.Followers) > 0 {
+		row.Within = len(e.Items) + len(e.Followers)
+	}
+	rows = append(rows, row)
+	for _, part := range e.Entries {
+		rows = s.appendTree(rows, part, depth+1)
+	}
+	for _, follower := range e.Followers {
+		rows = s.appendTree(rows, follower, depth+1)
+		rows[len(rows)-1].Role = theme.Plain // Whatever it opens only moves to a successor.
+	}
+	return rows
+}
+
+func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
+	data := s.rowOf[e]
+	if data == nil {
+		data = &planRow{Entry: e, screen: s}
+		s.rowOf[e] = data
+	}
+	row := widget.Row{Key: e.Key, Role: roleOf(e.Class), Mark: "    " + data.sign(), Place: s.whole.Where(e), Name: e.Name,
+		Text: e.SaysWithNoun(), Wraps: e.Class == describe.LosesData || e.Class == describe.OpensAccess, Data: data}
+	row.Change = changeRole(e.Sign, row.Role)
+	speaksForItself := e.Class == describe.Ordinary || e.Class == describe.Deletes || e.Class == describe.Unchanged
+	if !speaksForItself {
+		row.Lead = e.Class.Title()
+	}
+	if e.Kind == describe.OneResource {
+		row.Values = data.searchText
+	}
+	if e.Kind == describe.OneEdit {
+		row.Wraps = true
+	} else if e.Class == describe.LosesData && len(e.Item().LooksMoved) == 1 { // See moveChoices.
+		row.Text += " (press 1 to keep it)"
+	}
+	return row
+}
+
+// unreadRows has one row for all that could not be read, if there is any of that.
+func (s *planScreen) unreadRows() []widget.Row {
+	unread := s.whole.Unread
+	if !unread.Any() {
+		return nil
+	}
+	return []widget.Row{{Key: "unread", Mark: "    !", Name: "not compared", Wraps: true, Text: unread.What(), Data: unread.Sentence(), Role: theme.Warn}}
+}
+
+// restRows has one row for the quiet notes and for what does not change, if there is any of that.
+func (s *planScreen) restRows() []widget.Row {
+	var idle string
+	if n := s.whole.Size.Unchanged; n > 0 {
+		idle = words.Plural(n, "resource does not change", "resources do not change")
+	}
+	idle = words.Join(", ", idle, counted("%d not compared", s.whole.Size.NotCompared))
+	if s.listing.unchanged { // They have their own rows then.
+		idle = ""
+	}
+	text := words.Join("; ", idle, describe.CountNotes(s.quietNotes()))
+	if text == "" {
+		return nil
+	}
+	row := widget.Row{Key: "rest", Role: theme.Dim, Mark: "    =", Text: text, OneLine: true, Data: &restRow{}}
+	if slices.ContainsFunc(s.quietNotes(), describe.Note.IsAppWarning) {
+		row.Aside = widget.Aside{Role: theme.Dim, Full: "press G to read", Short: "press G"}
+	}
+	return []widget.Row{row}
+}
+
+func (s *planScreen) quietNotes() []describe.Note {
+	return slices.DeleteFunc(s.whole.NotesOf(describe.Explains, describe.Repeats), describe.Note.IsAboutUploads)
+}
+
+func (s *planScreen) restDetail() widget.Detail {
+	d := widget.Detail{Title: "The rest"}
+	notes := s.quietNotes()
+	for _, warning := range lists.Filter(notes, describe.Note.IsAppWarning) {
+		d.Lead.Say(theme.Plain, s.noteText(warning))
+	}
+	if s.whole.Size.Idle() > 0 && !s.listing.unchanged {
+		d.Lead.Say(theme.Plain, "x lists the resources that do not change.")
+	}
+	d.Body.Labelled("stacks", s.whole.IdleStacks())
+	for _, line := range s.whole.Parameters() {
+		d.Body.Labelled("parameters", line)
+	}
+	for _, note := range slices.DeleteFunc(notes, describe.Note.IsAppWarning) {
+		d.Body.Labelled("note", s.noteText(note))
+	}
+	return d
+}
+
+func (p *planRow) sign() string { return (p.Sign + "  ")[:2] }
+
+func (p *planRow) searchText() string {
+	if p.values == "" {
+		p.values = strings.ToLower(p.Name+"\n"+p.Noun) + "\n" + searchText(p.Item())
+	}
+	return p.values
+}
+
+// refreshPlanRow adds to a row what depends on the ticks.
+func refreshPlanRow(row *widget.Row) {
+	p, ok := row.Data.(*planRow)
+	if !ok {
+		return
+	}
+	if s := p.screen; p.revision != s.revision {
+		p.revision = s.revision
+		p.box = s.box(p.Entry)
+		p.aside = s.aside(p.Entry)
+	}
+	row.Mark = words.Join(" ", p.box, p.sign())
+	row.Aside = p.aside
+	row.Urgent = p.box != tickedBox && !p.Class.IsIdle() && (p.Kind == describe.OneResource || p.box == emptyBox)
+}
+
+const (
+	tickedBox = "[x]"
+	emptyBox  = "[ ]"
+)
+
+// box is the tick box of a row: ticked, ticked in part, empty, out of date, or none if nothing in the row can run.
+// A closed row hides its followers, so it is not empty while one of them would be sent, and not ticked while one is left out.
+func (s *planScreen) box(e *describe.Entry) string {
+	isLeftOut := func(part *describe.Entry) bool { return part.Item().CanRun() && !s.isTicked(part) }
+	switch it := e.Item(); {
+	case s.whole.IsForecast():
+		return ""
+	case s.stackOf[e.Stack].isStale(it):
+		return "[?]"
+	case e.Class == describe.Blocked && e.Sign != "!":
+		return " ! "
+	case !it.CanRun():
+		return "   "
+	case !slices.ContainsFunc(e.All(), isLeftOut):
+		return tickedBox
+	case s.isOpenRename(e) && !slices.ContainsFunc(e.All(), s.isSent):
+		return emptyBox
+	case slices.ContainsFunc(e.Resources(), s.isTicked), slices.ContainsFunc(e.Followers, s.isSent):
+		return "[.]"
+	}
+	return emptyBox
+}
+
+func (s *planScreen) isTicked(e *describe.Entry) bool { return s.stackOf[e.Stack].ticked[e.Item()] }
+func (s *planScreen) isSent(e *describe.Entry) bool   { return s.stackOf[e.Stack].sends(e.Item()) }
+
+func (s *planScreen) aside(e *describe.Entry) widget.Aside {
+	remark := e.Status(func(part *describe.Entry) string { return s.stackOf[part.Stack].selection.Waits[part.Item()].LeftOut })
+	if was := s.stackOf[e.Stack].was[e.Item()]; was != "" && e.Kind == describe.OneResource {
+		remark.Full = words.Join(", ", "last plan: "+was, remark.Full)
+		remark.Row = words.Join(" ", "changed", remark.Row)
+	}
+	marks := e.Marks()
+	hasUrgentText := e.Class == describe.LosesData || e.Blocked != ""
+	if hasUrgentText && e.Unreadable == 0 {
+		marks = describe.Text{} // That text needs the whole line, and the detail pane lists the unverified properties.
+	}
+	aside := widget.Aside{Role: theme.Dim, Full: words.Join(", ", remark.Full, marks.Full), Short: cmp.Or(remark.Row, marks.Row)}
+	if e.Blocked != "" || e.Unreadable > 0 {
+		aside.Role = theme.Warn
+	}
+	return aside
+}
+
+// foldDetail describes a row that stands for several resources.
+func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
+	d := widget.Detail{Title: words.Join("   ", e.Name, e.Noun)}
+	resources := e.Resources()
+	if e.Kind == describe.SameChange {
+		d.Lead.Say(theme.Plain, fmt.Sprintf("All %d: %s", len(e.Items), e.Change))
+		for _, ofStack := range lists.GroupBy(resources, func(part *describe.Entry) *describe.Stack { return part.Stack }) {
+			names := lists.Map(ofStack, func(part *describe.Entry) string { return part.Label })
+			d.Body.Labelled(ofStack[0].Stack.Path, words.Some(names, listedInDetail))
+		}
+	} else {
+		d.Lead.Say(roleOf(e.Class), words.Join("; ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change))
+		d.Body = resourceText(e.Stack, resources)
+	}
+	d.Body.Section("", followerText(e))
+	return d
+}
+
+// followerText lists what changes only because of a row.
+func followerText(e *describe.Entry) (out widget.Text) {
+	if len(e.Followers) > 0 {
+		out.Say(theme.Dim, "Not edited, but changed by this (→ opens them):")
+	}
+	return append(out, resourceText(e.Stack, e.Followers)...)
+}
+
+// resourceText has a line for each of the first resources, in columns.
+func resourceText(own *describe.Stack, resources []*describe.Entry) (out widget.Text) {
+	listed := resources[:min(len(resources), listedInDetail)]
+	isSpread := slices.ContainsFunc(listed, func(e *describe.Entry) bool { return e.Stack != own })
+	out = entryText(lists.Map(listed, func(e *describe.Entry) listedEntry {
+		var place string
+		if isSpread {
+			place = e.Stack.Path
+		}
+		return listedEntry{theme.Plain, e.Sign, place, e.Label, words.Join(", ", e.Noun, e.Says())}
+	}))
+	out.Say(theme.Dim, counted("and %d more", len(resources)-listedInDetail))
+	return out
+}
+
+// listedInDetail is how many resources of a fold its detail names.
+const listedInDetail = 40

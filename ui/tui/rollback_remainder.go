@@ -1,0 +1,94 @@
+package tui
+
+import (
+	"slices"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// What a rollback leaves of a release: in the stacks that it has planned, and in those that it has not reached.
+
+// A remnant is what the rollback of one stack does not take back.
+type remnant struct {
+	stack record.StackID
+	path  string
+	names []string
+}
+
+// remnants returns what the ticks of a rollback would leave. A deploy has none.
+func (s *planScreen) remnants() (all []remnant) {
+	for _, st := range s.stacks {
+		omitted := st.itemsWhere(st.omits)
+		names := lists.Unique(lists.Map(omitted, st.nameOf))
+		if st.plan.LeavesUpdates {
+			names = append(names, "the updates")
+		}
+		if st.plan.Verb != plan.VerbRollback || len(names) == 0 {
+			continue
+		}
+		all = append(all, remnant{stack: st.stack, path: st.path(), names: names})
+	}
+	return all
+}
+
+// stacksAhead names the stacks outside a finished rollback that still have its failed release.
+func (r *runScreen) stacksAhead() []string {
+	s := r.series
+	if s == nil || s.live || r.verb != string(plan.VerbRollback) {
+		return nil
+	}
+	return lists.Map(lists.Filter(r.home.stacks, func(st *stack) bool {
+		isOfApp := st.Last != nil && st.Last.Release != nil && st.Last.Release.Has(r.stack)
+		wasPlanned := slices.ContainsFunc(s.review.Stacks, func(planned *describe.Stack) bool { return planned.Plan.Stack == st.ID })
+		return st.KeepsUndoneRelease() && isOfApp && !wasPlanned
+	}), stackName)
+}
+
+// leavesRelease reports whether the run is a rollback after which some of the release is still live.
+func (r *runScreen) leavesRelease() bool {
+	if r.series == nil {
+		return r.plan != nil && r.plan.Plan.LeavesUpdates
+	}
+	return len(r.series.remnants) > 0 || len(r.stacksAhead()) > 0
+}
+
+// remnantText names what a rollback has left, and the commands that go on from there.
+func (r *runScreen) remnantText() (text widget.Text) {
+	if r.series == nil || r.series.live {
+		return nil
+	}
+	for _, rest := range r.series.remnants {
+		lead := "Not rolled back"
+		if rest.stack != r.stack || r.series.hasResult() {
+			lead += " in " + rest.path
+		}
+		text.Say(theme.Warn, lead+": "+some(rest.names)+".")
+	}
+	stacks := r.series.review.Stacks
+	if len(stacks) > 1 && slices.ContainsFunc(stacks, func(st *describe.Stack) bool { return stackinfo.NeedsDeployAsOf(st.Plan) }) {
+		text.Say(theme.Plain, "To create a deleted resource again, revert the commit and deploy the app.")
+	}
+	if ahead := r.stacksAhead(); len(ahead) > 0 {
+		text.Say(theme.Warn, "The release is still in "+some(ahead)+".")
+	}
+	if len(text) == 0 {
+		return nil
+	}
+	advice := r.series.advice
+	for _, line := range advice.Next {
+		text.Labelled("loses:", advice.Loses[line])
+		text.Labelled("next:", line)
+	}
+	return text
+}
+
+// isBackIn reports whether a series of several runs leaves nothing of the release in one stack. The series may be nil.
+func (s *series) isBackIn(id record.StackID) bool {
+	return s != nil && len(s.runs) > 1 && !slices.ContainsFunc(s.remnants, func(rest remnant) bool { return rest.stack == id })
+}

@@ -1,0 +1,439 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/runevents"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+const (
+	verbRecover = "recover"
+	verbCleanUp = "clean-up"
+)
+
+// patience is how long AWS may leave all calls unanswered before the screen says so.
+const patience = 5 * time.Second
+
+func (r *runScreen) name() string  { return cmp.Or(r.several, r.stack.Name, "orphans") }
+func (r *runScreen) count() string { return r.story.HowFar() }
+
+// in counts the tasks of a stage.
+func (r *runScreen) in(stage describe.Stage) int { return len(r.story.In(stage)) }
+
+// succeeded reports whether all that was asked for is done. What the user left out is no failure.
+func (r *runScreen) succeeded() bool {
+	isOfAnswers := r.control != nil && r.series == nil
+	if isOfAnswers {
+		return r.answersCarriedOut()
+	}
+	exit := r.outcome.Exit
+	onlyLeftOut := exit == deploy.ExitBlocked && len(r.leftOut) > 0
+	endedWell := !r.live && r.failure == nil && (r.story.UpTo(describe.StageQueued) == 0 || r.keptForOthers())
+	return endedWell && (exit == deploy.ExitDone || onlyLeftOut)
+}
+
+// answersCarriedOut is succeeded for a recovery or a clean-up. What was left for later keeps its stack uncertain, but is no failure.
+func (r *runScreen) answersCarriedOut() bool {
+	isTrouble := func(exit int) bool { return exit != deploy.ExitDone && exit != deploy.ExitUncertain }
+	endedWell := !r.live && r.failure == nil && !isTrouble(r.outcome.Exit) && !slices.ContainsFunc(r.outcome.Exits, isTrouble)
+	return endedWell && r.story.UpTo(describe.StageQueued) == len(r.leftForLater())
+}
+
+func (r *runScreen) leftForLater() []*runevents.Task {
+	return lists.Filter(r.story.In(describe.StageUncertain), r.isLeftForLater)
+}
+
+func (r *runScreen) isLeftForLater(t *runevents.Task) bool {
+	_, answered := r.asked[keyOf(t)]
+	return t.LeftOpen() && !answered
+}
+
+// keptForOthers reports whether the run has only left objects that other stacks still use.
+func (r *runScreen) keptForOthers() bool {
+	return r.outcome.Exit == deploy.ExitDone && len(r.outcome.LeftToDelete) > 0
+}
+
+// isStarting reports whether a run of ours has not reached its resources yet, as while its assets are published.
+func (r *runScreen) isStarting() bool {
+	return r.live && r.control != nil && len(r.timeline.Tasks) == 0
+}
+
+// silent reports whether AWS has left all calls unanswered for a while.
+func (r *runScreen) silent() bool {
+	if !r.live || r.silence.IsZero() || r.timeline.Began.Stack.Scope.IsLocal() {
+		return false
+	}
+	return r.story.Now.Sub(r.silence) >= patience
+}
+
+// waits is how long the run still waits for late requests of the dead one.
+func (r *runScreen) waits() time.Duration {
+	if r.live {
+		return r.timeline.Began.Waits.Sub(r.story.Now)
+	}
+	return 0
+}
+
+func (r *runScreen) frame() widget.Frame {
+	if r.arrangedFor != r.room() { // the terminal has another size
+		r.arrange()
+	}
+	if r.series.hasResult() {
+		return r.resultFrame()
+	}
+	f := widget.Frame{Title: capital(r.verb) + ": timeline", Count: r.series.position(r), Detail: r.detail(), Wide: true}
+	if r.showsPlanRows() {
+		f.Title = capital(r.verb)
+		f.Count = "x shows the timeline"
+	}
+	f.Status = dim(describe.Stopwatch(r.story.Took))
+	f.Banner = r.series.overview(r)
+	if cause := r.story.Cause; cause != nil {
+		f.Banner = widget.Detail{Title: "Cause"}
+		f.Banner.Lead.Say(stageRoles[r.story.StageOf(cause)], describe.Failure(cause))
+	}
+	if !r.live {
+		f.Status.Text = "took " + f.Status.Text
+		if len(f.Banner.Lead) == 0 {
+			f.Banner = outputsBanner(r.outputs())
+		}
+		f.Place = place(r.name(), r.ending())
+		r.addScope(&f, r.scopes())
+		return f
+	}
+	f.Side = func() widget.Detail {
+		calls := r.timeline.Calls
+		return widget.Detail{Title: "Last calls", Body: r.logText(calls[max(len(calls)-r.canvas.Height/2, 0):], true, false)}
+	}
+	barWidth := min(max(r.canvas.Width-70, 0), 24)
+	if r.silent() { // the warning needs the room
+		barWidth = 0
+	}
+	done, all := r.story.Progress()
+	bar := widget.Bar(done, all, barWidth)
+	f.Place = place(r.name(), r.activity(), bar, plain(r.count()))
+	r.addScope(&f, r.scopes())
+	switch {
+	case r.film != nil:
+		position := fmt.Sprintf("replay: step %d of %d", r.film.at, len(r.film.events))
+		if r.film.at == len(r.film.events) {
+			position += "; the run recorded no end"
+		}
+		f.Message = line(dim(position))
+	case r.timeline.Stopping != nil:
+		f.Message = line(warn(describe.Stopping(*r.timeline.Stopping).Full))
+	case r.control == nil:
+		f.Message = line(dim("watching " + describe.Who(r.timeline.Began.Owner) + "; this screen is read-only"))
+	default:
+		f.Message = line(dim("press esc to leave this screen; the run continues"))
+	}
+	return f
+}
+
+// scopes names the accounts and Regions of the run. A clean-up or a recovery may span several stacks.
+func (r *runScreen) scopes() string {
+	if !r.stack.IsZero() && r.several == "" {
+		return where(r.stack)
+	}
+	return someScopes(lists.Map(r.timeline.Tasks, func(t *runevents.Task) string { return where(t.Stack) }))
+}
+
+// addScope shows the account and Region on the first line, or after the title if the first line has no room.
+func (r *runScreen) addScope(f *widget.Frame, scope string) {
+	withScope := f.Place.With(dim(labelled("   ", scope)))
+	if r.canvas.FitsHeader(withScope, f.Status) {
+		f.Place = withScope
+	} else {
+		f.Title = words.Join("   ", f.Title, scope)
+	}
+}
+
+// activity says in the first line what a live run is doing.
+func (r *runScreen) activity() widget.Span {
+	verb := describe.Doing(r.verb)
+	stopping := r.timeline.Stopping != nil
+	switch {
+	case r.in(describe.StageFailed) > 0:
+		if stopping {
+			verb = "stopping"
+		}
+		return bad(fmt.Sprintf("%s: %d failed", verb, r.in(describe.StageFailed)))
+	case stopping || r.stopAsked:
+		return warn("stopping")
+	case r.waits() > 0:
+		return plain("waiting " + describe.Countdown(r.waits()))
+	case r.silent():
+		return warn("AWS is not responding, " + describe.Stopwatch(r.story.Now.Sub(r.silence)))
+	case r.control == nil:
+		return plain(r.timeline.Began.Owner.User + " is " + verb)
+	}
+	return plain(verb)
+}
+
+// ending says in the first line how a run has ended.
+func (r *runScreen) ending() widget.Span {
+	var total, soFar string
+	if r.story.UpTo(describe.StageDone) > 0 {
+		total = ": " + r.count() + " done"
+		soFar = "; completed " + r.count() // After "failed:", the number would read as the number of failures.
+	}
+	switch {
+	case r.died():
+		return warn("died" + soFar)
+	case r.failure != nil && len(r.timeline.Tasks) == 0:
+		return bad("not started" + soFar)
+	case r.failure != nil:
+		return bad("failed" + soFar)
+	case r.succeeded() && len(r.leftForLater()) > 0:
+		return good(fmt.Sprintf("%s: %d done, %d left for later",
+			describe.Success(r.verb, r.timeline.Tasks), r.in(describe.StageDone), len(r.leftForLater())))
+	case r.succeeded() && r.leavesRelease() && !r.series.isBackIn(r.stack):
+		return warn(describe.RolledBackInPart + total)
+	case r.succeeded() && r.series.retainsInOneStack():
+		return good(describe.Success(r.verb, r.timeline.Tasks) + ": " + r.series.destroyed)
+	case r.succeeded():
+		return good(describe.Success(r.verb, r.timeline.Tasks) + total)
+	case len(r.outcome.FailedOutputs) > 0:
+		return warn(describe.OutputFailed)
+	case len(r.outcome.LeftToDelete) > 0:
+		return warn(fmt.Sprintf("live, %d left to delete", len(r.outcome.LeftToDelete)))
+	case r.in(describe.StageFailed) > 0:
+		return bad(fmt.Sprintf("%d failed, %s done", r.in(describe.StageFailed), r.count()))
+	}
+	return warn(describe.Ending(r.verb, r.outcome.Exit) + soFar)
+}
+
+func (r *runScreen) detail() (d widget.Detail) {
+	t, _ := r.task()
+	switch warning := current[string](&r.view); {
+	case warning != "":
+		d.Title = "Warning"
+		d.Lead.Say(theme.Warn, warning)
+		_, d.Choices = r.nextSteps()
+	case !r.live:
+		return r.endDetail(t)
+	case t != nil && t.Result != "":
+		return r.taskDetail(t, false)
+	case r.waits() > 0:
+		d.Title = "Why it waits"
+		d.Lead.Say(theme.Plain, "A request from the killed deploy can still reach AWS for "+describe.Countdown(r.waits())+".\n"+
+			"After that, Reclaim checks each resource again and continues automatically.")
+	case r.silent():
+		d.Title = "AWS is not responding"
+		d.Lead.Say(theme.Plain, "No response since "+r.clock(r.silence)+". Nothing is lost, because every request is recorded.")
+		outlook := "The run continues automatically when AWS responds."
+		if r.control != nil {
+			outlook += " You can also press S to stop it, and recover the stack later with R."
+		}
+		d.Body.Say(theme.Plain, outlook)
+		d.Body.Labelled("last error", cmp.Or(t, &runevents.Task{}).Lost)
+	case t != nil:
+		return r.taskDetail(t, false)
+	case r.isStarting():
+		d.Lead.Say(theme.Plain, "Starting.")
+		if progress := r.upload.Load(); progress != nil {
+			d.Lead.Say(theme.Dim, capital(progress.String()))
+		}
+	case len(r.timeline.Tasks) == 0:
+		d.Lead.Say(theme.Plain, "This run has reported nothing here yet.")
+	default:
+		d.Title = r.list.Current().Name
+		d.Body = r.foldedText()
+	}
+	return d
+}
+
+// foldedText names some of the tasks that the row under the cursor stands for.
+func (r *runScreen) foldedText() widget.Text {
+	tasks := current[*foldedTasks](&r.view)
+	if tasks == nil {
+		return nil
+	}
+	return paragraphs(some(lists.Map(*tasks, (*runevents.Task).Label)))
+}
+
+// taskDetail says how a task stands, what it has changed and what it has sent. Only a whole page has room for request IDs.
+func (r *runScreen) taskDetail(t *runevents.Task, whole bool) widget.Detail {
+	d := widget.Detail{Title: title(t.Label(), t.Type, t.Physical), Body: r.changedText(t)}
+	now := cmp.Or(r.story.Reason(t), "Not started yet.")
+	if t.Busy() {
+		now = describe.Phase(t.Phase, r.story.Now).Full
+	}
+	d.Lead.Say(stageRoles[r.story.StageOf(t)], capital(now))
+	d.Body.Section("", r.logText(t.Log, false, whole))
+	if whole && t.Name != "" {
+		d.Body.Labelled("logical ID", t.ID)
+	}
+	return d
+}
+
+// changedText has the old and new values of what a task has changed.
+func (r *runScreen) changedText(t *runevents.Task) widget.Text {
+	return lists.Map(r.story.Diff(t), diffLine)
+}
+
+func (r *runScreen) logText(log []event.Envelope, names, requestIDs bool) (out widget.Text) {
+	for _, env := range log {
+		switch e := env.Event.(type) {
+		case event.Phase:
+			out.Labelled(r.clock(env.At), describe.Phase(e, env.At).Row+labelled(": ", e.Detail))
+		case event.Called:
+			call := strings.TrimSpace(e.Call+" "+e.Detail) + ": " + cmp.Or(e.Code, e.Outcome)
+			if names {
+				call = r.timeline.Label(e.ID) + " " + call
+			}
+			if requestIDs {
+				call += labelled(", request ", e.RequestID)
+			}
+			out.Labelled(r.clock(env.At), call)
+		}
+	}
+	return out
+}
+
+// endDetail says how a run has ended and how to go on. t is the task under the cursor, or nil.
+func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
+	d := widget.Detail{Title: "What next"}
+	nothing := len(r.timeline.Tasks) == 0
+	switch {
+	case r.died():
+		d.Lead.Say(theme.Warn, "The process died. The changes that were in progress may or may not have been applied.")
+	case r.failure != nil:
+		d.Lead.Say(theme.Bad, capital(r.failure.Error()))
+	case len(r.outcome.FailedOutputs) > 0:
+		d.Lead.Say(theme.Plain, capital(r.outcome.Summary))
+	case r.keptForOthers():
+		d.Lead.Say(theme.Plain, "This stack's changes are done. Kept until the other stacks stop using them: "+some(r.outcome.LeftToDelete)+".")
+	case len(r.outcome.LeftToDelete) > 0:
+		d.Lead.Say(theme.Plain, "The release is live. Left to clean up: "+some(r.outcome.LeftToDelete)+".")
+	case t != nil && t == r.story.Cause: // it stands on top
+		if t.Answer != "" {
+			d.Body.Say(theme.Dim, t.Reason)
+		}
+	case r.succeeded() && len(r.leftForLater()) > 0:
+		d.Lead.Say(theme.Plain, "Your answers were applied. Still uncertain: "+some(lists.Map(r.leftForLater(), (*runevents.Task).Label))+".")
+	case t != nil && r.story.StageOf(t) <= describe.StageQueued:
+		d.Lead.Say(stageRoles[r.story.StageOf(t)], t.Label()+": "+cmp.Or(r.story.Reason(t), describe.Result(event.Skipped).Full))
+	case r.succeeded() && r.verb == verbRecover && nothing:
+		d.Lead.Say(theme.Plain, "The lock is released. The run that held it did not finish.")
+	case !r.succeeded() || nothing:
+		d.Lead.Say(theme.Plain, capital(r.outcome.Summary))
+	case r.verb == verbRecover:
+		d.Lead.Say(theme.Plain, "Nothing is uncertain any more.")
+	default:
+		d.Title = "Result"
+		lead := "All done."
+		if r.series != nil && r.series.complete() && r.plan.Plan.HasChanges() {
+			lead = "Done: " + cmp.Or(r.series.destroyed, r.series.size) + "."
+		}
+		if len(r.leftOut) > 0 && !r.leavesRelease() {
+			lead += " The next plan lists what you left out."
+		}
+		d.Lead.Say(theme.Plain, lead)
+	}
+	d.Lead = append(d.Lead, r.remnantText()...)
+	if r.missing > 0 {
+		d.Lead.Say(theme.Plain, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+".")
+	}
+	d.Body.Labelled("saved in", r.outcome.Emergency)
+	d.Body.Section("", r.foldedText())
+	if t != nil {
+		d.Body.Section("", r.changedText(t))
+	}
+	if len(r.story.Longest) > 1 && !r.showsPlanRows() {
+		d.Body.Section("LONGEST PATH", paragraphs(r.story.Path()))
+	}
+	if r.gaps != "" {
+		d.Body.Gap()
+		d.Body.Say(theme.Dim, r.gaps)
+	}
+	_, d.Choices = r.nextSteps()
+	return d
+}
+
+// outputs are left out after a failure, when they are partly old and partly unknown.
+func (r *runScreen) outputs() []record.Output {
+	if r.story.Cause != nil {
+		return nil
+	}
+	return r.outcome.Outputs
+}
+
+// nextSteps are the ways to go on after a run.
+func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
+	finished := r.succeeded() && r.verb != verbRecover && r.series.complete()
+	bygone := r.film != nil || r.superseded
+	if r.anyLive() || bygone || r.stack.IsZero() {
+		return nil, nil
+	}
+	add := func(name, word, effect string, open func()) {
+		offer(&offers, name, word+"…", plain(effect))
+		keys = append(keys, widget.Key{Names: name, Word: word + "…", Help: word, Effect: widget.Acts, Do: func() {
+			r.close(r)
+			open()
+		}})
+	}
+	if inv, isNeeded := r.series.deployAsOf(); isNeeded {
+		add(asOfKey, asOfWord, asOfEffect, func() { r.openNamed(r.stack, inv) })
+	}
+	if finished {
+		return keys, offers
+	}
+	if r.died() || r.in(describe.StageUncertain) > 0 || slices.Contains(r.outcome.Exits, deploy.ExitUncertain) {
+		stack := r.stack
+		if open := r.story.In(describe.StageUncertain); len(open) > 0 {
+			stack = cmp.Or(open[0].Stack, stack)
+		}
+		add("R", "recover", "checks the uncertain resources in AWS", func() { r.openRecovery(stack, "") })
+	}
+	if r.died() {
+		return keys, offers
+	}
+	again := "try again"
+	if r.verb == verbRecover {
+		again = "plan the rest"
+	}
+	add("D", again, "plans the remaining changes, and asks before applying them", r.planAgain)
+	if run := r.runToRollBack(); run != "" {
+		effect := "plans a rollback to the last complete deploy"
+		if r.series.hasResult() {
+			effect = "plans the rollback of the whole release"
+		}
+		add("Z", "roll back", effect, func() { r.openRollback(r.stack, run) })
+	}
+	return keys, offers
+}
+
+// runToRollBack returns the run that the advice names, or else this one if it has created something. It may be "".
+func (r *runScreen) runToRollBack() string {
+	created := func(t *runevents.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
+	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
+	isLive := r.outcome.HasLooseEnds() && !r.keptForOthers()               // What it has replaced is being deleted.
+	hasAdvice := len(r.outcome.Next) > 0 && r.in(describe.StageFailed) > 0 // That has a rollback unless none would get through.
+	if isLive || hasAdvice || !slices.ContainsFunc(tried, created) {
+		return r.outcome.RunToRollBack
+	}
+	return cmp.Or(r.outcome.RunToRollBack, r.outcome.Execution)
+}
+
+// planAgain opens the plan of what the run has left to do.
+func (r *runScreen) planAgain() {
+	if r.series == nil {
+		r.openRest(r.stack)
+		return
+	}
+	r.series.again()
+}
