@@ -60,7 +60,7 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 			s.command(numberOf(t, text, "reclaim"))
 		case strings.HasPrefix(text, "CheckoutApi"):
 			candidate := regexp.MustCompile(`Number (\d), ` + made).FindStringSubmatch(text)[1]
-			s.command(numberOf(t, text, "reclaim no. "+candidate))
+			s.command(numberOf(t, text, "reclaim the "+map[string]string{"1": "first", "2": "second"}[candidate]))
 		default:
 			s.command(numberOf(t, text, "let "))
 		}

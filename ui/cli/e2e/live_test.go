@@ -149,7 +149,7 @@ func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 		s.sane()
 		s.must("resize-window", "-x", fmt.Sprint(size[0]), "-y", fmt.Sprint(size[1]))
 		s.command("fg")
-		s.shows("NEEDS YOU 2", map[int]string{80: "\n─ CheckoutApi", 120: "┬─ CheckoutApi"}[size[0]])
+		s.shows("NEEDS YOU 2", "\n─ CheckoutApi", "\n"+strings.Repeat("─", size[0])+"\n")
 		s.await(func() string {
 			return s.must("display-message", "-p", "alternate screen and mouse: #{alternate_on}#{mouse_any_flag}")
 		}, "mouse: 11")

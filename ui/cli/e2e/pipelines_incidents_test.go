@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"html"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -186,9 +187,12 @@ func (p *cdkProject) maintain(exit int, entered inputs) string {
 // printed returns the values of a flag in a job's log, joined as a person would enter them.
 func (p *cdkProject) printed(log, flag, separator string) string {
 	p.t.Helper()
+	log = html.UnescapeString(log) // as the plan's Markdown is rendered
+	withoutStack := strings.NewReplacer("Data:", "")
 	var values []string
 	for _, match := range regexp.MustCompile(flag+`\s+'?([\w:=/*-]*[\w*])`).FindAllStringSubmatch(log, -1) {
-		if !slices.Contains(values, match[1]) {
+		isSame := func(value string) bool { return withoutStack.Replace(value) == withoutStack.Replace(match[1]) }
+		if !slices.ContainsFunc(values, isSame) {
 			values = append(values, match[1])
 		}
 	}

@@ -109,7 +109,7 @@ func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	w.exits(0, "recover", "api", "--decide", "Api=abandon", "--scope", scope)
 	s.command("reclaim --region us-east-1")
 	s.shows("1 stack")
-	s.key("o", "cannot tell", "Omit --region.")
+	s.key("o", "cannot tell", "Omit --region")
 	s.key("2", "1 of 1 answered")
 	s.key("D", "No answer")
 	s.press("q")
