@@ -69,10 +69,15 @@ EMULATED := $(PYTHON)|MinIO
 COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./providers/... ./engine/inspect ./engine/forecast
 CHEAP_PACKAGES = $(filter-out $(shell $(GO) list $(COSTLY)),$(shell $(GO) list ./...))
 
+# Of the costly packages, every run includes the tests in these files: the safety rules, and the recovery screen.
+CORE_FILES := engine/deploy/safety_*_test.go ui/tui/recovery*_test.go
+CORE_TESTS = $(shell grep -ohE '^func Test[A-Za-z0-9_]+' $(CORE_FILES) | cut -c6- | paste -sd '|' -)
+
 # Every script, and the tests of the other packages. With -short, ui/cli/e2e skips its tests in Go, and rapid draws a fifth of its cases.
 # The slowest packages go first, so that no core idles at the end.
 test:
 	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e $(CHEAP_PACKAGES)
+	@$(TEST) -short -run '^($(CORE_TESTS))$$' ./engine/deploy ./ui/tui
 
 # Adds every other test without a build tag. Of the cheap packages, it repeats those that -short cuts down or that use an emulator.
 SAMPLED = $(sort $(dir $(shell grep -rlE 'testing\.Short|testtool\.Sample|pgregory.net/rapid|func Test.*($(EMULATED))' --include '*_test.go' --exclude-dir enginetest .)))

@@ -26,6 +26,7 @@ var (
 )
 
 func TestLinksInTheDocsResolve(t *testing.T) {
+	anchorsOf := map[string][]string{} // by page, because many links lead to the long references
 	for _, page := range testtool.Pages(t, "..") {
 		page = filepath.Join("..", page)
 		for _, link := range linkTarget.FindAllStringSubmatch(codeSpan.ReplaceAllString(prose(t, page), ""), -1) {
@@ -39,7 +40,12 @@ func TestLinksInTheDocsResolve(t *testing.T) {
 			}
 			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s: %v", page, err)
-			} else if anchor != "" && !slices.Contains(anchors(prose(t, target)), anchor) {
+				continue
+			}
+			if anchor != "" && anchorsOf[target] == nil {
+				anchorsOf[target] = anchors(prose(t, target))
+			}
+			if anchor != "" && !slices.Contains(anchorsOf[target], anchor) {
 				t.Errorf("%s: no heading for %s", page, link[1])
 			}
 		}
