@@ -147,7 +147,8 @@ func (r *review) harmless() bool {
 	return !slices.ContainsFunc(r.selection.Ready, func(it *plan.Item) bool {
 		class := r.outline.Entry(it).Class
 		dangerous := class == describe.LosesData || class == describe.Deletes
-		return dangerous || it.Action == action.Delete || r.mayReplace[it]
+		removesObject := it.Action == action.Delete || it.Action == action.Replace // A revision's class is ordinary.
+		return dangerous || removesObject || r.mayReplace[it]
 	})
 }
 
