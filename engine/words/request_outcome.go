@@ -32,6 +32,7 @@ var (
 
 // What a run says about such a request.
 var (
+	CreateFailed   = define("outcome.create-failed", "The create failed, and left the resource partly created: %1.")
 	UpdateRunning  = define("outcome.update-running", "AWS is still working on the last update (request %1).")
 	UpdateAccepted = define("outcome.update-accepted", "AWS accepted request %1")
 	UpdateDone     = define("outcome.update-done", "request %1 succeeded")

@@ -27,6 +27,12 @@ var (
 	BackOutputNeedsProducer = define("back.output-needs-producer",
 		"the rollback would create %1 again with the new value of the %2, which the same release changed. Add --release to "+
 			"roll back all stacks. Or roll back %3 first, and then this stack: %4")
+	BackKeepsNewResources = define("back.keeps-new-resources",
+		"%1  # first revert the commit, or commit a fix. The earlier code is live in %2, but only a deploy can "+
+			"remove the remaining new resources")
+	BackCannotFinish = define("back.cannot-finish",
+		"%1  # first revert the commit, or commit a fix. The rollback cannot finish, so a part of the release "+
+			"stays deployed")
 	BackOutputChanged = define("back.output-changed",
 		"the %1 has changed since the earlier deploy, and the rollback uses its current value")
 )

@@ -82,6 +82,9 @@ func (pg Page) stack(s stackinfo.Status) string {
 	}
 	f.add("records", cmp.Or(strings.Join(lists.Map(slices.Sorted(maps.Keys(s.Counts)), count), ", "), "none"))
 	f.toned(bad, "uncertain", strings.Join(s.Names.OfEach(s.Uncertain), ", "))
+	if len(s.Incomplete) > 0 {
+		f.toned(bad, "half made", strings.Join(s.Names.OfEach(s.Incomplete), ", ")+": the create failed; a plan shows why")
+	}
 	if len(s.Refused) > 0 {
 		f.toned(warn, "refused", strings.Join(s.Names.OfEach(s.Refused), ", ")+": not created; the next deploy tries again")
 	}

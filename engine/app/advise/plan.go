@@ -204,6 +204,9 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if len(advice) == 0 {
 		a.addFinishingTrials(ctx, &advice, p)
 	}
+	if len(advice) == 0 && merged.Verb == plan.VerbRollback {
+		a.addFixForward(ctx, &advice, p)
+	}
 	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
 	if stoppedAtBlock && len(advice) == 0 {
 		// The same deploy would stop at the same block, and removing the block changes the plan.

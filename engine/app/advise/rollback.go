@@ -91,3 +91,16 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 		advice.Add(rollback.Suggest())
 	}
 }
+
+// addFixForward suggests deploying a revert or a fix, if the rest of a rollback is blocked for good.
+func (a *Adviser) addFixForward(ctx context.Context, advice *command.Suggestions, p prospect) {
+	isOfRelease := slices.ContainsFunc(p.changes, (*prepare.Change).RollsBackRelease)
+	releaseIsBlocked := isOfRelease && p.parts.Merged().Any(stackinfo.IsBlockedForGood)
+	if !releaseIsBlocked && !stackinfo.OnlyKeepsNewResources(p.parts) {
+		return
+	}
+	// A failed read only omits advice.
+	advice.Add(optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (command.Suggestions, error) {
+		return command.Suggestions{a.stackInfo.FixForward(v, p.parts)}, nil
+	}))...)
+}

@@ -38,7 +38,8 @@ type Status struct {
 	Uncertain   []string     // logical IDs
 	Refused     []string     // those whose create was refused
 	Deleting    []string     // those whose delete has begun
-	Names       *names.Table // for the three lists above; nil if they are empty
+	Incomplete  []string     // those whose create has failed and left an object
+	Names       *names.Table // for the four lists above; nil if they are empty
 	Uncompared  int          // how many updating records are uncompared; see record.Record.Uncompared
 	Tombstones  int
 	Unconfirmed int // accepted deletes that no read has confirmed
@@ -71,6 +72,7 @@ type Status struct {
 	failedRelease  string              // the run that deployed a release which another stack has rolled back, or ""
 	rollback       *command.Suggestion // undoes a failed or cancelled release
 	recreating     *command.Suggestion // deploys the target of a rollback that is blocked because a resource is gone
+	fixForward     *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
@@ -168,9 +170,11 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 			s.Uncompared++
 		case r.Status == record.Deleting:
 			s.Deleting = append(s.Deleting, r.ID)
+		case r.Incomplete != "" && r.Current():
+			s.Incomplete = append(s.Incomplete, r.ID)
 		}
 	}
-	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting) > 0 {
+	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting)+len(s.Incomplete) > 0 {
 		s.Names = record.Names(records)
 	}
 	if err := cmp.Or(recordErr, lockErr, tombstoneErr, ownerErr, si.addLastRun(v, &s, apps)); err != nil {
@@ -328,7 +332,8 @@ func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution
 func basisAfterRollback(v record.View, runs []record.Execution) *record.Execution {
 	rollback := &runs[len(runs)-1]
 	target := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == rollback.Basis.AsOf })
-	if target >= 0 && blockedRollback(v, rollback) != nil {
+	neverFinishes := blockedRollback(v, rollback) != nil || onlyKeepsNewInStack(v, rollback)
+	if target >= 0 && neverFinishes {
 		return &runs[target]
 	}
 	return record.LastWithParameters(runs)
@@ -376,6 +381,11 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 // addRest records in s the work that r left unfinished, and the command that resumes it. r is the stack's last run that
 // had a plan.
 func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
+	rest := restOfRollbackRun(v, r)
+	if OnlyKeepsNewResources(rest) {
+		s.fixForward = new(si.FixForward(v, rest))
+		return
+	}
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
 	// The same rollback would be refused again. That of a release also runs if it can only restore outputs.
 	neverBegan := r.Of != "" && r.Refused && !r.Release.IsRollback()
@@ -387,6 +397,8 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	isAlone := r.Release == nil || len(r.Release.Stacks) <= 1 // --as-of deploys a single stack.
 	if blocked != nil && isAlone && NeedsDeployAsOf(blocked) {
 		s.recreating = new(DeployAsOf(blocked).Suggest())
+	} else if blocked != nil && r.Release.IsRollback() {
+		s.fixForward = new(si.FixForward(v, rest))
 	}
 	leftStacks := r.Release.IsRollback() && blocked == nil && len(optional.Value(release.StillPending(v, r))) > 0
 	if r.Ended.IsZero() || s.Unfinished != nil || leftStacks {

@@ -85,6 +85,8 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	case s.TrialEnded: // A plan would be refused, because CloudFormation has the stack.
 	case s.destroy != nil:
 		advice.Add(*s.destroy)
+	case s.fixForward != nil && !s.IsRolledBack():
+		advice.Add(*s.fixForward)
 	case s.HasStoppedDeploy():
 		advice.Add(s.Retry.As(command.Plan).Suggest())
 		s.addUndoingFailedRelease(&advice)
@@ -156,7 +158,7 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	case p.Verb == plan.VerbRollback:
 		rest := restOfRollback(v, p)
 		if run.Release.IsRollback() {
-			rest = restOfReleaseRollback(v, run.Release)
+			rest = restOfReleaseRollback(v, run.Release).Merged()
 		}
 		resume.Approvals = plan.Grants{}.MissingFlags(rest)
 		resume.Loses = Losses(rest)

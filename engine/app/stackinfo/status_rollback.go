@@ -57,9 +57,25 @@ func missedRollback(v record.View, runs []record.Execution) string {
 	return failed.ID
 }
 
-// restOfReleaseRollback is restOfRollback for all stacks of a release's rollback, as one merged plan. It uses each
+// restOfRollbackRun returns the work that a rollback has left, in all stacks if it rolls back a release. It returns nil
+// if the run is no rollback, has not ended, or no longer has its plan.
+func restOfRollbackRun(v record.View, run *record.Execution) plan.Bundle {
+	if run.Of == "" || run.Ended.IsZero() {
+		return nil
+	}
+	if run.Release.IsRollback() {
+		return restOfReleaseRollback(v, run.Release)
+	}
+	p := optional.Value(plan.Load(v, run.Plan))
+	if p == nil {
+		return nil
+	}
+	return plan.Bundle{{Plan: restOfRollback(v, p)}}
+}
+
+// restOfReleaseRollback is restOfRollback for all stacks of a release's rollback. It uses each
 // stack's last plan, because a stack that the command has not reached has no run.
-func restOfReleaseRollback(v record.View, rollback *record.Release) *plan.Plan {
+func restOfReleaseRollback(v record.View, rollback *record.Release) plan.Bundle {
 	var rest plan.Bundle
 	for _, m := range rollback.Stacks {
 		left := &plan.Plan{Stack: m.Stack, Verb: plan.VerbRollback}
@@ -72,7 +88,7 @@ func restOfReleaseRollback(v record.View, rollback *record.Release) *plan.Plan {
 		}
 		rest = append(rest, plan.Entry{Path: m.Path, Plan: left})
 	}
-	return rest.Merged()
+	return rest
 }
 
 // restOfRollback returns the items of a rollback's plan that the records do not show as finished.

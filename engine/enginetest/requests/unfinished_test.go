@@ -172,3 +172,18 @@ func TestABackfillOutlastsItsDeadlineWithAWarning(t *testing.T) {
 		w.wantNoChanges(indexed)
 	})
 }
+
+func TestARecoverySaysThatACreateHasFailed(t *testing.T) {
+	in(t, func(w *world) {
+		w.failNext("CreateResource", time.Minute)
+		w.killAfter = "GetResourceRequestStatus"
+		warnings := w.deploy(service("v1"), killed).warnings
+		w.wantSays(warnings, words.CreateFailed)
+		w.wantText(warnings, breaker)
+		status, err := w.App.StackInfo.Status(w.Context(), w.stack)
+		w.Must(err)
+		if len(status.Incomplete) != 1 || status.Incomplete[0] != "Web" {
+			w.Errorf("the status lists %q as failed creates", status.Incomplete)
+		}
+	})
+}

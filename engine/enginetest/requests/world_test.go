@@ -72,6 +72,18 @@ type report struct {
 	warnings  string
 }
 
+// warningSink returns a sink that adds the warnings of a run to the report.
+func (r *report) warningSink() event.Sink {
+	var mu sync.Mutex
+	return event.SinkFunc(func(e event.Envelope) {
+		mu.Lock()
+		defer mu.Unlock()
+		if warning, ok := e.Event.(event.Warning); ok {
+			r.warnings += warning.Text + "\n"
+		}
+	})
+}
+
 // killed is the exit code of a command that was killed.
 const killed = -1
 
@@ -115,7 +127,7 @@ func (w *world) run(inv command.Invocation, exit int) report {
 	if ctx.Err() != nil {
 		r.Exit = killed
 		w.killAfter = ""
-		err = w.recover()
+		err = w.recover(r.warningSink())
 	}
 	w.Must(err)
 	if r.Exit != exit {
@@ -146,14 +158,7 @@ func (w *world) execute(ctx context.Context, a *app.App, inv command.Invocation)
 	for _, it := range r.plan.Items {
 		proposal.Given.Give(it.ID, it.Needs...)
 	}
-	var mu sync.Mutex
-	sink := event.SinkFunc(func(e event.Envelope) {
-		mu.Lock()
-		defer mu.Unlock()
-		if warning, ok := e.Event.(event.Warning); ok {
-			r.warnings += warning.Text + "\n"
-		}
-	})
+	sink := r.warningSink()
 	run := &runner.StackRun{Err: errors.New("no run has ended")}
 	_, err = a.Runner.Run(ctx, proposal, runner.Hooks{
 		Began: func(*prepare.Step) event.Sink { return sink },
@@ -164,13 +169,13 @@ func (w *world) execute(ctx context.Context, a *app.App, inv command.Invocation)
 }
 
 // recover takes the lock of a killed command, as --resume does.
-func (w *world) recover() error {
+func (w *world) recover(sink event.Sink) error {
 	status, err := w.App.StackInfo.Status(w.Context(), w.stack)
 	if err != nil {
 		return err
 	}
 	request := deploy.RecoverRequest{Stack: w.stack, Auto: true, TakeLock: status.Lock.Execution}
-	_, err = w.App.Repair.Recover(w.Context(), request, prepare.Control{})
+	_, err = w.App.Repair.Recover(w.Context(), request, prepare.Control{Sink: sink})
 	return err
 }
 

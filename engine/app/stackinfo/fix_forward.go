@@ -1,0 +1,60 @@
+package stackinfo
+
+import (
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// This file suggests a deploy when repeating a rollback would get no further.
+
+// OnlyKeepsNewResources reports whether the rest of a rollback consists of blocked removals, and a new resource with a
+// Retain policy keeps it from ever finishing. An example is a new function with a retained log group.
+func OnlyKeepsNewResources(rest plan.Bundle) bool {
+	isRetained := func(it *plan.Item) bool { return it.Why.Has(words.BackKeepsRetained) }
+	isOtherWork := func(it *plan.Item) bool {
+		isBlockedRemoval := it.Removal && it.Action == action.Blocked
+		return it.Action != action.Noop && !isBlockedRemoval
+	}
+	hasOtherWork := func(e plan.Entry) bool { return e.Plan.LeavesUpdates || e.Plan.Any(isOtherWork) }
+	return !slices.ContainsFunc(rest, hasOtherWork) && rest.Merged().Any(isRetained)
+}
+
+// FixForward suggests planning a reverted or corrected app. rest is the remaining work of a rollback that cannot finish.
+func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion {
+	var restored []string
+	for _, e := range rest {
+		if e.Plan.Basis.AsOf != "" && e.Plan.CountBlocked() > 0 {
+			restored = append(restored, e.Plan.Stack.Name)
+		}
+	}
+	planning := si.planOfUndoneApp(v, rest)
+	if len(restored) > 0 && OnlyKeepsNewResources(rest) {
+		return Remarked(planning, words.BackKeepsNewResources, workspace.ShortList(restored))
+	}
+	return Remarked(planning, words.BackCannotFinish)
+}
+
+// planOfUndoneApp returns the command that plans the templates which a rolled-back run has deployed. The command omits
+// that run's moves and parameters, because those belong to the bad release.
+func (si *Reader) planOfUndoneApp(v record.View, rollback plan.Bundle) command.Suggestion {
+	for _, e := range rollback {
+		runs := optional.Value(v.Executions(e.Plan.Stack))
+		undone := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == e.Plan.RolledBackRun })
+		if undone < 0 {
+			continue
+		}
+		if inv := si.invocationOfRun(v, &runs[undone]); inv.Verb != "" && inv.AsOf == "" {
+			inv.Once = command.Once{}
+			inv.Parameters = nil
+			return inv.As(command.Plan).Suggest()
+		}
+	}
+	return command.Words(command.Plan)
+}
