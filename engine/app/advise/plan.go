@@ -316,6 +316,9 @@ func (p prospect) isStuck() bool {
 	if len(p.parts) < 2 {
 		return false
 	}
+	if p.changes[0].RollsBackRelease() && stackinfo.IsReleaseStuck(p.parts) {
+		return true
+	}
 	first := p.parts[0].Plan
 	mayBePassed := p.changes[0].MayBePassed(first)
 	if first.Verb == plan.VerbRollback && AllWaitsForBlocked(first) && !mayBePassed {

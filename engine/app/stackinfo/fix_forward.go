@@ -26,6 +26,19 @@ func OnlyKeepsNewResources(rest plan.Bundle) bool {
 	return !slices.ContainsFunc(rest, hasOtherWork) && rest.Merged().Any(isRetained)
 }
 
+// IsReleaseStuck reports whether the rest of a release's rollback can send nothing, because the next stack's updates are
+// blocked for good. The later stacks and the removals wait for those updates.
+func IsReleaseStuck(rest plan.Bundle) bool {
+	isUpdate := func(it *plan.Item) bool { return !it.Removal && it.Action != action.Noop }
+	canUpdate := func(it *plan.Item) bool { return isUpdate(it) && it.Action != action.Blocked }
+	holdsUp := func(it *plan.Item) bool {
+		staysDeleted := IsBlockedForGood(it) && it.Rev == 0
+		return isUpdate(it) && !staysDeleted
+	}
+	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(holdsUp) })
+	return next >= 0 && rest[next].Plan.Any(IsBlockedForGood) && !rest[next].Plan.Any(canUpdate)
+}
+
 // FixForward suggests planning a reverted or corrected app. rest is the remaining work of a rollback that cannot finish.
 func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion {
 	var restored []string

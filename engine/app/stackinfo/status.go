@@ -382,7 +382,9 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 // had a plan.
 func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	rest := restOfRollbackRun(v, r)
-	if OnlyKeepsNewResources(rest) {
+	isAlone := r.Release == nil || len(r.Release.Stacks) <= 1 // --as-of deploys a single stack.
+	isStuck := !isAlone && r.Release.IsRollback() && IsReleaseStuck(rest)
+	if isStuck || OnlyKeepsNewResources(rest) {
 		s.fixForward = new(si.FixForward(v, rest))
 		return
 	}
@@ -394,7 +396,6 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	if deletesAll && leftWork && !neverBegan && blocked == nil {
 		s.Unfinished = r
 	}
-	isAlone := r.Release == nil || len(r.Release.Stacks) <= 1 // --as-of deploys a single stack.
 	if blocked != nil && isAlone && NeedsDeployAsOf(blocked) {
 		s.recreating = new(DeployAsOf(blocked).Suggest())
 	} else if blocked != nil && r.Release.IsRollback() {

@@ -80,7 +80,12 @@ func restOfReleaseRollback(v record.View, rollback *record.Release) plan.Bundle 
 	for _, m := range rollback.Stacks {
 		left := &plan.Plan{Stack: m.Stack, Verb: plan.VerbRollback}
 		p := optional.Value(plan.LastUsable(v, m.Stack))
-		isFinished := slices.ContainsFunc(optional.Value(v.Executions(m.Stack)), func(e record.Execution) bool {
+		runs := optional.Value(v.Executions(m.Stack))
+		plannedSince := p != nil && p.Verb != plan.VerbRollback
+		if plannedSince && len(runs) > 0 && runs[len(runs)-1].Release.IsRollback() {
+			p = optional.Value(plan.Load(v, runs[len(runs)-1].Plan))
+		}
+		isFinished := slices.ContainsFunc(runs, func(e record.Execution) bool {
 			return e.Release != nil && e.Release.ID == rollback.ID && !e.HasStoppedShort()
 		})
 		if p != nil && p.Verb == plan.VerbRollback && !isFinished {
