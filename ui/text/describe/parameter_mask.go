@@ -218,7 +218,6 @@ func (m *parameterMask) field(f diff.Field) diff.Field {
 	f.Path = m.path(f.Path)
 	f.Desired = m.value(f.Desired)
 	f.Observed = m.value(f.Observed)
-	f.Normalized = m.value(f.Normalized)
 	f.Recorded = m.value(f.Recorded)
 	f.Normalized = m.value(f.Normalized)
 	f.Added = lists.Map(f.Added, m.value)
@@ -230,7 +229,6 @@ func (m *parameterMask) access(c exposure.Change) exposure.Change {
 	m.inPlace(&c.Subject, &c.Condition, &c.Ports, &c.Peer, &c.Old, &c.New, &c.Note)
 	c.Principals = m.texts(c.Principals)
 	c.Actions = m.texts(c.Actions)
-	c.ExistingData = m.texts(c.ExistingData)
 	c.Resources = m.texts(c.Resources)
 	c.ExistingData = m.texts(c.ExistingData)
 	return c
