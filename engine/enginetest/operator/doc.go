@@ -54,7 +54,8 @@
 // adds only --yes and --scope. After a kill, and after some stops of a pipeline, the operator runs status.
 //
 // The operator declines a command that announces a loss, or contains a move, that its edits did not intend. Once per
-// step, the operator may then state which resources have moved, and that no others have.
+// step, the operator may then state which resources have moved, and that no others have. The operator stops at a
+// suggestion that asks for a revert or a fix first, because that commit is a person's decision.
 //
 // # Checks
 //

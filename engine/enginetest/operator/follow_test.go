@@ -197,7 +197,8 @@ func (c *course) choose() (suggestion, ending) {
 	if c.run.has("--only") && next.verb() == "plan" && !next.has("--only") { // The rest is more than the operator wants.
 		return next, declined
 	}
-	if slices.Contains(c.futile, next.String()) { // It is the command to run once a person has changed something.
+	waitsForPerson := next.needsCommit || slices.Contains(c.futile, next.String())
+	if waitsForPerson {
 		return next, stuck
 	}
 	return next, ""

@@ -196,6 +196,10 @@ func (op *operator) history(stack string) []run {
 	return resultOf[[]run](op.ask("history", op.project.nameOf(stack)))
 }
 
+func (op *operator) deploysSince(stack string, since time.Time) []run {
+	return lists.Filter(op.history(stack), func(r run) bool { return r.Verb == "deploy" && !r.Began.Before(since) })
+}
+
 // releaseOf returns the command that made a run. Without a run, it returns one whose source has all that there ever was,
 // so that the operator means no loss.
 func (op *operator) releaseOf(stack, id string) (found release) {

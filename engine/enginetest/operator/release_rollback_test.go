@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"reclaim/engine/enginetest/testtool"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -35,7 +34,7 @@ func (op *operator) rollBackRelease(s step, before commit) {
 	op.settled = false
 	var wishes []wish
 	for _, stack := range stacks {
-		for _, r := range lists.Filter(op.history(stack), func(r run) bool { return r.Verb == "deploy" && !r.Began.Before(began) }) {
+		for _, r := range op.deploysSince(stack, began) {
 			wishes = append(wishes, wish{run: line{"rollback", r.ID, "--release"}, stack: stack, manner: manner{mishap: s.mishap}})
 		}
 	}
@@ -43,16 +42,21 @@ func (op *operator) rollBackRelease(s step, before commit) {
 		return
 	}
 	w := choose(wishes, s.target)
+	rollbackBegan := time.Now()
 	isBack := op.pursue(w)
+	// A blocked rollback may suggest deploy --as-of. The rollback is then refused, as after any later deploy.
+	wasRedeployed := slices.ContainsFunc(stacks, func(stack string) bool {
+		return len(op.deploysSince(stack, rollbackBegan)) > 0
+	})
 	mayHaveDeleted := slices.ContainsFunc(s.edits, func(e edit) bool { return e.kind == replace })
 	switch {
 	case !wasSettled, mayHaveDeleted && !isBack:
 		return
-	case !isBack:
+	case !isBack, wasRedeployed && !mayHaveDeleted:
 		fail("the rollback of an ordinary release does not get through", "")
 	case op.served() != served:
 		fail("the rollback of a release does not restore the service", "%s, and before the release %s", op.served(), served)
-	case !op.change(shop, w.run, mishap{}).succeeded():
+	case !wasRedeployed && !op.change(shop, w.run, mishap{}).succeeded():
 		fail("a finished rollback of a release cannot be repeated", "")
 	}
 	op.write(shop, op.project.files(before))

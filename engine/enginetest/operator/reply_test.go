@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -89,10 +90,18 @@ type suggestion struct {
 	line
 	loses string
 	isOwn bool // the operator has thought of it
+	// needsCommit is set if the command's remark says to revert the release or commit a fix first.
+	needsCommit bool
 }
 
 func (a advice) suggestions() []suggestion {
-	return lists.Map(a.Next, func(text string) suggestion { return suggestion{line: parseLine(text), loses: a.Loses[text]} })
+	return lists.Map(a.Next, func(text string) suggestion {
+		return suggestion{line: parseLine(text), loses: a.Loses[text], needsCommit: asksForCommit(text)}
+	})
+}
+
+func asksForCommit(text string) bool {
+	return testtool.Says(text, words.BackCannotFinish.With()) || testtool.Says(text, words.BackKeepsNewResources.With())
 }
 
 // An outcome is the result of a run.

@@ -24,7 +24,7 @@ func (op *operator) checkResult(r reply) {
 func (op *operator) checkStopIsShown() {
 	last := op.releases[len(op.releases)-1]
 	started := lists.Filter(stacks, func(stack string) bool {
-		return slices.ContainsFunc(op.history(stack), func(r run) bool { return r.Verb == "deploy" && !r.Began.Before(last.began) })
+		return len(op.deploysSince(stack, last.began)) > 0
 	})
 	neverStarted := lists.Filter(stacks, func(stack string) bool {
 		changesIt := func(it item) bool { return it.stack == stack && it.changes() && !it.Removal }
