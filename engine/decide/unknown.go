@@ -32,10 +32,12 @@ func (s *Subject) certainEdit(f diff.Field) bool {
 func (s *Subject) isRenewed(awaited string) bool {
 	id, attribute, _ := strings.Cut(awaited, ".")
 	source := cmp.Or(s.planned(id), s.shared.env.Earlier.Source(id))
-	if source == nil {
-		return false
-	}
-	p, known := s.shared.env.Cloud.Provider(source.Type)
+	return source != nil && RenewsAttribute(s.shared.env.Cloud, source, attribute)
+}
+
+// RenewsAttribute reports whether an item's changed fields are certain to give one of its attributes a new value.
+func RenewsAttribute(cloud resource.Cloud, source *plan.Item, attribute string) bool {
+	p, known := cloud.Provider(source.Type)
 	if !known {
 		return false
 	}

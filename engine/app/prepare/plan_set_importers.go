@@ -145,6 +145,9 @@ func (r *PlanSet) CheckImportersOf(exporter *Step, runs func(*Step, *plan.Item) 
 		case importer.keepsImporting(i):
 			return words.ImporterStays.With(i.Lookup.Name, importer.Path, words.ImporterKeepsIt.With()).AsRefusal()
 		case !i.NeedsFollower() && !i.Breaks():
+			if err := r.checkReaderOfRenewed(exporter, i, runs); err != nil {
+				return err
+			}
 			continue
 		case importer == nil && r.successorOf(i.By) != nil:
 			return words.ImporterStays.With(i.Lookup.Name, i.By.Name, words.ImporterMoves.With(r.successorOf(i.By).Path)).AsRefusal()
@@ -190,29 +193,31 @@ func (s *Step) whyNotFollow(i planner.Impact, runs func(*Step, *plan.Item) bool)
 	if i.IsAmong(p.Basis.Answers) {
 		return words.ImporterKeepsIt.With(), true
 	}
-	if len(lists.Or(s.Request.Only, p.Selected)) > 0 {
+	if s.isNarrowed() {
 		return words.ImporterUnselected.With(), true
 	}
 	changes := lists.Where(p.Items, IsChange)
 	slices.SortStableFunc(changes, func(a, b *plan.Item) int { return blameOrder(a) - blameOrder(b) })
 	for _, it := range changes {
 		mayStay := it.Removal && p.Verb == plan.VerbRollback // A rollback need not delete the importer's newer resources.
-		switch {
-		case runs(s, it), mayStay:
-		case it.Reason == verdict.NotRolledBack:
-			return words.ImporterStuck.With(p.Names().Typed(it.ID)), true
-		default:
+		if !runs(s, it) && !mayStay {
 			return whyLeftOut(p, it), true
 		}
 	}
 	return words.Message{}, false
 }
 
+// isNarrowed reports whether --only selects a part of the step's plan.
+func (s *Step) isNarrowed() bool { return len(lists.Or(s.Request.Only, s.Change.Plan.Selected)) > 0 }
+
 // whyLeftOut returns the message for an importer's item that would not run. If an unfinished import from CloudFormation
 // blocks the item, no approval helps, so the message suggests finishing the import. That advice is omitted if the
 // resource may only have been renamed.
 func whyLeftOut(p *plan.Plan, it *plan.Item) words.Message {
 	name := p.Names().Typed(it.ID)
+	if it.Reason == verdict.NotRolledBack {
+		return words.ImporterStuck.With(name)
+	}
 	for _, why := range it.Why {
 		if IsTrialsBlock(why) && len(it.LooksMoved) == 0 {
 			finishImport := why.Args[0]

@@ -1,0 +1,66 @@
+package prepare
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// checkReaderOfRenewed refuses an update that would run without a replacement that it forces in another stack (S61).
+//
+// A stack that reads an output with Fn::GetStackOutput may usually stay behind, because the old object is kept for it.
+// An update that renews an attribute keeps nothing: another view type closes a table's stream at once.
+func (r *PlanSet) checkReaderOfRenewed(producer *Step, i planner.Impact, runs func(*Step, *plan.Item) bool) error {
+	reader := r.StepOf(i.Use)
+	if reader == nil || reader.Change == nil || reader.isNarrowed() {
+		return nil
+	}
+	p := producer.Change.Plan
+	output, _ := i.In(p.Outputs)
+	for _, awaited := range output.Value.Waits() {
+		id, attribute, _ := strings.Cut(awaited, ".")
+		source := p.Item(id, 0)
+		isUpdated := source != nil && source.Action == action.Update && runs(producer, source)
+		if !isUpdated || !decide.RenewsAttribute(producer.Change.Stack.Cloud, source, attribute) {
+			continue
+		}
+		if obstacle := reader.obstacleToReplacing(plan.Qualified(p.Stack.Name, awaited), runs); obstacle != nil {
+			cause := words.ExportCause.With(i.Lookup, p.Names().Typed(id), reader.Path).AsRefusal()
+			return fmt.Errorf("%w. %w", cause, whyLeftOut(reader.Change.Plan, obstacle))
+		}
+	}
+	return nil
+}
+
+// obstacleToReplacing returns a blocked or unapproved item that prevents a replacement which an awaited attribute
+// forces, or nil. The item is the replacement itself, or the change that the replacement waits for.
+func (s *Step) obstacleToReplacing(awaited string, runs func(*Step, *plan.Item) bool) *plan.Item {
+	p := s.Change.Plan
+	isApproved := func(it *plan.Item) bool { return runs(s, it) }
+	waitsFor := p.HeldBack(isApproved, func(*plan.Item) bool { return false })
+	seen := map[*plan.Item]bool{}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return isReplacedBecauseOf(it, awaited) }) {
+		for it != nil && !seen[it] {
+			if IsChange(it) && !isApproved(it) {
+				return it
+			}
+			seen[it] = true
+			it = p.Item(waitsFor[it], 0)
+		}
+	}
+	return nil
+}
+
+func isReplacedBecauseOf(it *plan.Item, awaited string) bool {
+	return it.Intended() == action.Replace && slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+		return slices.ContainsFunc(it.Cause, f.Path.Overlaps) && slices.Contains(f.Desired.Waits(), awaited)
+	})
+}
