@@ -51,6 +51,8 @@ func TestEachFaultEndsACreateAsItSays(t *testing.T) {
 		HandlerFails:      {Fault{}, end{refusal{}, "ok", true, true, 1}}, // IAM has no handlers: it answers when it is done
 		HalfMade:          {Fault{}, end{refusal{}, "ok", true, true, 1}},
 		HalfMadeUnnamed:   {Fault{}, end{refusal{}, "ok", true, true, 1}},
+		NotStabilized:     {Fault{}, end{refusal{}, "ok", true, true, 1}},
+		RolledBack:        {Fault{}, end{refusal{}, "ok", true, true, 1}},
 		Slow:              {Fault{}, end{refusal{}, "ok", true, true, 1}},
 	}
 	for _, kind := range FaultKinds() {
