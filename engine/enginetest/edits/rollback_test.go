@@ -145,7 +145,10 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 	}
 	isRevision := func(id string) bool { return versions(pl.all, id)[0].kind.revision }
 	keepsUsed := p.Any(func(it *plan.Item) bool { return it.Reason == verdict.StillUsed }) // A retained deployment keeps its methods.
-	retains := p.Any(func(it *plan.Item) bool { return it.Action == action.Retain && (keepsUsed || !isRevision(it.ID)) })
+	retains := p.Any(func(it *plan.Item) bool {
+		isRetained := it.Action == action.Retain || it.Why.Has(words.BackKeepsRetained)
+		return isRetained && (keepsUsed || !isRevision(it.ID))
+	})
 	lostForGood := slices.ContainsFunc(good.lostAmong(now), func(o object) bool { return !isRevision(o.owner) })
 	inDoubt := slices.ContainsFunc(records, func(r record.Record) bool {
 		unanswered := r.Made() != nil && !r.Made().Confirmed() && r.Nonce == "" // without a tag, only an answer proves a create (S24)
