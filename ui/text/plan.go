@@ -220,10 +220,11 @@ func (r review) startedByYes() (started []*describe.Stack) {
 		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
 	}
 	importerStays := slices.ContainsFunc(r.Stacks, staysBehind)
-	_, splitsMove := runner.UnansweredMove(r.Plans, func(stack record.StackID, it *plan.Item) bool {
+	isApproved := func(stack record.StackID, it *plan.Item) bool {
 		return slices.ContainsFunc(r.Stacks, func(s *describe.Stack) bool { return s.Plan.Stack == stack && r.approved(s, it) })
-	})
-	wouldBeRefused := r.Refused || r.failsWhole || importerStays || splitsMove
+	}
+	_, splitsMove := runner.UnansweredMove(r.Plans, isApproved)
+	wouldBeRefused := r.Refused || r.failsWhole || importerStays || splitsMove || r.StrandsReader(isApproved)
 	if wouldBeRefused || r.yesOnlyLetsGo() {
 		return nil
 	}

@@ -8,11 +8,22 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
+
+// StrandsReader reports whether running only the approved items would renew a value without replacing its reader in
+// another stack. Such a run is refused.
+func (r *PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool) bool {
+	runs := func(s *Step, it *plan.Item) bool { return it.CanRun() && isApproved(s.PlannedStack(), it) }
+	return slices.ContainsFunc(r.Planned(), func(s *Step) bool {
+		strands := func(i planner.Impact) bool { return r.checkReaderOfRenewed(s, i, runs) != nil }
+		return slices.ContainsFunc(s.Change.Impacts, strands)
+	})
+}
 
 // checkReaderOfRenewed refuses an update that would run without a replacement that it forces in another stack (S61).
 //

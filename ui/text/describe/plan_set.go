@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -23,13 +24,20 @@ type PlanSet struct {
 	Followers   []string        // stacks without all of whose changes none would start
 
 	changes  map[string]*prepare.Change // by path; nil if only the plans are known
+	source   *prepare.PlanSet           // nil in the same case
 	isPublic bool                       // see Review.ForPublic
+}
+
+// StrandsReader is prepare.PlanSet.StrandsReader. It returns false if only the plans are known.
+func (d PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool) bool {
+	return d.source != nil && d.source.StrandsReader(isApproved)
 }
 
 // PlanSetOf describes a plan set with the given parts of its plans.
 func PlanSetOf(r *prepare.PlanSet, shown plan.Bundle) PlanSet {
 	d := PlanSet{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
 	d.Dropped = r.Dropped
+	d.source = r
 	d.changes = map[string]*prepare.Change{}
 	for _, step := range r.Steps {
 		switch {
