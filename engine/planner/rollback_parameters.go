@@ -197,7 +197,7 @@ func isDeleteOf(it *plan.Item, s record.Step) bool {
 func isUndone(runs []record.Execution, i int, earlier plan.Earlier) bool {
 	before := runIDs(runs[:i])
 	hasUndone := func(e record.Execution) bool {
-		return e.Verb == record.VerbRollback && slices.Contains(before, e.Basis.AsOf)
+		return e.Verb == record.VerbRollback && !e.Refused && slices.Contains(before, e.Basis.AsOf)
 	}
 	willUndo := func(p *plan.Plan) bool { return slices.Contains(p.Undone, runs[i].ID) }
 	return slices.ContainsFunc(runs[i+1:], hasUndone) || slices.ContainsFunc(earlier, willUndo)

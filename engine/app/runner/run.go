@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app/advise"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -178,9 +179,8 @@ func (r *StackRun) hasStoppedShort() bool {
 	return r.Err != nil || (r.Result != nil && r.Result.Exit != deploy.ExitDone)
 }
 
-// recordHoldUps stores a refused run for each stack that stopped a deploy or destroy before its own run began, if other
-// stacks have run. Otherwise the store would contain only successes, and status would report a partial release as
-// complete.
+// recordHoldUps stores a refused run for each stack that stopped the command before its own run began, if other stacks
+// have run. Otherwise the store would contain only successes, and status would report a partial release as complete.
 func (rn *Runner) recordHoldUps(ctx context.Context, runs []*StackRun) {
 	if !slices.ContainsFunc(runs, (*StackRun).hasRun) {
 		return
@@ -200,12 +200,17 @@ func (rn *Runner) recordHoldUps(ctx context.Context, runs []*StackRun) {
 func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
 
 // holdUp says why a stack has stopped a deploy or destroy, if all its changes are blocked or not approved, or if its saved plan
-// has an outdated value from another stack. Otherwise it is nil.
+// has an outdated value from another stack. Otherwise it is nil. A rollback counts only if it is a release's rollback
+// that can never finish, because status then needs the blocked plan even after the stack is planned again.
 func (r *StackRun) holdUp() error {
-	hasRequest := r.Part != nil && r.Part.Plan.Verb != plan.VerbRollback && !r.Step.OnlyPlanned
+	if r.Part == nil || r.Step.OnlyPlanned {
+		return nil
+	}
+	blocksRelease := r.Part.Change.RollsBackRelease() && r.Part.Plan.Any(stackinfo.IsBlockedForGood)
+	concernsStatus := r.Part.Plan.Verb != plan.VerbRollback || blocksRelease
 	_, isStale := errors.AsType[planner.StaleImportError](r.Err)
 	switch {
-	case !hasRequest, r.hasRun(), r.state() != prepare.StepFailed:
+	case !concernsStatus, r.hasRun(), r.state() != prepare.StepFailed:
 		return nil
 	case r.LeftOut(), isStale:
 		return r.Err
