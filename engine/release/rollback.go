@@ -118,12 +118,19 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 	var deployed []*StackRollback
 	for _, stack := range stacksOf(attempts) {
 		s := l.partOf(attempts, stack)
-		if s == nil || s.isFurtherBack(l.runs[stack]) {
+		if s == nil {
+			continue
+		}
+		isTargetUndone := s.isFurtherBack(l.runs[stack])
+		if isTargetUndone && !l.isInEffect(attempts, stack) {
 			continue
 		}
 		if slices.ContainsFunc(l.deploysAfter(attempts, stack), (*record.Execution).Complete) {
 			rollback.Hotfixed = append(rollback.Hotfixed, stack.Name)
 			continue
+		}
+		if isTargetUndone { // The release was deployed on top of an unfinished rollback.
+			return nil, words.ReleaseLacksTemplates.With(stack.Name, words.SourceNeverComplete.With()).AsRefusal()
 		}
 		if err := s.check(v); err != nil {
 			return nil, err
@@ -133,6 +140,13 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 	var err error
 	rollback.Stacks, err = inRollbackOrder(v, deployed)
 	return rollback, err
+}
+
+// isInEffect reports whether a stack has a deploy of some attempts that no rollback has undone.
+func (l *deployLog) isInEffect(attempts []*attempt, stack record.StackID) bool {
+	return slices.ContainsFunc(deploysInEffect(l.runs[stack]), func(e *record.Execution) bool {
+		return slices.Contains(attempts, l.attemptOf[e.ID])
+	})
 }
 
 // lastRunOf returns the index of the last run in which some attempts may have changed a stack, or -1.

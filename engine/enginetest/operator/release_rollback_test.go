@@ -66,12 +66,15 @@ func (op *operator) rollBackRelease(s step, before commit) {
 }
 
 // mustRevertRelease reports whether the rollback of a release says that only a deploy of the earlier templates can undo the release,
-// because the release has deleted a resource or moved one to another stack.
+// because the release has deleted a resource, moved one to another stack, or followed an unfinished rollback.
 func (op *operator) mustRevertRelease(c *course) bool {
 	if !c.run.has("--release") {
 		return false
 	}
-	reasons := []words.Code{words.BackDeployApp, words.ExportStaysGone, words.BackOutputDeleted, words.ImporterStuck, words.ReleaseMoved}
+	reasons := []words.Code{
+		words.BackDeployApp, words.ExportStaysGone, words.BackOutputDeleted, words.ImporterStuck, words.ReleaseMoved,
+		words.SourceNeverComplete,
+	}
 	r := op.read(c.preview())
 	givesReason := func(p problem) bool {
 		return slices.ContainsFunc(reasons, func(code words.Code) bool { return testtool.Says(p.Message, code.With()) })
