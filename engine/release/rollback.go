@@ -130,7 +130,7 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 			continue
 		}
 		if isTargetUndone { // The release was deployed on top of an unfinished rollback.
-			return nil, words.ReleaseLacksTemplates.With(stack.Name, words.SourceNeverComplete.With()).AsRefusal()
+			return nil, words.ReleaseLacksTemplates.With(stack.Name, words.SourceUndone.With()).AsRefusal()
 		}
 		if err := s.check(v); err != nil {
 			return nil, err

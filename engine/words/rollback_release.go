@@ -14,6 +14,7 @@ var (
 	ReleaseLacksTemplates = define("release.lacks-templates",
 		"stack %1 cannot return to an earlier deploy, because %2. "+revertCommit)
 	SourceNeverComplete = define("source.never-complete", "it had no complete deploy before this release")
+	SourceUndone        = define("source.not-restored", "its last rollback before this release did not finish")
 	ReleaseLacksImport  = define("release.lacks-import",
 		"an earlier deploy needs a value of the %1 that stack %2 would not have after the rollback. "+revertCommit)
 	ReleaseOnlyOneStack = define("release.only-one-stack", "this is the rollback of %1, not of its whole release: %2")

@@ -73,7 +73,7 @@ func (op *operator) mustRevertRelease(c *course) bool {
 	}
 	reasons := []words.Code{
 		words.BackDeployApp, words.ExportStaysGone, words.BackOutputDeleted, words.ImporterStuck, words.ReleaseMoved,
-		words.SourceNeverComplete,
+		words.SourceUndone,
 	}
 	r := op.read(c.preview())
 	givesReason := func(p problem) bool {
