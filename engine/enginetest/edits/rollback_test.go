@@ -197,12 +197,7 @@ func (pl *player) checkRestWentBack(planned *plan.Plan, result runner.Result, t 
 		case event.Blocked, event.Skipped:
 			left[item.ID] = true
 		case event.Failed, event.Stale, event.Uncertain:
-			// A failed create may leave an object without tags, and only the user can say whether that object is ours.
-			needsAnswer := item.Result == event.Uncertain && testtool.Says(item.Reason, words.HalfMadeReview.With())
-			if !needsAnswer {
-				fail("the plan's approvals did not roll it back", "%s: %s", item.ID, item.Reason)
-			}
-			left[item.ID] = true
+			fail("the plan's approvals did not roll it back", "%s: %s", item.ID, item.Reason)
 		}
 	}
 	// An object also shows what its users have added to it, and a reference to an object that is gone has no symbol.

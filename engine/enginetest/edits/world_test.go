@@ -148,13 +148,16 @@ func cannotBeRetried(item deploy.ItemResult) bool {
 	return lacksSecret || placeIsTaken
 }
 
-// decide runs a recovery with one choice for the chosen resources whose creates stay uncertain.
+// decide runs a recovery with one choice for the chosen resources whose creates stay uncertain. It reclaims an
+// untagged object that a failed create has left, because Reclaim leaves that decision to the user.
 func (w *world) decide(p *process, request deploy.RecoverRequest, choice action.Kind, chosen func(id string) bool) runner.Result {
 	for _, finding := range must(p.Repair.Findings(p.ctx, request.Stack, true)) {
 		w.note("  finding: %s: %s", finding.ID, finding.Summary)
 		isOpen := finding.Verdict == verdict.Uncertain || (finding.Verdict == verdict.Unreadable && choice == action.Abandon)
 		for _, option := range finding.Offered {
-			if isOpen && option.Choice == choice && chosen(finding.ID) {
+			reclaimsHalfMade := finding.Verdict == verdict.HalfMade && option.Choice == action.Reclaim
+			isAnswer := (isOpen && option.Choice == choice) || reclaimsHalfMade
+			if isAnswer && chosen(finding.ID) {
 				request.Decide = append(request.Decide, p.Repair.Decision(&finding, option))
 			}
 		}
