@@ -60,7 +60,11 @@ func (op *operator) rollBackRelease(s step, before commit) {
 		fail("a finished rollback of a release cannot be repeated", "")
 	}
 	op.write(shop, op.project.files(before))
-	if slices.ContainsFunc(planIn(op.read(op.deploying("", manner{}).run.preview())).items, item.changes) {
+	// After an automatic rollback has retained a new table, the retry takes that table over. A rollback never removes a
+	// resource that was taken over (S24), so the earlier commit still has to drop the table's record.
+	mayHaveTakenOver := s.flag == rollBackUpdates && s.mishap != (mishap{})
+	isUnexpected := func(it item) bool { return it.changes() && !(mayHaveTakenOver && it.Action == "retain") }
+	if slices.ContainsFunc(planIn(op.read(op.deploying("", manner{}).run.preview())).items, isUnexpected) {
 		fail("the earlier commit has changes after the rollback of a release", "")
 	}
 }
