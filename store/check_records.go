@@ -58,11 +58,11 @@ func forgetCommand(f record.Flaw) []string {
 }
 
 func (c *checker) checkRecord(f record.Flaw, r *record.Record) {
-	report := func(kind record.FlawKind, ways [][]string, remedy, format string, a ...any) {
+	report := func(kind record.FlawKind, fixes [][]string, remedy, format string, a ...any) {
 		f.Kind = kind
 		f.Text = fmt.Sprintf(format, a...)
 		f.Remedy = remedy
-		f.Fixes = ways
+		f.Fixes = fixes
 		c.add(f)
 	}
 	decide := [][]string{{"recover", f.Stack}, forgetCommand(f)}

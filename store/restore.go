@@ -55,7 +55,7 @@ func (t *team) openAt(ctx context.Context, until time.Time, log Logf) (entries u
 	for _, id := range stacks {
 		at, err := t.replayUntil(ctx, id, until)
 		if err == nil {
-			err = t.noteLater(ctx, id, at, log)
+			err = t.addTombstonesAfter(ctx, id, at, log)
 		}
 		if err != nil {
 			return 0, err
@@ -89,15 +89,15 @@ func (t *team) replayUntil(ctx context.Context, id record.StackID, until time.Ti
 	}
 }
 
-// noteLater leaves a note of each resource that the log records after a position, so that no plan creates it again unasked (S59).
-func (t *team) noteLater(ctx context.Context, id record.StackID, at teamlog.Position, log Logf) error {
+// addTombstonesAfter leaves a note of each resource that the log records after a position, so that no plan creates it again unasked (S59).
+func (t *team) addTombstonesAfter(ctx context.Context, id record.StackID, at teamlog.Position, log Logf) error {
 	later, err := t.recordsAfter(ctx, id, at)
 	if errors.Is(err, teamlog.ErrCorrupt) || errors.Is(err, teamlog.ErrDiverged) { // damage may be the reason for the restore
 		log("warning: cannot read all later runs of %s, so check its plans for resources that already exist: %v", id, err)
 	} else if err != nil {
 		return err
 	}
-	return t.store.live.update(func(tx *tx) error { return tx.noteUnknown(id, later) })
+	return t.store.live.update(func(tx *tx) error { return tx.addTombstonesOfUnknown(id, later) })
 }
 
 // recordsAfter returns the last state of each record that was written after a position, unless a delete ended it.
@@ -127,8 +127,8 @@ func (t *team) recordsAfter(ctx context.Context, id record.StackID, at teamlog.P
 	}
 }
 
-// noteUnknown writes a note for each record whose object the stack does not know.
-func (t *tx) noteUnknown(id record.StackID, later map[string]record.Record) error {
+// addTombstonesOfUnknown writes a note for each record whose object the stack does not know.
+func (t *tx) addTombstonesOfUnknown(id record.StackID, later map[string]record.Record) error {
 	records, _, recordErr := t.Records(id)
 	tombstones, noteErr := t.Tombstones(id)
 	if err := errors.Join(recordErr, noteErr); err != nil {

@@ -28,7 +28,7 @@ func TestAFirstPlanWaitsForASlowCloudFormationButNotForever(t *testing.T) {
 		w := newWorld(t)
 		for delay, givesUp := range map[time.Duration]bool{3 * time.Second: false, time.Hour: true} {
 			w.cloud.AddFault(awssim.Fault{Operation: "DescribeStacks", Kind: awssim.AnsweredLate, Delay: delay})
-			if notes := w.plan(logGroup).Plan.Notes; slices.Contains(notes, words.NamesakeUnchecked.With("app").String()) != givesUp {
+			if notes := w.plan(logGroup).Plan.Notes; slices.Contains(notes, words.CFNNameUnchecked.With("app").String()) != givesUp {
 				t.Errorf("with an answer after %s, the notes are %q", delay, notes)
 			}
 		}

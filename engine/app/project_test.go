@@ -71,8 +71,8 @@ func TestAPlanInTheWrongRegionLeavesTheListOnceCorrected(t *testing.T) {
 func TestAPrefixOfTwoPlansChoosesNeither(t *testing.T) {
 	w := newWorld(t)
 	p := w.plan(optionalFile).Plan
-	twin := record.StackID{Name: "aaa", Scope: p.Stack.Scope}
-	w.check(must(w.Store()).SavePlan(w.ctx, twin, p.Fingerprint[:4]+strings.Repeat("0", 60), []byte("{}")))
+	duplicate := record.StackID{Name: "aaa", Scope: p.Stack.Scope}
+	w.check(must(w.Store()).SavePlan(w.ctx, duplicate, p.Fingerprint[:4]+strings.Repeat("0", 60), []byte("{}")))
 	if _, err := w.StackInfo.LoadPlan(w.ctx, p.Fingerprint[:4]); err == nil {
 		t.Error("one was chosen")
 	}

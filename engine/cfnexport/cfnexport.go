@@ -99,9 +99,9 @@ func (r *Route) Blocks(id string) bool {
 	return slices.ContainsFunc(r.Obstacles, func(o Obstacle) bool { return o.ID == id && o.Flag == nil })
 }
 
-// Taking returns the resources that take one of some ways.
-func (r *Route) Taking(ways ...cfn.Method) []*Resource {
-	return lists.Where(r.Resources, func(res *Resource) bool { return slices.Contains(ways, res.Method) })
+// WithMethod returns the resources that take one of some ways.
+func (r *Route) WithMethod(methods ...cfn.Method) []*Resource {
+	return lists.Where(r.Resources, func(res *Resource) bool { return slices.Contains(methods, res.Method) })
 }
 
 // Parameters returns the values that CloudFormation gets. The secret ones are sensitive.

@@ -119,7 +119,7 @@ func stagesOf(t *testing.T) []Stage {
 	route := survey(t, `
   Logs: {Type: AWS::Logs::LogGroup, DependsOn: Seed, DeletionPolicy: Delete, Properties: {KmsKeyId: !If [Never, !Ref Unmade, !Ref AWS::NoValue]}}
   Unmade: {Type: AWS::SQS::Queue, Condition: Never}`+custom+never+"\nOutputs: {Name: {Value: !Ref Logs}}", Consent{Recreates: []string{"Seed"}})
-	route.Taking(cfn.Imported)[0].goesBy = func(physical string) bool { return physical == "shop-logs" }
+	route.WithMethod(cfn.Imported)[0].goesBy = func(physical string) bool { return physical == "shop-logs" }
 	stages, err := route.Stages()
 	if err != nil {
 		t.Fatal(err)

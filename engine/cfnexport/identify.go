@@ -105,7 +105,7 @@ func (res *Resource) join(identifier map[string]string) string {
 
 // CheckIDs refuses a stack that has another object than the recorded one for an imported resource.
 func (r *Route) CheckIDs(s *cfn.Stack) error {
-	for _, res := range r.Taking(cfn.Imported) {
+	for _, res := range r.WithMethod(cfn.Imported) {
 		if listed := s.Resources[res.ID].Physical; s.Has(res.ID) && !res.goesBy(listed) {
 			return words.CFNExportReplaced.With(res.Name, listed, res.Physical)
 		}

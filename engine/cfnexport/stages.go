@@ -38,7 +38,7 @@ type Stage struct {
 func (r *Route) Stages() ([]Stage, error) {
 	var stages []Stage
 	var imported []string
-	for batch := range slices.Chunk(r.Taking(cfn.Imported), maxImports) {
+	for batch := range slices.Chunk(r.WithMethod(cfn.Imported), maxImports) {
 		imported = append(imported, idsOf(batch)...)
 		body, err := cfn.Cut{Resources: slices.Concat(imported, r.unmadeFor(imported...))}.Of(r.portable.JSON)
 		if err != nil {

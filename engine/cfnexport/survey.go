@@ -26,12 +26,12 @@ func Survey(g *template.Graph, records []record.Record, types Types, consent Con
 
 	r.checkWhole()
 	for i := range r.Resources {
-		r.checkWay(&r.Resources[i], attributes, consent)
+		r.checkMethod(&r.Resources[i], attributes, consent)
 	}
 	r.checkReferences()
 	r.checkStackID()
 	r.checkRoom(attributes)
-	r.addDoubts()
+	r.addUnconfirmed()
 	return r
 }
 
@@ -96,12 +96,12 @@ func (r *Route) checkWhole() {
 	}
 	r.checkNames()
 	r.checkSizes()
-	if len(r.Taking(cfn.Imported, cfn.NoMethod)) == 0 { // A resource without a way says more.
+	if len(r.WithMethod(cfn.Imported, cfn.NoMethod)) == 0 { // A resource without a way says more.
 		r.Block("", words.CFNExportNothing.With())
 	}
 }
 
-func (r *Route) checkWay(res *Resource, attributes template.AttributeFunc, consent Consent) {
+func (r *Route) checkMethod(res *Resource, attributes template.AttributeFunc, consent Consent) {
 	hasParts := slices.ContainsFunc(r.graph.Resources, func(part *template.Resource) bool { return strings.HasPrefix(part.ID, res.ID+"/") })
 	switch {
 	case res.Type == cfn.NestedType:
@@ -122,7 +122,7 @@ func (r *Route) checkWay(res *Resource, attributes template.AttributeFunc, conse
 // checkReferences refuses an imported resource that names one which only the step after the import creates.
 func (r *Route) checkReferences() {
 	later := idsOf(r.leftOut())
-	for _, res := range r.Taking(cfn.Imported) {
+	for _, res := range r.WithMethod(cfn.Imported) {
 		var lacking []string
 		for _, id := range append(r.unmadeFor(res.ID), res.ID) {
 			lacking = append(lacking, lists.Filter(r.declared[id].Refers, func(other string) bool { return slices.Contains(later, other) })...)
@@ -135,7 +135,7 @@ func (r *Route) checkReferences() {
 
 // leftOut returns the resources that CloudFormation creates after the import.
 func (r *Route) leftOut() []*Resource {
-	return r.Taking(cfn.Overwritten, cfn.Swapped, cfn.Recreated, cfn.Added)
+	return r.WithMethod(cfn.Overwritten, cfn.Swapped, cfn.Recreated, cfn.Added)
 }
 
 // unmadeFor returns the resources with a false condition that some others name, also through each other. A template must declare them.
@@ -154,7 +154,7 @@ func (r *Route) unmadeFor(ids ...string) (unmade []string) {
 // checkStackID refuses what the new AWS::StackId would replace, and notes its other uses.
 func (r *Route) checkStackID() {
 	var others []string
-	for _, res := range r.Taking(cfn.Imported, cfn.Swapped) {
+	for _, res := range r.WithMethod(cfn.Imported, cfn.Swapped) {
 		for _, path := range r.declared[res.ID].FromStackID {
 			overlaps := func(fixed string) bool {
 				return strings.HasPrefix(path+"/", fixed+"/") || strings.HasPrefix(fixed, path+"/")
@@ -173,7 +173,7 @@ func (r *Route) checkStackID() {
 
 // CheckImported refuses an output that another stack imports, if it is made from an ID that CloudFormation gives out anew.
 func (r *Route) CheckImported(output record.Output, importer string) {
-	renewed := append(idsOf(r.Taking(cfn.Recreated)), "AWS::StackId")
+	renewed := append(idsOf(r.WithMethod(cfn.Recreated)), "AWS::StackId")
 	for _, o := range lists.Filter(r.graph.Outputs, func(o template.OutputDef) bool { return o.Name == output.Name }) {
 		changing := lists.Filter(o.Refs(), func(name string) bool { return slices.Contains(renewed, name) })
 		if len(changing) > 0 {
@@ -193,7 +193,7 @@ func (r *Route) checkRoom(attributes template.AttributeFunc) {
 			used[share.Of] += share.Size
 		}
 	}
-	for _, res := range lists.Filter(r.Taking(cfn.Swapped), func(res *Resource) bool { return !res.Gap }) {
+	for _, res := range lists.Filter(r.WithMethod(cfn.Swapped), func(res *Resource) bool { return !res.Gap }) {
 		full := slices.IndexFunc(shares[res.ID], func(share cfn.Share) bool { return used[share.Of]+share.Size > share.Limit })
 		if full >= 0 {
 			kind, _, _ := strings.Cut(shares[res.ID][full].Of, " ")
@@ -206,18 +206,18 @@ func (r *Route) checkRoom(attributes template.AttributeFunc) {
 	}
 }
 
-// maxDoubted is how many resources a doubt names.
-const maxDoubted = 5
+// maxUnconfirmed is how many resources a doubt names.
+const maxUnconfirmed = 5
 
-func (r *Route) addDoubts() {
-	doubt := func(code words.Code, resources []*Resource) {
+func (r *Route) addUnconfirmed() {
+	add := func(code words.Code, resources []*Resource) {
 		if len(resources) > 0 {
-			r.Unconfirmed = append(r.Unconfirmed, code.With(words.Some(r.names.OfEach(idsOf(resources)), maxDoubted)).String())
+			r.Unconfirmed = append(r.Unconfirmed, code.With(words.Some(r.names.OfEach(idsOf(resources)), maxUnconfirmed)).String())
 		}
 	}
-	doubt(words.CFNExportDoubtCopy, r.Taking(cfn.Swapped))
-	doubt(words.CFNExportDoubtCreate, r.Taking(cfn.Recreated))
-	doubt(words.CFNExportDoubtSecret, r.Secrets())
+	add(words.CFNExportUnconfirmedCopy, r.WithMethod(cfn.Swapped))
+	add(words.CFNExportUnconfirmedCreate, r.WithMethod(cfn.Recreated))
+	add(words.CFNExportUnconfirmedSecret, r.Secrets())
 }
 
 // Secrets returns the resources whose value must outlast the export.

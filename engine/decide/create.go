@@ -52,7 +52,7 @@ func (s *Subject) planFirstCreate(it *plan.Item) {
 	}
 	s.mentionRetained(it)
 	s.suspectRetained(it)
-	s.warnOfTwin(it)
+	s.warnOfDuplicate(it)
 	if s.Provider.Schema().OnePerEdit {
 		it.NewestRevision = s.Look.NewestRevision()
 	}
@@ -104,11 +104,11 @@ func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 	switch {
 	case !isNoted || isClaimed:
 	case s.fate().Kind == state.LetGo: // Nothing says that it ever was the resource's.
-		it.Also(words.LetGoNamesake.With())
+		it.Also(words.NameHeldByLetGo.With())
 	default:
 		it.Retained = it.Physical
 		it.RetainedDiffers = s.wouldReplace(tombstone)
-		it.Also(words.RetainedNamesake.With())
+		it.Also(words.NameHeldByRetained.With())
 	}
 }
 
@@ -139,21 +139,23 @@ func (s *Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 	return known
 }
 
-// MayMeanTwin reports whether a create resembles an existing object, and the type is not a revision. Revisions are
+// MayCreateDuplicate reports whether a create resembles an existing object, and the type is not a revision. Revisions are
 // excluded because those that earlier releases retained look the same, and a new logical ID asks for a new revision.
-func (s *Subject) MayMeanTwin() bool { return len(s.Lookalikes) > 0 && !s.Provider.Schema().Revision }
+func (s *Subject) MayCreateDuplicate() bool {
+	return len(s.Lookalikes) > 0 && !s.Provider.Schema().Revision
+}
 
-// warnOfTwin lists existing objects that the user may want to take over instead of creating a duplicate. It does not
+// warnOfDuplicate lists existing objects that the user may want to take over instead of creating a duplicate. It does not
 // block, because the create changes none of them.
-func (s *Subject) warnOfTwin(it *plan.Item) {
-	if !s.MayMeanTwin() {
+func (s *Subject) warnOfDuplicate(it *plan.Item) {
+	if !s.MayCreateDuplicate() {
 		return
 	}
-	twin := words.TwinByName
+	duplicate := words.DuplicateByName
 	if schema := s.Provider.Schema(); schema.IdentifiedOnlyByParams() || schema.Tags == resource.NonceOnly {
-		twin = words.TwinBySettings
+		duplicate = words.DuplicateByProperties
 	}
-	it.Explain(twin.With(words.Some(s.Lookalikes, 1)), takeOver(s.ID, s.Lookalikes[0]))
+	it.Explain(duplicate.With(words.Some(s.Lookalikes, 1)), takeOver(s.ID, s.Lookalikes[0]))
 }
 
 // decideUncertain handles an interrupted create, according to its finding.
@@ -265,7 +267,7 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 // a search by tags would find the recorded one too.
 func (s *Subject) howToUseAgain(physical string) words.Message {
 	flags := plan.ApprovalLine(plan.GrantAdopt, s.ID, physical)
-	if s.shared.goesBack() {
+	if s.shared.isRollback() {
 		flags = command.Shell("--as-of", s.shared.target) + " " + flags
 	}
 	return words.UseOldAgain.With(s.ForgetCommand(), s.Record.Physical, flags)

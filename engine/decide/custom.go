@@ -113,7 +113,7 @@ func (s *Subject) decideCustom(it *plan.Item) {
 	case takesOver && *s.adopt != "" && s.lostTombstone() != nil:
 		// Nothing can check the ID, so a take-over is allowed only where a record was lost.
 		it.Physical = *s.adopt
-		it.Act(action.Adopt, plan.GrantAdopt, words.LostTakenBack.With())
+		it.Act(action.Adopt, plan.GrantAdopt, words.LostReclaimed.With())
 	case takesOver && s.lostTombstone() == nil:
 		it.Block(verdict.Unsupported, words.CustomUnreadable.With())
 	case s.Finding != nil:

@@ -16,7 +16,7 @@ import (
 func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)
-	s.noteTakeBack(&it)
+	s.markReclaimed(&it)
 	s.foreseeNewSnapshot(&it)
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.

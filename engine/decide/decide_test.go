@@ -173,7 +173,7 @@ func TestEveryActionReasonAndVerdictIsReached(t *testing.T) {
 }
 
 // S17: facts cover existence, identity and compared fields, but no volatile values.
-func TestFactsChangeWithTheirInputs(t *testing.T) {
+func TestTheInputHashChangesWithItsInputs(t *testing.T) {
 	base := Decide(new(recorded(named))).InputHash
 	for why, c := range map[string]struct {
 		of      Subject

@@ -57,7 +57,7 @@ func (s *Subject) callsBeforeDelete(d resource.Delete, obs *resource.Observation
 	}
 	var inTheWay []string
 	for _, param := range s.recordedSchema().Detaches {
-		if names := s.strangers(s.recordedSchema().Param(param), d.Recorded[param], obs, others); len(names) > 0 {
+		if names := s.foreignMembers(s.recordedSchema().Param(param), d.Recorded[param], obs, others); len(names) > 0 {
 			inTheWay = append(inTheWay, param+": "+strings.Join(names, ", "))
 		}
 	}
@@ -107,9 +107,9 @@ func (s *Subject) clears(by *record.Record, o resource.Obstacle) bool {
 	return ok && dependsOnUs && handler.MayDeleteContent(by.Params)
 }
 
-// strangers returns the names of the members of a shared list that would still exist at the delete, and that this stack
+// foreignMembers returns the names of the members of a shared list that would still exist at the delete, and that this stack
 // must not remove. An example is a policy that somebody attached to our role in the console.
-func (s *Subject) strangers(list *resource.Field, recorded value.Value, obs *resource.Observation, others givesWay) (names []string) {
+func (s *Subject) foreignMembers(list *resource.Field, recorded value.Value, obs *resource.Observation, others givesWay) (names []string) {
 	if obs == nil {
 		return nil
 	}

@@ -19,7 +19,7 @@ type earlier struct {
 // findEarlier reads the replaced generations of an object that is gone or must be replaced, and sets s.earlier to the
 // newest generation that can be used again.
 func (s *Subject) findEarlier(ctx context.Context) error {
-	if len(s.retired) == 0 || s.IsCustom() || s.TakesBack != nil {
+	if len(s.retired) == 0 || s.IsCustom() || s.RetainedToReclaim != nil {
 		return nil
 	}
 	isOutdated := s.hasObject() && (s.mustReplace() || s.dropsItsName())

@@ -49,7 +49,7 @@ func (s *Subject) Remedy(it *plan.Item) Remedy {
 }
 
 // IsDeploy reports whether the decision belongs to a deploy, and not to a rollback, a destroy or a recovery.
-func (s *Subject) IsDeploy() bool { return s.shared.graph != nil && !s.shared.goesBack() }
+func (s *Subject) IsDeploy() bool { return s.shared.graph != nil && !s.shared.isRollback() }
 
 func (s *Subject) canForceDeployment() bool {
 	deployments := s.Provider.Schema().Deployments
@@ -150,16 +150,16 @@ func WhyFailed(r *record.Record) words.Message {
 	return words.HalfMade.With(r.Incomplete)
 }
 
-// WaysForward explains what the user can do about a failure for which the run has no remedy.
-func (s *Subject) WaysForward() words.Messages {
-	if s.shared.goesBack() {
+// RemediesForFailure explains what the user can do about a failure for which the run has no remedy.
+func (s *Subject) RemediesForFailure() words.Messages {
+	if s.shared.isRollback() {
 		return words.Messages{words.FailureStays.With(s.flags.Line("deploy", "--as-of", s.shared.target))}
 	}
-	ways := words.Messages{words.NothingToRetry.With(plan.ApprovalLine(plan.GrantReclaim, s.ID, ""))}
+	remedies := words.Messages{words.NothingToRetry.With(plan.ApprovalLine(plan.GrantReclaim, s.ID, ""))}
 	if s.Record.Incomplete != "" {
-		ways = append(ways, s.howToRemake())
+		remedies = append(remedies, s.howToRemake())
 	}
-	return ways
+	return remedies
 }
 
 // noteRemedy says what the run does about the record's failed request. An item without a remedy stays an update, and
@@ -178,7 +178,7 @@ func (s *Subject) noteRemedy(it *plan.Item) {
 		if s.IsDeploy() {
 			it.Also(words.WillBeBlocked.With())
 		}
-		it.Also(s.WaysForward()...)
+		it.Also(s.RemediesForFailure()...)
 	}
 	if remedy != NoRemedy && s.Record.Incomplete != "" && it.Action == action.Update {
 		it.Also(s.howToRemake())

@@ -27,7 +27,7 @@ func (s *Subject) requireGuardConsent(it *plan.Item) {
 // without it.
 func (s *Subject) goWithout(it *plan.Item, why words.Message) {
 	it.Unguarded = append(it.Unguarded, why)
-	if !s.shared.goesBack() {
+	if !s.shared.isRollback() {
 		it.Need(plan.GrantUnguarded)
 	}
 }
@@ -75,7 +75,7 @@ func (s *Subject) replacesUnguarded() bool {
 // GuardsEdit reports whether the template makes a change of this field require approval: either to run without an
 // unsupported safeguard, or to create the new object that its UpdatePolicy asks for.
 func (s *Subject) GuardsEdit(f diff.Field) bool {
-	if s.shared.goesBack() {
+	if s.shared.isRollback() {
 		return false
 	}
 	updatesUnguarded := slices.ContainsFunc(s.unmet, func(u template.Unmet) bool { return u.ConcernsEdit(f.Path.Top()) })

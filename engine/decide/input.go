@@ -60,8 +60,8 @@ type Shared struct {
 	parents     *state.ParentIndex // of atStart
 	parentReads sync.Map           // by *record.Record; see checkParents
 	memo        *resource.Memo     // nil if searches must be thorough
-	target      string             // see GoBack
-	withOthers  bool               // see GoBack
+	target      string             // see SetRollback
+	withOthers  bool               // see SetRollback
 	undone      []string
 	recreates   bool                       // see RecreateRevisions
 	published   map[string]resource.Copies // see RecreateRevisions
@@ -116,21 +116,21 @@ type Rollback struct {
 
 // RunState is the whole difference between a plan and its deploy.
 type RunState struct {
-	Execution      string
-	RefusedInPlace []value.Path       // fields that the service refused to change in place during this run
-	Creates        bool               // the plan has shown a new object for the resource
-	Publishes      bool               // the plan has shown that the resource may get a new revision
-	MayRemake      bool               // the user approved deleting a half-made object and creating it again
-	ShownAsFailed  bool               // the plan showed this very object as failed, and the run has not changed it since
-	AcceptsFailure bool               // the user accepts the object even if its last request has failed
-	DeletesFirst   []record.Ref       // what the run is about to delete to make way for the resource
-	FoundGone      []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete
-	ReturnsTo      int                // the replaced generation that the plan goes back to, or 0
-	TakesBack      resource.Key       // of the retained object that the plan takes back, or nil
-	Restores       bool               // a rollback is about to make the record current again
-	Replaced       bool               // the record is deleted for a replacement, although its successor does not exist yet
-	Managed        []resource.Managed // as the plan has found them
-	TypedID        string             // what the user typed for an unfinished create; it is read too
+	Execution         string
+	RefusedInPlace    []value.Path       // fields that the service refused to change in place during this run
+	Creates           bool               // the plan has shown a new object for the resource
+	Publishes         bool               // the plan has shown that the resource may get a new revision
+	MayRemake         bool               // the user approved deleting a half-made object and creating it again
+	ShownAsFailed     bool               // the plan showed this very object as failed, and the run has not changed it since
+	AcceptsFailure    bool               // the user accepts the object even if its last request has failed
+	DeletesFirst      []record.Ref       // what the run is about to delete to make way for the resource
+	FoundGone         []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete
+	ReturnsTo         int                // the replaced generation that the plan goes back to, or 0
+	RetainedToReclaim resource.Key       // of the retained object that the plan takes back, or nil
+	Restores          bool               // a rollback is about to make the record current again
+	Replaced          bool               // the record is deleted for a replacement, although its successor does not exist yet
+	Managed           []resource.Managed // as the plan has found them
+	TypedID           string             // what the user typed for an unfinished create; it is read too
 }
 
 // Prefetched is a read that was made before Observe needs it.
@@ -204,7 +204,7 @@ func (s *Subject) want(g *Goal) {
 		s.leftToOthers = r.HandedOver()
 		s.swappedBy = r.Triggers(resource.SwapMachines)
 		s.policy = r.Policy(g.Attributes)
-		s.policy.Back = sh.goesBack()
+		s.policy.Back = sh.isRollback()
 		s.policyNeeds, s.policyCircle = sh.graph.PolicyNeeds(r)
 		s.template = sh.graph.Path
 		s.construct = r.Construct()

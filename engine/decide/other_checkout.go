@@ -40,7 +40,7 @@ func (s *Subject) relocated() resource.Key {
 func (s *Subject) observeCopy(ctx context.Context, key resource.Key) (err error) {
 	s.Look = At(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, key)
 	s.conceal()
-	s.Elsewhere = s.Record
+	s.InOtherCheckout = s.Record
 	s.Record = nil
 	s.claimant, err = record.ClaimantIn(ctx, s.shared.env.Store, s.Provider.Schema().Claim(s.Stack.Scope, key))
 	return err
@@ -48,13 +48,13 @@ func (s *Subject) observeCopy(ctx context.Context, key resource.Key) (err error)
 
 // ownCopy reports whether a file has the bytes that we last wrote, here or in the other checkout.
 func (s *Subject) ownCopy(obs *resource.Observation) bool {
-	if s.Elsewhere == nil {
+	if s.InOtherCheckout == nil {
 		return false
 	}
 	address := s.Provider.Schema().Key
 	found := value.OfMap(s.Sealer.SealMap(obs.Output.Without(address...)))
 	same := func(output value.Map) bool { return value.Equal(value.OfMap(output.Without(address...)), found) }
-	return same(s.Elsewhere.Output) || slices.ContainsFunc(s.shared.atStart.Tombstones(), func(t record.Tombstone) bool {
+	return same(s.InOtherCheckout.Output) || slices.ContainsFunc(s.shared.atStart.Tombstones(), func(t record.Tombstone) bool {
 		return t.ID == s.ID && t.Key.Equal(obs.Key) && same(t.Output)
 	})
 }

@@ -18,7 +18,7 @@ import (
 // other object gets its old values in place. Otherwise a rollback could never return to a group, whose launch template
 // has a new version number even after its content is rolled back.
 func (s *Subject) swapsFor(path value.Path) bool {
-	return slices.Contains(s.swappedBy, path.Top()) && (!s.shared.goesBack() || s.replacesTarget())
+	return slices.Contains(s.swappedBy, path.Top()) && (!s.shared.isRollback() || s.replacesTarget())
 }
 
 // markSwaps marks as immutable the changed fields for which the UpdatePolicy requires a new object, so that all rules

@@ -40,7 +40,7 @@ func (s *Subject) fate() state.Fate {
 		}
 		return s.shared.history.Fate(s.ID, typ)
 	}
-	if key := s.runState().TakesBack; key != nil {
+	if key := s.runState().RetainedToReclaim; key != nil {
 		for _, tombstone := range slices.Backward(s.retainedOfType()) {
 			if tombstone.Key.Equal(key) {
 				return state.Fate{Kind: state.Retained, Tombstone: &tombstone, Undone: true}
@@ -96,7 +96,7 @@ func (s *Subject) fittingPredecessor() string {
 func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 	fate := s.fate()
 	//seed:take-back
-	if fate.Tombstone == nil || !fate.Undone || !s.mayTakeBack(fate.Tombstone) {
+	if fate.Tombstone == nil || !fate.Undone || !s.mayReclaim(fate.Tombstone) {
 		return s, nil
 	}
 	back, err := s.withCurrent(s.recordOf(fate.Tombstone)).observed(ctx)
@@ -111,10 +111,10 @@ func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 		return s, err
 	case s.hasObject():
 		s.earlier = &earlier{Subject: *back, item: it}
-		s.TakesBack = fate.Tombstone
+		s.RetainedToReclaim = fate.Tombstone
 		return s, nil
 	}
-	back.TakesBack = fate.Tombstone
+	back.RetainedToReclaim = fate.Tombstone
 	back.Gone = s.Gone
 	if s.Record != nil {
 		back.Gone = s.Record
@@ -125,8 +125,8 @@ func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 // hasObject reports whether the template declares the subject, its object was found, and its create is not in doubt.
 func (s *Subject) hasObject() bool { return s.wantsRecordedObject() && s.Finding == nil }
 
-// mayTakeBack reports whether a tombstone's object may take the place of the resource's current object, if it has one.
-func (s *Subject) mayTakeBack(tombstone *record.Tombstone) bool {
+// mayReclaim reports whether a tombstone's object may take the place of the resource's current object, if it has one.
+func (s *Subject) mayReclaim(tombstone *record.Tombstone) bool {
 	r := s.Record
 	takesOver := s.adopt != nil && (*s.adopt != "" || s.Look.Obs != nil) // Without a name or a find, the flag means no object.
 	switch {
@@ -258,7 +258,7 @@ func (s *Subject) isMarkedByOther(ctx context.Context, tags resource.Tags) bool 
 	return exists || err != nil
 }
 
-// Retaken returns the new record for the object in TakesBack, and the read that proved the object's identity.
+// Retaken returns the new record for the object in RetainedToReclaim, and the read that proved the object's identity.
 func (s *Subject) Retaken() (*record.Record, *resource.Observation) {
 	if s.earlier != nil {
 		return s.earlier.Record.Clone(), s.earlier.Look.Obs
@@ -266,21 +266,21 @@ func (s *Subject) Retaken() (*record.Record, *resource.Observation) {
 	return s.Record.Clone(), s.Look.Obs
 }
 
-// noteTakeBack marks an item that takes back a retained object. Unless the item replaces another object, its action
+// markReclaimed marks an item that takes back a retained object. Unless the item replaces another object, its action
 // becomes Reclaim.
-func (s *Subject) noteTakeBack(it *plan.Item) {
-	if s.TakesBack == nil || it.Action == action.Blocked {
+func (s *Subject) markReclaimed(it *plan.Item) {
+	if s.RetainedToReclaim == nil || it.Action == action.Blocked {
 		return
 	}
 	it.ReclaimsRetained = true
 	if it.Action == action.Replace {
-		it.Explain(words.TakenBack.With(it.Physical))
+		it.Explain(words.ReclaimsRetained.With(it.Physical))
 		return
 	}
 	it.Action = action.Reclaim
 	it.Status = ""
 	it.Need(plan.GrantChange)
-	it.Explain(words.TakenBack.With(it.Physical))
+	it.Explain(words.ReclaimsRetained.With(it.Physical))
 	if len(it.Calls) > 0 {
 		it.Also(s.describeChanges(it.Fields)...)
 	}
@@ -309,8 +309,8 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	it.Block(s.retained.reason, s.retained.obstacle)
 	switch {
 	case s.retained.reason != verdict.Foreign:
-	case s.shared.goesBack():
-		it.Also(words.BackTakeOver.With(s.flags.Line("deploy", "--as-of", s.shared.target, plan.GrantAdopt.Flag(), s.ID+"="+it.Physical)))
+	case s.shared.isRollback():
+		it.Also(words.RollbackTakeOver.With(s.flags.Line("deploy", "--as-of", s.shared.target, plan.GrantAdopt.Flag(), s.ID+"="+it.Physical)))
 	default:
 		it.Also(takeOver(s.ID, it.Physical))
 	}
@@ -325,13 +325,13 @@ func (s *Subject) whereIsOldOne(gone words.Message) words.Message {
 	case foundGone, fate.Kind == state.Deleted:
 		return gone
 	case fate.Tombstone != nil && fate.Undone:
-		return words.BackStillExists.With(s.Provider.Schema().Physical(fate.Tombstone.Key))
+		return words.RollbackStillExists.With(s.Provider.Schema().Physical(fate.Tombstone.Key))
 	case fate.Kind == state.Moved, fate.Kind == state.HandedOver:
-		return words.BackMovedOn.With(fate.Record.Address().In(s.Stack.Name))
+		return words.RollbackMovedOn.With(fate.Record.Address().In(s.Stack.Name))
 	case s.Record != nil: // A read has missed its object, or its predecessor has left no note.
 		return gone
 	}
-	return words.BackNoRecord.With()
+	return words.RollbackNoRecord.With()
 }
 
 // wouldReplace reports whether the template has changed a create-only property of a tombstone's object. A generated
@@ -363,9 +363,9 @@ func (s *Subject) mentionRetained(it *plan.Item) {
 	}
 	it.Retained = schema.Physical(tombstone.Key)
 	it.RetainedDiffers = s.wouldReplace(tombstone)
-	twin := words.TwinRetained
+	duplicate := words.DuplicateOfRetained
 	if s.fate().Kind == state.LetGo {
-		twin = words.TwinLetGo
+		duplicate = words.DuplicateOfLetGo
 	}
-	it.Explain(twin.With(it.Retained), takeOver(s.ID, it.Retained))
+	it.Explain(duplicate.With(it.Retained), takeOver(s.ID, it.Retained))
 }

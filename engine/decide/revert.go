@@ -91,7 +91,7 @@ func (s *Subject) RollbackAdvice(old *record.Record) words.Message {
 	if outlasts(s.shared.atStart, run, s.Record, map[record.Ref]bool{}) {
 		return s.forgetAdvice(old)
 	}
-	return words.OldOneInTheWay.With(old.Physical, s.flags.Line("rollback", run))
+	return words.OldResourceStillExists.With(old.Physical, s.flags.Line("rollback", run))
 }
 
 // outlasts reports whether a rollback of run would leave a record or one of its dependents in place (S23, S24).
@@ -107,8 +107,8 @@ func outlasts(records *state.Stack, run string, r *record.Record, seen map[recor
 			return true
 		}
 		u := undoOf(run, user, records)
-		noWayBack := made.Replaces > 0 && (u.Old == nil || u.Old.Status == record.Deleting)
-		if u.Later > 0 || noWayBack || outlasts(records, run, user, seen) {
+		cannotRollBack := made.Replaces > 0 && (u.Old == nil || u.Old.Status == record.Deleting)
+		if u.Later > 0 || cannotRollBack || outlasts(records, run, user, seen) {
 			return true
 		}
 	}
@@ -118,5 +118,5 @@ func outlasts(records *state.Stack, run string, r *record.Record, seen map[recor
 // forgetAdvice returns the advice to forget the new record, which makes the replaced generation current again. It is
 // for cases in which dependents have moved, so that a rollback cannot do this.
 func (s *Subject) forgetAdvice(old *record.Record) words.Message {
-	return words.BackByForgetting.With(old.Physical, s.ForgetCommand(), s.Record.Physical)
+	return words.RollbackByForgetting.With(old.Physical, s.ForgetCommand(), s.Record.Physical)
 }

@@ -28,7 +28,7 @@ func (s *Subject) SupersededBy() string {
 	}
 	// The CDK and SAM give each revision a logical ID of its own.
 	for _, r := range graph.Resources {
-		if r.Type == schema.Type && s.givesWayTo(r, schema) {
+		if r.Type == schema.Type && s.isSupersededBy(r, schema) {
 			return r.ID
 		}
 	}
@@ -44,9 +44,9 @@ func (s *Subject) successor() *resource.Successor {
 	return &resource.Successor{Key: next.Key, Params: next.Params}
 }
 
-// givesWayTo reports whether the record's object and r are revisions of the same thing, and r may take the object's place.
+// isSupersededBy reports whether the record's object and r are revisions of the same thing, and r may take the object's place.
 // A newer revision always may. An older one may if a rollback returns to it, or if the object's release was never finished.
-func (s *Subject) givesWayTo(r *template.Resource, schema *resource.Schema) bool {
+func (s *Subject) isSupersededBy(r *template.Resource, schema *resource.Schema) bool {
 	other := s.shared.atStart.Current(r.ID)
 	isNewest := other != nil && !other.AckedAt.IsZero() && other.AckedAt.Before(s.Record.AckedAt)
 	//seed:revert

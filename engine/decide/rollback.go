@@ -114,7 +114,7 @@ func (s *Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool
 func (s *Subject) canRestore(it *plan.Item) bool {
 	u := s.Undo
 	if fate := s.fate(); u.Old == nil && fate.Kind == state.Retained {
-		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.OldOneGone.With()), words.BackRetakeWith.With())
+		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.OldOneGone.With()), words.RollbackRetakeWith.With())
 		return false
 	}
 	if u.Old == nil {
@@ -160,7 +160,7 @@ func (s *Subject) adaptToRollback(it *plan.Item) {
 		it.Explain(words.CreatedByRun.With(s.Undo.Execution))
 	}
 	removes := it.Action == action.Delete || it.Action == action.Retain
-	if old := s.Undo.Old; old != nil && removes && !s.shared.goesBack() {
+	if old := s.Undo.Old; old != nil && removes && !s.shared.isRollback() {
 		it.OldFate = words.OldOneRestored.With(old.Physical).String()
 	}
 }

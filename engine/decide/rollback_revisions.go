@@ -22,7 +22,7 @@ func (sh *Shared) RecreateRevisions(published map[string]resource.Copies) {
 // mayRecreate reports whether a rollback may create a revision of the subject's type. A run does so only if its plan
 // says so.
 func (s *Subject) mayRecreate() bool {
-	if !s.shared.goesBack() || !s.Provider.Schema().Revision {
+	if !s.shared.isRollback() || !s.Provider.Schema().Revision {
 		return false
 	}
 	if s.run != nil {

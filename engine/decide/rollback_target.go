@@ -16,9 +16,9 @@ import (
 
 // A rollback to an earlier deploy decides as a deploy of that template would, with the further refusals in this file (S24).
 
-// GoBack makes the decisions those of a rollback that undoes these runs and returns to the deploy target. Call it
+// SetRollback makes the decisions those of a rollback that undoes these runs and returns to the deploy target. Call it
 // before the first decision. withOthers is true if other stacks roll back together with this one.
-func (sh *Shared) GoBack(target string, undone []string, withOthers bool) {
+func (sh *Shared) SetRollback(target string, undone []string, withOthers bool) {
 	sh.target = target
 	sh.withOthers = withOthers
 	sh.undone = undone
@@ -30,7 +30,7 @@ func (sh *Shared) LeaveUnsent(onlyRecorded func(*record.Record, value.Path) bool
 	sh.onlyRecorded = onlyRecorded
 }
 
-func (sh *Shared) goesBack() bool { return len(sh.undone) > 0 }
+func (sh *Shared) isRollback() bool { return len(sh.undone) > 0 }
 
 // MadeByUndone reports whether a run that is being undone has created a record's object.
 func (sh *Shared) MadeByUndone(r *record.Record) bool {
@@ -42,7 +42,7 @@ func (sh *Shared) MadeByUndone(r *record.Record) bool {
 // come after everything else is rolled back. If the target has the resource, another generation must be current by
 // then.
 func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
-	if !sh.goesBack() {
+	if !sh.isRollback() {
 		return undoOf(execution, r, sh.records)
 	}
 	u := &Undo{Execution: execution, NeedsOld: sh.inTemplate(r.ID)}
@@ -59,7 +59,7 @@ func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
 // unless it creates a snapshot that would copy them.
 func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
 	wasRead := s.Record != nil && s.Look.Obs != nil
-	if !s.shared.goesBack() || !wasRead {
+	if !s.shared.isRollback() || !wasRead {
 		return nil
 	}
 	if changesType := s.oldProvider != nil; changesType || s.IsCustom() {
@@ -78,7 +78,7 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 		hasDrifted := f.Verdict == diff.Differs && isUnedited
 		isUnsent := !isUnedited && s.wasOnlyRecorded(f)
 		if isUnsent || (hasDrifted && !spreads && !s.isPublished(f.Path)) {
-			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.BackLeavesDrift.With().String(), RecordOnly: isUnsent})
+			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.RollbackLeavesDrift.With().String(), RecordOnly: isUnsent})
 		}
 	}
 	return drifted
@@ -108,38 +108,38 @@ func (s *Subject) mayBeStrippedByUs() bool {
 // blockCreatesInRollback blocks the actions that a rollback never takes: creating anything but a revision, and taking
 // an object over.
 func (s *Subject) blockCreatesInRollback(it *plan.Item) {
-	if !s.shared.goesBack() || !s.Wanted {
+	if !s.shared.isRollback() || !s.Wanted {
 		return
 	}
-	instead := words.BackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))
+	instead := words.RollbackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))
 	if s.shared.withOthers { // --as-of is of one stack.
-		instead = words.BackDeployApp.With()
+		instead = words.RollbackDeployApp.With()
 	}
 	switch {
 	case s.recreatesRevision(it):
-		it.Explain(words.BackRecreates.With())
+		it.Explain(words.RollbackRecreates.With())
 	case it.Action == action.Replace && it.ReturnsTo == 0:
 		it.Lose()
 		it.OldFate = ""
-		why := words.BackWouldReplace.With(words.Settings(it.Cause))
+		why := words.RollbackWouldReplace.With(words.Settings(it.Cause))
 		if s.replacesTarget() || len(it.Cause) == 0 {
-			why = s.whereIsOldOne(words.BackOldOneGone.With())
+			why = s.whereIsOldOne(words.RollbackOldOneGone.With())
 		}
 		it.Block(verdict.NotRolledBack, why, instead)
 	case it.Action == action.Update && len(s.swapEdits(it)) > 0: // A launch template gets a new version number even by going back.
 		it.MaybeReplace = nil
 		it.MayNeed = nil
-		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.BackOldOneGone.With()), instead)
+		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.RollbackOldOneGone.With()), instead)
 	case it.Action == action.Create, it.Action == action.Adopt:
-		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.BackGone.With()), instead)
+		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.RollbackGone.With()), instead)
 	case s.Provider.Schema().Revision: // One that matches the earlier template is as good as the one that it replaced.
 	case s.replacesTarget() && slices.ContainsFunc(s.retired, func(old record.Record) bool { return old.Status == record.Deleting }):
-		it.Block(verdict.NotRolledBack, words.BackOldOneGoing.With(), instead)
+		it.Block(verdict.NotRolledBack, words.RollbackOldOneGoing.With(), instead)
 	case s.replacesTarget() && it.Action != action.Blocked && it.ReturnsTo == 0:
-		it.Also(s.whereIsOldOne(words.BackKeepsNewOne.With()))
+		it.Also(s.whereIsOldOne(words.RollbackKeepsNewOne.With()))
 	}
 	if len(it.Calls) > 0 && value.OfMap(s.Desired).HasReference() {
-		it.Also(words.BackReadsSecrets.With())
+		it.Also(words.RollbackReadsSecrets.With())
 	}
 }
 

@@ -279,7 +279,7 @@ func (s *Subject) describeBeforeWrite(w Work, obs *resource.Observation, fields 
 	asDeploy := s.changeToFollow(obs, fields)
 	asDeploy.Policy.Back = false
 	if skipped := s.askRolloutProvider(rolloutProvider, asDeploy).Next; skipped != nil {
-		messages = append(messages, words.BackAtOnce.With(NameOfWork(skipped.Kind)))
+		messages = append(messages, words.RollbackAtOnce.With(NameOfWork(skipped.Kind)))
 	}
 	return messages
 }

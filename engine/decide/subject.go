@@ -80,13 +80,13 @@ type Observed struct {
 	Lookalikes []string          // physical IDs of unclaimed objects that the user may mean
 	DeleteLags bool              // a read still showed an object that the stack has just deleted
 
-	// TakesBack is the note of the retained object that the resource gets back, or nil. See Retaken.
-	TakesBack *record.Tombstone
+	// RetainedToReclaim is the note of the retained object that the resource gets back, or nil. See Retaken.
+	RetainedToReclaim *record.Tombstone
 
 	// A record that no longer stands for the resource is in one of these.
-	RefusedCreate *record.Record // it created nothing; see withoutRefusedCreate
-	Gone          *record.Record // its object is gone, and another has its name or tags
-	Elsewhere     *record.Record // its local file is in another checkout
+	RefusedCreate   *record.Record // it created nothing; see withoutRefusedCreate
+	Gone            *record.Record // its object is gone, and another has its name or tags
+	InOtherCheckout *record.Record // its local file is in another checkout
 
 	next            Look               // the read at the template's key, if the record has another key (S5)
 	claimant        *record.Record     // live record of another resource that has the object

@@ -16,7 +16,7 @@ import (
 
 // reclaim records an object that the evidence shows to be ours (S16).
 func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
-	if s.TakesBack != nil {
+	if s.RetainedToReclaim != nil {
 		return t.reclaimRetained(ctx, s, t.dropGone(s)...)
 	}
 	if s.Finding == nil {

@@ -91,7 +91,7 @@ func (t *task) permitUnplanned(it *plan.Item) ending {
 		return proceed
 	}
 	if it.Action == action.Create && it.Finding != nil {
-		return ends(event.Done, words.BackNotRetried.With())
+		return ends(event.Done, words.RollbackNotRetried.With())
 	}
 	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
 }

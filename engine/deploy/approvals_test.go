@@ -110,7 +110,7 @@ func TestALogicalIDThatComesBackDoesNotGetWhatWasRetained(t *testing.T) {
 	wantDone(t, w.deploy(text))
 	wantDone(t, w.deploy(stack(jobsQueue)))
 	r := w.request(text)
-	if it := r.Plan.Item("Key", 0); it.Action != action.Create || !it.Why.Has(words.TwinRetained) {
+	if it := r.Plan.Item("Key", 0); it.Action != action.Create || !it.Why.Has(words.DuplicateOfRetained) {
 		t.Fatalf("planned %s: %s", it.Action, it.Detail)
 	}
 	wantDone(t, w.run(r))

@@ -67,7 +67,7 @@ func TestAnObjectIsTakenOverByItsID(t *testing.T) {
 
 // Ruled out by a: what another live record claims is never a candidate, nor adopted when its ID is typed.
 func TestACandidateOfAnotherRecordIsRuledOut(t *testing.T) {
-	text := stack(api, endpoint, twin)
+	text := stack(api, endpoint, duplicate)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(api, endpoint)))
 	has := w.records()["Endpoint"].Physical

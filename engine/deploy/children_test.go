@@ -163,12 +163,12 @@ func TestAPlanNamesAPossibleDuplicate(t *testing.T) {
 		if r := w.records()["Endpoint"]; r.Physical == theirs || len(w.integrations()) != 2 {
 			t.Errorf("the record has %s; %d are there", r.Physical, len(w.integrations()))
 		}
-		named(t, w, stack(api, endpoint, twin), "Twin", theirs) // and not the one that Endpoint stands for
-		wantDone(t, take(w, stack(api, endpoint, twin), "Twin", theirs))
+		named(t, w, stack(api, endpoint, duplicate), "Twin", theirs) // and not the one that Endpoint stands for
+		wantDone(t, take(w, stack(api, endpoint, duplicate), "Twin", theirs))
 		if r := w.records()["Twin"]; r.Physical != theirs || r.Origin != record.ByAdopt || len(w.integrations()) != 2 {
 			t.Errorf("the record has %s by %s; %d are there", r.Physical, r.Origin, len(w.integrations()))
 		}
-		w.wantNoop(stack(api, endpoint, twin))
+		w.wantNoop(stack(api, endpoint, duplicate))
 	})
 	t.Run("an API of the same name", func(t *testing.T) {
 		w := newWorld(t)
@@ -196,7 +196,7 @@ func (w *world) destroyChild(t *testing.T, id, text string) {
 
 // S13: equal untaggable siblings are created in turn, so neither claims the other's object.
 func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
-	text := stack(api, endpoint, twin)
+	text := stack(api, endpoint, duplicate)
 	between := func(w *world) (ops []string) {
 		for _, r := range w.sim.Log() {
 			if r.Operation == "CreateIntegration" || r.Operation == "GetIntegrations" {

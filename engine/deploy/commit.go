@@ -40,8 +40,8 @@ func (t *task) dropChange(rec *record.Record, why string) change {
 // dropGone returns the change that drops the record which a new record supersedes, because its object is gone or is in
 // another checkout. It returns nil if there is no such record.
 func (t *task) dropGone(s *decide.Subject) []change {
-	if s.Elsewhere != nil {
-		return []change{t.dropFromOtherCheckout(s.Elsewhere)}
+	if s.InOtherCheckout != nil {
+		return []change{t.dropFromOtherCheckout(s.InOtherCheckout)}
 	}
 	if s.Gone == nil {
 		return nil

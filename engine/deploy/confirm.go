@@ -28,8 +28,8 @@ func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, vis
 	conclusive := !t.now().Before(visibleAt)
 	switch l := t.read(resource.Briefly(ctx), rec.Key); {
 	case l.Obs != nil && !decide.MayBeDeleted(tomb, l.Obs):
-		t.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())
-		return ends(event.Done, words.CameBack.With())
+		t.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.DeletedNameReused.With())
+		return ends(event.Done, words.DeletedNameReused.With())
 	case l.Obs == nil && l.Err == nil && conclusive:
 		t.replaceTombstone(ctx, tomb, nil, words.DeleteConfirmed.With())
 	}
@@ -73,7 +73,7 @@ func (s *activeRun) confirmDelete(ctx context.Context, p resource.Provider, tomb
 	case decide.MayBeDeleted(tomb, l.Obs):
 		s.keepAsOrphan(ctx, tomb, words.DeleteIgnored.With(), words.DeleteIgnored.With())
 	default:
-		s.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.CameBack.With())
+		s.keepAsOrphan(ctx, tomb, words.NameTakenAgain.With(), words.DeletedNameReused.With())
 	}
 }
 

@@ -62,7 +62,7 @@ func (t *task) applyVerdict(ctx context.Context, s *decide.Subject, it *plan.Ite
 // applyDecision applies the user's decision, unless the finding has changed since the decision was made (S17).
 func (t *task) applyDecision(ctx context.Context, s *decide.Subject, it *plan.Item, d *record.Decision) ending {
 	f := s.Finding
-	//seed:decision-facts
+	//seed:decision-inputs
 	if d.Rev != f.Rev || d.InputHash != f.InputHash || d.Verdict != f.Verdict {
 		return ends(event.Stale, words.RunDecisionVoid.With(words.Choice(string(d.Choice)), listChanges(changesSince(d, f)), f.Why))
 	}

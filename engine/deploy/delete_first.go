@@ -61,7 +61,7 @@ func (t *task) runEarlyDeletes(ctx context.Context) ending {
 	for _, ref := range t.inTheWay {
 		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref) })
 		if d.records.Has(ref) {
-			return ends(event.Skipped, words.RunWayNotFree.With(ref.ID))
+			return ends(event.Skipped, words.RunWaitsForDelete.With(ref.ID))
 		}
 	}
 	t.inTheWay = nil
@@ -92,7 +92,7 @@ func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
 		d.addResult(t.planned, t.end(failed(err)))
 		return true
 	}
-	t.makesWay = true
+	t.deletesFirst = true
 	d.addResult(t.planned, t.reconcile(ctx))
 	return true
 }

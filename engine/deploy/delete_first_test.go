@@ -243,7 +243,7 @@ func TestADependentThatStaysBlocksADeleteFirst(t *testing.T) {
 func TestASuccessorWaitsForWhatAnotherResourceGivesUp(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(network, subnet("A", "10.0.0.0/24"), subnet("B", "10.0.1.0/24"))))
-	w.wantRefused(stack(network, subnet("A", "10.0.1.0/24"), subnet("B", "10.0.0.0/24")), "B", words.WayInCircle)
+	w.wantRefused(stack(network, subnet("A", "10.0.1.0/24"), subnet("B", "10.0.0.0/24")), "B", words.DeleteFirstCycle)
 	shifted := stack(network, subnet("A", "10.0.1.0/24"), subnet("B", "10.0.2.0/24"))
 	wantDone(t, w.deploy(shifted))
 	w.wantNoop(shifted)

@@ -38,8 +38,8 @@ func (d *deployment) findLooseUses(ctx context.Context) error {
 	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
 		return nil
 	}
-	goesBack := d.req.Plan.Verb == plan.VerbRollback || d.req.Plan.Basis.AsOf != ""
-	if goesBack { // No stack can be added to a way back, so nobody has chosen to leave one out.
+	isRollback := d.req.Plan.Verb == plan.VerbRollback || d.req.Plan.Basis.AsOf != ""
+	if isRollback { // No stack can be added to a way back, so nobody has chosen to leave one out.
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
@@ -163,7 +163,7 @@ func (d *deployment) keptForOther(it *plan.Item) ending {
 	case !it.Removal, !isKept && !mayGoBack:
 		return proceed
 	case !isKept:
-		return ends(event.Skipped, words.RunKeepsWayBack.With(d.others.behind))
+		return ends(event.Skipped, words.RunKeptForRollback.With(d.others.behind))
 	}
 	why := u.WhyKept()
 	if d.isInDeploy(u.By) { // That stack's own result says why it has not moved on.

@@ -411,7 +411,7 @@ func TestARunThatLostItsLockStopsAndSavesItsAnswer(t *testing.T) {
 }
 
 // S17: a decision expires when its facts change.
-func TestADecisionIsStaleWhenItsFactsChange(t *testing.T) {
+func TestADecisionIsStaleWhenItsInputsChange(t *testing.T) {
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	w.deploy(stack(api))

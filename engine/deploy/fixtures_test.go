@@ -23,8 +23,8 @@ const endpoint = `  Endpoint:
       IntegrationMethod: POST, PayloadFormatVersion: "1.0"}
 `
 
-// twin is another resource with the same params.
-var twin = strings.Replace(endpoint, "Endpoint:", "Twin:", 1)
+// duplicate is another resource with the same params.
+var duplicate = strings.Replace(endpoint, "Endpoint:", "Twin:", 1)
 
 const route = `  Route:
     Type: AWS::ApiGatewayV2::Route

@@ -35,7 +35,7 @@ func (s *activeRun) interrupted() bool {
 
 // sleep waits for a duration. It returns false if the run was stopped or interrupted first.
 func (t *task) sleep(ctx context.Context, d time.Duration) bool {
-	closesGap := t.deletedGen > 0 || t.makesWay // The stack lacks a resource until the successor exists.
+	closesGap := t.deletedGen > 0 || t.deletesFirst // The stack lacks a resource until the successor exists.
 	if t.env.Drain == nil || closesGap {
 		return t.env.Clock.Sleep(ctx, d) == nil
 	}

@@ -73,7 +73,7 @@ func newRewrite(env Env, lock record.Lock, tx record.Tx, moves []record.Move) *r
 func (w *rewrite) run() (left []record.Record, _ error) {
 	left, err := w.records()
 	if err == nil {
-		err = w.notes()
+		err = w.moveTombstones()
 	}
 	if err == nil {
 		err = w.outputSources()
@@ -124,8 +124,8 @@ func (w *rewrite) records() (left []record.Record, _ error) {
 	return left, nil
 }
 
-// notes applies the moves to the stack's tombstones.
-func (w *rewrite) notes() error {
+// moveTombstones applies the moves to the stack's tombstones.
+func (w *rewrite) moveTombstones() error {
 	tombstones, err := w.tx.Tombstones(w.lock.Stack)
 	if err != nil {
 		return err

@@ -81,7 +81,7 @@ func TestALostCreateIsNotSentAgainUnderStrictOrWithoutACompleteSearch(t *testing
 }
 
 // S15
-func TestTheLateTwinOfARepeatedCreateIsFoundByItsOldTag(t *testing.T) {
+func TestTheLateDuplicateOfARepeatedCreateIsFoundByItsOldTag(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	first := w.lose("CreateVpc")

@@ -57,10 +57,10 @@ func (t *task) runState() *decide.RunState {
 		DeletesFirst:   t.inTheWay,
 		ReturnsTo:      t.planned.ReturnsTo,
 		Restores:       t.planned.Restores > 0,
-		Replaced:       t.makesWay && t.mode == removingReplaced,
+		Replaced:       t.deletesFirst && t.mode == removingReplaced,
 	}
 	if t.planned.ReclaimsRetained && !t.acted {
-		run.TakesBack = t.planned.Key
+		run.RetainedToReclaim = t.planned.Key
 	}
 	if t.deployment != nil {
 		run.FoundGone = t.deployment.foundGone

@@ -15,7 +15,7 @@ func (t *task) reclaimRetained(ctx context.Context, s *decide.Subject, with ...c
 	rec, obs := s.Retaken()
 	rec.Identity = obs.Identity
 	rec.Output = t.env.Sealer.SealMap(t.provider.Schema().Conceal(obs.Output, rec.Params))
-	revived := change{rec: rec, revives: s.TakesBack, step: record.StepRestore(rec.ID, rec.Gen), why: words.RunTakenBack.With().String()}
+	revived := change{rec: rec, revives: s.RetainedToReclaim, step: record.StepRestore(rec.ID, rec.Gen), why: words.RunReclaimedRetained.With().String()}
 	if err := t.journal.commit(ctx, append(with, revived)...); err != nil {
 		return t.commitFailed(err)
 	}

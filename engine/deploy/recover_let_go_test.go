@@ -23,7 +23,7 @@ func TestADeployLeavesAloneTheAPIsThatWereLetGo(t *testing.T) {
 		letGo := slices.Sorted(slices.Values(w.liveAPIs()))
 		wantDone(t, w.decideAs("Api", action.Abandon, ""))
 
-		if it := w.plan(w.graph(text)).Item("Api", 0); it.Action != action.Create || !it.Why.Has(words.TwinLetGo) {
+		if it := w.plan(w.graph(text)).Item("Api", 0); it.Action != action.Create || !it.Why.Has(words.DuplicateOfLetGo) {
 			t.Fatalf("with %d copies, the plan has %s: %s", copies, it.Action, it.Detail)
 		}
 		wantDone(t, w.deploy(text))

@@ -69,7 +69,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	case end.ended():
 		return end
 	//seed:confirm-delete
-	case sent.notFound != nil || schema.Window == 0 || t.makesWay:
+	case sent.notFound != nil || schema.Window == 0 || t.deletesFirst:
 		end = t.confirmGone(ctx, s, sent, visible)
 	case tomb == nil && !schema.Settles:
 		return t.endAtAcknowledgement(ctx, rec, visible)
@@ -92,7 +92,7 @@ func (t *task) dropDeleted(ctx context.Context, rec *record.Record, tomb *record
 	detail := string(why)
 	if t.keyReused {
 		tomb = t.tombstone(rec, why, words.NameTakenAgain.With().String())
-		detail = words.CameBack.With().String()
+		detail = words.DeletedNameReused.With().String()
 		t.out.emit(event.Warning{ID: rec.ID, Text: detail})
 	}
 	return t.dropRecord(ctx, rec, tomb, detail, event.Done)

@@ -17,7 +17,7 @@ func (f *failedRun) keepWhole(r *Request) {
 		again = false
 		back.Runs = r.willRun()
 		for it, object := range back.Stripping() {
-			r.skip(it, words.BackStaysWith.With(object))
+			r.skip(it, words.RollbackStaysWith.With(object))
 			again = true
 		}
 	}

@@ -66,7 +66,7 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 		isUpdateOfTry := func(s record.Step) bool {
 			return slices.Contains(tries.Runs, s.Execution) && slices.Contains(tries.Updated, s.ID)
 		}
-		f.changedEarlier = release.ChangedBy(slices.DeleteFunc(f.withoutTakenBack(steps, runs), isUpdateOfTry))
+		f.changedEarlier = release.ChangedBy(slices.DeleteFunc(f.withoutRolledBack(steps, runs), isUpdateOfTry))
 		return err
 	})
 	if err != nil {
@@ -79,9 +79,9 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 	return f, nil
 }
 
-// withoutTakenBack removes the journal steps of each resource that a run changed and that its rollback then fully
+// withoutRolledBack removes the journal steps of each resource that a run changed and that its rollback then fully
 // restored.
-func (f *failedRun) withoutTakenBack(steps []record.Step, runs []record.Execution) []record.Step {
+func (f *failedRun) withoutRolledBack(steps []record.Step, runs []record.Execution) []record.Step {
 	for _, rollback := range runs {
 		if rollback.Of == "" || rollback.Ended.IsZero() {
 			continue
@@ -183,12 +183,12 @@ func (f *failedRun) whySkipped(it *plan.Item) (why words.Message, skipped bool) 
 		return words.RunWaitsFor.With(source), true
 	}
 	if !it.Removal {
-		return words.BackChangedEarlier.With(), f.changedEarlier[it.ID]
+		return words.RollbackChangedEarlier.With(), f.changedEarlier[it.ID]
 	}
 	id := f.presentID(it)
 	r := f.records.Generation(record.Ref{ID: id, Gen: it.Gen})
 	if r == nil || r.Made() == nil {
-		return words.BackChangedEarlier.With(), true
+		return words.RollbackChangedEarlier.With(), true
 	}
 	alone := len(f.records.Generations(id)) == 1 && id == it.ID
 	madeByIt := r.Made().Maker() == f.back.RolledBackRun
@@ -196,7 +196,7 @@ func (f *failedRun) whySkipped(it *plan.Item) (why words.Message, skipped bool) 
 	case alone && r.Refused(): // There is no object, so no run's work is undone.
 		return words.Message{}, false
 	case !madeByIt, f.changedEarlier[it.ID] && !alone: // What it replaced stays replaced.
-		return words.BackChangedEarlier.With(), true
+		return words.RollbackChangedEarlier.With(), true
 	}
-	return words.BackNotListed.With(), !f.listed[id] && slices.Contains(it.Needs, plan.GrantDelete)
+	return words.RollbackNotListed.With(), !f.listed[id] && slices.Contains(it.Needs, plan.GrantDelete)
 }

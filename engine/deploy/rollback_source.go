@@ -77,7 +77,7 @@ func (d *deployment) dropOrdering(ctx context.Context) error {
 				if users[ref] == nil {
 					continue
 				}
-				changes = append(changes, change{rec: users[ref], step: record.StepPersist(ref.ID), why: words.BackOnlyOrders.With().String()})
+				changes = append(changes, change{rec: users[ref], step: record.StepPersist(ref.ID), why: words.RollbackOnlyOrders.With().String()})
 			}
 			users[ref].DependsOn = slices.DeleteFunc(users[ref].DependsOn, func(d record.Ref) bool { return d == it.Ref() })
 		}

@@ -61,7 +61,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.plan = r.part()
 	sh.atStart.Removes = r.Plan.Removes
 	sh.atStart.Disowned = planner.DisownedIn(r.Plan)
-	sh.decisions.GoBack(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
+	sh.decisions.SetRollback(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
 	d := newDeployment(sh, r)
 	d.owesWatch = owed
 	d.earlier, err = readEarlierWork(ctx, env.Store, lock)
@@ -307,7 +307,7 @@ func (d *deployment) whyNotStart(t *task) ending {
 		}
 	}
 	if awaited == it.ID && d.req.Plan.Verb == plan.VerbRollback {
-		return ends(event.Skipped, words.BackAwaitsOldOne.With())
+		return ends(event.Skipped, words.RollbackAwaitsOldOne.With())
 	}
 	return ends(event.Skipped, words.RunWaitsFor.With(awaited))
 }
@@ -329,7 +329,7 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return ends(event.Blocked, errors.New(it.Detail))
 	case slices.Contains(d.req.inUse, it.Ref()):
 		d.leftOut.Add(1)
-		return ends(event.Blocked, words.BackInUse.With())
+		return ends(event.Blocked, words.RollbackInUse.With())
 	case it.PassesLifted() && !slices.Contains(t.grants, plan.GrantUnguarded):
 		return d.leaveOut(it, t.lacking(it.Needs))
 	case !mayStart(it, t.grants):
@@ -339,7 +339,7 @@ func (d *deployment) ownObstacle(t *task) ending {
 	case it.Removal && d.unfinished != "":
 		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.unfinished))
 	case it.Removal && d.stripping[it] != "":
-		return ends(event.Skipped, words.BackStaysWith.With(d.stripping[it]))
+		return ends(event.Skipped, words.RollbackStaysWith.With(d.stripping[it]))
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // The other item may have needed fewer approvals than its plan asked for.
 		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.held[it]))
 	}

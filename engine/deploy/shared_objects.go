@@ -110,7 +110,7 @@ func (t *task) announceLeaving(ctx context.Context, s *decide.Subject) ending {
 	if err := s.RereadOthers(ctx); err != nil {
 		return failed(err)
 	}
-	if !t.allElsewhere(s.Sharers()) {
+	if !t.allInOtherStacks(s.Sharers()) {
 		return proceed
 	}
 	s.Record.Status = record.Deleting
@@ -122,7 +122,7 @@ func (t *task) announceLeaving(ctx context.Context, s *decide.Subject) ending {
 // those members have changed meanwhile, the update is decided again.
 func (t *task) announceUnlisting(ctx context.Context, s *decide.Subject) ending {
 	dropped := s.DroppedMembers()
-	if !slices.ContainsFunc(dropped, func(m plan.Member) bool { return t.allElsewhere(s.Keepers(m)) }) {
+	if !slices.ContainsFunc(dropped, func(m plan.Member) bool { return t.allInOtherStacks(s.Keepers(m)) }) {
 		return proceed
 	}
 	areKept := func() []bool { return lists.Map(dropped, func(m plan.Member) bool { return len(s.Keepers(m)) > 0 }) }
@@ -138,8 +138,8 @@ func (t *task) announceUnlisting(ctx context.Context, s *decide.Subject) ending 
 	return proceed
 }
 
-// allElsewhere reports whether there are records, and all are of other stacks.
-func (t *task) allElsewhere(records []record.Record) bool {
+// allInOtherStacks reports whether there are records, and all are of other stacks.
+func (t *task) allInOtherStacks(records []record.Record) bool {
 	return len(records) > 0 && !slices.ContainsFunc(records, func(r record.Record) bool { return r.Stack == t.stack })
 }
 

@@ -59,8 +59,8 @@ func TestARuleGoesFromAListToAResourceWithoutAGap(t *testing.T) {
 }
 
 // S81
-func TestAListKeepsARuleUntilItsHeirHasIt(t *testing.T) {
-	heirFails := stack(firewall(), strings.Replace(sshAs("One"), "{Type:", "{DependsOn: Topic, Type:", 1),
+func TestAListKeepsARuleUntilItsSuccessorHasIt(t *testing.T) {
+	successorFails := stack(firewall(), strings.Replace(sshAs("One"), "{Type:", "{DependsOn: Topic, Type:", 1),
 		"  Topic: {Type: AWS::SNS::Topic, DependsOn: Firewall}\n")
 	laterFails := stack(firewall(), sshAs("One"), "  Topic: {Type: AWS::SNS::Topic, DependsOn: One}\n")
 	for name, c := range map[string]struct {
@@ -68,9 +68,9 @@ func TestAListKeepsARuleUntilItsHeirHasIt(t *testing.T) {
 		onFailure *deploy.OnFailure
 		then      string
 	}{
-		"it is finished":                 {heirFails, nil, heirFails},
-		"it is reverted":                 {heirFails, nil, stack(sshInline)},
-		"it is dropped":                  {heirFails, nil, ""},
+		"it is finished":                 {successorFails, nil, successorFails},
+		"it is reverted":                 {successorFails, nil, stack(sshInline)},
+		"it is dropped":                  {successorFails, nil, ""},
 		"it is finished after the share": {laterFails, nil, laterFails},
 		"it is dropped after the share":  {laterFails, nil, ""},
 		"the heir is rolled back":        {laterFails, &deploy.OnFailure{}, ""},

@@ -90,11 +90,11 @@ type making struct {
 
 // deleting is what a task remembers of its delete.
 type deleting struct {
-	makesWay   bool // a successor waits for it
-	intact     bool // no call of this or an earlier delete can have run
-	expiring   bool // it was refused as resource.Expiring
-	replicated bool // it is left for a later run; see leaveRevision
-	keyReused  bool // the read after it found another object at the key
+	deletesFirst bool // a successor waits for it
+	intact       bool // no call of this or an earlier delete can have run
+	expiring     bool // it was refused as resource.Expiring
+	replicated   bool // it is left for a later run; see leaveRevision
+	keyReused    bool // the read after it found another object at the key
 
 	mayGoWithParent bool // it has retained a version whose parent the run may yet delete; see settleRetainedVersions
 }

@@ -45,7 +45,7 @@ func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 
 // mayLeaveRevision reports whether a run is complete without the task's delete, because the object is a superseded
 // revision that blocks no other change.
-func (t *task) mayLeaveRevision(s *decide.Subject) bool { return s.Superseded() && !t.makesWay }
+func (t *task) mayLeaveRevision(s *decide.Subject) bool { return s.Superseded() && !t.deletesFirst }
 
 // leaveRevision skips the delete of a revision that AWS keeps for its replicas. Every release gets that refusal, so it
 // is not a failure. The record stays, and the next plan contains the delete again.

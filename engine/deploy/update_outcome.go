@@ -91,7 +91,7 @@ func reasonOf(err error) string {
 // keepFailure ends an update that has no remedy for its record's failure. A deploy ends as blocked, because a failed
 // result would stop the run and roll back a fix in another resource. A rollback or a recovery continues.
 func (t *task) keepFailure(s *decide.Subject) ending {
-	why := append(words.Messages{decide.WhyFailed(s.Record)}, s.WaysForward()...)
+	why := append(words.Messages{decide.WhyFailed(s.Record)}, s.RemediesForFailure()...)
 	if s.IsDeploy() {
 		return ends(event.Blocked, why)
 	}

@@ -126,8 +126,8 @@ func (w *walker) editedLeaf(p place) {
 		return
 	}
 	w.emit(p, Match, reason{})
-	goesBack := w.in.Sending != nil && w.identical(p, p.want, p.sent) == no
-	if goesBack && w.in.Recent { // the unfinished write may not show yet
+	revertsPending := w.in.Sending != nil && w.identical(p, p.want, p.sent) == no
+	if revertsPending && w.in.Recent { // the unfinished write may not show yet
 		w.late = append(w.late, p.path.Top())
 	}
 }

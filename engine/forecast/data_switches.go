@@ -121,11 +121,11 @@ func (f *forecaster) findSwitches(rows []*row) {
 	f.after.unpaired = lists.Filter(own, isUnpaired)
 	left := lists.Filter(all, isUnpaired)
 	for _, d := range f.after.unpaired {
-		if successors := lists.Filter(left, d.mayGiveWayTo); len(successors) > 0 {
+		if successors := lists.Filter(left, d.mayBeReplacedBy); len(successors) > 0 {
 			d.riskLoss(words.ForecastMayStayBehind.With(storeNames(successors), d.schema.Data))
 		}
 		// The forecast of an earlier stack is finished, so the new resource's row has to say it.
-		if olds := lists.Filter(earlier, func(old dataStore) bool { return old.mayGiveWayTo(d) }); len(olds) > 0 {
+		if olds := lists.Filter(earlier, func(old dataStore) bool { return old.mayBeReplacedBy(d) }); len(olds) > 0 {
 			d.riskLoss(words.ForecastStartsWithout.With(storeNames(olds), d.schema.Data))
 		}
 	}
@@ -159,8 +159,8 @@ func (d dataStore) switchTo(successors []dataStore) {
 
 func (d dataStore) isOwn() bool { return d.name == d.ID }
 
-// mayGiveWayTo is for two that no setting connects, as when the users are renamed too, or move along to another stack.
-func (d dataStore) mayGiveWayTo(next dataStore) bool {
+// mayBeReplacedBy is for two that no setting connects, as when the users are renamed too, or move along to another stack.
+func (d dataStore) mayBeReplacedBy(next dataStore) bool {
 	goesAndComes := d.Action == action.Retain && next.Action == action.Create
 	areUsed := d.isUsed && next.isUsed
 	seemRelated := areUsed || d.ID == next.ID

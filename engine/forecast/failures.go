@@ -50,13 +50,13 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 	f.findRedeclaredObjects(rows)
 	f.noteFreed(changing)
 	if f.Exists() && f.top.PolicyErr != nil && slices.ContainsFunc(changing, func(r *row) bool { return !r.isNewToStack() }) {
-		f.addOwnRow(doubt(f.Name(), stackType, words.ForecastNoPolicy.With(f.top.PolicyErr)))
+		f.addOwnRow(uncheckedRow(f.Name(), stackType, words.ForecastNoPolicy.With(f.top.PolicyErr)))
 	}
 	if f.Exists() && !f.acceptsDeploy() {
 		f.addOwnRow(obstacle(f.Name(), stackType, words.FailsStatus.With(f.top.Status, f.Name())))
 	}
 	if f.Exists() && f.top.Status == "UPDATE_FAILED" { // An edit that the failed update never made may look deployed.
-		f.doubtWholeForecast(words.ForecastHalfUpdated.With())
+		f.markForecastUnchecked(words.ForecastHalfUpdated.With())
 	}
 }
 
@@ -69,15 +69,15 @@ func obstacle(name, typ string, why words.Message) plan.Item {
 	return plan.Item{ID: name, Type: typ, Action: action.Noop, Outlook: outlook}
 }
 
-// doubt is the row of something that may be an obstacle.
-func doubt(name, typ string, why words.Message) plan.Item {
+// uncheckedRow is the row of something that may be an obstacle.
+func uncheckedRow(name, typ string, why words.Message) plan.Item {
 	outlook := &plan.Outlook{Risks: []plan.Risk{plan.RiskFailure}, Unchecked: words.Messages{why}}
 	return plan.Item{ID: name, Type: typ, Action: action.Noop, Outlook: outlook}
 }
 
-// doubtWholeForecast gives the stack's row every risk, since any row may be missing.
-func (f *forecaster) doubtWholeForecast(why words.Message) {
-	it := doubt(f.Name(), stackType, why)
+// markForecastUnchecked gives the stack's row every risk, since any row may be missing.
+func (f *forecaster) markForecastUnchecked(why words.Message) {
+	it := uncheckedRow(f.Name(), stackType, why)
 	it.Outlook.Risks = plan.Risks()
 	f.addOwnRow(it)
 }

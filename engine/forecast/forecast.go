@@ -146,7 +146,7 @@ func (f *forecaster) item(next *template.Resource) *row {
 		f.update(r, f.withRereads(r, f.compareRow(r)))
 	}
 	f.overrule(r)
-	f.doubtExistence(r)
+	f.markPossibleRemoval(r)
 	if r.Action != action.Noop {
 		f.foresee(r)
 		f.addFate(r)

@@ -73,7 +73,7 @@ func (f *forecaster) findNameClashes(rows []*row) {
 func (f *forecaster) checkNameClash(r *row, own claim) {
 	for _, other := range f.claimsSoFar(f.space(r)) {
 		if param := contested(r.schema, other.params, own.params); param != "" {
-			r.fail(words.FailsTwin.With(f.nameOf(other), param))
+			r.fail(words.FailsDuplicate.With(f.nameOf(other), param))
 			return
 		}
 	}

@@ -52,7 +52,7 @@ func TestTwoDeclarationsCannotHaveOneName(t *testing.T) {
 				w.build(resources(jobs("")))
 				p := w.forecast(resources(append(c.added, jobs(""))...))
 				fails := slices.Concat(p.Item("A", 0).Outlook.Fails, p.Item("B", 0).Outlook.Fails)
-				if fails.Has(words.FailsTwin) != c.fails || len(fails) > 1 {
+				if fails.Has(words.FailsDuplicate) != c.fails || len(fails) > 1 {
 					w.Errorf("it fails for %q", fails)
 				}
 			})
@@ -67,7 +67,7 @@ func TestAnAppsStacksShareTheirNames(t *testing.T) {
 			exporting(resources(mail, vpc("V"), group("G", "a", "V")), `"a"`), exporting(resources(mail, vpc("V"), group("G", "a", "V")), `"b"`))
 		w.rows(first, "G create", "Mail create", "V create")
 		w.rows(second, "G create", "Mail create [failure]", "V create", "shared noop [failure]")
-		w.says(second, "Mail", words.FailsTwin)
+		w.says(second, "Mail", words.FailsDuplicate)
 		w.says(second, "shared", words.FailsExportTaken)
 	})
 }
@@ -104,13 +104,13 @@ func TestANameMayBeMadeOfANewResourcesName(t *testing.T) {
 		w.build(resources(jobs("")))
 		carts := table("Carts", "id", `"TableName": "carts",`)
 		derived := declare("Logs", "AWS::Logs::LogGroup", `"LogGroupName": {"Fn::Sub": "/of/${Carts}"}`, `"DependsOn": "First"`)
-		w.says(w.forecast(resources(carts, logs("First", "/of/carts", 7), derived)), "Logs", words.FailsTwin)
+		w.says(w.forecast(resources(carts, logs("First", "/of/carts", 7), derived)), "Logs", words.FailsDuplicate)
 		w.do("CreateLogGroup", "logGroupName", "/of/carts")
 		w.says(w.forecast(resources(carts, logs("First", "/other", 7), derived)), "Logs", words.FailsNameTaken)
 	})
 }
 
-func TestTwoRemovedTwinsAreNotBothRenamedToOne(t *testing.T) {
+func TestTwoIdenticalRemovedResourcesAreNotBothRenamedToOne(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.build(resources(queue("Jobs", ""), queue("Mail", "")))
 		for _, it := range w.forecast(resources(queue("Post", ""))).Items {

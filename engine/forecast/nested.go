@@ -52,7 +52,7 @@ func (f *forecaster) unreadStacks() []*row {
 	return lists.Map(f.next.Unread, func(id string) *row {
 		why := words.Messages{words.ForecastNestedUnread.With()}
 		if problem, refused := f.next.Refused[id]; refused {
-			why = append(why, doubtOf(problem))
+			why = append(why, whyUnchecked(problem))
 		}
 		it := plan.Item{ID: id, Type: cfn.NestedType, Gen: 1, Action: action.Update, Outlook: &plan.Outlook{Unchecked: why}}
 		_, namesStack := f.nested.next[id] // A template with macros is listed by its path instead.
@@ -98,7 +98,7 @@ func (f *forecaster) findMovedExports(oldOutputs map[string]string) {
 		case movesDown, len(f.removedAround(from)) > 0:
 			f.failExport(name, words.FailsExportHeld.With(from, to))
 		default:
-			f.doubtExport(name, words.ForecastExportMoves.With(from, to))
+			f.markExportUnchecked(name, words.ForecastExportMoves.With(from, to))
 		}
 	}
 }

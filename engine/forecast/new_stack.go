@@ -39,9 +39,9 @@ func (f *forecaster) noteNewStack() {
 	switch {
 	case !f.request.NameIsTyped:
 	case nearest != "":
-		f.doubtWholeForecast(words.ForecastOtherStack.With(f.Name(), nearest))
+		f.markForecastUnchecked(words.ForecastOtherStack.With(f.Name(), nearest))
 	case f.neighboursErr != nil:
-		f.doubtWholeForecast(words.ForecastStacksUnread.With(f.neighboursErr, f.Name()))
+		f.markForecastUnchecked(words.ForecastStacksUnread.With(f.neighboursErr, f.Name()))
 	}
 	name := strings.ToLower(f.Name())
 	similar := lists.Filter(f.neighbours, func(other string) bool {

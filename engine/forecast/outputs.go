@@ -108,8 +108,8 @@ func (f *forecaster) failExport(name string, why words.Message) {
 	f.addExportRow(obstacle(name, exportType, why))
 }
 
-func (f *forecaster) doubtExport(name string, why words.Message) {
-	f.addExportRow(doubt(name, exportType, why))
+func (f *forecaster) markExportUnchecked(name string, why words.Message) {
+	f.addExportRow(uncheckedRow(name, exportType, why))
 }
 
 var validExportName = lazy.Regexp(`^[A-Za-z0-9:-]+$`)
@@ -131,7 +131,7 @@ func (f *forecaster) checkExportNames(ctx context.Context, added []string) {
 		case owner != "" && !isOwn:
 			f.failExport(name, words.FailsExportTaken.With(owner, name))
 		case f.live != nil && !isRead:
-			f.doubtExport(name, words.ForecastExportUnread.With(name))
+			f.markExportUnchecked(name, words.ForecastExportUnread.With(name))
 		}
 	}
 }
@@ -174,7 +174,7 @@ func (f *forecaster) checkExports(ctx context.Context, edits []edit) {
 	})
 	for i, e := range edits {
 		if errs[i] != nil {
-			f.doubtExport(e.name, words.ForecastImportersUnread.With(e.name, errs[i]))
+			f.markExportUnchecked(e.name, words.ForecastImportersUnread.With(e.name, errs[i]))
 			continue
 		}
 		f.importers[e.name] = importers[i]
@@ -185,7 +185,7 @@ func (f *forecaster) checkExports(ctx context.Context, edits []edit) {
 		case e.sure:
 			f.failExport(e.name, words.FailsExportChanges.With(users))
 		default:
-			f.doubtExport(e.name, words.ForecastExportMayChange.With(e.name, users))
+			f.markExportUnchecked(e.name, words.ForecastExportMayChange.With(e.name, users))
 		}
 	}
 }

@@ -22,7 +22,7 @@ func (f *forecaster) noteProblem(r *row) {
 	case refused && problem.StopsCloudFormation() && !f.wasAccepted(r.ID):
 		r.fail(failureOf(problem))
 	case r.Action == action.Noop && refused && f.isHiddenEdit(r.ID):
-		f.addOwnRow(doubt("Resources."+r.ID, templateType, doubtOf(problem)))
+		f.addOwnRow(uncheckedRow("Resources."+r.ID, templateType, whyUnchecked(problem)))
 	case r.Action == action.Noop:
 	case refused && f.sendsInvalidValue(r):
 		r.fail(words.FailsInvalid.With(problem.Text, strings.TrimSuffix(problem.Message(), ".")))
@@ -50,7 +50,7 @@ func (f *forecaster) isHiddenEdit(id string) bool {
 	return isInAttribute && f.proposal == nil && !f.wasAccepted(id)
 }
 
-func doubtOf(p template.Problem) words.Message {
+func whyUnchecked(p template.Problem) words.Message {
 	sentence := strings.TrimSuffix(p.Message(), ".")
 	if !strings.HasSuffix(sentence, "?") {
 		sentence += "."
@@ -87,7 +87,7 @@ func (f *forecaster) findProblems(rows []*row) {
 		case problem.StopsCloudFormation():
 			f.addOwnRow(obstacle(name, typ, failureOf(problem)))
 		default:
-			f.addOwnRow(doubt(name, typ, doubtOf(problem)))
+			f.addOwnRow(uncheckedRow(name, typ, whyUnchecked(problem)))
 		}
 	}
 	f.findUnreadValues()
@@ -105,7 +105,7 @@ func (f *forecaster) findUnreadValues() {
 		return !isInUse && q.Kind != resource.LookupObject
 	})
 	if len(unread) > 0 {
-		f.addOwnRow(doubt(f.Name(), stackType, words.ForecastValueUnread.With(words.Some(lists.Map(unread, resource.Lookup.String), maxNamed))))
+		f.addOwnRow(uncheckedRow(f.Name(), stackType, words.ForecastValueUnread.With(words.Some(lists.Map(unread, resource.Lookup.String), maxNamed))))
 	}
 }
 
@@ -120,7 +120,7 @@ func (f *forecaster) findOpenRules() {
 		switch {
 		case keepsParameters && slices.ContainsFunc(f.old.Notices, isSame):
 		case n.Code == words.RuleNotChecked:
-			f.addOwnRow(doubt("Rules."+n.Args[0], templateType, words.ForecastRuleOpen.With()))
+			f.addOwnRow(uncheckedRow("Rules."+n.Args[0], templateType, words.ForecastRuleOpen.With()))
 		case n.Code == words.NoBootstrap:
 			missing := resource.Lookup{Kind: resource.LookupParameter, Name: f.next.Parameters.Text("BootstrapVersion")}
 			f.addOwnRow(obstacle("BootstrapVersion", parameterType, words.FailsLacksValue.With(words.NothingThere.With(missing))))

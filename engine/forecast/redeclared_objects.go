@@ -47,7 +47,7 @@ func (f *forecaster) checkEarlierStacks(r *row) {
 		case param == "":
 			continue
 		case r.Action == action.Noop:
-			r.fail(words.FailsTwin.With(f.nameOf(other), param))
+			r.fail(words.FailsDuplicate.With(f.nameOf(other), param))
 		case r.Action == action.Retain:
 			r.mayFail(words.ForecastStaysInTheWay.With(f.nameOf(other), param))
 		default:
@@ -86,7 +86,7 @@ func (f *forecaster) checkSurvivors(r *row) {
 	old := textsOf(f.paramsBefore(r))
 	for _, other := range f.claimsSoFar(f.space(r)) {
 		if other.physical != "" && sharedKey(r.schema, old, other.params) != "" {
-			r.fail(words.FailsTakesTwin.With(f.nameOf(other)))
+			r.fail(words.FailsDeletesShared.With(f.nameOf(other)))
 			return
 		}
 	}
@@ -108,7 +108,7 @@ func (f *forecaster) checkUnlisting(r *row, rows []*row) {
 			continue
 		}
 		if isListedIn(f.paramsBefore(owner)) && !isListedIn(f.paramsAfter(owner)) {
-			owner.fail(words.FailsTakesTwin.With(r.ID))
+			owner.fail(words.FailsDeletesShared.With(r.ID))
 		}
 	}
 }

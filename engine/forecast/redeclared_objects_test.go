@@ -81,11 +81,11 @@ func TestARemovalTakesWhatAnotherStillDeclares(t *testing.T) {
 	}
 	inWorld(t, func(w *world) {
 		w.build(resources(jobs(""), policy("Old"), policy("New")))
-		w.says(w.forecast(resources(jobs(""), policy("New"))), "Old", words.FailsTakesTwin)
+		w.says(w.forecast(resources(jobs(""), policy("New"))), "Old", words.FailsDeletesShared)
 	})
 	inWorld(t, func(w *world) {
 		policy := declare("It", "AWS::IAM::RolePolicy", `"RoleName": {"Ref": "Owner"}, `+policyNamed("work"))
 		w.build(resources(workerRole("{"+policyNamed("work")+"}"), policy))
-		w.says(w.forecast(resources(workerRole(""), policy)), "Owner", words.FailsTakesTwin)
+		w.says(w.forecast(resources(workerRole(""), policy)), "Owner", words.FailsDeletesShared)
 	})
 }

@@ -297,7 +297,7 @@ func (f *forecaster) addUpdateLosses(r *row) {
 		switch {
 		case !e.isProperty:
 		case after.HasUnknown():
-			r.doubtLosses(e.name, after)
+			r.markPossibleLosses(e.name, after)
 		default:
 			lost = append(lost, decide.UpdateLosses(r.schema, e.name, before, after)...)
 		}

@@ -27,7 +27,7 @@ func (f *forecaster) findAccess(rows []*row) {
 		if r.schema == nil || len(r.schema.Exposure) == 0 {
 			continue
 		}
-		f.doubtAccess(r)
+		f.markPossibleAccess(r)
 		compared := exposure.Resource{ID: r.ID, Aliases: exposure.Aliases{}, New: f.mentioning(r.next), MayUnset: r.Action == action.Update}
 		isMadeAgain := r.Action == action.Replace && f.isGone(r.ID)
 		if r.Action != action.Create && !isMadeAgain {

@@ -18,8 +18,8 @@ import (
 
 // The rules of loss and access need values. A new value that is not known has the risks that its property can have.
 
-// doubtLosses is for a property whose new value is not known.
-func (r *row) doubtLosses(property string, after value.Value) {
+// markPossibleLosses is for a property whose new value is not known.
+func (r *row) markPossibleLosses(property string, after value.Value) {
 	for _, loss := range r.schema.Losses {
 		if loss.Param == property {
 			r.risksLoss = true
@@ -28,8 +28,8 @@ func (r *row) doubtLosses(property string, after value.Value) {
 	}
 }
 
-// doubtAccess finds the edits that the rules of access cannot see, because one text stands for an unknown value on both sides.
-func (f *forecaster) doubtAccess(r *row) {
+// markPossibleAccess finds the edits that the rules of access cannot see, because one text stands for an unknown value on both sides.
+func (f *forecaster) markPossibleAccess(r *row) {
 	for _, e := range lists.Filter(r.edits, func(e edit) bool { return e.isProperty }) {
 		read := r.readByAccessRules(e.name, e.after)
 		mayEditHidden := e.unseen && len(template.WithheldIn(read)) > 0
@@ -67,8 +67,8 @@ func (f *forecaster) isChangingSetting(ref string) bool {
 
 func namesResource(attr string) bool { return identifies(attr) || strings.HasSuffix(attr, "Name") }
 
-// doubtExistence marks an existing resource that gets a condition which cannot be decided. Those that it had were true, and still are.
-func (f *forecaster) doubtExistence(r *row) {
+// markPossibleRemoval marks an existing resource that gets a condition which cannot be decided. Those that it had were true, and still are.
+func (f *forecaster) markPossibleRemoval(r *row) {
 	if r.old == nil || r.isNewToStack() || f.isCovered(r.ID) {
 		return
 	}

@@ -86,7 +86,7 @@ func (in *Inspection) Occupant(ctx context.Context, typ string, params value.Map
 	if key, keyed := schema.KeyOf(params, ""); keyed {
 		read = from.Read(ctx, key)
 	} else {
-		read = in.namesakes(ctx, from, params)
+		read = in.sameName(ctx, from, params)
 	}
 	if read.Err != nil || len(read.Found) == 0 {
 		return "", read.Err
@@ -94,8 +94,8 @@ func (in *Inspection) Occupant(ctx context.Context, typ string, params value.Map
 	return schema.Physical(read.Found[0].Key), nil
 }
 
-// namesakes searches as a deploy does before a create, and returns the objects beside which a new one cannot exist.
-func (in *Inspection) namesakes(ctx context.Context, from resource.Reader, params value.Map) resource.ReadResult {
+// sameName searches as a deploy does before a create, and returns the objects beside which a new one cannot exist.
+func (in *Inspection) sameName(ctx context.Context, from resource.Reader, params value.Map) resource.ReadResult {
 	schema := from.Provider.Schema()
 	hasNewParent := slices.ContainsFunc(schema.Parent, func(name string) bool { return params[name].HasUnknown() })
 	if hasNewParent || schema.Contested(params, params) == "" {

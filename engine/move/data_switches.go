@@ -75,7 +75,7 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	isPaired := func(pair record.Move) bool {
 		return unpaired[pair.From] || unpaired[pair.To] || slices.ContainsFunc(f.found, func(s Switch) bool { return s.Old == pair.From })
 	}
-	for _, pair := range slices.DeleteFunc(slices.Concat(f.bySameUser(), f.byUserElsewhere(), f.bySameID()), isPaired) {
+	for _, pair := range slices.DeleteFunc(slices.Concat(f.bySameUser(), f.byDependentInOtherStack(), f.bySameID()), isPaired) {
 		f.add(pair)
 	}
 	sure := len(f.found)
@@ -89,7 +89,7 @@ func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 // traces returns the pairs suggested by dependents and logical IDs, regardless of properties. It returns one list for
 // each kind of evidence, strongest first.
 func (f *switchFinder) traces() [][]record.Move {
-	return [][]record.Move{f.bySameUser(), f.byUserElsewhere(), f.bySameID(), f.byNewImport(), f.byLikeUser()}
+	return [][]record.Move{f.bySameUser(), f.byDependentInOtherStack(), f.bySameID(), f.byNewImport(), f.byLikeUser()}
 }
 
 // tracedTo returns the targets of old in the first list of traces that contains it.
@@ -317,9 +317,9 @@ func (f *switchFinder) bySameUser() (pairs []record.Move) {
 	return pairs
 }
 
-// byUserElsewhere is like bySameUser, for an old resource that is in a different stack than its dependent, or came from
+// byDependentInOtherStack is like bySameUser, for an old resource that is in a different stack than its dependent, or came from
 // one.
-func (f *switchFinder) byUserElsewhere() (pairs []record.Move) {
+func (f *switchFinder) byDependentInOtherStack() (pairs []record.Move) {
 	f.eachLeavingAndStack(func(from *usedStack, old *record.Record, to *usedStack) {
 		for _, u := range to.usersOfNew() {
 			if (to != from || old.MovedIn()) && state.Mentions(value.OfMap(u.params), old) {

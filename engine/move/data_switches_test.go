@@ -355,15 +355,15 @@ func TestALookAlikeElsewhereDoesNotHideASwitch(t *testing.T) {
 
 // S67
 func TestALookAlikeIsNotChosenIfTheUsersGoElsewhere(t *testing.T) {
-	twin := retainedTable("Twin", "id", standard)
+	duplicate := retainedTable("Twin", "id", standard)
 	baskets := retainedTable("Baskets", "id", infrequent)
 	for name, c := range map[string]struct{ after, suggested []string }{
 		"all users": {
-			[]string{twin, baskets, parameter("Name", "!Ref Baskets"), parameter("Other", "!Ref Baskets")},
+			[]string{duplicate, baskets, parameter("Name", "!Ref Baskets"), parameter("Other", "!Ref Baskets")},
 			[]string{"Carts=Baskets?", "Carts=Twin?"},
 		},
 		"one of them": {
-			[]string{twin, baskets, parameter("Name", "!Ref Twin"), parameter("Other", "!Ref Baskets")},
+			[]string{duplicate, baskets, parameter("Name", "!Ref Twin"), parameter("Other", "!Ref Baskets")},
 			[]string{"Carts=Twin"},
 		},
 	} {
@@ -380,7 +380,7 @@ func TestALookAlikeIsNotChosenIfTheUsersGoElsewhere(t *testing.T) {
 
 // S67, S74
 func TestALookAlikeIsNotChosenIfTheResourceGoesToAnotherStack(t *testing.T) {
-	twin := retainedTable("Twin", "id", standard)
+	duplicate := retainedTable("Twin", "id", standard)
 	baskets := retainedTable("Baskets", "id", infrequent)
 	for name, c := range map[string]struct {
 		api, data []string
@@ -388,14 +388,14 @@ func TestALookAlikeIsNotChosenIfTheResourceGoesToAnotherStack(t *testing.T) {
 		others    []string // the further moves
 	}{
 		"under its ID": {
-			[]string{twin, parameter("Other", "!Ref Twin")},
+			[]string{duplicate, parameter("Other", "!Ref Twin")},
 			[]string{retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts")}, "Carts", nil,
 		},
 		"behind an import": {
-			[]string{twin, parameter("Name", "!ImportValue table")},
+			[]string{duplicate, parameter("Name", "!ImportValue table")},
 			[]string{baskets + "\nOutputs: {Table: {Value: !Ref Baskets, Export: {Name: table}}}"}, "Baskets", nil,
 		},
-		"with its user": {[]string{twin}, []string{baskets, parameter("Name", "!Ref Baskets")}, "Baskets", []string{"api:Name=data:Name"}},
+		"with its user": {[]string{duplicate}, []string{baskets, parameter("Name", "!Ref Baskets")}, "Baskets", []string{"api:Name=data:Name"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {

@@ -198,7 +198,7 @@ func newDetector(env Env, stacks []Stack) *detector {
 				continue
 			}
 			d.left = append(d.left, r)
-			if KeepsItsObject(p.Schema()) || (p.Schema().Revision && d.isNewElsewhere(r)) {
+			if KeepsItsObject(p.Schema()) || (p.Schema().Revision && d.isNewInOtherStack(r)) {
 				d.removed = append(d.removed, removedSide(r, p.Schema(), s.Stage))
 				d.types[r.Type] = true
 			}
@@ -207,8 +207,8 @@ func newDetector(env Env, stacks []Stack) *detector {
 	return d
 }
 
-// isNewElsewhere reports whether another stack's template has gained a record's logical ID.
-func (d *detector) isNewElsewhere(r *record.Record) bool {
+// isNewInOtherStack reports whether another stack's template has gained a record's logical ID.
+func (d *detector) isNewInOtherStack(r *record.Record) bool {
 	return slices.ContainsFunc(d.stacks, func(s Stack) bool {
 		return d.declares(s.address(r.ID), r.Type) && !slices.ContainsFunc(s.Records, func(other record.Record) bool { return other.ID == r.ID })
 	})

@@ -210,10 +210,10 @@ func (c *chooser) whyOutOfReach(p Pair, source Name) words.Message {
 
 // unresolvedMoves returns the resources of open entries whose source no other move uses. It also returns removed resources that
 // came from a stack whose template is unreadable, because that stack may declare them again.
-func (c *chooser) unresolvedMoves() (doubts []UnresolvedMove) {
+func (c *chooser) unresolvedMoves() (unresolved []UnresolvedMove) {
 	for _, entry := range c.open {
 		if !c.leaves(entry.source) {
-			doubts = append(doubts, entry.UnresolvedMove)
+			unresolved = append(unresolved, entry.UnresolvedMove)
 		}
 	}
 	own := c.own()
@@ -222,11 +222,11 @@ func (c *chooser) unresolvedMoves() (doubts []UnresolvedMove) {
 		for _, was := range r.MovedFrom {
 			unreadable := slices.ContainsFunc(c.stacks, func(s *namedStack) bool { return s.Graph == nil && s.ID.Name == was.From.Stack })
 			if unreadable && !c.stillWanted(r.Address()) && !c.leaves(r.Address()) {
-				doubts = append(doubts, UnresolvedMove{ID: r.ID, Why: words.CameFromStack.With(was.From)})
+				unresolved = append(unresolved, UnresolvedMove{ID: r.ID, Why: words.CameFromStack.With(was.From)})
 			}
 		}
 	}
-	return doubts
+	return unresolved
 }
 
 // withMissedEntries detects moves, and adds matches for moved: entries whose source may be misspelt. That is suspected

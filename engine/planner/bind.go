@@ -133,7 +133,7 @@ func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, 
 		}
 		for _, step := range steps {
 			if since[step.Execution] && step.Deletes() && slices.Contains(sources, record.Ref{ID: step.ID, Gen: step.Gen}) {
-				return words.BackOutputDeleted.With(producer.Name, step.ID).AsRefusal()
+				return words.RollbackOutputDeleted.With(producer.Name, step.ID).AsRefusal()
 			}
 		}
 		return cmp.Or(runsErr, stepsErr)

@@ -50,9 +50,9 @@ func (m *maker) checkMovesForNameConflicts(ctx context.Context, p *plan.Plan) er
 		case err != nil && target.LeftToCloudFormation:
 			return words.LeftUnchecked.With(to.Name, err).AsRefusal()
 		case err != nil:
-			p.Note(words.NamesakeUnchecked.With(to.Name))
+			p.Note(words.CFNNameUnchecked.With(to.Name))
 		case found:
-			return words.MoveIntoNamesake.With(move.From, to.Name, decide.ImportCommand(m.env.Flags, to)).AsRefusal()
+			return words.MoveIntoCFNStack.With(move.From, to.Name, decide.ImportCommand(m.env.Flags, to)).AsRefusal()
 		}
 	}
 	return nil
@@ -89,7 +89,7 @@ func (m *maker) checkNameConflict(found bool, err error) error {
 	case err != nil && m.state.LeftToCloudFormation: // Assume that CloudFormation still has the stack, as the store says.
 		return words.LeftUnchecked.With(m.stack.Name, err).AsRefusal()
 	case err != nil:
-		m.opts.Notes = append(m.opts.Notes, words.NamesakeUnchecked.With(m.stack.Name))
+		m.opts.Notes = append(m.opts.Notes, words.CFNNameUnchecked.With(m.stack.Name))
 	case found:
 		return words.ImportFirst.With(m.stack.Name, m.firstImportCommand()).AsRefusal()
 	}

@@ -59,9 +59,9 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 	return nil
 }
 
-// blockNamedElsewhere blocks a create whose unique name is taken by another stack's object, because AWS would refuse
+// blockNamesOfOtherStacks blocks a create whose unique name is taken by another stack's object, because AWS would refuse
 // it. Claims do not reveal this conflict if AWS assigns the key. makeWay handles conflicts within one stack.
-func (m *maker) blockNamedElsewhere(items []plan.Item) {
+func (m *maker) blockNamesOfOtherStacks(items []plan.Item) {
 	holders := sync.OnceValue(m.othersByUniqueName)
 	for i := range items {
 		it := &items[i]

@@ -172,10 +172,10 @@ func (w *prerequisites) settle(c conflict) bool {
 		it.Block(verdict.ClaimedTwice, w.subjects[it.Ref()].RollbackAdvice(c.holder))
 		return false
 	case by.Action == action.Blocked, w.retains(by), by.Removal && !deletes:
-		it.Block(verdict.ClaimedTwice, words.CannotMakeWay.With(c.what, by.ID))
+		it.Block(verdict.ClaimedTwice, words.CannotDeleteFirst.With(c.what, by.ID))
 		return false
 	case !by.Removal && w.waitsForSuccessor(by.ID):
-		it.Block(verdict.ClaimedTwice, words.WayInCircle.With(c.what, by.ID))
+		it.Block(verdict.ClaimedTwice, words.DeleteFirstCycle.With(c.what, by.ID))
 		return false
 	}
 	if !by.Removal {
@@ -346,7 +346,7 @@ func (w *prerequisites) apply() {
 		switch it := w.remover(ref); {
 		case it.Removal && it.Order == "":
 			it.Order = plan.DeleteFirst
-			it.Also(words.MakesWay.With(successor.ID))
+			it.Also(words.DeletedFirstFor.With(successor.ID))
 		case it.Removal:
 			// The removal is already scheduled early for another successor.
 		case w.waitsForSuccessor(it.ID):

@@ -54,7 +54,7 @@ func (m *maker) orderAfterSiblings(it *plan.Item, s *resource.Schema) {
 		case slices.Contains(before, r.ID):
 			it.DependsOn = append(slices.Clone(it.DependsOn), r.ID)
 		default:
-			it.Block(verdict.Uncertain, words.WaitsForTwin.With(r.ID))
+			it.Block(verdict.Uncertain, words.WaitsForIdenticalCreate.With(r.ID))
 			return
 		}
 	}

@@ -19,9 +19,9 @@ import (
 
 // Neighbours are the other stacks of an app, to and from which a resource may move.
 type Neighbours struct {
-	Own       move.Stack   // the planned stack; only Path and Stage are set
-	Stacks    []move.Stack // those in the same scope, without their records; one that cannot be read has no graph
-	Elsewhere []string     // the names of the app's remaining stacks
+	Own         move.Stack   // the planned stack; only Path and Stage are set
+	Stacks      []move.Stack // those in the same scope, without their records; one that cannot be read has no graph
+	OtherStacks []string     // the names of the app's remaining stacks
 }
 
 // A NeighbourQuery specifies which Neighbours to load, and how.
@@ -51,7 +51,7 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 	if request.None { // --move none accepts the current IDs where a move cannot be reversed.
 		m.stuck = nil
 	}
-	m.moves, err = move.Choose(ctx, m.moveEnv(), request, stacks, neighbours.Elsewhere)
+	m.moves, err = move.Choose(ctx, m.moveEnv(), request, stacks, neighbours.OtherStacks)
 	if err != nil {
 		return err
 	}

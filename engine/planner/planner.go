@@ -217,7 +217,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	}
 	m.attributeEdited(m.comparisonsOf(items))
 	// These order or block items. Each sees the blocks of those before it.
-	m.blockNamedElsewhere(items)
+	m.blockNamesOfOtherStacks(items)
 	m.blockNamedEarlier(items)
 	m.planEarlyDeletes(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
@@ -354,7 +354,7 @@ func (m *maker) use(records *state.Stack) {
 	m.state = records
 	m.decisions = decide.NewShared(m.env, records, records, m.graph)
 	if m.back != nil {
-		m.decisions.GoBack(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
+		m.decisions.SetRollback(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
 		m.decisions.LeaveUnsent(m.back.started.onlyRecorded)
 	}
 	if m.back != nil && m.back.Requested {

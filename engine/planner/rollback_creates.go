@@ -135,7 +135,7 @@ func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, ta
 		return nil, err
 	}
 	m.opts.Others = others
-	m.decisions.GoBack("", target.since, len(others) > 0)
+	m.decisions.SetRollback("", target.since, len(others) > 0)
 	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
 	made := m.createdSince(lists.Where(m.state.Records(), m.decisions.MadeByUndone))
 	p, err := m.planUndoing(ctx, made, target.since...)
@@ -212,8 +212,8 @@ func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []recor
 		sentences[lastingUpdate] = words.StaysWithoutFlag
 		// Remove the advice to forget a record, because --undo-updates is the better option.
 		for i := range p.Items {
-			if it := &p.Items[i]; it.Why.Has(words.BackByForgetting) {
-				it.Explain(it.Why.Without(words.BackByForgetting)...)
+			if it := &p.Items[i]; it.Why.Has(words.RollbackByForgetting) {
+				it.Explain(it.Why.Without(words.RollbackByForgetting)...)
 			}
 		}
 	}
@@ -290,7 +290,7 @@ func keepUsed(items []plan.Item, isNew func(id string) bool) {
 		}
 		for _, id := range users {
 			if isNew(id) && retained[id].CanRun() {
-				retained[id].Block(verdict.StillUsed, words.BackKeepsRetained.With(it.ID))
+				retained[id].Block(verdict.StillUsed, words.RollbackKeepsRetained.With(it.ID))
 			}
 		}
 	}

@@ -106,7 +106,7 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 				return err
 			}
 			if run != "" && !slices.Contains(p.Undone, run) {
-				noteOnce(p, words.BackToUnfinished.With(importer.Name, movecheck.RollbackLine(m.env.Flags, run)))
+				noteOnce(p, words.RollbackToUnfinished.With(importer.Name, movecheck.RollbackLine(m.env.Flags, run)))
 			}
 		}
 		return err

@@ -45,7 +45,7 @@ func (m *maker) keepWhole(items []plan.Item, undone ...string) {
 	back := PartialRollback{Items: items, Records: m.state, Undone: undone, Runs: (*plan.Item).CanRun}
 	for it, object := range back.Stripping() {
 		if it.Removal {
-			it.Block(verdict.DependencyBlocked, words.BackStaysWith.With(object))
+			it.Block(verdict.DependencyBlocked, words.RollbackStaysWith.With(object))
 		}
 	}
 	blockDependents(items)

@@ -44,9 +44,9 @@ func (m *maker) whyIrreversible(mv record.Move, all []record.Move) (why words.Me
 	unfinished := func(r record.Record) bool { return move.Unfinished(&r) }
 	switch {
 	case m.state.Current(mv.To.ID) != nil && !vacated:
-		return words.BackIDTaken.With(mv.From.ID), true
+		return words.RollbackIDTaken.With(mv.From.ID), true
 	case slices.ContainsFunc(m.state.Generations(mv.From.ID), unfinished):
-		return words.BackMoveUnfinished.With(mv.From.ID), true
+		return words.RollbackMoveUnfinished.With(mv.From.ID), true
 	}
 	return words.Message{}, false
 }

@@ -42,10 +42,10 @@ func (m *maker) reviewChangedOutputs(ctx context.Context, p *plan.Plan) error {
 			}
 			if revision != "" {
 				first := movecheck.RollbackLine(m.env.Flags, run)
-				return words.BackOutputNeedsProducer.With(p.Names().Typed(revision), present.Lookup, present.From, first).AsRefusal()
+				return words.RollbackOutputNeedsProducer.With(p.Names().Typed(revision), present.Lookup, present.From, first).AsRefusal()
 			}
 		}
-		p.Note(words.BackOutputChanged.With(present.Lookup))
+		p.Note(words.RollbackOutputChanged.With(present.Lookup))
 	}
 	return nil
 }

@@ -76,9 +76,9 @@ func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) erro
 		provider, isKnown := env.Cloud.Provider(d.deleted.Type)
 		if isKnown && d.isRecreatedByRollback(provider.Schema()) {
 			first := movecheck.RollbackLine(env.Flags, d.run.ID)
-			return words.BackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
+			return words.RollbackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
 		}
-		return words.BackParameterDeleted.With(d.Lookup, d.writer.Name, d.deleted.ID).AsRefusal()
+		return words.RollbackParameterDeleted.With(d.Lookup, d.writer.Name, d.deleted.ID).AsRefusal()
 	}
 	return err
 }

@@ -132,7 +132,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 		m.back.touched[s.ID] = true
 	}
 	m.since = undone
-	m.decisions.GoBack(target.Target.ID, undone, len(o.Others) > 0)
+	m.decisions.SetRollback(target.Target.ID, undone, len(o.Others) > 0)
 	if err := m.assumeMovedBack(ctx); err != nil {
 		return nil, err
 	}
@@ -212,14 +212,14 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 		m.noteLeftDrift(it.ID, lists.Map(changed, func(f diff.Field) value.Path { return f.Path }))
 		*it = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,
 			Construct: it.Construct, DependsOn: it.DependsOn, Action: action.Noop}
-		it.Explain(words.BackUntouched.With())
+		it.Explain(words.RollbackUntouched.With())
 		return
 	}
 	if it.Action == action.Update {
 		m.guardRepairs(ctx, it, s)
 	}
 	if isPublished && slices.Contains(it.Needs, plan.GrantOverwrite) {
-		it.Also(words.BackOverwritesToPublish.With())
+		it.Also(words.RollbackOverwritesToPublish.With())
 	}
 	m.guardLastingDrift(it, s.Provider.Schema())
 	if gen := m.back.restores[it.ID]; gen > 0 && it.Action != action.Blocked {
@@ -229,7 +229,7 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 			it.Act(action.Update, plan.GrantChange)
 			why = nil
 		}
-		it.Explain(words.BackCurrentAgain.With(it.Physical))
+		it.Explain(words.RollbackCurrentAgain.With(it.Physical))
 		it.Also(why...)
 	}
 }
@@ -246,9 +246,9 @@ func renumbersOnly(it *plan.Item, s *decide.Subject) bool {
 // does not return.
 func outsideChangeMessage(f diff.Field, schema *resource.Schema) words.Message {
 	if schema.Witness.HasSource(f.Path) && f.Observed.IsNil() {
-		return words.BackThirdContent.With(f.Path)
+		return words.RollbackThirdContent.With(f.Path)
 	}
-	return words.BackThirdValue.With(f.Path, plan.ValueWords(f.Observed))
+	return words.RollbackThirdValue.With(f.Path, plan.ValueWords(f.Observed))
 }
 
 // guardRepairs requires approval by name before a rollback overwrites a value that the undone runs did not write.
@@ -265,13 +265,13 @@ func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subje
 	hadDrifted := func(o record.ImportedObject) bool { return o.ID == it.ID && o.Drifted }
 	if slices.ContainsFunc(m.back.Target.Basis.ImportedObjects, hadDrifted) && slices.ContainsFunc(it.Fields, diff.Field.Changes) {
 		it.Need(plan.GrantOverwrite)
-		it.Also(words.BackToDriftedImport.With())
+		it.Also(words.RollbackToDriftedImport.With())
 	}
 	m.guardQuestionMarks(it)
 	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Why.Has(words.TakesIn) }
 	if len(it.Leaves) > 0 && m.plannedEarlier(ctx, it.ID, tookIn) {
 		it.Need(plan.GrantOverwrite)
-		it.Also(words.BackRevokesTakenIn.With())
+		it.Also(words.RollbackRevokesTakenIn.With())
 	}
 }
 
@@ -314,9 +314,9 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 			others = append(others, run.ID)
 		}
 	}
-	p.Note(words.BackTo.With(m.back.Target.ID, words.Stamp(m.back.Target.Ended)))
+	p.Note(words.RollbackTo.With(m.back.Target.ID, words.Stamp(m.back.Target.Ended)))
 	if len(others) > 0 {
-		p.Note(words.BackUndoesMore.With(strings.Join(others, ", ")))
+		p.Note(words.RollbackUndoesMore.With(strings.Join(others, ", ")))
 	}
 	m.noteKeptRecords(p)
 }
@@ -339,10 +339,10 @@ func (m *maker) noteKeptRecords(p *plan.Plan) {
 		}
 	}
 	if len(foreign) > 0 {
-		p.Note(words.BackNotCreated.With(strings.Join(slices.Compact(foreign), ", ")))
+		p.Note(words.RollbackNotCreated.With(strings.Join(slices.Compact(foreign), ", ")))
 	}
 	if len(replaced) > 0 {
-		p.Note(words.BackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
+		p.Note(words.RollbackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
 	}
 }
 
@@ -359,7 +359,7 @@ func (m *maker) guardQuestionMarks(it *plan.Item) {
 		if !isUnchecked || wasRestored || !strings.Contains(imported, "?") {
 			continue
 		}
-		it.Also(words.BackToMangledImport.With(f.Path))
+		it.Also(words.RollbackToMangledImport.With(f.Path))
 		if cfn.Mangle(deployed) != deployed {
 			it.Need(plan.GrantOverwrite)
 		}

@@ -60,7 +60,7 @@ func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) 
 			stays := f.Outside && !f.Changes() && f.ManagedBy == ""
 			if stays && schema.Copies.Includes(f.Path) {
 				snapshot.Need(plan.GrantOverwrite)
-				snapshot.Also(words.BackPublishesDrift.With(id, f.Path))
+				snapshot.Also(words.RollbackPublishesDrift.With(id, f.Path))
 			}
 		}
 	}

@@ -295,11 +295,11 @@ func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
 		name, _ := resource.AlarmName(a.Name)
 		isStored := slices.Contains(m.guards.stored, record.Guard{Key: record.GuardAlarms, Value: a.Name})
 		counts := !a.Lifted && (watches || !isStored)
-		wrongPart, own := m.stack.Scope.AlarmElsewhere(a.Name)
+		wrongPart, own := m.stack.Scope.AlarmScopeMismatch(a.Name)
 		switch {
 		case a.ID != "" || !counts:
 		case wrongPart != "":
-			p.Note(words.AlarmElsewhere.With(a.Name, wrongPart, own))
+			p.Note(words.AlarmInOtherScope.With(a.Name, wrongPart, own))
 		case !m.env.Earlier.MayBringAlarm(m.stack.Scope, name):
 			needed = append(needed, name)
 		}

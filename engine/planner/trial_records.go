@@ -19,8 +19,8 @@ import (
 // destroy. CloudFormation still has the object, so a deploy would create a duplicate (S5).
 func (m *maker) checkTrialRecords(ctx context.Context) error {
 	mayAsk := m.opts.InCloudFormation != nil // It is nil for an import, an export or a rollback, and with --ignore-cloudformation.
-	goesBack := m.opts.Stored != nil && !m.opts.Exporting
-	applies := mayAsk || goesBack
+	restoresEarlier := m.opts.Stored != nil && !m.opts.Exporting
+	applies := mayAsk || restoresEarlier
 	if !applies || !m.state.InCloudFormation() {
 		return nil
 	}

@@ -103,7 +103,7 @@ type Finding struct {
 	// NoReplace says why "replace" is not offered, although the object is ours.
 	NoReplace  string      `json:"noReplace,omitempty"`
 	Candidates []Candidate `json:"candidates,omitempty"`
-	Namesakes  []Candidate `json:"namesakes,omitempty"` // listed, not judged
+	SameName   []Candidate `json:"namesakes,omitempty"` // listed, not judged
 	Lines      []Line      `json:"evidence"`
 	Timeline   []Moment    `json:"timeline"`
 	Until      time.Time   `json:"until,omitzero"` // when a wait ends, by the local clock

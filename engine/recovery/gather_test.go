@@ -40,8 +40,8 @@ func TestAssignedIsFoundByNonce(t *testing.T) {
 	s := classes["Assigned taggable"]
 	r, rec := newRig(t, "Assigned taggable", candidate(s, "a1b2c3", ourTags, ourNonce), candidate(s, "d4e5f6"))
 	f := judged(t, r, rec)
-	if f.Row != "2" || len(f.Candidates) != 1 || f.Candidates[0].Physical != "a1b2c3" || len(f.Namesakes) != 1 {
-		t.Errorf("row %s, candidates %+v, namesakes %+v", f.Row, f.Candidates, f.Namesakes)
+	if f.Row != "2" || len(f.Candidates) != 1 || f.Candidates[0].Physical != "a1b2c3" || len(f.SameName) != 1 {
+		t.Errorf("row %s, candidates %+v, namesakes %+v", f.Row, f.Candidates, f.SameName)
 	}
 	if _, retry := f.Option(action.Retry, ""); retry {
 		t.Error("a second create is offered")
@@ -141,18 +141,18 @@ func TestClaimedByAnother(t *testing.T) {
 }
 
 // S13
-func TestTwinsFitOneObject(t *testing.T) {
+func TestIdenticalCreatesMatchOneObject(t *testing.T) {
 	r, _ := newRig(t, "Assigned untaggable", candidate(classes["Assigned untaggable"], "X1"))
 	r.view.records[0].Intent.Params = params().With("Parent", value.Of("api-1"))
-	twin := r.view.records[0]
+	duplicate := r.view.records[0]
 	rec := r.view.records[0]
 	r.there[0].Params = rec.Intent.Params
-	twin.ID = "Twin"
-	r.view.records = append(r.view.records, twin)
+	duplicate.ID = "Twin"
+	r.view.records = append(r.view.records, duplicate)
 	if f := judged(t, r, rec); f.Row != "6" {
 		t.Errorf("row %s", f.Row)
 	}
-	i := *twin.Intent
+	i := *duplicate.Intent
 	i.Params = i.Params.With("Parent", value.Of("api-2"))
 	r.view.records[1].Intent = &i
 	if f := judged(t, r, rec); f.Row != "5" {

@@ -47,7 +47,7 @@ type inquiry struct {
 	schema    *resource.Schema // never nil
 	intent    record.Intent    // zero when the record has none
 	objects   []*object        // candidates
-	namesakes []*object        // listed, not judged
+	sameName  []*object        // listed, not judged
 	remaining []*object        // candidates that are not ruled out
 	found     []*object        // all candidates, also deferred ones, so that time alone never voids a decision (S17)
 	answer    *Request         // the service's status of the current create, or nil
@@ -84,7 +84,7 @@ func inquire(e Evidence) *inquiry {
 		if candidate && !deferred {
 			q.objects = append(q.objects, o)
 		} else if worthListing {
-			q.namesakes = append(q.namesakes, o)
+			q.sameName = append(q.sameName, o)
 		}
 	}
 	q.sortOldestFirst()
@@ -109,7 +109,7 @@ func (q *inquiry) sortOldestFirst() {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(len(a.unequal), len(b.unequal)), oldest(a, b))
 	})
 	slices.SortStableFunc(q.found, oldest)
-	slices.SortStableFunc(q.namesakes, oldest)
+	slices.SortStableFunc(q.sameName, oldest)
 }
 
 // examine collects the signs for and against one object.

@@ -72,7 +72,7 @@ func Judge(e Evidence) Finding {
 	r := e.Record
 	f := Finding{Stack: r.Stack, ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Class: q.schema.Identity, Status: r.Status,
 		Physical: q.physical(), Entered: e.Entered, Looks: e.Looks, Timeline: q.timeline(), Lines: q.lines(), InputHash: q.inputHash(),
-		Candidates: candidatesOf(q.objects), Namesakes: candidatesOf(q.namesakes)}
+		Candidates: candidatesOf(q.objects), SameName: candidatesOf(q.sameName)}
 	for _, row := range table {
 		if row.fits(q) {
 			f.Row = row.name

@@ -36,10 +36,10 @@ func TestEmptyRecord(t *testing.T) {
 	}
 }
 
-func TestNamesakesAreListed(t *testing.T) {
+func TestObjectsOfTheSameNameAreListed(t *testing.T) {
 	f := Judge(evidence(t, classes["Assigned taggable"], one(), two(ourNonce)))
-	if len(f.Candidates) != 1 || f.Candidates[0].Physical != "X2" || len(f.Namesakes) != 1 || f.Namesakes[0].Physical != "X1" {
-		t.Errorf("candidates %+v, namesakes %+v", f.Candidates, f.Namesakes)
+	if len(f.Candidates) != 1 || f.Candidates[0].Physical != "X2" || len(f.SameName) != 1 || f.SameName[0].Physical != "X1" {
+		t.Errorf("candidates %+v, namesakes %+v", f.Candidates, f.SameName)
 	}
 }
 

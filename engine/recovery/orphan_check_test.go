@@ -100,8 +100,8 @@ func TestANoteIsGoneOnlyIfItCouldBeSearchedFor(t *testing.T) {
 		schema := *classes["Assigned taggable"]
 		schema.Parent = nil
 		c.change(&schema)
-		note := OrphanOf(&record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Nonces: []string{nonce}, Place: c.place, At: t0})
-		if s, err := (&rig{schema: &schema}).gatherer(t).CheckOrphan(t.Context(), &note); err != nil || s.State != c.want {
+		orphan := OrphanOf(&record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Nonces: []string{nonce}, Place: c.place, At: t0})
+		if s, err := (&rig{schema: &schema}).gatherer(t).CheckOrphan(t.Context(), &orphan); err != nil || s.State != c.want {
 			t.Errorf("%s: %v, got %+v; want %s", why, err, s, c.want)
 		}
 	}

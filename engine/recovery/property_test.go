@@ -124,7 +124,7 @@ func TestInvariantsForAnyEvidence(t *testing.T) {
 }
 
 // S17
-func TestFactsChangeOnlyWithTheEvidence(t *testing.T) {
+func TestTheInputHashChangesOnlyWithTheEvidence(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		e := anyEvidence(rt, t)
 		before := Judge(e).InputHash

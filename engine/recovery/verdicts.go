@@ -210,7 +210,7 @@ func (q *inquiry) reportUnproven(f *Finding) {
 	case upserted:
 		f.setWhy(words.Overwrote.With())
 	default:
-		f.setWhy(q.doubt(first)...)
+		f.setWhy(q.whyUnproven(first)...)
 	}
 	for _, o := range q.remaining {
 		f.Offered = append(f.Offered, q.adoptOption(o, o.physical))
@@ -221,9 +221,9 @@ func (q *inquiry) reportUnproven(f *Finding) {
 	f.Offered = append(f.Offered, recheck(), abandon())
 }
 
-// doubt returns "maybe yours" for an object that only lacks proof. It returns "probably not yours" if there is evidence
+// whyUnproven returns "maybe yours" for an object that only lacks proof. It returns "probably not yours" if there is evidence
 // against the object, or if no attempt can have run.
-func (q *inquiry) doubt(o *object) words.Messages {
+func (q *inquiry) whyUnproven(o *object) words.Messages {
 	against := slices.ContainsFunc(q.linesOf(o), func(l Line) bool { return l.Side == Against })
 	if !against && q.maybeSent() {
 		return words.Messages{words.MaybeYours.With(o.physical)}

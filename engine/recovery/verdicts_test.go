@@ -76,8 +76,8 @@ func exclusiveSize(e *Evidence) {
 	e.Schema.Exclusive = []resource.Exclusive{{Param: "Size"}}
 }
 
-// harmlessTwin makes the type one of a network, and has searched twice.
-func harmlessTwin(e *Evidence) {
+// harmlessDuplicate makes the type one of a network, and has searched twice.
+func harmlessDuplicate(e *Evidence) {
 	e.Schema = new(*e.Schema)
 	e.Schema.HarmlessDuplicate = true
 	e.Searches = 2
@@ -230,14 +230,14 @@ var verdicts = map[string]verdictCase{
 	"14: the same without tags": {[]string{"Assigned untaggable"}, nil, change(exclusiveSize), uncertain},
 	"14: the same after a partial search": {[]string{"Assigned taggable"}, nil,
 		change(exclusiveSize, func(e *Evidence) { e.Partial = true }), uncertain},
-	"14r: absent twice, and a twin is harmless": {[]string{"Assigned taggable"}, nil, change(harmlessTwin),
+	"14r: absent twice, and a twin is harmless": {[]string{"Assigned taggable"}, nil, change(harmlessDuplicate),
 		"14r not created | retry auto | retry enter-id abandon later"},
 	"14w: the same within the deadline": {[]string{"Assigned taggable"}, nil,
-		change(harmlessTwin, func(e *Evidence) { e.Schema.Deadlines.Call = time.Hour }), "14w not visible yet | wait auto | wait look enter-id abandon later"},
-	"14: the same after one search":       {[]string{"Assigned taggable"}, nil, change(harmlessTwin, func(e *Evidence) { e.Searches = 1 }), uncertain},
-	"14: the same after partial searches": {[]string{"Assigned taggable"}, nil, change(harmlessTwin, func(e *Evidence) { e.Partial = true }), uncertain},
+		change(harmlessDuplicate, func(e *Evidence) { e.Schema.Deadlines.Call = time.Hour }), "14w not visible yet | wait auto | wait look enter-id abandon later"},
+	"14: the same after one search":       {[]string{"Assigned taggable"}, nil, change(harmlessDuplicate, func(e *Evidence) { e.Searches = 1 }), uncertain},
+	"14: the same after partial searches": {[]string{"Assigned taggable"}, nil, change(harmlessDuplicate, func(e *Evidence) { e.Partial = true }), uncertain},
 	"14: the same after AWS accepted the request": {[]string{"Assigned taggable"}, nil,
-		change(harmlessTwin, func(e *Evidence) { e.Record.Intent.Last().Request = "r-1" }), uncertain},
+		change(harmlessDuplicate, func(e *Evidence) { e.Record.Intent.Last().Request = "r-1" }), uncertain},
 	"14: a name alone makes no candidate":       {[]string{"Assigned taggable"}, nil, change(one()), uncertain},
 	"14: an unequal sibling is not a candidate": {[]string{"Assigned untaggable"}, nil, change(one(resized)), uncertain},
 	// S15: an ID that was typed is judged by the same table.

@@ -12,16 +12,16 @@ var (
 	AssemblyNewer    = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
 	AssemblyMissing  = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
 		"Run cdk synth with credentials and commit cdk.context.json")
-	AssemblyError   = define("assembly.error", "%1: the app reports an error: %2")
-	AssemblyNote    = define("assembly.note", "%1: %2")
-	AssemblyWarning = define("assembly.warning", "warning: %1: %2")
-	AssemblyLegacy  = define("assembly.legacy-assets", "%1: assets of the LegacyStackSynthesizer are not supported. Use the default synthesizer")
-	AssemblyTopics  = define("assembly.notifications", "%1: notificationArns is ignored. Reclaim sends no stack events to SNS")
-	AssemblyName    = define("assembly.bad-name", "%1 is not a valid stack name")
-	AssemblyEmpty   = define("assembly.empty", "%1 has no stacks")
-	AssemblyCycle   = define("assembly.cycle", "the stack %1 depends on itself")
-	NoStackMatches  = define("assembly.no-match", "no stack matches %1. The app has: %2")
-	StackElsewhere  = define("assembly.other-environment",
+	AssemblyError     = define("assembly.error", "%1: the app reports an error: %2")
+	AssemblyNote      = define("assembly.note", "%1: %2")
+	AssemblyWarning   = define("assembly.warning", "warning: %1: %2")
+	AssemblyLegacy    = define("assembly.legacy-assets", "%1: assets of the LegacyStackSynthesizer are not supported. Use the default synthesizer")
+	AssemblyTopics    = define("assembly.notifications", "%1: notificationArns is ignored. Reclaim sends no stack events to SNS")
+	AssemblyName      = define("assembly.bad-name", "%1 is not a valid stack name")
+	AssemblyEmpty     = define("assembly.empty", "%1 has no stacks")
+	AssemblyCycle     = define("assembly.cycle", "the stack %1 depends on itself")
+	NoStackMatches    = define("assembly.no-match", "no stack matches %1. The app has: %2")
+	StackInOtherScope = define("assembly.other-environment",
 		"the stack %1 is for %2, but your AWS configuration points to %3. Check --profile and --region, or set a "+
 			"role for the stack in reclaim.yaml")
 	StackProtected = define("assembly.protected", "%1 has termination protection. "+

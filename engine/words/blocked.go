@@ -5,7 +5,7 @@ var (
 	OldOneHalfDeleted = defineRow("blocked.old-one-half-deleted", "old one is going",
 		"An earlier deploy replaced %1 and began to delete it. Deploy the template of that deploy again to finish "+
 			"the delete. You can then deploy this template, which creates the resource again.")
-	OldOneInTheWay = defineRow("blocked.old-one-in-the-way", "old one still there",
+	OldResourceStillExists = defineRow("blocked.old-one-in-the-way", "old one still there",
 		"An earlier deploy replaced %1, but has not deleted it yet. To delete the old resource, deploy the "+
 			"template of that deploy again. To use the old resource again instead: %2")
 	InStack = defineRow("blocked.in-stack", "in stack %3",
@@ -28,9 +28,9 @@ var (
 			"%2 exists too, take over all of these resources with --take-over.")
 	NameTaken = defineRow("blocked.name-taken", "the name is taken",
 		"%1 already exists, and nothing shows that it belongs to this stack.")
-	RetainedNamesake = define("blocked.retained-namesake",
+	NameHeldByRetained = define("blocked.retained-namesake",
 		"An earlier run retained a resource with that name, so this is probably the same resource.")
-	LetGoNamesake = define("blocked.let-go-namesake",
+	NameHeldByLetGo = define("blocked.let-go-namesake",
 		"During an earlier recovery, you told Reclaim to stop managing (let go) a resource with that name.")
 	TakeOverWith    = define("blocked.take-over-with", "To take it over: %1")
 	OwnerUntaggable = define("blocked.owner-untaggable", "This resource type has no tags.")
@@ -100,8 +100,8 @@ var (
 		"The resource %1 is still recorded under its old logical ID, %2.")
 	KeepRenamed = define("blocked.keep-renamed",
 		"To keep the resource, undo the rename, or run %1 and then deploy with %2")
-	RemoveRenamed = define("blocked.remove-renamed", "To remove the resource, first deploy the template without %1.")
-	WaitsForTwin  = defineRow("blocked.waits-for-twin", "waits for %1",
+	RemoveRenamed           = define("blocked.remove-renamed", "To remove the resource, first deploy the template without %1.")
+	WaitsForIdenticalCreate = defineRow("blocked.waits-for-twin", "waits for %1",
 		"An interrupted deploy may have created a resource for %1 with the same properties as this resource, and "+
 			"Reclaim could not tell the two apart. First resolve %1 with the recover command.")
 	WantsSnapshot = defineRow("blocked.wants-snapshot", "wants a snapshot",

@@ -48,13 +48,13 @@ var (
 var (
 	CFNExportUntried = define("leave.untried",
 		"The export has never been run on AWS. Begin with a stack that you can afford to lose")
-	CFNExportDoubtCopy = define("leave.doubt-copy",
+	CFNExportUnconfirmedCopy = define("leave.doubt-copy",
 		"that CloudFormation can create these inline policies again while temporary copies provide their permissions: %1")
-	CFNExportDoubtCreate = define("leave.doubt-create",
+	CFNExportUnconfirmedCreate = define("leave.doubt-create",
 		"that the handlers of these custom resources accept a second Create request: %1")
-	CFNExportDoubtSecret = define("leave.doubt-secret",
+	CFNExportUnconfirmedSecret = define("leave.doubt-secret",
 		"that CloudFormation keeps the values of these secrets (the export checks their versions afterwards): %1")
-	CFNExportDoubtSAM = define("leave.doubt-sam", "that the first sam deploy changes nothing. It may update the locations of code")
+	CFNExportUnconfirmedSAM = define("leave.doubt-sam", "that the first sam deploy changes nothing. It may update the locations of code")
 )
 
 // What keeps a deployed stack from going there now.
@@ -67,8 +67,8 @@ var (
 	CFNExportProducerLocked = define("leave.producer-locked",
 		"The stack uses an output of %1, so %1 must be exported first. Another run has locked %1, so try again when "+
 			"that run has ended")
-	CFNExportNoSource = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy the stack first")
-	CFNExportNamesake = define("leave.namesake",
+	CFNExportNoSource    = define("leave.no-source", "the template of run %1 cannot be used: %2. Deploy the stack first")
+	CFNExportStackExists = define("leave.namesake",
 		"CloudFormation already has a stack named %1, so the export cannot create a stack with that name")
 	CFNExportOnTrial = define("leave.on-trial",
 		"CloudFormation still manages this stack, because its import is unfinished. To export the stack, finish the "+

@@ -28,15 +28,15 @@ var (
 	AssignedID   = define("change.assigned-id", "AWS assigns the resource's ID.")
 	AssignedIDOf = defineRow("change.assigned-idof", "%1",
 		"AWS assigns the resource's ID. Until then, Reclaim identifies it by %1.")
-	TwinByName = defineRow("change.twin-by-name", "a duplicate",
+	DuplicateByName = defineRow("change.twin-by-name", "a duplicate",
 		"%1 has the same name, but this stack does not manage it. This deploy creates a duplicate.")
-	TwinLetGo = defineRow("change.twin-let-go", "a duplicate",
+	DuplicateOfLetGo = defineRow("change.twin-let-go", "a duplicate",
 		"You let %1 go in a recovery. This deploy creates a new, empty resource.")
-	TwinRetained = defineRow("change.twin-retained", "a duplicate",
+	DuplicateOfRetained = defineRow("change.twin-retained", "a duplicate",
 		"An earlier run retained %1. This deploy creates a new, empty resource.")
 	DataStaysInRetained = defineRow("change.data-stays-in-retained", "starts empty",
 		"The new resource gets none of the %1 of the retained resource.")
-	TwinBySettings = defineRow("change.twin-by-settings", "a duplicate",
+	DuplicateByProperties = defineRow("change.twin-by-settings", "a duplicate",
 		"%1 has the same properties, but this stack does not manage it. This deploy creates a duplicate.")
 	AlsoInCloudFormation = define("change.also-in-cloudformation",
 		"The resource also has the tags of the CloudFormation stack %1. If that stack still manages the resource, "+
@@ -81,7 +81,7 @@ var (
 
 // Replacements that cannot be planned, and the ways back from one.
 var (
-	BackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
+	RollbackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
 		"%1 was replaced and has not been deleted yet. To use it again, run %2, then deploy the earlier template. "+
 			"Reclaim then no longer manages the replacement, %3, so delete that resource manually.")
 	OldOneWaits = defineRow("replace.old-one-waits", "old one stays",

@@ -5,7 +5,7 @@ var (
 	MembersInTheWay = define("delete.members-in-the-way",
 		"the resource cannot be deleted while it has attachments that this stack did not add (%1), so nothing is "+
 			"sent. Remove those attachments, or keep the resource with a Retain policy")
-	CameBack = define("delete.came-back",
+	DeletedNameReused = define("delete.came-back",
 		"deleted, but another resource now has the same name. Reclaim does not change that resource, and lists it "+
 			"as an orphan")
 	NameTakenAgain = define("delete.name-taken-again", "another resource with that name appeared right after the delete")

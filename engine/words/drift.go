@@ -24,7 +24,7 @@ var (
 	DriftOwesWork = define("drift.owes-work",
 		"No run has finished %1, so both the old and the new release of your app may be in service. Run a plan to "+
 			"see what is left to do.")
-	DriftTwin = define("drift.twin",
+	DriftSameNameInCFN = define("drift.twin",
 		"CloudFormation also has a stack named %1, so the resources may be duplicated. Stop whatever deploys that "+
 			"CloudFormation stack, such as a pipeline. To see its resources: %2")
 	Moved       = define("drift.moved", "%1 was %2, is %3")

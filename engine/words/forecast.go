@@ -31,8 +31,8 @@ var (
 			"CloudFormation's cleanup deletes the new resource.")
 	FailsBlocked = defineRow("fails.blocked", "its delete is blocked",
 		"CloudFormation deletes the old resource first, but %1.")
-	FailsTemplate = defineRow("fails.template", "%1", "CloudFormation rejects this: %2.")
-	FailsTwin     = defineRow("fails.twin", "same %2 as %1",
+	FailsTemplate  = defineRow("fails.template", "%1", "CloudFormation rejects this: %2.")
+	FailsDuplicate = defineRow("fails.twin", "same %2 as %1",
 		"%1 has the same %2, which must be unique. Change or remove one of the two resources.")
 	FailsNameTaken = defineRow("fails.name-taken", "the name %1 is taken",
 		"A resource outside the stack has the name %1. Choose another name. If that resource is yours, import it "+
@@ -65,7 +65,7 @@ var (
 	FailsParentGone  = defineRow("fails.parent-gone", "it needs %1, gone", "It needs %1, which no longer exists. "+bringBack)
 	FailsNoAttribute = defineRow("fails.no-attribute", "%1 has no %2",
 		"This resource needs the attribute %2 of %1, which exists only if %3 is set.")
-	FailsTakesTwin = defineRow("fails.takes-twin", "%1 loses it too",
+	FailsDeletesShared = defineRow("fails.takes-twin", "%1 loses it too",
 		"This change removes something that %1 also declares. The update may succeed, but %1 then loses that item "+
 			"too. To restore the item, edit %1 in the next deploy.")
 	FailsExportGoes = defineRow("fails.export-goes", "goes, but %1 imports it",

@@ -2,7 +2,7 @@ package words
 
 // What became of an object that has no record at its address.
 var (
-	TakenBack = defineRow("history.taken-back", "takes back %1",
+	ReclaimsRetained = defineRow("history.taken-back", "takes back %1",
 		"%1 was retained, and Reclaim has confirmed in AWS that it is still the same resource. The stack uses it "+
 			"again.")
 
@@ -21,21 +21,21 @@ var (
 		"The resource was moved, and Reclaim cannot tell which stack has it now, because a stack cannot be read or "+
 			"has an unfinished move. To find that stack: %1")
 
-	BackTakeOver    = define("history.back-take-over", "A deploy can take it over: %1")
-	BackStillExists = defineRow("history.back-still-exists", "old one was retained",
+	RollbackTakeOver    = define("history.back-take-over", "A deploy can take it over: %1")
+	RollbackStillExists = defineRow("history.back-still-exists", "old one was retained",
 		"The earlier resource, %1, was retained, and is no longer managed.")
-	BackMovedOn = defineRow("history.back-moved-on", "moved to %1",
+	RollbackMovedOn = defineRow("history.back-moved-on", "moved to %1",
 		"The earlier resource has been moved, and is now %1.")
-	BackMovedAway = defineRow("history.back-moved-away", "moved to %1",
+	RollbackMovedAway = defineRow("history.back-moved-away", "moved to %1",
 		"Run %2 moved this resource to %1. A rollback does not move resources between stacks. To move it back, "+
 			"deploy the earlier templates of both stacks with %3")
-	BackNoRecord = defineRow("history.back-no-record", "no record",
+	RollbackNoRecord = defineRow("history.back-no-record", "no record",
 		"The store no longer has a record of this resource, and a rollback does not create it again.")
-	BackRetakeWith = define("history.back-retake-with", "To manage it again, add --undo-updates")
-	StaysRetained  = define("history.stays-retained",
+	RollbackRetakeWith = define("history.back-retake-with", "To manage it again, add --undo-updates")
+	StaysRetained      = define("history.stays-retained",
 		"%1: retained by %2, and no longer managed. A rollback with --undo-updates manages it again")
 
-	RunTakenBack = define("run.taken-back", "the retained resource is managed again")
+	RunReclaimedRetained = define("run.taken-back", "the retained resource is managed again")
 )
 
 // Data that the app stops using, whether or not it is deleted.
@@ -48,9 +48,9 @@ var (
 		"Dependent resources switch to a new resource, which is created from %3. The data in %1 (%2) is not copied.")
 	StartsEmpty = defineRow("data.starts-empty", "starts empty",
 		"Dependent resources switch to a new resource, which starts empty. The data in %1 (%2) is not copied.")
-	UsersGoBack = defineRow("data.users-go-back", "dependents return to %1",
+	DependentsSwitchBack = defineRow("data.users-go-back", "dependents return to %1",
 		"Dependent resources switch back to %1. Data written to this resource (%2) is not copied back.")
-	UsersComeBack = defineRow("data.users-come-back", "its dependents return",
+	DependentsReturn = defineRow("data.users-come-back", "its dependents return",
 		"Dependent resources switch from %1 back to this resource. Data written to %1 (%2) is not copied back.")
 	MayStartEmptyAs = defineRow("data.may-start-empty-as", "may start empty as %1",
 		"Dependent resources stop using this resource, and %1 is new and empty. This resource's data (%2) is not "+

@@ -64,7 +64,7 @@ var (
 			"stack, specify the other stacks (CDK: with --exclusively). To see what CloudFormation would change, use "+
 			"reclaim review. If you do want a second copy, add --ignore-cloudformation. To import the stack, begin with: "+
 			"%2")
-	NamesakeUnchecked = define("import.namesake-unchecked",
+	CFNNameUnchecked = define("import.namesake-unchecked",
 		"could not check whether CloudFormation has already deployed %1. The check needs the permission "+
 			"cloudformation:DescribeStacks")
 	ImportOtherStore = define("import.other-store",
@@ -207,7 +207,7 @@ var (
 	TrialTakeOver = define("import.trial-take-over",
 		"--take-over %1 has no effect, because %1 is already recorded as %2. To take over another resource, finish "+
 			"the import first, and then plan with this flag again")
-	TrialWayBack = define("import.trial-way-back",
+	TrialCheckExport = define("import.trial-way-back",
 		"to see whether the stack could later be exported back to CloudFormation (for now, the unfinished import is "+
 			"listed as an obstacle): %1")
 	TrialRestart = define("import.trial-restart",
@@ -241,7 +241,7 @@ var (
 	NoteOfImported = define("import.note",
 		"CloudFormation still manages the stack %1, and %2 may be one of its resources. Finish the import before you "+
 			"delete %2: %3")
-	MoveIntoNamesake = define("import.move-in",
+	MoveIntoCFNStack = define("import.move-in",
 		"%1 cannot move to the stack %2, because CloudFormation manages %2. Import that stack first: %3")
 	MoveOutOfImported = define("import.move-out",
 		"%1 cannot move out of its stack while CloudFormation still manages that stack. Finish the import first: %2")

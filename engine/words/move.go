@@ -69,7 +69,7 @@ var (
 	RenamedIfFrom = defineRow("move.if-from", "renamed from %1?",
 		"If %1 was renamed to this logical ID, you can keep the existing resource, unless another edit requires a "+
 			"replacement. Deploy with %2")
-	TwinOnTrial = defineRow("move.twin-on-trial", "a duplicate",
+	DuplicateOnTrial = defineRow("move.twin-on-trial", "a duplicate",
 		"This looks like a rename. The old resource keeps running while CloudFormation still manages the stack, so "+
 			"this resource would be a duplicate. To have both resources, add --move none.")
 	NotMovedAtAll    = define("move.not-moved", "If this is a different resource, pass --move none.")

@@ -28,7 +28,7 @@ var (
 	TakesIn = defineRow("network.takes-in", "takes in somebody's rule",
 		"The template now lists a rule that someone added outside Reclaim. The stack then owns that rule, and "+
 			"revokes it when you remove it from the list.")
-	BackRevokesTakenIn = define("network.back-revokes-taken-in",
+	RollbackRevokesTakenIn = define("network.back-revokes-taken-in",
 		"The rollback revokes a rule that someone had added outside Reclaim before the template listed it.")
 	RunLeaves = define("network.leaves", "about to stop managing a resource that another stack also declares")
 	RunShares = define("network.shares",

@@ -2,8 +2,8 @@ package words
 
 // The order of a deploy: what goes first, what goes last, and what changes together.
 var (
-	MakesWay     = defineRow("order.makes-way", "deleted first", "This resource is deleted first, to make way for %1.")
-	AfterDeletes = define("order.after-deletes",
+	DeletedFirstFor = defineRow("order.makes-way", "deleted first", "This resource is deleted first, to make way for %1.")
+	AfterDeletes    = define("order.after-deletes",
 		"This resource needs the same %1 as %2, so %2 is deleted first. For a short time, neither resource exists.")
 	AfterRelease = define("order.after-release",
 		"This resource needs the same %1 as %2, so the change waits until %2 no longer uses it.")
@@ -12,13 +12,13 @@ var (
 	DeletedWithParent = define("order.deleted-with-parent",
 		"%1 is deleted first, because it depends on a resource that must be deleted to make way for %2. It is "+
 			"created again once %2 is ready.")
-	CannotMakeWay = defineRow("order.cannot-make-way", "%2 has its %1",
+	CannotDeleteFirst = defineRow("order.cannot-make-way", "%2 has its %1",
 		"This resource needs the same %1 as %2, but %2 cannot be deleted first. Use another %1, or remove %2 in a "+
 			"separate deploy.")
 	StaysInTheWay = defineRow("order.stays-in-the-way", "%2 is still in use",
 		"This resource needs the same %1 as %2. Reclaim cannot delete %2 first, because %3 cannot exist without %2. "+
 			"Use another %1, or remove %3 in a separate deploy.")
-	WayInCircle = defineRow("order.in-circle", "%2 has its %1",
+	DeleteFirstCycle = defineRow("order.in-circle", "%2 has its %1",
 		"This resource needs the %1 that %2 has now, but %2 cannot change until this resource has changed. First "+
 			"change the %1 of one of the two resources in a separate deploy.")
 	ChangeTogether = define("order.change-together",
@@ -39,7 +39,7 @@ var (
 		"The update of %1 forces this replacement, so Reclaim runs both changes or neither.")
 	RunHeldWith        = define("run.held-with", "This resource must change together with %1, which this deploy skips.")
 	RunDeletesComeLast = define("run.deletes-come-last", "Deletes run last, and %1 has not been updated yet.")
-	RunWayNotFree      = define("run.way-not-free", "This change waits for the delete of %1.")
+	RunWaitsForDelete  = define("run.way-not-free", "This change waits for the delete of %1.")
 	RunReplacedOnce    = define("run.replaced-once",
 		"The resource was replaced, and the new resource also differs from the template. %1 A run replaces a "+
 			"resource only once.")

@@ -39,7 +39,7 @@ var (
 	LostAllowCreate = define("lost.allow-create",
 		"A marker in the store (a tombstone) blocks the create. If the resource does not exist, or a duplicate is "+
 			"harmless, remove the marker (%1).")
-	LostTakenBack = define("lost.taken-back",
+	LostReclaimed = define("lost.taken-back",
 		"Reclaim records this physical ID with the template's properties, and does not call the custom resource's "+
 			"handler. Fn::GetAtt on the resource fails until you change a property, which sends the handler an Update request.")
 	LostNoDelete = define("lost.no-delete",

@@ -7,27 +7,27 @@ var (
 			"Reclaim creates the resource again from the current state of %1.")
 	PointsStageBack = define("side-effect.points-stage-back",
 		"points the stage %1 to the deployment %2, if the stage still uses the deployment that is being deleted")
-	RunSnapshotKept = define("run.revision-kept", "%1 is kept, because AWS reports that nothing has changed since it was published.")
-	BackRecreates   = defineRow("back.recreates", "published again",
+	RunSnapshotKept   = define("run.revision-kept", "%1 is kept, because AWS reports that nothing has changed since it was published.")
+	RollbackRecreates = defineRow("back.recreates", "published again",
 		"The stack no longer has the earlier revision (such as a function version or an API deployment), so the "+
 			"rollback creates it again from the earlier template. The revision gets a new number or ID.")
-	BackPublishesDrift = defineRow("back.publishes-drift", "publishes drift",
+	RollbackPublishesDrift = defineRow("back.publishes-drift", "publishes drift",
 		"%2 of %1 was set outside Reclaim, and a rollback cannot remove that value. The version or deployment that "+
 			"the rollback publishes would include the value.")
-	BackOverwritesToPublish = define("back.overwrites-to-publish",
+	RollbackOverwritesToPublish = define("back.overwrites-to-publish",
 		"The rollback publishes a new version or deployment of this resource. Unless the change made outside Reclaim "+
 			"is overwritten first, that change would be published too.")
-	BackNeedsDeploy  = define("back.needs-deploy", "%1  # the rollback cannot finish; this recreates deleted resources, without their data")
-	RouteStaysServed = define("revision.route-stays-served",
+	RollbackNeedsDeploy = define("back.needs-deploy", "%1  # the rollback cannot finish; this recreates deleted resources, without their data")
+	RouteStaysServed    = define("revision.route-stays-served",
 		"The route %1 is deleted from the API, but a stage keeps serving it, because the deployment %2 is created before the delete. "+
 			"To stop serving the route, deploy again with a new logical ID for the deployment.")
 	StageStaysBehind = define("revision.stage-stays-behind",
 		"MAY BREAK: a stage keeps serving the deployment %1, which still refers to the old %2. The API is updated, but a deployment "+
 			"never changes, so those routes fail once that resource is deleted. Deploy with a new logical ID for the deployment. "+
 			"In the CDK, call api.latestDeployment.addToLogicalId with a new value.")
-	BackParameterNeedsWriter = define("back.parameter-needs-writer",
+	RollbackParameterNeedsWriter = define("back.parameter-needs-writer",
 		"the rollback would restore a value of the %1 that refers to %3, which stack %2 has deleted. Roll back %2 "+
 			"first, which creates %3 again, and then roll back this stack: %4")
-	BackParameterDeleted = define("back.parameter-deleted",
+	RollbackParameterDeleted = define("back.parameter-deleted",
 		"the rollback would restore a value of the %1 that refers to %3, which stack %2 has deleted. "+deployEarlier)
 )

@@ -9,7 +9,7 @@ var (
 			"separate approval.")
 	StillUsed = defineRow("rollback.still-used", "still used by %1",
 		"This resource is kept, because it is used by %1, which the rollback does not remove.")
-	BackKeepsRetained = defineRow("rollback.keeps-retained", "stays with %1",
+	RollbackKeepsRetained = defineRow("rollback.keeps-retained", "stays with %1",
 		"This resource has a Retain policy and uses %1, so both stay in the stack. The next deploy uses them, or "+
 			"removes them if its template does not have them.")
 	NewerOneExists = defineRow("rollback.newer-one-exists", "newer one exists",
@@ -49,65 +49,65 @@ var (
 
 // What a rollback to an earlier deploy does, and what it cannot do.
 var (
-	BackTo            = define("back.to", "the stack is rolled back to %1, which ended at %2")
-	BackUndoesMore    = define("back.undoes-more", "this also undoes %1")
-	BackNotCreated    = define("back.not-created", "%1: kept, because the runs that are being undone did not create it")
-	BackReplacedStays = define("back.replaced-stays",
+	RollbackTo            = define("back.to", "the stack is rolled back to %1, which ended at %2")
+	RollbackUndoesMore    = define("back.undoes-more", "this also undoes %1")
+	RollbackNotCreated    = define("back.not-created", "%1: kept, because the runs that are being undone did not create it")
+	RollbackReplacedStays = define("back.replaced-stays",
 		"%1: the old resource from a replacement is kept, because nothing shows that the runs being undone created "+
 			"it. The next deploy removes it")
-	BackNoSource = define("back.no-source",
+	RollbackNoSource = define("back.no-source",
 		"the stack cannot be rolled back to %1, because %2. This rollback only deletes what %3 created")
-	BackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")
-	BackUntouched    = define("back.untouched",
+	RollbackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")
+	RollbackUntouched    = define("back.untouched",
 		"The runs that are being undone did not change this resource, so the rollback does not change it either.")
-	BackLeavesDrift     = define("back.leaves-drift", "others (a rollback leaves drift alone)")
-	BackToMangledImport = define("back.to-mangled-import",
+	RollbackLeavesDrift     = define("back.leaves-drift", "others (a rollback leaves drift alone)")
+	RollbackToMangledImport = define("back.to-mangled-import",
 		"The imported %1 contains a ?, which CloudFormation returns instead of each non-ASCII character. The "+
 			"rollback would deploy the ? literally. To restore the original text, deploy your own copy of the earlier "+
 			"template.")
-	BackToDriftedImport = define("back.to-drifted-import",
+	RollbackToDriftedImport = define("back.to-drifted-import",
 		"The resource had drifted when it was imported. This rollback applies the values in CloudFormation's "+
 			"template, not the drifted values. To restore the drifted values, deploy a template that has them.")
-	BackOutputDeleted = define("back.output-deleted",
+	RollbackOutputDeleted = define("back.output-deleted",
 		"the rollback would restore an output of %1 that refers to %2, which has been deleted. Check out the app's "+
 			"earlier templates, and deploy them")
-	BackThirdValue = defineRow("back.third-value", "%1 was changed outside",
+	RollbackThirdValue = defineRow("back.third-value", "%1 was changed outside",
 		"%1 is %2, a value that none of the runs being undone deployed. Someone may have applied a manual fix, which "+
 			"the rollback would overwrite.")
-	BackThirdContent = defineRow("back.third-content", "overwrites a hotfix",
+	RollbackThirdContent = defineRow("back.third-content", "overwrites a hotfix",
 		"%1 has changed since the last deploy. Someone may have applied a hotfix, which the rollback would overwrite.")
-	BackReadsSecrets = define("back.reads-secrets",
+	RollbackReadsSecrets = define("back.reads-secrets",
 		"References to secrets resolve to their current values, so the rollback does not undo a rotation.")
-	BackGone       = defineRow("back.gone", "was deleted", "This resource was deleted, and a rollback does not create it again.")
-	BackOldOneGone = defineRow("back.old-one-gone", "old one is gone",
+	RollbackGone       = defineRow("back.gone", "was deleted", "This resource was deleted, and a rollback does not create it again.")
+	RollbackOldOneGone = defineRow("back.old-one-gone", "old one is gone",
 		"The resource that this one replaced is gone, and a rollback does not create it again.")
-	BackWouldReplace = defineRow("back.would-replace", "needs a new one",
+	RollbackWouldReplace = defineRow("back.would-replace", "needs a new one",
 		"Restoring this resource's %1 needs a replacement, and a rollback does not replace this resource.")
-	BackIDTaken = defineRow("back.id-taken", "was moved to %1",
+	RollbackIDTaken = defineRow("back.id-taken", "was moved to %1",
 		"The rollback cannot move %1 back to this logical ID, because a newer resource now uses the ID. First deploy "+
 			"a template without the newer resource.")
-	BackMoveUnfinished = defineRow("back.move-unfinished", "was moved to %1",
+	RollbackMoveUnfinished = defineRow("back.move-unfinished", "was moved to %1",
 		"This resource was moved to %1, and cannot move back while its create or delete is unfinished. Recover or "+
 			"deploy the stack first.")
-	BackOldOneGoing = defineRow("back.old-one-going", "old one is going",
+	RollbackOldOneGoing = defineRow("back.old-one-going", "old one is going",
 		"The resource that this one replaced is being deleted, so the rollback cannot switch back to it.")
-	BackAwaitsOldOne = define("back.awaits-old-one",
+	RollbackAwaitsOldOne = define("back.awaits-old-one",
 		"This resource is kept until the stack has switched back to the resource that it replaced.")
-	BackKeepsNewOne = define("back.keeps-new-one",
+	RollbackKeepsNewOne = define("back.keeps-new-one",
 		"The resource that this one replaced is gone. This resource matches the earlier template, so it is kept.")
-	BackDeployApp = define("back.deploy-app",
+	RollbackDeployApp = define("back.deploy-app",
 		"Deploying the app's earlier templates creates the resource again, but does not restore its data.")
-	BackDeployAsOf = define("back.deploy-as-of",
+	RollbackDeployAsOf = define("back.deploy-as-of",
 		"A deploy can create the resource again, but does not restore its data: %1")
-	BackNotRetried = define("back.not-retried",
+	RollbackNotRetried = define("back.not-retried",
 		"The resource was not created. A rollback has begun, so the create is not retried.")
-	BackOnlyOrders = define("back.only-orders",
+	RollbackOnlyOrders = define("back.only-orders",
 		"record only: removed its ordering dependencies on resources that the rollback deletes")
 	OutputsStayWithdrawn = define("back.outputs-withdrawn",
 		"the rollback leaves the stack without these outputs: %1. To restore them too: %2")
-	ReleaseStaysIn      = define("back.release-stays-in", "%1  # the failed release is still in %2")
-	ImportDidNotReturn  = define("back.import-did-not-return", "%1  # %2 still imports a value that was not restored")
-	ReleaseCannotGoBack = define("back.release-cannot-go-back",
+	ReleaseStaysIn        = define("back.release-stays-in", "%1  # the failed release is still in %2")
+	ImportDidNotReturn    = define("back.import-did-not-return", "%1  # %2 still imports a value that was not restored")
+	ReleaseCannotRollBack = define("back.release-cannot-go-back",
 		"a rollback of %1 would not succeed, so the failed release stays deployed there. To restore the previous "+
 			"release, check out the app's earlier templates, and plan them with their parameters")
 	ReleaseNeedsTemplates = define("back.release-needs-templates",

@@ -24,16 +24,16 @@ var (
 		"%1 is not rolled back, because it was deployed separately between two attempts of the release")
 	ReleaseProducerFirst = define("release.producer-first",
 		"all updates are undone before the code in %1, which needs an earlier value of this stack")
-	ReleaseDeleteWaits      = define("release.delete-waits", "This resource is kept until stack %1 is rolled back.")
-	BackOutputNeedsProducer = define("back.output-needs-producer",
+	ReleaseDeleteWaits          = define("release.delete-waits", "This resource is kept until stack %1 is rolled back.")
+	RollbackOutputNeedsProducer = define("back.output-needs-producer",
 		"the rollback would create %1 again with the new value of the %2, which the same release changed. Add --release to "+
 			"roll back all stacks. Or roll back %3 first, and then this stack: %4")
-	BackKeepsNewResources = define("back.keeps-new-resources",
+	RollbackKeepsNewResources = define("back.keeps-new-resources",
 		"%1  # first revert the commit, or commit a fix. The earlier code is live in %2, but only a deploy can "+
 			"remove the remaining new resources")
-	BackCannotFinish = define("back.cannot-finish",
+	RollbackCannotFinish = define("back.cannot-finish",
 		"%1  # first revert the commit, or commit a fix. The rollback cannot finish, so a part of the release "+
 			"stays deployed")
-	BackOutputChanged = define("back.output-changed",
+	RollbackOutputChanged = define("back.output-changed",
 		"the %1 has changed since the earlier deploy, and the rollback uses its current value")
 )

@@ -16,7 +16,7 @@ var (
 	OutwaitsWork = defineRow("follow.outwaits", "waits for a rollout",
 		"Reclaim cannot be sure whether an earlier run or someone else started %1. This run therefore waits for it "+
 			"to finish instead of stopping it.")
-	BackAtOnce = defineRow("follow.back-at-once", "goes back at once",
+	RollbackAtOnce = defineRow("follow.back-at-once", "goes back at once",
 		"The rollback takes effect at once. It skips %1, because waiting would prolong an outage.")
 	DropsWork = defineRow("follow.drops", "gives up its rollout",
 		"The deploy skips %1, which the template no longer asks for.")

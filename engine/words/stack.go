@@ -26,18 +26,18 @@ var (
 
 // Stacks that are elsewhere, or share a name or a template.
 var (
-	StackOfOtherMachine = define("stack.other-machine", "stack %1 belongs to another machine; this machine is %2")
-	StackOfOtherScope   = define("stack.other-scope", "the stack is %1, but calls go to %2. %3")
-	Namesakes           = define("stack.namesakes", "several stacks are named %1. Specify one: %2")
-	NamesakesInRegions  = define("stack.namesakes-in-regions",
+	StackOfOtherMachine  = define("stack.other-machine", "stack %1 belongs to another machine; this machine is %2")
+	StackOfOtherScope    = define("stack.other-scope", "the stack is %1, but calls go to %2. %3")
+	AmbiguousStack       = define("stack.namesakes", "several stacks are named %1. Specify one: %2")
+	AmbiguousStackRegion = define("stack.namesakes-in-regions",
 		"several stacks are named %1. Choose with --region, or specify one: %2")
 	NewOfSameFile = define("stack.new-of-same-file",
 		"%1 is a new stack, and gets its own resources. If you mean %2, which uses the same template, specify it "+
 			"with --stack")
-	NewNamesake       = define("stack.new-namesake", "%1 is a new stack; if you mean %2, %3")
-	ReachByRegion     = define("stack.reach-by-region", "choose it with --region or --profile")
-	ReachByEndpoint   = define("stack.reach-by-endpoint", "choose it with --region, --profile or AWS_ENDPOINT_URL")
-	ReachInSimulation = define("stack.reach-in-simulation",
+	NewStackOfSameName = define("stack.new-namesake", "%1 is a new stack; if you mean %2, %3")
+	ReachByRegion      = define("stack.reach-by-region", "choose it with --region or --profile")
+	ReachByEndpoint    = define("stack.reach-by-endpoint", "choose it with --region, --profile or AWS_ENDPOINT_URL")
+	ReachInSimulation  = define("stack.reach-in-simulation",
 		"that stack is in another simulated cloud. Each simulation starts empty, unless you save its state with: %1")
 )
 

@@ -90,7 +90,7 @@ var (
 	AlarmMissing     = define("alarm.missing", "There is no alarm %1 in %2.")
 	AlarmFitsNothing = define("alarm.fits-nothing",
 		"alarms: %1 in reclaim.yaml matches no alarm in %2, so every deploy with changes fails")
-	AlarmElsewhere = define("alarm.elsewhere",
+	AlarmInOtherScope = define("alarm.elsewhere",
 		"alarms: %1 in reclaim.yaml has the wrong %2, so every deploy with changes fails. The stack's %2 is %3")
 	AlarmTimeIdle = define("alarm.time-idle",
 		"alarm-time in reclaim.yaml has no effect without alarms. List the alarms to monitor under alarms")

@@ -27,13 +27,13 @@ var (
 	ImportDeletedFirst = define("export.deleted-first",
 		"%3 must be deleted before %4 can be created, but stack %2 uses it through the %1, whose value would change. "+
 			"Use a free name or address range for %4, or remove the import from %2 and deploy that stack first")
-	ExportGoesBack = define("export.goes-back",
+	ExportRollsBack = define("export.goes-back",
 		"stack %2 imports the export %1, which would change or be removed. "+deployEarlier+", or roll back: %3")
 	ExportNeedsTemplates = define("export.needs-earlier-templates",
 		"stack %2 imports the export %1, which would change or be removed. "+deployEarlier)
-	ImportGoesBack = define("export.import-goes-back",
+	ImportRollsBack = define("export.import-goes-back",
 		"the earlier deploy needs a value that stack %1 no longer exports. Roll that stack back first, and then repeat this command: %2")
-	BackToUnfinished = define("export.back-to-unfinished",
+	RollbackToUnfinished = define("export.back-to-unfinished",
 		"this rollback returns to a version of the app that stack %1 never finished deploying. To roll back to the "+
 			"version before that: %2")
 	RetainedAfterwards = define("export.retained-afterwards", "%1 The resource is then retained instead of deleted.")
@@ -62,9 +62,9 @@ var (
 	UsedByFormerStack = defineRow("export.former-stack-uses", "%1 still uses it",
 		"Stack %1 still uses this resource, because it has not been deployed since resources moved between the two "+
 			"stacks. Deploy %1 first.")
-	RunKeepsWayBack   = define("run.keeps-way-back", "kept in case of a rollback, until stack %1 has also been deployed")
-	RunAwaitsStacks   = define("run.awaits-stacks", "until %1 and the other stacks have been updated")
-	RunKeepsForOthers = define("run.keeps-for-others",
+	RunKeptForRollback = define("run.keeps-way-back", "kept in case of a rollback, until stack %1 has also been deployed")
+	RunAwaitsStacks    = define("run.awaits-stacks", "until %1 and the other stacks have been updated")
+	RunKeepsForOthers  = define("run.keeps-for-others",
 		"%1. These resources are kept until the other stacks have been updated: %2")
 	RunIsLive     = define("run.is-live", "%1. The release is live, but these resources are still to be deleted: %2")
 	StacksBrought = define("project.stacks-brought",

@@ -69,7 +69,7 @@ func (s *session) findOrphans(ctx context.Context, stack string) (*repair.Orphan
 	}
 	switch q.Status {
 	case "":
-	case statusNote, string(recovery.OrphanTombstone):
+	case statusTombstone, string(recovery.OrphanTombstone):
 		q.Status = string(recovery.OrphanTombstone)
 	default:
 		if err := oneOf("--status", q.Status, orphanStatuses()...); err != nil {
@@ -112,14 +112,14 @@ func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
 	}
 }
 
-// statusNote is what users call recovery.OrphanTombstone.
-const statusNote = "note"
+// statusTombstone is what users call recovery.OrphanTombstone.
+const statusTombstone = "note"
 
 // orphanStatuses lists what --status takes: the kinds of orphans, and the statuses of their records.
 func orphanStatuses() (out []string) {
 	for _, kind := range recovery.OrphanKinds() {
 		if kind == recovery.OrphanTombstone {
-			kind = statusNote
+			kind = statusTombstone
 		}
 		out = append(out, string(kind))
 	}

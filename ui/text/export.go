@@ -46,8 +46,8 @@ func (pg Page) Export(e *handover.Export) string {
 	w.exportMethods(e.Route)
 	w.notes(e.Notes)
 	w.para(0, warn, words.CFNExportUntried.With().String()+".")
-	for _, doubt := range e.Unconfirmed {
-		w.labelledLines(0, 15).toned(warn, "not confirmed:", doubt)
+	for _, assumption := range e.Unconfirmed {
+		w.labelledLines(0, 15).toned(warn, "not confirmed:", assumption)
 	}
 	w.obstacles(words.Count(len(e.Obstacles), "obstacle")+":", e.Obstacles, e.FlagPrefix)
 	w.blank()
@@ -60,7 +60,7 @@ func (pg Page) Export(e *handover.Export) string {
 func (w *page) exportMethods(route *cfnexport.Route) {
 	f := w.labelledLines(0, 11)
 	for _, method := range []cfn.Method{cfn.Swapped, cfn.Overwritten, cfn.Recreated} {
-		if len(route.Taking(method)) > 0 {
+		if len(route.WithMethod(method)) > 0 {
 			f.add(string(method)+":", exportMethods[method])
 		}
 	}

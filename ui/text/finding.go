@@ -59,7 +59,7 @@ func foldFindings(list []recovery.Finding) (groups [][]int) {
 	kind := func(i int) [3]string { return [3]string{list[i].Type, list[i].Row, string(list[i].Default)} }
 	folds := func(i int) bool {
 		f := &list[i]
-		unambiguous := len(f.Candidates) <= 1 && len(f.Namesakes) == 0
+		unambiguous := len(f.Candidates) <= 1 && len(f.SameName) == 0
 		return f.Auto && f.Incomplete == "" && unambiguous
 	}
 	like := map[[3]string][]int{}
@@ -175,7 +175,7 @@ func (w *page) candidates(f *recovery.Finding) {
 		}
 		w.details(w.fields(c.Fields, describe.FieldChanges(c.Fields))...)
 	}
-	for _, c := range f.Namesakes {
+	for _, c := range f.SameName {
 		why := "neither its tags nor its properties match your deploy"
 		if len(c.Owner) > 0 {
 			why = "its tags name another owner"

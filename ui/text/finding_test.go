@@ -13,7 +13,7 @@ func TestLikeFindingsAreFolded(t *testing.T) {
 	list := make([]recovery.Finding, 350)
 	for i := range list {
 		list[i] = sampleFinding()
-		list[i].ID, list[i].Auto, list[i].Candidates, list[i].Namesakes = fmt.Sprintf("File%03d", i), true, nil, nil
+		list[i].ID, list[i].Auto, list[i].Candidates, list[i].SameName = fmt.Sprintf("File%03d", i), true, nil, nil
 	}
 	list[7].Auto, list[9].Row = false, "other"
 	got := Page{Now: noon}.Findings(record.StackID{Name: "s"}, nil, list, nil)

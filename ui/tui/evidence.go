@@ -41,7 +41,7 @@ func (m *model) why(f *recovery.Finding) widget.Text {
 		timeline.Labelled(m.clock(check.At), "checked: "+check.Result)
 	}
 	out.Section("WHAT HAPPENED", timeline)
-	out.Section("SAME NAME, LEFT ALONE", lists.Map(f.Namesakes, func(c recovery.Candidate) widget.Line { return line(plain(c.Physical)) }))
+	out.Section("SAME NAME, LEFT ALONE", lists.Map(f.SameName, func(c recovery.Candidate) widget.Line { return line(plain(c.Physical)) }))
 	return out
 }
 

@@ -32,7 +32,7 @@ func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 }
 
 // S17: an answer is void once the facts have changed, on the screen and in the run.
-func TestAnAnswerForAnOrphanIsBoundToItsFacts(t *testing.T) {
+func TestAnAnswerForAnOrphanIsBoundToItsEvidence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
 		u := w.open("").press("o G 1 esc o").sees("5 of 8 answered")

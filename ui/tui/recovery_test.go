@@ -22,7 +22,7 @@ func TestUnansweredResourcesStayUncertain(t *testing.T) {
 }
 
 // S17: an answer is void once the facts have changed.
-func TestAnAnswerIsBoundToItsFacts(t *testing.T) {
+func TestAnAnswerIsBoundToItsEvidence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)

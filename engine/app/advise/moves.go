@@ -149,10 +149,10 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 			break
 		}
 		a.addRetainedTakeOvers(ctx, advice, p)
-		way := a.suggestReplan(p.inv, p.parts.Merged())
-		way.Loses = words.Join(", ", way.Loses, retainedBehindMoves(unmoved, p.parts))
-		way.Moved = entries
-		advice.Add(way)
+		suggestion := a.suggestReplan(p.inv, p.parts.Merged())
+		suggestion.Loses = words.Join(", ", suggestion.Loses, retainedBehindMoves(unmoved, p.parts))
+		suggestion.Moved = entries
+		advice.Add(suggestion)
 		return
 	}
 	planning := p.inv.As(command.Plan).Suggest()
@@ -195,11 +195,11 @@ func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestio
 	if !runsUnattended || a.isFullyBlocked(p.inv, merged) || p.isStuck() {
 		return
 	}
-	way := a.suggestReplan(p.inv, merged)
-	if way.Loses != "" { // People and scripts take the first command.
+	suggestion := a.suggestReplan(p.inv, merged)
+	if suggestion.Loses != "" { // People and scripts take the first command.
 		advice.Add(naming...)
 	}
-	advice.Add(stackinfo.Remarked(way, words.IfNothingMoved))
+	advice.Add(stackinfo.Remarked(suggestion, words.IfNothingMoved))
 }
 
 // namingPairs suggests a plan command to which the user must add --move OLD=NEW pairs, if the renames are ambiguous.

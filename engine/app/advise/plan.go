@@ -302,8 +302,8 @@ func (a *Adviser) isFullyBlocked(inv command.Invocation, p *plan.Plan) bool {
 		return false
 	}
 	whole := optional.Value(a.planner.MustRunWhole(inv.Run, p))
-	goesBack := p.Verb == plan.VerbRollback || inv.AsOf != ""
-	mayStall := goesBack || p.Any((*plan.Item).Forbidden)
+	restoresEarlier := p.Verb == plan.VerbRollback || inv.AsOf != ""
+	mayStall := restoresEarlier || p.Any((*plan.Item).Forbidden)
 	return whole || (mayStall && AllWaitsForBlocked(p))
 }
 

@@ -82,7 +82,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 	stacks := workspace.ShortList(lists.Map(standing, func(run record.Execution) string { return run.Stack.Name }))
 	back, p := a.releaseRollback(ctx, c, rollback.RolledBackRun)
 	if back == nil {
-		a.Tell(words.ReleaseCannotGoBack.With(stacks))
+		a.Tell(words.ReleaseCannotRollBack.With(stacks))
 		return false
 	}
 	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(*back, p), words.ReleaseStaysIn, stacks))

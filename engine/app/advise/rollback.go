@@ -59,7 +59,7 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 		return nil
 	case err != nil: // The suggested command will report what is missing.
 		return command.Suggestions{back.Suggest()}
-	case len(p.Items) == 0, p.Any(stackinfo.IsElsewhere):
+	case len(p.Items) == 0, p.Any(stackinfo.HasConflictingClaim):
 		return nil
 	case a.isFullyBlocked(back, p):
 		return a.onRecreating(ctx, p)

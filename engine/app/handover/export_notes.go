@@ -27,7 +27,7 @@ func (v *exportSurvey) addNotes(ctx context.Context) error {
 		return err
 	}
 	if v.source.IsSAM() {
-		v.Unconfirmed = append(v.Unconfirmed, words.CFNExportDoubtSAM.With().String())
+		v.Unconfirmed = append(v.Unconfirmed, words.CFNExportUnconfirmedSAM.With().String())
 	}
 	return v.noteTrialOrphans(ctx)
 }

@@ -79,7 +79,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	case record.CustodyOf(v.runs).IsOnTrial():
 		v.Block("", v.trialExportRefusal(ctx, w.ID))
 	case nameIsTaken:
-		v.Block("", words.CFNExportNamesake.With(w.ID.Name))
+		v.Block("", words.CFNExportStackExists.With(w.ID.Name))
 	}
 	for _, name := range lists.SortedKeys(v.lacking) {
 		v.Block("", v.lacking[name], "--parameters", command.Secret(name))

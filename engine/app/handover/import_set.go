@@ -286,7 +286,7 @@ func (ho *Handover) reviewImport(ctx context.Context, set *ImportSet, im *Import
 		ho.findExportObstacles(ctx, im)
 	}
 	if set.request.DryRun && im.survey == nil { // An export would take what the trial has deployed, not CloudFormation's template.
-		ho.Tell(words.TrialWayBack.With(ho.Line("export", ho.ShortName(ctx, im.Stack), "--to-cloudformation", "--dry-run")))
+		ho.Tell(words.TrialCheckExport.With(ho.Line("export", ho.ShortName(ctx, im.Stack), "--to-cloudformation", "--dry-run")))
 	}
 	return cmp.Or(surveyErr, ho.checkLastStep(ctx, set, im))
 }

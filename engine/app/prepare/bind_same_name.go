@@ -22,7 +22,7 @@ func (sl *Selector) warnOfSameName(ctx context.Context, stack record.StackID) {
 			continue
 		}
 		if state := optional.Value(sl.Records(ctx, id)); len(state.Records)+len(state.Unreadable) > 0 {
-			sl.Tell(words.NewNamesake.With(stack, id, howToReach(id.Scope, stack.Scope)))
+			sl.Tell(words.NewStackOfSameName.With(stack, id, howToReach(id.Scope, stack.Scope)))
 			return
 		}
 	}

@@ -45,8 +45,8 @@ func (c *Change) CheckStoreCurrent(ctx context.Context) error {
 	changes := func(it *plan.Item) bool {
 		return it.CanRun() && it.Action != action.Reclaim && it.Action != action.Adopt
 	}
-	onlyTakesBack := c.Plan.Verb == plan.VerbDeploy && !c.Plan.Any(changes)
-	if c.Stack == nil || onlyTakesBack {
+	onlyReclaims := c.Plan.Verb == plan.VerbDeploy && !c.Plan.Any(changes)
+	if c.Stack == nil || onlyReclaims {
 		return nil
 	}
 	st := c.Stack.Store

@@ -138,7 +138,7 @@ func (n *neighbourhood) add(ctx context.Context, t *Target, s move.Stack, inScop
 		return
 	}
 	if !inScope {
-		n.Elsewhere = append(n.Elsewhere, t.Name, cmp.Or(s.Path, t.Name))
+		n.OtherStacks = append(n.OtherStacks, t.Name, cmp.Or(s.Path, t.Name))
 		return
 	}
 	s.Graph = n.bind(ctx, t)

@@ -136,7 +136,7 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 		if !ok {
 			return c, err
 		}
-		notes = []words.Message{words.BackNoSource.With(target.Target.ID, lacking, r.run)}
+		notes = []words.Message{words.RollbackNoSource.With(target.Target.ID, lacking, r.run)}
 		target.Target = nil
 	}
 	p, err := planner.MakeUndoCreates(ctx, env, w.ID, target, notes)

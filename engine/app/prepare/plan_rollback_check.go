@@ -65,7 +65,7 @@ func (pl *Planner) withRollbackAdvice(ctx context.Context, stack record.StackID,
 	line := func(run string) string { return pl.Line("rollback", run, "--undo-updates") }
 	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)
 	if isHeld && pl.canRollBackFully(ctx, held.Run) {
-		return words.ExportGoesBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
+		return words.ExportRollsBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
 	}
 	stale, lacksImport := errors.AsType[planner.StaleImportError](refusal)
 	if !lacksImport {
@@ -77,5 +77,5 @@ func (pl *Planner) withRollbackAdvice(ctx context.Context, stack record.StackID,
 	if !pl.canRollBackFully(ctx, run) {
 		return refusal
 	}
-	return words.ImportGoesBack.With(exporter.Name, line(run)).AsRefusal()
+	return words.ImportRollsBack.With(exporter.Name, line(run)).AsRefusal()
 }

@@ -53,11 +53,11 @@ func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) err
 		return err
 	}
 	if record.StoredGuards(runs).Protect() || given.Guards.Protect() {
-		way := "run " + sl.Line("destroy", sl.ShortName(ctx, id), "--ignore-protection")
+		remedy := "run " + sl.Line("destroy", sl.ShortName(ctx, id), "--ignore-protection")
 		if sl.Asked.Verb == command.Destroy { // Keep the user's command, which may name other stacks that must be destroyed too.
-			way = "add --ignore-protection"
+			remedy = "add --ignore-protection"
 		}
-		return words.StackProtected.With(id.Name, way).AsRefusal()
+		return words.StackProtected.With(id.Name, remedy).AsRefusal()
 	}
 	last := record.LastDeploy(runs)
 	if err != nil || last == nil {

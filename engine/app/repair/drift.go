@@ -43,9 +43,9 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 	if err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
 	}
-	hasTwin := <-nameConflict
-	if hasTwin && len(d.Items) > 0 {
-		d.Notes = append(d.Notes, words.DriftTwin.With(id.Name, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...)).String())
+	existsInCFN := <-nameConflict
+	if existsInCFN && len(d.Items) > 0 {
+		d.Notes = append(d.Notes, words.DriftSameNameInCFN.With(id.Name, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...)).String())
 	}
 	if slices.ContainsFunc(d.Items, func(it plan.DriftItem) bool { return it.State == verdict.DriftUnfinished }) {
 		next = append(next, rp.Line("recover", rp.ShortName(ctx, id)))

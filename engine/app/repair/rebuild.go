@@ -88,7 +88,7 @@ func (rp *Repair) findTrial(ctx context.Context, w *workspace.Stack, survey *pla
 	found, err := w.Cloud.InCloudFormation(ctx, name)
 	mayBeImported := slices.ContainsFunc(survey.Records, func(r record.Record) bool { return r.Origin == record.ByAdopt })
 	if err != nil && !mayBeImported { // A user who never imported a stack needs no CloudFormation permissions.
-		rp.Tell(words.NamesakeUnchecked.With(name))
+		rp.Tell(words.CFNNameUnchecked.With(name))
 		return nil
 	}
 	var stacks []*cfn.Stack

@@ -10,14 +10,14 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// IsElsewhere reports whether an item of a rollback is blocked because its object has gone to another stack.
-func IsElsewhere(it *plan.Item) bool {
+// HasConflictingClaim reports whether an item of a rollback is blocked because its object has gone to another stack.
+func HasConflictingClaim(it *plan.Item) bool {
 	return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice
 }
 
 // IsBlockedForGood reports whether an item of a rollback is blocked for a reason that neither an approval nor another attempt removes.
 func IsBlockedForGood(it *plan.Item) bool {
-	return IsElsewhere(it) || (it.Action == action.Blocked && it.Reason == verdict.NotRolledBack)
+	return HasConflictingClaim(it) || (it.Action == action.Blocked && it.Reason == verdict.NotRolledBack)
 }
 
 // NeedsDeployAsOf reports whether a rollback is blocked because it would have to create a resource. Only a deploy of the rollback's
@@ -25,7 +25,7 @@ func IsBlockedForGood(it *plan.Item) bool {
 func NeedsDeployAsOf(p *plan.Plan) bool {
 	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
 	needsNewOne := func(it *plan.Item) bool { return !it.Removal && IsBlockedForGood(it) }
-	return hasTarget && p.Any(needsNewOne) && !p.Any(IsElsewhere)
+	return hasTarget && p.Any(needsNewOne) && !p.Any(HasConflictingClaim)
 }
 
 // DeployAsOf returns the "deploy --as-of" command that deploys a rollback's target.

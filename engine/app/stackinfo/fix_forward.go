@@ -17,7 +17,7 @@ import (
 // OnlyKeepsNewResources reports whether the rest of a rollback consists of blocked removals, and a new resource with a
 // Retain policy keeps it from ever finishing. An example is a new function with a retained log group.
 func OnlyKeepsNewResources(rest plan.Bundle) bool {
-	isRetained := func(it *plan.Item) bool { return it.Why.Has(words.BackKeepsRetained) }
+	isRetained := func(it *plan.Item) bool { return it.Why.Has(words.RollbackKeepsRetained) }
 	isOtherWork := func(it *plan.Item) bool {
 		isBlockedRemoval := it.Removal && it.Action == action.Blocked
 		return it.Action != action.Noop && !isBlockedRemoval
@@ -49,9 +49,9 @@ func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion
 	}
 	planning := si.planOfUndoneApp(v, rest)
 	if len(restored) > 0 && OnlyKeepsNewResources(rest) {
-		return Remarked(planning, words.BackKeepsNewResources, workspace.ShortList(restored))
+		return Remarked(planning, words.RollbackKeepsNewResources, workspace.ShortList(restored))
 	}
-	return Remarked(planning, words.BackCannotFinish)
+	return Remarked(planning, words.RollbackCannotFinish)
 }
 
 // planOfUndoneApp returns the command that plans the templates which a rolled-back run has deployed. The command omits

@@ -94,7 +94,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		advice.Add(command.Words("orphans", "--stack", name))
 	case s.Replan != nil && !s.Removed && !s.givenUp:
 		if s.recreating != nil {
-			advice.Add(Remarked(*s.recreating, words.BackNeedsDeploy))
+			advice.Add(Remarked(*s.recreating, words.RollbackNeedsDeploy))
 		}
 		planning := s.Replan.Suggest()
 		if s.failedRelease != "" && s.rollback == nil {

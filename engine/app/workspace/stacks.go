@@ -71,9 +71,9 @@ func (ws *Workspace) FindStack(ctx context.Context, typed string) (record.StackI
 func SeveralStacks(typed string, ids []record.StackID) error {
 	list := strings.Join(fullNames(ids), ", ")
 	if slices.ContainsFunc(ids, func(id record.StackID) bool { return id.Scope.Region != ids[0].Scope.Region }) {
-		return words.NamesakesInRegions.With(typed, list)
+		return words.AmbiguousStackRegion.With(typed, list)
 	}
-	return words.Namesakes.With(typed, list)
+	return words.AmbiguousStack.With(typed, list)
 }
 
 func (ws *Workspace) unknownStack(typed string, all []record.StackID) error {

@@ -17,28 +17,28 @@ func TestAShellOnAWSMeansNoSimulatedStack(t *testing.T) {
 	}
 }
 
-// namesakes has the stacks that were ever deployed. Those that are not destroyed have a record.
-type namesakes struct {
+// sameName has the stacks that were ever deployed. Those that are not destroyed have a record.
+type sameName struct {
 	record.View
 	live, destroyed []record.StackID
 }
 
-func (v namesakes) Executions(id record.StackID) ([]record.Execution, error) {
+func (v sameName) Executions(id record.StackID) ([]record.Execution, error) {
 	if slices.Contains(v.live, id) || slices.Contains(v.destroyed, id) {
 		return []record.Execution{{}}, nil
 	}
 	return nil, nil
 }
 
-func (v namesakes) Records(id record.StackID) ([]record.Record, []record.BadRecord, error) {
+func (v sameName) Records(id record.StackID) ([]record.Record, []record.BadRecord, error) {
 	if slices.Contains(v.live, id) {
 		return []record.Record{{}}, nil, nil
 	}
 	return nil, nil, nil
 }
 
-func (namesakes) Tombstones(record.StackID) ([]record.Tombstone, error) { return nil, nil }
-func (namesakes) Lock(record.StackID) (record.Lock, bool, error)        { return record.Lock{}, false, nil }
+func (sameName) Tombstones(record.StackID) ([]record.Tombstone, error) { return nil, nil }
+func (sameName) Lock(record.StackID) (record.Lock, bool, error)        { return record.Lock{}, false, nil }
 
 // S1
 func TestWhichOfSeveralStacksANameMeans(t *testing.T) {
@@ -47,18 +47,18 @@ func TestWhichOfSeveralStacksANameMeans(t *testing.T) {
 	us := record.StackID{Name: "shop", Scope: resource.Scope{Account: "1", Region: "us-east-1"}}
 	sim := record.StackID{Name: "shop", Scope: resource.Scope{Account: "2", Region: "eu-west-1", Endpoint: "sim-1"}}
 	for why, c := range map[string]struct {
-		store namesakes // The others are only planned.
+		store sameName // The others are only planned.
 		flags Options
 		want  ids
 	}{
-		"two live ones need a choice":          {store: namesakes{live: ids{eu, us}}, want: ids{eu, us}},
-		"a live one before a destroyed one":    {store: namesakes{live: ids{us}, destroyed: ids{eu}}, want: ids{us}},
-		"a destroyed one before a planned one": {store: namesakes{destroyed: ids{us}}, want: ids{us}},
-		"the real one before a simulated one":  {store: namesakes{live: ids{eu, sim}}, want: ids{eu}},
-		"only the simulated one is deployed":   {store: namesakes{live: ids{sim}}, want: ids{sim}},
-		"--region comes before all that":       {store: namesakes{live: ids{eu}}, flags: Options{Region: "us-east-1"}, want: ids{us}},
-		"so does --scope":                      {store: namesakes{live: ids{eu}}, flags: Options{Scope: "2/eu-west-1"}, want: ids{sim}},
-		"a flag that fits none chooses none":   {store: namesakes{live: ids{eu}}, flags: Options{Region: "sa-east-1"}, want: ids{eu, us, sim}},
+		"two live ones need a choice":          {store: sameName{live: ids{eu, us}}, want: ids{eu, us}},
+		"a live one before a destroyed one":    {store: sameName{live: ids{us}, destroyed: ids{eu}}, want: ids{us}},
+		"a destroyed one before a planned one": {store: sameName{destroyed: ids{us}}, want: ids{us}},
+		"the real one before a simulated one":  {store: sameName{live: ids{eu, sim}}, want: ids{eu}},
+		"only the simulated one is deployed":   {store: sameName{live: ids{sim}}, want: ids{sim}},
+		"--region comes before all that":       {store: sameName{live: ids{eu}}, flags: Options{Region: "us-east-1"}, want: ids{us}},
+		"so does --scope":                      {store: sameName{live: ids{eu}}, flags: Options{Scope: "2/eu-west-1"}, want: ids{sim}},
+		"a flag that fits none chooses none":   {store: sameName{live: ids{eu}}, flags: Options{Region: "sa-east-1"}, want: ids{eu, us, sim}},
 	} {
 		ws := &Workspace{Options: c.flags, Env: Env{Getenv: func(string) string { return "" }}}
 		if got, err := ws.Narrow(c.store, ids{eu, us, sim}); !slices.Equal(got, c.want) || err != nil {

@@ -138,7 +138,7 @@ func TestThePlanOfARollbackBlocksASwap(t *testing.T) {
 	withGroup(t, swaps, func(w world) {
 		release := w.run(w.planImage(2, swaps), deploy.ExitDone)
 		it := w.planRollback(release).Plan.Item("Web", 0)
-		if it.Action != action.Blocked || !it.Why.Has(words.BackOldOneGone) || it.MayUse(plan.GrantReplace) {
+		if it.Action != action.Blocked || !it.Why.Has(words.RollbackOldOneGone) || it.MayUse(plan.GrantReplace) {
 			w.Errorf("the plan says %s: %s", it.Action, it.Detail)
 		}
 	})

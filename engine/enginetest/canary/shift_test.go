@@ -154,7 +154,7 @@ func TestAShiftThatFailedAtItsEndDoesNotCountAsPassed(t *testing.T) {
 		}
 
 		back := w.planRollback(failed)
-		if it := w.wantThen(back, words.BackAtOnce); !slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
+		if it := w.wantThen(back, words.RollbackAtOnce); !slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
 			w.Errorf("the rollback needs %v", it.Needs)
 		}
 		w.run(back, deploy.ExitDone)
@@ -165,7 +165,7 @@ func TestAShiftThatFailedAtItsEndDoesNotCountAsPassed(t *testing.T) {
 func TestARollbackOfAReleaseGoesBackAtOnce(t *testing.T) {
 	with(t, "sam", func(w world) {
 		back := w.planRollback(w.run(w.plan(w.release(2)), deploy.ExitDone))
-		w.wantThen(back, words.BackAtOnce)
+		w.wantThen(back, words.RollbackAtOnce)
 		w.run(back, deploy.ExitDone)
 		w.wantShifts("Succeeded")
 		w.wantDeployed(w.first, "1")

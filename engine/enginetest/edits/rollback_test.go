@@ -146,7 +146,7 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 	isRevision := func(id string) bool { return versions(pl.all, id)[0].kind.revision }
 	keepsUsed := p.Any(func(it *plan.Item) bool { return it.Reason == verdict.StillUsed }) // A retained deployment keeps its methods.
 	retains := p.Any(func(it *plan.Item) bool {
-		isRetained := it.Action == action.Retain || it.Why.Has(words.BackKeepsRetained)
+		isRetained := it.Action == action.Retain || it.Why.Has(words.RollbackKeepsRetained)
 		return isRetained && (keepsUsed || !isRevision(it.ID))
 	})
 	lostForGood := slices.ContainsFunc(good.lostAmong(now), func(o object) bool { return !isRevision(o.owner) })
@@ -155,10 +155,10 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 		return r.DeleteBegun() || r.Origin == record.Presumed || unanswered
 	})
 	knownLimit := p.Any(func(it *plan.Item) bool {
-		dropsImmutable := it.Why.Has(words.BackWouldReplace) && slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+		dropsImmutable := it.Why.Has(words.RollbackWouldReplace) && slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
 			return f.Replaces() && !f.Desired.IsSet() // it was set to what the object had anyway, and the default is not known
 		})
-		return dropsImmutable || it.Why.Has(words.SecretNotStored) || it.Why.Has(words.BackIDTaken) || it.Why.Has(words.BackMoveUnfinished)
+		return dropsImmutable || it.Why.Has(words.SecretNotStored) || it.Why.Has(words.RollbackIDTaken) || it.Why.Has(words.RollbackMoveUnfinished)
 	})
 	mayBlock := knownLimit || retains || inDoubt || lostForGood || slices.ContainsFunc(good.template, mayBeLost)
 	if p.CountBlocked() > 0 && !mayBlock {
@@ -168,7 +168,7 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 
 func keepsWhatItDidNotCreate(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Notes, func(note string) bool {
-		return testtool.Says(note, words.BackNotCreated.With()) || testtool.Says(note, words.BackReplacedStays.With())
+		return testtool.Says(note, words.RollbackNotCreated.With()) || testtool.Says(note, words.RollbackReplacedStays.With())
 	})
 }
 

@@ -40,7 +40,7 @@ var mutants = []mutant{
 		after("if status.State == resource.RequestFailed { status.Key, status.Err = nil, &resource.Error{Executed: resource.No} }"), "^Token/create"},
 	{"S15: what replaced a half-created object is ours", "half-made-owner", when("l.Obs != nil"), "^Jobs/create"},
 	{"S15: a nonce is reused", "new-nonce", after(`in.Nonce = "00000000000000000000000000000001"`), "^Named/leave"},
-	{"S17: a decision outlives its facts", "decision-facts", before("d.InputHash = f.InputHash"), "^Upsert/create"},
+	{"S17: a decision outlives its inputs", "decision-inputs", before("d.InputHash = f.InputHash"), "^Upsert/create"},
 	{"S18: letting go leaves no tombstone", "abandon", before("tomb = nil"), "^Upsert/create"},
 	{"S20: a delete expects no identity", "delete-identity", after(`d.Expect, d.Nonce = resource.Identity{}, ""`), "^Named/replace"},
 	{"S21: giving up an unanswered create leaves no tombstone", "give-up", after("tomb = nil"), "^Named/create"},

@@ -57,7 +57,7 @@ func randomSchedule(rt *rapid.T) {
 
 // drawScenario draws a stack and a change to it.
 func drawScenario(rt *rapid.T) scenario {
-	all := stack{made, upsert, tokened, queue, keyed, assigned, natural, child, twin,
+	all := stack{made, upsert, tokened, queue, keyed, assigned, natural, child, duplicate,
 		upsert.named("Second").with(map[string]string{"Name": "second", "Note": "!Named"})}
 	ids := rapid.SliceOfNDistinct(rapid.IntRange(0, len(all)-1), 1, 6, rapid.ID).Draw(rt, "resources")
 	slices.Sort(ids)

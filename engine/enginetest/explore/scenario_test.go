@@ -42,18 +42,18 @@ func (r res) without(param string) res {
 func (r res) keeps() res { r.policy = "Retain"; return r }
 
 var (
-	named    = one("Named", typeNamed, map[string]string{"Name": "orders", "Note": "ours", "Kind": "a", "Secret": "!Secret"})
-	made     = one("Named", typeNamed, map[string]string{"Note": "ours", "Kind": "a", "Secret": "!Secret"}) // its name is generated
-	upsert   = one("Upsert", typeUpsert, map[string]string{"Name": "nightly", "Note": "ours"})
-	tokened  = one("Token", typeToken, map[string]string{"Note": "ours", "Kind": "a"})
-	queue    = one("Queue", typeQueue, map[string]string{"Note": "ours", "Kind": "a", "Secret": "!Secret"}) // its name is generated
-	jobs     = one("Jobs", typeQueue, map[string]string{"Name": "jobs", "Note": "ours", "Kind": "a"})
-	keyed    = one("Key", typeKey, map[string]string{"Note": "ours", "Kind": "a"})
-	group    = one("Group", typeGroup, map[string]string{"Name": "admins", "Note": "ours", "Kind": "a"})
-	assigned = one("Assigned", typeAssigned, map[string]string{"Title": "orders", "Note": "ours", "Kind": "a"})
-	natural  = one("Natural", typeNatural, map[string]string{"Path": "/orders", "Note": "ours"})
-	child    = one("Child", typeChild, map[string]string{"Parent": "!Assigned", "Note": "ours", "Kind": "a"})
-	twin     = one("Twin", typeChild, child.params)
+	named     = one("Named", typeNamed, map[string]string{"Name": "orders", "Note": "ours", "Kind": "a", "Secret": "!Secret"})
+	made      = one("Named", typeNamed, map[string]string{"Note": "ours", "Kind": "a", "Secret": "!Secret"}) // its name is generated
+	upsert    = one("Upsert", typeUpsert, map[string]string{"Name": "nightly", "Note": "ours"})
+	tokened   = one("Token", typeToken, map[string]string{"Note": "ours", "Kind": "a"})
+	queue     = one("Queue", typeQueue, map[string]string{"Note": "ours", "Kind": "a", "Secret": "!Secret"}) // its name is generated
+	jobs      = one("Jobs", typeQueue, map[string]string{"Name": "jobs", "Note": "ours", "Kind": "a"})
+	keyed     = one("Key", typeKey, map[string]string{"Note": "ours", "Kind": "a"})
+	group     = one("Group", typeGroup, map[string]string{"Name": "admins", "Note": "ours", "Kind": "a"})
+	assigned  = one("Assigned", typeAssigned, map[string]string{"Title": "orders", "Note": "ours", "Kind": "a"})
+	natural   = one("Natural", typeNatural, map[string]string{"Path": "/orders", "Note": "ours"})
+	child     = one("Child", typeChild, map[string]string{"Parent": "!Assigned", "Note": "ours", "Kind": "a"})
+	duplicate = one("Twin", typeChild, child.params)
 
 	other = map[string]string{"Note": "new"}
 	kind  = map[string]string{"Kind": "b"}
@@ -112,7 +112,7 @@ func scenarios() []scenario {
 	add("two/replaced with their dependency reversed", "deploy",
 		stack{made.named("First"), made.named("Second").with(map[string]string{"Note": "!First"})},
 		stack{made.named("Second").with(kind), made.named("First").with(map[string]string{"Note": "!Second", "Kind": "b"})})
-	add("three/parent and equal twins", "deploy", nil, stack{assigned, child, twin})
+	add("three/parent and equal twins", "deploy", nil, stack{assigned, child, duplicate})
 	add("three/a chain is made", "deploy", nil, stack{made, upsert.with(map[string]string{"Note": "!Named"}), natural})
 	add("three/a chain is replaced", "deploy", stack{made, upsert.with(map[string]string{"Note": "!Named"})},
 		stack{made.with(kind), upsert.with(map[string]string{"Note": "!Named"})})

@@ -189,12 +189,12 @@ func (op *operator) needsPerson(c *course) bool {
 	mustEdit := c.blind || c.source.find(strangersNumber) != nil || hasBadEntry || op.wantsTakenName(c)
 	seemsMoved := c.isRollback() && len(op.repo.abandoned) > 0 // A rollback cannot be told that nothing has moved.
 	// The operator has quit a killed deploy, or has passed over a suggested move and made a second resource at the old address.
-	cannotMoveBack := func(it item) bool { return it.says(words.BackMoveUnfinished, words.BackIDTaken) }
+	cannotMoveBack := func(it item) bool { return it.says(words.RollbackMoveUnfinished, words.RollbackIDTaken) }
 	isBlockedBack := c.goesBack() && slices.ContainsFunc(planIn(op.read(c.preview())).items, func(it item) bool {
 		return cannotMoveBack(it) || offersTakeOver(it)
 	})
 	// The earlier value of an SSM parameter names a table that its writer has deleted, which only a deploy creates again.
-	needsDeleted := func(p problem) bool { return testtool.Says(p.Message, words.BackParameterDeleted.With()) }
+	needsDeleted := func(p problem) bool { return testtool.Says(p.Message, words.RollbackParameterDeleted.With()) }
 	readsDeleted := c.isRollback() && slices.ContainsFunc(op.read(c.preview()).problems(), needsDeleted)
 	hasNoWayBack := isBlockedBack || readsDeleted || op.mustRevertRelease(c) || (c.isRollback() && op.deletedByHand)
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)

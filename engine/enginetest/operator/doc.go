@@ -59,7 +59,7 @@
 //
 // # Checks
 //
-// After each command, witness_test.go checks the cloud:
+// After each command, safety_checks_test.go checks the cloud:
 //
 //   - Every dependent uses the table that has its marker row, unless the operator gave up that table by name.
 //   - No object is deleted while a dependent uses it. The exception is a dependent that reads a plain output instead of

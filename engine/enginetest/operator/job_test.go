@@ -47,7 +47,7 @@ func checkUndoesEarlierTry(r reply) {
 	for _, one := range r.byStack() {
 		for _, it := range resultOf[struct{ Rollback struct{ Items []item } }](one).Rollback.Items {
 			standsAlone := strings.HasPrefix(it.ID, string(table)) || strings.HasPrefix(it.ID, string(secret))
-			if standsAlone && it.Action == "update" && it.says(words.BackChangedEarlier) {
+			if standsAlone && it.Action == "update" && it.says(words.RollbackChangedEarlier) {
 				fail("an automatic rollback leaves the update of an earlier try", "%s", it.ID)
 			}
 		}

@@ -27,11 +27,11 @@ func (op *operator) checkWayBack(p plan, earlier release, records []record) {
 		if !op.witness.now.keeps(earlier.after, id) {
 			continue
 		}
-		if it.says(words.BackGone, words.BackOldOneGone) {
+		if it.says(words.RollbackGone, words.RollbackOldOneGone) {
 			fail("an existing object is called deleted", "%s is %s: %s", it.address(), id, it.Detail)
 		}
 		renamed := slices.ContainsFunc(records, func(r record) bool { return r.Physical == id && r.Stack.Name == it.stack && r.ID != it.ID })
-		if renamed && !it.says(words.BackMoveUnfinished) && (it.Action == "create" || len(it.LooksMoved) > 0) {
+		if renamed && !it.says(words.RollbackMoveUnfinished) && (it.Action == "create" || len(it.LooksMoved) > 0) {
 			fail("going back does not reverse a move", "%s is %s: %s", it.address(), id, it.Detail)
 		}
 	}

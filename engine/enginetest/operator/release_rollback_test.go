@@ -76,14 +76,14 @@ func (op *operator) mustRevertRelease(c *course) bool {
 		return false
 	}
 	reasons := []words.Code{
-		words.BackDeployApp, words.ExportStaysGone, words.BackOutputDeleted, words.ImporterStuck, words.ReleaseMoved,
+		words.RollbackDeployApp, words.ExportStaysGone, words.RollbackOutputDeleted, words.ImporterStuck, words.ReleaseMoved,
 		words.SourceUndone,
 	}
 	r := op.read(c.preview())
 	givesReason := func(p problem) bool {
 		return slices.ContainsFunc(reasons, func(code words.Code) bool { return testtool.Says(p.Message, code.With()) })
 	}
-	isGone := func(it item) bool { return it.says(words.BackDeployApp) }
+	isGone := func(it item) bool { return it.says(words.RollbackDeployApp) }
 	return slices.ContainsFunc(r.problems(), givesReason) || slices.ContainsFunc(planIn(r).items, isGone)
 }
 

@@ -101,7 +101,7 @@ func (a advice) suggestions() []suggestion {
 }
 
 func asksForCommit(text string) bool {
-	return testtool.Says(text, words.BackCannotFinish.With()) || testtool.Says(text, words.BackKeepsNewResources.With())
+	return testtool.Says(text, words.RollbackCannotFinish.With()) || testtool.Says(text, words.RollbackKeepsNewResources.With())
 }
 
 // An outcome is the result of a run.

@@ -47,7 +47,7 @@ func TestAllRunsSinceTheLastCompleteDeployAreUndone(t *testing.T) { // S24
 		third := w.Apply(part, only, deploy.ExitDone).Execution
 
 		back := w.planRollback(second)
-		if p := back.Plan; p.Basis.AsOf != good || !says(p.Notes, words.BackUndoesMore.With(first+", "+third)) {
+		if p := back.Plan; p.Basis.AsOf != good || !says(p.Notes, words.RollbackUndoesMore.With(first+", "+third)) {
 			w.Errorf("it returns to %s, with the notes %q", p.Basis.AsOf, p.Notes)
 		}
 		w.apply(back, deploy.ExitDone)
@@ -63,7 +63,7 @@ func TestAValueThatSomebodyHasSetGoesBackOnlyByName(t *testing.T) { // S24
 		w.setOutside(queueType, "DelaySeconds", 7)
 
 		back := w.planRollback(run)
-		w.wantItem(back, "Queue", action.Update, words.BackThirdValue)
+		w.wantItem(back, "Queue", action.Update, words.RollbackThirdValue)
 		yes := plan.Grants{}
 		yes.GiveAll(back.Plan, plan.GrantChange)
 		w.Apply(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
@@ -188,7 +188,7 @@ func TestWhatIsGoneComesBackOnlyByADeploy(t *testing.T) { // S24
 	inWorld(t, func(w world) {
 		good := w.deploy(replaced("a"))
 		back := w.planRollback(w.deploy(replaced("b")))
-		if it := w.wantItem(back, "Queue", action.Blocked, words.BackOldOneGone); !strings.Contains(it.Detail, "--as-of "+good) {
+		if it := w.wantItem(back, "Queue", action.Blocked, words.RollbackOldOneGone); !strings.Contains(it.Detail, "--as-of "+good) {
 			w.Error(it.Detail)
 		}
 		w.wantItem(back, "Url", action.Blocked)
@@ -208,7 +208,7 @@ func TestWhatWasTakenOverStays(t *testing.T) { // S4
 		change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file, TakeOver: []string{"Logs"}})
 		w.Must(err)
 		back := w.planRollback(w.apply(change, deploy.ExitDone))
-		if back.Plan.Item("Logs", 0) != nil || !says(back.Plan.Notes, words.BackNotCreated.With("Logs")) {
+		if back.Plan.Item("Logs", 0) != nil || !says(back.Plan.Notes, words.RollbackNotCreated.With("Logs")) {
 			w.Errorf("%+v, with the notes %q", back.Plan.Items, back.Plan.Notes)
 		}
 	})
@@ -222,7 +222,7 @@ func TestAnExportThatAnotherStackHasImportedStays(t *testing.T) { // S62
 		user, err := rig.Plan(w.Context(), w.App, rig.Request{Target: file})
 		w.Must(err)
 		w.apply(user, deploy.ExitDone)
-		if _, err := w.tryRollback(run); err == nil || !testtool.Says(err.Error(), words.ExportGoesBack.With("url", "user", "reclaim rollback e-*")) {
+		if _, err := w.tryRollback(run); err == nil || !testtool.Says(err.Error(), words.ExportRollsBack.With("url", "user", "reclaim rollback e-*")) {
 			w.Errorf("got %v", err)
 		}
 	})
@@ -331,7 +331,7 @@ func TestANewObjectUnderAMovedOnesIDDoesNotPassForIt(t *testing.T) { // S24
 		run := w.apply(change, deploy.ExitDone)
 		w.deploy(moved + "\n  Jobs: {Type: AWS::SQS::Queue}")
 		back := w.planRollback(run)
-		w.wantItem(back, "Jobs", action.Blocked, words.BackIDTaken)
+		w.wantItem(back, "Jobs", action.Blocked, words.RollbackIDTaken)
 		if back.Plan.HasChanges() {
 			w.Errorf("something can run: %+v", back.Plan.Items)
 		}
@@ -355,6 +355,6 @@ func TestAValueThatWasDroppedAndThenSetOutsideGoesBackOnlyByName(t *testing.T) {
 		w.deploy(queue(1, 10))
 		run := w.deploy("Resources:\n  Queue: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: 10}}")
 		w.setOutside(queueType, "DelaySeconds", 7)
-		w.wantItem(w.planRollback(run), "Queue", action.Update, words.BackThirdValue)
+		w.wantItem(w.planRollback(run), "Queue", action.Update, words.RollbackThirdValue)
 	})
 }

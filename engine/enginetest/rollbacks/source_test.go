@@ -138,7 +138,7 @@ func TestWithoutItsSourceARollbackOnlyRemoves(t *testing.T) {
 			w.deploy(queue(2+delay, 10))
 		}
 		pruned := words.SourcePruned.With(record.KeptDeploys)
-		if p := w.planRollback(run).Plan; p.HasTemplate() || !says(p.Notes, words.BackNoSource.With(oldest, pruned, run)) {
+		if p := w.planRollback(run).Plan; p.HasTemplate() || !says(p.Notes, words.RollbackNoSource.With(oldest, pruned, run)) {
 			w.Errorf("%+v, with the notes %q", p.Items, p.Notes)
 		}
 		if _, err := rig.Plan(w.Context(), w.App, rig.Request{AsOf: oldest}); err == nil || !says([]string{err.Error()}, pruned) {

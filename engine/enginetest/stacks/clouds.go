@@ -60,15 +60,15 @@ func (p *place) env(home string) []string {
 
 // How long a command may take.
 const (
-	localPatience = 3 * time.Minute
-	realPatience  = time.Hour
+	localTimeout = 3 * time.Minute
+	realTimeout  = time.Hour
 )
 
 func (p *place) patience() time.Duration {
 	if p.isReal() {
-		return realPatience
+		return realTimeout
 	}
-	return localPatience
+	return localTimeout
 }
 
 func (o options) openCloud(ctx context.Context, dir string) (cloud, error) {

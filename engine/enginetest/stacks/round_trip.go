@@ -44,7 +44,7 @@ func (l *life) roundTrip(ctx context.Context) error {
 	}
 	l.unrestrict() // No policy is printed for an import.
 	l.step = "import from CloudFormation"
-	if err := l.takeBack(ctx); err != nil {
+	if err := l.importExported(ctx); err != nil {
 		return err
 	}
 	after, err := l.physicalIDs(ctx)
@@ -59,8 +59,8 @@ func (l *life) roundTrip(ctx context.Context) error {
 	return l.unchanged(ctx)
 }
 
-// takeBack imports the stack that the export has made.
-func (l *life) takeBack(ctx context.Context) error {
+// importExported imports the stack that the export has made.
+func (l *life) importExported(ctx context.Context) error {
 	name, _, _ := strings.Cut(l.stack, "@")
 	_, err := l.must(ctx, slices.Concat([]string{"import", "--from-cloudformation", name, "--out", savedDir}, l.secrets, l.consent()))
 	l.away = err != nil
@@ -79,7 +79,7 @@ func (l *life) bringHome(ctx context.Context) error {
 		l.away = false
 		return nil
 	}
-	return l.takeBack(ctx)
+	return l.importExported(ctx)
 }
 
 // physicalIDs returns the ID in the cloud of each recorded resource.

@@ -51,7 +51,7 @@ func TestStacksAreOrderedAndSelected(t *testing.T) {
 	if len(s.Assets) != 1 || s.Assets[0].Path != filepath.Join(dir, "code") || s.Assets[0].In(resource.Scope{Region: "r1"}).Store != "b-r2" {
 		t.Errorf("assets %+v", s.Assets)
 	}
-	wantCode(t, s.CheckScope(resource.Scope{Account: "2"}), words.StackElsewhere)
+	wantCode(t, s.CheckScope(resource.Scope{Account: "2"}), words.StackInOtherScope)
 	for patterns, want := range map[string]string{
 		"": "Data Api Prod/EU/Api", "*": "Data Api", "Api": "Data Api", "D*": "Data", "Prod/**": "Prod/EU/Api",
 		"live Data": "Data Prod/EU/Api", "Prod/*/Api": "Prod/EU/Api", "Prod/*": "", "Data Nope": "",

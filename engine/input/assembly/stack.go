@@ -143,7 +143,7 @@ func (s *Stack) templateFiles() []string {
 func (s *Stack) CheckScope(sc resource.Scope) error {
 	want := cmp.Or(s.Account, sc.Account) + "/" + cmp.Or(s.Region, sc.Region)
 	if got := sc.Account + "/" + sc.Region; got != want {
-		return words.StackElsewhere.With(s.Path, want, got)
+		return words.StackInOtherScope.With(s.Path, want, got)
 	}
 	return nil
 }

@@ -130,7 +130,7 @@ func assemblyStacks(dir, source string) (found []Template) {
 	}
 	for _, s := range all.Stacks {
 		name := s.Name // as the store lists it
-		if namesakes, err := all.Select([]string{name}); err == nil && len(namesakes) > 1 {
+		if sameName, err := all.Select([]string{name}); err == nil && len(sameName) > 1 {
 			name = s.Path
 		}
 		found = append(found, Template{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})

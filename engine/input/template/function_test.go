@@ -189,7 +189,7 @@ func TestUnknownScopeWaitsForPseudoParameters(t *testing.T) {
 	}
 }
 
-func TestFactsReplaceUnknowns(t *testing.T) {
+func TestAttributesReplaceUnknowns(t *testing.T) {
 	known := func(id, attr string) (value.Value, bool) {
 		switch id + "." + attr {
 		case "A.":

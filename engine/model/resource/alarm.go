@@ -38,9 +38,9 @@ func (s Scope) AlarmARN(name string) string {
 	return strings.Join([]string{"arn", s.Partition, "cloudwatch", s.Region, s.Account, "alarm", name}, ":")
 }
 
-// AlarmElsewhere returns the part in which an alarm's ARN differs from the scope, and the scope's own value of it.
+// AlarmScopeMismatch returns the part in which an alarm's ARN differs from the scope, and the scope's own value of it.
 // Both are "" for a name, and for an ARN within the scope.
-func (s Scope) AlarmElsewhere(text string) (part, own string) {
+func (s Scope) AlarmScopeMismatch(text string) (part, own string) {
 	_, isARN := AlarmName(text)
 	switch parts := strings.Split(text, ":"); {
 	case !isARN:

@@ -60,7 +60,7 @@ func (in *Input) blockDuplicateOnTrial(own ends, match move.Match) {
 	}
 	for _, it := range own.among(match.New...) {
 		if it.Action == action.Create && move.KeepsItsObject(in.schemaOf(it.Type)) {
-			it.Block(verdict.ClaimedTwice, slices.Concat(words.Messages{words.TwinOnTrial.With()}, aboutMove(it, match))...)
+			it.Block(verdict.ClaimedTwice, slices.Concat(words.Messages{words.DuplicateOnTrial.With()}, aboutMove(it, match))...)
 		}
 	}
 }

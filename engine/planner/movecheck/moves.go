@@ -259,13 +259,13 @@ func (in *Input) recordAt(at record.Address) *record.Record {
 // markUnresolvedMoves flags the items affected by a moved: entry that could not be applied. When an earlier template is
 // deployed, it also flags the removal of resources that moved in from another stack.
 func (in *Input) markUnresolvedMoves(own ends) {
-	for _, doubt := range in.Moves.Unresolved {
-		for _, it := range own.among(in.address(doubt.ID)) {
+	for _, unresolved := range in.Moves.Unresolved {
+		for _, it := range own.among(in.address(unresolved.ID)) {
 			it.MayHaveMoved = it.Removal
-			if doubt.Blocks {
-				it.Block(verdict.ClaimedTwice, doubt.Why)
+			if unresolved.Blocks {
+				it.Block(verdict.ClaimedTwice, unresolved.Why)
 			} else {
-				it.Also(doubt.Why)
+				it.Also(unresolved.Why)
 			}
 		}
 	}
@@ -408,7 +408,7 @@ func (in *Input) blockMovedAway(items []plan.Item) {
 			continue
 		}
 		if in.IsEarlierSource {
-			it.Block(verdict.ClaimedTwice, words.BackMovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
+			it.Block(verdict.ClaimedTwice, words.RollbackMovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))
 			continue
 		}
 		it.Block(verdict.ClaimedTwice, words.MovedAway.With(back.From, fate.Run, command.Shell("--move", back.String())))

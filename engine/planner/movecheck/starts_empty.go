@@ -112,7 +112,7 @@ func (in *Input) guardLeaving(own ends, s move.Switch) {
 	case startsEmpty:
 		leaveData(old, words.StartsEmptyAs.With(successors, data))
 	default:
-		leaveData(old, words.UsersGoBack.With(successors, data))
+		leaveData(old, words.DependentsSwitchBack.With(successors, data))
 	}
 	if waits {
 		waitFor(old, slices.Concat(own.among(s.New...), in.usersAmong(own, old)))
@@ -282,7 +282,7 @@ func (in *Input) noteRetainedVersion(it *plan.Item) {
 	case !retained || !in.holdsAppData(it.Type):
 	case it.Old == "": // The old generation's object no longer exists.
 	case it.ReturnsTo > 0:
-		leaveData(it, words.UsersGoBack.With(it.Physical, schema.Data))
+		leaveData(it, words.DependentsSwitchBack.With(it.Physical, schema.Data))
 	case it.Retained != "":
 		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
 		it.BesideRetained = true

@@ -153,7 +153,7 @@ func (in *Input) markReturn(own ends, it *plan.Item) {
 		}
 		for _, user := range own {
 			if slices.ContainsFunc(settingsLeaving(user, other), func(f diff.Field) bool { return namesObject(f.Desired, it) }) {
-				leaveData(it, words.UsersComeBack.With(other.Physical, in.schemaOf(it.Type).Data))
+				leaveData(it, words.DependentsReturn.With(other.Physical, in.schemaOf(it.Type).Data))
 				return
 			}
 		}

@@ -24,9 +24,9 @@ func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []re
 			Does: words.PointsStage.With(name).String(), Stays: words.StageNotPointed.With(name).String()})
 	}
 	name := w.Recorded["StageName"]
-	switch heir := heirOfStage(w.Recorded, w.Successor); {
-	case heir != "":
-		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true, Does: words.PointsStageBack.With(name, heir).String()})
+	switch successorID := successorOfStage(w.Recorded, w.Successor); {
+	case successorID != "":
+		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true, Does: words.PointsStageBack.With(name, successorID).String()})
 	case !name.IsNil():
 		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true,
 			Does: words.DeletesStage.With(name).String(), Removes: []resource.Object{{Type: stageType, Key: stageKey(w.Recorded)}}})
@@ -34,8 +34,8 @@ func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []re
 	return effects
 }
 
-// heirOfStage returns the ID of the successor of a deployment if both name the same stage, and otherwise "".
-func heirOfStage(deployment value.Map, successor *resource.Successor) string {
+// successorOfStage returns the ID of the successor of a deployment if both name the same stage, and otherwise "".
+func successorOfStage(deployment value.Map, successor *resource.Successor) string {
 	if successor == nil || deployment.Text("StageName") == "" || !stageKey(deployment).Equal(stageKey(successor.Params)) {
 		return ""
 	}
@@ -56,7 +56,7 @@ func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 	if p.schema.Type != deploymentType || name == "" || d.Spare {
 		return nil
 	}
-	heir := heirOfStage(d.Recorded, d.Successor)
+	successorID := successorOfStage(d.Recorded, d.Successor)
 	run := func(ctx context.Context) error {
 		schema, _ := Schema(stageType)
 		stages := Provider(p.session, schema).(*provider)
@@ -69,16 +69,16 @@ func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 		if movedOn || len(stage.Owner) > 0 { // a stage with ownership tags is a resource of its own
 			return nil
 		}
-		if heir == "" {
+		if successorID == "" {
 			return session.SkipGone(stages.deleteByHandler(ctx, key))
 		}
 		identifier, err := identifierOf(schema, key)
 		if err != nil {
 			return err
 		}
-		return stages.update(ctx, identifier, []step{{Op: "add", Path: "/DeploymentId", Value: heir}})
+		return stages.update(ctx, identifier, []step{{Op: "add", Path: "/DeploymentId", Value: successorID}})
 	}
-	if heir != "" {
+	if successorID != "" {
 		return []resource.Call{{Name: "UpdateResource", Detail: "stage " + name, Run: run}}
 	}
 	return []resource.Call{{Name: "DeleteResource", Detail: "stage " + name, Run: run}}

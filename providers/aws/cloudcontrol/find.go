@@ -130,8 +130,8 @@ func (s *search) askTagging(ctx context.Context) (arns []string, ok bool) {
 // examine returns the candidate that an entry stands for, or nil if a read shows that it is none.
 func (s *search) examine(ctx context.Context, e entry) (*resource.Candidate, error) {
 	tagged := s.listedAsTagged(e)
-	namesake := s.listedWithName(e) && !s.readsSecrets()
-	if !s.readAll && !tagged && !namesake {
+	hasSameName := s.listedWithName(e) && !s.readsSecrets()
+	if !s.readAll && !tagged && !hasSameName {
 		return s.unread(e), nil
 	}
 	c, err := s.read(ctx, e)

@@ -25,10 +25,10 @@ import (
 // slowScripts wait half a minute or more, mostly for the end of a dead call or of a consistency window.
 // They take no turn, because one that started late would go on alone after all the others.
 var slowScripts = []string{
-	"advice-reverted-key", "app-makes-way", "app-repaired-export", "app-stream", "back", "canary", "delete-first-only-waits",
+	"advice-reverted-key", "app-delete-first", "app-repaired-export", "app-stream", "revert-unfinished-replacement", "canary", "delete-first-only-waits",
 	"export-new-values", "export-outside", "gateway-public", "group-refresh", "guards-canary", "import-trial-reused-id",
 	"import-trial-stopped", "move-version", "move-version-outdated", "one-effect-other-stack", "one-effect-replacement", "pipeline",
-	"recover-replace", "rollback-deleted-first", "secret-elsewhere", "throwaway-custom", "way-back",
+	"recover-replace", "rollback-deleted-first", "secret-elsewhere", "throwaway-custom", "rollback-replaced",
 }
 
 // TestScripts runs testdata/scripts. rebuild.txtar tests S59.

@@ -195,7 +195,7 @@ func CountNotes(notes []Note) string {
 // FoldRollbackTargets only counts the notes that name the run to which each stack returns, for a screen whose title names the target.
 func (r *Review) FoldRollbackTargets() {
 	for i := range r.Notes {
-		if r.Notes[i].code == words.BackTo {
+		if r.Notes[i].code == words.RollbackTo {
 			r.Notes[i].Kind = Repeats
 		}
 	}

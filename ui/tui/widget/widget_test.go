@@ -62,7 +62,7 @@ func TestTheCursorStaysOnItsRowAndInView(t *testing.T) {
 	})
 }
 
-func TestADetailCutsFactsBeforeChoices(t *testing.T) {
+func TestADetailCutsTextBeforeChoices(t *testing.T) {
 	var d Detail
 	d.Lead.Say(theme.Plain, "lead")
 	d.Body.Say(theme.Plain, strings.Repeat("fact\n", 50))

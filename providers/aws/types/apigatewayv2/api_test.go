@@ -54,7 +54,7 @@ func (s sim) sync(t *testing.T, key resource.Key, desired value.Map, write ...st
 }
 
 // After a lost response, only the nonce identifies an API. A namesake is listed but is no candidate.
-func TestALostCreateIsFoundByItsNonceAndNamesakesAreListed(t *testing.T) {
+func TestALostCreateIsFoundByItsNonceAndOthersOfItsNameAreListed(t *testing.T) {
 	s := start(t)
 	s.create(t, nil, nil) // a stranger's, of the same name
 	s.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
@@ -67,20 +67,20 @@ func TestALostCreateIsFoundByItsNonceAndNamesakesAreListed(t *testing.T) {
 	if err != nil {
 		t.Fatalf("find: %v", err)
 	}
-	var ours, namesakes int
+	var ours, sameName int
 	for _, c := range found {
 		switch {
 		case c.ByNonce:
 			ours++
 		case c.ByName && !c.ByTags:
-			namesakes++
+			sameName++
 		}
 		if c.Identity.UniqueID == "" || c.CreatedAt.IsZero() || c.ServedAt.IsZero() || c.Owner == nil {
 			t.Errorf("candidate %v is not whole", c.Key)
 		}
 	}
-	if ours != 1 || namesakes != 1 {
-		t.Errorf("found %d by nonce and %d by name only, want 1 and 1", ours, namesakes)
+	if ours != 1 || sameName != 1 {
+		t.Errorf("found %d by nonce and %d by name only, want 1 and 1", ours, sameName)
 	}
 }
 

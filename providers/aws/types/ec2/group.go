@@ -102,11 +102,11 @@ func (p *groupProvider) Find(ctx context.Context, q resource.Query) ([]resource.
 	if vpc := q.Like.Text("VpcId"); vpc != "" {
 		filters = append(filters, filter("vpc-id", vpc))
 	}
-	namesakes, listErr := p.list(ctx, filters...)
+	sameName, listErr := p.list(ctx, filters...)
 	if listErr != nil {
 		return nil, listErr
 	}
-	for _, o := range namesakes {
+	for _, o := range sameName {
 		if !slices.ContainsFunc(found, func(c resource.Candidate) bool { return c.Key.Equal(o.Key) }) {
 			c := resource.Candidate{Observation: *o, ByName: true}
 			c.ByNonce, c.ByTags = session.Match(q, o.Owner)

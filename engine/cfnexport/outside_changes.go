@@ -24,7 +24,7 @@ import (
 // allowed has the logical IDs that OverwriteFlag names.
 func (r *Route) CheckOutside(p *plan.Plan, ignored decide.Ignored, allowed []string) {
 	var unblocked []string
-	for _, res := range r.Taking(cfn.Imported) {
+	for _, res := range r.WithMethod(cfn.Imported) {
 		it := p.Item(res.ID, 0)
 		if it == nil || res.read == nil {
 			continue
@@ -69,7 +69,7 @@ func isOfTags(param string) bool { return strings.HasSuffix(param, "Tags") }
 // CompareReads reads the imported objects again, and says what differs from the reads of Identify. It names no value, since any may be
 // a secret.
 func (r *Route) CompareReads(ctx context.Context, env decide.Env) words.Messages {
-	imported := r.Taking(cfn.Imported)
+	imported := r.WithMethod(cfn.Imported)
 	found := make(words.Messages, len(imported))
 	schedule.Each(ctx, len(imported), cmp.Or(env.Parallel, plan.DefaultParallel), func(i int) {
 		res := imported[i]

@@ -15,15 +15,15 @@ var (
 
 // Why an automatic rollback skips a step.
 var (
-	BackChangedEarlier = define("back.changed-earlier",
+	RollbackChangedEarlier = define("back.changed-earlier",
 		"This resource is not rolled back. An earlier run has changed it since the last complete deploy, and an "+
 			"automatic rollback undoes only the run that failed.")
-	BackInUse = define("back.in-use",
+	RollbackInUse = define("back.in-use",
 		"The new resource is in use, and may already have data or other dependents, so an automatic rollback does "+
 			"not switch away from it.")
-	BackStaysWith = defineRow("back.stays-with", "stays with %1",
+	RollbackStaysWith = defineRow("back.stays-with", "stays with %1",
 		"This resource is not rolled back, because the new %1 stays in use and may need it.")
-	BackNotListed = define("back.not-listed",
+	RollbackNotListed = define("back.not-listed",
 		"The automatic rollback does not delete this resource, because the plan that you approved did not say that "+
 			"a rollback would delete it.")
 )

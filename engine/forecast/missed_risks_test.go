@@ -55,7 +55,7 @@ func TestAnSSMValueIsReadAgain(t *testing.T) {
 	})
 }
 
-func TestTheCleanUpOfWhatIsGoneDeletesItsNamesake(t *testing.T) {
+func TestTheCleanUpOfAMissingResourceDeletesAnotherOfItsName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.build(resources(jobs("")))
 		w.do("DeleteQueue", "QueueUrl", jobsURL)

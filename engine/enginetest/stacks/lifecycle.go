@@ -130,7 +130,7 @@ func (l *life) plan(ctx context.Context) error {
 	l.types = len(types)
 	l.cut = &cut{
 		at:    1 + l.dice.IntN(max(calls, 1)),
-		how:   ways[l.dice.IntN(len(ways))],
+		how:   interruptions[l.dice.IntN(len(interruptions))],
 		after: time.Duration(l.dice.IntN(5)) * time.Millisecond,
 	}
 	return nil
@@ -260,20 +260,20 @@ func (l *life) consent() []string {
 }
 
 // A way is how a kill interrupts a call.
-type way string
+type interruption string
 
 const (
-	lost       way = "lost"
-	unanswered way = "executed and not answered"
-	answered   way = "answered"
+	lost       interruption = "lost"
+	unanswered interruption = "executed and not answered"
+	answered   interruption = "answered"
 )
 
-var ways = []way{lost, unanswered, answered}
+var interruptions = []interruption{lost, unanswered, answered}
 
 // cut kills the program at one of the calls that change something.
 type cut struct {
 	at    int // the number of the call, from 1
-	how   way
+	how   interruption
 	after time.Duration // of the answer, where there is one
 
 	mu      sync.Mutex

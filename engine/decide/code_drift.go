@@ -14,7 +14,7 @@ import (
 // it is suggested only if there is no edit.
 func (s *Subject) noteOthersRelease(it *plan.Item) {
 	schema := s.Provider.Schema()
-	if it.Action != action.Update || schema.Released == "" || s.shared.goesBack() {
+	if it.Action != action.Update || schema.Released == "" || s.shared.isRollback() {
 		return
 	}
 	released := slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool {

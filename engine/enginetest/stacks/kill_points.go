@@ -106,7 +106,7 @@ func (t *trap) handle(r *awssim.CustomRequest) {
 // awaitPoll returns once the program has looked for the answer to a request.
 func (t *trap) awaitPoll(r *awssim.CustomRequest) {
 	isPoll := func(c awssim.Request) bool { return !c.Changing && strings.Contains(c.Target, r.RequestID) }
-	end := time.Now().Add(localPatience)
+	end := time.Now().Add(localTimeout)
 	for time.Now().Before(end) && !slices.ContainsFunc(t.sim.Log(), isPoll) {
 		time.Sleep(10 * time.Millisecond)
 	}

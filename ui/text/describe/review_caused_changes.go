@@ -179,7 +179,7 @@ func mayBeFolded(e *Entry) bool {
 
 // makesSecondOne reports whether an item creates an object beside one that the user may mean. Only its own row says how to take that over.
 func makesSecondOne(it *plan.Item) bool {
-	return slices.ContainsFunc([]words.Code{words.TwinRetained, words.TwinLetGo, words.TwinByName, words.TwinBySettings}, it.Why.Has)
+	return slices.ContainsFunc([]words.Code{words.DuplicateOfRetained, words.DuplicateOfLetGo, words.DuplicateByName, words.DuplicateByProperties}, it.Why.Has)
 }
 
 // WhatFollows counts a row's followers by type, with the settings that it reaches: "3 follow: 2 functions (env DB_HOST), 1 new table".

@@ -62,8 +62,8 @@ func (w *world) planRollback(run string, undoUpdates bool) *prepare.Change {
 	return change
 }
 
-// eachWayBack runs a test for both commands that go back from a bad run to the good one before it.
-func eachWayBack(t *testing.T, test func(w *world, back func(good, bad string) *prepare.Change)) {
+// eachReverseMove runs a test for both commands that go back from a bad run to the good one before it.
+func eachReverseMove(t *testing.T, test func(w *world, back func(good, bad string) *prepare.Change)) {
 	t.Run("rollback", func(t *testing.T) {
 		inWorld(t, func(w *world) { test(w, func(_, bad string) *prepare.Change { return w.planRollback(bad, true) }) })
 	})
@@ -101,7 +101,7 @@ func TestGoingBackTakesARetainedTableBack(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
+			eachReverseMove(t, func(w *world, back func(good, bad string) *prepare.Change) {
 				good := w.release("Carts", "id", standard)
 				first := w.tableInUse()
 				change := back(good, bad(w))
@@ -173,7 +173,7 @@ func TestOnlyAProvenTableIsTakenBack(t *testing.T) {
 		"unreadable":      {why: words.KeptUnread},
 	} {
 		t.Run(name, func(t *testing.T) {
-			eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
+			eachReverseMove(t, func(w *world, back func(good, bad string) *prepare.Change) {
 				good := w.release("Carts", "id", standard)
 				arn := w.record("api", "Carts").Output.Text("Arn")
 				bad := w.release("Baskets", "id", infrequent)
@@ -201,9 +201,9 @@ func TestOnlyWhatIsKnownToBeDeletedIsCalledSo(t *testing.T) {
 		bad := w.lastRun("api")
 
 		whole := w.planRollback(bad, true)
-		w.wantItem(whole, "Deleted", action.Blocked, words.BackGone)
-		w.wantItem(whole, "Carts", action.Reclaim, words.TakenBack)
-		w.wantItem(whole, "Role", action.Blocked, words.BackMovedAway)
+		w.wantItem(whole, "Deleted", action.Blocked, words.RollbackGone)
+		w.wantItem(whole, "Carts", action.Reclaim, words.ReclaimsRetained)
+		w.wantItem(whole, "Role", action.Blocked, words.RollbackMovedAway)
 		if part := w.planRollback(bad, false).Plan; !part.LeavesUpdates || !slices.Contains(part.Notes, words.StaysRetained.With("Carts", bad).String()) {
 			w.Errorf("without updates, the notes are %q", part.Notes)
 		}
@@ -212,7 +212,7 @@ func TestOnlyWhatIsKnownToBeDeletedIsCalledSo(t *testing.T) {
 
 // S67
 func TestGoingBackReversesARenameThatCanThenBeRepeated(t *testing.T) {
-	eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
+	eachReverseMove(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		tables := func(first, second string) {
 			w.write("api", retainedTable(first, "id", standard), retainedTable(second, "id", infrequent), parameter("Name", "!Ref "+first))
 		}
@@ -325,7 +325,7 @@ func TestTheEarlierTemplateReturnsToTheReplacedTable(t *testing.T) {
 
 // S23
 func TestGoingBackReturnsToTheReplacedTableIfItsSuccessorIsGone(t *testing.T) {
-	eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
+	eachReverseMove(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		good := w.release("Carts", "id", standard)
 		first := w.tableInUse()
 		w.write("api", retainedTable("Carts", "sku", standard), parameter("Name", "!Ref Carts"))
@@ -363,7 +363,7 @@ func TestARollbackKeepsThePresentOutputOfAnotherStack(t *testing.T) {
 
 // S74
 func TestGoingBackFromAnotherStacksTableSaysWhatStaysBehind(t *testing.T) {
-	eachWayBack(t, func(w *world, back func(good, bad string) *prepare.Change) {
+	eachReverseMove(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		good := w.release("Carts", "id", standard)
 		w.write("api", parameter("Name", "!ImportValue table"))
 		w.write("data", retainedTable("Carts", "id", standard)+"\nOutputs: {Table: {Value: !Ref Carts, Export: {Name: table}}}")
@@ -435,7 +435,7 @@ func TestAsOfMakesNoEmptyTableForOneThatIsInAnotherStack(t *testing.T) {
 		w.deploy("data", "api:Carts=data:Carts")
 		change, err := rig.Plan(w.Context(), w.app, rig.Request{AsOf: good, Moves: []string{"none"}})
 		w.must(err)
-		w.wantItem(change, "Carts", action.Blocked, words.BackMovedAway)
+		w.wantItem(change, "Carts", action.Blocked, words.RollbackMovedAway)
 	})
 }
 
@@ -470,7 +470,7 @@ func TestAMoveBackThatWouldBeRefusedIsNotSuggested(t *testing.T) {
 		_, err := w.run(w.plan("api", "Api=Web"))
 		w.must(err)
 		back := w.planAsOf(first)
-		w.wantItem(back, "Api", action.Blocked, words.BackMoveUnfinished)
+		w.wantItem(back, "Api", action.Blocked, words.RollbackMoveUnfinished)
 		w.wantSuggested(back)
 	})
 }

@@ -80,7 +80,7 @@ func TestWhatComesBackAfterItsDeleteIsAnOrphan(t *testing.T) {
 	wantDone(t, o)
 	state, err := state.Read(t.Context(), w.store, w.stack, endOfTime)
 	must(t, err)
-	if len(warnings) != 1 || !testtool.Says(warnings[0], words.CameBack.With()) || len(state.Records()) != 0 || len(state.Tombstones()) != 1 {
+	if len(warnings) != 1 || !testtool.Says(warnings[0], words.DeletedNameReused.With()) || len(state.Records()) != 0 || len(state.Tombstones()) != 1 {
 		t.Fatalf("warnings %q, %d records, %d tombstones", warnings, len(state.Records()), len(state.Tombstones()))
 	}
 	orphan := &recovery.Orphan{Stack: w.stack, Tombstone: &state.Tombstones()[0]}
