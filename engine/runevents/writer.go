@@ -70,12 +70,13 @@ func (s *Writer) write() {
 	}
 	s.lines = s.lines[:0]
 	for _, e := range next {
-		b, err := e.AppendJSON(s.lines)
+		line, err := e.MarshalJSON()
 		if err != nil {
 			s.err = fmt.Errorf("write events: %w", err)
 			break
 		}
-		s.lines = append(b, '\n')
+		s.lines = append(s.lines, line...)
+		s.lines = append(s.lines, '\n')
 	}
 	if _, err := s.w.Write(s.lines); err != nil && s.err == nil {
 		s.err = fmt.Errorf("write events: %w", err)

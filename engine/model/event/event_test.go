@@ -107,9 +107,6 @@ func TestEveryEventSurvivesJSON(t *testing.T) {
 				if strings.ContainsAny(string(line), "\n\x1b") {
 					t.Errorf("%s: it is not one line of plain text: %q", what, line)
 				}
-				if data, err := json.Marshal(e); err != nil || !strings.HasSuffix(string(line), `"data":`+string(data)+"}") {
-					t.Errorf("%s: %s does not end in what json.Marshal writes: %s (%v)", what, line, data, err)
-				}
 				var got Envelope
 				if err := json.Unmarshal(line, &got); err != nil {
 					t.Fatalf("%s: %v", what, err)

@@ -3,10 +3,7 @@ package event
 import (
 	"encoding/json"
 	"fmt"
-	"strconv"
 	"time"
-
-	"reclaim/engine/model/value"
 )
 
 // wire is an Envelope as it is written.
@@ -19,65 +16,15 @@ type wire struct {
 }
 
 // MarshalJSON writes one NDJSON line's value: n, at, execution, kind, data.
-func (e Envelope) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil) }
-
-// AppendJSON appends what MarshalJSON writes. Calling it directly skips encoding/json's validation pass.
-func (e Envelope) AppendJSON(b []byte) ([]byte, error) {
+func (e Envelope) MarshalJSON() ([]byte, error) {
 	if e.Event == nil {
-		return nil, fmt.Errorf("write event %d: there is none in it", e.N)
+		return nil, fmt.Errorf("write event %d: the envelope is empty", e.N)
 	}
-	b = strconv.AppendUint(append(b, `{"n":`...), e.N, 10)
-	b = e.At.AppendFormat(append(b, `,"at":"`...), time.RFC3339Nano)
-	b = value.AppendText(append(b, `","execution":`...), e.Execution)
-	b = append(append(b, `,"kind":"`...), e.Event.event()...)
-	b, err := appendData(append(b, `","data":`...), e.Event)
-	return append(b, '}'), err
-}
-
-// appendData appends an event as json.Marshal writes it. The three kinds that every resource has are written without it, since
-// reflection is slow.
-func appendData(b []byte, e Event) ([]byte, error) {
-	integer := func(name string, n int64) { b = strconv.AppendInt(append(b, name...), n, 10) }
-	text := func(name, s string) { b = value.AppendText(append(b, name...), s) }
-	optional := func(name, s string) {
-		if s != "" {
-			text(name, s)
-		}
+	data, err := json.Marshal(e.Event)
+	if err != nil {
+		return nil, fmt.Errorf("write event %d: %w", e.N, err)
 	}
-	switch e := e.(type) {
-	case Phase:
-		text(`{"id":`, e.ID)
-		integer(`,"gen":`, int64(e.Gen))
-		text(`,"phase":`, e.Phase)
-		optional(`,"detail":`, e.Detail)
-		if !e.Until.IsZero() {
-			b = append(e.Until.AppendFormat(append(b, `,"until":"`...), time.RFC3339Nano), '"')
-		}
-	case Called:
-		text(`{"id":`, e.ID)
-		integer(`,"gen":`, int64(e.Gen))
-		text(`,"call":`, e.Call)
-		optional(`,"detail":`, e.Detail)
-		text(`,"outcome":`, e.Outcome)
-		optional(`,"code":`, e.Code)
-		optional(`,"requestId":`, e.RequestID)
-		integer(`,"took":`, int64(e.Took))
-	case Settled:
-		text(`{"id":`, e.ID)
-		integer(`,"gen":`, int64(e.Gen))
-		text(`,"action":`, string(e.Action))
-		text(`,"result":`, string(e.Result))
-		optional(`,"physical":`, e.Physical)
-		optional(`,"reason":`, e.Reason)
-		optional(`,"answer":`, e.Answer)
-		if e.Moved {
-			b = append(b, `,"moved":true`...)
-		}
-	default:
-		data, err := json.Marshal(e)
-		return append(b, data...), err
-	}
-	return append(b, '}'), nil
+	return json.Marshal(wire{N: e.N, At: e.At, Execution: e.Execution, Kind: e.Event.event(), Data: data})
 }
 
 // UnmarshalJSON reads what MarshalJSON writes. An unknown kind is an error that names it.

@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 )
 
 // Markers in stored JSON. Templates may not use the first two as an object's only key. The third wraps a read object that does.
@@ -68,42 +66,10 @@ func marshalPlain(v Value) ([]byte, error) {
 		}
 		return json.Marshal(v.text)
 	case String, Hash:
-		return AppendText(nil, v.text), nil
+		return json.Marshal(v.text)
 	default:
 		return []byte("null"), nil
 	}
-}
-
-// escaped are the bytes that json.Marshal may escape.
-var escaped = func() (is [256]bool) {
-	for c := range is {
-		is[c] = c < ' ' || c >= 0x7f || strings.IndexByte(`"\<>&`, byte(c)) >= 0
-	}
-	return is
-}()
-
-// unitSeparator is between the parts of the claim that every record has.
-const unitSeparator = 0x1f
-
-// AppendText appends s as json.Marshal would. It leaves all but the two most frequent escapes to encoding/json.
-func AppendText(b []byte, s string) []byte {
-	from := len(b)
-	done := 0
-	b = append(slices.Grow(b, len(s)+2), '"')
-	for i := range len(s) {
-		switch {
-		case !escaped[s[i]]:
-		case s[i] == '\n':
-			b = append(append(b, s[done:i]...), `\n`...)
-			done = i + 1
-		case s[i] == unitSeparator:
-			b = append(append(b, s[done:i]...), `\u001f`...)
-			done = i + 1
-		default:
-			return append(b[:from], mustSucceed(json.Marshal(s))...)
-		}
-	}
-	return append(append(b, s[done:]...), '"')
 }
 
 // UnmarshalJSON reads what MarshalJSON writes. Sensitive parts come back as Hash values.

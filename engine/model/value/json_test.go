@@ -2,25 +2,10 @@ package value
 
 import (
 	"encoding/json"
-	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 )
-
-func TestAppendTextMatchesJSONMarshal(t *testing.T) {
-	for _, s := range []string{"", "orders", "one\ntwo\n", "\n", "a\tb", `"quoted" \`, "<b>&", "é\u2028\u202e", "\xff\x00\x7f", "\n\xff",
-		"role\x1faws\x1forders", "\x1f\t",
-		strings.Repeat("x\n", 300)} {
-		want, err := json.Marshal(s)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := string(AppendText([]byte("["), s)); got != "["+string(want) {
-			t.Errorf("%q: got %s, want [%s", s, got, want)
-		}
-	}
-}
 
 func TestSealedValuesSurviveJSON(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

@@ -123,12 +123,12 @@ func appendCanonical(b []byte, v Value, reveal bool) []byte {
 			if i > 0 {
 				b = append(b, ',')
 			}
-			b = append(appendQuoted(b, k), ':')
+			b = append(strconv.AppendQuote(b, k), ':')
 			b = appendCanonical(b, v.Fields()[k], reveal)
 		}
 		return append(b, '}')
 	case v.kind == String:
-		return appendQuoted(b, v.Reveal()) // bytes that are not UTF-8 stay apart, as they do not in JSON
+		return strconv.AppendQuote(b, v.Reveal()) // bytes that are not UTF-8 stay apart, as they do not in JSON
 	case v.kind == Number && reveal:
 		return append(b, canonicalNumber(v.Reveal())...)
 	case v.kind == Number || v.kind == Bool:
@@ -136,14 +136,4 @@ func appendCanonical(b []byte, v Value, reveal bool) []byte {
 	default:
 		return append(b, "null"...)
 	}
-}
-
-// appendQuoted is strconv.AppendQuote, and several times faster for a text that needs no escape.
-func appendQuoted(b []byte, text string) []byte {
-	for i := range len(text) {
-		if escaped[text[i]] {
-			return strconv.AppendQuote(b, text)
-		}
-	}
-	return append(append(append(b, '"'), text...), '"')
 }

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -178,15 +177,5 @@ func TestSealingKeepsPlainValues(t *testing.T) {
 	})
 	if s.SealMap(nil) != nil {
 		t.Error("SealMap(nil) is not nil")
-	}
-}
-
-// Stores and saved plans have hashes of such texts.
-func TestHashedTextsAreQuotedAsStrconvDoes(t *testing.T) {
-	for b := range 256 {
-		text := "a" + string([]byte{byte(b)})
-		if got, want := string(appendQuoted(nil, text)), strconv.Quote(text); got != want {
-			t.Errorf("got %s, want %s", got, want)
-		}
 	}
 }

@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"encoding/base64"
+	"encoding/json"
 	"maps"
 	"regexp"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/invariant"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -112,7 +114,8 @@ func (m *parameterMask) add(v value.Value, name string) {
 		if len(text) < shortestMasked || text == "true" || text == "false" {
 			continue
 		}
-		for _, quoted := range []string{`"` + text + `"`, strconv.Quote(text), string(value.AppendText(nil, text))} {
+		asJSON := invariant.Must(json.Marshal(text))
+		for _, quoted := range []string{`"` + text + `"`, strconv.Quote(text), string(asJSON)} {
 			m.labels[quoted[1:len(quoted)-1]] = "‹" + label + "›"
 		}
 	}
