@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
+	"reclaim/engine/words"
 )
 
 // storedCodes are the values in users' stores, plans, event files and scripts, by the package and type that declare them.
@@ -28,6 +30,12 @@ var storedCodes = []struct {
 	{"model/verdict", "Outcome", []string{"going", "rejected", "exists", "uncertain", "acknowledged"}},
 	{"model/record", "Status", []string{"creating", "adopting", "acknowledged", "created", "updating", "deleting", "retired"}},
 	{"model/record", "GuardKey", []string{"protect", "never.update", "never.replace", "never.delete", "alarms", "alarm-time"}},
+	{"model/record", "DropReason", []string{
+		"deleted", "deleted as decided", "left to expire", "not ours any more", "retained", "abandoned", "not chosen",
+		"left in another checkout", "deleted, to be confirmed", "lost with its store", "newer than its store",
+		"not found when given up", "moving between stacks", "handed to CloudFormation", "left by an export",
+		"old default ID", "an unanswered request",
+	}},
 	{"model/event", "Result", []string{"done", "unchanged", "failed", "uncertain", "blocked", "stale", "skipped", "kept"}},
 	{"plan", "Grant", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite", "unguarded"}},
 	{"diff", "Verdict", []string{"match", "differs", "unknown", "unverified", "changed", "removed", "blocked", "invalid"}},
@@ -45,6 +53,17 @@ func TestStoredCodesKeepTheirValues(t *testing.T) {
 			if !slices.Contains(codes.values, value) {
 				t.Errorf("%s.%s has the new value %q: add it to storedCodes", codes.pkg, codes.typ, value)
 			}
+		}
+	}
+}
+
+// A run stores these messages as the Detail of a delete's journal step. If a rewrite changed their first word, a
+// rollback would no longer know that the resource was deleted.
+func TestMessagesOfADeleteKeepTheStoredPrefix(t *testing.T) {
+	for _, message := range []words.Message{words.DeletedNameReused.With(), words.RunDeletedFirst.With(2)} {
+		step := record.Step{ID: "Jobs", Name: record.StepDropped("Jobs"), Detail: message.String()}
+		if !step.Deletes() {
+			t.Errorf("%s must start with %q, but is %q", message.Code, record.WhyDeleted, step.Detail)
 		}
 	}
 }

@@ -20,7 +20,7 @@ import (
 func (t *task) endAtAcknowledgement(ctx context.Context, rec *record.Record, visibleAt time.Time) ending {
 	tomb := t.tombstone(rec, record.WhyUnconfirmed, "")
 	//seed:unconfirmed-delete
-	end := t.dropRecord(ctx, rec, tomb, "deleted", event.Done)
+	end := t.dropRecord(ctx, rec, tomb, string(record.WhyDeleted), event.Done)
 	if end.result != event.Done {
 		return end
 	}

@@ -64,7 +64,8 @@ func (s Step) IsCall() bool { return strings.HasPrefix(s.Name, "call:") }
 // IsSettle reports whether the step is a StepSettle.
 func (s Step) IsSettle() bool { return strings.HasPrefix(s.Name, StepPersist(s.ID)+":settle:") }
 
-// Deletes reports whether the step drops a record because the run has deleted its object.
+// Deletes reports whether the step drops a record because the run has deleted its object. In the stored format, the
+// Detail of such a step starts with WhyDeleted. Any text after that prefix is only for display.
 func (s Step) Deletes() bool {
-	return s.Name == StepDropped(s.ID) && strings.HasPrefix(s.Detail, "deleted")
+	return s.Name == StepDropped(s.ID) && strings.HasPrefix(s.Detail, string(WhyDeleted))
 }

@@ -87,7 +87,8 @@ const (
 	WhyLate             DropReason = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 
-// NoteUnanswered is the Note of a tombstone that remains only because a request may still run late.
+// NoteUnanswered is the Note of a tombstone that remains only because a request may still run late. It is a
+// stored code, like a DropReason, and must never change.
 const NoteUnanswered = "an earlier create request was never answered"
 
 // Address returns the tombstone's stack name and logical ID.
