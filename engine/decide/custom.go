@@ -280,7 +280,8 @@ func (s *Subject) IsLeftoverDefaultID() bool {
 	retiredEarlier := before != nil && before.Status == record.Retired
 	resourceStays := s.shared.inTemplate(s.ID) && s.Undo == nil
 	needsDelete := !state.Keeps(s.Record.UpdateReplacePolicy)
-	return retiredEarlier && resourceStays && needsDelete && s.HasDefaultID()
+	isLeftover := retiredEarlier && resourceStays && needsDelete
+	return isLeftover && s.HasDefaultID()
 }
 
 // customOutput returns a custom resource's current attributes. It returns nil if a request must be sent first, because

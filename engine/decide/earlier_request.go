@@ -67,7 +67,8 @@ func (s *Subject) LacksOutcome() bool {
 		return false
 	}
 	finishesCreate := r.Intent != nil && r.Intent.Params != nil
-	return r.InFlight != nil || (r.Pending != nil && r.PendingRollout == nil && !finishesCreate)
+	hasPendingUpdate := r.Pending != nil && r.PendingRollout == nil && !finishesCreate
+	return r.InFlight != nil || hasPendingUpdate
 }
 
 // CancelsUpdate reports whether the run cancels the record's update if that is still running. A deployment can hang for

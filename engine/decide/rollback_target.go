@@ -77,7 +77,8 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 		isUnedited := !f.Edited && value.Equal(f.Desired, f.Recorded)
 		hasDrifted := f.Verdict == diff.Differs && isUnedited
 		isUnsent := !isUnedited && s.wasOnlyRecorded(f)
-		if isUnsent || (hasDrifted && !spreads && !s.isPublished(f.Path)) {
+		driftMayStay := hasDrifted && !spreads && !s.isPublished(f.Path)
+		if isUnsent || driftMayStay {
 			drifted = append(drifted, resource.Managed{Path: f.Path, By: words.RollbackLeavesDrift.With().String(), RecordOnly: isUnsent})
 		}
 	}

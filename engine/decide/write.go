@@ -37,7 +37,8 @@ func ClassifyChanges(fields []diff.Field) (c Changes) {
 // SyncCalls returns the calls of a change, except those that carry a blocked param (S30). withheld lists the params that this leaves
 // unwritten.
 func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (calls []resource.Call, withheld []string, err error) {
-	if len(c.Write) == 0 && len(c.Own) == 0 && !c.ForceDeployment && !p.Schema().Shrinks(c.Key, c.Desired) {
+	requestsWrite := len(c.Write) > 0 || len(c.Own) > 0 || c.ForceDeployment
+	if !requestsWrite && !p.Schema().Shrinks(c.Key, c.Desired) {
 		return nil, nil, nil
 	}
 	if !p.Schema().Local { // A file keeps its mode by itself, unless it becomes secret.

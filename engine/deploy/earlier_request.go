@@ -42,7 +42,9 @@ func (t *task) expectEarlierUpdate() {
 func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	deletesObject := (it.Action == action.Delete && len(it.Calls) > 0) || it.Order == plan.DeleteFirst
 	touchesObject := it.CanRun() && (it.Action == action.Update || deletesObject)
-	if !touchesObject || s.Record == nil || s.Finding != nil || s.Record.Type != t.provider.Schema().Type {
+	hasRecordOfType := s.Record != nil && s.Record.Type == t.provider.Schema().Type
+	isInRecovery := s.Finding != nil
+	if !touchesObject || !hasRecordOfType || isInRecovery {
 		return proceed
 	}
 	status := resource.Request{State: resource.RequestUnknown}
@@ -205,7 +207,8 @@ func (t *task) judgeUnknownOutcome(rec *record.Record) string {
 func (t *task) failureOfCreate(s *decide.Subject) string {
 	_, tracks := t.provider.(resource.UpdateTracker)
 	wasAcknowledged := s.Record.Status != record.Creating
-	if !tracks || !s.Wanted || wasAcknowledged || s.Finding.RequestEnded {
+	isOutcomeKnown := wasAcknowledged || s.Finding.RequestEnded
+	if !tracks || !s.Wanted || isOutcomeKnown {
 		return s.Finding.Incomplete
 	}
 	return t.judgeUnknownOutcome(s.Record)

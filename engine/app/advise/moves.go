@@ -114,7 +114,8 @@ func (a *Adviser) addAnswers(ctx context.Context, advice *command.Suggestions, p
 func (p prospect) runsWithApprovals(run command.Invocation) bool {
 	isRefused := slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.Refusal() != nil })
 	lacksPlanFile := p.deploysOnlySaved() && run.SavedPlan == ""
-	return run.Verb == command.Deploy && !isRefused && !lacksPlanFile && p.parts.Merged().CountBlocked() == 0
+	canDeploy := run.Verb == command.Deploy && !isRefused && !lacksPlanFile
+	return canDeploy && p.parts.Merged().CountBlocked() == 0
 }
 
 // addMoving suggests the deploy with --move flags for the suspected renames. It replans with the moves to learn which

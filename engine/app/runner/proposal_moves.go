@@ -25,7 +25,8 @@ func UnansweredMove(plans plan.Bundle, approves func(record.StackID, *plan.Item)
 	leavesOutDelete := func(stack record.StackID, id string) bool {
 		return slices.ContainsFunc(plans, func(e plan.Entry) bool {
 			it := e.Plan.Item(id, 0)
-			return e.Plan.Stack == stack && it != nil && it.DeletesObject() && !approves(stack, it)
+			plansDelete := e.Plan.Stack == stack && it != nil && it.DeletesObject()
+			return plansDelete && !approves(stack, it)
 		})
 	}
 	for _, e := range plans {
