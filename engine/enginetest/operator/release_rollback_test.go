@@ -62,8 +62,14 @@ func (op *operator) rollBackRelease(s step, before commit) {
 	op.write(shop, op.project.files(before))
 	// After an automatic rollback has retained a new table, the retry takes that table over. A rollback never removes a
 	// resource that was taken over (S24), so the earlier commit still has to drop the table's record.
-	mayHaveTakenOver := s.flag == rollBackUpdates && s.mishap != (mishap{})
-	isUnexpected := func(it item) bool { return it.changes() && !(mayHaveTakenOver && it.Action == "retain") }
+	takenOver := map[address]bool{}
+	for _, r := range op.records() {
+		takenOver[r.address()] = r.Origin == "adopted"
+	}
+	isUnexpected := func(it item) bool {
+		dropsTakenOver := it.Action == "retain" && takenOver[it.address()]
+		return it.changes() && !dropsTakenOver
+	}
 	if slices.ContainsFunc(planIn(op.read(op.deploying("", manner{}).run.preview())).items, isUnexpected) {
 		fail("the earlier commit has changes after the rollback of a release", "")
 	}

@@ -209,6 +209,7 @@ func (it item) dropped() string {
 type record struct {
 	Stack        struct{ Name string }
 	ID, Physical string
+	Origin       string
 }
 
 func (r record) address() address { return address{r.Stack.Name, r.ID} }
