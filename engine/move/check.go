@@ -29,7 +29,8 @@ func (c *chooser) check(moves []record.Move) error {
 	return nil
 }
 
-// checkLeaving refuses to move a resource out of a stack that still declares it, or that uses it without an import.
+// checkLeaving refuses a move to another stack if the source stack still declares the resource. It also refuses the
+// move if the source stack still uses the resource, but reads no output of the target stack.
 //
 // Records cannot depend on records in another stack, so only an import keeps the target stack from deleting a resource
 // that the source stack uses (S62).

@@ -29,11 +29,12 @@ type Choice struct {
 type UnresolvedMove struct {
 	ID  string
 	Why words.Message
-	// Blocks is set if the move could not even be checked. Otherwise a person may still approve the removal by name.
+	// Blocks is set if the resource's plan item must be blocked, because the move's other stack cannot be read or was
+	// exported to CloudFormation. Otherwise the user may still approve the removal by name.
 	Blocks bool
 }
 
-// Typed returns a move as a user would type it, with names in place of generated logical IDs.
+// Typed returns a move as a user would type it, with display names instead of generated logical IDs.
 func (c Choice) Typed(m record.Move) record.Move {
 	if c.chooser == nil { // nothing can have moved
 		return m
@@ -72,7 +73,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	c.addUnlessTaken(r.Implied)
 	after := c.stacksAfterMoves()
 	matches := c.findMatches(ctx, env, after)
-	for !r.None && c.acceptParts(matches) { // A part's move can show that further parts match.
+	for !r.None && c.acceptParts(matches) { // Moving one child of a construct can make others match.
 		after = c.stacksAfterMoves()
 		matches = c.findMatches(ctx, env, after)
 	}
@@ -130,7 +131,7 @@ func newChooser(stacks []Stack, r Request) *chooser {
 		c.stacks = append(c.stacks, &namedStack{Stack: s})
 		mayMove = mayMove || s.Graph == nil || s.losesResource()
 	}
-	if mayMove { // The index of a large stack is not cheap.
+	if mayMove { // Indexing a large stack is slow, so skip it if nothing can move.
 		for _, s := range stacks {
 			c.records.add(s.Records)
 		}
@@ -193,7 +194,7 @@ func (c *chooser) stacksAfterMoves() []Stack {
 	return stacks
 }
 
-// add adds the moves that a pair stands for.
+// add adds the moves that a pair requests. place is the pair's index in c.pairs.
 func (c *chooser) add(p Pair, place int) error {
 	switch {
 	case p.isWholeStack():
@@ -229,8 +230,9 @@ func (c *chooser) addUnlessTaken(moves []record.Move) {
 	}
 }
 
-// acceptDetected adds the moves that are certain, and returns the other matches. It moves nothing out of a stack that
-// is no longer in the app unless a pair names that stack, which may be another environment.
+// acceptDetected implements --move detected. It adds a move for each match that is one-to-one and not guessed, and
+// returns the other matches. A stack that is no longer in the app may be another environment, so nothing moves out of
+// such a stack unless a pair names it.
 func (c *chooser) acceptDetected(matches []Match, pairs []Pair) (rest []Match) {
 	mayGiveUp := func(stack string) bool {
 		return !c.stack(stack).Left || slices.ContainsFunc(pairs, func(p Pair) bool { return p.Old.Stack == stack })
@@ -270,7 +272,8 @@ func (c *chooser) isRepeated(m record.Move) bool {
 	return len(arrivals) > 0 && arrivals[len(arrivals)-1].From == m.From
 }
 
-// find returns the resources that a name can mean, one in each stack at most.
+// find returns the addresses that match a name, skipping any stack in which the name is ambiguous. among selects
+// whether to search the recorded or the declared names.
 func (c *chooser) find(name Name, among func(*namedStack) *names.Table) (found []record.Address) {
 	for _, s := range c.named(name.Stack) {
 		if ids := among(s).Lookup(name.Resource); len(ids) == 1 {

@@ -35,7 +35,8 @@ func (c *chooser) acceptParts(matches []Match) (accepted bool) {
 	return accepted
 }
 
-// renameOf returns the rename that a move stands for. ok is false unless the move renames a construct within its stack.
+// renameOf returns the change of construct path that a move makes. ok is false for a reverse move, a move between
+// stacks, and a resource without a construct path.
 func (c *chooser) renameOf(m record.Move) (_ names.Rename, ok bool) {
 	if m.Back || m.BetweenStacks() {
 		return names.Rename{}, false
@@ -45,7 +46,8 @@ func (c *chooser) renameOf(m record.Move) (_ names.Rename, ok bool) {
 	return names.NewRename(s.recorded().Path(m.From.ID), s.declared().Path(m.To.ID)), ok
 }
 
-// partsOf returns the moves from a match whose old and new paths follow from renaming a construct in stack s.
+// partsOf returns a move for each old and new resource of a match in stack s, if the rename turns the old resource's
+// construct path into the new one's.
 func (c *chooser) partsOf(rename names.Rename, s *namedStack, m Match) (parts []record.Move) {
 	for _, from := range m.Old {
 		if from.Stack != s.ID.Name || len(rename.Apply(s.recorded().Path(from.ID))) == 0 {

@@ -92,7 +92,7 @@ func (f *switchFinder) traces() [][]record.Move {
 	return [][]record.Move{f.bySameUser(), f.byDependentInOtherStack(), f.bySameID(), f.byNewImport(), f.byLikeUser()}
 }
 
-// tracedTo returns the targets of old in the first list of traces that contains it.
+// tracedTo returns the new addresses that the strongest available evidence in traces pairs with old.
 func tracedTo(traces [][]record.Move, old record.Address) []record.Address {
 	for _, pairs := range traces {
 		its := lists.Filter(pairs, func(pair record.Move) bool { return pair.From == old })
@@ -198,7 +198,8 @@ func (f *switchFinder) add(pair record.Move) {
 	}
 }
 
-// isNew reports whether a stateful resource has yet to be created, or was created since the last complete deploy.
+// isNew reports whether a stateful resource has yet to be created, or was created since the last complete deploy and
+// has never moved.
 func (s *usedStack) isNew(id string) bool {
 	declared := s.Graph.Resource(id)
 	if declared == nil || !holdsData(declared.Schema) {
@@ -270,12 +271,12 @@ func (f *switchFinder) matched(matches []Match) (pairs []record.Move) {
 
 // user is a dependent: a resource or output in a template that refers to a new stateful resource.
 type user struct {
-	kind     string       // its type, or "" for an output
-	uses     []string     // all that it depends on now
-	fresh    []string     // the new resources with data whose values it uses
-	deployed bool         // it was there at the last deploy
+	kind     string       // the dependent's resource type, or "" for an output
+	uses     []string     // its dependencies in the current template
+	fresh    []string     // the new stateful resources whose values it uses
+	deployed bool         // whether the dependent is already deployed
 	used     []record.Ref // its dependencies at the last deploy
-	params   value.Map    // what it was deployed with
+	params   value.Map    // its last deployed params
 }
 
 // usersOfNew returns the dependents of a stack's new stateful resources.
@@ -361,7 +362,8 @@ func (f *switchFinder) byNewImport() (pairs []record.Move) {
 	return pairs
 }
 
-// newlyImported returns the resources of another stack whose values the template begins to read.
+// newlyImported returns the logical IDs behind the outputs of stack from that the template of s reads, and that its
+// last complete deploy did not read.
 func (s *usedStack) newlyImported(from *usedStack) (ids []string) {
 	for _, o := range s.importsFrom(&from.Stack, s.deployedAnswers()) {
 		ids = append(ids, plan.Awaited(o.Value)...)
@@ -369,7 +371,7 @@ func (s *usedStack) newlyImported(from *usedStack) (ids []string) {
 	return ids
 }
 
-// deployedAnswers returns what the stack's last complete deploy has looked up.
+// deployedAnswers returns the lookup results, such as imported values, of the stack's last complete deploy.
 func (s *usedStack) deployedAnswers() []resource.Answered {
 	for _, run := range slices.Backward(s.Runs) {
 		if run.Complete() {

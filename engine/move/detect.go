@@ -28,12 +28,12 @@ type Evidence int
 const (
 	SameSettings  Evidence = iota
 	SameKey                // The new resource identifies the same physical resource.
-	FormerAddress          // The record has moved away from the new resource's address. Only this is a proof.
+	FormerAddress          // The record once had the new resource's address. No other evidence is proof.
 	SameUsers              // The dependents of the old resource switch to the new one.
 	MissedEntry            // An entry under moved: leads to the new resource, and its source has no record.
-	SameID                 // Another stack has gained the logical ID, and an update would turn the one into the other.
-	OtherTags              // Only the tags differ, which an edit of the stack changes on all resources.
-	SameParts              // The resources differ, but the parts of their constructs are alike.
+	SameID                 // Another stack gains the logical ID, with equal create-only properties.
+	OtherTags              // Only the tags differ, as after an edit of the stack's tags.
+	SameParts              // The resources differ, but their child constructs have equal properties.
 	SameType               // Only the type matches. Only MatchOrphans accepts such weak evidence.
 )
 
@@ -55,8 +55,8 @@ type Env struct {
 type side struct {
 	at       record.Address
 	stage    string
-	key      string // its claim, or "" if unknown
-	natural  string // the claim of its natural key, or ""
+	key      string // type and resource.Schema.Claim of the key, or "" if unknown
+	natural  string // type and resource.Schema.ClaimNatural, or ""
 	name     string // see resource.Schema.UniqueName
 	settings string // type and digest of its params, or "" if some are unknown
 	unnamed  string // like settings, without a generated name; see unhashedOf

@@ -31,7 +31,7 @@ func (c *chooser) addTyped(p Pair) error {
 		return words.MoveWhichStack.With(p)
 	case len(between) == 1:
 		return c.acceptTyped(p, between)
-	case slices.ContainsFunc(news, func(to record.Address) bool { return c.isForEveryRelease(p, to) }): // None is deployed, or several.
+	case slices.ContainsFunc(news, func(to record.Address) bool { return c.isForEveryRelease(p, to) }): // No revision is deployed, or several are.
 		return nil
 	}
 	return c.explainUnmatched(p, news)
@@ -50,7 +50,8 @@ func (c *chooser) acceptTyped(p Pair, moves []record.Move) error {
 	return nil
 }
 
-// isDone reports whether one of a pair's targets came from its source. news is empty if the target's template cannot be read.
+// isDone reports whether a pair was already applied: a record at one of its targets has moved there from its source.
+// news lists the targets in readable templates. In the other stacks, isDone finds the targets among the records.
 func (c *chooser) isDone(p Pair, news []record.Address) bool {
 	for _, s := range c.stacks {
 		if s.Graph != nil || !s.isCalled(p.New.Stack) {
@@ -118,8 +119,8 @@ func (c *chooser) checkStacks(p Pair) error {
 	return nil
 }
 
-// explainRetained returns the error for a move whose source was already retained. The error says how to get the object
-// back.
+// explainRetained returns the error for a move whose source was already retained. The error says how to manage the
+// retained object again.
 func (c *chooser) explainRetained(p Pair, tombstone *record.Tombstone, to record.Address) error {
 	if c.records[to] != nil {
 		return words.MoveTooLate.With(p, p.Old.Resource, cmp.Or(tombstone.DroppedBy(), "RUN"), p.New.Resource).AsRefusal()
@@ -129,7 +130,8 @@ func (c *chooser) explainRetained(p Pair, tombstone *record.Tombstone, to record
 	return words.MoveOfRetained.With(p, p.Old.Resource, plan.ApprovalLine(plan.GrantAdopt, target.declared().Typed(to.ID), physical)).AsRefusal()
 }
 
-// addWholeStack adds a move for each record whose logical ID the other stack's template has.
+// addWholeStack handles a pair of the form OLD:*=NEW:*. It adds a move for each record of the source stack whose
+// logical ID the target stack's template declares.
 func (c *chooser) addWholeStack(p Pair) error {
 	if own := c.own(); p.FromProject && own.isCalled(p.New.Stack) {
 		for _, r := range own.Graph.Resources {

@@ -68,7 +68,7 @@ func Refs(refs []record.Ref, fromStack, toStack string, moves []record.Move) []r
 			after = append(after, record.Ref{ID: at.ID, Gen: ref.Gen})
 		}
 	}
-	if !slices.Equal(after, refs) { // a template lists them by ID, and another order would count as a change
+	if !slices.Equal(after, refs) { // Sort by ID, as a template does. Another order would look like an edit.
 		slices.SortStableFunc(after, func(a, b record.Ref) int { return strings.Compare(a.ID, b.ID) })
 	}
 	return after
@@ -116,7 +116,8 @@ func (x index) check(moves []record.Move, shown func(record.Move) record.Move) e
 		if slices.ContainsFunc(x[m.From], Unfinished) {
 			return words.MoveUnfinished.With(shown(m), shown(m).From.ID).AsRefusal()
 		}
-		// Moves between stacks come first and one pair of stacks at a time, so they cannot wait for another move.
+		// Moves between stacks are applied first, one pair of stacks at a time, so they cannot wait for another move to
+		// free their target.
 		_, vacated := destination(moves, m.To)
 		if x[m.To] != nil && (!vacated || m.BetweenStacks()) {
 			return words.MoveOccupied.With(shown(m), shown(m).To.ID).AsRefusal()

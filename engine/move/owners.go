@@ -15,7 +15,7 @@ import (
 // function owns its ServiceRole. The roles of different functions often have equal properties, so the owner is better
 // evidence.
 
-// A constructTree has the removed and the new resources of one stack of a CDK app, by their paths.
+// A constructTree indexes the removed and the new resources of one CDK stack by construct path.
 type constructTree struct {
 	graph              *template.Graph
 	recorded, declared *names.Table
@@ -64,8 +64,8 @@ func (t *constructTree) addRecord(r *record.Record) {
 }
 
 // explains reports whether a rename accounts for every dependent of the old construct. Each dependent must either
-// depend on the new construct now, or have a counterpart that the rename gives it. A function that was removed with its
-// route is therefore not taken for a new function that has another route.
+// depend on the new construct now, or be renamed along with the construct. A function that was removed with its route
+// is therefore not mistaken for a new function that has another route.
 func (t *constructTree) explains(rename names.Rename) bool {
 	isInNew := func(id string) bool { return names.Within(t.declared.Path(id), rename.To) }
 	isUnexplained := func(dependent *record.Record) bool {
@@ -95,7 +95,8 @@ type owners struct {
 	from, to string // their paths
 }
 
-// ownersOf returns the owners of a removed and a new resource. ok is false unless both owners exist and hold no data.
+// ownersOf returns the owners of a removed and a new resource in the same stack. ok is true only if the old owner is
+// removed too and holds no data, and the new owner is new too and is neither a revision nor a custom resource.
 func (d *detector) ownersOf(old, new record.Address) (o owners, ok bool) {
 	if old.Stack != new.Stack || d.current[old].Construct == "" {
 		return o, false
@@ -163,7 +164,7 @@ func (d *detector) withLikeOwner(old record.Address, news []record.Address) []re
 
 // judgeByOwners checks each match of construct parts whose owners are unmatched. If the new owner may be the old one,
 // renamed and edited, it adds a match for the owners. Otherwise it drops the match, because the constructs are
-// unrelated. A part that has an address, such as an IP address, always keeps its match.
+// unrelated. A part that holds a network address, such as an Elastic IP, always keeps its match.
 func (d *detector) judgeByOwners(matches []Match) (judged []Match) {
 	matched := endsOf(matches)
 	for _, m := range matches {

@@ -41,7 +41,7 @@ func recordsAfter(records []record.Record, moves []record.Move) []record.Record 
 func recordAfter(r record.Record, moves []record.Move) record.Record {
 	after, _, changed := Record(&r, moves, "")
 	if changed {
-		after.Rev++ // Committing the move will increment the revision too.
+		after.Rev++ // Committing the move will increment Rev too.
 	}
 	return *after
 }

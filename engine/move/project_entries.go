@@ -88,7 +88,8 @@ func (p Pair) within(stack string) Pair {
 	return p
 }
 
-// declares reports whether a template has a resource of that name. It remembers the answer, since each entry of a chain asks again.
+// declares reports whether a template has a resource of that name. It caches the result, because every entry of a chain
+// repeats the lookup.
 func (c *chooser) declares(name Name) bool {
 	found, known := c.declared[name]
 	if !known {
@@ -103,7 +104,7 @@ func (c *chooser) acceptEntry(p Pair, moves []record.Move) {
 		switch {
 		case m.From == m.To, c.isRepeated(m), c.hasArrived(m):
 		case c.leaves(m.From): // The entry is for a later resource with this ID, which this environment has never had.
-		case c.stillWanted(m.From) && !c.makesRoom(m): // A new environment has both IDs, and nothing to move.
+		case c.stillWanted(m.From) && !c.makesRoom(m): // Both IDs are declared, so this may be a new environment.
 			c.unapplied = append(c.unapplied, m)
 		case c.records[m.To] != nil && !c.leaves(m.To): // Both were deployed before the entry was written.
 			c.unapplied = append(c.unapplied, m)

@@ -14,14 +14,14 @@ import (
 // Request holds the moves asked for with --move or in reclaim.yaml, and those that the planner adds.
 type Request struct {
 	Pairs    []Pair
-	Detected bool // accept every certain match
-	None     bool // suggest nothing
+	Detected bool // --move detected; see chooser.acceptDetected
+	None     bool // --move none: suggest no moves
 	// Back reverses the moves made since an earlier deploy. A pair with the same source or target takes precedence.
 	Back []record.Move
 	// Confirmed lists the moves from Choice.Tentative to apply, because AWS would refuse to publish their new revision.
 	Confirmed []record.Move
-	// Implied lists the moves that keep the revisions of unchanged resources. A pair with the same source or target
-	// takes precedence.
+	// Implied lists the moves that the planner adds to keep a revision whose logical ID changes although its resource
+	// does not, such as the version of an unchanged function. A pair with the same source or target takes precedence.
 	Implied []record.Move
 }
 
@@ -33,7 +33,7 @@ type Pair struct {
 	FromProject bool
 }
 
-// Name is a logical ID or a construct path, with its stack if the user gave one.
+// Name is a logical ID or a construct path, with its stack if the user specified one.
 type Name struct{ Stack, Resource string }
 
 func (n Name) String() string { return strings.TrimPrefix(n.Stack+":"+n.Resource, ":") }

@@ -8,10 +8,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file handles moves of revisions, such as Lambda versions. A name without its hash matches the revision of every
-// release, so a pair left in a CI job or in reclaim.yaml matches on every deploy. Moving the old revision would prevent
-// the new one from being published. Such a move is therefore tentative until a plan shows that AWS would refuse the new
-// revision (S67).
+// This file handles moves of revisions, such as Lambda versions. The CDK puts a hash in a revision's logical ID. A name
+// without that hash matches the revision of every release, so a pair left in a CI job or in reclaim.yaml matches on
+// every deploy. Moving the old revision would prevent the new one from being published. Such a move is therefore
+// tentative until a plan shows that AWS would refuse the new revision (S67).
 
 // accept adds a pair's move, or sets it aside as tentative if it could prevent a new revision from being published.
 func (c *chooser) accept(p Pair, m record.Move) {

@@ -62,7 +62,7 @@ func (w *world) planRollback(run string, undoUpdates bool) *prepare.Change {
 	return change
 }
 
-// eachReverseMove runs a test for both commands that go back from a bad run to the good one before it.
+// eachReverseMove runs a test for both commands that undo a bad run and restore the good run before it.
 func eachReverseMove(t *testing.T, test func(w *world, back func(good, bad string) *prepare.Change)) {
 	t.Run("rollback", func(t *testing.T) {
 		inWorld(t, func(w *world) { test(w, func(_, bad string) *prepare.Change { return w.planRollback(bad, true) }) })

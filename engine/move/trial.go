@@ -23,7 +23,8 @@ func (c *chooser) hasTrialOrphan(at record.Address) bool {
 	})
 }
 
-// withoutTrialOrphans removes the targets that have a trial orphan from the matches that are based only on similarity.
+// withoutTrialOrphans filters the matches that are based only on similarity. It drops each target at which an ended
+// trial retained an object, and then each match that has no target left.
 func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 	for _, m := range matches {
 		if slices.Contains([]Evidence{SameSettings, SameID, OtherTags, SameParts}, m.Evidence) {
@@ -37,7 +38,8 @@ func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 }
 
 // hasReusedID reports whether a trial renamed an imported resource, and then created the tombstone's object under the
-// old ID. The next import restores that ID to the imported resource, but the tombstone does not belong to it.
+// old ID. The next import restores that ID to the imported resource, but the tombstone belongs to the other object, and
+// must not move with that resource.
 func hasReusedID(tombstone record.Tombstone, all []record.Tombstone) bool {
 	hasLeftID := func(d record.Departure) bool { return d.From == tombstone.Address() }
 	return tombstone.Why == record.WhyRetained && slices.ContainsFunc(all, func(other record.Tombstone) bool {

@@ -146,7 +146,7 @@ func (m *maker) aliases(id string, uses []string) exposure.Aliases {
 	return aliases
 }
 
-// identifiers are the attributes that stand for a resource as a whole. The empty one is Ref.
+// identifiers are the attributes that identify a resource. The empty string means Ref.
 var identifiers = []string{"", "Arn"}
 
 // standIn returns the string to use for an attribute that is not known yet, such as "Orders.Arn". It prefers the last
@@ -233,7 +233,7 @@ func (m *maker) isNew(id string) bool {
 }
 
 // existsAlready reports whether the Resource of a policy statement names something that neither the items nor the plans
-// of earlier stacks create. The CDK's bucket of assets does not count, because it holds no data of the application.
+// of earlier stacks create. It returns false for the CDK's asset bucket, which holds no application data.
 func (m *maker) existsAlready(pattern string, items []plan.Item) bool {
 	if id, ours := exposure.FirstMentioned(pattern); ours {
 		return !m.isNew(id)

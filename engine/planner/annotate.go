@@ -23,7 +23,7 @@ func (m *maker) annotate(p *plan.Plan) {
 		if r == nil || it.Removal || it.Action == action.Noop {
 			continue
 		}
-		if table == nil { // They are built on first use, so that a plan without changes does not pay for them.
+		if table == nil { // Build the indexes on first use, because a plan without changes needs none.
 			table = p.Names()
 			t = tracer{m, wantedByID(p.Items)}
 		}

@@ -19,8 +19,8 @@ import (
 )
 
 // Bind builds a stack's resource graph and resolves the template's lookups, such as imports and SSM parameters. It
-// reuses the stack ID and Availability Zones from the stack's runs. planned is the basis of a saved plan, or nil for a
-// new plan.
+// reuses the stack ID and Availability Zones from the stack's runs. planned holds a saved plan's stack ID and lookup
+// results, and is nil for a new plan.
 func Bind(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, stack record.StackID,
 	runs []record.Execution, planned *record.Basis) (*template.Graph, error) {
 	if stack.Scope.IsLocal() {
@@ -78,8 +78,9 @@ func checkHidden(env decide.Env, g *template.Graph, planned record.Basis) error 
 // WithPresentOutputs returns an earlier deploy's basis with the current values of its Fn::GetStackOutput lookups. Other
 // stacks may not be rolled back, so an old value may refer to a deleted or unused object.
 //
-// The old value is kept if the output no longer exists. It is also kept if its object was preserved for this stack,
-// because a rollback must not complete the release that it undoes.
+// The old value is kept if the output no longer exists. It is also kept if the other stack has preserved the old object
+// because this stack still uses it. Switching to the new value would then complete the release that the rollback
+// undoes.
 func WithPresentOutputs(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	basis.Answers = slices.Clone(basis.Answers)
 	outputs := lists.Where(basis.Answers, func(a *resource.Answered) bool { return a.Kind == resource.LookupOutput })

@@ -59,8 +59,8 @@ type tracer struct {
 	wanted map[string]*plan.Item
 }
 
-// wantedByID indexes the items of the template's resources by logical ID. Unlike maker.items, the result reflects the
-// checks that compare items.
+// wantedByID indexes the items of the template's resources by logical ID. The result points into items, whereas
+// maker.items may point to copies that lack the changes made by later checks.
 func wantedByID(items []plan.Item) map[string]*plan.Item {
 	wanted := make(map[string]*plan.Item, len(items))
 	for i := range items {

@@ -23,7 +23,7 @@ import (
 type renewal struct {
 	at       record.Address
 	oldID    string   // the physical ID of the old object
-	newTexts []string // one of them is the new object's name, if that is known
+	newTexts []string // strings that include the new object's name, if that is known
 }
 
 // mark returns the placeholder that is substituted for values of both the old and the new object.
@@ -58,7 +58,7 @@ func formerObject(p *plan.Plan, it *plan.Item) string {
 
 func newTexts(it *plan.Item) []string {
 	values := []value.Value{value.Of(it.Name), value.OfMap(it.Desired)}
-	for _, f := range it.Fields { // A replacement has its values only here.
+	for _, f := range it.Fields { // A replacement keeps its values only in Fields; see trim.
 		values = append(values, f.Desired)
 	}
 	return state.Scalars(value.ListOf(values...))
@@ -104,8 +104,8 @@ func newImportMask(renewals []renewal, before, now []resource.Answered) importMa
 	return importMask{renewals, strings.NewReplacer(pairs...)}
 }
 
-// qualifiedName returns NAME:QUALIFIER for an ARN that ends so, such as that of an alias, and otherwise "".
-// A record may have that short form instead of the imported ARN.
+// qualifiedName returns the NAME:QUALIFIER suffix of a qualified ARN, such as a Lambda alias ARN, and otherwise "". A
+// record may store that short form instead of the imported ARN.
 func qualifiedName(arn string) string {
 	const beforeName = 6 // arn:PARTITION:SERVICE:REGION:ACCOUNT:TYPE
 	fields := strings.Split(arn, ":")

@@ -23,8 +23,8 @@ func CheckNotExporting(flags command.Flags, s *state.Stack) error {
 	return words.CFNExportBegun.With(s.ID.Name, flags.Line(export.Args(stack, false)...), flags.Line(export.Args(stack, true)...)).AsRefusal()
 }
 
-// CheckNotHandedOver refuses to return to runs[0] if one of the runs finished an export to CloudFormation. Doing so
-// would create every resource again.
+// CheckNotHandedOver refuses to roll back or redeploy runs[0] if one of the runs finished an export to CloudFormation.
+// Doing so would create every resource again.
 func CheckNotHandedOver(runs []record.Execution) error {
 	if slices.ContainsFunc(runs, func(e record.Execution) bool { return e.HandsOver() }) {
 		return words.CFNExportSince.With(runs[0].ID).AsRefusal()

@@ -21,7 +21,7 @@ type loss struct {
 	id       string
 	deletes  bool   // if false, only the record is dropped
 	taggedBy string // the CloudFormation stack ID, if that stack's tag has replaced Reclaim's tags
-	untagged bool   // it was imported or taken over, and lacks our tags
+	untagged bool   // the object was imported or taken over, and lacks Reclaim's tags
 }
 
 // lossOf describes the object that an item removes or replaces. It returns the zero value if the item keeps its object,

@@ -145,11 +145,12 @@ func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.An
 	})
 }
 
-// holdForcingUpdates groups a replacement with the updates that force it (S61). For example, another view type closes a
-// table's stream, so the table must not be updated unless the event source mapping is replaced too.
+// holdForcingUpdates groups a replacement with the updates that force it (S61). For example, changing a DynamoDB
+// table's StreamViewType closes its stream, so the table must not be updated unless the event source mapping is
+// replaced too.
 //
-// A replacement that is only possible holds nothing back, because the deploy may succeed without its approval. A
-// rollback creates no replacement, so its updates have nothing to wait for.
+// An update that might turn into a replacement is not grouped, because the deploy may succeed without approval to
+// replace. A rollback creates no replacement, so its updates have nothing to wait for.
 func (m *maker) holdForcingUpdates(items []plan.Item) {
 	if m.back != nil {
 		return

@@ -55,7 +55,7 @@ func isSameAnswer(env decide.Env, planned, now resource.Answer) bool {
 	case planned.Version != "" && planned.Version == now.Version:
 		return true
 	case planned.Value.HasHash():
-		equal, _ := env.Sealer.Matches(planned.Value, now.Value) // A hash that cannot be checked counts as different.
+		equal, _ := env.Sealer.Matches(planned.Value, now.Value) // A hash that cannot be checked is treated as different.
 		return equal
 	}
 	return value.Equal(planned.Value, now.Value)

@@ -59,8 +59,9 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 	return nil
 }
 
-// blockNamesOfOtherStacks blocks a create whose unique name is taken by another stack's object, because AWS would refuse
-// it. Claims do not reveal this conflict if AWS assigns the key. makeWay handles conflicts within one stack.
+// blockNamesOfOtherStacks blocks a create whose unique name is taken by another stack's object, because AWS would
+// refuse it. Claims do not reveal this conflict if AWS assigns the key. planEarlyDeletes handles conflicts within one
+// stack.
 func (m *maker) blockNamesOfOtherStacks(items []plan.Item) {
 	holders := sync.OnceValue(m.othersByUniqueName)
 	for i := range items {
@@ -75,7 +76,8 @@ func (m *maker) blockNamesOfOtherStacks(items []plan.Item) {
 	}
 }
 
-// othersByUniqueName indexes the objects of the other stacks that are still there when this one runs.
+// othersByUniqueName indexes the records of other stacks by resource.Schema.UniqueName. It includes only the objects
+// that will still exist when this stack is deployed.
 func (m *maker) othersByUniqueName() map[string]*record.Record {
 	holders := map[string]*record.Record{}
 	for i := range m.state.Others {

@@ -22,7 +22,7 @@ type deleteFirstPlanner struct {
 	remover func(record.Ref) *plan.Item
 	holders map[string][]*record.Record // by type: the objects that this plan deletes or changes
 	byClaim map[string]*record.Record   // by claim: the holders that a removal deletes
-	waiters map[string][]string         // by ID: the items that run after it
+	waiters map[string][]string         // by logical ID: the resources that must wait for that resource
 }
 
 // planEarlyDeletes orders the deletes that must come first, and blocks the items for which no order works.
@@ -127,7 +127,7 @@ func (w *prerequisites) conflicts() (out []conflict) {
 		return nil
 	}
 	schema := w.graph.Resource(it.ID).Schema
-	if schema.Sharing != nil { // The successor shares the object, which then stays without a gap (S81).
+	if schema.Sharing != nil { // The successor shares the object, so nothing must be deleted first (S81).
 		return nil
 	}
 	if len(it.Key) > 0 && it.Action != action.Update {
@@ -146,7 +146,7 @@ func (w *prerequisites) conflicts() (out []conflict) {
 		if param == "" || by == it || alreadyListed {
 			continue
 		}
-		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // Then the template has it twice, which the service refuses.
+		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // The template uses the value twice, which AWS will refuse.
 		if !keepsIt {
 			// Callers see a Lambda alias with the same name as the same alias. Deleting and recreating it would bypass
 			// its UpdatePolicy (S79).
@@ -192,7 +192,7 @@ func (w *prerequisites) settle(c conflict) bool {
 	}
 	if by.Removal {
 		it.Also(words.AfterDeletes.With(c.what, by.ID))
-	} else { // The holder has its new object by then, so there is no gap to warn of.
+	} else { // The holder's replacement exists by then, so there is no outage to warn about.
 		it.Also(words.AfterRelease.With(c.what, by.ID))
 	}
 	if c.sameKey && by.ID != it.ID { // The object could be kept, so approving deletes in general is not enough (S3).
@@ -262,7 +262,7 @@ func (w *prerequisites) addDependents(s *decide.Subject) {
 		movesAway := slices.Contains(users, ref) && !w.waitsForSuccessor(ref.ID)
 		switch it := w.remover(ref); {
 		case w.seen[ref], it.FoundGone(w.state.Generation(ref)):
-			// It is handled already, or has no object that could be in the way.
+			// The dependent is already handled, or its object no longer exists.
 		case w.deletedBefore(it, prevents, movesAway):
 			if prevents || w.uses(it, s.Record) {
 				w.addDelete(ref)
@@ -278,14 +278,15 @@ func (w *prerequisites) addDependents(s *decide.Subject) {
 }
 
 // deletedBefore reports whether a dependent is deleted early along with its dependency. A dependent with data is kept
-// until the end if possible, and always if it may only have been renamed.
+// until the end if possible, and always if it may only have been renamed. prevents is set if the dependent prevents the
+// dependency's delete. movesAway is set if the dependent can stop using the dependency before the successor runs.
 func (w *prerequisites) deletedBefore(it *plan.Item, prevents, movesAway bool) bool {
 	hasData := slices.Contains(it.Needs, plan.GrantDataLoss)
 	switch {
 	case w.retains(it):
 		return false
 	case it.Action == action.Delete && w.subjects[it.Ref()].IsCustom():
-		return true // Its Delete needs the handler, and whatever else it depends on (S48).
+		return true // A custom resource's Delete needs its handler and other dependencies (S48).
 	case hasData && !prevents:
 		return false
 	case it.Action == action.Delete:
@@ -297,7 +298,8 @@ func (w *prerequisites) deletedBefore(it *plan.Item, prevents, movesAway bool) b
 	return false
 }
 
-// createsAnother reports whether the plan creates a resource of a type, which may be a removed one under a new logical ID.
+// createsAnother reports whether the plan creates a resource of the given type. That resource may be a removed resource
+// under a new logical ID.
 func (w *prerequisites) createsAnother(typ string) bool {
 	for _, it := range w.items {
 		if it.Type == typ && it.Action == action.Create {
@@ -351,7 +353,7 @@ func (w *prerequisites) apply() {
 			// The removal is already scheduled early for another successor.
 		case w.waitsForSuccessor(it.ID):
 			w.subjects[it.Ref()].DeleteFirstFor(it, successor.ID)
-			w.after = append(w.after, it.DependsOn...) // Its other dependencies come first, so that a failure there leaves no gap here.
+			w.after = append(w.after, it.DependsOn...) // Deploy these before the delete, so that their failure causes no outage.
 		default:
 			w.after = append(w.after, it.ID)
 		}

@@ -21,8 +21,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// An Impact is a plan's effect on a value that another stack uses. It is not saved, because that stack may be deployed
-// at any time.
+// An Impact is a plan's effect on a value that another stack uses. Impacts are not saved with the plan, because a
+// deploy of the other stack may change them at any time.
 type Impact struct {
 	state.Use
 	Changes    bool   // the output is removed or gets a new value
@@ -41,7 +41,7 @@ func (i Impact) NeedsFollower() bool { return i.Changes && !i.IsWeak() }
 // not become valid again.
 func (i Impact) Breaks() bool { return i.GoesFirst != "" && !i.Returns && !i.IsWeak() }
 
-// Refusal says why the plan cannot run while the importer stays as it is.
+// Refusal returns the message that explains why the plan cannot run while the importing stack uses the value.
 func (i Impact) Refusal(p *plan.Plan) words.Message {
 	name, importer := i.Lookup.Name, i.By.Name
 	planned, stays := i.In(p.Outputs)
@@ -168,13 +168,13 @@ func returns(p *plan.Plan, was value.Value) bool {
 	})
 }
 
-// isRecreated reports whether a value is unknown only because deleted resources are created again.
-// A refusal would then protect nobody: what the importers use is gone.
+// isRecreated reports whether a value is unknown only because deleted resources are created again. Refusing to change
+// such an output would not protect the importing stacks, because the objects that they use are already gone.
 func isRecreated(p *plan.Plan, planned value.Value) bool {
 	ids := plan.Awaited(planned)
 	recreated := func(id string) bool {
 		return p.Any(func(it *plan.Item) bool {
-			// Without a record (Rev), nothing says that the earlier object is gone.
+			// Rev is 0 if there is no record, and then nothing shows that the earlier object is gone.
 			hadObject := it.Gen > 1 && it.Rev > 0
 			creates := it.Action == action.Create || it.Finding != nil
 			return it.ID == id && hadObject && creates
@@ -221,7 +221,8 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	return err
 }
 
-// refusalAmong returns Refusal. For a destroy, it also lists the other importers that prevent the plan.
+// refusalAmong returns the error for a plan that is refused because another stack imports a value. The error is
+// i.Refusal(p). For a destroy, it also lists any further importing stacks, so that the user sees them all at once.
 func (i Impact) refusalAmong(p *plan.Plan, all []Impact) error {
 	others := lists.Filter(all, func(other Impact) bool { return other.By != i.By && other.NeedsFollower() })
 	if len(others) == 0 || p.Verb != plan.VerbDestroy { // A rollback may include some of the importers.
@@ -274,7 +275,7 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 	return err
 }
 
-// importsFrom reports whether the stack imports from another, however indirectly.
+// importsFrom reports whether the planned stack imports a value from exporter, directly or through other stacks.
 func (m *maker) importsFrom(ctx context.Context, exporter record.StackID) bool {
 	reached := []record.StackID{exporter}
 	for i := 0; i < len(reached); i++ {

@@ -50,8 +50,8 @@ func lastWrites(records *state.Stack) (writes []lastWrite) {
 	return writes
 }
 
-// PrepareEarlyReads chooses the objects of a stack that ReadEarly will read. It leaves out the types that are not known offline,
-// because asking for their schemas cannot be interrupted.
+// PrepareEarlyReads chooses the objects of a stack that ReadEarly will read. known reports whether a type's schema is
+// available offline. Other types are skipped, because fetching a schema cannot be interrupted.
 func PrepareEarlyReads(ctx context.Context, env decide.Env, stack record.StackID, known func(typ string) bool) (*EarlyReads, error) {
 	records, err := state.Read(ctx, env.Store, stack, env.Now())
 	if err != nil {
@@ -113,7 +113,7 @@ func (e *EarlyReads) usable(env decide.Env, records *state.Stack) map[string]*de
 		}
 		age := now.Sub(r.result.Began)
 		p, supported := env.Cloud.Provider(r.record.Type)
-		sameSchema := supported && p.Schema() == r.provider.Schema() // The template may have needed a newer one.
+		sameSchema := supported && p.Schema() == r.provider.Schema() // The template may have needed a newer schema.
 		if age >= 0 && age < earlyLife && sameSchema {
 			usable[r.record.ID] = r.result
 		}

@@ -53,7 +53,8 @@ func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
 	return m.checkCloudFormationExports(ctx, added)
 }
 
-// checkRollbackExports refuses a rollback if a stack outside it imports an export that this run or a later one added or changed.
+// checkRollbackExports refuses a rollback if an export that the given run or a later one added or changed is imported
+// by a stack that is not rolled back too.
 func (m *maker) checkRollbackExports(ctx context.Context, execution string) error {
 	runs, err := m.state.Runs()
 	if err != nil {
@@ -95,7 +96,8 @@ func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
 }
 
-// RecheckImports refuses a plan if an export that it imports has changed or ended since, or if a predicted SSM value is wrong.
+// RecheckImports refuses a plan if an export that it imports has changed or been removed since planning, or if a
+// predicted SSM value is wrong. It also makes the check of checkAwaited.
 func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	if err := checkAwaited(ctx, env, p); err != nil {
 		return err

@@ -27,7 +27,7 @@ type Import struct {
 	Graph      *template.Graph
 	Options    Options
 	Attributes map[string]string // attribute values of custom resources, by ID.NAME
-	AllowDrift []string          // IDs that the next deploy may update
+	AllowDrift []string          // logical IDs passed to --allow-drift
 	FlagPrefix string            // is prepended to each ID in a suggested flag
 
 	// Records are the records to write. Their secrets are already hashed, except in the records of custom resources.
@@ -101,7 +101,8 @@ func (im *Import) planWith(ctx context.Context, env decide.Env, stack record.Sta
 	return m.planDeploy(ctx)
 }
 
-// CanImport refuses a stack with records, unless an import of the same CloudFormation stack wrote them and no deploy has run since.
+// CanImport returns an error if the stack already has records. It allows repeating an import: all records come from an
+// import of the CloudFormation stack with the given ID, and no deploy has run since.
 func CanImport(ctx context.Context, st record.Store, stack record.StackID, id string) error {
 	return st.Read(ctx, func(v record.View) error {
 		records, bad, err := v.Records(stack)
@@ -264,8 +265,8 @@ func (im *Import) adviceOnDifferences(drifted, unfit []string) (advice words.Mes
 	return advice
 }
 
-// differences lists the resources that a plan would change without approval. Those in drifted need an in-place update,
-// and those in unfit need any other action.
+// differences lists the resources whose differences from the template prevent the import. Those in drifted need an
+// in-place update that --allow-drift does not cover, and those in unfit need any other action.
 func (im *Import) differences(p *plan.Plan) (drifted, unfit []string) {
 	table := p.Names()
 	for _, it := range p.Items {
@@ -311,7 +312,7 @@ func (im *Import) Check(p *plan.Plan) error {
 	return nil
 }
 
-// Prove plans again from the records that the store has now, and checks that plan.
+// Prove verifies an import after its records are written: it plans again from the store, and calls Check on that plan.
 func (im *Import) Prove(ctx context.Context, env decide.Env) error {
 	p, err := im.planWith(ctx, env, im.Plan.Stack, nil)
 	if err != nil {

@@ -51,14 +51,15 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	if res.Generated {
 		params = params.Without(schema.Name.Param)
 	}
-	// Policies, routes and the like are found by their properties alone: CloudFormation makes their IDs up.
+	// Policies, routes and the like are found by their properties alone. CloudFormation invents their physical IDs,
+	// which the service does not know.
 	_, keyed := schema.KeyOf(params, "")
-	hasOwnARN := !schema.KeyByParams() && strings.HasPrefix(physical, "arn:") // as a subscription has, though its create is an upsert
+	hasOwnARN := !schema.KeyByParams() && strings.HasPrefix(physical, "arn:") // such as a subscription, although its create is an upsert
 	hasNoOwnID := schema.Name == nil && !schema.Taggable() && schema.Identity != resource.Assigned && !hasOwnARN
 	madeUp := keyed && schema.Name == nil && !schema.Taggable()
 	var failure error
 	sawAny := false
-	answered := false // whether a read has said if there is an object at its key
+	answered := false // whether any read has succeeded, even without finding an object
 	// only reads each key, and returns the object that has the physical ID. It returns nil unless exactly one does.
 	only := func(keys []resource.Key, guessed bool) (found *resource.Observation) {
 		for _, key := range keys {
@@ -93,7 +94,7 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 		if obs == nil && !keyed {
 			a := from.Find(ctx, resource.Query{Key: schema.Place(params), Like: params, Part: part})
 			failure = cmp.Or(failure, a.Err, a.Partial.Unwrap())
-			obs = only(decide.KeysOf(a.Found), false) // They are read again, because a list may lack what Ref gives.
+			obs = only(decide.KeysOf(a.Found), false) // Read each result, because a listing may lack the Ref value.
 		}
 	}
 	if obs != nil {
@@ -126,7 +127,7 @@ func guessKeys(schema *resource.Schema, params value.Map, physical string) (keys
 	return keys
 }
 
-// lastPart returns the end of an ARN, a path or a composite ID, which is mostly the object's name.
+// lastPart returns the end of an ARN, a path or a composite ID, which is usually the object's name.
 func lastPart(id string) string { return id[strings.LastIndexAny(id, "|/:")+1:] }
 
 // HasID reports whether the physical ID matches an object's key, its Ref value or one of its outputs.

@@ -132,7 +132,7 @@ func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, p
 	}
 }
 
-// attribute reads a value that the user typed. A JSON array is a list.
+// attribute parses an attribute value that the user typed. A JSON array becomes a list, and anything else a string.
 func attribute(text string) value.Value {
 	if list, err := value.ParseJSON([]byte(text)); err == nil && list.Kind() == value.List {
 		return list
@@ -140,5 +140,5 @@ func attribute(text string) value.Value {
 	return value.Of(text)
 }
 
-// isMasked reports whether CloudFormation has hidden a part of an output.
+// isMasked reports whether CloudFormation has masked a secret in an output or parameter value.
 func isMasked(text string) bool { return strings.Contains(text, "****") }

@@ -228,14 +228,14 @@ func trim(it *plan.Item, schema *resource.Schema) {
 		it.Fields = nil
 		return
 	}
-	if it.Action == action.Blocked && schema.Sharing != nil { // A list needs Desired to keep the shared member (S81).
+	if it.Action == action.Blocked && schema.Sharing != nil { // Desired shows which shared member to keep (S81).
 		return
 	}
 	it.Desired = nil
 	if it.Action != action.Noop {
 		return
 	}
-	it.Seen = nil // It only serves to explain a stale approval, and this item needs none.
+	it.Seen = nil // Seen only explains a stale approval, and an unchanged item needs no approval.
 	var notable []diff.Field
 	for _, f := range it.Fields {
 		if f.Verdict != diff.Match && !f.Folded {
@@ -245,7 +245,8 @@ func trim(it *plan.Item, schema *resource.Schema) {
 	it.Fields = notable
 }
 
-// referenced returns the IDs that a resource or output depends on. Keeping the values of the others would only cost memory.
+// referenced returns the IDs that a resource or output depends on. To save memory, publish keeps attribute values only
+// for these resources.
 func referenced(g *template.Graph) map[string]bool {
 	ids := map[string]bool{}
 	for _, r := range g.Resources {

@@ -24,7 +24,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		halfImported = record.CustodyOf(runs).IsOnTrial() && !m.opts.importing
 		last = record.LastWithParameters(runs)
 		ofTrial = leftByTrial(runs)
-		mayLosePolicies := !m.stack.Scope.IsLocal() // No local type has any, and unpacking a large source is slow.
+		mayLosePolicies := !m.stack.Scope.IsLocal() // Local types have no such policies, and unpacking is slow.
 		if mayLosePolicies && last != nil && last.Basis.Source != "" {
 			var sourceErr error
 			source, sourceErr = v.Source(m.stack, last.Basis.Source)
@@ -60,8 +60,8 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	return m.checkMovesOutOfImports(ctx)
 }
 
-// compareParameters tells a plan which parameters have changed since a run. Only the run's plan has the values of the
-// defaults, so without that plan a default is taken to be unchanged.
+// compareParameters stores in now which parameters have changed since the run last. Default values are stored only in
+// that run's plan. If the plan is pruned or damaged, defaults are assumed to be unchanged.
 func compareParameters(v record.View, now *plan.TemplateRef, last *record.Execution) error {
 	if len(now.Origins) == 0 && len(last.Basis.Parameters) == 0 {
 		return nil

@@ -113,16 +113,17 @@ func (m *maker) keepGuardsOfRenamedStacks(items []plan.Item, guards map[string]*
 	}
 }
 
-// renamesStack reports whether the user has asked for the move of a whole stack, or moves most of its resources by their names,
-// as --move detected and a repeated plan do.
+// renamesStack reports whether the moves between two stacks amount to renaming the source stack. They do if the user
+// requested OLD:*=NEW:*, or if more than half of the source's resources move. The second test is needed because --move
+// detected and a repeated plan list each move individually.
 func (m *maker) renamesStack(whole move.Pair, moved int, source []record.Record) bool {
 	isAsked := slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return p.Old == whole.Old && p.New == whole.New })
 	resources := lists.Filter(source, func(r record.Record) bool { return r.Current() })
 	return isAsked || 2*moved > len(resources)
 }
 
-// lackingSettings returns the protection and alarm settings that the guards in from have and those in to lack, in
-// reclaim.yaml syntax, or "".
+// lackingSettings returns the protection and alarm settings that the old stack (from) has and the new stack (to) lacks.
+// The result is in reclaim.yaml syntax, or "" if nothing is missing.
 func lackingSettings(from, to record.Guards) string {
 	var settings []string
 	lacking := from.Without(to)

@@ -119,7 +119,7 @@ func departure(r *record.Record, to record.Address) plan.Item {
 	return it
 }
 
-// moveIsTyped reports whether the command line names a move, and not only reclaim.yaml.
+// moveIsTyped reports whether any requested pair comes from --move rather than from reclaim.yaml.
 func (m *maker) moveIsTyped() bool {
 	return slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.FromProject })
 }

@@ -83,7 +83,7 @@ func newNames(cloud resource.Cloud, scope resource.Scope, items []plan.Item) (na
 	return names
 }
 
-// clashesWith reports whether two names of one space are the same.
+// clashesWith reports whether two names in one namespace are the same.
 func (a newName) clashesWith(b newName) bool {
 	sameKey := a.claim != "" && a.claim == b.claim
 	sameUniqueName := a.unique != "" && a.unique == b.unique

@@ -12,8 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// noteRevisionsBehind warns about each snapshot, such as a Lambda version, that stays in use with a reference that the
-// plan removes from the original resource.
+// noteRevisionsBehind warns about each snapshot, such as a Lambda version, that stays in use with an outdated
+// reference. The plan removes the reference from the original resource, but a snapshot cannot be updated.
 //
 // If a function switches to a new queue, its published version keeps the old queue, so the alias fails once that queue
 // is deleted. An API stage fails similarly if its methods switch to a new function. The CDK may create no new snapshot
@@ -71,8 +71,8 @@ func (m *maker) nameOfImport(a resource.Answered) string {
 	return plan.Qualified(a.From, state.OwnName(imported))
 }
 
-// isServingSnapshot reports whether an item keeps a snapshot that may receive traffic. Nothing needs to refer to an API's deployment,
-// because it can create its own stage.
+// isServingSnapshot reports whether an item keeps a snapshot that may receive traffic. An API deployment may receive
+// traffic even if nothing refers to it, because a deployment can create its own stage.
 func (m *maker) isServingSnapshot(it *plan.Item) bool {
 	keepsObject := !it.Removal && (it.Action == action.Noop || it.Action == action.Update)
 	mayGetTraffic := m.referenced[it.ID] || m.isDeployment(it)

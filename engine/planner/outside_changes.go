@@ -28,7 +28,7 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 			continue
 		case r == nil, r.Pending[f.Path.Top()].IsSet(): // An unfinished write may have set it.
 			f.Outside = false
-		case schema.Local && value.OfMap(r.Params).HasSensitive(): // A secret file has a default mode of its own.
+		case schema.Local && value.OfMap(r.Params).HasSensitive(): // A file with a secret has a different default mode.
 			f.Outside = false
 		default:
 			if by := m.declaringSiblings().Declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
@@ -181,8 +181,8 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 	return adders(f.Added...)
 }
 
-// sharesItem reports whether the record by declares an item of the holder's list, even in a different but equivalent
-// form (S81).
+// sharesItem reports whether a record (by) declares the given item of the holder's list, even in a different but
+// equivalent form (S81).
 func (s Siblings) sharesItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
 	p, ok := s.Cloud.Provider(by.Type)
 	if !ok || p.Schema().Sharing == nil {
@@ -193,7 +193,7 @@ func (s Siblings) sharesItem(by, holder *record.Record, list *resource.Field, it
 	return inThatList && decide.SameMember(p.Schema(), s.Sealer, by.Params, item.Fields())
 }
 
-// declaresItem reports whether the params of the record by match an item of the holder's list. The item may have more
+// declaresItem reports whether the params of a record (by) match an item of the holder's list. The item may have more
 // fields, which AWS filled in.
 func declaresItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
 	if state.Service(by.Type) != state.Service(holder.Type) || !state.RefersTo(by, holder) {

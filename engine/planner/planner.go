@@ -28,10 +28,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// Options are what a caller adds to a deploy's plan.
+// Options holds the caller's settings for planning a deploy.
 type Options struct {
-	Adopt map[string]string // ID → physical ID, or "" for what is at the key
-	// Reclaim has the IDs of the resources that --decide names.
+	Adopt map[string]string // --take-over: logical ID → physical ID, or "" for the object that the template names
+	// Reclaim lists the logical IDs passed to --decide. For these resources, the user wants the stack to manage the
+	// existing object, even if an earlier decision let go of that object.
 	Reclaim []string
 	// Template describes how the user specified the template and its parameters. The planner adds the resolved values
 	// and the assets.
@@ -40,7 +41,7 @@ type Options struct {
 	Set []string
 	// Source says where the template is kept.
 	Source Source
-	// Throwaway declares the stack throwaway. Only its first deploy can.
+	// Throwaway marks the stack as ephemeral. Only the stack's first deploy can do so.
 	Throwaway bool
 	// Notes are added to Plan.Notes.
 	Notes []words.Message
@@ -50,7 +51,8 @@ type Options struct {
 	NoRefresh bool
 	// Early has reads that were made before the template was known. It may be nil.
 	Early *EarlyReads
-	// Uploads is given the plan's items and selection. It returns TemplateRef.Assets, and notes about them. It may be nil.
+	// Uploads returns the asset hashes for TemplateRef.Assets, and plan notes about the assets. It is called with the
+	// unfinished plan, once the items and the selection are set. It may be nil.
 	Uploads func(*plan.Plan) (hashes map[string]string, notes []words.Message)
 	// CDK, AppStacks and Tags are copied into the plan's Basis.
 	CDK       record.CDK
@@ -74,7 +76,8 @@ type Options struct {
 	// template.
 	Exporting bool
 
-	// importing says that CloudFormation is expected to have the stack and its exports still.
+	// importing is set for an import or a state rebuild, during which CloudFormation may still have the stack and its
+	// exports.
 	importing bool
 }
 
@@ -91,13 +94,13 @@ type maker struct {
 	undo      *rollback        // set only for a rollback
 	back      *rollbackPlanner // set only for a rollback to an earlier deploy's template
 
-	since   []string             // the runs after the deploy that a rollback or --as-of goes back to
+	since   []string             // the runs after the deploy that a rollback or --as-of restores
 	history *state.History       // see readHistory
-	stuck   map[string]stuckMove // by ID: the objects that cannot move back to it
+	stuck   map[string]stuckMove // by target ID: the reverse moves that are impossible
 
 	moves      move.Choice
 	confirmed  []record.Move               // tentative moves that were confirmed, which requires planning again
-	implied    []record.Move               // implied moves, which require it too; see movecheck.Input.ImpliedMoves
+	implied    []record.Move               // these also require planning again; see movecheck.Input.ImpliedMoves
 	orphans    map[string]move.OrphanMatch // by logical ID
 	departures []plan.Item                 // the items of resources that move to other stacks
 	unmoved    record.Store                // the real store; env.Store shows the moves as done
@@ -118,7 +121,7 @@ type maker struct {
 	subjects    map[record.Ref]*decide.Subject // the subjects of the items that change a recorded resource
 	writes      map[string]bool                // see writers
 	memberTypes map[string]bool                // see findMemberTypes
-	desired     map[string]value.Map           // by ID: the params of resources of these types, since items drop them
+	desired     map[string]value.Map           // by ID: params for memberTypes, since trim drops them from items
 	users       map[string][]string            // see usersByID
 	err         error
 }
@@ -174,7 +177,7 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 	}
 	m.opts = o
 	m.search = newSearch(ctx, env.Cloud, m.state)
-	if o.Throwaway && !m.state.MayBeThrowaway() { // Nobody has agreed to lose the data that it has (S25).
+	if o.Throwaway && !m.state.MayBeThrowaway() { // Nobody has agreed to lose the stack's existing data (S25).
 		return nil, words.ThrowawayTooLate.With(stack.Name)
 	}
 	for id := range o.Adopt {
@@ -216,7 +219,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		return nil, m.err
 	}
 	m.attributeEdited(m.comparisonsOf(items))
-	// These order or block items. Each sees the blocks of those before it.
+	// These steps order or block items. Each step sees what the earlier steps have blocked.
 	m.blockNamesOfOtherStacks(items)
 	m.blockNamedEarlier(items)
 	m.planEarlyDeletes(items)
@@ -251,7 +254,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	return items, nil
 }
 
-// assemble adds the template's inputs, outputs and notes to the items.
+// assemble builds the finished plan from the items, and adds the template's inputs, outputs and notes.
 func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, error) {
 	env := m.env
 	g := m.graph
@@ -308,8 +311,9 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	return m.finish(p)
 }
 
-// resolveOutputs returns the outputs that the plan leads to. An output that fails refuses the plan, unless the template is that of an
-// earlier deploy: nobody can correct a stored template, and a rollback must still be able to return to it.
+// resolveOutputs returns the outputs that the stack will have after the deploy. An output that cannot be resolved is an
+// error, except in an earlier deploy's template: nobody can correct a stored template, and a rollback must still be
+// able to restore it.
 func (m *maker) resolveOutputs() ([]template.ResolvedOutput, error) {
 	if m.opts.Stored == nil {
 		return m.graph.ResolveOutputs(m.attributesFor(nil))

@@ -15,7 +15,7 @@ import (
 )
 
 // prefetch reads the objects with a known key in parallel. Decisions follow the dependency order, but reads need not.
-// What was read early is not read again.
+// It reuses the reads in Options.Early that are still valid.
 func (m *maker) prefetch(ctx context.Context) map[string]*decide.Prefetched {
 	reads := m.opts.Early.usable(m.env, m.state)
 	if !slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool { return len(r.DependsOn) > 0 }) {

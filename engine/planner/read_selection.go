@@ -13,11 +13,14 @@ import (
 	"reclaim/engine/plan"
 )
 
-// reading chooses the objects that a plan with --no-refresh or --only reads (S69). A plan without one reads them all.
+// reading chooses the objects that a plan with --no-refresh or --only reads (S69). A plan without either flag has a nil
+// reading, and reads every object.
 //
-//   - Every plan reads what is removed, and what has an unfinished record.
-//   - With --only it reads the selection. It reads the rest, as --no-refresh would, only if needsOthers says so.
-//   - With --no-refresh it reads what is edited or about to be published, and what depends on that: of the selection, if there is one.
+//   - Every plan reads the removed resources, and those with an unfinished record.
+//   - With --only, the plan reads the selected resources and their dependencies. If needsOthers returns true, a second
+//     plan also reads the other resources that --no-refresh would read.
+//   - With --no-refresh, the plan reads edited resources, their dependents, and resources that are about to get a new
+//     version. With both flags, the first plan reads only those within the selection.
 type reading struct {
 	noRefresh  bool
 	selected   map[string]bool // the selected IDs and their dependencies; nil without --only
@@ -59,8 +62,12 @@ func newReading(g *template.Graph, o Options) *reading {
 // widened returns a reading that also reads the edited resources outside the selection.
 func (r *reading) widened() *reading { return &reading{noRefresh: r.noRefresh, selected: r.selected} }
 
-// needsOthers reports whether a plan's selection may depend on an edit outside it. That is so if it deletes, replaces or is blocked,
-// or if another resource of the same type may have to give up a name or a route first (S60).
+// needsOthers reports whether an --only plan must be made again, this time also reading the edited resources outside
+// the selection. A selected change may depend on those edits in two cases (S60):
+//
+//   - The change is a removal or a replacement, is blocked, or was planned without a read.
+//   - The change may need a unique value, such as a name or a route, and an unread resource of the same type has an
+//     edit that may free that value.
 func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
 	if r == nil || !r.othersWait {
 		return false
@@ -87,7 +94,8 @@ func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
 	})
 }
 
-// mustRead reports whether a resource needs a read. follows says that one of its dependencies changes, however indirectly.
+// mustRead reports whether a resource needs a read. follows is set if one of its direct or indirect dependencies
+// changes.
 func (m *maker) mustRead(r *template.Resource, in decide.Input, follows bool) bool {
 	choice := m.reading
 	selected := choice.selected[r.ID]

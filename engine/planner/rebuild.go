@@ -37,7 +37,7 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 	if !m.state.Empty() {
 		return nil, words.RebuildRecorded.With(stack.Name)
 	}
-	m.state.Stores = []string{from} // The lost store's tags count as ours.
+	m.state.Stores = []string{from} // Treat the lost store's tags as this store's own.
 	m.search.ownStoreOnly = true
 	m.decisions.SearchThoroughly()
 	sv := &plan.Survey{Stack: stack}
@@ -107,7 +107,7 @@ func (su *surveyor) add(s *decide.Subject) error {
 		if !value.Of(s.Desired).HasUnknown() { // Otherwise the next plan may replace it, which an importer would block.
 			su.proven.Set(s.ID, schema, s.Desired, schema.Conceal(obs.Output, s.Desired))
 		}
-	case s.IsCustom() && !resource.HandledByReclaim(s.Desired): // One that Reclaim handles itself is safe to repeat.
+	case s.IsCustom() && !resource.HandledByReclaim(s.Desired): // Reclaim's built-in handlers are safe to repeat.
 		su.result.Custom = append(su.result.Custom, entry)
 		su.result.Unproven = append(su.result.Unproven, entry)
 	case s.IsCustom(), searchFinds(schema):

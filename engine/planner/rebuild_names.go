@@ -122,7 +122,8 @@ func resembles(s *decide.Subject, name string) bool {
 // generatedEnd matches the random part of a name that Reclaim has generated.
 var generatedEnd = regexp.MustCompile(fmt.Sprintf(`-[0-9a-f]{%d}$`, decide.NameDigits))
 
-// mayBeGenerated reports whether Reclaim may have generated a name for any resource, or CloudFormation for one of this stack.
+// mayBeGenerated reports whether a name looks generated: it ends with Reclaim's random suffix, or starts with the stack
+// name, as CloudFormation's generated names do.
 func mayBeGenerated(s *decide.Subject, name string) bool {
 	return generatedEnd.MatchString(name) || strings.HasPrefix(name, strings.ToLower(s.Stack.Name)+"-")
 }

@@ -22,7 +22,8 @@ func MakeDestroy(ctx context.Context, env decide.Env, stack record.StackID, pres
 	return makeRemovals(ctx, env, stack, nil, present)
 }
 
-// MakeRemoval plans the removal of one or more generations, from records alone. Its run is limited to them too.
+// MakeRemoval plans the removal of one or more generations, from records alone. The plan's run touches no other
+// generation.
 func MakeRemoval(ctx context.Context, env decide.Env, stack record.StackID, refs ...record.Ref) (*plan.Plan, error) {
 	return makeRemovals(ctx, env, stack, refs, nil)
 }
@@ -161,7 +162,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	it.OnlyOrders = users.onlyOrder
 	if successor := s.SupersededBy(); successor != "" && it.MayUse(plan.GrantDelete) {
 		it.Superseded = true
-		// Until its successor exists, this is the last revision, which counts as data (S25).
+		// Until its successor exists, this is the last revision, so deleting it is treated as data loss (S25).
 		mayBeMissing := m.undo == nil || createsObject(m.items[successor])
 		if mayBeMissing && !slices.Contains(it.DependsOn, successor) {
 			it.DependsOn = append(it.DependsOn, successor)
@@ -177,7 +178,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 func (m *maker) dependents(r *record.Record) []string {
 	out := slices.DeleteFunc(slices.Clone(m.users[r.ID]), func(id string) bool { return id == r.ID })
 	if m.inTemplate(r.ID) {
-		out = append(out, r.ID) // This stands for the generation that replaced it.
+		out = append(out, r.ID) // The record's own ID means the generation that replaced r.
 	}
 	slices.Sort(out)
 	return slices.Compact(out)
@@ -201,8 +202,9 @@ func (m *maker) usersByID() map[string][]string {
 	return out
 }
 
-// userTest returns a test for whether one removal's record depends on another's. It compares generations, because older ones may depend
-// the other way round. Generations of one resource count as using each other.
+// userTest returns a function that reports whether one removal's record depends on another's. The function compares
+// generations, not only logical IDs, because a dependency may have had the opposite direction in older generations.
+// Generations of one resource are treated as depending on each other.
 func (m *maker) userTest() func(user, used *plan.Item) bool {
 	users := map[*plan.Item][]record.Ref{}
 	return func(user, used *plan.Item) bool {

@@ -69,7 +69,8 @@ func (m *maker) onlyWaitsFor(user, r *record.Record) bool {
 	return m.undo.onlyNoted[user.ID] && user.Status == record.Created && !namesIt
 }
 
-// onlyNotedSince returns the IDs whose records a run has rewritten without any call, and that no later run has touched.
+// onlyNotedSince returns the logical IDs whose records the given run rewrote without calling AWS, and that no later run
+// has touched.
 func onlyNotedSince(steps []record.Step, execution string) map[string]bool {
 	noted := map[string]bool{}
 	for _, s := range steps {
@@ -80,8 +81,8 @@ func onlyNotedSince(steps []record.Step, execution string) map[string]bool {
 	return noted
 }
 
-// MakeRollback plans to remove what a run created, newest first, from records and journal alone. It restores only replaced generations
-// (S23, S24).
+// MakeRollback plans to remove what a run created, newest first, from records and journal alone. It makes replaced
+// generations current again, but does not undo updates (S23, S24).
 func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, execution string) (*plan.Plan, error) {
 	target, err := FindRollbackTarget(ctx, env, stack, execution)
 	if err != nil {
@@ -127,8 +128,8 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	return m.finish(p)
 }
 
-// MakeUndoStack plans the rollback of a stack that a release has added. It removes what way.Run and all later runs have created.
-// others names the stacks that are rolled back together with it.
+// MakeUndoStack plans the rollback of a stack that a release has added. It removes what target.Run and all later runs
+// have created. others names the stacks that are rolled back together with it.
 func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, target RollbackTarget, others []string) (*plan.Plan, error) {
 	m, err := newRollbackMaker(ctx, env, stack, target)
 	if err != nil {
@@ -275,9 +276,9 @@ func (m *maker) isNewWithRetainPolicy(id string) bool {
 	return !m.inTemplate(id) && len(generations) == 1 && state.Keeps(generations[0].DeletionPolicy)
 }
 
-// keepUsed blocks the removal of a retained resource's dependencies. If the retained resource is new and its dependency
-// stays, it keeps its record too. For example, a function that stays keeps its name, so the next deploy needs the log
-// group that is named after it.
+// keepUsed blocks a rollback's removal of the resources that a retained resource depends on. If the retained resource
+// is new, keepUsed blocks dropping its record too. For example, a retained log group keeps its function from being
+// deleted. The function then keeps its name, so the next deploy needs the same log group.
 func keepUsed(items []plan.Item, isNew func(id string) bool) {
 	retained := map[string]*plan.Item{}
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Retain }) {

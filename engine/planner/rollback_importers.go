@@ -140,7 +140,7 @@ func (m *maker) refuseRollback(ctx context.Context, target string, imported reco
 		hadThatValue := func(e record.Execution) bool {
 			return e.ID == target && exportsOf{m.stack.Name, e.Outputs}.has(resource.Lookup{Name: export}, imported.Value)
 		}
-		if slices.ContainsFunc(ours, hadThatValue) { // The importer is not ahead, so its rollback would only undo a good release.
+		if slices.ContainsFunc(ours, hadThatValue) { // The importer uses the target's value, so rolling it back would undo a good release.
 			return words.ExportMoves.With(export, importer.Name).AsRefusal()
 		}
 		run := cmp.Or(together[m.stack], RunThatBeganToUse(theirs, resource.Lookup{Kind: resource.LookupExport, Name: export}))

@@ -17,7 +17,7 @@ import (
 type PartialRollback struct {
 	Items   []plan.Item
 	Records *state.Stack
-	Undone  []string // the runs whose objects count as new
+	Undone  []string // the undone runs; the objects that they created are called new
 	Runs    func(*plan.Item) bool
 	// RecordID returns the ID that an item has in Records. It may be nil if Records already reflects the plan's moves.
 	RecordID func(*plan.Item) string

@@ -17,8 +17,8 @@ type stuckMove struct {
 	why words.Message
 }
 
-// reverseMoves returns the moves that reverse those within the stack since the earlier deploy, as far as that is possible.
-// The others are noted in m.stuck.
+// reverseMoves returns the moves that undo the renames made within the stack since the earlier deploy. It saves the
+// renames that cannot be undone in m.stuck.
 func (m *maker) reverseMoves() []record.Move {
 	moves := move.ReverseMoves(m.state.Records(), func(run string) bool { return slices.Contains(m.since, run) })
 	if m.back == nil { // With --as-of, a resource that the earlier template lacks is removed under its current ID.
@@ -32,7 +32,7 @@ func (m *maker) reverseMoves() []record.Move {
 		if why, stuck := m.whyIrreversible(moves[i], moves); stuck {
 			m.stuck[moves[i].To.ID] = stuckMove{at: moves[i].From.ID, why: why}
 			moves = slices.Delete(moves, i, i+1)
-			i = -1 // Start again, because another move may have needed the place that this one would have freed.
+			i = -1 // Start again, because another move may have needed the ID that this move would have freed.
 		}
 	}
 	return moves
@@ -51,7 +51,7 @@ func (m *maker) whyIrreversible(mv record.Move, all []record.Move) (why words.Me
 	return words.Message{}, false
 }
 
-// blockIfStuck blocks a resource whose earlier object cannot move back to it.
+// blockIfStuck blocks a resource whose object was moved to another logical ID, if that move cannot be reversed.
 func (m *maker) blockIfStuck(it *plan.Item) {
 	stuck, isStuck := m.stuck[it.ID]
 	if !isStuck {

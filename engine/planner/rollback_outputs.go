@@ -19,8 +19,9 @@ import (
 // output would have its earlier logical ID but the bad release's value, such as its layer. A later deploy of the
 // reverted template would find that ID and publish nothing, so this file refuses such a rollback (S24).
 
-// reviewChangedOutputs notes each output whose value differs from the one that the target read. It refuses the rollback if a recreated
-// revision would contain a value that one of the undone releases has set.
+// reviewChangedOutputs adds a plan note for each output of another stack whose value has changed since the rollback's
+// target deploy read it. It refuses the rollback if a recreated revision would contain a value that one of the undone
+// releases has set.
 func (m *maker) reviewChangedOutputs(ctx context.Context, p *plan.Plan) error {
 	for _, present := range lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupOutput }) {
 		hasOtherValue := func(a resource.Answered) bool {

@@ -91,7 +91,8 @@ func (d deadValue) isSentBy(it *plan.Item) bool {
 	return it.CanRun() && (isInCreate || slices.ContainsFunc(it.Fields, adds))
 }
 
-// isRecreatedByRollback reports whether a rollback of the writer recreates the deleted object, whose type has the given schema.
+// isRecreatedByRollback reports whether rolling back the parameter's stack recreates the deleted object, whose type has
+// the given schema.
 func (d deadValue) isRecreatedByRollback(schema *resource.Schema) bool {
 	return schema.Revision && d.run.Verb == record.VerbDeploy
 }

@@ -26,7 +26,8 @@ type RollbackTarget struct {
 	Runs   []record.Execution // all runs of the stack
 	Target *record.Execution  // the last complete deploy before Run, or nil
 	Undone []record.Execution // all runs after Target
-	// Requested is set if a person or a script asks for the rollback. Only then does it recreate revisions (S24).
+	// Requested is set if the user asked for the rollback, and is false for an automatic rollback. Only a requested
+	// rollback recreates revisions (S24).
 	Requested bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
 	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
@@ -50,7 +51,7 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 	switch {
 	case i < 0:
 		return RollbackTarget{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
-	case record.CustodyOf(all).Holder == record.TrialEnded: // Without records it would find nothing to undo, although the resources keep what the run did.
+	case record.CustodyOf(all).Holder == record.TrialEnded: // The run's changes remain in AWS, but no records are left to undo them with.
 		again := decide.ImportCommand(env.Flags, stack) + " --keep-stack"
 		return RollbackTarget{}, words.TrialNoRollback.With(stack.Name, again).AsRefusal()
 	case all[i].Verb == record.VerbDestroy:
@@ -98,9 +99,9 @@ type rollbackPlanner struct {
 	published map[string]resource.Copies // by ID; see driftToOverwrite
 }
 
-// MakeRollbackTo plans a rollback to way.Target. g is the graph of that deploy's stored template. Unlike an ordinary deploy,
-// the rollback changes only what the undone runs touched, creates only revisions, and removes only what those runs
-// created (S23, S24).
+// MakeRollbackTo plans a rollback to target.Target. g is the graph of that deploy's stored template. Unlike an ordinary
+// deploy, the rollback changes only what the undone runs touched, creates only revisions, and removes only what those
+// runs created (S23, S24).
 func MakeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, target RollbackTarget, o Options) (*plan.Plan, error) {
 	return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target}, o)
 }

@@ -66,8 +66,9 @@ func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) 
 	}
 }
 
-// WithRecreatedImports returns an earlier deploy's basis with the new value of each import whose revision an exporter recreates in
-// the same rollback, or has recreated in an earlier one. The old value names a deleted revision, such as a layer's version.
+// WithRecreatedImports returns an earlier deploy's basis with updated imports. An import is updated if it refers to a
+// deleted revision, such as a layer version, that the exporting stack recreates in this rollback or has recreated in an
+// earlier one.
 func WithRecreatedImports(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	basis.Answers = slices.Clone(basis.Answers)
 	for i := range basis.Answers {

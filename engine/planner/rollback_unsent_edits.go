@@ -59,7 +59,8 @@ func (started startedItems) add(p *plan.Plan, steps []record.Step) {
 	}
 }
 
-// onlyRecorded reports whether the runs have recorded an edit at a path, and none of them can have sent that edit.
+// onlyRecorded reports whether the undone runs wrote an edit of the property at path to the record, and none of them
+// can have sent that edit to AWS.
 func (started startedItems) onlyRecorded(r *record.Record, path value.Path) (recorded bool) {
 	wasAlreadySo := func(f diff.Field) bool { return f.Verdict == diff.Match && !value.Equal(f.Desired, f.Recorded) }
 	for _, it := range lists.Filter(started[r.Physical], func(it startedItem) bool { return it.Type == r.Type }) {

@@ -13,7 +13,8 @@ import (
 
 // noteServedRoutes warns of each route that the plan deletes although a deployment of its API keeps a copy.
 //
-// Deletes come last (S60), so even a deployment that the same run creates still has the route. CloudFormation has the same fault.
+// Deletes come last (S60), so even a deployment that the same run creates still has the route. CloudFormation has the
+// same problem.
 func (m *maker) noteServedRoutes(p *plan.Plan) {
 	deployments := lists.Filter(m.graph.Resources, func(r *template.Resource) bool { return r.Schema.Copies.Route != "" })
 	if len(deployments) == 0 {

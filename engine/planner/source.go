@@ -17,7 +17,8 @@ import (
 type Source struct {
 	Names []string // the repository's names; the first one is recorded
 	Path  string   // the template's path in the repository
-	// BesideStore becomes Basis.Template.
+	// BesideStore is the template's path, relative to the folder that contains the store. It is saved as
+	// Basis.Template.
 	BesideStore string
 	// IsCopyOf reports whether evidence other than the repository name shows that a run deployed this project. It must
 	// be set if Path is.
@@ -34,7 +35,8 @@ func (s Source) Repository() record.Repository {
 	return record.Repository{Name: s.Names[0], Path: s.Path}
 }
 
-// checkSource records the plan's source, and marks the plan if the stack belongs to another. last may be nil.
+// checkSource records the plan's source, and marks the plan if the stack was deployed from a different project. last
+// may be nil.
 func (m *maker) checkSource(p *plan.Plan, last *record.Execution) {
 	source := m.opts.Source
 	p.Basis.Template = source.BesideStore
@@ -77,7 +79,7 @@ func (m *maker) displaces(p *plan.Plan, last *record.Execution) bool {
 		return false
 	case last.Verb == record.VerbImport: // The user's own template may differ from the imported one in path and content.
 		return m.affectsMost(p, goes)
-	case was.Path != source.Path && (bothNamed || neitherNamed): // A copy without git, such as a build's artifact, has paths of its own.
+	case was.Path != source.Path && (bothNamed || neitherNamed): // Paths in a git checkout and in a build artifact are not comparable.
 		return m.affectsMost(p, goesOrChanges)
 	}
 	// Without repository names, two projects can have the same path. A different file that removes most of the stack

@@ -19,7 +19,9 @@ import (
 // A plan enforces both a stack's stored guards and the newly configured ones. One commit therefore cannot both remove a
 // guard and make the change that the guard forbids (S80).
 
-// stackGuards are the guards of one stack while a plan is made.
+// stackGuards holds one stack's guards during planning. stored comes from earlier runs, and given from the
+// configuration. wanted is the result of applying given to stored, and lifted lists the stored guards that this
+// removes.
 type stackGuards struct {
 	stored, wanted, lifted record.Guards
 	given                  record.Guards
@@ -179,7 +181,7 @@ func (m *maker) guardOfRemoval(it *plan.Item) record.GuardKey {
 // forbid blocks an item that has matching guards. If all of them were removed from reclaim.yaml, a deploy or rollback
 // requires --allow-unguarded for the item instead.
 func (m *maker) forbid(it *plan.Item, staying, lifted record.Guards) {
-	isRemovalPlan := m.graph == nil && m.undo == nil // Its command takes no --allow-unguarded.
+	isRemovalPlan := m.graph == nil && m.undo == nil // Commands that only remove resources have no --allow-unguarded.
 	switch all := slices.Concat(staying, lifted); {
 	case len(all) == 0 || !it.CanRun():
 	case isRemovalPlan && len(m.state.Removes) == 0:

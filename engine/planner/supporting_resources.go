@@ -14,8 +14,9 @@ import (
 // markSupportingResources sets Serves on the updates of resources that exist only to support an edited resource, such as a
 // function's role and that role's policies (S61).
 //
-// The two edits may belong together: new code stops reading a table, and the policy drops the permission. A resource
-// that changes only because of another resource has no such edit, so it holds nothing back.
+// The two edits may belong together: new code stops reading a table, and the policy drops the permission. If the
+// function's update is held back, the policy's update must wait too. Serves is not set if the supported resource has no
+// edit of its own, and changes only because another resource does.
 func (m *maker) markSupportingResources(items []plan.Item) {
 	updates := lists.Where(items, func(it *plan.Item) bool {
 		return it.Action == action.Update && !it.Removal && slices.ContainsFunc(it.Fields, diff.Field.Changes)
@@ -36,10 +37,13 @@ func (m *maker) markSupportingResources(items []plan.Item) {
 	}
 }
 
-// purposes finds the one resource that another exists to support: the nearest resource that all its uses pass through.
+// purposes finds the one resource that another resource exists to support. That is the nearest resource on every chain
+// of beneficiaries. For example, a role that only one function uses supports that function, but a role that two
+// unrelated functions share supports neither.
 type purposes struct {
-	// beneficiaries maps each resource to the resources that it supports. These are normally its dependents, but a
-	// member supports its holder: a policy supports its role, although the policy refers to the role.
+	// beneficiaries maps each logical ID to the resources that directly benefit from that resource. These are normally
+	// its dependents: a function benefits from its role. For an attached resource (resource.Schema.MemberOf), the
+	// direction is reversed: a policy depends on its role, but the role benefits from the policy.
 	beneficiaries map[string][]string
 	found         map[string]string
 	searching     map[string]bool

@@ -65,7 +65,7 @@ func (m *maker) checkGainedOnTrial(ctx context.Context, wanted []string, items [
 		m.opts.Notes = append(m.opts.Notes, words.TrialUnchecked.With(words.Some(unsure, 10), err))
 		return nil
 	}
-	if len(stacks) > 0 && stacks[0].Busy() { // It may be about to create them.
+	if len(stacks) > 0 && stacks[0].Busy() { // CloudFormation may be about to create these resources.
 		return words.ImportUnstable.With(stacks[0].Name, stacks[0].Status).AsRefusal()
 	}
 	present := Import{Stacks: stacks}

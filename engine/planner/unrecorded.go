@@ -18,7 +18,7 @@ import (
 
 // search looks for unrecorded objects in the cloud's inventory, and collects warnings for the plan.
 type search struct {
-	inventory    resource.Inventory // nil where there is none to use
+	inventory    resource.Inventory // nil if the search is unavailable or skipped
 	ownStoreOnly bool               // ignore objects that other stores have tagged
 
 	mu                 sync.Mutex

@@ -33,7 +33,8 @@ func (in *Input) blockRenamesUndoneByImport(own ends) {
 	}
 }
 
-// addressOnLastTrial returns where an ended trial had renamed an imported object to, unless a complete deploy has run since.
+// addressOnLastTrial returns the address to which an ended trial had renamed a re-imported object. found is false if
+// there was no such rename, or if a deploy of the whole stack has finished since.
 func (in *Input) addressOnLastTrial(r *record.Record) (_ record.Address, found bool) {
 	if len(r.MovedFrom) == 0 {
 		return record.Address{}, false

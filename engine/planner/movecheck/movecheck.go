@@ -31,11 +31,11 @@ type Input struct {
 	History   *state.History
 	Runs      []record.Execution
 	AppStacks []string
-	Earlier   plan.Earlier // the plans of the stacks that go first
+	Earlier   plan.Earlier // the plans of the stacks that are deployed before this one
 
 	Moves    *move.Choice
 	Orphans  map[string]move.OrphanMatch // by ID
-	Stuck    []string                    // the IDs to which an object cannot move back
+	Stuck    []string                    // the target IDs of reverse moves that are impossible
 	Withheld map[string]string           // see release.Withheld
 
 	NothingMoved    bool // the user passed --move none

@@ -31,7 +31,7 @@ func (e ends) among(addresses ...record.Address) (items []*plan.Item) {
 	return items
 }
 
-// openTargets returns the targets that a move could still fill. It excludes those that take back a retained object.
+// openTargets returns the targets that a move could still fill. It excludes those that reclaim a retained object.
 // Targets that take over an existing object are returned only if there are no others, because the old resource would
 // otherwise be removed without a warning.
 func (e ends) openTargets(targets []record.Address) []record.Address {
@@ -164,10 +164,10 @@ func (in *Input) flagsMakingRoom(mv record.Move) string {
 // holdBothEnds keeps a deploy from creating an empty resource instead of moving an existing one. After that create, the
 // move could no longer be detected, and the next plan would offer to delete the old resource.
 //
-// Within a stack, the create waits until the removal is approved, even without data, because two copies of a schedule
-// would both run (S61). Different stacks deploy in separate runs, so both items are blocked until the user decides.
-// They are blocked only if data is at risk, or if a former address or a moved: entry shows that they are the same
-// resource.
+// Within a stack, the create waits until the delete is approved, even if the resource holds no data, because two copies
+// of a schedule would both run (S61). Different stacks deploy in separate runs, so both items are blocked until the
+// user decides. They are blocked only if data is at risk, or if a former address or a moved: entry shows that they are
+// the same resource.
 func (in *Input) holdBothEnds(own ends, match move.Match) {
 	declared := match.Evidence == move.FormerAddress || match.Entry != ""
 	startsEmpty := slices.ContainsFunc(match.New, func(at record.Address) bool { return !existsAlready(own[at]) })

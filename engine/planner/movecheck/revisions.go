@@ -53,9 +53,10 @@ func (in *Input) equalRevisions(own ends, create *plan.Item) []*record.Record {
 	})
 }
 
-// ImpliedMoves returns the moves of revisions that need no question, because the service would certainly refuse the new revision.
-// The old and the new revision match only each other and have equal properties, and a read shows their resource as it was deployed.
-// For example, renaming a table changes the logical ID of a CDK function's version, but not the function.
+// ImpliedMoves returns the moves of revisions that are applied without asking the user, because AWS would certainly
+// refuse the new revision. The old and the new revision must match only each other and have equal properties. A read
+// must also show that their parent, such as a function, is as it was deployed. For example, renaming a table changes
+// the logical ID of a CDK function's version, but does not change the function.
 func (in *Input) ImpliedMoves(items []plan.Item) (moves []record.Move) {
 	creates := in.newRevisions(items)
 	if len(creates) == 0 || in.IsRollback || in.IsImport {
@@ -148,7 +149,8 @@ func (in *Input) currentAt(revision *record.Record) time.Time {
 	return revision.AckedAt
 }
 
-// warnOfMovedRevisions marks each version that moves while its function is edited, since no new version then publishes the edit.
+// warnOfMovedRevisions warns about each Lambda version that moves while its function is edited. The move keeps the old
+// version, so no version contains the edit.
 func (in *Input) warnOfMovedRevisions(own ends) {
 	for _, it := range own {
 		if it.Action != action.Update {
@@ -177,8 +179,9 @@ func (in *Input) changesOnlyTags(it *plan.Item) bool {
 	return !slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return (f.Changes() || f.Edited) && f.Path.Top() != tags })
 }
 
-// wasRefusedAsSame reports whether the service has refused a create as a second revision, and its resource was not edited since.
-// A deploy that was rolled back counts too. Otherwise a pipeline that rolls back would repeat the same create forever.
+// wasRefusedAsSame reports whether AWS has refused to create the revision id as a duplicate, and subject, such as its
+// function, was not edited since. It includes deploys that were rolled back. Otherwise a pipeline that rolls back would
+// repeat the same create forever.
 func (in *Input) wasRefusedAsSame(id string, subject *record.Record) bool {
 	isRefusal := func(p record.Problem) bool { return p.ID == id && p.SameRevision && !subject.EditedAt().After(p.At) }
 	return slices.ContainsFunc(in.Runs, func(run record.Execution) bool { return slices.ContainsFunc(run.Problems, isRefusal) })

@@ -29,7 +29,7 @@ func (in *Input) matchesByUsers(own ends) (matches []move.Match) {
 		suggested := slices.ContainsFunc(in.Moves.Matches, func(match move.Match) bool { return slices.Contains(match.Old, s.Old) })
 		news := lists.Filter(s.New, func(at record.Address) bool { return in.recordAt(at) == nil && !existsAlready(own[at]) })
 		news = slices.DeleteFunc(news, in.Moves.HasTrialOrphan)
-		goesAnyway := s.Auxiliary && in.deletesData(s.Old) // Its delete needs approval, and the new one usually has another name.
+		goesAnyway := s.Auxiliary && in.deletesData(s.Old) // The delete needs approval, and the new resource usually has another name.
 		isWorthKeeping := s.SurelyLeaves() && !goesAnyway && !isGone(own[s.Old])
 		if suggested || !isWorthKeeping || len(news) == 0 {
 			continue
@@ -140,7 +140,7 @@ func (in *Input) guardSuccessorsOfOtherStack(own ends, s move.Switch) {
 	}
 }
 
-// usersAmong returns the items of the deployed resources that depend on used's object.
+// usersAmong returns the items of the deployed resources that depend on the given item's object.
 func (in *Input) usersAmong(own ends, used *plan.Item) []*plan.Item {
 	users := lists.Map(in.State.Dependents(used.Ref()), func(ref record.Ref) record.Address { return in.address(ref.ID) })
 	if old := in.State.Generation(used.Ref()); old != nil && old.MovedIn() { // Dependencies on it are not recorded yet.
@@ -162,10 +162,15 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 	}
 }
 
-// guardCreateBesideRetained flags the create of a resource whose earlier object was retained, as when a removal is reverted. A
-// stateful create needs approval if something still uses the retained object, or if the object was retained only
-// because a trial ended. An object left by a trial is also flagged if its name blocks the create, so that one command
-// can take over all such objects.
+// guardCreateBesideRetained flags the create of a resource whose earlier object was retained and still exists. This
+// happens, for example, if a table is removed from the template and later added again.
+//
+// A new stateful resource starts empty. If the template refers to the resource and something still uses the retained
+// object, the create needs approval of data loss. It also needs that approval if the object was retained only because a
+// trial ended.
+//
+// If an object left by a trial has the name that the create needs, the item is already blocked. The item is flagged
+// anyway, so that one suggested command can take over all objects that the trial left.
 func (in *Input) guardCreateBesideRetained(own ends, it *plan.Item) {
 	creates := it.Action == action.Create
 	nameIsTaken := it.Action == action.Blocked && it.Reason == verdict.Foreign

@@ -17,10 +17,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file finds switches that show only in a dependent's individual properties: to an object that is already
-// deployed, or while another property still uses the old object. These usually complete a migration, so the plan only
-// reports them. But if a past move or a moved: entry connects the two logical IDs, the template probably means the old
-// object (S74).
+// This file inspects individual properties to find the switches that a comparison of dependencies misses. A property
+// may switch to an object that is already deployed, or another property of the same dependent may still use the old
+// object. Such switches usually complete a migration, so the plan only reports them. But if a past move or a moved:
+// entry connects the two logical IDs, the user probably wants the old object, so the plan holds the switch back (S74).
 
 // guardSettings flags or blocks the property changes that switch a dependent away from a stateful resource.
 func (in *Input) guardSettings(own ends) {
