@@ -1,7 +1,10 @@
-// Package cfnexport works out how a stack goes from Reclaim to CloudFormation, and what is in the way (S82).
+// Package cfnexport plans the export of a stack from Reclaim to CloudFormation, and finds the obstacles to it (S82).
 //
-// It only reads: package deploy makes the calls that change something. Start at [Survey], which needs nothing but a template and
-// the facts about its types, so that an import can show the way back too. [Route.Stages] gives the change sets with their checks.
+// The package only reads. Package deploy makes the calls that change something. Start at [Survey], which needs only a
+// template and CloudFormation's import support for each resource type. An import from CloudFormation can therefore also
+// show whether the stack could be exported again. [Route.Stages] returns the change sets to execute.
+//
+// Here, an imported resource is a resource that the export adds to CloudFormation with an IMPORT change set.
 package cfnexport
 
 import (
@@ -18,18 +21,18 @@ import (
 	"reclaim/engine/words"
 )
 
-// The flags that give Consent.
+// The flags that approve an export's risks. See Consent for the first two, and Route.CheckOutside for OverwriteFlag.
 const (
 	GapFlag       = "--allow-gap"
 	RecreateFlag  = "--allow-recreate"
 	OverwriteFlag = "--allow-overwrite"
 )
 
-// Route is how a stack gets to CloudFormation.
+// Route is the plan for exporting one stack to CloudFormation: the method for each resource, and the obstacles.
 type Route struct {
-	Resources []Resource `json:"resources"` // each after those that it refers to
+	Resources []Resource `json:"resources"` // dependencies first
 	Obstacles []Obstacle `json:"obstacles"`
-	// Unconfirmed is what the route relies on, although nobody has seen it on AWS.
+	// Unconfirmed lists the export's assumptions that have not been confirmed on real AWS.
 	Unconfirmed []string `json:"unconfirmed"`
 	Notes       []string `json:"notes,omitempty"`
 
@@ -37,24 +40,25 @@ type Route struct {
 	portable template.Portable
 	declared map[string]*template.PortableResource
 	names    *names.Table
-	known    *plan.Known // what the records say
+	known    *plan.Known // the recorded params and outputs, for resolving Ref and GetAtt
 }
 
-// Resource is one resource on its way.
+// Resource describes how one resource is exported to CloudFormation.
 type Resource struct {
 	ID       string     `json:"id"`
 	Name     string     `json:"name"`
 	Type     string     `json:"type"`
 	Method   cfn.Method `json:"way,omitempty"`
 	Physical string     `json:"physical,omitempty"`
-	// Gap is set if the user accepts that the policy is missing for a moment, should IAM refuse its copy.
+	// Gap is set if the user accepts that this inline policy is briefly missing. That happens if IAM refuses the
+	// temporary copy that provides the permissions while CloudFormation creates the policy again.
 	Gap bool `json:"gap,omitempty"`
 
 	Importing cfn.Importing `json:"-"`
 
-	// Identify sets the rest.
-	identifier map[string]string // as the template spells it
-	object     string            // the same as a read spells it
+	// Route.Identify sets the following fields.
+	identifier map[string]string // the import identifier, with the template's values where it sets them
+	object     string            // the identifier's values as AWS returned them, joined by "|"
 	read       *resource.Observation
 	goesBy     func(physical string) bool
 }
@@ -65,16 +69,16 @@ type Obstacle struct {
 	Name    string     `json:"name,omitempty"`
 	Code    words.Code `json:"code"`
 	Message string     `json:"message"`
-	Flag    []string   `json:"flag,omitempty"` // the arguments that get past it, if any do
+	Flag    []string   `json:"flag,omitempty"` // the flag and value that override the obstacle, or nil
 }
 
-// Consent has the logical IDs that the flags name.
+// Consent holds the user's approvals: the logical IDs passed to GapFlag and RecreateFlag.
 type Consent struct{ Gaps, Recreates []string }
 
-// Types has the facts about a template's types.
+// Types describes, for each resource type in a template, how CloudFormation can take over a resource of that type.
 type Types map[string]cfn.Importing
 
-// ReadTypes asks about each type of a graph.
+// ReadTypes looks up CloudFormation's import support for each resource type in the template.
 func ReadTypes(ctx context.Context, service cfn.Receiver, g *template.Graph) Types {
 	types := Types{}
 	for _, r := range g.Resources {
@@ -85,7 +89,8 @@ func ReadTypes(ctx context.Context, service cfn.Receiver, g *template.Graph) Typ
 	return types
 }
 
-// Block adds an obstacle. id is "" for one of the whole stack.
+// Block adds an obstacle for the resource id, or for the whole stack if id is "". flag holds the command-line arguments
+// that override the obstacle, if any.
 func (r *Route) Block(id string, why words.Message, flag ...string) {
 	o := Obstacle{ID: id, Code: why.Code, Message: why.String(), Flag: flag}
 	if id != "" {
@@ -94,17 +99,17 @@ func (r *Route) Block(id string, why words.Message, flag ...string) {
 	r.Obstacles = append(r.Obstacles, o)
 }
 
-// Blocks reports whether a resource has an obstacle that no flag gets past.
+// Blocks reports whether a resource has an obstacle that no flag can override.
 func (r *Route) Blocks(id string) bool {
 	return slices.ContainsFunc(r.Obstacles, func(o Obstacle) bool { return o.ID == id && o.Flag == nil })
 }
 
-// WithMethod returns the resources that take one of some ways.
+// WithMethod returns the resources that are exported by any of the given methods.
 func (r *Route) WithMethod(methods ...cfn.Method) []*Resource {
 	return lists.Where(r.Resources, func(res *Resource) bool { return slices.Contains(methods, res.Method) })
 }
 
-// Parameters returns the values that CloudFormation gets. The secret ones are sensitive.
+// Parameters returns the template's parameter values to pass to CloudFormation. Secrets are marked as sensitive.
 func (r *Route) Parameters() value.Value { return value.OfMap(r.graph.Parameters) }
 
 func idsOf(resources []*Resource) []string {

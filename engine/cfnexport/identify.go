@@ -16,7 +16,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Identify reads the objects that are to be imported, and works out their identifiers.
+// Identify reads each resource that CloudFormation will import, and determines its import identifier. It adds an
+// obstacle if a resource cannot be identified, or shares its physical resource with another logical ID.
 func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.Record) {
 	byID := map[string]*record.Record{}
 	for i := range records {
@@ -51,7 +52,7 @@ func (r *Route) Identify(ctx context.Context, env decide.Env, records []record.R
 	}
 }
 
-// identify returns the zero message if it succeeds.
+// identify reads one resource from AWS and sets its identifier. It returns why that failed, or the zero Message.
 func (r *Route) identify(ctx context.Context, cloud resource.Cloud, res *Resource, rec *record.Record) words.Message {
 	p, supported := cloud.Provider(res.Type)
 	if rec == nil || !supported {
@@ -81,8 +82,8 @@ func (r *Route) identify(ctx context.Context, cloud resource.Cloud, res *Resourc
 	return words.Message{}
 }
 
-// writtenIdentifier returns the parts that the template sets. CloudFormation refuses any other spelling of those, such as the name of a
-// function where the template has its ARN.
+// writtenIdentifier returns the identifier properties that the template sets. CloudFormation refuses an import that
+// specifies those values in another form, such as a function's name where the template has its ARN.
 func (r *Route) writtenIdentifier(res *Resource) map[string]string {
 	parts := map[string]string{}
 	written := r.graph.Resource(res.ID).WrittenProperties(r.known.Attribute)
@@ -103,7 +104,8 @@ func (res *Resource) join(identifier map[string]string) string {
 	return strings.Join(parts, "|")
 }
 
-// CheckIDs refuses a stack that has another object than the recorded one for an imported resource.
+// CheckIDs returns an error if, for any imported resource, the CloudFormation stack has a different physical resource
+// than Reclaim's record.
 func (r *Route) CheckIDs(s *cfn.Stack) error {
 	for _, res := range r.WithMethod(cfn.Imported) {
 		if listed := s.Resources[res.ID].Physical; s.Has(res.ID) && !res.goesBy(listed) {

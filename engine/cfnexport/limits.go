@@ -12,8 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// CloudFormation's further limits for one stack, from its page of quotas and its API model. A deploy already keeps to those for logical IDs,
-// and for the lengths of tags and of the stack's name.
+// CloudFormation's limits for one stack, from its quotas page and its API model. The limits on logical IDs, tag lengths
+// and the length of the stack name are omitted, because every deploy already enforces them.
 const (
 	maxEntries     = 200 // of Parameters, Outputs and Mappings, and of one mapping
 	maxTags        = 50
@@ -40,7 +40,7 @@ func (r *Route) checkNames() {
 	}
 }
 
-// validStackName returns a name like one of Reclaim's that CloudFormation takes.
+// validStackName converts a Reclaim stack name into a similar name that CloudFormation accepts.
 func validStackName(name string) string {
 	name = strings.NewReplacer("_", "-", ".", "-").Replace(name)
 	if stackName().MatchString(name) {
@@ -61,7 +61,8 @@ func (r *Route) checkSizes() {
 		Parameters, Outputs map[string]json.RawMessage
 		Mappings            map[string]map[string]json.RawMessage
 	}
-	// Only a transform gives a section another shape, and that is an obstacle itself. The other sections are still decoded.
+	// Ignore a decoding error. A section has an unexpected shape only if the template uses a transform, which is
+	// already an obstacle. The other sections are still decoded.
 	optional.Step(json.Unmarshal(r.portable.JSON, &sections))
 	r.limit(len(r.portable.Tags), maxTags, "tags on a stack")
 	r.limit(len(sections.Description), maxDescription, "bytes in the Description")
@@ -73,7 +74,7 @@ func (r *Route) checkSizes() {
 	}
 }
 
-// CheckParameters adds the obstacles in the values that CloudFormation is to be given.
+// CheckParameters adds an obstacle for each parameter value that is too long for CloudFormation.
 func (r *Route) CheckParameters(values map[string]string) {
 	for _, name := range lists.SortedKeys(values) {
 		r.limit(len(values[name]), maxParameter, "bytes in the parameter "+name)

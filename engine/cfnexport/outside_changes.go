@@ -17,11 +17,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// An import is no mere read. CloudFormation runs each type's update handler to set its tags, and a handler may remove what the template
-// lacks. No rollback brings that back.
+// CloudFormation's import can change a resource. CloudFormation runs the type's update handler to set tags, and the
+// handler may remove values that the template does not set. A rollback does not restore those values.
 
-// CheckOutside asks for consent where the import may remove a value. The route must be identified. p is the stack's empty plan, and
-// allowed has the logical IDs that OverwriteFlag names.
+// CheckOutside adds an obstacle for each resource whose import may remove a value that was set outside Reclaim. If the
+// value is not at risk, or the user has approved its loss, CheckOutside only mentions it in Notes.
+//
+// Call Identify first. p is the stack's plan, which has no changes. allowed holds the logical IDs passed to
+// OverwriteFlag.
 func (r *Route) CheckOutside(p *plan.Plan, ignored decide.Ignored, allowed []string) {
 	var unblocked []string
 	for _, res := range r.WithMethod(cfn.Imported) {
@@ -42,7 +45,8 @@ func (r *Route) CheckOutside(p *plan.Plan, ignored decide.Ignored, allowed []str
 	}
 }
 
-// setOutside returns the paths of what somebody has set. To accept or ignore such a value keeps it only from Reclaim's deploys.
+// setOutside returns the paths of the values that were set outside Reclaim. It includes accepted and ignored values,
+// because those are protected only from Reclaim's deploys, not from CloudFormation.
 func (r *Route) setOutside(res *Resource, fields []diff.Field, ignored decide.Ignored) (paths []string) {
 	declared := r.graph.Resource(res.ID)
 	ignoredPaths := ignored(res.ID, declared.Construct(), declared.Schema)
@@ -53,7 +57,8 @@ func (r *Route) setOutside(res *Resource, fields []diff.Field, ignored decide.Ig
 			paths = append(paths, string(f.Path))
 		}
 	}
-	// A plan takes what an object had when Reclaim took it over for the service's own.
+	// A plan treats the values that an object had when Reclaim took it over as service defaults, not as outside
+	// changes. So check the properties that the import is known to remove directly.
 	written := declared.WrittenProperties(r.known.Attribute)
 	for _, name := range res.Importing.Removes {
 		_, isWritten := written[name]
@@ -66,14 +71,14 @@ func (r *Route) setOutside(res *Resource, fields []diff.Field, ignored decide.Ig
 
 func isOfTags(param string) bool { return strings.HasSuffix(param, "Tags") }
 
-// CompareReads reads the imported objects again, and says what differs from the reads of Identify. It names no value, since any may be
-// a secret.
+// CompareReads reads the imported resources again, and reports the properties that have changed since Identify read
+// them. The messages omit the values, because any value may be a secret.
 func (r *Route) CompareReads(ctx context.Context, env decide.Env) words.Messages {
 	imported := r.WithMethod(cfn.Imported)
 	found := make(words.Messages, len(imported))
 	schedule.Each(ctx, len(imported), cmp.Or(env.Parallel, plan.DefaultParallel), func(i int) {
 		res := imported[i]
-		p, _ := env.Cloud.Provider(res.Type) // It has been read.
+		p, _ := env.Cloud.Provider(res.Type) // Identify has checked that the type is supported.
 		look := decide.At(ctx, env.Cloud, p, r.graph.Scope, res.read.Key)
 		if look.Obs == nil {
 			found[i] = words.CFNExportNotReread.With(res.Name, cmp.Or[error](look.Err, words.CFNExportGone.With()))
@@ -86,7 +91,8 @@ func (r *Route) CompareReads(ctx context.Context, env decide.Env) words.Messages
 	return slices.DeleteFunc(found, words.Message.IsZero)
 }
 
-// changedParams passes over tags, which the export itself changes, and over what others add to a shared list.
+// changedParams returns the names of the params that differ between two reads. It ignores tags, which the export itself
+// changes, and new items in a list that other resources may add to.
 func changedParams(schema *resource.Schema, before, after value.Map, sealer value.Sealer) (names []string) {
 	for i := range schema.Params {
 		f := &schema.Params[i]

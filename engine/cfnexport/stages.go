@@ -19,22 +19,23 @@ const maxImports = 200
 type StageKind string
 
 const (
-	Import   StageKind = "import"   // what can be imported, with Retain, and without outputs and the stack's tags
-	Complete StageKind = "complete" // the whole template, still with Retain
-	Restore  StageKind = "restore"  // the user's template
+	Import   StageKind = "import"   // imports resources, with Retain policies and without outputs or stack tags
+	Complete StageKind = "complete" // deploys the whole template, still with Retain policies
+	Restore  StageKind = "restore"  // deploys the user's template, which restores the original policies
 )
 
-// A Stage is one change set of an export. No template of it has a generated name, since writing one out replaces the resource.
+// A Stage is one change set of an export. Its template never contains the resource names that Reclaim generated,
+// because setting such a name explicitly would make CloudFormation replace the resource.
 type Stage struct {
 	Kind  StageKind
-	Name  string    // the kind, with a number if there are several
-	Draft cfn.Draft // without its stack, its name and the parameters
+	Name  string    // the kind; import stages after the first have a number, as in "import-2"
+	Draft cfn.Draft // the caller adds the stack name, the change set name and the parameters
 
 	brings  []*Resource
 	outputs []string
 }
 
-// Stages returns the change sets in their order. The route must be identified, and have no obstacle.
+// Stages returns the export's change sets in execution order. Call Identify first. The route must have no obstacles.
 func (r *Route) Stages() ([]Stage, error) {
 	var stages []Stage
 	var imported []string
@@ -63,7 +64,8 @@ func importOf(res *Resource) cfn.Import {
 	return cfn.Import{ID: res.ID, Type: res.Type, Identifier: res.identifier}
 }
 
-// ReachedBy reports whether a stack has what the stage brings. s may be nil.
+// ReachedBy reports whether the stage is already done: the CloudFormation stack s is stable, and has the stage's
+// resources, tags and outputs, or for Restore its policies. s may be nil.
 func (st *Stage) ReachedBy(s *cfn.Stack) bool {
 	if s == nil || !s.Stable() {
 		return false
@@ -83,7 +85,8 @@ func (st *Stage) ReachedBy(s *cfn.Stack) bool {
 	return !lacksOutput && !slices.ContainsFunc(st.brings, func(res *Resource) bool { return !s.Has(res.ID) })
 }
 
-// Check refuses a change set unless it shows exactly what the stage is for. s is the stack before it, and may be nil.
+// Check returns an error unless the change set can be executed and contains exactly the changes that the stage expects.
+// s is the CloudFormation stack before the change set is executed, and may be nil.
 func (st *Stage) Check(set cfn.ChangeSet, s *cfn.Stack) error {
 	if set.Status != "CREATE_COMPLETE" || !set.Available {
 		return words.CFNExportSetFailed.With(st.Name, cmp.Or(set.Reason, set.Status))

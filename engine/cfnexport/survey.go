@@ -13,7 +13,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Survey finds each resource's way, and all obstacles that the template shows. records make the sizes of policies exact, and may be nil.
+// Survey chooses the export method for each resource, and finds the obstacles that the template alone reveals. records
+// may be nil. They provide the values of Ref and GetAtt, without which the sizes of inline policies are estimates.
 func Survey(g *template.Graph, records []record.Record, types Types, consent Consent) *Route {
 	r := &Route{Resources: []Resource{}, Obstacles: []Obstacle{}, Unconfirmed: []string{},
 		graph: g, portable: g.Portable(), names: plan.TemplateNames(g), declared: map[string]*template.PortableResource{}}
@@ -35,7 +36,8 @@ func Survey(g *template.Graph, records []record.Record, types Types, consent Con
 	return r
 }
 
-// addResources orders them by both branches of each condition, as CloudFormation does when it checks a template.
+// addResources fills r.Resources, dependencies first. It follows the references in both branches of each Fn::If, as
+// CloudFormation does when it validates a template.
 func (r *Route) addResources(types Types, consent Consent) {
 	seen := map[string]bool{}
 	var add func(id string)
@@ -74,10 +76,11 @@ func knownFrom(g *template.Graph, records []record.Record) *plan.Known {
 	return known
 }
 
-// usualID is about as long as an ARN.
+// usualID is the assumed length of an unknown Ref or attribute, which is about the length of an ARN.
 const usualID = 80
 
-// withUsualIDs gives a text of the usual length for what is not known.
+// withUsualIDs returns a function that resolves Ref and GetAtt from known. For an unknown value, the function returns a
+// placeholder that is padded to usualID characters, so that sizes can be estimated.
 func withUsualIDs(known *plan.Known) template.AttributeFunc {
 	return func(id, attr string) (value.Value, bool) {
 		if v, ok := known.Attribute(id, attr); ok {
@@ -96,7 +99,7 @@ func (r *Route) checkWhole() {
 	}
 	r.checkNames()
 	r.checkSizes()
-	if len(r.WithMethod(cfn.Imported, cfn.NoMethod)) == 0 { // A resource without a way says more.
+	if len(r.WithMethod(cfn.Imported, cfn.NoMethod)) == 0 { // A NoMethod resource gets a more specific obstacle.
 		r.Block("", words.CFNExportNothing.With())
 	}
 }
@@ -119,7 +122,8 @@ func (r *Route) checkMethod(res *Resource, attributes template.AttributeFunc, co
 	}
 }
 
-// checkReferences refuses an imported resource that names one which only the step after the import creates.
+// checkReferences adds an obstacle for each imported resource that refers to a resource that CloudFormation creates
+// only after the import.
 func (r *Route) checkReferences() {
 	later := idsOf(r.leftOut())
 	for _, res := range r.WithMethod(cfn.Imported) {
@@ -138,7 +142,8 @@ func (r *Route) leftOut() []*Resource {
 	return r.WithMethod(cfn.Overwritten, cfn.Swapped, cfn.Recreated, cfn.Added)
 }
 
-// unmadeFor returns the resources with a false condition that some others name, also through each other. A template must declare them.
+// unmadeFor returns the resources whose condition is false and that the given resources refer to, directly or through
+// other such resources. CloudFormation does not create them, but the import's template must still declare them.
 func (r *Route) unmadeFor(ids ...string) (unmade []string) {
 	for todo := slices.Clone(ids); len(todo) > 0; todo = todo[1:] {
 		for _, id := range r.declared[todo[0]].Refers {
@@ -151,7 +156,8 @@ func (r *Route) unmadeFor(ids ...string) (unmade []string) {
 	return unmade
 }
 
-// checkStackID refuses what the new AWS::StackId would replace, and notes its other uses.
+// checkStackID checks the uses of AWS::StackId, whose value changes with the export. A use in a create-only property is
+// an obstacle, because it would replace the resource. Other uses by imported resources are listed in Notes.
 func (r *Route) checkStackID() {
 	var others []string
 	for _, res := range r.WithMethod(cfn.Imported, cfn.Swapped) {
@@ -171,7 +177,8 @@ func (r *Route) checkStackID() {
 	}
 }
 
-// CheckImported refuses an output that another stack imports, if it is made from an ID that CloudFormation gives out anew.
+// CheckImported checks an exported output that the stack importer reads with Fn::ImportValue. It adds an obstacle if
+// the output refers to AWS::StackId or to a recreated resource, because CloudFormation assigns those IDs again.
 func (r *Route) CheckImported(output record.Output, importer string) {
 	renewed := append(idsOf(r.WithMethod(cfn.Recreated)), "AWS::StackId")
 	for _, o := range lists.Filter(r.graph.Outputs, func(o template.OutputDef) bool { return o.Name == output.Name }) {
@@ -182,7 +189,9 @@ func (r *Route) CheckImported(output record.Output, importer string) {
 	}
 }
 
-// checkRoom asks for consent where IAM would refuse the copy of an inline policy. What other stacks add shows only in the export.
+// checkRoom adds an obstacle, which GapFlag overrides, for each inline policy whose temporary copy would exceed IAM's
+// size limit for a role, user or group. It counts only this template's policies. If policies from other stacks use up
+// the space, that is discovered only during the export.
 func (r *Route) checkRoom(attributes template.AttributeFunc) {
 	used := map[string]int{}
 	shares := map[string][]cfn.Share{}
@@ -206,7 +215,7 @@ func (r *Route) checkRoom(attributes template.AttributeFunc) {
 	}
 }
 
-// maxUnconfirmed is how many resources a doubt names.
+// maxUnconfirmed limits how many resources one entry of Route.Unconfirmed lists.
 const maxUnconfirmed = 5
 
 func (r *Route) addUnconfirmed() {
@@ -220,7 +229,7 @@ func (r *Route) addUnconfirmed() {
 	add(words.CFNExportUnconfirmedSecret, r.Secrets())
 }
 
-// Secrets returns the resources whose value must outlast the export.
+// Secrets returns the resources that hold a secret value, which the export must not change.
 func (r *Route) Secrets() []*Resource {
 	return lists.Where(r.Resources, func(res *Resource) bool { return res.Importing.IsSecret })
 }

@@ -83,8 +83,8 @@ func (w *walker) top(f *resource.Field) place {
 
 // namesObject reports whether a param is a name that the object keeps if the template drops the param.
 //
-// A part of the key that has a default names a parent, as a schedule's GroupName does. A template that drops such a
-// param asks for the default parent, so the value only stays if the object is in that parent already.
+// A key param that has a default identifies a parent, as a schedule's GroupName does. Dropping such a param selects the
+// default parent, so the value is kept only if the object is already in that parent.
 func (w *walker) namesObject(f *resource.Field) bool {
 	if f.Mode != resource.KeyParam {
 		name := w.in.Schema.Name
@@ -112,8 +112,8 @@ func (w *walker) visitParam(p place) {
 	}
 }
 
-// isLate reports whether a read shows a value as it was before our last write. Shortly after a write, a service may still do that, as
-// IAM does for some seconds. The echo has a hash of the old value.
+// isLate reports whether a read is stale: it returns the value that a param had before Reclaim's last write. An
+// eventually consistent service, such as IAM, may do that for a few seconds. The echo stores a hash of the old value.
 func (w *walker) isLate(name string, read value.Value) bool {
 	if !w.in.Recent || w.echo.Echo == nil {
 		return false
@@ -184,7 +184,8 @@ func (w *walker) markSecrets(p place) (desired, observed, recorded value.Value) 
 		observed = markParts(p.f, observed)
 		recorded = markParts(p.f, recorded)
 	}
-	// A variable that somebody else has set may be a secret, so it must not reach a store in clear.
+	// A map entry that was set outside Reclaim, such as an environment variable, may be a secret. It must not be stored
+	// in plain text.
 	if w.in.Stored && p.othersEntry {
 		observed = observed.AsSensitive()
 	} else if w.in.Stored && !observed.IsScalar() && !p.inTags() {

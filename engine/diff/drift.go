@@ -16,8 +16,8 @@ func sameRead(then, read value.Value) bool {
 	return value.Equal(then, read) || (then.IsNil() && read.IsNil())
 }
 
-// itemEcho returns the echo of one item of the live list, or Absent if the item is new. If read is Absent, it returns the
-// first echo item that is no longer in the live list; align puts such items last.
+// itemEcho returns the echo of one item of the live list, or Absent if the item is new. If read is Absent, it returns
+// the first echo item that is no longer in the live list; align puts such items last.
 func (p place) itemEcho(read value.Value) value.Value {
 	i := len(p.read.Items())
 	if read.IsSet() {

@@ -21,8 +21,9 @@ func (w *walker) filledEntry(p place) bool {
 	return w.filledHas("entry " + string(p.path) + "=" + p.read.String())
 }
 
-// markAddedLater marks the last field as set outside if it holds a value that the object did not have when it was new. It is for records
-// that have Filled in place of an echo. It judges only Loose properties that the registry lists and that have no known default.
+// markAddedLater marks the last emitted field as an outside change if it holds a value that the object did not have
+// when it was created. It applies to records that have Filled instead of an echo, and only to Loose properties that are
+// in the registry's schema and have no known default.
 func (w *walker) markAddedLater(p place) {
 	documented := p.f.Loose && p.f != loose && !p.f.Default.IsSet()
 	// Filled is usable only if it contains the hash of keyCheck, which proves that the store's secret is unchanged. The

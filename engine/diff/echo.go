@@ -13,8 +13,8 @@ import (
 // For example, the template says EngineVersion 8.0 and RDS returns 8.0.45. Later reads are compared with 8.0.45, so
 // that RDS's normalization is not reported as drift.
 type echoes struct {
-	// Echo is nil if the record has none. It is also nil if its hashes were made with another secret than the store has now,
-	// because no read could match them.
+	// Echo is nil if the record has no echo. It is also nil if the store's secret, which keys the echo's hashes, is
+	// missing or has changed, because no read could match those hashes.
 	*record.Echo
 	deployed   value.Map // the params that the last write sent
 	hashes     *hasher
@@ -30,8 +30,8 @@ func newEchoes(in Input) echoes {
 	return e
 }
 
-// of returns the echo of a param as it is stored, and whether the echo says anything about that param. An absent value with true means
-// that the service showed nothing there.
+// of returns the stored echo of a param, and whether the echo covers that param. The result (Absent, true) means that
+// the service returned no value for the param.
 func (e echoes) of(f *resource.Field) (value.Value, bool) {
 	if e.Echo == nil || slices.Contains(e.Lacks, value.Path("").Child(f.Name)) {
 		return value.Value{}, false
@@ -96,8 +96,8 @@ func (e echoes) alignMembers(f *resource.Field, echo, read value.Value) value.Va
 	return value.OfMap(out)
 }
 
-// alignItems pairs each item of a read with its item in the echo, and uses each of those once. The result has the echo of read[i] at
-// position i, or Absent if that item is new. The items of the echo that found no partner follow.
+// alignItems pairs each live list item with at most one echo item, and uses no echo item twice. The result has the echo
+// of read[i] at index i, or Absent if that item is new. The unpaired echo items come last.
 func (e echoes) alignItems(f *resource.Field, echo, read []value.Value) value.Value {
 	item := elem(f)
 	out := make([]value.Value, len(read))
@@ -109,8 +109,8 @@ func (e echoes) alignItems(f *resource.Field, echo, read []value.Value) value.Va
 		}
 	}
 	orderMatters := orderIsDrift(f)
-	// Ordered lists pair by position: each item takes the first echo that is left, whatever it holds. In other lists the unchanged
-	// items pair up first, so that a changed one cannot take the echo of its neighbour.
+	// In an ordered list, pair the items by position, regardless of their values. In any other list, pair the unchanged
+	// items first, so that a changed item cannot take the echo of an unchanged item.
 	for i, r := range read {
 		take(i, func(echo value.Value) bool { return orderMatters || value.Equal(e.align(item, echo, r), r) })
 	}
@@ -185,7 +185,8 @@ func (e echoes) seal(f *resource.Field, read, deployed value.Value) value.Value 
 	})
 }
 
-// sealParts replaces each scalar that may not stay readable with its hash.
+// sealParts returns a copy of v in which every scalar, at any depth, is replaced by its hash, except for the scalars
+// for which readable returns true.
 func (e echoes) sealParts(v value.Value, readable func(scalar value.Value) bool) value.Value {
 	switch {
 	case v.Kind() == value.List:

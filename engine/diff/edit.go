@@ -118,7 +118,8 @@ func (w *walker) isUnfinished(p place) bool {
 	return w.in.Sending != nil && w.identical(p, p.last, p.sent) == no
 }
 
-// editedLeaf handles an edit of a value that can be read. It is sent unless the read already shows it.
+// editedLeaf handles a readable value that the template has edited. It reports a difference, so that the edit is sent,
+// unless the object already has the new value.
 func (w *walker) editedLeaf(p place) {
 	//seed:strict-edit
 	if !w.readShowsEdit(p) {
@@ -132,11 +133,12 @@ func (w *walker) editedLeaf(p place) {
 	}
 }
 
-// readShowsEdit reports whether the object already has the template's edited value. If so, the edit is recorded and never sent, so the
-// comparison is exact: a Description that only changes its case must still be sent.
+// readShowsEdit reports whether the object already has the template's edited value. If so, the edit is recorded and
+// never sent. The comparison must therefore be exact: a Description that changes only in case must still be sent.
 //
-// There are two exceptions. For an immutable value a known equivalence is enough, such as a role's ARN for its name, because another
-// spelling is not worth a replacement. And a value that is only a minimum is met by any greater one.
+// There are two exceptions. For an immutable value, a known equivalence is enough, such as a role's ARN for its name,
+// because a different form does not justify a replacement. For a value that specifies a minimum (resource.AtLeast), any
+// greater live value is enough.
 func (w *walker) readShowsEdit(p place) bool {
 	c := comparer{sealer: w.compare.sealer, principals: w.compare.principals, literal: true}
 	switch {
@@ -155,7 +157,8 @@ func (w *walker) readShowsEdit(p place) bool {
 	return false
 }
 
-// lastWriteFailed reports whether the service has accepted an unfinished write and then given up on it, as Lambda may (S86).
+// lastWriteFailed reports whether the record has an unfinished update, and the object is in a failed state. For
+// example, Lambda may accept an update and then fail to apply it (S86).
 func (w *walker) lastWriteFailed() bool {
 	isUnfinishedUpdate := w.in.Sending != nil && w.in.Own == OwnsNothing
 	hasFailed := w.in.Observed != nil && w.in.Observed.Failed

@@ -25,7 +25,7 @@ type comparer struct {
 	ignoreExtra     bool                 // ignore members that only the read has
 	allowRespelling bool                 // tolerate the service's normalization of a Loose value that we sent
 	literal         bool                 // use no string heuristics: an ARN differs from its name, and spaces matter
-	ignoreOrder     bool                 // the order does not count even in a list that is Ordered
+	ignoreOrder     bool                 // ignore the order of a Loose list, even if it is Ordered
 	mayReplace      bool                 // the values lie in a field whose change can cause a replacement
 	principals      *resource.Principals // nil: unique IDs in policies are not known
 }
@@ -130,7 +130,8 @@ func (c comparer) sameUnset(f *resource.Field, a, b value.Value) (answer, Caveat
 		set = b
 	}
 	if f.Default.IsNil() {
-		return answerOf(f.Loose && b.IsNil() && isOff(a)), noCaveat // handlers leave out what is switched off
+		// Cloud Control's read handlers omit disabled features.
+		return answerOf(f.Loose && b.IsNil() && isOff(a)), noCaveat
 	}
 	return c.same(f, f.Default, set)
 }
@@ -225,7 +226,7 @@ func sameScalar(f *resource.Field, a, b value.Value) bool {
 	return false
 }
 
-// empty reports whether v counts as absent under the field's equivalence.
+// empty reports whether the schema f treats v the same as an absent value.
 func (c comparer) empty(f *resource.Field, v value.Value) bool {
 	if v.IsNil() || switchedOff(f, v) {
 		return true
@@ -265,7 +266,7 @@ func isOff(v value.Value) bool {
 	return true
 }
 
-// document parses a JSON text and returns other values unchanged.
+// document parses a string that contains JSON. It returns any other value unchanged.
 func document(v value.Value) value.Value {
 	if v.Kind() != value.String {
 		return v

@@ -7,11 +7,12 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// driftedFromExactEcho reports whether a part of a value that the service once returned exactly as sent has changed since. The
-// service evidently does not normalize that part, so even a change of case, or a missing false or empty object, is
-// drift.
+// driftedFromExactEcho reports whether some part of a value was returned exactly as sent in the echo (then), but is
+// different in the current read. The service evidently does not normalize that part, so even a change of case is drift,
+// and so is the disappearance of a false value or an empty object.
 //
-// Known equivalences still apply. Policy documents and immutable members have their own rules, and are skipped.
+// Known equivalences still apply. Policy documents, immutable members and fields that are not Loose have their own
+// rules, and are skipped.
 func (w *walker) driftedFromExactEcho(f *resource.Field, want, then, read value.Value) bool {
 	isPolicy := f.Equal == resource.IAMPolicy || isPolicyDocument(f, document(want))
 	hasOwnRules := !f.Loose || isPolicy || f.Mode == resource.Immutable
@@ -35,7 +36,8 @@ func (w *walker) driftedFromExactEcho(f *resource.Field, want, then, read value.
 	return res == no && w.wasExact(f, want, then)
 }
 
-// itemDriftedFromExactEcho is driftedFromExactEcho for one item of a list, which may have any position in the echo and in the read.
+// itemDriftedFromExactEcho is driftedFromExactEcho for one item of a list, which may have any position in the echo and
+// in the read.
 func (w *walker) itemDriftedFromExactEcho(f *resource.Field, want value.Value, then, read []value.Value) bool {
 	i := w.findEcho(f, want, then)
 	return i >= 0 && !slices.ContainsFunc(read, func(item value.Value) bool {

@@ -1,7 +1,8 @@
 // Package diff compares a template's values with a resource's record and with its live values, field by field.
 //
 // A read is what the service returns now. The echo is what the service returned right after Reclaim's last write. A
-// param is a top-level property.
+// param is a top-level property. A Loose field has its schema from the CloudFormation registry, which is less exact
+// than Reclaim's own schemas.
 //
 // [Compare] distinguishes two kinds of difference. An edit is a difference between the template and what was deployed,
 // and is detected strictly (edit.go). Drift is a difference between the read and the echo (echo.go). If there is no
@@ -32,10 +33,10 @@ const (
 	Match      Verdict = "match"
 	Differs    Verdict = "differs"
 	Unknown    Verdict = "unknown"    // the desired value depends on a value that is not known yet
-	Unverified Verdict = "unverified" // not returned; Reason says why
+	Unverified Verdict = "unverified" // the value cannot be compared, or the template does not set it; see Reason
 	Changed    Verdict = "changed"    // cannot be read, and the template has edited it
 	Removed    Verdict = "removed"    // we set it, and the template no longer does (S31)
-	Blocked    Verdict = "blocked"    // the read was denied, or the service cannot return the value (S30)
+	Blocked    Verdict = "blocked"    // permission to read the value was denied (S30)
 	Invalid    Verdict = "invalid"    // the read returned an impossible value
 )
 
@@ -44,7 +45,7 @@ type Setter string
 
 const (
 	ByConfig Setter = "config"
-	ByCloud  Setter = "cloud" // filled in by the service; listed as unverified and folded, unless it differs from the default
+	ByCloud  Setter = "cloud" // not in the template: set by the service or outside Reclaim; always Unverified
 )
 
 // Field is the result of the comparison at one property path.
@@ -55,10 +56,11 @@ type Field struct {
 	Observed value.Value `json:"observed"`
 	Recorded value.Value `json:"recorded"`
 	Reason   string      `json:"reason,omitempty"` // why it is unverified, blocked, invalid; what it waits for
-	Code     words.Code  `json:"code,omitempty"`   // of Reason
+	Code     words.Code  `json:"code,omitempty"`   // the message code of Reason
 	By       Setter      `json:"by"`
-	// Normalized is Observed without the defaults, spelling and order that the service gave to the deployed value. It is
-	// only for display, and is set only for a changing list or object in which that makes a difference.
+	// Normalized is Observed with the service's normalization undone: added defaults are removed, and unchanged parts
+	// have the form and order in which they were deployed. It is only for display. It is set only for a list or object
+	// that changes, and only if it differs from Observed.
 	Normalized value.Value `json:"normalized,omitzero"`
 	// Immutable is set if the field cannot be changed in place. See Replaces.
 	Immutable bool `json:"immutable,omitempty"`
@@ -73,14 +75,15 @@ type Field struct {
 	// ManagedBy names the system that manages the value, such as auto scaling, if a deploy skips the field for that
 	// reason.
 	ManagedBy string `json:"managedBy,omitempty"`
-	// Added has the new items if the field is Outside only because lists grew. Other resources of the stack may declare them.
+	// Added holds the new list items, if adding them is the field's only outside change. Another resource of the stack
+	// may turn out to declare those items.
 	Added []value.Value `json:"-"`
 	// Marks holds the hash of the value that was set outside Reclaim, or one hash per added item. The change is accepted
 	// if the record contains all of these hashes.
 	Marks []string `json:"-"`
-	// IfPutBack is set for a default list item that the object was created with. It is the Field to report instead if
-	// another resource removed that item after the echo, so that someone must have restored it. Only the other resource's
-	// record shows such a removal.
+	// IfPutBack is set for a default list item that the object was created with, such as a security group's default
+	// egress rule. If another resource removed the item after the echo was taken, then somebody has restored the item,
+	// and the caller reports IfPutBack instead of this Field. Only the other resource's record shows such a removal.
 	IfPutBack *Field `json:"-"`
 	// Member is set if the field is a part of a list, map or object that we did not put there.
 	Member Membership `json:"-"`
@@ -88,9 +91,11 @@ type Field struct {
 	Accepted bool `json:"-"`
 	// IfUnchanged says how to interpret a read that still returns the old value after this field is written.
 	IfUnchanged Unchanged `json:"-"`
-	// Keep is set if a write must repeat the value that was read: see [WithKept]. Providers keep the members of shared collections.
+	// Keep is set if a write must resend the live value to preserve it; see [WithKept]. It is not set for members of
+	// shared collections, which the providers preserve themselves.
 	Keep bool `json:"-"`
-	// LeaveOut is set if a write of other fields must not repeat the template's value, because that would undo somebody's change.
+	// LeaveOut is set if a write of other fields must omit this param, because sending the template's value would undo
+	// a change made outside Reclaim.
 	LeaveOut bool `json:"-"`
 	// Overwrites is set if writing the field replaces what somebody else has put there since the last deploy.
 	Overwrites bool `json:"-"`
@@ -108,7 +113,8 @@ const (
 	NoMember Membership = iota
 	// OfShared is a member of a collection that others may add to, such as a role's policies. No update removes it (S26).
 	OfShared
-	// OfOwn is an entry of a map or object that the template describes as a whole. No other resource can have declared it.
+	// OfOwn is an extra entry in a map or object that only this resource defines, such as a function's environment. No
+	// other resource can have declared the entry.
 	OfOwn
 )
 
@@ -198,6 +204,7 @@ const (
 type Result struct {
 	Fields  []Field // the template's fields in schema order, then those that the cloud filled in
 	Invalid bool    // some field is Invalid: the whole resource is left as it is
-	// Late names the params whose read may be from before our last write. No call may be built from such a read.
+	// Late lists the params whose live value may be stale, from before Reclaim's last write. Callers must not build a
+	// request from such a value.
 	Late []string
 }

@@ -15,7 +15,7 @@ import (
 
 const (
 	hashChars = 12
-	keyCheck  = "" // its stored hash shows later whether the store's secret has changed
+	keyCheck  = "" // a fixed input whose stored hash reveals whether the store's secret has changed
 )
 
 // hasher computes the short hashes of live values that records store. The hashes are keyed with the store's secret to
@@ -25,7 +25,7 @@ type hasher struct {
 	known  map[string]string
 }
 
-// short returns the hash of a text, or "" if the store's secret is not available.
+// short returns the truncated hash of a string, or "" if the store's secret is not available.
 func (h *hasher) short(text string) string {
 	if !h.sealer.HasKey() {
 		return ""
@@ -39,7 +39,7 @@ func (h *hasher) short(text string) string {
 	return h.known[text]
 }
 
-// scalar returns the hash of a text, number or boolean.
+// scalar returns the hash of a string, number or boolean.
 func (h *hasher) scalar(v value.Value) string { return h.short(canonical(v)) }
 
 // canonical serializes a value with its lists and members sorted, including inside a JSON policy string. Services

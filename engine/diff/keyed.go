@@ -9,7 +9,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// keyed compares a list whose items have an identity, such as tags by their Key, and reports whether it did.
+// keyed compares a list by pairing its items by a key member, such as a tag's Key. It returns false if the list must be
+// compared as a whole instead.
 func (w *walker) keyed(p place) bool {
 	ids, identified := w.identifierFor(p)
 	if !identified || !fits(value.List, p.want, p.read) {
@@ -71,7 +72,9 @@ func (w *walker) item(p place, key string, id itemID) {
 	w.matchWhole(p, before)
 }
 
-// extra handles an item that the template lacks. It is removed if we added it, ignored in a shared list, and otherwise a difference.
+// extra handles an item of a keyed list that the template does not declare. An item that Reclaim added is removed. An
+// item that the service added, or that somebody else added to a shared list, is reported but left alone. Any other item
+// is a difference.
 func (w *walker) extra(list, p place) {
 	p.shared = list.f.Shared
 	if list.hidden() && !p.ours() { // A renamed item may still hold the template's secret.
@@ -95,7 +98,8 @@ type itemID struct {
 	secret bool
 }
 
-// path returns an item's path in a list. A path is shown and stored, so the position stands in for a secret key.
+// path returns an item's path in a list. If the item's key is secret, the path contains the item's position instead,
+// because paths are displayed and stored.
 func (id itemID) path(list place, position int) value.Path {
 	if id.secret {
 		return list.path.At(position)
@@ -138,7 +142,8 @@ func (w *walker) identifierFor(p place) (ids identifier, identified bool) {
 	return ids, !slices.ContainsFunc(p.want.Items(), malformed) && !slices.ContainsFunc(p.read.Items(), lacksID)
 }
 
-// of returns an item's identity, if it has one. A read shows a secret key in plain text, so every key is checked against the hashes.
+// of returns an item's identity, if it has one. A read shows a secret key in plain text, so every key is checked
+// against the hashes.
 func (ids identifier) of(item value.Value) (itemID, bool) {
 	key := item.Get(ids.key)
 	for _, hash := range ids.secrets {

@@ -15,7 +15,6 @@ import (
 //
 // With comparer.allowRespelling, it also tolerates a service's normalization of a value that Reclaim sent: sorted
 // lists, changed case, or 8.0.45 for 8.0. Template edits are never detected with these rules.
-
 func (c comparer) sameLoose(f *resource.Field, a, b value.Value) (answer, Caveat) {
 	eitherList := a.Kind() == value.List || b.Kind() == value.List
 	switch {
@@ -98,7 +97,8 @@ func (c comparer) sameLooseList(f *resource.Field, a, b []value.Value) (answer, 
 	return c.sameSet(a, b, eq)
 }
 
-// IsFilledItem reports whether an item of a read is one that the service adds to a list, and that the wanted items lack.
+// IsFilledItem reports whether the live item read is a default that the service adds to the list (see
+// resource.Field.Fills), and none of the template's items in wanted sets the same attribute.
 func IsFilledItem(list *resource.Field, wanted []value.Value, read value.Value) bool {
 	for member, name := range read.Fields() {
 		if slices.Contains(list.Fills, name.Reveal()) {
@@ -207,7 +207,7 @@ func respelled(sent, read string) bool {
 	return rate(sent) > 0 && rate(sent) == rate(read)
 }
 
-// rate returns the minutes of "rate(2 hours)", or 0 for other texts.
+// rate returns the interval of an expression such as "rate(2 hours)" in minutes, or 0 for any other string.
 func rate(text string) int {
 	var n int
 	var unit string
@@ -217,9 +217,9 @@ func rate(text string) int {
 	return n * map[string]int{"minute": 1, "hour": 60, "day": 24 * 60}[strings.TrimRight(unit, "s)")]
 }
 
-// identityOf guesses which member identifies the items of a list, since the registry does not say. It returns "" if none does. The
-// member's name must end in Key, Id or Name, as a table's IndexName does. Its values must be unique in each list, and the read must have
-// every value that the template has.
+// identityOf guesses which member identifies the items of a list, since the registry does not say. It returns "" if
+// none does. The member's name must end in Key, Id or Name, as a table's IndexName does. Its values must be unique in
+// each list, and the read must have every value that the template has.
 func identityOf(f *resource.Field, desired, observed value.Value) string {
 	item := elem(f)
 	if item.Type != resource.TObject || len(desired.Items()) == 0 {
@@ -241,7 +241,8 @@ func identityOf(f *resource.Field, desired, observed value.Value) string {
 	return ""
 }
 
-// texts returns each item's value of a member, or nil if one is missing or repeated.
+// texts returns the value of the named member for each item of a list. It returns nil if any value is missing, empty,
+// secret or repeated.
 func texts(list value.Value, name string) []string {
 	var out []string
 	for _, item := range list.Items() {
@@ -254,7 +255,8 @@ func texts(list value.Value, name string) []string {
 	return out
 }
 
-// looseList compares items by identity if they have one, by position if the order is unchanged, and otherwise as one value.
+// looseList compares a Loose list item by item. It pairs the items by a guessed key member, as members of a shared set,
+// or by position. It returns false if the list must be compared as a whole instead.
 func (w *walker) looseList(p place) bool {
 	if !fits(value.List, p.want, p.read, p.last, p.sent) || (p.want.IsNil() && !p.f.Shared) {
 		return false

@@ -18,7 +18,8 @@ func (w *walker) leaveIfManaged(p place) bool {
 	if i < 0 || !w.in.Deployed || (w.edited(p) && !w.in.Managed[i].RecordOnly) {
 		return false
 	}
-	if w.in.witness().Covers(p.path) && w.anyOfWitness(w.edited) { // A kept definition would hide an edit of its substitutions.
+	// Resending the live definition would hide an edit of its substitutions.
+	if w.in.witness().Covers(p.path) && w.anyOfWitness(w.edited) {
 		return false
 	}
 	why := plain(words.FieldManaged.With(w.in.Managed[i].By))
@@ -38,8 +39,9 @@ func (w *walker) leaveIfManaged(p place) bool {
 	return true
 }
 
-// withoutManaged reports the managed parts of a value that is compared as a whole. It returns p with those parts of the
-// read and the echo set to the template's values, so that they cause no difference.
+// withoutManaged adds a Field for each part of a value that another system manages, where the value is otherwise
+// compared as a whole. It returns p with those parts of the read and the echo set to the template's values, so that
+// they cause no difference.
 func (w *walker) withoutManaged(p place) place {
 	for _, m := range w.in.Managed {
 		if m.Path == p.path || !m.Path.Within(p.path) {

@@ -8,7 +8,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// descend compares a value member by member, and reports whether it did. It skips documents, secrets and unexpected shapes.
+// descend compares a value member by member, and reports whether it did. It skips documents, secrets and unexpected
+// shapes.
 func (w *walker) descend(p place) bool {
 	if p.comparedWhole() {
 		return false
@@ -243,8 +244,9 @@ func (w *walker) indexed(p place) bool {
 		c.then = w.echoOfItem(p, c)
 		before := len(w.fields)
 		w.visit(c)
-		// If the item differs, the read may have another item at this position, as after a new rule was put at the front of the list.
-		// What others set on that item must then not be copied into ours.
+		// If the item differs, the live item at this position may be an unrelated item, for example after a rule was
+		// inserted at the front of the list. Clear Keep, so that a write does not copy that item's outside changes into
+		// the template's item.
 		if len(p.want.Items()) > 1 && slices.ContainsFunc(w.fields[before:], mayBeMisplaced) {
 			for j := before; j < len(w.fields); j++ {
 				w.fields[j].Keep = false

@@ -52,7 +52,7 @@ func (w *walker) asDeployed(f *resource.Field, last, then, read value.Value) val
 // itemsAsDeployed is asDeployed for a list. Unless the order matters, the deployed items get their deployed order, and
 // the other items follow.
 func (w *walker) itemsAsDeployed(list *resource.Field, last, then, read []value.Value) []value.Value {
-	asSet := *list // The echo of an ordered list is paired by position, which would not find an item that has moved.
+	asSet := *list // Treat the list as a set, because pairing by position would not find an item that has moved.
 	asSet.Set = true
 	asSet.Ordered = false
 	echoes := slices.Clone(w.echo.alignItems(&asSet, then, read).Items()[:len(read)])

@@ -8,8 +8,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// ignoresReordering reports whether reordering a list in the template is not treated as an edit. mayReplace is set if
-// changing an enclosing field can cause a replacement.
+// ignoresReordering reports whether the template can reorder a list without causing an update. mayReplace is set if
+// changing the list or an enclosing field can cause a replacement.
 func ignoresReordering(list *resource.Field, mayReplace bool) bool {
 	return list.IgnoresReordering() || (list.Unordered && mayReplace)
 }
@@ -23,8 +23,8 @@ func orderIsDrift(list *resource.Field) bool {
 	return list.Type == resource.TList && !list.IgnoresReordering()
 }
 
-// changesOrder reports whether the positions of a list's items have changed in a way that counts, through an edit or
-// through drift. A comparison of the items by their key would miss that change.
+// changesOrder reports whether an edit or drift has reordered a list whose order matters. Comparing the items by their
+// key would miss that change.
 func (w *walker) changesOrder(p place, key string) bool {
 	wanted := texts(p.want, key)
 	if p.f.Ordered {

@@ -7,8 +7,9 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// WithKept adds the values of the fields marked Keep to desired, because many services replace a whole map or object (S26, S29).
-// It takes out the params marked LeaveOut. The result is for one call, and must not be stored.
+// WithKept returns the params to send in a write: desired, plus the live values of the fields marked Keep, minus the
+// params marked LeaveOut. Many services replace a whole map or object, which would delete any value that is not resent
+// (S26, S29). The result is for one call, and must not be stored.
 func WithKept(desired, read value.Map, fields []Field) value.Map {
 	for i := range fields {
 		switch f := &fields[i]; {
@@ -58,9 +59,10 @@ func counterpart(list, path value.Path, i int, item value.Value, read []value.Va
 
 // discardOutsideMembers lets a write delete members that somebody else added to a list item, by clearing their Keep.
 //
-// It does so only if the same write also undoes an outside change of that item, because the two may conflict. For example, somebody has
-// replaced the Input of a rule's target with an InputTransformer. The deploy restores Input, and EventBridge refuses a target with both.
-// The plan names the members that are lost (S29). before is the number of fields that there were when the visit of the item began.
+// It does so only if the same write also undoes an outside change of that item, because the two may conflict. For
+// example, somebody has replaced the Input of a rule's target with an InputTransformer. The deploy restores Input, and
+// EventBridge refuses a target with both. The plan names the members that are lost (S29). before is the number of
+// fields that there were when the visit of the item began.
 func (w *walker) discardOutsideMembers(p place, before int) {
 	fields := w.fields[before:]
 	if !p.inList || p.f.Type != resource.TObject || !slices.ContainsFunc(fields, func(f Field) bool { return f.Keep }) {
@@ -98,8 +100,9 @@ func masked(v value.Value) value.Value {
 	return v
 }
 
-// hideOthers marks as sensitive each variable in read that appears in none of the values in ours, and reports whether
-// it found any. Variables that were set outside Reclaim may be secrets (S32).
+// hideOthers marks as sensitive each variable in read that was set outside Reclaim, and reports whether it found any.
+// Such variables may be secrets (S32). ours holds the template's, recorded and pending values at the same path. See
+// hideMember for what a variable is.
 func hideOthers(f *resource.Field, read value.Value, ours []value.Value) (_ value.Value, found bool) {
 	if read.Sensitive() || f.Shared {
 		return read, false
@@ -152,9 +155,9 @@ func hideMember(f *resource.Field, read value.Value, name string, v value.Value,
 	return hideOthers(member(f, name), v, known)
 }
 
-// sharedWithOthers reports whether a value that the template has dropped holds map entries that we never set, and is valid with those
-// alone. For example, the template drops a function's Environment, to which somebody has added a variable. Only our variables are then
-// removed.
+// sharedWithOthers reports whether a value that the template has dropped contains map entries that Reclaim never set,
+// and would still be valid with only those entries. For example, the template drops a function's Environment, to which
+// somebody has added a variable. The deploy then removes only the variables that Reclaim set.
 func sharedWithOthers(p place) bool {
 	if !p.ours() || p.immutable || p.f.Stays {
 		return false

@@ -69,8 +69,8 @@ func (p place) itemEchoes() (paired, gone []value.Value) {
 	return items[:n], items[n:]
 }
 
-// findEcho is findShown for the items of an echo. An echo has only the hash of a string that the service respelled, so
-// the most similar item serves if none matches.
+// findEcho is like findShown for the items of an echo, but falls back to the most similar item if none matches. An echo
+// stores only the hash of a string that the service normalized, so the right item may fail to match.
 func (w *walker) findEcho(item *resource.Field, declared value.Value, echoes []value.Value) int {
 	if i := w.findShown(item, declared, echoes); i >= 0 {
 		return i
@@ -78,9 +78,9 @@ func (w *walker) findEcho(item *resource.Field, declared value.Value, echoes []v
 	return mostSimilar(echoes, declared)
 }
 
-// echoOfItem returns the echo of an item that the template declares. That is normally the echo of the item's read. But
-// if the item has changed beyond recognition, or another item has taken its position, its echo is among those that the
-// read no longer has.
+// echoOfItem returns the echo of a list item that the template declares. That is normally the echo item that align
+// paired with the live item. If the live item has changed too much to be paired, or another item has taken its
+// position, echoOfItem searches the unpaired echo items too.
 func (w *walker) echoOfItem(list, item place) value.Value {
 	_, gone := list.itemEchoes()
 	if len(gone) == 0 || item.last.IsNil() || w.mayShow(item.f, item.last, item.then) {

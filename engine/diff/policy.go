@@ -10,9 +10,10 @@ import (
 	"reclaim/engine/words"
 )
 
-// Two IAM policies are equal under these rules. A scalar or single statement equals a list of one. Actions, resources, principals and
-// condition values are sets. Statements are a set too, so a repeated Sid hides nothing. An account ID equals its :root ARN. An empty Sid
-// is none, and a numeric one may come from the service.
+// This file compares IAM policies by meaning. A scalar or a single statement equals a list with only that item.
+// Actions, resources, principals and condition values are compared as sets. Statements are compared as a set too, not
+// by Sid, so a repeated Sid cannot hide a difference. An account ID equals its :root ARN. A missing Sid equals an empty
+// Sid, and also a numeric Sid, which some services add.
 
 var (
 	rootARN = lazy.Regexp(`^arn:[a-z0-9-]+:iam::(\d{12}):root$`)
@@ -129,8 +130,8 @@ func noSid(v value.Value) bool {
 	return v.IsNil() || (v.Kind() == value.String && v.Reveal() == "")
 }
 
-// sameMembers compares two objects that must have the same member names. Anything else, such as "*" for all principals, is compared
-// as it is written.
+// sameMembers compares two objects that must have the same member names. Anything else, such as "*" for all principals,
+// is compared as it is written.
 func (c comparer) sameMembers(a, b value.Value, eq func(name string, x, y value.Value) (answer, Caveat)) (answer, Caveat) {
 	if !both(a, b, value.Object) {
 		return c.sameJSON(a, b)
@@ -148,7 +149,8 @@ func (c comparer) sameMembers(a, b value.Value, eq func(name string, x, y value.
 	return all, why
 }
 
-// sameScalars compares a value or a list of values as sets. A list that was hashed as a whole cannot be taken apart.
+// sameScalars compares two policy elements as sets. Each may be a single value or a list. A list that was hashed as a
+// whole can be compared only by its hash.
 func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, Caveat) {
 	if a.IsNil() != b.IsNil() {
 		return no, noCaveat

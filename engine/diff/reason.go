@@ -16,7 +16,7 @@ const (
 	hashOnly      // the hashes differ, but the value has several equivalent forms
 	writeOnly     // no read returns it
 	maskedSecret  // the template refers to a secret, which the read masks
-	hiddenByAWS   // the service shows a mask in its place
+	hiddenByAWS   // the service returns asterisks instead of the value
 	keyAlias      // one side names a KMS key by its alias
 	principalID   // a policy shows a unique ID in place of an ARN
 	canonicalUser // a policy shows a canonical user in another form

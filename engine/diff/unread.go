@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// handleIfUnread handles a field that the read could not return, and reports whether it did. Either the provider has named a gap, as when
-// a call was denied, or the field is write-only, like a database's MasterUserPassword.
+// handleIfUnread handles a field that the read could not return, and reports whether p is such a field. Either the
+// provider reported a resource.Gap for the field, for example because a call was denied, or the field is write-only,
+// like a database's MasterUserPassword.
 func (w *walker) handleIfUnread(p place) bool {
 	g, ok := gapFor(w.gaps, p.path)
 	// The registry does not mark every secret as write-only, but services do not return them.
@@ -38,8 +39,8 @@ func (w *walker) gap(p place, g resource.Gap) {
 	}
 }
 
-// unread handles a field that cannot be compared with a read. Only the record can then say whether to write it: it is sent if the
-// template has changed or dropped it since the last write, and is otherwise unverified.
+// unread handles a field whose live value cannot be compared, by comparing the template with the record instead. The
+// field changes if the template has edited or dropped it since the last write, and is otherwise unverified.
 func (w *walker) unread(p place, why reason) {
 	switch {
 	case p.want.HasUnknown():
@@ -57,8 +58,8 @@ func (w *walker) unread(p place, why reason) {
 	}
 }
 
-// changedSinceWrite reports whether the desired value certainly differs from the recorded or pending one. If the record has only a part
-// of what was deployed, as after a take-over, a value that we never sent counts as changed too.
+// changedSinceWrite reports whether the desired value certainly differs from the recorded or pending one. If the record
+// has only a part of what was deployed, as after a take-over, a value that we never sent counts as changed too.
 func (w *walker) changedSinceWrite(p place) bool {
 	if w.in.Deployed {
 		return w.edited(p)
@@ -104,7 +105,8 @@ func worstGap(gaps map[value.Path]resource.Gap, in func(value.Path) bool) (worst
 // gapsBySeverity lists the kinds of gap from least to most serious.
 var gapsBySeverity = []resource.GapKind{resource.GapNotReturned, resource.GapWriteOnly, resource.GapDenied, resource.GapUndecodable}
 
-// worse orders gaps by kind. Within a kind the reason decides, so that the result does not depend on the order of a map.
+// worse reports whether gap a is more serious than gap b. Gaps of the same kind are ordered by their Reason, so that
+// worstGap does not depend on map iteration order.
 func worse(a, b resource.Gap) bool {
 	if a.Kind == b.Kind {
 		return a.Reason < b.Reason

@@ -103,9 +103,9 @@ func (w *walker) judgeByWitness() {
 	}
 }
 
-// allowSameResult lets an edited witness read the same after a write, without the write being treated as lost. It
-// applies if the template sets the witness itself, along with substitutions for it. An edit may then produce the same
-// string, as when a literal becomes a placeholder.
+// allowSameResult prevents a write from being treated as lost if an edit leaves the witness's live value unchanged. It
+// applies if the template sets the witness directly, like a state machine's definition with substitutions. Replacing a
+// literal with a placeholder for the same value then produces the same definition.
 func (w *walker) allowSameResult(declared []*Field) {
 	name := w.in.witness().Name
 	if w.in.Schema.Derived[name] != nil {
@@ -142,9 +142,9 @@ func (w *walker) noteOverwritten(declared []*Field) {
 	}
 }
 
-// markSourceChanged marks the main source as differing, after its witness has changed. It does nothing if a declared field
-// already changes, or if Reclaim computes the witness (a hash), which is compared directly. A definition that equals
-// the template's string is still marked, because that string lacks the substitutions.
+// markSourceChanged marks the main source as differing, after its witness has changed. It does nothing if a field in
+// declared already changes, or if the witness is a hash that Reclaim computes and compares directly. A live definition
+// that equals the template's string is marked too, because the substitutions have not been applied to that string.
 func (w *walker) markSourceChanged(declared []*Field, main string) {
 	name := w.in.witness().Name
 	isComputed := w.in.Schema.Derived[name] != nil && w.in.Desired[name].IsSet()
@@ -162,9 +162,9 @@ func (w *walker) markSourceChanged(declared []*Field, main string) {
 	}
 }
 
-// unappliedSources returns the written sources whose write is not visible: the witness still has its old value instead of the
-// Promised value. Deploying the same code under a new S3 key is not reported, because the promised hash then equals the
-// old hash.
+// unappliedSources returns the written sources whose write is not visible: the witness still has its old value instead
+// of the Promised value. Deploying the same code under a new S3 key is not reported, because the promised hash then
+// equals the old hash.
 func (w Write) unappliedSources() (paths []value.Path) {
 	witness := w.witness()
 	after := witness.In(w.After)

@@ -64,8 +64,8 @@ type Write struct {
 	Asked func(param string) bool
 }
 
-// Unmoved returns the written fields whose live value did not change, limited to fields whose IfUnchanged equals
-// meaning.
+// Unmoved returns the paths of the fields that were written, but have the same live value as before the write. It
+// considers only the fields whose IfUnchanged has the given value, such as Lost.
 func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	if meaning == Lost {
 		paths = w.unappliedSources()
@@ -199,8 +199,9 @@ func (r echoBuilder) addShown(echo *record.Echo, f *resource.Field, shown value.
 	}
 }
 
-// shown returns a param's new echo value, and whether it is known. A value in the echo is no longer reported as drift,
-// so shown uses only those parts of the read after the write that Reclaim's own calls can explain.
+// shown returns the value to store in the new echo for a param, and whether that value is known. It takes only the
+// effects of Reclaim's own calls from the read after the write. An outside change that entered the echo would no longer
+// be reported as drift.
 func (r echoBuilder) shown(before, after place, lost bool) (_ value.Value, known bool) {
 	f := before.f
 	old, hadEcho := r.before.echo.of(f)
@@ -225,7 +226,8 @@ func (r echoBuilder) shown(before, after place, lost bool) (_ value.Value, known
 	return after.read, !setOutside
 }
 
-// temporaryGaps returns the gaps that a later read may not have, such as a denied call. A write-only field is missing from every read.
+// temporaryGaps returns the gaps that a later read may not have, such as a denied call. A write-only field is missing
+// from every read.
 func temporaryGaps(gaps map[value.Path]resource.Gap) map[value.Path]resource.Gap {
 	gaps = maps.Clone(gaps)
 	maps.DeleteFunc(gaps, func(_ value.Path, g resource.Gap) bool {

@@ -12,7 +12,7 @@ import (
 // An Allowance approves deletes, replacements and unguarded changes by pattern, so that a pipeline can use the same
 // flags for every release. It never approves data loss, or the delete of a resource that may only have moved (S25).
 type Allowance struct {
-	Revisions bool // covers the items that are Superseded
+	Revisions bool // approves deleting or replacing superseded revisions; see Item.Superseded
 	// Deletes, Replaces and Unguarded hold name or type patterns; see names.Table.Matcher. A pattern in Replaces may end
 	// in =delete-first.
 	Deletes, Replaces, Unguarded []string
@@ -49,7 +49,7 @@ func (a Allowance) Grants(p *Plan) map[string][]Grant {
 	return given
 }
 
-// offers returns a test for whether the allowance has an approval for an item.
+// offers returns a function that reports whether the allowance gives a certain grant to an item of p.
 func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	table := p.Names()
 	var replaces, firsts []string
@@ -105,7 +105,8 @@ func (i *Item) Routine() bool {
 	return i.NeedsOnlyYes() || onlySupersedes
 }
 
-// Allow adds the grants that the allowance provides for the plan's items.
+// Allow adds to g the approvals for the items of p that the allowance covers, through one of its patterns or through
+// --allow-revisions. See Allowance.Grants.
 func (g Grants) Allow(p *Plan, a Allowance) {
 	for id, grants := range a.Grants(p) {
 		g.Give(id, grants...)

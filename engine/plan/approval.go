@@ -20,7 +20,7 @@ const (
 	GrantDataLoss    Grant = "data-loss"    // --allow-data-loss ID; never implied by anything
 	GrantAdopt       Grant = "adopt"        // --take-over ID
 	GrantReclaim     Grant = "reclaim"      // --decide ID=reclaim: keep an object despite weak evidence of ownership
-	GrantPresumed    Grant = "presumed"     // delete, replace or change back an object that is only presumed ours (S19)
+	GrantPresumed    Grant = "presumed"     // --allow-probably-yours ID: delete, replace or overwrite an unproven object (S19)
 	GrantOverwrite   Grant = "overwrite"    // --allow-overwrite ID: a rollback writes over a value that somebody has set since (S24)
 	GrantUnguarded   Grant = "unguarded"    // --allow-unguarded ID: skip a safeguard that Reclaim does not support (S78)
 )
@@ -80,7 +80,8 @@ func ApprovalLine(g Grant, id, physical string) string {
 	return command.Shell((&Item{ID: id, Physical: physical}).Approval(g)...)
 }
 
-// ReplacementFlags returns the flags that let an update turn into a replacement. It is nil if the item already needs them.
+// ReplacementFlags returns the command-line flags for ReplacementGrants. It returns nil if no field may force a
+// replacement, or if the item already needs GrantReplace.
 func (i *Item) ReplacementFlags() []string {
 	if len(i.MaybeReplace) == 0 {
 		return nil
@@ -88,7 +89,8 @@ func (i *Item) ReplacementFlags() []string {
 	return (&Item{ID: i.ID, Needs: i.ReplacementGrants()}).Approvals(nil)
 }
 
-// ReplacementGrants returns the approvals that let an update turn into a replacement. It is nil if the item cannot, or already needs them.
+// ReplacementGrants returns the approvals that the item would need if its update turned into a replacement. It returns
+// nil if that cannot happen, or if the item already needs GrantReplace.
 func (i *Item) ReplacementGrants() []Grant {
 	switch {
 	case !i.MayBeReplaced() || !i.CanRun() || slices.Contains(i.Needs, GrantReplace):
@@ -117,8 +119,9 @@ func (i *Item) MayUse(g Grant) bool {
 	return false
 }
 
-// MayAcceptFailure reports whether the item has told the user of a request that has failed or may have failed.
-// GrantReclaim then accepts the resource as it is. No item needs that grant, so nothing gives it by default (S88).
+// MayAcceptFailure reports whether the item's explanation says that an earlier request failed or may have failed. The
+// user can then accept the resource as it is, with GrantReclaim. That use of the grant is optional and is not listed in
+// Needs, so the grant is never given by default (S88).
 func (i *Item) MayAcceptFailure() bool {
 	keepsObject := i.Action == action.Update || i.Action == action.Reclaim
 	notices := []words.Code{words.UpdateFailed, words.HalfMade, words.HalfMadeKept, words.ForcesDeployment,
@@ -126,5 +129,6 @@ func (i *Item) MayAcceptFailure() bool {
 	return keepsObject && slices.ContainsFunc(notices, i.Why.Has)
 }
 
-// CannotRetry reports whether the item has told the user that its deploy ends as blocked unless the failure is accepted.
+// CannotRetry reports whether the item's explanation warns that the deploy will end as blocked, unless the user accepts
+// the earlier failure; see MayAcceptFailure.
 func (i *Item) CannotRetry() bool { return i.Why.Has(words.WillBeBlocked) }

@@ -10,8 +10,8 @@ import (
 // ignored.
 type Deployed struct {
 	Run *record.Execution // the last deploy of the whole stack
-	// Items holds the items of that run's plan, plus the items other than removals of later partial deploys and
-	// unfinished rollbacks.
+	// Items holds the items of that run's plan, followed by the items of later partial deploys and unfinished
+	// rollbacks. The removals of those later runs are omitted.
 	Items []Item
 }
 

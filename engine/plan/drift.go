@@ -37,7 +37,7 @@ type DriftItem struct {
 	Matches int          `json:"matches"` // how many fields are the same
 	// Late is set if the read shows a value from before the last write, and it is too early to call that drift.
 	Late bool `json:"-"`
-	// Access lists the access to the resource that the drift has opened.
+	// Access lists the ways in which the drift has widened access to the resource.
 	Access []exposure.Change `json:"access,omitempty"`
 	ReadAt time.Time         `json:"readAt,omitzero"`
 }
@@ -58,7 +58,8 @@ func (it *DriftItem) Unreadable() bool {
 	return it.State == verdict.Denied || it.State == verdict.InvalidRead || it.State == verdict.ReadFailed
 }
 
-// Drift compares every record of a stack with its object. Unverified fields are listed, but are not drift (S29).
+// Drift is the result of comparing every record of a stack with its object in AWS. Unverified fields are listed, but
+// are not drift (S29).
 type Drift struct {
 	Stack record.StackID `json:"stack"`
 	Items []DriftItem    `json:"items"` // in the order of the records

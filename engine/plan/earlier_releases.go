@@ -7,8 +7,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// showsUnnamedHotfix reports whether the item warns that it overwrites a hotfix without identifying the hotfix. Only
-// plans saved by earlier Reclaim versions do that.
+// showsUnnamedHotfix reports whether the item warns that it overwrites a hotfix, but lacks the SeenHotfix entry that
+// identifies the hotfix. Only plans saved by earlier Reclaim versions have such items.
 func (i *Item) showsUnnamedHotfix() bool {
 	saysSo := func(why words.Message) bool {
 		return why.Code == words.OverwritesRelease || why.Code == words.UndoesRelease
@@ -16,7 +16,7 @@ func (i *Item) showsUnnamedHotfix() bool {
 	return i.Seen[SeenHotfix] == "" && slices.ContainsFunc(i.Why, saysSo)
 }
 
-// addMissingNoteCodes derives the codes of the notes from their text. Releases up to f96a5876 stored only the text.
+// addMissingNoteCodes derives NoteCodes from the text of Notes. Reclaim versions up to f96a5876 stored only the text.
 func (p *Plan) addMissingNoteCodes() {
 	if len(p.NoteCodes) != len(p.Notes) {
 		p.NoteCodes = lists.Map(p.Notes, words.CodeOfOldNote)

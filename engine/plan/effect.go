@@ -85,8 +85,8 @@ func childrenLost(inside words.Message) int {
 	return n
 }
 
-// AskedForOther reports whether this plan asked for grant g on the resource of newer, but for a different effect or
-// object than newer needs it for.
+// AskedForOther reports whether an approval given for p would mean something else for newer, an item of a later plan.
+// That is the case if p asked for grant g on the same logical ID, but only for a different effect or physical resource.
 func (p *Plan) AskedForOther(newer *Item, g Grant) bool {
 	asks := func(it *Item) bool { return it.ID == newer.ID && it.Asks(g) }
 	return p.Any(asks) && !p.Any(func(it *Item) bool {

@@ -18,7 +18,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// Encode writes a plan as JSON, with the same bytes as json.Marshal, but encodes the items on all CPUs. Sensitive values are keyed hashes in it.
+// Encode returns a plan as JSON. The result equals that of json.Marshal plus a newline, but the items are encoded in
+// parallel. Sensitive values appear as keyed hashes.
 func Encode(p *Plan) ([]byte, error) {
 	head := *p
 	if len(p.Items) > 0 {
@@ -48,7 +49,8 @@ func Encode(p *Plan) ([]byte, error) {
 // noItems is how nil items are encoded.
 const noItems = `"items":null`
 
-// Decode reads what Encode wrote. It refuses other format versions, and content that does not match the fingerprint.
+// Decode parses the output of Encode. It refuses a format version outside the range from oldestFormat to FormatVersion,
+// and content that does not match the fingerprint.
 func Decode(b []byte) (*Plan, error) {
 	b = template.AsUTF8(b)
 	var head struct {
@@ -86,7 +88,7 @@ func Fingerprint(p *Plan) (string, error) {
 	c.Fingerprint = ""
 	c.MadeAt = time.Time{}
 	c.Items = nil
-	c.NoRefresh = false // A hashed note records this too, so versions without the field can still run the plan.
+	c.NoRefresh = false // Notes, which is hashed, says this too. Versions without the field can still run the plan.
 	// These fields do not affect what the plan does. If they were hashed, earlier Reclaim versions would report the plan
 	// as damaged.
 	c.AsksCloudFormation = false

@@ -19,8 +19,8 @@ type Forecast struct {
 	// Obstacles lists the risks that belong to the stack itself, a nested stack, an export or a parameter, instead of to
 	// a resource.
 	Obstacles []Item `json:"obstacles,omitempty"`
-	// OnlyOutputs is set if no resource changes, but the stack's outputs, tags, parameters or protection change, or a
-	// nested stack's policy does.
+	// OnlyOutputs is set if no resource changes, but the forecast must not say "No changes". For example, the stack's
+	// outputs, tags, parameters or protection change, a nested stack's policy changes, or the template may be rejected.
 	OnlyOutputs    bool     `json:"onlyOutputs,omitempty"`
 	RemovedOutputs []string `json:"removedOutputs,omitempty"`
 	Tags           []string `json:"tags,omitempty"` // keys of added, changed or removed stack tags
@@ -34,7 +34,7 @@ type Outlook struct {
 	Unchecked words.Messages `json:"unchecked,omitempty"` // why the live resource was not checked
 	Gone      bool           `json:"gone,omitempty"`      // the object no longer exists
 	Drift     []Drifted      `json:"drift,omitempty"`
-	// Opened is the access that the drift has opened.
+	// Opened lists the ways in which the drift has widened access to the resource.
 	Opened []exposure.Change `json:"opened,omitempty"`
 }
 

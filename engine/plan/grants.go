@@ -12,14 +12,15 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// Approval gives one item of one plan its grants. IDs and generation must exist in the plan.
+// Approval holds the grants for one item of a plan. The plan must have an item with that ID and Gen.
 type Approval struct {
 	ID     string
 	Gen    int
 	Grants []Grant
 }
 
-// Grants holds what the user has allowed, by logical ID. Each list is sorted and never changed in place, so it can be shared.
+// Grants holds what the user has allowed, by logical ID. Each list is sorted and never changed in place, so it can be
+// shared.
 type Grants map[string][]Grant
 
 // GrantsOf is the reverse of Grants.Approvals.
@@ -87,7 +88,8 @@ func (g Grants) Subtract(p *Plan) *Plan {
 	return &open
 }
 
-// OnlyLetsGo reports whether a destroy or rollback would drop its retained resources although none of its deletes is approved.
+// OnlyLetsGo reports whether a destroy or rollback would only stop managing its retained resources, and delete nothing.
+// That is the case if the plan has both retained resources and deletes, and none of the deletes is approved.
 func (p *Plan) OnlyLetsGo(approved []*Item) bool {
 	deletes := func(it *Item) bool { return it.Action == action.Delete && len(it.Calls) > 0 }
 	retains := func(it *Item) bool { return it.Action == action.Retain || it.IsRetainedUntilParentGoes() }
@@ -148,5 +150,5 @@ func (g Grants) MissingFlags(p *Plan) string {
 	return strings.Join(append(repeated, joined...), " ")
 }
 
-// maxNamedDeletes is how many deletes MissingFlags names before it suggests '*'.
+// maxNamedDeletes is the most resources that MissingFlags lists for --allow-delete. For more, it suggests '*'.
 const maxNamedDeletes = 10

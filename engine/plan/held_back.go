@@ -101,7 +101,8 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) ma
 	}
 	held := map[*Item]string{}
 	ties := p.ties(chosen)
-	// Each stopped item stops those that wait for it. They join the list, and may stop others in turn.
+	// A stopped item holds back the items that wait for it. Those items are appended to stopped, so that the loop also
+	// holds back their waiters.
 	for i := 0; i < len(stopped); i++ {
 		cause := stopped[i]
 		for _, it := range slices.Concat(ties.waiters[cause], ties.groups[cause.Group]) {
@@ -164,8 +165,8 @@ func (p *Plan) ties(chosen func(*Item) bool) ties {
 	return t
 }
 
-// lastDeletes returns the removals that run at the end of a deploy. It omits a removal that must precede an item for
-// which starts is true.
+// lastDeletes returns the removals that run at the end of a deploy. starts reports whether an item will run. A removal
+// that such an item needs first (Item.DeletesFirst) runs early, and is omitted.
 func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
 	return lists.Filter(t.removals, func(it *Item) bool { return !slices.ContainsFunc(t.deletedFor[it.Ref()], starts) })
 }
@@ -181,7 +182,7 @@ func (p *Plan) SplitBy(approved func(*Item) bool) bool {
 // NoneChosen is the chosen argument for HeldBack when the user has selected no item explicitly.
 func NoneChosen(*Item) bool { return false }
 
-// WhyHeld explains why an item waits for the resource that HeldBack names.
+// WhyHeld explains why item i is held back. by is the logical ID that HeldBack returned for the item.
 func (p *Plan) WhyHeld(i *Item, by string) words.Message {
 	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
 	switch {

@@ -30,7 +30,7 @@ func Actions() []action.Kind {
 type Order string
 
 const (
-	CreateFirst Order = "create-first" // the old object stays until its dependents have moved
+	CreateFirst Order = "create-first" // the old object is deleted after its dependents use the new object
 	DeleteFirst Order = "delete-first" // the two objects cannot coexist, so neither exists for a while
 )
 
@@ -145,7 +145,8 @@ type Item struct {
 	Serves string `json:"serves,omitempty"`
 	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
 	ReturnsTo int `json:"returnsTo,omitempty"`
-	// Restores is the replaced generation that a rollback makes current again. The newer one's removal is an item of its own.
+	// Restores is the replaced generation that a rollback makes current again. A separate item removes the newer
+	// generation.
 	Restores int `json:"restores,omitempty"`
 	// OnlyOrders lists the dependents that stay although a rollback removes this generation. They depend on it only for
 	// ordering, and use none of its values.
@@ -175,13 +176,14 @@ type Item struct {
 	// RetainedDiffers is set if the template would force a replacement of the Retained object, so that taking it over is
 	// pointless.
 	RetainedDiffers bool `json:"-"`
-	// NewestRevision is the object that the service compares a new revision with, if a search has shown it. Only the planner reads it.
+	// NewestRevision identifies the newest existing revision, such as a function's latest Lambda version, if a search
+	// found it. The service compares a new revision with that revision. Only the planner reads this field.
 	NewestRevision string `json:"-"`
 	// BesideRetained is set if the item creates an object although it could take over a retained object instead; see
 	// RetainedObject.
 	BesideRetained bool `json:"besideRetained,omitempty"`
-	// Succeeds lists the data-holding resources for which this item substitutes a new resource. The item waits until
-	// their removal is approved.
+	// Succeeds lists the resources with data that the plan removes, and for which this item substitutes a new resource.
+	// The item waits until their removal is approved.
 	Succeeds []record.Ref `json:"succeeds,omitempty"`
 	// OtherStore is set if the object's tags name this stack but a different store. It is that store's ID.
 	OtherStore string `json:"otherStore,omitempty"`
@@ -208,7 +210,8 @@ func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(
 // DeletesObject reports whether the item deletes an object that exists.
 func (i *Item) DeletesObject() bool { return i.Action == action.Delete && len(i.Calls) > 0 }
 
-// IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its parent.
+// IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its
+// parent.
 func (i *Item) IsRetainedUntilParentGoes() bool {
 	retains := func(policy string) bool {
 		return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
@@ -217,7 +220,7 @@ func (i *Item) IsRetainedUntilParentGoes() bool {
 	return isRetained && i.Why.Has(words.GoesWithParent)
 }
 
-// ExpectedCalls returns the calls that a run sends if nothing changes before it.
+// ExpectedCalls returns the calls that a run will make, assuming that a shared object is still shared by then.
 func (i *Item) ExpectedCalls() []string {
 	if i.CallsIfShared != nil {
 		return i.CallsIfShared
@@ -233,8 +236,8 @@ func (i *Item) SpareCall(name string) {
 	}
 }
 
-// IsSuspectedMove reports whether the item removes a resource that may only have been moved or renamed. Such a removal must be
-// approved by name, not by a pattern (S25).
+// IsSuspectedMove reports whether the item removes a resource that may only have been moved or renamed. Such a removal
+// must be approved by name, not by a pattern (S25).
 func (i *Item) IsSuspectedMove() bool { return i.Removal && (i.MayHaveMoved || i.hasSuspectedMove()) }
 
 // MayBeReplaced reports whether an update could turn into a replacement during the run.
@@ -403,7 +406,8 @@ func (i *Item) Intended() action.Kind {
 	return action.Update
 }
 
-// OpensAccess reports whether the item is known to open access or to switch a protection off. False proves nothing.
+// OpensAccess reports whether the item is known to widen access or to disable a protection. Not every such change is
+// detected, so false does not prove that the item is safe.
 func (i *Item) OpensAccess() bool { return slices.ContainsFunc(i.Access, exposure.Change.Opens) }
 
 // Member is an object that several resources can share, whether declared as a resource or as an entry of a list

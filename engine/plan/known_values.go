@@ -39,7 +39,7 @@ func (k *Known) SetOutput(id string, output value.Map) {
 	k.m[id] = e
 }
 
-// ForgetOutputs makes some outputs of a resource that has been set unknown again.
+// ForgetOutputs makes the named outputs of a resource unknown again. Set must have been called for the resource.
 func (k *Known) ForgetOutputs(id string, names []string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -127,7 +127,7 @@ func member(e known, attr string) (value.Value, bool) {
 	return v, true
 }
 
-// Readable returns the recorded outputs without those that are stored only as hashes.
+// Readable returns a record's params or outputs, without the entries that contain a hashed secret.
 func Readable(recorded value.Map) value.Map {
 	out := recorded
 	for k, v := range recorded {

@@ -13,10 +13,11 @@ type Suggestion struct {
 	Typed record.Move `json:"typed"`
 	// Certain is set if each of the two resources matches only the other.
 	Certain bool `json:"certain,omitempty"`
-	// Guessed is set if the two resources are not similar. "--move detected" skips such a suggestion.
+	// Guessed is set if the two resources are not similar, or if the source stack is no longer in the app.
+	// "--move detected" skips such a suggestion.
 	Guessed bool `json:"guessed,omitempty"`
-	// ParentStays is set for an entry point, such as a route, whose API or function stays in the template. Deleting it
-	// loses nothing that its successor lacks, so a pattern can approve that (S25).
+	// ParentStays is set for an entry point, such as a route, whose API or function stays in the template. Deleting the
+	// entry point and creating it again loses nothing, so a pattern may approve the delete (S25).
 	ParentStays bool `json:"parentStays,omitempty"`
 }
 
@@ -56,6 +57,6 @@ func (p *Plan) MoveValues() []string {
 
 // The values of --move that name no resource.
 const (
-	MoveDetected = "detected" // accepts every certain suggestion
+	MoveDetected = "detected" // accepts every suggestion that is Certain and not Guessed
 	MoveNone     = "none"     // declares that nothing else has moved, which turns suggestions off
 )

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// Names returns the names of the plan's resources. It goes through all items, so keep the result.
+// Names returns the display names of the plan's resources. Each call iterates over all items, so reuse the result.
 func (p *Plan) Names() *names.Table {
 	return names.New(func(yield func(id, construct string) bool) {
 		for i := range p.Items {

@@ -31,8 +31,8 @@ func (o *CheckedOrphan) InputHash() string {
 
 func (o *CheckedOrphan) ref() record.Ref { return record.Ref{ID: o.ID, Gen: o.Gen} }
 
-// AllowAnswers sets Users and Allowed on each orphan. It excludes actions that conflict with the rest of the stack,
-// such as deleting an orphan that still has dependents.
+// AllowAnswers fills in each orphan's dependent resources (Users) and the actions that the user may choose (Allowed).
+// It excludes actions that conflict with the rest of the stack, such as deleting an orphan that still has dependents.
 func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 	orphaned := map[record.Ref]*CheckedOrphan{}
 	tombstoneStays := map[record.Ref]bool{}

@@ -65,7 +65,7 @@ type Plan struct {
 	Watch  Watch         `json:"watch,omitzero"`
 	// Forecast is set with VerbForecast.
 	Forecast *Forecast `json:"forecast,omitempty"`
-	// Locked says that a run had the stack's lock while this process made the plan.
+	// Locked is set if a run held the stack's lock while the plan was made. It is not saved.
 	Locked bool `json:"-"`
 	// TrialParameters are the --parameters arguments that would keep the values deployed during an earlier trial
 	// (an import from CloudFormation that was abandoned).
@@ -90,13 +90,14 @@ func (p *Plan) HasTemplate() bool {
 	return p.Verb == VerbDeploy || p.Verb == VerbForecast || p.Basis.AsOf != ""
 }
 
-// UseFiles changes a plan of a stored template so that planning again from it deploys the current template files.
+// UseFiles turns a rollback or --as-of plan, which uses an earlier deploy's stored template, into an ordinary deploy
+// plan. A new plan with p's settings then reads the current template files.
 func (p *Plan) UseFiles() {
 	p.Verb = VerbDeploy
 	p.Basis.AsOf = ""
 }
 
-// Limits returns the IDs that the plan is limited to, or nil for the whole stack.
+// Limits returns the logical IDs in Removes, without duplicates, or nil if there are none. It ignores Selected.
 func (p *Plan) Limits() []string {
 	var out []string
 	for _, r := range p.Removes {
@@ -160,8 +161,8 @@ func (p *Plan) Note(messages ...words.Message) {
 // HasNote reports whether one of the plan's notes has the code.
 func (p *Plan) HasNote(code words.Code) bool { return slices.Contains(p.NoteCodes, code) }
 
-// Secrets returns the entries of Given or Listed that must be supplied again at deploy time: secret parameters that the
-// plan has no encrypted copy of, and parameter files that may contain them.
+// Secrets filters entries, which is Template.Given or Template.Listed, for the parameters that must be supplied again
+// at deploy time: secrets that the plan has no encrypted copy of, and parameter files that may contain them.
 func (p *Plan) Secrets(entries []string) []string {
 	lacks := func(name string) bool {
 		return p.Template.Parameters[name].HasSensitive() && p.Basis.Encrypted[name] == nil

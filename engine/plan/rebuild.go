@@ -12,7 +12,7 @@ type Survey struct {
 	Stack    record.StackID `json:"stack"`
 	Stores   []string       `json:"stores"`           // the store IDs in the tags of Found
 	Found    []Surveyed     `json:"found"`            // newest first
-	Untagged []Surveyed     `json:"untagged"`         // no tags prove ownership; Physical is a matching object
+	Untagged []Surveyed     `json:"untagged"`         // ownership is not proven by tags; Physical is a likely match
 	Missing  []Surveyed     `json:"missing"`          // not found, so the next deploy creates them
 	Custom   []Surveyed     `json:"custom,omitempty"` // custom resources, which no search can find
 	Unnamed  []string       `json:"unnamed"`          // ARNs with the stack's tags that are not in Found

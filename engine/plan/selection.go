@@ -27,8 +27,8 @@ type Wait struct {
 // HeldBack for chosen.
 func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 	s := p.divide(approved, chosen)
-	// The run gets no approval for a removal that has to wait. If a successor needs that approval, divide the items again
-	// without it (S74).
+	// The run gets no approval for a removal that has to wait. An item that lists that removal in Succeeds cannot run
+	// without the approval, so divide the items again with the removal unapproved (S74).
 	stalled := maps.Clone(s.Waits)
 	maps.DeleteFunc(stalled, func(old *Item, _ Wait) bool {
 		return !old.LeavesData || !slices.ContainsFunc(s.Ready, func(it *Item) bool { return slices.Contains(it.Succeeds, old.Ref()) })

@@ -30,7 +30,8 @@ func HotfixedSince(planned, now *Item) bool {
 	return hotfix != "" && hotfix != planned.Seen[SeenHotfix] && !planned.showsUnnamedHotfix()
 }
 
-// Moved lists what changed between a plan and a later read: identity, owner, verdict and compared fields.
+// Moved describes what has changed in AWS between the planned item and a later decision: the object's identity and
+// owner, the recovery finding, and the compared fields. It is unrelated to moving a resource with --move.
 func Moved(planned, now *Item) []string {
 	var out []string
 	compare := func(what, before, after string) {
@@ -150,8 +151,9 @@ func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	return len(moved) == 0 && slices.Equal(comparedPaths(planned, awaited), comparedPaths(now, awaited))
 }
 
-// spelledAs returns a copy of now that uses the planned observed value for each policy that differs only in showing a
-// principal as an ID or an ARN. respelled reports whether there was such a policy.
+// spelledAs returns a copy of now that hides one harmless change: a live policy that shows a principal's unique ID
+// instead of its ARN, or the reverse. Such a field gets its Observed value from planned. respelled reports whether
+// there was such a field.
 func spelledAs(planned, now *Item) (spelled *Item, respelled bool) {
 	before := map[value.Path]value.Value{}
 	for _, f := range planned.Fields {

@@ -13,14 +13,16 @@ type TemplateRef struct {
 	// overridden. Each entry is NAME=VALUE, file://PATH with an absolute path, or NAME=… for a secret.
 	Given  []string `json:"given,omitempty"`
 	Listed []string `json:"listed,omitempty"`
-	// Kept names the parameters that have the last deploy's value, and Reset those that go back to their defaults.
+	// Kept lists the parameters that reuse the last deploy's value. Reset lists the parameters that return to their
+	// defaults.
 	Kept  []string `json:"kept,omitempty"`
 	Reset []string `json:"reset,omitempty"`
 	// Origins says where the value of each parameter came from.
 	Origins map[string]Origin `json:"origins,omitempty"`
 	// Unchanged names the parameters whose values are those of the last deploy, wherever the values came from.
 	Unchanged []string `json:"unchanged,omitempty"`
-	// FormerPrivate has the last deploy's values that the plan changes or drops, if they may be private; see IsPrivate.
+	// FormerPrivate holds the previous values of the parameters that the plan changes or drops, if those values may be
+	// private; see Origin.IsPrivate.
 	FormerPrivate value.Map `json:"formerPrivate,omitempty"`
 	// Tags are the values of --tags.
 	Tags []string `json:"tags,omitempty"`
@@ -41,7 +43,7 @@ type TemplateRef struct {
 
 // AppRef says how to get the template of a CDK stack again.
 type AppRef struct {
-	Dir      string   `json:"dir"`                // absolute; has a cdk.json, or is an assembly that the user named
+	Dir      string   `json:"dir"`                // absolute path of the folder with cdk.json, or of a cloud assembly
 	Stack    string   `json:"stack"`              // its path in the app
 	HasNeeds bool     `json:"hasNeeds,omitempty"` // it depends on other stacks
 	Context  []string `json:"context,omitempty"`  // KEY=VALUE from the command line, or KEY=… for a secret
@@ -62,9 +64,9 @@ const (
 	FromDefault     Origin = "default"
 )
 
-// IsPrivate reports whether readers of the repository may not know a value of this origin. Many templates take keys in
-// parameters without NoEcho, so a pull request comment does not show such a value. The values of an earlier deploy,
-// as in a plan with --as-of, have no origin and are private too.
+// IsPrivate reports whether a value of this origin might be unknown to people who can read the repository. A pull
+// request comment hides such a value, because many templates take API keys in parameters without NoEcho. The values of
+// an earlier deploy, as in a plan with --as-of, have no origin and are private too.
 func (o Origin) IsPrivate() bool { return o == FromEnvironment || o == FromLastDeploy || o == "" }
 
 // CompareParameters sets Unchanged and FormerPrivate from the parameters and origins of the last deploy.

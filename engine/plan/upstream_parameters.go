@@ -9,8 +9,8 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// parameter returns the value that one of the plans will write to an SSM parameter. A secret is not predicted, because a plan has
-// only its hash.
+// parameter returns the value that one of the plans will write to an SSM parameter. A secret is not predicted, because
+// a plan has only its hash.
 func (e Earlier) parameter(sc resource.Scope, name string) (resource.Answer, bool) {
 	for _, p := range slices.Backward(e) {
 		switch v := p.WrittenParameter(sc, name); {
@@ -49,7 +49,8 @@ func (p *Plan) selects(it *Item) bool {
 	return selected[it.ID]
 }
 
-// written returns the value that an item writes to a top-level property. It is absent if the item leaves the property alone.
+// written returns the value that an item writes to a top-level property. It is absent if the item leaves the property
+// alone.
 func (i *Item) written(property string) value.Value {
 	if i.Action == action.Create {
 		return i.Desired[property]

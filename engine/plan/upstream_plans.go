@@ -100,7 +100,8 @@ func (e Earlier) ItemsOf(stack record.StackID) []Item {
 	return nil
 }
 
-// Releases reports whether e has a plan for the stack that does not import the export or output q.
+// Releases reports whether the given stack will not use the export or output q once its plan in e has run. It returns
+// false if e has no plan for the stack.
 func (e Earlier) Releases(stack record.StackID, q resource.Lookup) bool {
 	asks := func(a resource.Answered) bool { return a.Lookup == q }
 	return slices.ContainsFunc(e, func(p *Plan) bool { return p.Stack == stack && !slices.ContainsFunc(p.Basis.Answers, asks) })

@@ -14,8 +14,8 @@ type FateKind int
 
 const (
 	Unknown    FateKind = iota // The store has no trace of the object, which does not prove a delete.
-	Here                       // Its record is at this address.
-	Moved                      // Its record is at another address.
+	Here                       // The object's record still has this stack and logical ID.
+	Moved                      // The object's record now has another stack or logical ID.
 	Retained                   // A Retain policy kept the object, which has a tombstone.
 	LetGo                      // The user stopped managing it. It has a tombstone, unless the record was forgotten.
 	Deleted                    // The journal shows that the object was deleted.
@@ -38,7 +38,7 @@ type Fate struct {
 // create it again (S72).
 type History struct {
 	stack  *Stack
-	undone map[string]int // the position of each run
+	undone map[string]int // by run ID: the run's index among the undone runs, oldest first
 
 	traces   map[string][]Fate      // by logical ID: the objects that were ever moved or dropped from that ID
 	earlier  map[string]Fate        // by logical ID: its original object, if an undone run moved or dropped it
@@ -109,8 +109,8 @@ func (h *History) KeptByTrial(f Fate) bool {
 	return f.Kind == Retained && record.EndsTrial(h.runs[f.Tombstone.Stack], f.Tombstone.DroppedBy())
 }
 
-// readCFNTombstones indexes the tombstones of objects that were exported or returned to CloudFormation. Such tombstones are
-// never dropped, so the stack's later runs determine whether they still apply.
+// readCFNTombstones indexes the tombstones of objects that were exported to CloudFormation, or left to CloudFormation
+// when a trial ended. Such tombstones are never dropped, so the stack's later runs determine whether they still apply.
 func (h *History) readCFNTombstones(v record.View, tombstones []record.Tombstone) error {
 	for i := range tombstones {
 		tombstone := &tombstones[i]
@@ -156,8 +156,8 @@ func (h *History) otherTombstones(v record.View) (tombstones []record.Tombstone,
 	return tombstones, err
 }
 
-// readJournal finds the last journal step of each resource. It also fills in the dropping run of tombstones written by
-// earlier versions of Reclaim, which did not store that run.
+// readJournal finds the last journal step of each resource. It also fills in DroppedFrom on tombstones written by
+// earlier versions of Reclaim, which did not store which run dropped the record.
 func (h *History) readJournal(v record.View, tombstones []record.Tombstone) error {
 	steps, err := v.Steps(h.stack.ID, 0, 0)
 	droppedBy := map[uint64]string{}
@@ -219,7 +219,11 @@ func (h *History) hasMovedOn(tombstone *record.Tombstone) bool {
 	return r != nil && r.Address() != tombstone.LastAddress() && r.WasAt(tombstone.LastAddress())
 }
 
-// trace indexes an object's fate under each logical ID of this stack from which the object was moved or dropped.
+// trace adds an object's fate to h.traces, under every logical ID that the object once had in this stack. moves and
+// drops list the addresses that the object's record has left, and createdBy is the run that created the object.
+//
+// If the object existed before the undone runs, and one of those runs moved or dropped it, trace also adds the fate to
+// h.earlier.
 func (h *History) trace(fate Fate, createdBy string, moves, drops []record.Departure) {
 	var first *record.Departure                     // the earliest departure among the undone runs
 	for _, d := range slices.Concat(moves, drops) { // A run moves before it drops.
@@ -235,7 +239,8 @@ func (h *History) trace(fate Fate, createdBy string, moves, drops []record.Depar
 	if first == nil || h.isUndone(createdBy) {
 		return
 	}
-	// An address has one object at a time, so the first to leave it is the one that the earlier deploy had there.
+	// An address holds one object at a time. If the undone runs moved or dropped several objects from one address, the
+	// first of those objects belonged to the earlier deploy.
 	other, taken := h.earlier[first.From.ID]
 	if !taken || h.undone[first.Execution] < h.undone[other.Run] {
 		fate.Run = first.Execution
@@ -299,8 +304,8 @@ func (f Fate) isOf(typ string) bool {
 	return true
 }
 
-// weight ranks the former objects of one address. Fate returns the highest, which matters most to a new create at that
-// address.
+// weight ranks the fates of the objects that once had the same logical ID. Fate returns the fate with the highest
+// weight, because that fate matters most when deciding whether to create the resource again.
 func (h *History) weight(f Fate) int {
 	switch {
 	case f.Kind == CannotTell:

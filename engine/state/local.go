@@ -10,7 +10,8 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// A local file belongs to one checkout on one machine. Another checkout writes its own copy and deletes nothing (S58).
+// A local file is a resource that belongs to one checkout on one machine. A deploy from another checkout writes its own
+// copy of the file, and does not delete the original (S58).
 
 // templateDirs returns the folder of each run's template, if the stack has local files.
 func templateDirs(runs []record.Execution, records []record.Record) map[string]string {

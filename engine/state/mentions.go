@@ -15,7 +15,7 @@ import (
 // Identifiers are the strings by which a value can refer to one object, such as its physical ID and its ARN.
 type Identifiers []string
 
-// distinctiveLength is the length from which a name is unlikely to occur by chance.
+// distinctiveLength is the minimum length of a name that is unlikely to occur by chance.
 const distinctiveLength = 16
 
 // IdentifiersOf returns a record's physical ID, and the attributes that identify its object. That excludes an attribute
@@ -113,7 +113,7 @@ func (o occurrence) isByChance(knowsARN bool) bool {
 		suffix = suffix[:end]
 	}
 	switch {
-	case isARN(prefix): // The object's own ARN matches as a whole, so this ARN is of another object with the same name.
+	case isARN(prefix): // find also searches for the object's ARN, if known. Any other ARN means another object.
 		return knowsARN
 	case strings.HasPrefix(prefix, "http"), strings.HasPrefix(suffix, "."):
 		return !strings.Contains(prefix+suffix, ".amazonaws.")

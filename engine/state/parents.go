@@ -12,7 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// ParentIndex finds the resources that AWS deletes with their parent. AWS deletes an API's integrations and routes, whatever their policies say.
+// ParentIndex finds the resources that AWS deletes with their parent. For example, deleting an API deletes its
+// integrations and routes, regardless of their DeletionPolicy.
 type ParentIndex struct {
 	provider     func(typ string) (resource.Provider, bool)
 	parentParams map[string][]string // by type: the params that identify a resource's parent
@@ -87,7 +88,8 @@ func (n *ParentIndex) KeptChildren(now *Stack, r *record.Record, wanted func(id 
 	return slices.Compact(out)
 }
 
-// IsVersionOf reports whether a key is the ARN of a parent followed by a version number. AWS deletes such a version with its parent.
+// IsVersionOf reports whether key identifies a version of parent, such as a Lambda version. Such a key contains the
+// parent's ARN followed by a version number. AWS deletes the version with its parent.
 func IsVersionOf(typ string, key resource.Key, parent *record.Record) bool {
 	arn := parent.Output.Text("Arn")
 	if arn == "" || Service(typ) != Service(parent.Type) {
@@ -148,10 +150,11 @@ func (n *ParentIndex) ParentsOf(child *record.Record) (parents []*record.Record)
 	return parents
 }
 
-// pointsTo reports whether one part of a child's address refers to r, given that r's object has the same name.
+// pointsTo reports whether address[part], a property that locates a child resource, refers to r. name is a value of
+// that property, and is already known to equal r's physical ID or ARN.
 //
 // An equal name is not enough: an instance profile is often named like its role. Registry schemas do not say which type
-// a property refers to, and a template may specify the parent as a literal, so this uses three heuristics.
+// a property refers to, and a template may specify the parent as a literal, so pointsTo uses three heuristics.
 func pointsTo(address resource.Key, part, name string, r *record.Record) bool {
 	isARN := strings.HasPrefix(name, "arn:")
 	noun := r.Type[strings.LastIndexByte(r.Type, ':')+1:]

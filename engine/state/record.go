@@ -9,12 +9,14 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Keeps reports whether a policy keeps the object. RetainExceptOnCreate deletes only when a create is rolled back.
+// Keeps reports whether a DeletionPolicy or UpdateReplacePolicy retains the object. That includes RetainExceptOnCreate,
+// which deletes the object only when its create is rolled back.
 func Keeps(policy string) bool {
 	return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
 }
 
-// RecordedKey returns the record's key, or nil. It ignores the template, which may name another key by now.
+// RecordedKey returns the record's key (the name or ID by which the service finds the object), or else the key of the
+// record's create request, or nil. It ignores the template, which may specify another key by now.
 func RecordedKey(r *record.Record) resource.Key {
 	if len(r.Key) == 0 && r.Intent != nil && len(r.Intent.Key) > 0 {
 		return r.Intent.Key
@@ -25,7 +27,8 @@ func RecordedKey(r *record.Record) resource.Key {
 	return r.Key
 }
 
-// SentParams returns a record's params, or those of its unfinished create.
+// SentParams returns a record's params, merged with the pending params of an unfinished write. If the record has no
+// params yet, SentParams returns the params of its create request.
 func SentParams(r *record.Record) value.Map {
 	if len(r.Params) == 0 && r.Intent != nil {
 		return r.Intent.Params

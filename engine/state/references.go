@@ -25,7 +25,7 @@ func NamesOf(r *record.Record) []string {
 	return Scalars(value.ListOf(value.Of(r.Physical), value.OfMap(r.Output)))
 }
 
-// values returns everything that a record sent and received.
+// values returns a list of the record's physical ID, its outputs, and all params that were or may have been sent.
 func values(r *record.Record) value.Value {
 	all := []value.Value{value.Of(r.Physical), value.OfMap(r.Params), value.OfMap(r.Pending), value.OfMap(r.Output)}
 	if r.Intent != nil {
@@ -42,13 +42,16 @@ func NamedIn(v value.Value) func(string) bool {
 	}
 }
 
-// RefersTo reports whether the record by has a different type than holder, and contains one of holder's names.
+// RefersTo reports whether the resource by refers to the resource holder. That is the case if a string in by's physical
+// ID, params or outputs equals holder's physical ID or one of holder's outputs, ignoring case. RefersTo returns false
+// for two resources of the same type.
 func RefersTo(by, holder *record.Record) bool {
 	return by.Type != holder.Type && slices.ContainsFunc(NamesOf(holder), NamedIn(values(by)))
 }
 
-// AddsMember reports whether the record by accounts for a member of one of holder's lists, as a subscription does for
-// its topic. The record must belong to the same service, and refer to both the holder and the member.
+// AddsMember reports whether the resource by added member to a list property of the resource holder. For example, an
+// AWS::SNS::Subscription adds an entry to its topic's Subscription list. The resource by must belong to the same
+// service as holder, and refer to both holder and member.
 func AddsMember(by, holder *record.Record, member value.Value) bool {
 	if Service(by.Type) != Service(holder.Type) || !RefersTo(by, holder) {
 		return false
@@ -72,7 +75,8 @@ func Service(typ string) string {
 	return name
 }
 
-// Scalars returns all readable, non-empty strings in a value, at any depth.
+// Scalars returns the strings, numbers and booleans in a value, at any depth, as strings. It omits secrets and empty
+// strings.
 func Scalars(v value.Value) []string {
 	if text, ok := v.Str(); ok && text != "" {
 		return []string{text}

@@ -40,12 +40,13 @@ type Stack struct {
 	HandedOver bool
 	// LeftToCloudFormation is like HandedOver, but is also set if the stack's trial has ended.
 	LeftToCloudFormation bool
-	// Removes has the generations that the user removes by name; see plan.Plan.
+	// Removes lists the generations that the user has selected for removal; see plan.Plan.Removes.
 	Removes []record.Ref
 	// Disowned lists the imported objects that the CloudFormation stack no longer contains. It is filled in only when a
 	// trial ends.
 	Disowned []record.Ref
-	// TrialImporters is set while CloudFormation still has the stack; see record.TrialImporters.
+	// TrialImporters lists the stacks on trial that use this stack's outputs. It is set only while this stack is on
+	// trial too; see record.TrialImporters.
 	TrialImporters []string
 	TrialRebuilt   bool           // see record.TrialRebuilt
 	TrialObstacles words.Messages // see TrialObstacles
@@ -55,8 +56,8 @@ type Stack struct {
 	runs         []record.Execution // see Runs
 	runsErr      error
 	unreleased   []string                           // see record.UnreleasedRuns
-	templateDirs map[string]string                  // by execution
-	openImports  map[string][]record.ImportedObject // by execution
+	templateDirs map[string]string                  // by run ID
+	openImports  map[string][]record.ImportedObject // by run ID
 
 	mu         sync.Mutex
 	byID       map[string][]*record.Record    // newest first; a stored record is replaced, never changed
@@ -92,7 +93,8 @@ func (s *Stack) Reset(records []record.Record, tombstones []record.Tombstone) {
 	s.list = records
 }
 
-// Snapshot returns a copy of the stack that later changes do not affect.
+// Snapshot returns a copy of the stack that later changes do not affect. The copy omits OthersBad, Moving, Exporting,
+// HandedOver, LeftToCloudFormation and the effect of RuleOutReturn.
 func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
@@ -117,7 +119,8 @@ func (s *Stack) Records() []record.Record {
 	return s.list
 }
 
-// All yields the records of this stack, then those of the others. They are shared: do not change them.
+// All yields the records of this stack, then the records of the other stacks in the scope. The records are shared: do
+// not change them.
 func (s *Stack) All(yield func(*record.Record) bool) {
 	for _, list := range [][]record.Record{s.Records(), s.Others} {
 		for i := range list {
@@ -206,9 +209,9 @@ func (s *Stack) current(id string) *record.Record {
 	return newest
 }
 
-// RuleOutReturn prevents a resource's other generations from becoming current when the given one is dropped before its
-// replacement exists. This is not stored: if the replacement is never created, the next run must be able to use those
-// generations (S23).
+// RuleOutReturn prevents a resource's other generations from becoming current, for the case that the generation leaving
+// is dropped before its replacement exists. The restriction is kept only in memory: if the replacement is never
+// created, the next run must be able to use those generations (S23).
 func (s *Stack) RuleOutReturn(leaving record.Ref) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -276,8 +279,8 @@ func (s *Stack) LastGen(id string) int {
 	return s.lastGen[id]
 }
 
-// Dependents returns the records of other resources that depend on a generation, sorted.
-// A reference to a generation that is no longer recorded counts too, because it may mean this one.
+// Dependents returns the records of other resources that depend on the given generation, sorted. It includes records
+// that depend on a dropped generation of the same logical ID, because they may be using the given generation instead.
 func (s *Stack) Dependents(of record.Ref) []record.Ref {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -307,7 +310,8 @@ func (s *Stack) NamesReplaced(id string, version record.Ref) bool {
 	return !hasDependency && usesObject(user, old)
 }
 
-// IsProvisional reports whether a record's object was created by a release that has not been finished since.
+// IsProvisional reports whether a record's object was created by an unfinished deploy, and no later run has finished
+// the release; see record.UnreleasedRuns.
 func (s *Stack) IsProvisional(r *record.Record) bool {
 	sent := r.FirstSend()
 	return sent != nil && slices.Contains(s.unreleased, sent.Execution)
@@ -379,6 +383,6 @@ func (s *Stack) unlink(ref record.Ref) {
 	s.list = nil
 }
 
-// Runs returns the runs that the stack had when it was read, oldest first. Callers must not change them.
-// The error says that one of them is damaged. Read tolerates that, so that the stack can still be repaired.
+// Runs returns the runs that the stack had when it was read, oldest first. Callers must not change them. The error is
+// non-nil if a stored run is damaged. Read tolerates such damage, so that the stack can still be repaired.
 func (s *Stack) Runs() ([]record.Execution, error) { return s.runs, s.runsErr }

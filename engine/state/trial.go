@@ -8,9 +8,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// TrialObstacles lists the imported values that prevent the given stacks, and their importers on trial, from ending
-// their trials. Each stack needs a separate destroy, so without this check a later refusal would leave only part of the
-// app in CloudFormation. Damaged store entries are skipped.
+// TrialObstacles lists the exported outputs that prevent ending the trials of the given stacks, and of the stacks on
+// trial that use their outputs. An output is an obstacle if a stack outside that group imports it, and the
+// CloudFormation stack does not export the same value.
+//
+// Each stack needs a separate destroy, so without this check a later refusal would leave only part of the app in
+// CloudFormation. Damaged store entries are skipped.
 func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messages, _ error) {
 	ending := slices.Clone(ids)
 	for _, id := range ids {

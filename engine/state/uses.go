@@ -28,7 +28,8 @@ type Use struct {
 	OutputStatus OutputStatus
 	// OutlastsTrial is set if the stack Of is on trial, and its CloudFormation stack outputs the same value.
 	OutlastsTrial bool
-	// MovedOut is set if the value refers to an object that has moved from Of to the stack passed to UsesOf.
+	// MovedOut is set if the value refers to an object that no longer belongs to the stack Of, because the object has
+	// moved to the stack that UsesOf was called for.
 	MovedOut bool
 
 	origins []origin // more than one if Of read the value from yet another stack
@@ -48,7 +49,7 @@ type origin struct {
 	stack   string
 	text    string
 	sources []record.Ref
-	guessed bool     // the run stored no sources
+	guessed bool     // the run stored no sources, so they must be guessed from text
 	later   []string // the IDs of the stack's later runs
 	// unseen lists the later runs whose moves are not reflected in sources. A move rewrites only the sources of the
 	// newest outputs.
@@ -96,8 +97,8 @@ func (u *Use) In(outputs []record.Output) (record.Output, bool) {
 	return record.Output{}, false
 }
 
-// isInCloudFormation reports whether the runs leave u.Of on trial, with a CloudFormation stack that outputs the same
-// value.
+// isInCloudFormation reports whether the stack u.Of is on trial after the given runs, and its CloudFormation stack
+// outputs the same value as u.Value.
 func (u *Use) isInCloudFormation(runs []record.Execution) bool {
 	o, has := u.In(record.TrialOutputs(runs))
 	return has && value.Equal(o.Value, u.Value)
@@ -173,9 +174,9 @@ func OwnName(physical string) string {
 	return physical[strings.LastIndexAny(physical, idSeparators)+1:]
 }
 
-// usesObject reports whether the params of user refer to r's object. A small number alone is not a reference, because
-// many resources have a version 1. The params must also contain the versioned name: an alias refers to function:shop:1
-// with "shop" and "1".
+// usesObject reports whether the params of the first record refer to r's object. A small number alone is not a
+// reference, because many resources have a version 1. The params must also contain the name that the version belongs
+// to: an alias refers to function:shop:1 with "shop" and "1".
 func usesObject(user, r *record.Record) bool {
 	params := value.OfMap(user.Params)
 	ids := lists.Filter(IdentifiersOf(r), func(name string) bool {
@@ -231,8 +232,8 @@ func (all Uses) Keep(leaving []*record.Record) map[record.Ref]Use {
 	return kept
 }
 
-// OfTombstone returns a use of a tombstone's object. It skips values that are still output, because those come from objects
-// that have records.
+// OfTombstone returns a use whose value refers to a tombstone's object, if there is one. It skips values that a stack
+// still outputs, because those values come from objects that have records.
 func (all Uses) OfTombstone(t *record.Tombstone, physical string) (Use, bool) {
 	r := &record.Record{Stack: t.Stack, ID: t.ID, Gen: t.Gen, Physical: physical}
 	r.Inherit(t)
@@ -256,8 +257,9 @@ func ReadUses(ctx context.Context, st record.Store, stack record.StackID) (uses 
 	return uses, nil
 }
 
-// UsesOf returns the cross-stack values that all other stacks in the account use, whichever stack they come from. It
-// returns nil without reading those stacks if the given stack cannot have dependents.
+// UsesOf returns the uses that may depend on the given stack. The result has every value that another stack in the
+// account reads from any stack, so callers must filter it, for example with Use.Names. If the given stack cannot have
+// dependents, UsesOf returns nil without reading the other stacks.
 func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
 	if !l.mayHaveUsers(stack) {
@@ -292,8 +294,9 @@ func cameFrom(r *record.Record, former record.StackID) bool {
 	return slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return d.From.Stack == former.Name })
 }
 
-// partedByMove returns the uses of stack's objects by records in other that a move has separated from them. Until their
-// next deploy, those records refer to the objects without an import.
+// partedByMove returns a use for each object of stack that a resource of other still refers to after a move between
+// stacks. Until its next deploy, such a resource refers to the object without importing it from stack. Objects that
+// already have a use in known are skipped.
 func (l *runReader) partedByMove(stack, other record.StackID, known Uses) (uses Uses) {
 	theirs := l.recordsOf(other)
 	departed := lists.Filter(theirs, func(r record.Record) bool {
@@ -321,8 +324,9 @@ func (l *runReader) hasExchanged(stack record.StackID) bool {
 	return hasMoveRun || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
 }
 
-// UsesBy returns the values that a stack uses from other stacks, newest first. It considers only runs that ended with
-// results, because other runs may not have verified that their imports were still available.
+// UsesBy returns the values that the given stack reads from other stacks, newest first. It ignores runs that have not
+// ended, and runs that failed before any plan item had a result. Such a run may not have checked that its imported
+// values were still available.
 func UsesBy(v record.View, stack record.StackID) (Uses, error) {
 	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
 	checked := lists.Filter(l.runsOf(stack), func(e record.Execution) bool { return !e.Ended.IsZero() && (e.Exit == 0 || len(e.Counts) > 0) })
@@ -367,7 +371,8 @@ func (l *runReader) usesBy(stack record.StackID, runs []record.Execution) (all U
 	if len(needed)+len(inLeftovers) == 0 || !l.isInForce(stack) {
 		return nil
 	}
-	inLeftovers = slices.DeleteFunc(inLeftovers, func(old resource.Answered) bool { // The stack has it under another name now.
+	// The stack now reads the same value from another output.
+	inLeftovers = slices.DeleteFunc(inLeftovers, func(old resource.Answered) bool {
 		return slices.ContainsFunc(needed, func(a resource.Answered) bool {
 			return a.Kind == old.Kind && a.From == old.From && value.Equal(a.Value, old.Value)
 		})
@@ -428,7 +433,8 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 		o, has := u.In(e.Outputs)
 		switch {
 		case record.DestroyedLast(runs[:i+1]):
-			if record.CustodyOf(runs).Holder == record.TrialEnded && u.isInCloudFormation(runs[:i]) { // The value is CloudFormation's again.
+			// The trial has ended, so CloudFormation provides the value.
+			if record.CustodyOf(runs).Holder == record.TrialEnded && u.isInCloudFormation(runs[:i]) {
 				return Use{}, false
 			}
 			u.OutputStatus = Ended
