@@ -21,8 +21,9 @@ func (a *Adviser) suggestWithApprovals(inv command.Invocation, p *plan.Plan) com
 	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p)}
 }
 
-// addAcceptingFailures offers the command that also accepts the failed requests which a deploy cannot retry. It must
-// not be the first suggestion, which a script may run without reading it (S88).
+// addAcceptingFailures suggests a command that also accepts resources as deployed although their last request failed,
+// if a deploy cannot retry those requests. This command must not be the first suggestion, because a script may run the
+// first suggestion unread (S88).
 func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
 	if !p.Any((*plan.Item).CannotRetry) {
 		return
@@ -38,7 +39,8 @@ func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.
 	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(inv, &accepting), words.AcceptIfWorking, words.Some(failed, 3)))
 }
 
-// suggestPartsWithApprovals is like allowing for several plans, but omits the approvals that reclaim.yaml already grants.
+// suggestPartsWithApprovals is like suggestWithApprovals for several plans, but omits the approvals that reclaim.yaml
+// already grants.
 func (a *Adviser) suggestPartsWithApprovals(inv command.Invocation, parts plan.Bundle) command.Suggestion {
 	open := slices.Clone(parts)
 	for i, e := range parts {
@@ -60,7 +62,7 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	given.GiveAll(p, plan.GrantAdopt)
 	for _, it := range given.Lacking(p, plan.GrantReclaim) {
 		namesObject := func(value string) bool { return strings.HasSuffix(value, "="+it.Physical) }
-		if slices.ContainsFunc(inv.TakeOver, namesObject) { // See grantsByName.
+		if slices.ContainsFunc(inv.TakeOver, namesObject) { // --take-over also approves this; see runner.grantsByName.
 			given.Give(it.ID, plan.GrantReclaim)
 		}
 	}

@@ -27,7 +27,7 @@ func (a *Adviser) WarnIfExporting(ctx context.Context, name string) {
 	}
 }
 
-// TellOfExport passes a warning to say if the stack has an unfinished export to CloudFormation.
+// TellOfExport calls say with a warning if the stack has an unfinished export to CloudFormation.
 func (a *Adviser) TellOfExport(ctx context.Context, id record.StackID, say func(words.Message)) {
 	runs := optional.Value(a.Runs(ctx, id)) // An inspection and a review need no store.
 	if record.CustodyOf(runs).Holder == record.Exporting {

@@ -87,8 +87,9 @@ func (a *Adviser) addMovingOrImporters(ctx context.Context, advice *command.Sugg
 	}
 }
 
-// addAnswers adds both answers to a suspected rename: first the move, and then the command for when nothing was renamed.
-// That command is run with approvals by name if possible, because a pipeline can pass those with its reviewed plan.
+// addAnswers suggests commands for both outcomes of a suspected rename: first the command with --move, and then the
+// command to use if nothing was renamed. Where possible, the second command is the run invocation plus approvals by
+// name, because a pipeline can pass those approvals with its reviewed plan.
 func (a *Adviser) addAnswers(ctx context.Context, advice *command.Suggestions, p prospect, run command.Invocation) {
 	before := len(*advice)
 	hasCertainMove := len(moveValues(p.plans()...)) > 0
@@ -306,7 +307,8 @@ func movedEntries(plans []*plan.Plan) []string {
 	return spellMoves(slices.Concat(alike, guessed), plans)
 }
 
-// certainMoves returns the suggested moves whose source and destination match only each other, as a user would type them.
+// certainMoves returns the suggested moves whose source and destination match only each other, as a user would type
+// them. alike has the moves between similar resources. guessed has the others, which "--move detected" skips.
 func certainMoves(plans []*plan.Plan) (alike, guessed []record.Move) {
 	named := map[record.Move]bool{}
 	for _, p := range plans {

@@ -19,7 +19,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// A prospect is what a suggested command would do: its changes, with the part of each plan that is still to run.
+// A prospect holds a command that may be suggested, the command's changes, and the part of each change's plan that is
+// still to run. changes and parts have the same order.
 type prospect struct {
 	inv     command.Invocation
 	changes []*prepare.Change
@@ -221,7 +222,8 @@ func needsRenameDecision(it *plan.Item) bool {
 	return it.IsSuspectedMove() && it.CanRun() && !it.NeedsOnlyYes()
 }
 
-// Blockers names the blocked resources of a plan. It prefers those that do not merely wait for another.
+// Blockers lists the names of a plan's blocked resources. It omits those that are blocked only by a dependency, unless
+// there are no others.
 func Blockers(p *plan.Plan) string {
 	blocked := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked })
 	causes := lists.Filter(blocked, func(it *plan.Item) bool { return it.Reason != verdict.DependencyBlocked })
@@ -334,7 +336,8 @@ func DeletesFirstWhileBlocked(p *plan.Plan) bool {
 	return p.Any(prepare.IsBlockedChange) && p.Any(func(it *plan.Item) bool { return it.Action == action.Replace && it.Order == plan.DeleteFirst })
 }
 
-// allChangesWait reports whether there are changes, and each waits for something blocked, in its own stack or in an earlier one.
+// allChangesWait reports whether the prospect has changes, and every change waits for a blocked resource in its own
+// stack or in an earlier stack.
 func (p prospect) allChangesWait() bool {
 	holdsUp := map[string]bool{}
 	for i, e := range p.parts {
@@ -451,7 +454,8 @@ func (a *Adviser) ReplanCommand(r *prepare.PlanSet) string {
 	return a.Command(inv)
 }
 
-// ShowAllCommand returns the command that lists all of a plan.
+// ShowAllCommand returns the command that shows the whole plan with --all. If the plan could not be saved because the
+// store awaits an upgrade, that command plans again.
 func (a *Adviser) ShowAllCommand(c *prepare.Change) string {
 	if a.StoreAwaitsUpgrade() {
 		return a.Command(c.Asked) + " --all"

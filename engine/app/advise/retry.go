@@ -174,7 +174,7 @@ func remaining(p *plan.Plan, o *deploy.Outcome) *plan.Plan {
 		}
 	}
 	left := p.Filter(func(it *plan.Item) bool { return !done[it.Ref()] || (it.Action == action.Replace && oldStays[it.ID]) })
-	if len(o.Items) > 0 { // The run has already stored the reset.
+	if len(o.Items) > 0 { // The run has already stored the effect of --reset-parameter.
 		left.Template.Reset = nil
 	}
 	return left

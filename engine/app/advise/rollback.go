@@ -92,7 +92,7 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 	}
 }
 
-// addFixForward suggests deploying a revert or a fix, if the rest of a rollback is blocked for good.
+// addFixForward suggests deploying a revert or a fix, if no approval or retry can unblock the rest of a rollback.
 func (a *Adviser) addFixForward(ctx context.Context, advice *command.Suggestions, p prospect) {
 	isOfRelease := slices.ContainsFunc(p.changes, (*prepare.Change).RollsBackRelease)
 	releaseIsBlocked := isOfRelease && p.parts.Merged().Any(stackinfo.IsBlockedForGood)

@@ -150,9 +150,9 @@ func needsRecovering(e deploy.Ending) bool {
 	return slices.Contains(e.Exits, deploy.ExitUncertain) && e.Uncertain
 }
 
-// addContinuation suggests how to continue an unfinished deploy or destroy, once for all its stacks. It skips stacks that are
-// locked or need recovery, which firstCommands covers. A failed stack takes priority over one that lacks an approval,
-// because a failure requires a new plan.
+// addContinuation suggests how to continue an unfinished deploy or destroy, once for all its stacks. It skips stacks
+// that are locked or need recovery, which firstCommands covers. A failed stack takes priority over a stack that lacks
+// an approval, because a failure requires a new plan.
 func (a *Adviser) addContinuation(ctx context.Context, advice *command.Suggestions, after Aftermath) {
 	stopped := lists.Filter(after.Attempts, func(at *Attempt) bool {
 		waits := needsRecovering(at.ending) || slices.Contains(at.ending.Exits, deploy.ExitLocked)

@@ -48,7 +48,8 @@ func (a *Adviser) addTrialParameters(advice *command.Suggestions, p prospect) {
 
 func isBlockedByTrial(it *plan.Item) bool { return slices.ContainsFunc(it.Why, prepare.IsTrialsBlock) }
 
-// addEndingTrials offers to destroy only the stacks on trial, where a destroy would also delete the resources of others.
+// addEndingTrials handles a destroy in which only some of the stacks are on trial. It suggests destroying only those,
+// which ends their trials, because the full destroy would also delete the other stacks' resources.
 func (a *Adviser) addEndingTrials(ctx context.Context, advice *command.Suggestions, p prospect) {
 	if p.begun || len(p.inv.Only) > 0 {
 		return
@@ -78,7 +79,8 @@ func (a *Adviser) OfferEndOfTrial(ctx context.Context, advice *command.Suggestio
 	}
 }
 
-// WithTrialImporters returns some stacks and those on trial that import from them, in the order in which their trials can end.
+// WithTrialImporters returns the stacks in ids, plus the stacks on trial that import from them directly or indirectly.
+// Importers come first, which is the order in which the trials can end.
 func (a *Adviser) WithTrialImporters(ctx context.Context, ids ...record.StackID) []record.StackID {
 	return lists.Postorder(ids, func(id record.StackID) []record.StackID {
 		return lists.Map(optional.Value(a.stackInfo.TrialImporters(ctx, id)), func(name string) record.StackID { return record.StackID{Name: name, Scope: id.Scope} })

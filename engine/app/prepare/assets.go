@@ -95,7 +95,8 @@ func (c Control) cancelOnStop(ctx context.Context) (context.Context, context.Can
 	return ctx, cancel
 }
 
-// approvedAssets returns the assets that the approved part of a plan may need, each with the hash that the plan has for it.
+// approvedAssets returns the assets that the approved part of a plan may need. Each asset's Planned field is set to the
+// hash that the plan recorded.
 func approvedAssets(w *workspace.Stack, p *plan.Plan, grants plan.Grants) []asset.Asset {
 	isApproved := func(id string) bool {
 		it := p.Item(id, 0)

@@ -76,7 +76,7 @@ func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *te
 	return t.File, g, t.Relabel(err)
 }
 
-// BindOffline loads a template and binds it as far as that works without an account and without values for its parameters.
+// BindOffline loads a template and binds it without calling AWS. Parameters may lack values.
 func (sl *Selector) BindOffline(t *Target) (*template.Graph, error) {
 	if err := sl.LoadTemplate(t); err != nil {
 		return nil, err
@@ -86,7 +86,8 @@ func (sl *Selector) BindOffline(t *Target) (*template.Graph, error) {
 	return t.Template.Bind(in)
 }
 
-// OpenTemplate loads a template and binds it to its stack. It finds the template's problems before it creates a store.
+// OpenTemplate loads a template, opens its stack, and binds the template to that stack. It checks the template first,
+// so that a template which fails that check does not create a store.
 func (sl *Selector) OpenTemplate(ctx context.Context, t *Target) (w *workspace.Stack, err error) {
 	defer func() { err = sl.askable(t, t.Relabel(err)) }()
 	var ahead sync.WaitGroup

@@ -31,7 +31,8 @@ func (sl *Selector) CleanUpMacros(ctx context.Context, w *workspace.Stack) {
 	}
 }
 
-// expand returns the function that expands a target's macros, and collects the results in t.expansions.
+// expand returns the function that expands a target's macros and collects the results in t.Expansions. It returns nil
+// for a local stack. It first calls CleanUpMacros.
 func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) func(template.Expansion) ([]byte, error) {
 	sl.CleanUpMacros(ctx, w)
 	e := sl.expander(w)

@@ -68,7 +68,8 @@ func (sl *Selector) AskFor(t *Target, p template.Parameter, why error) Parameter
 	return ParameterError{why, p, sl.parameterKey(t, p.Name)}
 }
 
-// Supply answers a ParameterError. The value stays in memory until the program ends.
+// Supply records the value that the user entered for a ParameterError's parameter. The value is kept only in memory,
+// for later plans of this process.
 func (sl *Selector) Supply(e ParameterError, value string) { sl.supplied.Store(e.key, value) }
 
 // forgetParameter drops a mistyped secret, so that the next attempt prompts for it again.

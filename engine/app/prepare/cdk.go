@@ -24,7 +24,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// cdkStacks runs an app or reads an assembly, and returns the stacks that match patterns in the order of their deploys.
+// cdkStacks runs a CDK app or reads its assembly, and returns the stacks that match patterns, in deploy order. It
+// includes their dependencies, unless --exclusively or use.Alone is set.
 func (sl *Selector) cdkStacks(ctx context.Context, dir string, patterns []string, in command.Inputs, use Use) ([]*assembly.Stack, error) {
 	all, err := sl.Synthesize(ctx, dir, in, use)
 	if err != nil {
@@ -186,7 +187,7 @@ func (t *Target) appRef(g *template.Graph) *plan.AppRef {
 }
 
 // reusableAssembly returns the assembly that the changes were planned from, or nil if the CDK app must run again. The
-// assembly is reused if the new plans only add a move or take-over, and no template has been overwritten since.
+// assembly is reused if answer adds a move or take-over, this process ran the app, and no template has changed since.
 func (pl *Planner) reusableAssembly(answer command.Once, changes ...*Change) *assembly.Assembly {
 	isRefresh := len(answer.Moves) == 0 && len(answer.TakeOver) == 0
 	isOutdated := func(c *Change) bool {

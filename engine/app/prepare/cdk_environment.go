@@ -40,8 +40,8 @@ func reaches(d *workspace.Destination, places []place, test func(place, *workspa
 	return slices.ContainsFunc(places, func(p place) bool { return test(p, d) })
 }
 
-// A crossroads chooses the route (AWS profile and Region) for a CDK app: either the route in the app's CDK settings, or
-// the shell's.
+// A routeChoice chooses the route (AWS profile and Region) for a CDK app: either the route in the app's CDK settings,
+// or the shell's.
 type routeChoice struct {
 	selector *Selector
 	settings *assembly.Settings

@@ -14,8 +14,9 @@ import (
 	"reclaim/engine/support/fileutil"
 )
 
-// relocatedPlan returns a saved plan with the paths of this checkout, if its template is no longer where it was planned.
-// The template is recognized by its content. The copy keeps the fingerprint, so it is for one run and must not be saved.
+// relocatedPlan returns a copy of a saved plan with the paths of this checkout, if the planned template is not at the
+// plan's path. It prefers a template with the planned content, and may run the CDK app to produce the template. The
+// copy keeps the fingerprint, so it is for one run and must not be saved.
 func (sl *Selector) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
 	if hasPlannedTemplate(p) {
 		return p, nil

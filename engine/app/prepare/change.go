@@ -15,8 +15,8 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// TakeOvers returns the resources to take over, mapped to their physical IDs: those passed to --take-over, and those in
-// the plan that grants approves.
+// TakeOvers maps the logical IDs of the resources to take over to their physical IDs. It includes the values of
+// --take-over, and each take-over in the plan that is approved in grants.
 func (c *Change) TakeOvers(grants plan.Grants) map[string]string {
 	approved := c.Plan.TakeOvers()
 	maps.DeleteFunc(approved, func(id, _ string) bool { return !grants.Has(id, plan.GrantAdopt) })
@@ -24,7 +24,8 @@ func (c *Change) TakeOvers(grants plan.Grants) map[string]string {
 	return approved
 }
 
-// Bind opens the stack of a change that has only a saved plan.
+// Bind returns the change with its stack open. For a change that has only a saved plan, it returns a new change, and
+// also loads and checks the plan's template, if any.
 func (pl *Planner) Bind(ctx context.Context, c *Change) (*Change, error) {
 	switch {
 	case c.Stack != nil:
@@ -75,15 +76,16 @@ func DropsRecord(it *plan.Item) bool {
 	return it.Removal
 }
 
-// A Change is a plan together with the template and parameters that it was made from. Plans that others save later do
-// not affect it. &Change{Plan: saved} is valid too: its run then loads the template and checks that it is unchanged.
+// A Change is a plan together with the template and parameters that the plan was made from. Plans that are saved later
+// do not affect a Change. &Change{Plan: saved} is valid too: Planner.Bind then loads the template and checks that the
+// template is unchanged.
 type Change struct {
 	Plan        *plan.Plan
 	OnlyOutputs bool // no resource changes, but an output or export does
 
 	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
-	Target   *Target           // nil without a template
-	stored   *StoredTarget     // set instead of Target if the template comes from an earlier run
+	Target   *Target           // nil without a template, or if the template comes from an earlier run
+	stored   *StoredTarget     // the earlier run's template, for a rollback or a reopened --as-of plan
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string
 	Impacts  []planner.Impact // the plan's effects on other stacks
@@ -97,18 +99,19 @@ type Change struct {
 
 	// The following fields are used to suggest next commands to the user.
 	Asked         command.Invocation // the user's command; has no verb if only the plan is known
-	PlanSet       *PlanSet           // nil unless it is one of several stacks
+	PlanSet       *PlanSet           // nil unless PlanSet.IsAdvisedTogether is true
 	OrphanArgs    []string           // the arguments that repeat the removal of one orphan
 	Renamings     []Renaming         // suspected renames of this stack
 	ImporterStays error              // set if an importing stack would not be updated, which blocks the change
-	OnlySaved     bool               // it may be deployed only from a saved plan
+	OnlySaved     bool               // samconfig.toml allows deploying only from a saved plan
 	wasDeployed   bool               // see WasDeployed
 	LacksBucket   bool               // the bucket for the stack's assets does not exist
-	// PlanWith plans the same template with a Variation, without saving the result. It is nil for a saved plan.
+	// PlanWith plans the same template with a Variation, without saving the result. It is set only for a newly planned
+	// deploy, and is nil for a saved plan.
 	PlanWith func(context.Context, Variation) (*plan.Plan, error)
 }
 
-// findImpacts notes what the change's plan does to the other stacks.
+// findImpacts sets c.Impacts to the plan's effects on other stacks.
 func (c *Change) findImpacts(ctx context.Context) (err error) {
 	c.Impacts, err = planner.Impacts(ctx, record.WithRuns(c.Stack.Store, c.Stack.ID, c.runs), c.Plan)
 	return err

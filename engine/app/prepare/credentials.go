@@ -10,7 +10,7 @@ import (
 )
 
 // CredentialsWarning returns a warning if the credentials may expire before the approved items are done, or else "".
-// This is no error, because their source may renew them in time.
+// The expiry is not an error, because the credential provider may renew the credentials in time.
 func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals []plan.Approval) string {
 	w := c.Stack
 	if w == nil {

@@ -36,10 +36,10 @@ type StepState int
 const (
 	StepWaits StepState = iota
 	stepRuns
-	stepPaused // The steps that come after it may start.
+	stepPaused // The step waits before its clean-up. Steps that depend on it may start.
 	StepSucceeded
 	StepFailed  // No further step starts, but running steps continue.
-	StepPutBack // It needs a new plan. Only the steps that come after it are held up.
+	StepPutBack // The step needs a new plan. Only the steps that depend on it cannot start.
 )
 
 // NewDispatcher returns a Dispatcher for some steps of a plan set, which must be in the set's order. It does not wait

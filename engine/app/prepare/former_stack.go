@@ -85,8 +85,8 @@ func (pl *Planner) findRenamings(ctx context.Context, id record.StackID, t *Targ
 	})
 }
 
-// renamingFrom returns nil unless s seems to be the stack old under a new name. If some of the former stack's entries
-// are damaged, it returns what it has found together with the error.
+// renamingFrom returns a Renaming if s seems to be the deployed stack old under a new name, and otherwise nil. If some
+// of old's entries in the store are damaged, it returns a partial result together with the error.
 func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.StackID, s stackinfo.AppStack) (*Renaming, error) {
 	succeeds, err := s.IsSuccessorOf(ctx, v, old)
 	if !succeeds {

@@ -179,7 +179,7 @@ func (pl *Planner) StoredRequest(c *Change) *command.Invocation {
 	case c.Plan.Verb == plan.VerbRollback: // The run itself stores everything needed to resume a rollback.
 	case c.PlanSet != nil, MovesBetweenStacks(c.Plan):
 		inv.Targets = pl.selector.withAppFolder(inv)
-		inv.Region = cmp.Or(inv.Region, pl.Region, pl.ShellRegion()) // Whoever reads the status may have another shell.
+		inv.Region = cmp.Or(inv.Region, pl.Region, pl.ShellRegion()) // The retry may run with another default Region.
 		return &inv
 	case c.Plan.Verb == plan.VerbDeploy:
 		rest := &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
@@ -224,7 +224,8 @@ func withoutRenamed(takeOver map[string]string, p *plan.Plan) map[string]string 
 	return takeOver
 }
 
-// ScopeArgs returns the --scope flag that a change needs when there is no terminal.
+// ScopeArgs returns the --scope flag, which an unattended command needs in order to change a stack in AWS. It returns
+// nil for a local stack.
 func ScopeArgs(scope resource.Scope) []string {
 	if scope.IsLocal() {
 		return nil

@@ -31,7 +31,7 @@ type Request struct {
 	CDK     *assembly.Stack // for a CDK stack; used instead of Target and Stack
 	earlier plan.Earlier    // plans of the stacks that will be deployed first
 	early   *earlyReading   // reads prefetched while the CDK app ran; may be nil
-	others  []string        // the stacks that are deployed together with it
+	others  []string        // the other stacks of the same deploy or rollback
 	inApp   bool            // the stack was selected as part of a reclaim.yaml app
 
 	ofRelease *release.StackRollback // set in the rollback of a whole release
@@ -347,9 +347,10 @@ func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Onc
 	})
 }
 
-// relist drops the parameters that an earlier plan took from reclaim.yaml or samconfig.toml, which may have been edited since.
+// relist drops the parameter values that an earlier plan took from reclaim.yaml or samconfig.toml, because those files
+// may have been edited since. It returns ref without those values.
 func (t *Target) relist(ref plan.TemplateRef) plan.TemplateRef {
-	if len(t.Params.Listed) == 0 && t.sam == nil { // then omitted parameters keep their values
+	if len(t.Params.Listed) == 0 && t.sam == nil { // Neither file supplies parameters now, so keep the old values.
 		return ref
 	}
 	for _, arg := range ref.Listed {
@@ -399,8 +400,8 @@ func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, e
 	return pl.replan(ctx, &Change{Plan: pl.stackInfo.InThisCheckout(last)}, command.Once{})
 }
 
-// planDestroy plans to delete a stack's resources, and saves the plan.
-// It assumes that the earlier plans have run, so that their stacks import nothing any more.
+// planDestroy plans to delete a stack's resources, and saves the plan. It assumes that the destroy plans in earlier
+// have run, so those stacks' imports do not block the destroy.
 func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
 	if err := pl.selector.checkUnprotected(ctx, id); err != nil {
 		return nil, err

@@ -63,7 +63,8 @@ func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Targ
 	return n.Neighbours, err
 }
 
-// assemblyTargets returns the stacks of a CDK app, with the parameters of their last deploys.
+// assemblyTargets returns a target for each stack of a CDK app. Each target is set to keep the parameter values of its
+// last deploy, which KeepParameters loads.
 func assemblyTargets(all *assembly.Assembly) []*Target {
 	return lists.Map(all.Stacks, func(s *assembly.Stack) *Target {
 		return &Target{File: s.Template, Name: s.Name, CDK: s, Params: params.Set{Values: map[string]string{}, KeepLast: true}}
@@ -124,7 +125,8 @@ func (n *neighbourhood) addFormer(ctx context.Context, own stackinfo.AppStack, n
 func (n *neighbourhood) addListed(ctx context.Context, file project.File, own string) {
 	for _, t := range listedTargets(file) {
 		var stage string
-		if t.Name != own && t.File == file.Stacks[own].Template { // another environment
+		if t.Name != own && t.File == file.Stacks[own].Template {
+			// A stack with the same template is another environment.
 			stage = t.Name
 		}
 		n.add(ctx, t, move.Stack{Stage: stage}, file.Stacks[t.Name].CheckScope(n.opened.ID.Scope) == nil)
@@ -173,7 +175,7 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 		in.Expand = pl.selector.expand(ctx, &workspace.Stack{ID: stack, Store: w.Store, Cloud: w.Cloud, Sealer: sealer}, t)
 	}
 	g, err := planner.Bind(ctx, pl.PlanEnv(w), t.Template, in, stack, t.runs, nil)
-	if err != nil { // it may import what this stack is about to export
+	if err != nil { // Retry without lookups: the other stack may import an export that is not deployed yet.
 		g, err = t.Template.Bind(in)
 	}
 	if err != nil || len(g.Unread) > 0 {
@@ -182,7 +184,8 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 	return g
 }
 
-// checkMovesUnlocked returns a *LockedError if another stack that the plan's moves change is locked.
+// checkMovesUnlocked returns a *workspace.LockedError if the source or destination stack of any of the plan's moves is
+// locked. That includes the plan's own stack.
 func (pl *Planner) checkMovesUnlocked(ctx context.Context, p *plan.Plan) error {
 	for _, stack := range move.Stacks(p.Stack.Scope, p.Moves) {
 		if err := pl.CheckUnlocked(ctx, stack); err != nil {

@@ -107,7 +107,7 @@ func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID,
 type rollbackRequest struct {
 	run         string
 	undoUpdates bool
-	automatic   bool // it follows a failed deploy, and nobody reviews its plan
+	automatic   bool // the rollback starts when a deploy fails, and nobody reviews its plan
 	known       Secrets
 	ofRelease   *release.StackRollback // set in the rollback of a whole release
 }
@@ -118,7 +118,7 @@ func (r Request) rollback(known Secrets) rollbackRequest {
 
 // planRollback plans the rollback of one stack. With undoUpdates, it binds w to the template of the last complete
 // deploy before the run, and plans a return to that deploy. Without undoUpdates, or if that template is unavailable,
-// the rollback only removes what the run created.
+// the rollback only removes what the run created. A stack of a release rollback is planned by planPartOfRelease.
 func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollbackRequest) (*Change, error) {
 	env := pl.PlanEnv(w)
 	target, err := planner.FindRollbackTarget(ctx, env, w.ID, r.run)
@@ -221,8 +221,8 @@ func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackR
 	return pl.planRollback(ctx, &w, r)
 }
 
-// RollbackTarget returns the newest of the deploys that the stacks of a rollback return to. It is nil for any other plan set, and
-// for a rollback that only deletes.
+// RollbackTarget returns the deploy that a rollback restores. If the stacks return to different deploys, it returns the
+// newest. The result is nil if the plan set is not a rollback, or if the rollback only deletes.
 func (r *PlanSet) RollbackTarget() (newest *record.Execution) {
 	for _, s := range r.Planned() {
 		c := s.Change

@@ -29,7 +29,8 @@ func (pl *Planner) canRollBackFully(ctx context.Context, run string) bool {
 	return r.CanRollBack()
 }
 
-// CanRollBack reports whether a planned rollback would run, and no blocked change would stop it in its first stack.
+// CanRollBack reports whether a planned rollback can proceed: the plan set is not refused, and the first stack has no
+// blocked change that later stacks would have to wait for.
 func (r *PlanSet) CanRollBack() bool {
 	first := r.Steps[0].Change
 	return !r.IsRefused() && !first.Plan.Any(func(it *plan.Item) bool { return IsBlockedChange(it) && first.IsHeldUpBy(it) })

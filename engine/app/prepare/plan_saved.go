@@ -55,7 +55,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 		return nil, err
 	}
 	t.Basis = &p.Basis
-	t.region = "" // a plan file must not choose where calls go
+	t.region = "" // A plan file must not choose the Region that calls go to.
 	t.Expansions = p.Template.Expansions
 	t.earlier = r.earlier
 	t.Params.Values, err = params.Parse(r.Parameters)
@@ -125,7 +125,7 @@ func (pl *Planner) targetOfPlan(ctx context.Context, p *plan.Plan, inherited val
 	}
 	listed, err := pl.Listed(t.Name)
 	if listed.Template == t.File {
-		t.Params.Listed = listed.Parameters // may have the secrets
+		t.Params.Listed = listed.Parameters // may include the secret values, which the plan lacks
 	}
 	return t, cmp.Or(err, t.giveTags(p.Template.Tags), pl.selector.rejoinSAMConfig(ctx, t, p.Template))
 }

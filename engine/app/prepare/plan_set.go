@@ -25,7 +25,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// A PlanSet is the changes of some stacks, planned together so that they can be reviewed as one. A single stack is a set of one.
+// A PlanSet holds the changes of one or more stacks, which are planned together so that they can be reviewed together.
 // Each stack still has its own plan, lock and history.
 type PlanSet struct {
 	Selection *Selection // the stacks that it was made for
@@ -86,7 +86,7 @@ func (pl *Planner) Open(ctx context.Context, inv command.Invocation) (*PlanSet, 
 	return pl.open(ctx, inv, nil)
 }
 
-// open is Open with the assembly of a CDK app that has already run, or with nil.
+// open implements Open. If synthesized is not nil, open uses that assembly instead of running the CDK app.
 func (pl *Planner) open(ctx context.Context, inv command.Invocation, synthesized *assembly.Assembly) (*PlanSet, error) {
 	pl.ReloadProject()
 	s, err := pl.selector.Select(ctx, inv, Use{OneTemplate: inv.Stack != "", synthesized: synthesized})
@@ -145,7 +145,8 @@ func (r *PlanSet) adopt() {
 	r.joinRelease()
 }
 
-// IsAdvisedTogether reports whether suggested commands repeat the whole command, because no single plan describes it.
+// IsAdvisedTogether reports whether suggested commands must cover the whole plan set, because no single plan describes
+// the user's command. That is so for several stacks, and for the rollback of a release.
 func (r *PlanSet) IsAdvisedTogether() bool { return len(r.Steps) > 1 || r.Selection.Asked.Release }
 
 // joinRelease makes the steps members of the selection's release.
@@ -162,8 +163,8 @@ func (r *PlanSet) joinRelease() {
 	}
 }
 
-// stackBeside returns the step's stack ID. For a step without a plan, the account and Region come from its CDK app, or
-// else from the planned step.
+// stackBeside returns the step's stack ID. For a step without a plan, the account and Region come from the CDK app, or
+// else are copied from planned, which is another step that has a plan.
 func (s *Step) stackBeside(planned *Step) record.StackID {
 	if s.Change != nil {
 		return s.PlannedStack()
@@ -176,7 +177,8 @@ func (s *Step) stackBeside(planned *Step) record.StackID {
 	return record.StackID{Name: s.Name, Scope: scope}
 }
 
-// MarkPending notes in the release that the command means to run a step. Call it before any stack starts.
+// MarkPending records in the release that the command intends to run a step, so that a stack which was never reached
+// can be told from an unchanged stack. It does nothing for a release of one stack. Call it before any stack starts.
 func (r *PlanSet) MarkPending(s *Step) {
 	whole := r.Selection.release
 	stack, isMember := whole.At(s.Path)
@@ -356,9 +358,9 @@ func (pl *Planner) CheckAssets(ctx context.Context, steps []*Step) error {
 	return cmp.Or(errs...)
 }
 
-// NeedsNewPlan reports whether a step must be planned again before it runs, because it was deferred, or because earlier
-// steps changed an import or lookup that it uses. For a saved plan, whose values were reviewed, such a change is an
-// error.
+// NeedsNewPlan reports whether a step must be planned again before it runs. That is so if the step was deferred, or if
+// earlier steps changed an import or lookup that the step uses. For a saved plan, whose values were reviewed, such a
+// change is an error.
 func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	if s.Change == nil {
 		return true, nil

@@ -12,17 +12,18 @@ import (
 // This file decides whether later stacks may start while an earlier stack has unfinished items. The run, the plan
 // review and the suggested commands all rely on IsHeldUpBy.
 
-// IsHeldUpBy reports whether later stacks must wait while this item is not done. They need not wait for clean-up. In a
-// rollback, or if importing stacks must be updated, they wait for no delete, because waiting would leave the app half
-// changed.
+// IsHeldUpBy reports whether later stacks must wait until this item is done. They need not wait for clean-up. In a
+// rollback, or if importing stacks must be updated, they do not wait for any delete, because waiting would leave the
+// app half changed.
 func (c *Change) IsHeldUpBy(it *plan.Item) bool {
 	onlyRemoves := it.Action == action.Delete || it.Action == action.Retain
 	mayStay := c.mayBeLeft(it) || (onlyRemoves && c.hasFollowers())
 	return !mayStay
 }
 
-// mayBeLeft reports whether an item belongs to a deploy's clean-up. In the rollback of a release, any removal may be left, and so may
-// a deleted resource that no rollback recreates. If an update needs that resource, the update is blocked too, and is waited for.
+// mayBeLeft reports whether an item may stay undone without stopping later stacks. In a deploy, that applies to
+// clean-up items. In the rollback of a release, it applies to any removal, and to a deleted resource that the rollback
+// cannot recreate. An update that needs such a resource is blocked too, and does stop later stacks.
 func (c *Change) mayBeLeft(it *plan.Item) bool {
 	if c.RollsBackRelease() {
 		staysDeleted := stackinfo.IsBlockedForGood(it) && it.Rev == 0

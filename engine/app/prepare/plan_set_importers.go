@@ -22,9 +22,10 @@ func (r *PlanSet) OthersOf(s *Step) []string {
 	return lists.Map(lists.Without(r.Steps, s), func(other *Step) string { return other.Name })
 }
 
-// CleanUpPeersOf returns the other stacks that an earlier stack's clean-up waits for along with s. These stacks can only be
-// rolled back together, so none may delete anything until all are deployed (S60). In the rollback of a release, it
-// returns the stacks whose deletes precede those of s.
+// CleanUpPeersOf returns the other stacks that the clean-up of s must wait for. In a deploy, s and its peers all use
+// old resources that the same earlier stack removes. These stacks can only be rolled back together, so none may delete
+// anything until all are deployed (S60). In the rollback of a release, the peers are the stacks whose deletes precede
+// those of s.
 func (r *PlanSet) CleanUpPeersOf(s *Step) (fellows []string) {
 	if part := s.Request.ofRelease; part != nil {
 		return part.DeletesAfter
@@ -175,8 +176,8 @@ func (r *PlanSet) successorOf(stack record.StackID) *Step {
 	return nil
 }
 
-// keepsImporting reports whether the step's plan still imports an object that an earlier deploy left for clean-up. s
-// may be nil.
+// keepsImporting reports whether the step's plan still imports an export's former value, although the exporter's plan
+// removes the resource behind that value. s may be nil.
 func (s *Step) keepsImporting(i planner.Impact) bool {
 	isLeftOver := i.Removes && i.OutputStatus == state.Ended && !i.IsWeak()
 	isPlanned := s != nil && s.Change != nil
@@ -252,7 +253,7 @@ func (r *PlanSet) Brings(answer resource.Answered) bool {
 	})
 }
 
-// addsOutputs reports whether a plan has an output that the store lacks, and that a later stack may need.
+// addsOutputs reports whether the plan has a new or changed output, which a later stack may need.
 func (c *Change) addsOutputs() bool {
 	return len(c.NewOutputs(c.Plan.Outputs)) > 0
 }

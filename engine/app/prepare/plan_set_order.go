@@ -55,7 +55,7 @@ func (s *Step) locks() []string {
 	return stacks
 }
 
-// tieToImporters makes each step wait for the earlier ones whose deployed stacks import from it.
+// tieToImporters makes each step wait for the earlier steps whose stacks, as currently deployed, import from it.
 func tieToImporters(steps []*Step) {
 	for i, importer := range steps {
 		used := record.Used(importer.Change.runs)

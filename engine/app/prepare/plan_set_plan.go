@@ -104,7 +104,8 @@ func (s *Step) dependsOnAny(steps []*Step) bool {
 	return slices.ContainsFunc(s.After, func(earlier *Step) bool { return slices.Contains(steps, earlier) })
 }
 
-// place accepts the steps of a wave, except those that must be planned again after another one.
+// place accepts the steps of a wave into the final order. A step that must be planned again after another step stays in
+// o.todo.
 func (o *ordering) place(wave []*Step) {
 	first := len(o.done)
 	for _, s := range wave {
@@ -115,7 +116,8 @@ func (o *ordering) place(wave []*Step) {
 	}
 }
 
-// takesNameOfAny reports whether the step's plan would create a resource under a name that one of the other steps takes too.
+// takesNameOfAny reports whether the step's plan would create a resource with a physical name that one of the other
+// steps' plans also claims.
 func (s *Step) takesNameOfAny(steps []*Step) bool {
 	return s.Change != nil && planner.TakesNameOf(s.Change.Stack.Cloud, s.Change.Plan, plansOf(steps))
 }

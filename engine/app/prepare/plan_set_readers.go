@@ -15,8 +15,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// StrandsReader reports whether running only the approved items would renew a value without replacing its reader in
-// another stack. Such a run is refused.
+// StrandsReader reports whether running only the approved items would give an attribute a new value, without replacing
+// a resource in another stack that reads the attribute. Such a run is refused; see checkReaderOfRenewed.
 func (r *PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool) bool {
 	runs := func(s *Step, it *plan.Item) bool { return it.CanRun() && isApproved(s.PlannedStack(), it) }
 	return slices.ContainsFunc(r.Planned(), func(s *Step) bool {
@@ -25,10 +25,12 @@ func (r *PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool
 	})
 }
 
-// checkReaderOfRenewed refuses an update that would run without a replacement that it forces in another stack (S61).
+// checkReaderOfRenewed returns an error if an update would run, but a replacement that the update forces in another
+// stack would not (S61).
 //
-// A stack that reads an output with Fn::GetStackOutput may usually stay behind, because the old object is kept for it.
-// An update that renews an attribute keeps nothing: another view type closes a table's stream at once.
+// A stack that reads an output with Fn::GetStackOutput can usually be deployed later, because Reclaim keeps the old
+// resource for that stack. But an in-place update that gives an attribute a new value leaves nothing to keep. For
+// example, changing a DynamoDB table's StreamViewType closes the old stream at once.
 func (r *PlanSet) checkReaderOfRenewed(producer *Step, i planner.Impact, runs func(*Step, *plan.Item) bool) error {
 	reader := r.StepOf(i.Use)
 	if reader == nil || reader.Change == nil || reader.isNarrowed() {
@@ -51,8 +53,9 @@ func (r *PlanSet) checkReaderOfRenewed(producer *Step, i planner.Impact, runs fu
 	return nil
 }
 
-// obstacleToReplacing returns a blocked or unapproved item that prevents a replacement which an awaited attribute
-// forces, or nil. The item is the replacement itself, or the change that the replacement waits for.
+// obstacleToReplacing looks at the step's resources that must be replaced because the attribute awaited gets a new
+// value. It returns a blocked or unapproved item that prevents such a replacement, or nil. The item is the replacement
+// itself, or a change that the replacement waits for.
 func (s *Step) obstacleToReplacing(awaited string, runs func(*Step, *plan.Item) bool) *plan.Item {
 	p := s.Change.Plan
 	isApproved := func(it *plan.Item) bool { return runs(s, it) }

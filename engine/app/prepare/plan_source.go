@@ -24,7 +24,7 @@ func (sl *Selector) SourceOf(ctx context.Context, w *workspace.Stack, template s
 	if isLocal {
 		top = filepath.Dir(fileutil.Absolute(w.Store.Dir()))
 	}
-	besideStore := optional.Value(filepath.Rel(top, template)) // it is empty on another volume
+	besideStore := optional.Value(filepath.Rel(top, template)) // empty if the paths are on different volumes
 	source := planner.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
 	source.IsCopyOf = func(run *record.Execution) bool {
 		movedWithStore := isLocal && run.Basis.Template == source.BesideStore

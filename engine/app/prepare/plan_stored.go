@@ -58,7 +58,7 @@ func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []re
 		if err != nil {
 			return err
 		}
-		if p != nil { // without it, the path stays that of the machine that deployed
+		if p != nil { // Without the plan, s.File stays the path on the machine that deployed.
 			here := pl.stackInfo.InThisCheckout(p).Template
 			s.File = here.Path
 			s.app = here.App
@@ -186,7 +186,8 @@ func missingUpload(w *workspace.Stack) func(context.Context, []string) (string, 
 	}
 }
 
-// MakeAsOf plans an ordinary deploy of an earlier run's source, with that run's parameters unless the request has others.
+// MakeAsOf plans "deploy --as-of", an ordinary deploy of an earlier run's stored template. It uses that run's parameter
+// values, except for those that the request overrides.
 func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
@@ -287,8 +288,8 @@ func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *
 	return w, s, nil
 }
 
-// stackInAssembly returns the stack of the CDK assembly that has the target's file now. It returns nil if there is no
-// readable assembly, because a stored source can be deployed without one.
+// stackInAssembly returns the CDK stack whose template is now at the target's path. It returns nil if there is no
+// readable assembly, which is not an error because a stored template can be deployed without the assembly.
 func (s *StoredTarget) stackInAssembly() *assembly.Stack {
 	_, stack, err := assembly.Owning(s.File)
 	if err != nil {
@@ -357,7 +358,7 @@ func (pl *Planner) replanAsOf(ctx context.Context, c *Change, more command.Once)
 	return pl.MakeAsOf(ctx, r)
 }
 
-// IsOnDisk reports whether the template's file still exists, whatever it has in it now.
+// IsOnDisk reports whether the template's file still exists, even if its content has changed.
 func (s *StoredTarget) IsOnDisk() bool {
 	_, err := os.Stat(s.File)
 	return err == nil
@@ -366,6 +367,6 @@ func (s *StoredTarget) IsOnDisk() bool {
 // IsSAM reports whether the template uses the SAM transform. It reads the file on disk, because the stored template is
 // already expanded.
 func (s *StoredTarget) IsSAM() bool {
-	text := optional.Value(os.ReadFile(s.File)) // Without the file, it counts as any other template.
+	text := optional.Value(os.ReadFile(s.File)) // A missing file is treated as not using SAM.
 	return bytes.Contains(text, []byte("AWS::Serverless-"))
 }

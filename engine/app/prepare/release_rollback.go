@@ -18,7 +18,8 @@ import (
 // ErrReleaseIsGone means that a release has no stack left to roll back.
 var ErrReleaseIsGone = workspace.Sentinel(words.ReleaseIsGone)
 
-// selectRelease selects the stacks that all attempts of a release have changed. Each stack starts after the one before it.
+// selectRelease selects the stacks to roll back for a release: those that any attempt of the release has changed. Each
+// stack waits for all the stacks before it.
 func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	if len(s.Asked.Only) > 0 {
 		return words.ReleaseWithOnly.With()
@@ -81,8 +82,8 @@ func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, ta
 // RollsBackRelease reports whether the change is one stack's part of the rollback of a whole release.
 func (c *Change) RollsBackRelease() bool { return c.Release.IsRollback() }
 
-// OpenRollback plans the rollback of a run for a UI. If the run's release had several stacks, that is the rollback of the whole
-// release. If that is refused, the user is told why, and gets the rollback of the run alone.
+// OpenRollback plans the rollback of a run for a UI. If the run's release had several stacks, it plans the rollback of
+// the whole release. If the release's rollback is refused, it tells the user why, and plans the run's rollback instead.
 func (pl *Planner) OpenRollback(ctx context.Context, run string) (*PlanSet, error) {
 	stack, err := pl.stackInfo.FindRun(ctx, run)
 	if err != nil {
@@ -104,6 +105,6 @@ func (pl *Planner) OpenRollback(ctx context.Context, run string) (*PlanSet, erro
 	return pl.Open(ctx, stackinfo.Undoing(run))
 }
 
-// RestoresOutputs reports whether the rollback of a release must run the change even if none of its items is approved, because a later
-// stack may need its earlier outputs.
+// RestoresOutputs reports whether the change is part of a release's rollback and restores earlier outputs. Such a
+// change must run even if none of its items is approved, because a later stack may need those outputs.
 func (c *Change) RestoresOutputs() bool { return c.RollsBackRelease() && c.addsOutputs() }

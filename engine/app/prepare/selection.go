@@ -47,7 +47,7 @@ type Selection struct {
 	// OfApp is set if the stacks come from a CDK app, a reclaim.yaml, a multi-stack plan file or a pattern, even if there
 	// is only one stack.
 	OfApp bool
-	File  string // the plan file for several stacks that they come from, or ""
+	File  string // the multi-stack plan file that the stacks come from, or ""
 
 	Asked   command.Invocation
 	Project project.File // reclaim.yaml, as it was when the stacks were selected
@@ -91,14 +91,14 @@ func (s *Selection) named() command.Invocation {
 type Member struct {
 	Path  string         // identifies the stack in flags and headings, such as Prod/Base
 	Name  string         // the stack's name in AWS, such as Prod-Base
-	ID    record.StackID // set if it was found in the store
-	Saved *plan.Plan     // set if its plan is a saved one
+	ID    record.StackID // set if the stack was found in the store
+	Saved *plan.Plan     // set if the stack comes from a saved plan
 
 	Request  Request
 	Reviewed *plan.Plan                // the plan that the user approved before a replan; approvals cover only its effects
 	Needs    []string                  // paths of the members that go first
-	Template func() *template.Template // nil if it is Saved, and returns nil for a broken file
-	names    *names.Table              // of that template; made on first use
+	Template func() *template.Template // nil for a saved plan or standalone template; returns nil if unreadable
+	names    *names.Table              // the template's resource names; built on first use
 
 	ExportSecrets *[]string // the secrets that an export to CloudFormation needs; nil until computed
 }
@@ -117,7 +117,7 @@ func (m *Member) Region() string {
 	return m.Request.CDK.Region
 }
 
-// CheckScope refuses an account or region other than the one that its CDK app names.
+// CheckScope returns an error if the CDK app specifies a different account or Region for the member's stack.
 func (m *Member) CheckScope(scope resource.Scope) error {
 	if m.Request.CDK == nil {
 		return nil
@@ -158,7 +158,8 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 	return s, nil
 }
 
-// projectFor returns reclaim.yaml. Only a destroy can continue if the file has errors, and only if it names its stack.
+// projectFor returns reclaim.yaml. Only a destroy may continue if the file has errors (see ProjectForRemoval), and not
+// if the destroy's first argument is reclaim.yaml itself.
 func (sl *Selector) projectFor(inv command.Invocation) (project.File, error) {
 	namesFile := len(inv.Targets) > 0 && isProjectFile(inv.Targets[0])
 	if inv.Verb == command.Destroy && !namesFile {
@@ -171,7 +172,7 @@ func (sl *Selector) projectFor(inv command.Invocation) (project.File, error) {
 // A reclaim.yaml with errors lists no stacks here. Select returns those errors.
 func (sl *Selector) NamesApp(inv command.Invocation) bool {
 	if bundleOf(inv) != "" {
-		return deploys(inv) // Other commands refuse it as they do any saved plan.
+		return deploys(inv) // Other commands reject a multi-stack plan file like any other saved plan.
 	}
 	namesItsStack := inv.SavedPlan != "" || inv.AsOf != ""
 	if namesItsStack || slices.Contains(inv.Targets, "") { // an unset shell variable must not select every stack
@@ -356,8 +357,8 @@ func (sl *Selector) RecordedID(ctx context.Context, m *Member) (id record.StackI
 	return id, slices.Contains(ids, id), m.CheckScope(id.Scope)
 }
 
-// KeepDeployed removes the members that were never deployed from this store, and sets the ID of the others. It does not
-// call AWS.
+// KeepDeployed removes the members that are not currently deployed from this store, and sets the ID of the others. It
+// reads only the store.
 func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 	ids, err := sl.StackIDs(ctx)
 	if err != nil {

@@ -128,7 +128,8 @@ func (s *Selection) ByStack(flag string, values []string, shared bool, tests ...
 	return out, nil
 }
 
-// FlagPrefix is what a suggested flag needs before a member's resource or parameter: "STACK:" in an app, and otherwise nothing.
+// FlagPrefix returns the prefix for a member's resource or parameter in a suggested flag: "STACK:" in an app, and
+// otherwise "".
 func (s *Selection) FlagPrefix(m *Member) string {
 	if !s.OfApp {
 		return ""
@@ -147,7 +148,8 @@ func (s *Selection) namedIn(v string) (*Member, string) {
 	return nil, v
 }
 
-// Takes reports whether the stack declares the parameter of NAME or NAME=VALUE, or all those of file://FILE.
+// Takes reports whether the member's template declares the parameter that arg names as NAME or NAME=VALUE. For
+// file://FILE, the template must declare every parameter in the file.
 func (m *Member) Takes(arg string) bool {
 	var declared []string
 	if m.Saved != nil {

@@ -112,8 +112,8 @@ func (s *Selection) selectRecorded(id record.StackID) {
 	s.Members[0].Request.Invocation = s.Asked
 }
 
-// selectToDestroy selects throwaway stacks by a pattern, the stacks of an app, or one stack of the store.
-// An export names its stacks in the same way.
+// selectToDestroy selects the throwaway stacks that match a pattern, the stacks of an app, or one stack in the store.
+// An export to CloudFormation selects its stacks in the same way, but may also name several stacks in the store.
 func (sl *Selector) selectToDestroy(ctx context.Context, s *Selection) error {
 	inv := s.Asked
 	if len(inv.Targets) == 0 && strings.Contains(inv.Throwaway, "*") {

@@ -66,7 +66,8 @@ func (sl *Selector) checkUnprotected(ctx context.Context, id record.StackID) err
 	return sl.checkNoGuardUnused(id, last.Template, record.StoredGuards(runs), record.Protection.Key, record.NeverDelete)
 }
 
-// checkGuardsKnown rejects a saved plan if a guard was added to the store or reclaim.yaml after the plan was made.
+// checkGuardsKnown rejects a saved plan if a guard was added to the store or reclaim.yaml after the plan was made. It
+// also applies checkPlanLacksNoGuard.
 func (sl *Selector) checkGuardsKnown(ctx context.Context, p *plan.Plan, w *workspace.Stack) error {
 	given, err := sl.ListedGuards(p.Stack)
 	if err != nil {

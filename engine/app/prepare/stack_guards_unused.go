@@ -21,7 +21,7 @@ func (sl *Selector) unusedEntry(stack, templateFile string) (entry project.Stack
 	if templateFile == "" {
 		return entry, ""
 	}
-	used := optional.Value(sl.Project()) // A file with errors has no guards, so all those of the other file count.
+	used := optional.Value(sl.Project()) // If this file has errors, all guards of the other file are reported.
 	nearest, err := sl.OtherProject(filepath.Dir(fileutil.Absolute(templateFile)), used)
 	if nearest.Path == "" {
 		return entry, ""
@@ -54,8 +54,8 @@ func (sl *Selector) checkPlanLacksNoGuard(p *plan.Plan) error {
 	return sl.checkNoGuardUnused(p.Stack, p.Template.Path, p.Basis.Wanted(), record.GuardKeys()...)
 }
 
-// checkNoGuardUnused returns an error if an unused reclaim.yaml near the template has a guard, under one of the keys,
-// that is not in holding.
+// checkNoGuardUnused returns an error if an unused reclaim.yaml near the template has a guard that the stack lacks.
+// holding has the guards that apply to the stack. Only the kinds of guard in keys are compared.
 func (sl *Selector) checkNoGuardUnused(id record.StackID, templateFile string, holding record.Guards, keys ...record.GuardKey) error {
 	entry, path := sl.unusedEntry(id.Name, templateFile)
 	lacking := entry.Guards.Guards.Under(keys...).Without(holding)

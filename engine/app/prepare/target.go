@@ -108,7 +108,7 @@ func (sl *Selector) recordedStacks(ctx context.Context) ([]stackinfo.Status, err
 	return stacks, record.SkipDamaged(workspace.SkipNoStore(err))
 }
 
-// noteStoreError keeps the first failure for OpenTemplate. err may be nil.
+// noteStoreError records the first store error in t.storeErr, which OpenTemplate returns. err may be nil.
 func (t *Target) noteStoreError(err error) { t.storeErr = cmp.Or(t.storeErr, err) }
 
 // lastDeploy returns the last deploy of an opened target's stack, or an empty run.
@@ -244,8 +244,8 @@ func (sl *Selector) soleTarget(ctx context.Context, listed []string) (file, stac
 	return paths[0], "", nil
 }
 
-// recordedTarget returns the stack that an argument names, if it names no file and the stack's template is known.
-// Otherwise it returns nil.
+// recordedTarget returns the status of the stack in the store that arg names. It returns nil if arg is an existing
+// file, if there is no such stack, or if the stack's template is unknown.
 func (sl *Selector) recordedTarget(ctx context.Context, arg string) (*stackinfo.Status, error) {
 	if _, err := os.Stat(arg); err == nil || !project.ValidStackName(arg) {
 		return nil, nil
@@ -265,8 +265,8 @@ func (sl *Selector) recordedTarget(ctx context.Context, arg string) (*stackinfo.
 	return &stack, nil
 }
 
-// resolveRecorded points t at the template of a stack's last deploy.
-// It never picks one in a colleague's checkout, or in an assembly that may be stale (S52).
+// resolveRecorded points t at the template of a stack's last deploy. It returns an error if the template is outside the
+// current folder, and so may be in a colleague's checkout, or is in a CDK assembly, which may be stale (S52).
 func (sl *Selector) resolveRecorded(ctx context.Context, t *Target, r Request, stack stackinfo.Status) error {
 	last, err := sl.LastDeploy(ctx, stack.ID)
 	switch name := stack.ID.Name; {

@@ -39,7 +39,7 @@ func (sl *Selector) templateOfConfig(r Request, recorded []stackinfo.Status) (st
 		sl.Tell(words.UsingKept.With(fileutil.Relative(kept)))
 		return fileutil.Relative(kept), nil
 	}
-	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) { // it would be taken for the name of a stack
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) { // A missing file would be mistaken for a stack name.
 		return "", words.ConfigNoTemplate.With(fileutil.Relative(path), file)
 	}
 	sl.Tell(words.UsingAsSAM.With(file))
@@ -96,7 +96,7 @@ func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, fil
 		if err := t.resolveFile(requestFor(t.File, c.Stack), file); err != nil {
 			return fmt.Errorf("stack_name in %s: %w", fileutil.Relative(path), err)
 		}
-		t.namedByFile = env == "" // the file may be meant for another template of its folder
+		t.namedByFile = env == "" // samconfig.toml may be meant for another template in the same folder.
 		t.typed = []string{t.File}
 		t.typedStack = ""
 		if listed := file.Stacks[t.Name]; listed.Name != "" {
@@ -180,8 +180,8 @@ func (t *Target) ownConfigs(all []*samconfig.Config) []*samconfig.Config {
 	return naming
 }
 
-// configsBeside returns the samconfig.toml environments whose stack_name is the target's stack, or nil if the
-// environment in use has that name.
+// configsBeside returns the other samconfig.toml environments whose stack_name is the target's stack. It returns nil if
+// used, the environment in use, has that stack_name itself.
 func (t *Target) configsBeside(used *samconfig.Config) []*samconfig.Config {
 	if used.Stack == t.Name {
 		return nil
@@ -242,7 +242,8 @@ func (sl *Selector) checkMayDeployUnsaved(t *Target, r Request, same command.Inv
 	return workspace.BlockedBy(words.ConfigOnlyPlans.With(fileutil.Relative(t.samGuards().Path), sl.Command(inv)))
 }
 
-// stacksOfTemplate returns the stacks with resources that were deployed from a target's file, or have the name that it would get.
+// stacksOfTemplate returns the stacks that have resources, and either were deployed from the target's template or have
+// the target's stack name.
 func (sl *Selector) stacksOfTemplate(ctx context.Context, t *Target) ([]stackinfo.Status, error) {
 	stacks, err := sl.recordedStacks(ctx)
 	return lists.Filter(stacks, func(s stackinfo.Status) bool {

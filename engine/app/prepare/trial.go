@@ -10,8 +10,8 @@ import (
 )
 
 // stacksOfTrial reads the CloudFormation stacks behind a trial (an unfinished import) that a destroy is about to end.
-// It returns an error if CloudFormation's stack is gone, as when an import was killed after deleting it. Dropping the
-// records would then leave the resources untracked (S50).
+// It returns an error if the CloudFormation stack is gone, as when an import was killed after deleting that stack.
+// Dropping the records would then leave the resources untracked (S50).
 func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn.Stack, error) {
 	if onTrial, err := pl.stackInfo.HalfImported(ctx, id); !onTrial || err != nil {
 		return nil, err

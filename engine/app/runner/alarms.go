@@ -30,8 +30,8 @@ func (p *Proposal) foreseeAlarmStop(ctx context.Context, part *Part) (*deploy.Al
 	return stop, why
 }
 
-// heldByAlarm returns a failed result if a stack's alarms would stop its run, or nil. In the first case it also calls
-// stopAlarmedWork for each stack. It is called before any stack starts.
+// heldByAlarm returns a failed result if a stack's alarms would stop its run, or nil. Before returning a failure, it
+// calls stopAlarmedWork for every stack of the proposal. Run calls heldByAlarm before any stack starts.
 func (rn *Runner) heldByAlarm(ctx context.Context, p *Proposal, part *Part, ctl prepare.Control) *Result {
 	stop, why := p.foreseeAlarmStop(ctx, part)
 	if stop == nil {

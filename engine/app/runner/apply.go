@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// RunAlone runs a change for which the caller has gathered the approvals itself. No flag adds to them.
+// RunAlone runs one change with exactly the approvals that the caller passes. Command-line flags add no approvals.
 func (rn *Runner) RunAlone(ctx context.Context, c *prepare.Change, approvals []plan.Approval, ctl prepare.Control) (Result, error) {
 	part := &Part{Step: prepare.Alone(c, command.Invocation{}).Steps[0], Plan: c.Plan, approvals: approvals}
 	if err := rn.publishImages(ctx, []*Part{part}, nil, ctl); err != nil {
@@ -161,8 +161,9 @@ func (rn *Runner) beforeFirstChange(ctx context.Context, c *prepare.Change, part
 	return err
 }
 
-// skippedWaits returns which types a run need not wait for, or nil if it waits for all.
-// A run that rolls back on a failure waits for all, because it would miss a failure otherwise.
+// skippedWaits returns a function that reports whether the run may skip waiting for resources of a type. It returns nil
+// if the run waits for every type. A run with an automatic rollback always waits, because it could otherwise miss the
+// failure that should start the rollback.
 func (rn *Runner) skippedWaits(c *prepare.Change, r command.Run) (func(typ string) bool, error) {
 	onlyRemoves := c.Stack.Graph == nil // A typo in reclaim.yaml must not stop a destroy.
 	if r.FullWait || r.RollsBack() || onlyRemoves {

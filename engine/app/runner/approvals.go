@@ -192,9 +192,10 @@ func (rn *Runner) checkPatterns(grant plan.Grant, patterns []string) error {
 	return nil
 }
 
-// watchGrants returns what "reclaim watch" approves of a plan: creates, updates, safe recovery, and removing superseded
-// revisions. Nobody reviews these plans, and a file may be saved half way through an edit. So it removes nothing else,
-// not even a record whose object would be retained, and the approvals in reclaim.yaml do not apply (S70).
+// watchGrants returns the approvals that "reclaim watch" grants for a plan: creates, updates, safe recovery, and
+// removing superseded revisions. Nobody reviews these plans, and a file may be saved halfway through an edit. So watch
+// removes no other existing resource from the stack, even if the resource would be retained, and the approvals in
+// reclaim.yaml do not apply (S70).
 func (rn *Runner) watchGrants(p *plan.Plan) plan.Grants {
 	grants := plan.Grants{}
 	grants.GiveAll(p, plan.GrantChange)

@@ -89,7 +89,7 @@ func (rn *Runner) withoutSpentSelection(ctx context.Context, p *plan.Plan, only 
 	}), nil
 }
 
-// deletedSince returns the deletes of a saved plan whose records are gone.
+// deletedSince returns a saved plan's deletes that have already happened: the store no longer has those records.
 func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) (map[record.Ref]bool, error) {
 	deletes := lists.Where(p.Items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Delete })
 	if len(deletes) == 0 || len(p.Moves) > 0 { // Before a move, a record is still under its old ID.
@@ -155,7 +155,8 @@ func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocati
 	return notes
 }
 
-// usedGrants returns those of the given grants that the plan has a use for. It leaves out --yes, which is never needless.
+// usedGrants returns the grants in given that some item of the plan may use. It omits plan.GrantChange (--yes), which
+// is never reported as having no effect.
 func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
 	used := plan.Grants{}
 	for i := range p.Items {

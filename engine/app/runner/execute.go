@@ -22,7 +22,8 @@ type Result struct {
 	Backup string `json:"backup,omitempty"` // a copy of the store, made before the run dropped records
 }
 
-// Execute calls the engine. Every run that changes something goes through it.
+// Execute calls run, an entry point of package deploy, with the stack's environment, and records the run's events so
+// that other processes can watch. Every run that changes something goes through Execute.
 func Execute[R any](ctx context.Context, rn *Runner, w *workspace.Stack, ctl prepare.Control,
 	run func(context.Context, deploy.Env, R) (deploy.Outcome, error), request R) (Result, error) {
 	events := &runevents.Recorder{Files: w.Store, Failed: func(err error) { rn.Tell(words.RunUnwatchable.With(err)) }}

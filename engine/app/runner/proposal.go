@@ -22,10 +22,10 @@ type Proposal struct {
 	PlanSet *prepare.PlanSet
 	Parts   []*Part
 	Plan    *plan.Plan  // all parts as one; see plan.Bundle.Merged
-	Given   plan.Grants // by the IDs of Plan
+	Given   plan.Grants // the approvals so far, keyed by the item IDs in Plan
 
 	steps    []*prepare.Step // the stacks to run, including those without a plan yet
-	standing plan.Grants     // what reclaim.yaml approves once a person says yes
+	standing plan.Grants     // the approvals from reclaim.yaml, which apply once the user confirms
 	whole    bool            // all or nothing (S61)
 	picked   bool
 }
@@ -34,7 +34,7 @@ type Proposal struct {
 type Part struct {
 	*prepare.Step
 	Plan          *plan.Plan // what --only selects
-	Spent         bool       // all that --only names is removed already
+	Spent         bool       // every resource that --only names has already been removed
 	AllowDataLoss []string   // IDs whose data a rollback after a failure may destroy
 	// UpdatedEarlier lists the resources that earlier attempts of this release updated, if an automatic rollback would
 	// revert them too.
@@ -47,7 +47,7 @@ type Part struct {
 	alarms      []string        // see deploy.Request.PassedAlarms
 	approvals   []plan.Approval // set by ProposeTicked, or else by Run
 	leftOut     bool            // see StackRun.LeftOut
-	picked      bool            // see deploy.Request, also for the next three
+	picked      bool            // this field and the next three are described in deploy.Request
 	others      []string
 	fellows     []string
 	awaitOthers func(users []string) (behind string)
@@ -167,7 +167,7 @@ type Ticked struct {
 	Step       *prepare.Step
 	Items      []*plan.Item
 	MayReplace map[*plan.Item]bool // items that may be replaced if the run finds that necessary
-	// AcceptsFailure has the items that count as deployed even if their last request has failed.
+	// AcceptsFailure has the items that the user accepts as deployed even if their last request has failed.
 	AcceptsFailure map[*plan.Item]bool
 }
 
@@ -201,7 +201,7 @@ func (p *Proposal) Bundle() plan.Bundle {
 	return lists.Map(p.Parts, func(part *Part) plan.Entry { return part.Entry(part.Plan) })
 }
 
-// Approvals returns what is approved of one part so far.
+// Approvals returns the approvals collected so far for one part.
 func (p *Proposal) Approvals(part *Part) []plan.Approval {
 	if p.picked {
 		return part.approvals
@@ -228,7 +228,8 @@ func (p *Proposal) ItemsToConfirm() []*plan.Item {
 	})
 }
 
-// SayYes approves the picked items of ItemsToConfirm, and withdraws all approvals from its other items.
+// SayYes records the user's answer to the confirmation prompt. It approves the items in picked, and withdraws all
+// approvals from the other items that ItemsToConfirm returns.
 func (p *Proposal) SayYes(picked []*plan.Item) {
 	covered := p.CoveredByYes()
 	approved := plan.Grants{}

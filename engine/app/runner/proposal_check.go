@@ -21,8 +21,9 @@ import (
 // ErrNotApproved means that too little is approved to start a run.
 var ErrNotApproved = workspace.Sentinel(words.NotApproved)
 
-// Check fails if nothing would run, if an all-or-nothing deploy would run only in part, or if only one of an exporting
-// and an importing stack would change. Run also calls Check.
+// Check returns an error if the proposal must not start: too little is approved, an all-or-nothing deploy would run
+// only in part, only one of an exporting and an importing stack would change, or a suspected move between stacks is
+// unanswered. Run also calls Check.
 func (p *Proposal) Check() error {
 	if err := p.checkEnoughApproved(); err != nil {
 		return err
@@ -139,7 +140,8 @@ func (p *Part) seemsToMoveOutOfTrial() bool {
 	return planner.IsOfTrial(p.Plan) && p.Plan.Any(movesOut)
 }
 
-// HowToAllow says which flags would let the rest run, or is "".
+// HowToAllow returns the flags that would let the unapproved changes run, with any hints. It returns "" if no flag
+// helps.
 func (p *Proposal) HowToAllow() string {
 	if p.Plan.Verb == plan.VerbRollback && advise.AllWaitsForBlocked(p.Plan) {
 		return ""

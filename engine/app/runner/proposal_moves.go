@@ -19,8 +19,9 @@ func (p *Proposal) checkMovesAnswered() error {
 	return nil
 }
 
-// UnansweredMove returns a suspected move between two of the plans, if its create is approved and its delete is not.
-// Within one stack the create just waits, but no run sees the approvals of another, so nothing may start (S67).
+// UnansweredMove returns a suspected move between two of the plans' stacks, if the create is approved and the delete is
+// not. Within one stack, the run would just hold back the create. But a run cannot see another stack's approvals, so no
+// stack may start (S67).
 func UnansweredMove(plans plan.Bundle, approves func(record.StackID, *plan.Item) bool) (_ record.Move, found bool) {
 	leavesOutDelete := func(stack record.StackID, id string) bool {
 		return slices.ContainsFunc(plans, func(e plan.Entry) bool {

@@ -44,16 +44,17 @@ func (h Hooks) report(r *StackRun) {
 type StackRun struct {
 	Step     *prepare.Step
 	Part     *Part   // nil if the stack has no plan yet
-	Result   *Result // nil if it has none, as when the stack was left out
-	Outdated bool    // it did not run, because it needs a new plan
+	Result   *Result // nil after an error, or if the stack was skipped
+	Outdated bool    // the stack did not run, because it needs a new plan
 	Err      error
 
-	mayBePassed bool // Err only says that its clean-up is not approved
+	mayBePassed bool // later stacks may start despite Err, because only clean-up is unapproved
 }
 
 // Ran is the overall result of running a proposal.
 type Ran struct {
-	// Rest has the stacks that have not run, or is nil: those that need a new plan first, and all that a failure has held up.
+	// Rest has the stacks that still have to run, or is nil. These stacks need a new plan or never started. If stacks
+	// need a new plan and none has failed, Rest also has the stacks that ran but postponed their deletes.
 	Rest *prepare.Selection
 	// Advice covers all stacks. Each stack's Result has only the commands for that stack; see StackRun.SharesAdvice.
 	Advice command.Advice
@@ -152,7 +153,8 @@ func (r *StackRun) isPending() bool {
 	return r.Part.Plan.HasChanges() || changesOutputs
 }
 
-// isUnattended reports whether nobody was asked about the stack. For watch, --yes only answers the first question.
+// isUnattended reports whether the command runs with --yes, so that nobody was asked about the stack. "reclaim watch"
+// is excluded, because its --yes only confirms that watching may begin.
 func (r *StackRun) isUnattended() bool {
 	return r.Step.Request.Yes && r.Step.Request.Verb != command.Watch
 }
@@ -199,9 +201,11 @@ func (rn *Runner) recordHoldUps(ctx context.Context, runs []*StackRun) {
 
 func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
 
-// holdUp says why a stack has stopped a deploy or destroy, if all its changes are blocked or not approved, or if its saved plan
-// has an outdated value from another stack. Otherwise it is nil. A rollback counts only if it is a release's rollback
-// that can never finish, because status then needs the blocked plan even after the stack is planned again.
+// holdUp returns the reason why a stack stopped a deploy or destroy before the stack's own run began, or nil. Either
+// all of the stack's changes are blocked or unapproved, or its saved plan has an outdated value from another stack.
+//
+// For a rollback, holdUp returns a reason only if a release's rollback can never finish, because status then needs the
+// blocked plan even after the stack is planned again.
 func (r *StackRun) holdUp() error {
 	if r.Part == nil || r.Step.OnlyPlanned {
 		return nil
@@ -255,7 +259,7 @@ func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control
 		result, err := rn.apply(ctx, r.Part, ctl)
 		_, isReshaped := errors.AsType[planner.ReshapedError](err)
 		switch {
-		case isReshaped && r.Step.Saved == nil: // Nothing was sent, and a new plan has the values.
+		case isReshaped && r.Step.Saved == nil: // Nothing was sent. Plan again with the actual imported values.
 			r.Outdated = true
 		case err != nil:
 			r.Err = err
@@ -301,8 +305,9 @@ func (r *StackRun) state() prepare.StepState {
 	return prepare.StepFailed
 }
 
-// removeIfOnlyPlanned removes a stack that this store never deployed. Its result is nil if the stack has more than plans.
-// If another store deployed it, it also fails, because the resources are still there.
+// removeIfOnlyPlanned removes the plans of a stack that this store never deployed. It does nothing, and returns nil, if
+// the stack has runs, records or tombstones. If another store deployed the stack, it removes the plans but returns an
+// error, because the resources still exist.
 func (rn *Runner) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (*Result, error) {
 	st, err := rn.Store()
 	if err != nil {

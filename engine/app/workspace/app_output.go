@@ -10,8 +10,8 @@ type AppWatcher interface {
 	Ended(err error)
 }
 
-// StartApp announces that an app or a build starts, and returns the watcher for its output. Unless the user interface has
-// a watcher of its own, the announcement and every line become notes, so that a log keeps all of them.
+// StartApp announces that a CDK app or an image build starts, and returns the watcher for its output. Unless WatchApp
+// provides a watcher, the announcement and every line of output go to Notify, so that a log keeps all of them.
 func (ws *Workspace) StartApp(announcement words.Message) AppWatcher {
 	if ws.WatchApp != nil {
 		if watcher := ws.WatchApp(announcement); watcher != nil {
@@ -22,7 +22,7 @@ func (ws *Workspace) StartApp(announcement words.Message) AppWatcher {
 	return appNotes{ws}
 }
 
-// appNotes is the AppWatcher that turns each line into a note.
+// appNotes is the AppWatcher that passes each line to Workspace.Notify.
 type appNotes struct{ ws *Workspace }
 
 func (n appNotes) Printed(line string) { n.ws.PassOn(line) }

@@ -35,7 +35,7 @@ type Cloud interface {
 	Publisher() asset.Publisher
 	Macros() macro.Service
 	CloudFormation() cfn.Service
-	// ReadOnly makes the cloud refuse all but reads from now on.
+	// ReadOnly makes the cloud reject every call except reads from now on, and returns a reader for CloudFormation.
 	ReadOnly() cfn.Reader
 	InCloudFormation(ctx context.Context, stack string) (bool, error)
 	OwnerInCloudFormation(ctx context.Context, typ, physical string) (string, error)
@@ -59,7 +59,7 @@ type Stack struct {
 	ID        record.StackID
 	Graph     *template.Graph // nil without a template
 	Earlier   plan.Earlier
-	Others    []string     // the stacks that are rolled back together with it
+	Others    []string     // the other stacks of the same rollback
 	Project   project.File // reclaim.yaml, as it was when the stack was opened
 	Ignores   project.Ignores
 	Guards    record.GivenGuards // in addition to the guards in reclaim.yaml
@@ -124,7 +124,7 @@ func WrongScope(id record.StackID, actual resource.Scope) error {
 	return UnreachableError{words.StackOfOtherScope.With(id, actual, project.ScopeHint)}
 }
 
-// Verify asks a cloud for its account and region. Its error is an UnreachableError.
+// Verify asks a cloud for its account and Region. Any error is an UnreachableError.
 func Verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 	scope, err := cloud.Verify(ctx)
 	if err != nil {
@@ -133,8 +133,9 @@ func Verify(ctx context.Context, cloud Cloud) (resource.Scope, error) {
 	return scope, nil
 }
 
-// OpenOffline opens a recorded stack in its own region. It calls AWS only to learn which account the profile in cdk.json
-// belongs to. It serves destroys and repairs too, so it tolerates errors in reclaim.yaml as ProjectForRemoval does.
+// OpenOffline opens a recorded stack in the stack's own Region. Unlike Connect, it does not check that the credentials
+// are for the stack's account. It may still call AWS, to learn the account of the profile in cdk.json or to open a
+// shared connection. Destroys and repairs use it too, so it tolerates errors in reclaim.yaml as ProjectForRemoval does.
 func (ws *Workspace) OpenOffline(ctx context.Context, id record.StackID) (*Stack, error) {
 	w, err := ws.NewStack(ctx, id)
 	if err != nil {
@@ -193,8 +194,8 @@ func (ws *Workspace) openCloud(ctx context.Context, listed project.Stack, region
 	return shared.get(ctx, cloudKey{profile: config.Profile, role: config.Role, region: config.Region}, open)
 }
 
-// OpenCloudOf connects to AWS for a stack that may be new. The profile and Region from cdk.json have the lowest
-// precedence.
+// OpenCloudOf connects to AWS for a stack that may be new. The profile and Region from cdk.json apply only if the
+// flags, listed and region specify none.
 func (ws *Workspace) OpenCloudOf(ctx context.Context, stack string, listed project.Stack, region string, types []string) (Cloud, error) {
 	chosen := ws.RouteOf(stack, listed)
 	listed.Profile = cmp.Or(listed.Profile, chosen.Profile)
@@ -253,7 +254,7 @@ func (ws *Workspace) LocalScope() resource.Scope {
 	return resource.Scope{Partition: resource.LocalPartition, Account: ws.MachineID()}
 }
 
-// Inspector opens the cloud for package inspect, so that it refuses all but reads. It uses neither a store nor reclaim.yaml.
+// Inspector opens a read-only connection to AWS for package inspect. It uses neither a store nor reclaim.yaml.
 func (ws *Workspace) Inspector(ctx context.Context) (inspect.Env, error) {
 	cloud, err := ws.openCloud(ctx, project.Stack{}, "", ws.Types.AnyCloudType())
 	if err != nil {
@@ -277,5 +278,5 @@ func (ws *Workspace) Identity(ctx context.Context, id record.StackID) string {
 	return w.Cloud.Caller()
 }
 
-// Omits returns the paths that reclaim.yaml leaves out of the stack's updates.
+// Omits returns the property paths that reclaim.yaml leaves out of the stack's updates.
 func (w *Stack) Omits() project.Omits { return w.Project.Omits(w.ID.Name) }

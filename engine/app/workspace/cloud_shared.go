@@ -13,13 +13,13 @@ type SharedClouds struct {
 	open map[cloudKey]*sharedCloud
 }
 
-// cloudKey has the part of a CloudConfig that differs between stacks. An empty region is the profile's own.
+// cloudKey has the part of a CloudConfig that differs between stacks. An empty region means the AWS SDK's default.
 type cloudKey struct{ profile, role, region string }
 
 type sharedCloud struct {
 	ready  chan struct{} // closed once the other fields are set
 	cloud  Cloud
-	region string // where its calls go
+	region string // the Region that the cloud's calls go to
 	err    error
 }
 
@@ -36,8 +36,8 @@ func SharedCloudsOf(ctx context.Context) *SharedClouds {
 	return clouds
 }
 
-// get returns a verified cloud, and calls open only for the first stack that needs it. A failure is shared too, or each
-// stack in turn would wait for an endpoint that does not respond.
+// get returns a verified cloud, and calls open only for the first stack that needs the cloud. A failure is shared too.
+// Otherwise each stack in turn would wait for an endpoint that does not respond.
 func (c *SharedClouds) get(ctx context.Context, key cloudKey, open func() (Cloud, error)) (Cloud, error) {
 	shared, isNew := c.entry(key)
 	if isNew {

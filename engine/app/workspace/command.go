@@ -23,7 +23,7 @@ func (ws *Workspace) RegionToName(scope resource.Scope) string {
 	return scope.Region
 }
 
-// ShellRegion is the region that the environment's variables name, or "".
+// ShellRegion returns the Region in AWS_REGION or else AWS_DEFAULT_REGION, or "".
 func (ws *Workspace) ShellRegion() string {
 	return cmp.Or(ws.Getenv("AWS_REGION"), ws.Getenv("AWS_DEFAULT_REGION"))
 }
@@ -31,7 +31,8 @@ func (ws *Workspace) ShellRegion() string {
 // Line formats a command for the user to copy. It repeats the flags that select the store and the cloud.
 func (ws *Workspace) Line(args ...string) string { return ws.Flags().Line(args...) }
 
-// Flags returns the flags that select the store and the cloud, as the user typed them.
+// Flags returns the user's flags that suggested commands repeat: those that select the store and the cloud, and
+// --visibility-delay.
 func (ws *Workspace) Flags() command.Flags {
 	flags := slices.Concat(
 		command.Optional("--store", ws.StorePath),
@@ -63,7 +64,7 @@ func (ws *Workspace) Advice(suggestions ...command.Suggestion) command.Advice {
 	return ws.Flags().Advice(suggestions)
 }
 
-// InRegion appends --region to a command's arguments if the stack is outside the shell's Region.
+// InRegion appends --region to a command's arguments if RegionToName says that the command needs the flag.
 func (ws *Workspace) InRegion(scope resource.Scope, args []string) []string {
 	return append(args, command.Optional("--region", ws.RegionToName(scope))...)
 }

@@ -59,7 +59,7 @@ func (e *LockedError) Error() string {
 // Unwrap returns the engine's error.
 func (e *LockedError) Unwrap() error { return &record.LockedError{Lock: e.Lock.Lock} }
 
-// Locked returns the error for a lock.
+// Locked returns the error for a locked stack, with the command to run next.
 func (ws *Workspace) Locked(ctx context.Context, lock *Lock) *LockedError {
 	return &LockedError{lock, ws.Advice(ws.AfterLock(ctx, lock)).Next}
 }
@@ -78,7 +78,7 @@ func (ws *Workspace) CheckUnlocked(ctx context.Context, id record.StackID) error
 	return ws.Locked(ctx, lock)
 }
 
-// LockOf is Lock within a view.
+// LockOf is like Lock, but reads from a view of the store that is already open.
 func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
 	h, locked, err := v.Lock(id)
 	if !locked || err != nil {
@@ -87,7 +87,8 @@ func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
 	return ws.WithLiveness(h), nil
 }
 
-// WithLiveness adds to a stored lock whether its process still exists.
+// WithLiveness returns a stored lock together with whether the lock's process still exists. For a team store, it also
+// sets LastWrite.
 func (ws *Workspace) WithLiveness(h record.Lock) *Lock {
 	lock := &Lock{Lock: h, Alive: ws.IsAlive(h.Owner)}
 	if st := ws.TeamStore(); st != nil {
@@ -107,7 +108,8 @@ func (e *UnreadableLockError) Error() string {
 	return words.LockUnreadable.With(e.Stack, e.Err).String()
 }
 
-// Locks returns the locks of a run or stack, or all locks if typed is "". Another stack's unreadable lock is ignored.
+// Locks returns the locks that match typed, which is a run ID or a stack name, or all locks if typed is "". An
+// unreadable lock is an error only if typed is "" or matches that lock's stack.
 func (ws *Workspace) Locks(ctx context.Context, typed string) ([]*Lock, error) {
 	return Read(ctx, ws, func(v record.View) (locks []*Lock, _ error) {
 		ids, err := v.Stacks()
@@ -149,7 +151,7 @@ func (ws *Workspace) AfterLock(ctx context.Context, lock *Lock) command.Suggesti
 	return NextAfterLock(ws.ShortName(ctx, lock.Stack), lock)
 }
 
-// Runs reports whether a run has this lock and may still be running. The lock may be nil.
+// Runs reports whether run holds this lock and may still be running. l may be nil.
 func (l *Lock) Runs(run *record.Execution) bool {
 	return l != nil && l.Execution == run.ID && l.Alive != resource.No
 }

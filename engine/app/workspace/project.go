@@ -42,7 +42,8 @@ func (ws *Workspace) givenGuards(w *Stack) func(record.StackID) (record.GivenGua
 	}
 }
 
-// Listed returns what reclaim.yaml says about a stack, with the profile of its samconfig.toml if it names none.
+// Listed returns a stack's entry in reclaim.yaml. If the entry has no profile, the result has the profile from the
+// stack's samconfig.toml, if SetSAMProfile has recorded one.
 func (ws *Workspace) Listed(stack string) (project.Stack, error) {
 	file, err := ws.Project()
 	return ws.entryOf(file, stack), err

@@ -47,9 +47,10 @@ func (ws *Workspace) findProject() (project.File, error) {
 	return project.Find(wd)
 }
 
-// ProjectForRemoval is Project for a destroy or a repair, which work from the store and need no template.
-// If the file has errors, it warns and returns an empty file. But it fails if the file may have a guard against the
-// removal or may choose the credentials, unless a flag overrides that setting.
+// ProjectForRemoval is like Project, for a destroy or a repair, which work from the store and need no template. If
+// reclaim.yaml has errors, ProjectForRemoval normally warns and returns an empty file. It fails instead if the file may
+// have a guard against the removal (unless --ignore-protection is passed), or may choose the credentials (unless
+// --profile or --role-arn is passed).
 func (ws *Workspace) ProjectForRemoval() (project.File, error) {
 	file, err := ws.Project()
 	if err == nil {
@@ -68,8 +69,8 @@ func (ws *Workspace) ProjectForRemoval() (project.File, error) {
 	return project.File{}, nil
 }
 
-// withFurtherProblem adds a message to the error of a file. The UIs print only the entries of a list of problems, so the
-// message becomes the last entry, at the position of the first.
+// withFurtherProblem adds a message to the error from loading a file. If the error is a list of problems, the UIs print
+// only the list's entries. The message then becomes the last entry, with the file, line and column of the first.
 func withFurtherProblem(err error, m words.Message) error {
 	problems, _ := errors.AsType[template.Problems](err)
 	if len(problems) == 0 {

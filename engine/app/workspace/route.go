@@ -52,7 +52,7 @@ func (ws *Workspace) RouteOf(stack string, listed project.Stack) (c RouteChoice)
 // SetRoute remembers the route chosen for a stack of a CDK app.
 func (ws *Workspace) SetRoute(stack string, chosen RouteChoice) { ws.cdkRoutes.Store(stack, chosen) }
 
-// HasRoute reports whether a route was chosen for a stack, even if that adds nothing.
+// HasRoute reports whether a route was chosen for a stack, even if the choice was the zero Route.
 func (ws *Workspace) HasRoute(stack string) bool {
 	_, isChosen := ws.cdkRoutes.Load(stack)
 	return isChosen
@@ -109,8 +109,8 @@ func (ws *Workspace) ProfileOfRecorded(ctx context.Context, id record.StackID, l
 	return "", nil
 }
 
-// SettingsOf returns the settings of the CDK app that is in an absolute folder, or above it. It returns nil if there is
-// no such app.
+// SettingsOf returns the settings of the CDK app at path, or in a folder above path. It returns nil if there is no such
+// app. path must be absolute.
 func (ws *Workspace) SettingsOf(path string) (*assembly.Settings, error) {
 	dir := path
 	if !assembly.IsApp(dir) {

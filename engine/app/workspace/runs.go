@@ -12,7 +12,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// MissingRuns detects a store that was restored from an old backup. It returns nil if no run is missing. The zero stack means all stacks.
+// MissingRuns returns a warning if there are event files for runs that the store has no record of, which happens when
+// the store is restored from an old backup. It returns nil if no run is missing. The zero stack means all stacks.
 func MissingRuns(ctx context.Context, st Store, stack record.StackID) (*words.Message, error) {
 	files, err := st.UnknownRuns(ctx, stack)
 	if err != nil || len(files) == 0 {
@@ -47,7 +48,8 @@ func RunsOf(v record.View, id record.StackID) ([]record.Execution, error) {
 	return runs, err
 }
 
-// LastDeploy returns a stack's last deploy, or the zero Execution if there is none.
+// LastDeploy returns a stack's newest deploy that was not rolled back, even if that deploy failed. It returns the zero
+// Execution if there is none, or if the stack has been destroyed since.
 func (ws *Workspace) LastDeploy(ctx context.Context, id record.StackID) (record.Execution, error) {
 	runs, err := ws.Runs(ctx, id)
 	return *cmp.Or(record.LastDeploy(runs), &record.Execution{}), err

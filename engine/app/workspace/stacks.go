@@ -21,8 +21,8 @@ func (ws *Workspace) StackIDs(ctx context.Context) ([]record.StackID, error) {
 	return Read(ctx, ws, record.View.Stacks)
 }
 
-// IsLeftToCloudFormation reports whether the stacks of a name were all exported to CloudFormation, or had their trials
-// ended. It only chooses the wording of a message.
+// IsLeftToCloudFormation reports whether the store has stacks with this name, and each was exported to CloudFormation
+// or had its trial ended. It ignores store errors, because the result only chooses the wording of a message.
 func (ws *Workspace) IsLeftToCloudFormation(ctx context.Context, name string) bool {
 	ids := optional.Value(ws.StacksNamed(ctx, name))
 	for _, id := range ids {
@@ -33,7 +33,7 @@ func (ws *Workspace) IsLeftToCloudFormation(ctx context.Context, name string) bo
 	return len(ids) > 0
 }
 
-// StacksNamed lists the stacks of one name. There are none if no store exists yet.
+// StacksNamed lists the stacks with this name, in every account and Region. There are none if no store exists yet.
 func (ws *Workspace) StacksNamed(ctx context.Context, name string) ([]record.StackID, error) {
 	ids, err := ws.StackIDs(ctx)
 	return slices.DeleteFunc(ids, func(id record.StackID) bool { return id.Name != name }), SkipNoStore(err)
@@ -90,9 +90,9 @@ func fullNames(ids []record.StackID) []string {
 	return names
 }
 
-// Narrow chooses among stacks that share a name. It first filters by --region and --scope. It then prefers live stacks to
-// destroyed stacks, and those to stacks that were only planned. Within that group it prefers stacks for which InThisCloud
-// is true.
+// Narrow chooses among stacks that share a name. It first filters by --region and --scope, and returns ids unchanged if
+// no stack matches. It then prefers live stacks to destroyed stacks, and those to stacks that were only planned. Within
+// that group it prefers stacks for which InThisCloud is true.
 func (ws *Workspace) Narrow(v record.View, ids []record.StackID) ([]record.StackID, error) {
 	var live, deployed, selected []record.StackID
 	for _, id := range ids {
@@ -138,7 +138,7 @@ func (ws *Workspace) InThisCloud(id record.StackID) bool {
 // IsSimulated reports whether a scope is that of "reclaim sim".
 func IsSimulated(scope resource.Scope) bool { return strings.HasPrefix(scope.Endpoint, "sim-") }
 
-// OnlyPlanned reports whether the store has nothing of a stack but plans.
+// OnlyPlanned reports whether a stack has no runs, records or tombstones, so that the store has at most its plans.
 func OnlyPlanned(v record.View, id record.StackID) (bool, error) {
 	runs, err := v.Executions(id)
 	records, bad, recordErr := v.Records(id)
@@ -177,13 +177,14 @@ func DeployedBy(p *plan.Plan) string {
 	return ""
 }
 
-// ShortName returns the shortest name that identifies a stack on a command line.
+// ShortName returns the name that identifies a stack on a command line: the plain name, or NAME@SCOPE if another stack
+// in the store has the same name.
 func (ws *Workspace) ShortName(ctx context.Context, id record.StackID) string {
 	name := optional.Value(Read(ctx, ws, func(v record.View) (string, error) { return ShortName(v, id), nil }))
 	return cmp.Or(name, id.String())
 }
 
-// ShortName is Workspace.ShortName within a view.
+// ShortName is like Workspace.ShortName, but reads from a view of the store that is already open.
 func ShortName(v record.View, id record.StackID) string {
 	all, err := v.Stacks()
 	if err != nil || slices.ContainsFunc(all, func(other record.StackID) bool { return other.Name == id.Name && other != id }) {

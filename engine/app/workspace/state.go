@@ -32,7 +32,7 @@ func (ws *Workspace) Records(ctx context.Context, id record.StackID) (State, err
 	})
 }
 
-// Names returns the names of all that the store has on a stack: its records, readable or not, and its tombstones.
+// Names returns the table of resource names for the stack's records, including unreadable records, and its tombstones.
 func (s State) Names() *names.Table {
 	return names.New(func(yield func(id, construct string) bool) {
 		for id, construct := range record.Constructs(s.Records) {

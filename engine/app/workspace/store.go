@@ -36,7 +36,7 @@ type Store interface {
 	Refresh(ctx context.Context) error
 	// LastWrite returns when the run that has a stack's lock last wrote to a team store.
 	LastWrite(stack record.StackID) time.Time
-	// ImportLog stores the evidence that a run printed into its log.
+	// ImportLog reads a run's printed log, and stores the record.Evidence entries that the log contains.
 	ImportLog(ctx context.Context, log io.Reader) ([]record.Evidence, error)
 	// Check finds inconsistencies. known reports whether a type is supported.
 	Check(ctx context.Context, known func(typ string) bool) ([]record.Flaw, error)
@@ -55,8 +55,8 @@ type Store interface {
 
 // StoreOptions say how to open a store. Workspace.StoreOptions fills in the fields that come from the command's flags.
 type StoreOptions struct {
-	Create   bool // create it if it does not exist (S35)
-	Import   bool // create it even where an earlier one was lost
+	Create   bool // create the store if it does not exist (S35)
+	Import   bool // create the store even where an earlier store was lost
 	ReadOnly bool
 	AsItIs   bool         // refuse an older format instead of migrating it
 	Note     func(string) // receives remarks for the user
@@ -64,7 +64,7 @@ type StoreOptions struct {
 	// For a team store:
 	Offline         bool   // read only this machine's copy
 	Background      bool   // open the local copy at once, and refresh it in the background
-	Region, Profile string // unless its URL names them
+	Region, Profile string // used unless the store's URL specifies them
 	Tracer          *trace.Tracer
 }
 
@@ -124,7 +124,7 @@ func (ws *Workspace) explainOpen(location string, err error) error {
 	team := project.IsURL(location)
 	missing := errors.Is(err, record.ErrNoStore)
 	switch {
-	case missing && team: // a plain error, because no plan creates a team store
+	case missing && team: // Hide ErrNoStore from callers, because planning does not create a team store.
 		return errors.New(err.Error())
 	case missing:
 		return ws.noStore(location)
@@ -168,7 +168,7 @@ func (ws *Workspace) noStore(location string) error {
 	return noStoreError{words.NoStoreHere.With(location, ws.Line("plan", "FILE"))}
 }
 
-// CreateStore opens the store or creates it (S35). It warns about one that would vanish with the CI runner.
+// CreateStore opens the store or creates it (S35). It warns if the store would be lost when the CI job ends.
 func (ws *Workspace) CreateStore(evenIfLost bool) (Store, error) {
 	location, _, err := ws.StoreLocation()
 	if err == nil && ws.vanishesWithRunner(location) {
@@ -207,7 +207,8 @@ type scratchStore struct {
 
 func (s scratchStore) Close() error { return errors.Join(s.Store.Close(), os.RemoveAll(s.folder)) }
 
-// vanishesWithRunner reports whether this is a CI job whose store lies in its workspace.
+// vanishesWithRunner reports whether this is a CI job that uses a local store which is probably lost with the runner. A
+// folder outside the current folder is assumed to last if --store or RECLAIM_STORE specifies it.
 func (ws *Workspace) vanishesWithRunner(location string) bool {
 	if ws.Getenv("CI") == "" || project.IsURL(location) {
 		return false

@@ -13,7 +13,8 @@ import (
 
 const storeFolder = ".reclaim"
 
-// StoreLocation returns where the store is, or would be created: a folder or a URL. found is true if it was named or discovered.
+// StoreLocation returns where the store is, or would be created: a folder or a URL. found is true if --store,
+// RECLAIM_STORE or reclaim.yaml specifies the location, or if a store exists in the current folder or above it.
 func (ws *Workspace) StoreLocation() (location string, found bool, err error) {
 	named := ws.namedStore()
 	if project.IsURL(named) {
@@ -35,7 +36,7 @@ func (ws *Workspace) StoreLocation() (location string, found bool, err error) {
 
 var urlExtras = lazy.Regexp(`^(\w+://)(?:[^?]*:[^?]*@)?([^?]*).*`)
 
-// StoreName returns a location without its options, and without a password that was put in by mistake.
+// StoreName returns a store's location for display, without a URL's query or any password that the URL contains.
 func StoreName(location string) string { return urlExtras().ReplaceAllString(location, "$1$2") }
 
 func (ws *Workspace) namedStore() string {

@@ -32,7 +32,7 @@ func (ws *Workspace) Admin() (StoreAdmin, error) {
 	return ws.NewStoreAdmin(ws.StoreOptions(StoreOptions{})), nil
 }
 
-// TeamStore returns the open store if it is a team store. It never waits, so it is safe inside a read.
+// TeamStore returns the store if a team store has been opened, or nil. It takes no lock, so it is safe inside Read.
 func (ws *Workspace) TeamStore() Store {
 	st, _ := ws.team.Load().(Store)
 	return st
@@ -46,7 +46,8 @@ func (ws *Workspace) StoreCopy() *record.Copy {
 	return nil
 }
 
-// refreshCopy brings the copy of a team store up to date before it is compared with AWS, unless opening it just did.
+// refreshCopy updates the local copy of a team store before the records are compared with AWS. It does nothing if this
+// command has already refreshed the copy by opening the store.
 func (ws *Workspace) refreshCopy(ctx context.Context) error {
 	if ws.TeamStore() == nil || ws.reliesOnOpening() {
 		return nil
@@ -63,7 +64,8 @@ func (ws *Workspace) CatchUpCopy(ctx context.Context) error {
 	return ws.TeamStore().Refresh(ctx)
 }
 
-// reliesOnOpening reports whether this is a command that has refreshed the copy of its team store by opening it.
+// reliesOnOpening reports whether the local copy of the team store is treated as fresh because opening the store
+// refreshed the copy. That is never so for a UI that stays open.
 func (ws *Workspace) reliesOnOpening() bool { return !ws.StaysOpen && ws.StoreCopy().Problem == "" }
 
 // IsAlive reports whether a run's process still exists. CI runners share host names, so with a team store a different

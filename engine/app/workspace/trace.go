@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/state"
 )
 
-// ShowToTracer lets the tracer see whether a stack has secrets, before any of its resources is read. The other stacks of
-// the scope are included, because they can write into its objects.
+// ShowToTracer passes a stack's recorded values and template values to the tracer, so that the tracer knows whether the
+// stack has secrets before any resource is read. The other stacks in the account and Region are included, because they
+// can write to this stack's resources. If the values cannot be read, the tracer assumes that there are secrets.
 func (ws *Workspace) ShowToTracer(ctx context.Context, w *Stack) {
 	if !ws.Tracer.Writing() {
 		return

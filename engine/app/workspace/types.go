@@ -126,7 +126,9 @@ func (t Types) Usable(typ string) bool {
 	return known || strings.HasPrefix(typ, "AWS::")
 }
 
-// Outdated returns the types whose built-in schemas may be too old, if they explain all of a template's problems.
+// Outdated returns the resource types that the template problems in err are about, because their built-in schemas may
+// be too old. It returns nil if a newer schema could not help: a problem is unrelated to types, or is about a type with
+// a native provider.
 func (t Types) Outdated(err error) []string {
 	problems, _ := errors.AsType[template.Problems](err)
 	types := problems.OfTypes()
@@ -136,5 +138,5 @@ func (t Types) Outdated(err error) []string {
 	return types
 }
 
-// SchemaTimeout limits the wait for the schemas that AWS is asked for.
+// SchemaTimeout limits how long fetching resource schemas from AWS may take.
 const SchemaTimeout = 20 * time.Second

@@ -75,7 +75,7 @@ type Options struct {
 	ReadOnly        bool // never write to the store, not even a lock file
 	OnlyPlans       bool // the command only plans, so it can use a team store in an older format
 	Offline         bool // read a team store from this machine's copy only
-	StaysOpen       bool // a UI: reads never wait for a team store
+	StaysOpen       bool // set for an interactive UI, whose reads never wait for a team store
 	Region          string
 	Profile         string
 	Role            string        // assumed for every stack, but not for the store
@@ -136,7 +136,7 @@ func (ws *Workspace) PassOn(line string) {
 // below the number of event files that a store keeps.
 const mostStacksAtOnce = 16
 
-// StacksAtOnce is how many stacks are planned or run together. With --parallel 1 they take turns.
+// StacksAtOnce returns how many stacks may be planned or run concurrently. --parallel can lower the number.
 func (ws *Workspace) StacksAtOnce() int {
 	return min(mostStacksAtOnce, cmp.Or(ws.Parallel, mostStacksAtOnce))
 }
