@@ -140,7 +140,7 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 		e.request.CFNExport = *begun.Basis.CFNExport
 	case custody.Holder == record.TrialEnded:
 		return nil, words.CFNExportTrialEnded.With(m.Path).AsRefusal()
-	case last < 0 && custody.IsOnTrial(): // Its import has stopped half way.
+	case last < 0 && custody.IsOnTrial(): // The stack's import was interrupted.
 		return nil, ho.trialExportRefusal(ctx, m.ID).AsRefusal()
 	case last < 0:
 		return nil, words.CFNExportNotDeployed.With(m.Path).AsRefusal()

@@ -107,7 +107,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	return v.addNotes(ctx)
 }
 
-// findStack returns CloudFormation's stack of the same name, or nil, and whether this export has made it.
+// findStack returns the CloudFormation stack with the same name, or nil. isOurs is set if this export created it.
 func (v *exportSurvey) findStack(ctx context.Context) (s *cfn.Stack, isOurs bool, err error) {
 	s, err = v.request.Service.Describe(ctx, v.opened.ID.Name)
 	if err == nil && s != nil && v.Resumes {
@@ -220,8 +220,11 @@ func (v *exportSurvey) consent(types cfnexport.Types) (cfnexport.Consent, error)
 	return cfnexport.Consent{Gaps: kept.Gaps, Recreates: kept.Recreates}, errors.Join(gapErr, recreateErr, overwriteErr)
 }
 
-// checkDeployed adds obstacles unless every record is complete and a new plan shows no changes. CloudFormation compares
-// no properties when it imports, so the empty plan is the only proof that the template matches the resources.
+// checkDeployed adds an obstacle for each unfinished record, and for each change that a new plan shows. CloudFormation
+// compares no properties when it imports, so an empty plan is the only proof that the template matches the resources.
+//
+// It fails if a record is unreadable. For a stack on trial, it adds only warnings. If a resumed export has already put
+// resources into the CloudFormation stack, it checks the records and exported outputs, but makes no plan.
 func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 	w := v.opened
 	if len(v.records.Bad) > 0 {
@@ -293,7 +296,7 @@ func (v *exportSurvey) halfRolledBack(ctx context.Context) (string, error) {
 	return status.Unfinished.Of, nil
 }
 
-// planExported plans the exported deploy again.
+// planExported makes a new plan from the stored templates of the deploy that is being exported.
 func (v *exportSurvey) planExported(ctx context.Context) (*plan.Plan, error) {
 	w := v.opened
 	o := v.source.Options(w)
@@ -325,7 +328,7 @@ func whatDiffers(it *plan.Item) string {
 // checkImportedValues adds an obstacle for each exported output that another stack imports and whose value would change
 // in CloudFormation, for example because an SSM parameter was edited.
 func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) error {
-	if v.needsDeploy { // That deploy brings the exports up to date too.
+	if v.needsDeploy { // The deploy that is already required also updates the exported outputs.
 		return nil
 	}
 	impacts, err := planner.Impacts(ctx, v.opened.Store, p)

@@ -108,7 +108,7 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 func (v *exportSurvey) checkConsumers(ctx context.Context, going []record.StackID) error {
 	w := v.opened
 	uses, err := state.ReadUses(ctx, w.Store, w.ID)
-	if !v.Resumes { // The last step of an export that has begun compares the values.
+	if !v.Resumes { // For a resumed export, the last step compares the values instead.
 		for _, o := range record.LastOutputs(v.runs) {
 			for _, importer := range uses.Importers(w.ID, o) {
 				v.CheckImported(o, importer.Name)

@@ -30,11 +30,11 @@ type ReviewRequest struct {
 	RevertDrift bool
 }
 
-// A Review has the forecast for each stack of a deploy, in their order.
+// A Review holds the forecast for each selected stack, in the order of the selection.
 type Review struct {
 	Selection *prepare.Selection
 	Steps     []ReviewStep
-	Compared  bool // the resources are read, and not only the templates
+	Compared  bool // the forecasts use the live resources as well as the templates
 
 	handover *Handover
 }

@@ -40,13 +40,14 @@ type Import struct {
 	Err error `json:"-"`
 	// Finished says that an earlier import has left nothing to do.
 	Finished bool `json:"finished,omitempty"`
-	// Gone says that CloudFormation no longer has the stack, although the import is unfinished. Its resources may have gone with it.
+	// Gone is set if CloudFormation no longer has the stack, although the import is unfinished. The resources may have
+	// been deleted with the stack.
 	Gone bool `json:"gone,omitempty"`
 	// LastStepObstacles lists the reasons why the CloudFormation stack cannot be deleted, although its resources can be recorded.
 	// Stays has the same reasons for JSON output.
 	LastStepObstacles words.Messages   `json:"-"`
 	Stays             []inspect.Remark `json:"stays,omitempty"`
-	// InvalidSources are those reasons in Stranded that come from validating the app. They also make a dry run fail.
+	// InvalidSources are the LastStepObstacles that come from validating the app. They also make a dry run fail.
 	InvalidSources words.Messages `json:"-"`
 	// ExportObstacles lists the obstacles to exporting the stack to CloudFormation later. It is non-nil only for a dry run that
 	// has a Plan.
@@ -56,9 +57,10 @@ type Import struct {
 	Guards     record.Guards `json:"guards,omitempty"`
 	GuardLines []string      `json:"guardLines,omitempty"`
 	GuardNotes []string      `json:"guardNotes,omitempty"`
-	// LosesProtection says that CloudFormation's stack has termination protection, and no run of the import will store that.
+	// LosesProtection is set if the CloudFormation stack has termination protection that is not stored as a guard, and
+	// that the rest of the import will not store.
 	LosesProtection bool `json:"-"`
-	// Advice is set only if the stack is not one of several.
+	// Advice is set only if the command imports a single stack.
 	command.Advice
 	// FlagPrefix is the prefix that flags need before this stack's resource and parameter names.
 	FlagPrefix string `json:"-"`
@@ -80,7 +82,8 @@ type Import struct {
 // qualify adds the stack's flag prefix to the name of a resource or parameter.
 func (im *Import) qualify(name string) string { return im.FlagPrefix + name }
 
-// openImport connects to a stack's account, and reads the stack. typed is its name or ID, and out the folder for its templates.
+// openImport connects to a stack's account, and reads the stack from CloudFormation. typed is the stack's name or ID,
+// and out is the folder for the saved templates.
 func (ho *Handover) openImport(ctx context.Context, im *Import, typed, out string) (err error) {
 	name := im.member.Name
 	if !project.ValidStackName(name) {
@@ -145,7 +148,8 @@ func (ho *Handover) routeAsOnTrial(ctx context.Context, name string) error {
 	return err
 }
 
-// alreadyImported reports whether an earlier import recorded all that CloudFormation's stacks have now.
+// alreadyImported reports whether an earlier import recorded the resources, and they need not be recorded again. They
+// must be recorded again if the CloudFormation stacks have changed, or if takesCorrection says so.
 func (ho *Handover) alreadyImported(ctx context.Context, im *Import, name string) (bool, error) {
 	runs, err := ho.Runs(ctx, im.Stack)
 	imported := record.Imported(runs)
@@ -165,7 +169,7 @@ func (ho *Handover) alreadyImported(ctx context.Context, im *Import, name string
 	return sameResources && !takesCorrection(ctx, im, runs, stacks), err
 }
 
-// surveyImport finds the resources, and plans as if they were recorded.
+// surveyImport finds the stack's resources in AWS, and sets im.Plan to what a deploy would do once they are recorded.
 func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 	attributes, err := workspace.Assignments("--attribute", im.flags.Attributes)
 	if err != nil {

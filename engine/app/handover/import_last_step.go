@@ -77,7 +77,8 @@ func (ho *Handover) checkReaders(ctx context.Context, set *ImportSet, im *Import
 	return nil
 }
 
-// answersInCloudFormation returns what the imported template of a stack on trial looks up.
+// answersInCloudFormation returns the external values, such as other stacks' outputs, that a stack's template read when
+// the stack was imported. It returns nil if the stack is not on trial.
 func (ho *Handover) answersInCloudFormation(ctx context.Context, id record.StackID) ([]resource.Answered, error) {
 	runs, err := ho.Runs(ctx, id)
 	if run := record.CustodyOf(runs).Trial(); run != nil {

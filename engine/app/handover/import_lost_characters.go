@@ -40,13 +40,15 @@ func splitQuestionMarks(runs []record.Execution, stacks []*cfn.Stack) (corrected
 	return corrected, open
 }
 
-// takesCorrection reports whether to record the resources again, so that a rollback or an export has the corrected template.
+// takesCorrection reports whether the user has corrected a "?" since the last import, and the import can still be
+// repeated. The resources are then recorded again, so that a rollback or an export uses the corrected template.
 func takesCorrection(ctx context.Context, im *Import, runs []record.Execution, stacks []*cfn.Stack) bool {
 	corrected, _ := splitQuestionMarks(runs, stacks)
 	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && planner.CanImport(ctx, im.opened.Store, im.Stack, stacks[0].ID) == nil
 }
 
-// hasPassedCheck reports whether the last step has set Retain. CloudFormation's template then lacks the user's deletion policies.
+// hasPassedCheck reports whether the import's last step has already set Retain on the root stack's resources.
+// CloudFormation's template then lacks the user's deletion policies.
 func hasPassedCheck(runs []record.Execution, stacks []*cfn.Stack) bool {
 	return stacks[0].Retained() && slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Verb == record.VerbLetGo })
 }
@@ -60,7 +62,7 @@ func (ho *Handover) warnOfQuestionMarks(ctx context.Context, set *ImportSet, im 
 		return
 	}
 	files := lists.Filter(im.savedFiles(set.request.Folder), hasQuestionMark)
-	if len(files) == 0 { // as in a colleague's clone
+	if len(files) == 0 { // The import may have begun in another checkout.
 		files = optional.Value(ho.saveTemplates(set, im)) // A real ? needs no file, so a read-only folder must not stop the import.
 	}
 	ho.Tell(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(workspace.ShortList(files), "the saved template")))

@@ -13,9 +13,11 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// originalsOf returns the templates that may have the characters which GetTemplate loses: the user's own, the saved
-// files, which the user may have corrected, and then the stored ones. A wrong one changes no resource, since the last step checks its
-// change set (S50).
+// originalsOf returns other copies of the stack's templates, from which cfn.Remembering restores the non-ASCII
+// characters that GetTemplate replaces with "?". In order of preference, they are the user's source template, the files
+// that earlier imports saved (which the user may have corrected), and the templates in the store.
+//
+// A wrong copy cannot make the import change a resource, because the last step checks its change set first (S50).
 func (ho *Handover) originalsOf(ctx context.Context, im *Import, out string) (templates [][]byte) {
 	listed := im.opened.Project.Entry(im.Stack.Name)
 	files := []string{listed.Template}
@@ -48,12 +50,13 @@ func (ho *Handover) importedTemplates(ctx context.Context, im *Import) (template
 	return templates
 }
 
-// savedFiles returns the templates that imports of the stack have saved with that --out.
+// savedFiles returns the paths of the templates that imports of the stack have saved. out is the value of --out.
 func (im *Import) savedFiles(out string) []string {
 	return slices.Concat(im.savedIn(im.folderOfScope(out)), im.savedIn(out))
 }
 
-// savedIn returns the files that imports of the stack have saved in a folder or set aside there, newest first.
+// savedIn returns the files that imports of the stack have saved in a folder or in its fallback folders (see
+// firstAside), newest first.
 func (im *Import) savedIn(folder string) []string {
 	files := cfn.SavedTemplates(folder, im.Stack.Name)
 	for n := firstAside; ; n++ {

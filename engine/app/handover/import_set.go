@@ -26,7 +26,8 @@ import (
 
 // ImportRequest names the CloudFormation stacks to import.
 type ImportRequest struct {
-	// Targets are names or IDs of stacks. Or the first is a CDK app or a reclaim.yaml, and the rest select among its stacks.
+	// Targets are names or IDs of stacks. Alternatively, the first target is a CDK app or a reclaim.yaml, and the
+	// others select stacks from that app.
 	Targets []string
 	Context []string // of a CDK app
 	Folder  string   // for the template files
@@ -50,7 +51,7 @@ type ImportFlags struct {
 
 // An ImportSet is the stacks that one command imports. A single stack is a set of one.
 type ImportSet struct {
-	Stacks    []*Import // each after those that it imports from
+	Stacks    []*Import // each stack comes after the stacks whose outputs it uses
 	Selection *prepare.Selection
 
 	request  ImportRequest
@@ -58,8 +59,8 @@ type ImportSet struct {
 	isWhole  bool // CloudFormation has or had every selected stack
 }
 
-// PlanImport reads CloudFormation's stacks and their resources, and saves their templates as files. It changes nothing in AWS.
-// What is wrong with one stack is in its Err, and does not keep the others from being reviewed.
+// PlanImport reads the CloudFormation stacks and their resources, and saves their templates as files. It changes
+// nothing in AWS. An error in one stack is stored in that stack's Import.Err, and the other stacks are still reviewed.
 func (ho *Handover) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet, error) {
 	set, err := ho.selectImports(ctx, r)
 	if err != nil {
@@ -93,7 +94,7 @@ func (ho *Handover) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet
 		im.Err = ho.reviewImport(ctx, set, im)
 	}
 	ho.checkSources(set.Selection.Sharing(ctx), set, selected)
-	set.order() // Only the reviews know who reads whose outputs.
+	set.order() // Sort again, because the reviews have found the uses of Fn::GetStackOutput.
 	for _, im := range set.Stacks {
 		if im.Err != nil && len(set.Stacks) > 1 {
 			im.Err = fmt.Errorf("%s: %w", im.Path, im.Err)
@@ -226,7 +227,7 @@ func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) e
 		im.member.Template = func() *template.Template { return saved }
 		unsaved[im.member] = saved == nil
 	}
-	// A stack that is recorded already takes any parameter, so that the same command works again.
+	// A stack that is already recorded accepts and ignores any parameter, so that the same command works again.
 	ignores := func(m *prepare.Member, _ string) bool { return unsaved[m] }
 	var storeErr error
 	hasCustom := func(m *prepare.Member, v string) bool {

@@ -14,7 +14,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// CloudFormation does not know what an ended trial has added or updated, so only the store can warn of that.
+// CloudFormation does not know which resources Reclaim added or updated during a trial. After the trial has ended, this
+// file finds those resources in the store, in order to warn the user.
 
 // trialOrphans returns the resources that ended trials added to a stack or moved out of it, and that no deploy has
 // reclaimed. Each has the logical ID that it last had in that stack.

@@ -15,15 +15,15 @@ import (
 	"reclaim/engine/recovery"
 )
 
-// Counts are figures for a list of stacks that take longer to compute than Status. They are based on
-// stackinfo.Reader.CurrentPlan.
+// Counts holds the figures of one stack that a list of stacks shows, and that take longer to compute than a
+// stackinfo.Status. "The plan" below is the result of stackinfo.Reader.CurrentPlan.
 type Counts struct {
 	Blocked   int       // in the plan, or in the last run if that is newer
 	BlockedAt time.Time // the time of that plan or run
 	Missing   int       // resources in the plan that do not exist yet
 	Orphans   int       // not counting uncertain creates
 
-	// These describe a deploy's plan, unless it has been applied.
+	// These fields are set only if the plan is for a deploy and has not been applied.
 	Changes, Losses int
 	PlannedAt       time.Time
 }

@@ -81,7 +81,8 @@ func hasNameConflict(ctx context.Context, w *workspace.Stack, custody record.Cus
 	return found && err == nil
 }
 
-// AcceptDrift records what a drift check found set outside the template, so that later checks no longer report those values.
+// AcceptDrift records the values that a drift check found in AWS and that the template does not set, so that later
+// checks no longer report them.
 func (rp *Repair) AcceptDrift(ctx context.Context, d *plan.Drift, ctl prepare.Control) (runner.Result, error) {
 	w, err := rp.Connect(ctx, d.Stack)
 	if err != nil {

@@ -69,7 +69,8 @@ type OrphanList struct {
 	query OrphanQuery // with secrets redacted
 }
 
-// Orphans lists resources that no template manages. It reads only the store.
+// Orphans lists resources that no template manages. It reads the store and the query's template file, and does not
+// check the resources in AWS.
 func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, error) {
 	list := &OrphanList{query: q}
 	list.query.Parameters = nil
@@ -177,7 +178,8 @@ func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []reco
 	named := rp.namedByItems(id.Scope, deployed.Items, source.String())
 	dropped := deployed.Dropped()
 	for i := range records {
-		// That deploy says nothing about what came later, such as a resource that moved here from another stack.
+		// Treat every record as wanted unless that deploy dropped the resource. The record may be newer than the
+		// deploy, for example after a move from another stack.
 		if !dropped[records[i].ID] {
 			named.IDs[records[i].ID] = true
 		}
@@ -292,7 +294,8 @@ func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to actio
 		command.Optional("--file", q.File), command.Each("--parameters", q.Parameters))
 }
 
-// PlanOrphanRemoval plans to delete one orphan of a list. If the run ends early, it suggests the same query.
+// PlanOrphanRemoval plans to delete one orphan of a list. If the run ends early, its advice is an "orphans resolve"
+// command with the list's --file and --parameters.
 func (rp *Repair) PlanOrphanRemoval(ctx context.Context, list *OrphanList, ref record.Ref) (*prepare.Change, error) {
 	c, err := rp.planner.PlanRemoval(ctx, list.Stack, ref)
 	if err == nil {

@@ -122,8 +122,9 @@ func (rp *Repair) checkTakenByCloudFormation(ctx context.Context, w *workspace.S
 	}
 }
 
-// lastOwnerInCloudFormation names the stack that has or had an orphan's object, or is "". A missing tag proves nothing, because some
-// types never get one.
+// lastOwnerInCloudFormation returns the name of the CloudFormation stack that manages or last managed an orphan, or "".
+// If the resource lacks CloudFormation's tag, it asks the store and then CloudFormation, because some types never get
+// that tag.
 func (rp *Repair) lastOwnerInCloudFormation(ctx context.Context, w *workspace.Stack, o *Orphan) (string, error) {
 	if stack := o.Seen.Object.Owner[resource.TagCloudFormation]; stack != "" {
 		return stack, nil

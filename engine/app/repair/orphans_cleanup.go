@@ -89,7 +89,7 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer)
 	return cl.deleteAsApproved(ctx, id)
 }
 
-// skips reports an orphan as skipped if the user has stopped the clean-up.
+// skips reports whether the user has stopped the clean-up. If so, it adds a "skipped" outcome for the orphan.
 func (cl *cleaner) skips(ctx context.Context, c Answer) bool {
 	select {
 	case <-ctx.Done():
@@ -107,7 +107,8 @@ func (cl *cleaner) deleteLater(c Answer, gen int) {
 	cl.consents[ref] = c.Removal
 }
 
-// resolveRecords handles all unfinished creates in one recovery.
+// resolveRecords handles the answers for orphans that still have a record. It resolves all unfinished creates in one
+// recovery, and queues the other deletes for deleteAsApproved.
 func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answers []Answer) error {
 	current, err := cl.orphansOf(ctx, nil, id)
 	if err != nil {
@@ -161,7 +162,8 @@ func (cl *cleaner) resolveTombstones(ctx context.Context, w *workspace.Stack, gr
 	}
 }
 
-// currentTombstones reads a group's tombstones again, and fails if they are not the ones that the user answered for (S17).
+// currentTombstones reads the tombstones of a group's generation again. It fails if none of the tombstones that the
+// user answered for remains. If the answer is to forget them, it also fails if any was added or removed (S17).
 func (cl *cleaner) currentTombstones(ctx context.Context, group []Answer) (tombstones []Orphan, _ error) {
 	first := group[0]
 	all, err := cl.orphansOf(ctx, nil, first.Stack)
@@ -179,7 +181,7 @@ func (cl *cleaner) currentTombstones(ctx context.Context, group []Answer) (tombs
 			answered++
 		}
 	}
-	// The tombstones of one generation are dropped together, so the answer must cover exactly those that are there now.
+	// Forgetting drops all tombstones of a generation, so that answer must cover exactly the current tombstones.
 	coversAll := answered == len(tombstones) && answered == len(group)
 	if answered == 0 || (first.To == action.Forget && !coversAll) {
 		return nil, fmt.Errorf("the tombstones of %s changed after you answered: %w. Nothing was changed", first.ID, record.ErrConflict)

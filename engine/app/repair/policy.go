@@ -90,7 +90,8 @@ func (rp *Repair) watchesAlarms(ctx context.Context, name string, guards record.
 	return len(guards.Under(record.GuardAlarms)) > 0
 }
 
-// recordedTypes returns the types that a stack has now. A deploy deletes those that have left its template.
+// recordedTypes returns the types of the recorded resources in all stacks with the given name. The policy must cover
+// them, because a deploy deletes the resources that were removed from the template.
 func (rp *Repair) recordedTypes(ctx context.Context, name string) (types []string) {
 	ids, err := rp.StackIDs(ctx)
 	for _, id := range ids {

@@ -151,7 +151,8 @@ func (rp *Repair) Rebuild(ctx context.Context, r *Rebuilding, ctl prepare.Contro
 	return result, err
 }
 
-// descendFrom makes the lost stores ancestors of this one, unless an earlier rebuild has.
+// descendFrom records the IDs of the lost stores as ancestors of this store, unless an earlier rebuild has done so. It
+// creates the store if needed.
 func (rp *Repair) descendFrom(ctx context.Context, lost []string) error {
 	st, err := rp.CreateStore(true)
 	if err != nil {

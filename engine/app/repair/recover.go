@@ -75,7 +75,7 @@ func (rp *Repair) Decision(f *recovery.Finding, o recovery.Option) record.Decisi
 
 // Recover saves the request's decisions and applies them. It sets r.Parallel itself.
 func (rp *Repair) Recover(ctx context.Context, r deploy.RecoverRequest, ctl prepare.Control) (runner.Result, error) {
-	// Finishing a create writes properties, so a recovery must not run without the paths that reclaim.yaml excludes.
+	// Finishing a create writes properties, so fail if a broken reclaim.yaml may exclude some of them from writes.
 	file, err := rp.Project()
 	if err != nil && file.MayLimitWrites() {
 		return runner.Result{}, err
@@ -148,8 +148,8 @@ func notStarted(o *recovery.Orphan, r event.Result, exit int, why string) deploy
 		Items: []deploy.ItemResult{{ID: o.ID, Gen: o.Gen, Type: o.Type, Action: "resolve", Result: r, Reason: why}}}
 }
 
-// RecoverEach recovers stacks one after another. One that fails does not stop the others. Logical IDs repeat across stacks, so with
-// several the result of each resource goes only to ctl.Sink.
+// RecoverEach recovers stacks one after another, and continues after a stack fails. With several stacks, the results of
+// individual resources go only to ctl.Sink, because logical IDs can repeat across stacks.
 func (rp *Repair) RecoverEach(ctx context.Context, requests []deploy.RecoverRequest, ctl prepare.Control) (all runner.Result, failures error) {
 	if len(requests) == 1 {
 		return rp.Recover(ctx, requests[0], ctl)

@@ -128,7 +128,8 @@ func (rp *Repair) ImportStore(ctx context.Context, file string) (*ImportedStore,
 // the export can be shared (S32).
 const keySuffix = ".key"
 
-// SaveKey writes the store's hash key beside an export or backup, and returns the path. That is "" if there is no key.
+// SaveKey writes the store's hash key beside an export or backup. It returns the key file's path, or "" if no key is
+// available.
 func (rp *Repair) SaveKey(ctx context.Context, beside string) (string, error) {
 	st, err := rp.Store()
 	if err != nil {
@@ -151,7 +152,8 @@ func (rp *Repair) SaveKey(ctx context.Context, beside string) (string, error) {
 	return path, nil
 }
 
-// keyOfExport reads the key beside an export. It warns if the export needs one and the store's folder has none either.
+// keyOfExport reads the hash key file beside a store export. If that file is missing, it returns nil. It then warns if
+// the export has hashed secrets and the destination is a local store without a key.
 func (rp *Repair) keyOfExport(file string, export *record.Export) ([]byte, error) {
 	keys, err := os.ReadFile(file + keySuffix)
 	if !errors.Is(err, fs.ErrNotExist) {

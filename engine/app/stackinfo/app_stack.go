@@ -53,8 +53,8 @@ func StackOfProject(file project.File, name, template string) AppStack {
 	}
 }
 
-// HasLeft reports whether last deployed a stack that belonged to this app and has since been removed from it. That deploy
-// may have run in another checkout.
+// HasLeft reports whether a stack belonged to this app and has since been removed from the app. last is that stack's
+// last deploy, which may have run in another checkout.
 func (s AppStack) HasLeft(ctx context.Context, last *record.Execution) bool {
 	if last == nil || s.IsListed(last.Stack.Name) {
 		return false
@@ -107,8 +107,8 @@ func (s AppStack) IsSuccessorOf(ctx context.Context, v record.View, old record.S
 	return s.Uses(v, old)
 }
 
-// mayNeed reports whether this stack may be old under a new name, or declares a resource that it had moved to old. It
-// returns true if the store cannot be read, so that destroying old is not suggested.
+// mayNeed reports whether this stack may be the renamed successor of the stack old, or again declares a resource that
+// was moved there. It returns true if the store cannot be read, so that destroying the old stack is not suggested.
 func (s AppStack) mayNeed(ctx context.Context, v record.View, old record.StackID) bool {
 	if succeeds, err := s.IsSuccessorOf(ctx, v, old); succeeds || err != nil {
 		return true

@@ -10,18 +10,20 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// HasConflictingClaim reports whether an item of a rollback is blocked because its object has gone to another stack.
+// HasConflictingClaim reports whether an item is blocked with verdict.ClaimedTwice. Typically another resource or
+// generation, in this stack or in another, has the physical resource or the name that the item needs.
 func HasConflictingClaim(it *plan.Item) bool {
 	return it.Action == action.Blocked && it.Reason == verdict.ClaimedTwice
 }
 
-// IsBlockedForGood reports whether an item of a rollback is blocked for a reason that neither an approval nor another attempt removes.
+// IsBlockedForGood reports whether an item of a rollback is treated as permanently blocked, so that neither an approval
+// nor another attempt is expected to help.
 func IsBlockedForGood(it *plan.Item) bool {
 	return HasConflictingClaim(it) || (it.Action == action.Blocked && it.Reason == verdict.NotRolledBack)
 }
 
-// NeedsDeployAsOf reports whether a rollback is blocked because it would have to create a resource. Only a deploy of the rollback's
-// target gets further then, unless a resource has gone to another stack, which blocks that deploy too.
+// NeedsDeployAsOf reports whether a rollback is blocked because it would have to create a resource, which requires
+// "deploy --as-of" instead. It returns false if an item has a conflicting claim, which would block that deploy too.
 func NeedsDeployAsOf(p *plan.Plan) bool {
 	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
 	needsNewOne := func(it *plan.Item) bool { return !it.Removal && IsBlockedForGood(it) }

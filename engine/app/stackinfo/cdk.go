@@ -75,7 +75,8 @@ func AppOf(p *plan.Plan) *plan.AppRef {
 	return nil
 }
 
-// secretContextKey matches the context keys that may have a secret. Nothing in a CDK app declares them.
+// secretContextKey matches the context keys whose values may be secret. A CDK app cannot mark a context value as
+// secret.
 var secretContextKey = lazy.Regexp(`(?i)passw|secret|token|credential|key$`)
 
 // shortestSecret is the minimum length at which a context value is compared with known secrets. Short values such as "2"

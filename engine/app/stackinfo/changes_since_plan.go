@@ -20,7 +20,7 @@ type Since struct {
 	Changed []RecordChange     // sorted by ID
 }
 
-// RecordChange names a resource whose record changed, and the last run that changed it. Run.Owner says who.
+// RecordChange names a resource whose record changed, and the last run that changed it. Run.Owner started that run.
 type RecordChange struct {
 	ID  string
 	Run *record.Execution

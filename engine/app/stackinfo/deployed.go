@@ -20,8 +20,8 @@ type Deployed struct {
 	Resources  []Resource         `json:"resources"` // by name, the newest generation first
 	Outputs    []record.Output    `json:"outputs"`
 	Unreadable []record.BadRecord `json:"unusable"`
-	CheckedAt  time.Time          `json:"checkedAt,omitzero"` // when AWS was read; see Checked
-	Notes      []string           `json:"notes,omitempty"`    // of that read
+	CheckedAt  time.Time          `json:"checkedAt,omitzero"` // set by repair.Repair.Checked
+	Notes      []string           `json:"notes,omitempty"`    // the notes of that drift check
 
 	Names *names.Table `json:"-"`
 }

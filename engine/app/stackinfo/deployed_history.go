@@ -95,7 +95,7 @@ func (r renames) carry(histories map[string][]HistoryEntry, step *record.Step) (
 	return false
 }
 
-// withStep adds a step of a run to a resource's history, which has the oldest touch first.
+// withStep adds a step of a run to a resource's history, which is sorted oldest first.
 func withStep(history []HistoryEntry, step *record.Step, run *record.Execution) []HistoryEntry {
 	// Skip bookkeeping steps, whose effect another entry already shows.
 	if step.Name == record.StepRetired(step.ID, step.Gen) || step.Name == record.StepConfirmed(step.ID) {
@@ -126,7 +126,7 @@ func withStep(history []HistoryEntry, step *record.Step, run *record.Execution) 
 	return history
 }
 
-// callOf is the reverse of record.StepCall.
+// callOf parses a step name that record.StepCall built. ok is false for any other step.
 func callOf(step *record.Step) (call, when string, ok bool) {
 	rest, ok := strings.CutPrefix(step.Name, "call:"+step.ID+":")
 	last := strings.LastIndex(rest, ":")

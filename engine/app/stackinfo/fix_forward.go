@@ -54,8 +54,8 @@ func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion
 	return Remarked(planning, words.RollbackCannotFinish)
 }
 
-// planOfUndoneApp returns the command that plans the templates which a rolled-back run has deployed. The command omits
-// that run's moves and parameters, because those belong to the bad release.
+// planOfUndoneApp returns the command that plans the current content of the app or template file that a rolled-back run
+// deployed. The command omits that run's moves and parameters, because those belong to the bad release.
 func (si *Reader) planOfUndoneApp(v record.View, rollback plan.Bundle) command.Suggestion {
 	for _, e := range rollback {
 		runs := optional.Value(v.Executions(e.Plan.Stack))

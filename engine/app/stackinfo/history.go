@@ -18,7 +18,7 @@ import (
 type History struct {
 	Runs []record.Execution // newest first
 	Lock *workspace.Lock    // nil if the stack is not locked
-	Name string             // see ShortName
+	Name string             // see workspace.ShortName
 }
 
 // Journal has the steps of one run, in order, and the decisions it applied.
@@ -47,7 +47,8 @@ func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error
 	return j, cmp.Or(stepErr, err)
 }
 
-// removedIDs returns the logical IDs that a stack once had and no longer has.
+// removedIDs returns the logical IDs that a stack once had and no longer has. It also includes each ID of which a
+// rollback dropped a record, even if another generation remains.
 func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string]bool, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]bool, error) {
 		ids := map[string]bool{}
@@ -149,7 +150,7 @@ func (si *Reader) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error)
 	})
 }
 
-// ChangesOnlyOutputs reports whether a plan changes no resource, but an output or an export.
+// ChangesOnlyOutputs reports whether a plan changes an output or its export, and no resource.
 func ChangesOnlyOutputs(p *plan.Plan, runs []record.Execution) bool {
 	return len(p.Selected) == 0 && p.OnlyOutputsChange(runs) // a deploy with --only cannot resolve every output
 }

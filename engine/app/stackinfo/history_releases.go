@@ -68,7 +68,8 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 	return r, nil
 }
 
-// LastChange is release.LastChange. It reads only the store.
+// LastChange returns a run of the newest deploy command that may have changed a resource in one of the stacks, or nil.
+// It reads only the store.
 func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*record.Execution, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) { return release.LastChange(v, stacks) })
 }

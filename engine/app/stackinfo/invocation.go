@@ -156,7 +156,7 @@ func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 	return withItsApp(p)
 }
 
-// TakeOverValues returns the values of --take-over, given the objects by logical ID.
+// TakeOverValues formats a map from logical IDs to physical IDs as values of --take-over.
 func TakeOverValues(takeOver map[string]string) (values []string) {
 	for _, id := range slices.Sorted(maps.Keys(takeOver)) {
 		values = append(values, strings.TrimSuffix(id+"="+takeOver[id], "="))
@@ -180,7 +180,7 @@ func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Execution) {
 	}
 }
 
-// SecretsToGive has a placeholder for each secret parameter that the next plan of a stack needs on its command line.
+// SecretsToGive returns a --parameters placeholder for each secret that the user must pass to the stack's next plan.
 func (si *Reader) SecretsToGive(runs []record.Execution) (args []string) {
 	last := record.LastWithParameters(runs)
 	if last == nil {

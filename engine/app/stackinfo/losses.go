@@ -12,7 +12,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// Losses names the data and the guards that a plan gives up once it has all its approvals, or is "".
+// Losses lists the data that a fully approved plan loses and the guards that it bypasses, or returns "".
 func Losses(p *plan.Plan) string { return words.Join(", ", LostData(p), LostGuards(p)) }
 
 // LostGuards lists the guards that a plan bypasses with --allow-unguarded, by resource, or returns "".

@@ -21,7 +21,7 @@ func (si *Reader) Names(ctx context.Context, id record.StackID) *names.Table {
 	return state.Names()
 }
 
-// RemovedNames returns the names of what a stack once had and no longer has.
+// RemovedNames returns the names of the resources that were removed from a stack. See removedIDs.
 func (si *Reader) RemovedNames(ctx context.Context, id record.StackID) (*names.Table, error) {
 	ids, err := si.removedIDs(ctx, id)
 	return names.New(func(yield func(id, construct string) bool) {
@@ -48,7 +48,8 @@ func NamesWithOrphans(records []record.Record, orphans []recovery.Orphan) *names
 	return state.Names()
 }
 
-// TakeOversByID resolves the names in the values of --take-over. Planning reports those that the template lacks.
+// TakeOversByID parses the values of --take-over into a map from logical IDs to physical IDs. It keeps a name that the
+// template lacks, which the planner then reports.
 func TakeOversByID(g *template.Graph, values []string) (map[string]string, error) {
 	typed, err := workspace.Assignments("--take-over", values)
 	if len(typed) == 0 || err != nil {

@@ -14,7 +14,8 @@ import (
 type Past struct {
 	Journal
 	Events []event.Envelope
-	// Retold is set if this machine has no whole event file of the run. Then Events come from the journal, which has no reads or waits.
+	// Retold is set if this machine has no complete event file for the run. Events are then rebuilt from the journal,
+	// which records no reads or waits.
 	Retold bool
 	Plan   *plan.Plan // nil if the run had none, or the store no longer keeps it
 }
@@ -43,7 +44,8 @@ func (si *Reader) Past(ctx context.Context, run record.Execution) (Past, error) 
 	})
 }
 
-// coversRun reports whether events reach as far as the run got. A full disk can cut an event file short.
+// coversRun reports whether a run's events appear complete: there are some, and if the run has ended, the last is
+// event.Ended. A full disk can truncate an event file.
 func coversRun(events []event.Envelope, run record.Execution) bool {
 	if len(events) == 0 {
 		return false

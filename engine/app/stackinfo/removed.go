@@ -38,7 +38,8 @@ func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.Stac
 	return hasLeft, hasLeft && len(records) > 0 && !isNeeded, record.SkipDamaged(err)
 }
 
-// lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack that never ran, its last plan stands in.
+// lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack without runs, it builds a substitute from
+// the last plan.
 func lastDeployedOrPlanned(v record.View, id record.StackID) (*record.Execution, error) {
 	runs, err := v.Executions(id)
 	if err := record.SkipDamaged(err); err != nil {
@@ -85,7 +86,7 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 	return err
 }
 
-// deployedWithout reports whether the newest deploy from the assembly in a folder was of an app that lacked a stack.
+// deployedWithout reports whether the CDK app lacked the named stack at the newest deploy from the assembly in dir.
 func deployedWithout(v record.View, stack, dir string) (bool, error) {
 	newest := &record.Execution{}
 	ids, err := v.Stacks()

@@ -20,7 +20,7 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Status summarizes the state of one stack, based only on the store.
+// Status summarizes the state of one stack, based on the store and the checkout. No resource is read from AWS.
 type Status struct {
 	ID       record.StackID
 	Lock     *workspace.Lock     // nil if it is not locked
@@ -94,7 +94,8 @@ func (s *Status) IsRolledBack() bool {
 	return s.Retry.RollsBack() && rollbackHasEnded
 }
 
-// Stacks returns the status of every stack, sorted by name, except those that were planned by mistake. It reads only the store.
+// Stacks returns the status of every stack, sorted by name. It omits stacks that seem to have been planned in the wrong
+// Region (see workspace.PlannedByMistake).
 func (si *Reader) Stacks(ctx context.Context) ([]Status, error) { return si.ListStacks(ctx, false) }
 
 // ListStacks is like Stacks, but includes the stacks that seem planned by mistake if mistakes is set. That classification
@@ -135,7 +136,7 @@ func (v runsReadOnce) Executions(id record.StackID) ([]record.Execution, error) 
 	return runs, err
 }
 
-// Status returns the status of one stack. It reads only the store.
+// Status returns the status of one stack.
 func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error) {
 	s, err := workspace.Read(ctx, si.Workspace, func(v record.View) (Status, error) {
 		return si.status(v, id, assembly.Cache{})
@@ -297,7 +298,8 @@ func (si *Reader) addRestOfImport(v record.View, s *Status, runs []record.Execut
 	case stopped != nil:
 		s.Resume = new(command.Words(si.InRegion(s.ID.Scope, stopped.ResumeArgs(s.ID.Name))...))
 	case ofImporter != nil: // The importer's status says how to continue.
-	case record.Imported(runs) != nil: // Otherwise records may be missing, and the plan says how to get them back.
+	case record.Imported(runs) != nil:
+		// If Imported is nil, records may be missing. The plan then says how to restore them.
 		s.finish = new(command.Words(finish...))
 	}
 }
@@ -389,7 +391,8 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 		return
 	}
 	deletesAll := (r.Verb == string(plan.VerbDestroy) || r.Of != "") && len(r.Only) == 0
-	// The same rollback would be refused again. That of a release also runs if it can only restore outputs.
+	// A refused rollback would be refused again, so do not offer to resume it. A release's rollback is the exception,
+	// because it runs even if it can only restore outputs.
 	neverBegan := r.Of != "" && r.Refused && !r.Release.IsRollback()
 	leftWork := r.HasStoppedShort() && len(s.Counts) > 0
 	blocked := blockedRollback(v, r)

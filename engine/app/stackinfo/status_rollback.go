@@ -38,13 +38,14 @@ func rollbackOfFailed(v record.View, s *Status, runs []record.Execution, stopped
 		return nil
 	}
 	back.Approvals = plan.RevisionsFlag
-	if whole != "" { // All stacks get the same line, so that the status of an app has it once.
+	if whole != "" { // Use the same line for all stacks, so that an app's status shows it only once.
 		return new(Remarked(back, words.ReleaseUndoInstead))
 	}
 	return new(Remarked(back, words.ReleaseStaysIn, workspace.ShortName(v, s.ID)))
 }
 
-// missedRollback returns the failed deploy whose automatic rollback did not run, if there are templates to return to, or else "".
+// missedRollback returns the ID of a failed deploy whose automatic rollback did not run, or "". It also returns ""
+// unless the preceding complete deploy stored its templates, which the rollback needs.
 func missedRollback(v record.View, runs []record.Execution) string {
 	failed := release.MissedRollback(v, runs)
 	if failed == nil {
