@@ -6,8 +6,9 @@ import (
 	"reclaim/engine/model/record"
 )
 
-// decodeCaches keep what the reads of a Store have decoded. Each plan of an app looks at the runs, records and notes of all other
-// stacks, so decoding them every time would make its cost grow with the square of the app. The zero value keeps nothing.
+// decodeCaches keep what the reads of a Store have decoded. Each plan of an app looks at the runs, records and
+// tombstones of all other stacks, so decoding them every time would make its cost grow with the square of the app. The
+// zero value keeps nothing.
 type decodeCaches struct {
 	runs       *decodeCache[record.Execution]
 	records    *decodeCache[record.Record]

@@ -78,7 +78,8 @@ func (s *Store) emergencyPlaces() []string {
 func (s *Store) pendingEmergencies() (files map[string]emergencyFile, notes []error) {
 	files = map[string]emergencyFile{}
 	for i, at := range s.emergencyPlaces() {
-		// The other places are shared with other stores and users, so a stranger's file there is not worth a note.
+		// The other folders are shared with other stores and users. An unreadable file there may not be ours, so it is
+		// not reported.
 		ownFolder := i == 0
 		dir, prefix := filepath.Split(at)
 		entries, _ := os.ReadDir(dir) // a missing folder has no files

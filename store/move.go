@@ -26,7 +26,7 @@ type move struct {
 
 const (
 	moveChecking = "checking" // no new run starts; the seal can still be lifted
-	moveCopying  = "copying"  // the destination may have stacks, so there is no way back
+	moveCopying  = "copying"  // the destination may have stacks, so the move can no longer be cancelled
 	moveDone     = "done"
 )
 

@@ -71,7 +71,7 @@ func (p Place) create(ctx context.Context, m manifest, keys keyring) (created bo
 	if _, err := b.Get(ctx, manifestName); !errors.Is(err, bucket.ErrNotFound) {
 		return false, err
 	}
-	if len(stacks) > 0 { // under a new ID, their resources would look like a stranger's
+	if len(stacks) > 0 { // Under a new store ID, the stacks' resources would seem to belong to another store.
 		return false, fmt.Errorf("%w: %s has logs but no %s. Restore that object, or choose another prefix", record.ErrDamaged, p, manifestName)
 	}
 	if err := b.Create(ctx, keyName, keys.encode()); err != nil && !errors.Is(err, bucket.ErrTaken) {

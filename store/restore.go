@@ -46,7 +46,8 @@ func Restore(ctx context.Context, from, to Place, until time.Time, log Logf) (re
 	return x.copy(ctx, newManifest())
 }
 
-// openAt fills a new copy with the entries up to a time, and counts them. Of later entries it keeps only notes.
+// openAt fills a new copy of the store with the log entries up to a time, and counts them. Resources that only later
+// entries record get tombstones.
 func (t *team) openAt(ctx context.Context, until time.Time, log Logf) (entries uint64, err error) {
 	if err := t.openCopy(); err != nil {
 		return 0, err
@@ -89,7 +90,8 @@ func (t *team) replayUntil(ctx context.Context, id record.StackID, until time.Ti
 	}
 }
 
-// addTombstonesAfter leaves a note of each resource that the log records after a position, so that no plan creates it again unasked (S59).
+// addTombstonesAfter writes a tombstone for each new resource that the log records after a position, so that no plan
+// silently creates the resource again (S59).
 func (t *team) addTombstonesAfter(ctx context.Context, id record.StackID, at teamlog.Position, log Logf) error {
 	later, err := t.recordsAfter(ctx, id, at)
 	if errors.Is(err, teamlog.ErrCorrupt) || errors.Is(err, teamlog.ErrDiverged) { // damage may be the reason for the restore
@@ -127,7 +129,7 @@ func (t *team) recordsAfter(ctx context.Context, id record.StackID, at teamlog.P
 	}
 }
 
-// addTombstonesOfUnknown writes a note for each record whose object the stack does not know.
+// addTombstonesOfUnknown writes a tombstone for each record whose object the stack does not know.
 func (t *tx) addTombstonesOfUnknown(id record.StackID, later map[string]record.Record) error {
 	records, _, recordErr := t.Records(id)
 	tombstones, noteErr := t.Tombstones(id)

@@ -74,7 +74,7 @@ func (s *Subject) suspectRetained(it *plan.Item) {
 	if !isOfNewParent && !slices.Contains(s.Lookalikes, physical) {
 		return
 	}
-	// A param that names the new parent is no edit: it gets its old value when that parent is taken back too.
+	// A param that names the new parent is not an edit: it gets its old value once the old parent is reclaimed too.
 	unedited := *tombstone
 	for name, desired := range s.Desired {
 		if s.namesSecondParent(desired.String()) {

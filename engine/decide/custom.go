@@ -88,7 +88,7 @@ func (s *Subject) nextRequest() resource.CustomRequest {
 		return resource.CustomRequest{Type: resource.DeleteRequest, Physical: r.Physical, Properties: old}
 	}
 	if sameProperties(old, s.Desired) && r.Pending != nil && r.OpenRequest() == nil {
-		old = s.Custom.Secrets.Unseal(r.Pending) // This takes back a failed Update, which the handler may have half applied.
+		old = s.Custom.Secrets.Unseal(r.Pending) // Revert a failed Update, which the handler may have partly applied.
 	}
 	if sameProperties(old, s.Desired) {
 		return resource.CustomRequest{}

@@ -125,8 +125,8 @@ type RunState struct {
 	AcceptsFailure    bool               // the user accepts the object even if its last request has failed
 	DeletesFirst      []record.Ref       // what the run is about to delete to make way for the resource
 	FoundGone         []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete
-	ReturnsTo         int                // the replaced generation that the plan goes back to, or 0
-	RetainedToReclaim resource.Key       // of the retained object that the plan takes back, or nil
+	ReturnsTo         int                // the replaced generation that the plan makes current again, or 0
+	RetainedToReclaim resource.Key       // the key of the retained object that the plan reclaims, or nil
 	Restores          bool               // a rollback is about to make the record current again
 	Replaced          bool               // the record is deleted for a replacement, although its successor does not exist yet
 	Managed           []resource.Managed // as the plan has found them

@@ -188,7 +188,7 @@ func (s *Subject) findLookalikes(ctx context.Context) error {
 	if len(s.Lookalikes) == 0 || !schema.IdentifiedOnlyByParams() {
 		return nil
 	}
-	// An unresolved create of an equal sibling may have made the twin.
+	// The lookalike may come from another resource's unresolved create with the same type and params.
 	return s.shared.env.Store.Read(ctx, func(v record.View) error {
 		records, _, err := v.Records(s.Stack)
 		if slices.ContainsFunc(records, func(r record.Record) bool { return EqualCreate(&r, schema, sent) }) {

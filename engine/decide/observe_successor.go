@@ -84,7 +84,7 @@ func (s *Subject) findSuccessor(ctx context.Context) error {
 		}
 	}
 	if o := next.Obs; o != nil {
-		explained := s.claimed // Only a record can explain a stranger's object.
+		explained := s.claimed // Only a record can account for an object without our tags.
 		if s.OwnTags(o.Owner) {
 			explained = s.Explained
 		}

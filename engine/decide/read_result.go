@@ -18,7 +18,7 @@ type Look struct {
 	Ours     []resource.Candidate    // objects with our tags, for an unrecorded resource whose ID the service assigns
 	Equal    *resource.Observation   // the desired object of a type whose resources share theirs, whoever has it
 	Existing []string                // all that the search listed: by unique ID, or else by physical ID
-	Others   []resource.Candidate    // candidates with neither our key nor our tags: namesakes or siblings
+	Others   []resource.Candidate    // candidates without our key or tags: same-named objects or siblings
 	Partial  *resource.PartialSearch // set if the search may have missed objects
 	Err      error                   // why the read failed; never NotFound
 	Unplaced bool                    // nothing was read, because the record has no key

@@ -158,7 +158,9 @@ func (s *Subject) outsideChanges(obs *resource.Observation) string {
 
 func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 	it.Act(action.Delete, plan.GrantDelete, words.WillBeDeleted.With())
-	if s.replaced() && !s.Record.ToDelete { // A note's object is retired only because the ID has another record.
+	// A record that was restored from a tombstone for deletion (ToDelete) is not part of a replacement. It is retired
+	// only because its logical ID has another record.
+	if s.replaced() && !s.Record.ToDelete {
 		it.Explain(words.OldOneDeleted.With())
 	}
 	calls, err := s.deleteCalls(obs, it.Order)

@@ -16,14 +16,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// A rollback or --as-of takes back the object of the earlier deploy, if a policy has retained it since (S73). The decision is made
-// as if its note were a record again. The run commits that record, and goes on as with any other.
+// A rollback or "deploy --as-of" reclaims the earlier deploy's object if a Retain policy has kept that object (S73).
+// The decision treats the object's tombstone as a record. The run commits that record, and then continues as usual.
 
-// retained is the object of the earlier deploy, which has only a note now.
+// retained describes an object of the earlier deploy for which the store now has only a tombstone.
 type retained struct {
 	tombstone *record.Tombstone
 	gone      bool          // a read has shown that it no longer exists
-	obstacle  words.Message // why it cannot be taken back although it may exist
+	obstacle  words.Message // why the object cannot be reclaimed although it may exist
 	reason    verdict.Kind
 }
 
@@ -91,7 +91,7 @@ func (s *Subject) fittingPredecessor() string {
 	return s.Provider.Schema().Physical(fitting[0].Key)
 }
 
-// withRetained returns a subject that uses the retained object of an earlier deploy, if that object can be taken back.
+// withRetained returns a subject that uses the retained object of an earlier deploy, if that object can be reclaimed.
 // Otherwise it returns s.
 func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 	fate := s.fate()
@@ -194,7 +194,7 @@ func (s *Subject) movesFrom(last record.Address, gen int) []record.Departure {
 	return moves
 }
 
-// judgeRetained determines whether a retained object is gone, can be taken back, or is unavailable and why. s is the
+// judgeRetained determines whether a retained object is gone, can be reclaimed, or is unavailable and why. s is the
 // subject for the retained object, and the plan item is the decision about that object.
 func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.Item) (*retained, error) {
 	obs := s.Look.Obs
@@ -221,7 +221,8 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 		return obstacle(verdict.ClaimedTwice, plan.InStack(s.Provider.Schema(), physical, claimant.ID, claimant.Stack.Name))
 	case fate.Kind == state.LetGo:
 		return obstacle(verdict.Foreign, words.KeptByPerson.With(physical))
-	case fate.Tombstone.Stack != s.Stack: // No transaction spans two stacks, so this one cannot drop that note.
+	case fate.Tombstone.Stack != s.Stack:
+		// No transaction spans two stacks, so this stack cannot drop the other stack's tombstone.
 		return obstacle(verdict.Foreign, words.KeptByOtherStack.With(physical, fate.Tombstone.Stack.Name))
 	case !s.provesRetained(ctx, obs):
 		return obstacle(verdict.Foreign, words.KeptUnproven.With(physical))
@@ -266,7 +267,7 @@ func (s *Subject) Retaken() (*record.Record, *resource.Observation) {
 	return s.Record.Clone(), s.Look.Obs
 }
 
-// markReclaimed marks an item that takes back a retained object. Unless the item replaces another object, its action
+// markReclaimed marks an item that reclaims a retained object. Unless the item replaces another object, its action
 // becomes Reclaim.
 func (s *Subject) markReclaimed(it *plan.Item) {
 	if s.RetainedToReclaim == nil || it.Action == action.Blocked {
@@ -299,7 +300,8 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	if s.retained == nil || s.retained.obstacle.IsZero() {
 		return
 	}
-	if s.retained.reason == verdict.Foreign && s.mayRecreate() { // A new revision serves as well as one that cannot be taken back.
+	if s.retained.reason == verdict.Foreign && s.mayRecreate() {
+		// A new revision can stand in for a revision that cannot be reclaimed.
 		return
 	}
 	// These were the new object's, which is not created now.
@@ -328,7 +330,7 @@ func (s *Subject) whereIsOldOne(gone words.Message) words.Message {
 		return words.RollbackStillExists.With(s.Provider.Schema().Physical(fate.Tombstone.Key))
 	case fate.Kind == state.Moved, fate.Kind == state.HandedOver:
 		return words.RollbackMovedOn.With(fate.Record.Address().In(s.Stack.Name))
-	case s.Record != nil: // A read has missed its object, or its predecessor has left no note.
+	case s.Record != nil: // A read did not find the record's object, or the previous generation left no tombstone.
 		return gone
 	}
 	return words.RollbackNoRecord.With()

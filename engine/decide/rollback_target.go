@@ -72,7 +72,8 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 	withManaged.managed = managed
 	schema := s.Provider.Schema()
 	for _, f := range withManaged.compare(s.Look.Obs).Fields {
-		// Leaving a stranger's version of a launch template alone would hand it to every group that follows the latest one.
+		// A launch template version that was created outside Reclaim must not stay the latest, because every Auto
+		// Scaling group that follows the latest version would get it.
 		spreads := schema.Witness.Covers(f.Path) && schema.HasOutput(schema.Witness.Name)
 		isUnedited := !f.Edited && value.Equal(f.Desired, f.Recorded)
 		hasDrifted := f.Verdict == diff.Differs && isUnedited
@@ -127,7 +128,8 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 			why = s.whereIsOldOne(words.RollbackOldOneGone.With())
 		}
 		it.Block(verdict.NotRolledBack, why, instead)
-	case it.Action == action.Update && len(s.swapEdits(it)) > 0: // A launch template gets a new version number even by going back.
+	case it.Action == action.Update && len(s.swapEdits(it)) > 0:
+		// Even a rollback gives a launch template a new version number.
 		it.MaybeReplace = nil
 		it.MayNeed = nil
 		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.RollbackOldOneGone.With()), instead)

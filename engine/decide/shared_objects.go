@@ -223,8 +223,9 @@ func (s *Subject) undoesShare(obs *resource.Observation) bool {
 	if madeBySameRun || len(s.Sharers()) > 0 {
 		return true
 	}
-	// A list leaves no tag on what it makes. In a run it has gone back by now, and if it still lacks a member that it should have,
-	// dropping this record would close a port that was open before.
+	// An inline list, such as a security group's rules, does not tag the members that it creates. During a run, the
+	// list has been rolled back by now. If the list still lacks a member that it should have, dropping this record
+	// would close a port that was open before.
 	hasTemplate := s.shared.graph != nil
 	return hasTemplate && (s.run == nil || !s.returnsToList(obs.Params))
 }

@@ -10,8 +10,9 @@ import (
 	"reclaim/engine/state"
 )
 
-// A member can leave a list in the deploy that makes it a resource of its own, its heir. The heir depends on the list's owner, and so
-// runs after it. The owner therefore removes nothing, and keeps the member among its pending params until the heir has a record (S81).
+// One deploy can remove a member from an inline list and declare it as a separate resource, the member's successor. The
+// successor depends on the resource that owns the list, and so runs later. The owner therefore does not remove the
+// member, and keeps it in its pending params until the successor has a record (S81).
 
 // SuccessorOfMember returns the ID of an item that declares a member which so far only the subject's list has, or "". Blocked
 // items are included, because the template still wants the member, and a rollback blocks every such create.
@@ -82,7 +83,7 @@ func (s *Subject) returnsToList(member value.Map) bool {
 	}
 	return slices.ContainsFunc(owners, func(r record.Record) bool {
 		params, err := sh.graph.Resource(r.ID).Resolve(recorded)
-		if err != nil { // That resource cannot be deployed, so its list takes nothing back.
+		if err != nil { // The owner cannot be deployed, so the member does not return to its list.
 			return false
 		}
 		return s.listHas(params, schema, member)

@@ -12,8 +12,9 @@ import (
 	"reclaim/engine/plan"
 )
 
-// A provider names what its calls would change beside their own resource. This file decides which of those changes are made, and puts
-// them into the plan. None removes what a template declares, and none is made to a stranger's object.
+// A provider reports the side effects of its calls: changes to something other than the resource itself. This file
+// decides which side effects are allowed, and adds them to the plan. A side effect never removes what a template
+// declares, and never changes an object that belongs to someone else.
 
 // sideEffects are the effects that a subject's create, update and delete would have.
 type sideEffects struct {

@@ -80,7 +80,7 @@ type Observed struct {
 	Lookalikes []string          // physical IDs of unclaimed objects that the user may mean
 	DeleteLags bool              // a read still showed an object that the stack has just deleted
 
-	// RetainedToReclaim is the note of the retained object that the resource gets back, or nil. See Retaken.
+	// RetainedToReclaim is the tombstone of the retained object that the resource reclaims, or nil. See Retaken.
 	RetainedToReclaim *record.Tombstone
 
 	// A record that no longer stands for the resource is in one of these.
@@ -93,7 +93,7 @@ type Observed struct {
 	oldProvider     resource.Provider  // of the record's type, if the template has changed the type
 	keptChildren    []string           // children that should stay but would be deleted with the record's object
 	earlier         *earlier           // a replaced version that can take the object's place
-	retained        *retained          // what a read has shown of the earlier deploy's object, if that has only a note
+	retained        *retained          // the state of the earlier deploy's object, if only its tombstone is stored
 	remake          bool               // the object is half made, and the user approved making it again
 	lostParents     []string           // IDs of parents that are no longer ours
 	managed         []resource.Managed // paths that something else moves

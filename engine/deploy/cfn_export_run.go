@@ -35,7 +35,7 @@ type exporter struct {
 	*handover
 	exportJournal
 	name        string // see record.CFNExport
-	flagPrefix  string // see Leaving
+	flagPrefix  string // see StackExport.FlagPrefix
 	executing   bool   // CloudFormation may be carrying out a change set of this run
 	hasExecuted bool   // it has come to the end of one
 	rolledBack  bool   // it has tried one, and failed

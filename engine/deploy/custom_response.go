@@ -98,7 +98,8 @@ func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *reso
 	}
 	c.closeRequest(a)
 	for _, old := range c.records.Generations(c.rec.ID) {
-		// The handler went back to an earlier ID, so a Delete for that generation would hit the live resource (S48).
+		// If the handler returned an earlier generation's physical ID, a Delete for that generation would hit the live
+		// resource (S48).
 		if q.Type != resource.DeleteRequest && old.Gen < c.rec.Gen && old.Physical == c.rec.Physical {
 			with = append(with, c.dropChange(&old, why.String()))
 		}

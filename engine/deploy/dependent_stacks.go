@@ -23,7 +23,8 @@ type otherStacks struct {
 	users []string                 // all stacks of the deploy that use one of those; kept has only one for each
 	// mayKeep also counts the versions that would be kept if the new outputs ended a use.
 	mayKeep bool
-	// behind names an awaited stack that has not got the release. Then the whole clean-up waits, since the app may yet go back.
+	// behind names an awaited stack that has not deployed the release. The whole clean-up then waits, because the app
+	// may still be rolled back.
 	behind string
 }
 
@@ -35,11 +36,11 @@ func (d *deployment) isInDeploy(stack record.StackID) bool {
 // that are not part of the deploy. The clean-up keeps nothing for those uses. It must run before any output is
 // withdrawn.
 func (d *deployment) findLooseUses(ctx context.Context) error {
-	if len(d.req.Plan.Removes) > 0 { // The removal of an orphan changes no output, so its plan names no user.
+	if len(d.req.Plan.Removes) > 0 { // Removing an orphan changes no output, so the plan lists no dependent stack.
 		return nil
 	}
 	isRollback := d.req.Plan.Verb == plan.VerbRollback || d.req.Plan.Basis.AsOf != ""
-	if isRollback { // No stack can be added to a way back, so nobody has chosen to leave one out.
+	if isRollback { // The user cannot add stacks to a rollback, so no stack was left out on purpose.
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
@@ -63,7 +64,7 @@ func (d *deployment) awaitUsers(ctx context.Context) {
 	case mayWait && d.hasNewOutputs():
 		err = d.handOver(ctx)
 	}
-	if err != nil && ctx.Err() == nil { // Without the users, nothing may be removed.
+	if err != nil && ctx.Err() == nil { // Nothing may be removed while the dependent stacks are unknown.
 		d.halt.onWrite(err)
 		d.halt.drain(whyStoreFailed)
 	}

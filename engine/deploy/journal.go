@@ -51,7 +51,7 @@ type change struct {
 	why  string // step detail
 	drop bool
 	tomb *record.Tombstone
-	// revives is the note whose place the written record takes.
+	// revives is the tombstone that the written record replaces.
 	revives *record.Tombstone
 }
 

@@ -16,15 +16,16 @@ import (
 	"reclaim/engine/words"
 )
 
-// No transaction spans two stacks, because in a team store each has a log of its own. So a move between them takes both locks, and
-// four commits. At every moment a record or a note has the whole resource, and no plan is made of a stack that has such a note.
+// No transaction spans two stacks, because each stack has its own log in a team store. A move between stacks therefore
+// takes both locks and makes four commits. At every moment, a record or a tombstone holds the resource's full state. A
+// stack cannot be planned while it has such a tombstone.
 //
-//  1. The destination notes what is coming.
-//  2. The source turns its records into notes. This decides the move.
-//  3. The destination turns its notes into records.
-//  4. The source drops its notes.
+//  1. The destination writes a tombstone for each incoming resource.
+//  2. The source turns its records into tombstones. This decides the move.
+//  3. The destination turns its tombstones into records.
+//  4. The source drops its tombstones.
 //
-// A recovery repeats the last two. That undoes a move which died before the second, and finishes any other.
+// A recovery repeats steps 3 and 4. That undoes a move which was interrupted before step 2, and finishes any other.
 
 // moveBetweenStacks applies a plan's moves to and from other stacks. It runs before the plan's own stack is locked.
 func moveBetweenStacks(ctx context.Context, env Env, r *Request, moves []record.Move) error {

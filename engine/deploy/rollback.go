@@ -115,7 +115,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 		if slices.Contains(losses, run.presentID(it)) {
 			allowed = append(allowed, plan.GrantDataLoss)
 		}
-		if passed[run.presentID(it)] { // The consent to go past a lifted guard also covers the way back.
+		if passed[run.presentID(it)] { // The approval to bypass a removed guard also covers the rollback.
 			allowed = append(allowed, plan.GrantUnguarded)
 		}
 		_, skipped := req.skips.why[it.Ref()]
@@ -133,7 +133,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 
 // movesBack reports whether an item would switch dependents away from a new object that is in use. Only a person can
 // judge the data that the object has gained. The new object is the item's replacement, unless that is a revision. If
-// the item takes back a retained object, it is any new object that holds data.
+// the item reclaims a retained object, it is any new object that holds data.
 func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
 	if it.Restores == 0 && !it.ReclaimsRetained {
 		return false

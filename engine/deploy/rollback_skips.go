@@ -22,7 +22,8 @@ import (
 // skips are the items that an automatic rollback leaves to a person. The zero value skips nothing.
 type skips struct {
 	why map[record.Ref]words.Message
-	// inPlace has the resources among them that keep their object and their ID either way, so that their dependents can still go back.
+	// inPlace has the skipped resources whose object and ID are the same with or without the rollback. Their dependents
+	// can still be rolled back.
 	inPlace map[string]bool
 }
 

@@ -20,8 +20,8 @@ func (e Env) addSource(lock *record.Lock, g *template.Graph) {
 	}
 }
 
-// A rollback takes a replacement back in three steps: the old version becomes current, its dependents are updated, and the clean-up
-// removes the new one (S23). Only the first is special.
+// A rollback undoes a replacement in three steps: the old generation becomes current, its dependents are updated, and
+// the clean-up removes the new generation (S23). Only the first step is specific to rollbacks.
 
 // mustRestore reports whether a task has just found the replaced generation that its plan rolls back to, and that
 // generation is not current yet.

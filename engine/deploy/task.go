@@ -78,7 +78,7 @@ type judging struct {
 type making struct {
 	attempts       int            // creates that may have been executed
 	createdWith    value.Map      // the params of the last create, with their secrets
-	beforeUpdate   *record.Record // what to go back to if no call of the update is executed
+	beforeUpdate   *record.Record // the record to restore if no call of the update is executed
 	refusedInPlace []value.Path   // fields that the service refused to change in place
 	replaced       bool           // this run has begun to replace the resource
 	keptSnapshot   bool           // the service has refused that replacement as needless; see keepSnapshot

@@ -14,8 +14,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// For an app, a table that nobody reads any more is as gone as a deleted one. Its users tell that, however unlike the new one is (S74).
-// Package move finds the same from records, which a stack in CloudFormation does not have.
+// A table that an app no longer reads is as lost to the app as a deleted table. This file detects that from the
+// dependent resources that switch to a new table, however much the two tables differ (S74). Package move detects the
+// same from records, which a stack in CloudFormation does not have.
 
 // A setting is a place in a resource or an output. A list is one place, since its items may move.
 type setting struct {
@@ -159,7 +160,8 @@ func (d dataStore) switchTo(successors []dataStore) {
 
 func (d dataStore) isOwn() bool { return d.name == d.ID }
 
-// mayBeReplacedBy is for two that no setting connects, as when the users are renamed too, or move along to another stack.
+// mayBeReplacedBy reports whether the new data store next seems to replace the retained d, although no changed property
+// connects them. That happens if the dependent resources are also renamed, or move to another stack.
 func (d dataStore) mayBeReplacedBy(next dataStore) bool {
 	goesAndComes := d.Action == action.Retain && next.Action == action.Create
 	areUsed := d.isUsed && next.isUsed

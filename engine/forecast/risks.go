@@ -132,7 +132,9 @@ func mention(id, attr string) (value.Value, bool) {
 func (f *forecaster) weigh(r *row) {
 	o := r.Outlook
 	losesData := r.LeavesData || slices.Contains(r.Needs, plan.GrantDataLoss)
-	if o.WouldFail() { // The update would be rolled back before it deletes anything. The risk stays, for when the failure is mended.
+	if o.WouldFail() {
+		// The update would be rolled back before it deletes anything. Keep the risk, which applies once the failure is
+		// fixed.
 		if r.Loss != "" && slices.Contains(r.Needs, plan.GrantDataLoss) && !r.LeavesData {
 			r.Also(words.ForecastLosesLater.With(r.Loss))
 		}

@@ -96,7 +96,8 @@ func NewSealer() value.Sealer {
 	return invariant.Must(value.NewSealer(key)) // It refuses only a shorter key.
 }
 
-// olderEvents limits how far a check goes back before the last operation. Pages come one by one, and an old stack has hundreds.
+// olderEvents limits how many events from before the last operation a check reads. Pages of events must be read one at
+// a time, and an old stack has hundreds of pages.
 const olderEvents = 2000
 
 // prepare reads what only the check needs of a stack.

@@ -122,7 +122,7 @@ func (s *stack) candidates() (found []Orphan) {
 			sameObject := c.Physical == "" || c.Physical == e.Physical
 			return endsCreate && sameObject && !c.At.After(e.At)
 		})
-		if nameWasTaken(created) { // the object is a stranger's, which the create ran into
+		if nameWasTaken(created) { // The create failed on an existing object, which the stack does not own.
 			continue
 		}
 		id := s.Path + e.LogicalID

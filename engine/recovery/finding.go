@@ -121,8 +121,8 @@ type Finding struct {
 	RequestedAt time.Time `json:"-"`
 	// Refused is set if the service says that the last request failed, and the reads show that it left nothing.
 	Refused bool `json:"-"`
-	// MayRunLate is set if a retry goes ahead although nothing would refuse the earlier request. The retry needs a nonce of its own,
-	// so that a late twin can be told from its object (S15).
+	// MayRunLate is set if a retry goes ahead although the service could still execute the earlier request. The retry
+	// needs its own nonce, so that its object can be told from a duplicate that the earlier request creates late (S15).
 	MayRunLate bool `json:"-"`
 	// Circumstantial is set if only settings, name or timing tie the candidates to the create. One that is kept is only "probably yours" (S19).
 	Circumstantial bool `json:"-"`

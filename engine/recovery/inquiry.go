@@ -41,7 +41,7 @@ func (o *object) proven() bool {
 	return o.hasNonce || o.hasAcknowledgedID || o.madeByRequest || o.isOwnLink
 }
 
-// inquiry is the evidence and the facts derived from it.
+// inquiry holds the evidence and the values derived from it.
 type inquiry struct {
 	Evidence
 	schema    *resource.Schema // never nil
@@ -122,7 +122,8 @@ func (q *inquiry) examine(c resource.Candidate) *object {
 	//seed:nonce-match
 	o.hasNonce = nonce != "" && nonce == q.intent.Nonce
 	o.hasFormerNonce = nonce != "" && slices.ContainsFunc(q.Record.Former, func(i record.Intent) bool { return i.Nonce == nonce })
-	// An upsert such as PutMetricAlarm also succeeds on a stranger's object, so its acknowledgement proves nothing (S9).
+	// An upsert such as PutMetricAlarm also succeeds on someone else's object, so its acknowledgement proves nothing
+	// (S9).
 	o.hasAcknowledgedID = q.Record.Identity.Matches(c.Identity) && q.acknowledged() && q.schema.Identity != resource.Upsert
 	o.tagged = c.Owner[resource.TagStack] == q.Record.Stack.String() && c.Owner[resource.TagResource] == q.Record.ID
 	if claim, ok := q.Claims[o.physical]; ok {

@@ -138,7 +138,8 @@ func (q *inquiry) matchRequests(o *object) {
 			// The name is the template's, but it was free before, our create succeeded, and no tags can say otherwise.
 			o.madeByRequest = q.schema.Identity != resource.Upsert || o.equal
 		default:
-			// Our create may have left the object when it failed, or may have failed because a stranger was quicker.
+			// Our failed create may have left the object behind, or may have failed because someone else created it
+			// first.
 			o.maybeHalfMade = isNew && r.State == resource.RequestFailed && !o.hasNonce
 		}
 	}

@@ -35,9 +35,9 @@ func lastAsked(v record.View, runs []record.Execution) (*record.Execution, error
 	return nil, nil
 }
 
-// CompletesEarlierRequest reports whether a plan without changes finishes a deploy or destroy that was left unfinished. The plan must
-// then be stored as an empty run. Otherwise status would repeat the old request forever, and a later rollback would go back past
-// this release.
+// CompletesEarlierRequest reports whether a plan without changes finishes a deploy or destroy that was left unfinished.
+// The plan must then be stored as an empty run. Otherwise status would repeat the old request forever, and a later
+// rollback would return to a state before this release.
 func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Plan) (bool, error) {
 	last, err := lastAsked(v, runs)
 	if err != nil {

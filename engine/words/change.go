@@ -79,7 +79,7 @@ var (
 		"%1 is deleted first, because the new resource needs its name. For a short time, neither exists.")
 )
 
-// Replacements that cannot be planned, and the ways back from one.
+// Replacements that cannot be planned, and how to undo a replacement.
 var (
 	RollbackByForgetting = defineRow("replace.back-by-forgetting", "old one still there",
 		"%1 was replaced and has not been deleted yet. To use it again, run %2, then deploy the earlier template. "+

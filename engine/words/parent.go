@@ -25,7 +25,7 @@ var (
 		"%1 is recorded with the type %2. To keep that resource under its new type, run %3, then deploy with %4")
 )
 
-// MemberExists stops an update that would write over a stranger's object.
+// MemberExists stops an update that would overwrite an object that the stack does not own.
 var MemberExists = define("member-exists",
 	"the update adds %1, but at least one of these entries already exists and does not belong to this stack, so "+
 		"nothing was sent. Delete the existing entry in AWS, or remove it from the template")

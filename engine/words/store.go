@@ -33,7 +33,7 @@ var (
 	RemedyPlanAgain    = define("store.remedy-plan-again", "plan again; only the saved plan is lost")
 )
 
-// Forgetting a record or a note, and what is lost with it.
+// Forgetting a record or a tombstone, and what is lost with it.
 var (
 	ForgetWhichVersion = define("forget.which-version",
 		"the store tracks %2 physical resources for %1, because of a replacement. Choose one by passing its number "+

@@ -1,6 +1,6 @@
 package words
 
-// deployEarlier is the way back that works where no rollback does.
+// deployEarlier is the advice for undoing a release when no rollback can.
 const deployEarlier = "Check out the app's earlier templates, and deploy them together"
 
 // What one stack has from another.

@@ -128,7 +128,7 @@ func (c *Case) canRemove(f *resource.Field) bool {
 	return optional && inSample
 }
 
-// removedIsRestored checks that a param that the template no longer sets goes back to what the service fills in.
+// removedIsRestored checks that a param which is removed from the template is reset to the service's default.
 func removedIsRestored(t *testing.T, c *Case) {
 	for _, f := range c.Provider.Schema().Params {
 		if !c.canRemove(&f) {
@@ -238,7 +238,7 @@ func strangersStay(t *testing.T, c *Case) {
 		c.run(t, name, func(t *testing.T) {
 			o := c.make(t)
 			both := o.params.With(name, join(o.params[name], c.Stranger[name]))
-			c.sync(t, o.key, both, o.params, name) // as a stranger, so nothing is recorded
+			c.sync(t, o.key, both, o.params, name) // simulates a change outside Reclaim, so nothing is recorded
 			c.check(t, o.key, both)
 
 			c.sync(t, o.key, o.params, o.params, name)
@@ -248,7 +248,7 @@ func strangersStay(t *testing.T, c *Case) {
 			c.check(t, o.key, gone.With(name, c.Stranger[name]))
 			c.unmakesNone(t, o.key, o.params, name)
 
-			c.sync(t, o.key, gone, gone.With(name, c.Stranger[name]), name) // cleans up as the stranger
+			c.sync(t, o.key, gone, gone.With(name, c.Stranger[name]), name) // removes the member that was added outside Reclaim
 		})
 	}
 }

@@ -64,7 +64,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 	}
 }
 
-// findOrphan returns the record and notes of one version of a resource.
+// findOrphan returns the record and tombstones of one generation of a resource.
 func (s *session) findOrphan(ctx context.Context, stack, name string) (*repair.OrphanList, error) {
 	stackID, err := s.stack(ctx, stack)
 	if err == nil {
@@ -129,7 +129,7 @@ func (s *session) deleteOrphan(ctx context.Context, list *repair.OrphanList, ref
 	return s.applyAlone(ctx, prepare.Alone(c, s.opt.Invocation), false)
 }
 
-// resolveNotes answers for a resource of which the store has only notes.
+// resolveNotes applies the user's answer to a resource for which the store has only tombstones.
 func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to action.Kind) error {
 	check, err := s.app.Repair.CheckTombstones(ctx, list.Orphans, to)
 	s.rep.text = s.page().Orphans(list.Orphans, 0, nil)
@@ -155,7 +155,8 @@ func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to 
 	return err
 }
 
-// deleteNoted turns a note back into a record and deletes that. It asks first, so that a no leaves the note as it is.
+// deleteNoted turns a tombstone back into a record and deletes the resource. It asks first, so that the tombstone is
+// unchanged if the user declines.
 func (s *session) deleteNoted(ctx context.Context, list *repair.OrphanList, note *recovery.Orphan) error {
 	if err := s.checkUnattended(true, list.Stack.Scope, ""); err != nil {
 		return err

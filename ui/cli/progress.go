@@ -30,7 +30,8 @@ func (n *noteWriter) Write(p []byte) (int, error) {
 	return n.stderr.Write(p)
 }
 
-// mayRedraw reports whether stdout is a terminal that can take lines back. A screen reader would read each one out.
+// mayRedraw reports whether lines on stdout may be redrawn. That needs a capable terminal, and is off in plain mode,
+// because a screen reader would read out every redraw.
 func (s *session) mayRedraw() bool {
 	capable := s.Terminal.Out && s.Terminal.Width > 0 && s.Getenv("TERM") != "dumb"
 	return capable && !s.plain

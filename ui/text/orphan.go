@@ -46,7 +46,8 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 	return w.String()
 }
 
-// ClearedNotes names deleted resources whose notes only watch for a late create. alone says that the check found nothing else.
+// ClearedNotes lists deleted resources whose tombstones remain only to detect a late create. alone is set if the check
+// found nothing else.
 func (pg Page) ClearedNotes(notes []repair.Orphan, alone bool) string {
 	w := pg.open()
 	if alone && len(notes) > 0 {

@@ -44,7 +44,7 @@ type topic struct {
 	inputHash         string   // an answer is void once these change (S17)
 	kind              string   // B answers all of one kind
 	fold              string   // equal ones share a row; "" for a row of its own
-	siblings          []*topic // notes that can only be dropped together
+	siblings          []*topic // tombstones that can only be dropped together
 
 	answers []*answer
 	chosen  *answer // nil while it is open
@@ -95,7 +95,7 @@ func (t *topic) answerTo(to action.Kind, physical string) *answer {
 	return same[0]
 }
 
-// choose gives a topic its answer, and brings the answers of its sibling notes in line with it.
+// choose sets a topic's answer, and makes the answers for its sibling tombstones consistent with that answer.
 func (t *topic) choose(a *answer) {
 	t.chosen = a
 	t.byHand = true
@@ -274,7 +274,8 @@ func (s *sheet) choices() []choice {
 	})
 }
 
-// choose leaves the cursor where it is, so that a second key cannot answer a row that was not read. nil takes the answer back.
+// choose sets a row's answer, or clears it if a is nil. The cursor does not move, so that a second key press cannot
+// answer a row that the user has not read.
 func (s *sheet) choose(row []*topic, a *answer) {
 	first := row[0]
 	hadOwnAnswer := first.byHand && first.chosen != nil

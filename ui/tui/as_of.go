@@ -14,8 +14,8 @@ const (
 	asOfEffect = "plans a deploy of the earlier templates, which recreates deleted resources without their data"
 )
 
-// deployAsOf returns the deploy that gets further than a blocked rollback, if there is one.
-// There is none for stacks that go back together, because --as-of deploys a single stack.
+// deployAsOf returns the deploy that gets further than a blocked rollback, if there is one. There is none for stacks
+// that are rolled back together, because --as-of deploys a single stack.
 func deployAsOf(review *describe.Review) (inv command.Invocation, isNeeded bool) {
 	if len(review.Stacks) != 1 || !stackinfo.NeedsDeployAsOf(review.Stacks[0].Plan) {
 		return command.Invocation{}, false

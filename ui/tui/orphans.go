@@ -180,7 +180,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		a.Text = s.effect(o, row.to)
 		a.consequence = s.consequence(o, row.to)
 		a.Option = recovery.Option{Choice: row.to, Physical: o.Name()}
-		// Another copy of the store may manage what is known only by a note.
+		// Another copy of the store may manage a resource for which this store has only a tombstone.
 		if row.to == action.Delete && (o.Tombstone != nil || needsName(o.Removal)) {
 			a.typed = nameToConfirm(o.Names, o.ID, o.Name())
 		}

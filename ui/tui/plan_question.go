@@ -214,7 +214,7 @@ func (s *stackPlan) qualified(it *plan.Item) string {
 
 func (s *stackPlan) destination() string { return whereExactly(s.stack) }
 
-// circumstances are the facts below the list of a question.
+// circumstances returns the details shown below a question's list, such as the order of the stacks.
 func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
 	out := s.leftOut()
 	if len(sending) > 1 {

@@ -28,7 +28,8 @@ func plainDelete(it *plan.Item) bool {
 	return !it.Routine() && needsOnly(it, plan.GrantChange, plan.GrantDelete)
 }
 
-// needsName is true for lost data, for what may be a stranger's, and for any grant that is added later.
+// needsName reports whether the user must type a name to approve an item. That applies to data loss, to a resource that
+// may belong to someone else, and to any other grant that is not listed here.
 func needsName(it *plan.Item) bool {
 	return !needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantReclaim)
 }

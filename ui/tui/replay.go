@@ -65,7 +65,7 @@ func (r *runScreen) play() {
 func (r *runScreen) seek(to int) {
 	f := r.film
 	to = min(max(to, 1), len(f.events))
-	if to < f.at { // a timeline cannot go back, so it starts anew
+	if to < f.at { // A timeline cannot be rewound, so build a new one.
 		r.timeline = &runevents.Timeline{}
 		f.at = 0
 	}

@@ -14,7 +14,7 @@ import (
 
 // What a rollback leaves of a release: in the stacks that it has planned, and in those that it has not reached.
 
-// A remnant is what the rollback of one stack does not take back.
+// A remnant is what the rollback of one stack does not undo.
 type remnant struct {
 	stack record.StackID
 	path  string

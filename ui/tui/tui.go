@@ -1,4 +1,5 @@
-// Package tui is the terminal UI. It asks package app for facts and package describe for words, and draws with package widget.
+// Package tui is the terminal UI. It asks package app for data and package describe for words, and draws with package
+// widget.
 //
 // A screen fills a list, describes the row under the cursor, and has a key table. The model keeps the open screens and adds the
 // keys that they share. Recovery and orphans are sheets of answers; pages, menus, help and questions are overlays.

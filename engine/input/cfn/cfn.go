@@ -1,8 +1,10 @@
-// Package cfn describes a CloudFormation stack that Reclaim takes over, and decides whether it is safe to let go of (S50).
+// Package cfn describes a CloudFormation stack that Reclaim imports, and decides whether that stack can be deleted
+// without affecting its resources (S50).
 //
-// It only reads: package deploy makes the calls that change something. Start with Read, and with ChangeSet.Check, which proves that
-// letting go changes no resource. Receiver is for the way back, which package leave works out.
-// Reader is for package inspect, which also looks at broken and deleted stacks.
+// The package only reads: package deploy makes the calls that change something. Start with Read, and with
+// ChangeSet.Check, which proves that the import's last step changes no resource. Receiver serves the export to
+// CloudFormation, which package cfnexport plans. Reader serves package inspect, which also reads broken and deleted
+// stacks.
 package cfn
 
 import (

@@ -25,7 +25,7 @@ type Set struct {
 	Values map[string]string // all that are decided so far; not nil
 
 	Given     []string          // the arguments as typed; see Parse
-	Reset     []string          // the names that go back to their defaults
+	Reset     []string          // the parameters to reset to their defaults
 	Inherited map[string]string // the values of an earlier plan; the template may have dropped some
 	Listed    map[string]string // the values in reclaim.yaml; Merge drops those that are overridden
 	KeepLast  bool              // omitted parameters keep the last deploy's values

@@ -42,7 +42,8 @@ const (
 	EmptyTemplate
 	// RepeatedKey is no obstacle by itself. It is only listed beside other problems, which it may have caused.
 	RepeatedKey
-	// MissingOutsideValue is an export, a parameter or a file of the account that does not exist. Deploying another stack may mend that.
+	// MissingOutsideValue is an export, a parameter or a file of the account that does not exist. Deploying another
+	// stack may fix that.
 	MissingOutsideValue
 	// MissingCustomAttribute is an attribute that a custom resource's handler has not returned.
 	MissingCustomAttribute

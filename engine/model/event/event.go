@@ -1,8 +1,8 @@
 // Package event defines the immutable, numbered events of a run.
 //
-// A run sends each [Envelope] to a [Sink], from [Began] to [Ended]. The terminal UI, plain text, --events and watchers in other processes
-// all read the same stream. Events carry facts, never layout or secrets.
-// An event must never change after it is sent. The kinds are in event.go, and their line of JSON is in json.go.
+// A run sends each [Envelope] to a [Sink], from [Began] to [Ended]. The terminal UI, plain text, --events and watchers
+// in other processes all read the same stream. Events carry data, never layout or secrets. An event must never change
+// after it is sent. The kinds are in event.go, and their line of JSON is in json.go.
 package event
 
 import (

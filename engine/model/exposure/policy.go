@@ -54,7 +54,7 @@ func (p Policy) compare(r Resource) []Change {
 	return out
 }
 
-// byDefault returns what the service allows to a resource's users if it has no document.
+// byDefault returns the access that the service allows if the resource has no policy document.
 func (p Policy) byDefault(r Resource) []statement {
 	switch {
 	case p.Filters:

@@ -26,8 +26,8 @@ func (t *Table) All() []string {
 	return t.OfEach(t.index().ids)
 }
 
-// Lookup returns the logical IDs that a typed word can mean. A logical ID means only itself. Any other word may be a name, a path
-// that namesakes share, or a whole construct path.
+// Lookup returns the logical IDs that a typed word can mean. A logical ID means only itself. Any other word may be a
+// name, a path that several resources share, or a whole construct path.
 func (t *Table) Lookup(typed string) []string {
 	if t.entry(typed) != nil {
 		return []string{typed}
@@ -64,8 +64,9 @@ func (t *Table) where(fits func(id string, e *entry) bool) (ids []string) {
 	return ids
 }
 
-// Resolve returns the one logical ID that a typed word means. Among namesakes it considers only those that fit, unless fits is nil.
-// A word that means nothing comes back as it is, so that the caller can say where it has looked.
+// Resolve returns the one logical ID that a typed word means. If several resources match, it prefers those that fits
+// accepts. fits may be nil. A word without a match is returned unchanged, so that the caller can report where it
+// looked.
 func (t *Table) Resolve(typed string, fits func(id string) bool) (string, error) {
 	found := t.Lookup(typed)
 	if len(found) > 1 && fits != nil && slices.ContainsFunc(found, fits) {

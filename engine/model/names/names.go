@@ -74,8 +74,8 @@ func (t *Table) OfEach(ids []string) []string {
 	return each
 }
 
-// Path returns a resource's place in the tree of constructs, with "/" between the levels. It is the name without the suffix that tells
-// namesakes apart, so two resources may share it.
+// Path returns a resource's place in the tree of constructs, with "/" between the levels. The path lacks the suffix
+// that makes a name unique, so two resources may share a path.
 func (t *Table) Path(id string) string {
 	if e := t.entry(id); e != nil {
 		return e.path

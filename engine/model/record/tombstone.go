@@ -39,7 +39,8 @@ type Tombstone struct {
 	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
 	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
 
-	// CreatedBy, MovedFrom and DroppedFrom are the record's. The last of DroppedFrom is this drop. Notes of earlier releases lack them.
+	// CreatedBy, MovedFrom and DroppedFrom are copied from the record. The last entry of DroppedFrom is this drop.
+	// Tombstones from older Reclaim versions lack these fields.
 	CreatedBy   string      `json:"createdBy,omitempty"`
 	MovedFrom   []Departure `json:"movedFrom,omitempty"`
 	DroppedFrom []Departure `json:"droppedFrom,omitempty"`

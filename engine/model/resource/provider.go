@@ -142,7 +142,7 @@ type Query struct {
 	Key Key
 	// Marked asks a NonceOnly type for every child of the parent that has a nonce.
 	Marked bool
-	Like   value.Map // the create's params; a taggable type takes the name from them to list namesakes
+	Like   value.Map // the create's params; a taggable type uses them to list objects with the same name
 	// Part asks a Cloud Control type for the objects whose key contains this text.
 	Part string
 	// Older are the physical IDs of objects that existed before the one sought. The search may leave them out.

@@ -151,7 +151,8 @@ type Schema struct {
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
 	// SnapshotByDefault reports whether an object without a DeletionPolicy gets a snapshot. It may be nil.
 	SnapshotByDefault func(params value.Map) bool `json:"-"`
-	// FreedLate is set if the service keeps an object in use long after its users are deleted. Its delete is retried until its deadline.
+	// FreedLate is set if the service considers an object in use long after its dependent resources are deleted. The
+	// object's delete is retried until the deadline.
 	FreedLate bool `json:",omitempty"`
 
 	// Revision is set if the object is an immutable version of something else, which every release supersedes (S25).

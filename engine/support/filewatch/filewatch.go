@@ -130,9 +130,9 @@ func (w *Watcher) wakeUp() {
 
 // Next waits for changes, and returns the sorted paths of the files. It includes those that changed since its last call.
 //
-// The caller's own work may write into a source, as a compiler does that rewrites its output each time. Such an echo, files with
-// the content that they had, is reported once, since it may also be an edit that was taken back. A second one in a row is not,
-// or the work would never end. A file that is saved again while Next waits always counts.
+// The caller's own work may write to a watched file, as a compiler does that rewrites its output each time. Such an
+// echo (files rewritten with the same content) is reported once, because it may also be a reverted edit. A second echo
+// in a row is ignored, or the work would never end. A file that is saved again while Next waits is always reported.
 func (w *Watcher) Next(ctx context.Context) ([]string, error) {
 	duringWork := len(w.wake) > 0
 	for {

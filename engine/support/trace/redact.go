@@ -21,7 +21,7 @@ var (
 	// secretBearing matches the operations, and the types of a generic operation, whose purpose is to carry a secret or free text.
 	secretBearing = lazy.Regexp(`Secret|Password|AccessKey|ApiKey|LoginProfile|Credential|Token|KeyPair|Parameters?$|` +
 		`^(Invoke|Publish)$|LogEvents|Template|Stacks?$|ChangeSet`)
-	// secretMember matches the members that may hold somebody's secret, also in a stranger's object.
+	// secretMember matches the members that may hold a secret, even in an object that Reclaim does not manage.
 	secretMember = lazy.Regexp(`(?i)secret|password|passphrase|credential|private_?key|api_?key|(auth|access|refresh|session|source|security)_?token|` +
 		`^token$|variables|^environment$|^userdata$|^zipfile$|^presharedkey$|^headervalue$`)
 	// stateMember matches the members whose values are words of the service.

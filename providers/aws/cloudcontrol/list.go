@@ -40,7 +40,8 @@ func (p *provider) listFor(ctx context.Context, q resource.Query) (listing, erro
 	if err != nil || fresh || l.partial != nil {
 		return l, err
 	}
-	// Without tags, only a fresh list tells a new object from a stranger's. That is worth one call, but not many.
+	// Without tags, only a fresh list can tell our new object from someone else's. That is worth one call, but not
+	// many.
 	if !p.schema.Taggable() && len(l.entries) < perPage {
 		return p.list(ctx, parents)
 	}

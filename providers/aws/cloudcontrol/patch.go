@@ -234,8 +234,8 @@ func (b *patch) drop(path string, f *resource.Field, recorded, observed value.Va
 	}
 }
 
-// hasLastingMember reports whether an object has a member that cannot be removed, or that goes back to a default.
-// Such an object is dropped member by member.
+// hasLastingMember reports whether an object has a member that cannot be removed, or that is reset to a default. Such
+// an object is dropped member by member.
 func hasLastingMember(f *resource.Field, observed value.Value) bool {
 	return slices.ContainsFunc(f.Fields, func(m resource.Field) bool {
 		lasts := fixed(&m) || wire.Set(m.Default)

@@ -210,7 +210,7 @@ func (p *provider) findLeftover(ctx context.Context, c resource.Create, key reso
 	nonce := o.Owner[resource.TagNonce]
 	ours := nonce != "" && nonce == c.Tags[resource.TagNonce]
 	unmarked := nonce == "" && len(o.Owner.Foreign()) == 0
-	// An ID that the service drew at random for this request cannot be a stranger's.
+	// An ID that the service generated at random for this request cannot belong to someone else's object.
 	drawnForUs := unmarked && !o.Identity.IsZero()
 	if !ours && !drawnForUs {
 		return resource.Created{}, failed

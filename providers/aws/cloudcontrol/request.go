@@ -135,7 +135,7 @@ func (p *provider) Request(ctx context.Context, name string) (resource.Request, 
 		r.State = resource.RequestFailed
 		r.Err = p.createFailed(s)
 		if resource.Is(r.Err, resource.AlreadyExists) {
-			r.Key = nil // a stranger's
+			r.Key = nil // The key names an existing object, which this request did not create.
 		}
 	}
 	return r, nil

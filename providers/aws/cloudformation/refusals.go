@@ -12,7 +12,8 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// A refusal is a failure of an update that two templates alone can show. A check returns the zero fact unless it is sure.
+// A refusal is an update failure that can be predicted from the old and new templates alone. check returns the zero
+// Message unless the failure is certain.
 type refusal struct {
 	typ   string
 	check func(cfn.Sent) words.Message

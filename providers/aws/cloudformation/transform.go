@@ -130,7 +130,8 @@ func (c *Client) stage(ctx context.Context, stack string, body []byte) (string, 
 	return objects.URL(bucket, stack)
 }
 
-// unstage removes a staged template. It ignores errors, because most templates are not staged, and their users may have no rights in S3.
+// unstage removes a staged template. It ignores errors, because most templates are not staged, and the caller may then
+// have no S3 permissions.
 func (c *Client) unstage(ctx context.Context, stack string) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()

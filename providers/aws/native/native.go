@@ -1,7 +1,7 @@
 // Package native implements resource types from tables. Pass a schema and a [Table] to [Define].
 //
-// A table has the service's operations, and only what is unusual about them. By default, API members have the names
-// of properties, and a removed property goes back to its default. Package logs is a small example.
+// A table has the service's operations, and only what is unusual about them. By default, API members have the names of
+// properties, and a removed property is reset to its default. Package logs is a small example.
 //
 // Three things are easy to miss:
 //   - Choose Schema.Identity by what a second create does: the service refuses it (Named), overwrites (Upsert) or duplicates (Assigned).

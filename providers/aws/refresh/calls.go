@@ -76,8 +76,9 @@ func (f *follower) pollRefresh(ctx context.Context, j resource.Job) (resource.Pr
 	return r.progress(), nil
 }
 
-// search looks for the refresh whose start got no answer. A refresh takes no token, but a group has one at a time. So a single new one
-// with our preferences is probably ours. Among several, none can be told from a stranger's.
+// search looks for the instance refresh whose start request got no response. That request takes no idempotency token,
+// but a group runs one refresh at a time, so a single new refresh with our preferences is probably ours. If there are
+// several new refreshes, ours cannot be told from someone else's.
 func (f *follower) search(ctx context.Context, j resource.Job) (resource.Progress, error) {
 	later, err := f.list(ctx, j.Key[nameParam], nil) // The first page is enough to tell one from several.
 	if err != nil {

@@ -21,7 +21,7 @@ func (c *Client) CreateBucket(ctx context.Context, bucket string) error {
 	return nil
 }
 
-// EnsureBucket creates a bucket only if it is missing, so its later users need no right to create one.
+// EnsureBucket creates a bucket only if it is missing, so later callers need no permission to create buckets.
 func (c *Client) EnsureBucket(ctx context.Context, bucket string) error {
 	if _, _, err := c.Size(ctx, bucket, ""); !resource.Is(err, resource.NotFound) {
 		return err

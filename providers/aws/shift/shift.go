@@ -54,7 +54,8 @@ func Open(s *session.Session, aliases resource.Provider) resource.RolloutProvide
 	return &follower{client: api.Open(s, codeDeploy), aliases: aliases}
 }
 
-// FollowUp implements resource.RolloutProvider. A new alias has no traffic to shift, and a rollback takes it back at once.
+// FollowUp implements resource.RolloutProvider. A new alias has no traffic to shift, and a rollback switches all
+// traffic at once.
 func (f *follower) FollowUp(c resource.Change) (*resource.FollowUp, error) {
 	settings := c.Policy.Update[policyKey]
 	if !settings.IsSet() || c.Policy.Back || !slices.Contains(c.Write, versionParam) {
@@ -64,7 +65,7 @@ func (f *follower) FollowUp(c resource.Change) (*resource.FollowUp, error) {
 	current := c.Observed.Params[versionParam]
 	isThere := sameVersion(target, current)
 	switch {
-	case isThere && sameVersion(target, c.Recorded[versionParam]): // The template has gone back after a shift that failed.
+	case isThere && sameVersion(target, c.Recorded[versionParam]): // The template was reverted after a failed shift.
 		return nil, nil
 	case isThere:
 		return nil, words.NoShiftLeft.With(shown(target))
@@ -99,7 +100,8 @@ func setsWeights(routing value.Value) bool {
 	return routing.HasUnknown() || len(routing.Get("AdditionalVersionWeights").Items()) > 0
 }
 
-// check returns what is wrong with the policy's settings, or the zero fact. A misspelt hook must not pass as no hook.
+// check returns what is wrong with the policy's settings, or the zero Message. A misspelt hook must not pass as no
+// hook.
 func check(settings value.Value, request value.Map) words.Message {
 	if settings.Kind() == value.Unknown {
 		return words.Message{}

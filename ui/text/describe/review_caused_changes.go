@@ -229,7 +229,7 @@ func (e *Entry) successor() *Entry {
 	return nil
 }
 
-// nameSuccessor adds to the row of a removal which new resource its users get instead.
+// nameSuccessor extends the row of a removal with the new resource that the dependent resources switch to.
 func (e *Entry) nameSuccessor() {
 	successor := e.successor()
 	if successor == nil || strings.Contains(e.Change, successor.Name) {

@@ -11,7 +11,8 @@ import (
 	"reclaim/ui/text/delta"
 )
 
-// gaps are the facts about the values that an item waits for, by reference. Without them, a gap is named by its logical ID.
+// gaps describes the unknown values that an item waits for, by reference. A value without an entry is shown by its
+// logical ID.
 type gaps map[string]plan.Gap
 
 // earlier returns what the gaps were at the last deploy.

@@ -101,7 +101,8 @@ func (p *rule) targetSteps(c resource.Change, _ []string) []native.Step {
 	return slices.Concat(puts, removals)
 }
 
-// Unmake implements resource.Provider. It removes our targets, unless a stranger's would make the delete fail anyway (S26, S42).
+// Unmake implements resource.Provider. It removes the stack's targets from the rule. It fails instead if the rule has
+// other targets, which would make the delete fail anyway (S26, S42).
 func (p *rule) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
 	if o == nil || wire.Empty(o.Params["Targets"]) {
 		return nil, nil
@@ -137,7 +138,8 @@ func (p *rule) nameTargets(ctx context.Context, err error, key resource.Key) err
 	})
 }
 
-// differs reports whether a target must be written. Members that only the service or a stranger set are no reason.
+// differs reports whether a target must be written. It ignores members that are neither desired nor recorded, because
+// the service or someone else set those.
 func differs(f *resource.Field, desired, recorded, live value.Value) bool {
 	if f.Type == resource.TObject && desired.Kind() == value.Object && live.Kind() == value.Object {
 		return slices.ContainsFunc(f.Fields, func(m resource.Field) bool {
