@@ -88,7 +88,7 @@ func (w *world) onlyOrphan() repair.Orphan {
 }
 
 // S18, S21: the note has no key, and the resource appears after it was written.
-func TestANoteFindsAResourceWhoseKeyWasNeverAnswered(t *testing.T) {
+func TestATombstoneFindsAResourceWhoseKeyWasNeverAnswered(t *testing.T) {
 	for _, typ := range providers.Native() {
 		if s, _ := providers.Lookup(typ); !s.Taggable() || s.KeyByParams() {
 			continue
@@ -114,7 +114,7 @@ func TestANoteFindsAResourceWhoseKeyWasNeverAnswered(t *testing.T) {
 	}
 }
 
-func TestANoteKeepsTheKeyThatItsRecoveryFound(t *testing.T) {
+func TestATombstoneKeepsTheKeyThatItsRecoveryFound(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w, typ := newWorld(t), "AWS::SQS::Queue"
 		w.unanswered(keyedByService[typ], typ, awssim.ExecutedUnanswered, 0, action.Abandon)
@@ -167,7 +167,7 @@ func TestAReclaimedResourceNeedsNoChange(t *testing.T) {
 	}
 }
 
-func TestANoteBesideANewerResourceSuggestsOnlyWhatWorks(t *testing.T) {
+func TestATombstoneBesideANewerResourceSuggestsOnlyWhatWorks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const content = "Resources: {Keep: {Type: AWS::SQS::Queue, DeletionPolicy: Retain}}"
 		w := newWorld(t)

@@ -48,10 +48,10 @@ func (d *deployment) findLooseUses(ctx context.Context) error {
 	return err
 }
 
-// awaitUsers finds the generations that other stacks still use, which the clean-up must keep. If new outputs may end
+// awaitDependents finds the generations that other stacks still use, which the clean-up must keep. If new outputs may end
 // those uses, it publishes the outputs and waits for the other stacks of the deploy. It runs between the changes and
 // the clean-up.
-func (d *deployment) awaitUsers(ctx context.Context) {
+func (d *deployment) awaitDependents(ctx context.Context) {
 	if d.unfinished != "" || d.halt.draining() != "" { // Nothing is removed anyway.
 		return
 	}

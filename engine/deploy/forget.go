@@ -58,7 +58,7 @@ func (r *ForgetRequest) forget(tx record.Tx, step func(name, detail string) reco
 	case len(r.Tombstones) > 0:
 		for _, t := range r.Tombstones {
 			item.Type = t.Type
-			if err := dropTombstone(tx, t, stepFor(words.RunForgottenNote.With(describeLost(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
+			if err := dropTombstone(tx, t, stepFor(words.RunForgottenTombstone.With(describeLost(t.Key, t.Identity.UniqueID, t.Nonces)).String())); err != nil {
 				return item, err
 			}
 		}

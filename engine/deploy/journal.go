@@ -148,7 +148,7 @@ func (j *journal) write(ctx context.Context, changes []change) error {
 			if err := tx.PutRecord(written[i], step); err != nil {
 				return err
 			}
-			if err := dropLostNotes(tx, c.rec, step); err != nil {
+			if err := dropLostTombstones(tx, c.rec, step); err != nil {
 				return err
 			}
 		}

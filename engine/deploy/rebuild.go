@@ -30,9 +30,9 @@ func Rebuild(ctx context.Context, env Env, sv *plan.Survey) (Outcome, error) {
 	})
 }
 
-// dropLostNotes drops the tombstones of a lost record that a take-over resolves, in the transaction that first writes
+// dropLostTombstones drops the tombstones of a lost record that a take-over resolves, in the transaction that first writes
 // the new record.
-func dropLostNotes(tx record.Tx, r *record.Record, step record.Step) error {
+func dropLostTombstones(tx record.Tx, r *record.Record, step record.Step) error {
 	if r.Rev > 0 || r.Status == record.Creating {
 		return nil
 	}

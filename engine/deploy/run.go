@@ -198,7 +198,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.stripping = d.strippingDeletes()
 	d.live = d.isLive()
 	d.awaitImport = d.removalsAwaitingImport()
-	d.awaitUsers(ctx)
+	d.awaitDependents(ctx)
 	d.changesLeft = d.req.Plan.Verb == plan.VerbDeploy && (!d.live || d.others.behind != "")
 	d.runNodes(ctx, d.cleanupNodes())
 	d.settleRetainedVersions()

@@ -34,7 +34,7 @@ func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 		item.Gen = rec.Gen
 		item.Physical = rec.Physical
 		err := s.env.Store.Write(ctx, s.journal.fence, func(tx record.Tx) error {
-			step := s.step(record.StepRestore(tomb.ID, rec.Gen), words.RunNoteRestored.With(r.Who).String())
+			step := s.step(record.StepRestore(tomb.ID, rec.Gen), words.RunTombstoneRestored.With(r.Who).String())
 			written := *rec
 			if tomb.Why == record.WhyLate { // Its request stays in its record, and finds nothing once the object is deleted.
 				return tx.PutRecord(&written, step)

@@ -84,7 +84,7 @@ func TestResultsOfAnOrphanCheck(t *testing.T) {
 }
 
 // S18: a search that lacks the name, the parent or a list finds nothing, whatever exists.
-func TestANoteIsGoneOnlyIfItCouldBeSearchedFor(t *testing.T) {
+func TestATombstoneIsGoneOnlyIfItCouldBeSearchedFor(t *testing.T) {
 	natural, child := func(s *resource.Schema) { s.Natural = []string{"Name"} }, func(s *resource.Schema) { s.Parent = []string{"Name"} }
 	for why, c := range map[string]struct {
 		change func(*resource.Schema)

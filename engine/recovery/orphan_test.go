@@ -107,7 +107,7 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 }
 
 // Stores keep these texts, which were written for the moment of the drop.
-func TestANoteThatWatchesForALateCreateSaysSo(t *testing.T) {
+func TestATombstoneThatWatchesForALateCreateSaysSo(t *testing.T) {
 	for want, tombstone := range map[words.Code]record.Tombstone{
 		words.OrphanWatched: {Why: "deleted", Note: "an earlier create request was never answered"},
 		words.OrphanGivenUp: {Why: "not found when given up", Note: words.NotWritten.With().String()},
@@ -118,7 +118,7 @@ func TestANoteThatWatchesForALateCreateSaysSo(t *testing.T) {
 	}
 }
 
-func TestANoteThatNobodyChoseBlamesNobody(t *testing.T) {
+func TestATombstoneThatNobodyChoseBlamesNobody(t *testing.T) {
 	for why, want := range map[record.DropReason]words.Code{
 		record.WhyRetained: words.OrphanRetained, record.WhyStoreLost: words.OrphanRebuilt, record.WhyAfterRestore: words.OrphanLater,
 	} {

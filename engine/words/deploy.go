@@ -186,15 +186,15 @@ var (
 		"current again: its replacement (generation %1) is rolled back")
 	RunRolledBack = define("run.rolled-back",
 		"rolled back: the old resource (generation %1) is current again")
-	RunNoteRestored = define("run.note-restored",
+	RunTombstoneRestored = define("run.note-restored",
 		"%1 made Reclaim manage the resource again")
-	RunForgottenBy     = define("run.forgotten-by", "%1 by %2: %3")
-	RunUnusableRecord  = define("run.unusable-record", "unusable record %1")
-	RunForgottenNote   = define("run.forgotten-note", "tombstone (%1)")
-	RunForgottenRecord = define("run.forgotten-record", "record (%1; %2)")
-	RunUniqueID        = define("run.unique-id", "unique ID %1")
-	RunOneTimeTag      = define("run.one-time-tag", "one-time tag %1")
-	RunNoTrail         = define("run.no-trail",
+	RunForgottenBy        = define("run.forgotten-by", "%1 by %2: %3")
+	RunUnusableRecord     = define("run.unusable-record", "unusable record %1")
+	RunForgottenTombstone = define("run.forgotten-note", "tombstone (%1)")
+	RunForgottenRecord    = define("run.forgotten-record", "record (%1; %2)")
+	RunUniqueID           = define("run.unique-id", "unique ID %1")
+	RunOneTimeTag         = define("run.one-time-tag", "one-time tag %1")
+	RunNoTrail            = define("run.no-trail",
 		"no identifier or reclaim:nonce tag to find the resource by")
 	RunLostCreate = define("run.lost-create", "%1 %2 one-time tag %3")
 )

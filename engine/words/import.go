@@ -238,7 +238,7 @@ var (
 		"This edit adds or removes a list entry, such as a policy's role or a record set group's record, and the "+
 			"CloudFormation stack would not know about that. Put additions into a new resource, or finish the import "+
 			"first: %1")
-	NoteOfImported = define("import.note",
+	TombstoneOfImported = define("import.note",
 		"CloudFormation still manages the stack %1, and %2 may be one of its resources. Finish the import before you "+
 			"delete %2: %3")
 	MoveIntoCFNStack = define("import.move-in",

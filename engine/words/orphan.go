@@ -77,21 +77,21 @@ var (
 			"cloudformation:DescribeStackResources.")
 	OrphanStackUnchecked = define("orphan.stack-unchecked",
 		"CloudFormation may manage this resource in the stack %1, which could not be read.")
-	NoteStackLeft = define("orphan.stack-left",
+	TombstoneStackLeft = define("orphan.stack-left",
 		"cannot reclaim %1 (manage it again), because CloudFormation now manages its stack. Nothing was changed. "+
 			"Import the stack first: %2")
 )
 
 // Answers about orphans and unfinished work that cannot be applied.
 var (
-	NoteCheckedGone     = define("orphan.checked-gone", "checked: it is gone")
-	NoteCheckedStranger = define("orphan.checked-stranger", "checked: nothing proves that the resource with its name is yours")
-	NoteSuperseded      = define("orphan.superseded",
+	TombstoneCheckedGone     = define("orphan.checked-gone", "checked: it is gone")
+	TombstoneCheckedUnproven = define("orphan.checked-stranger", "checked: nothing proves that the resource with its name is yours")
+	TombstoneSuperseded      = define("orphan.superseded",
 		"cannot reclaim %1 (manage it again), because the stack now has another resource with that logical ID. "+
 			"Nothing was changed%2")
-	NoteAnswerRefused = define("orphan.answer-refused", "cannot %1 %2: %3. Nothing was changed%4")
-	AnswerNotOffered  = define("orphan.answer-not-offered", "that answer is not available for %1. Nothing was changed")
-	AnswerOvertaken   = define("orphan.answer-overtaken",
+	TombstoneAnswerRefused = define("orphan.answer-refused", "cannot %1 %2: %3. Nothing was changed%4")
+	AnswerNotOffered       = define("orphan.answer-not-offered", "that answer is not available for %1. Nothing was changed")
+	AnswerOvertaken        = define("orphan.answer-overtaken",
 		"another run resolved this resource first, so your answer was not applied. See: %1")
 	NoLongerInStore = define("orphan.no-longer-in-store", "%1 is no longer in the store")
 	NoLongerOrphan  = define("orphan.no-longer", "it is no longer an orphan")

@@ -38,9 +38,9 @@ var (
 	ForgetWhichVersion = define("forget.which-version",
 		"the store tracks %2 physical resources for %1, because of a replacement. Choose one by passing its number "+
 			"to --gen: %3")
-	ForgetNoNote = define("forget.no-note",
+	ForgetNoTombstone = define("forget.no-note",
 		"%2 has no tombstone for %1. A tombstone marks a resource that Reclaim no longer tracks. Next: %3")
-	ForgetOnlyNote = define("forget.only-note",
+	ForgetOnlyTombstone = define("forget.only-note",
 		"Reclaim no longer tracks %1, and keeps only a marker for it (a tombstone), which --note removes. Next: %2")
 	ForgetNoRecord      = define("forget.no-record", "the store has no resource %1 in stack %2. Next: %3")
 	ForgetKeepsResource = define("forget.keeps-resource", "%1  # the resource stays in AWS, and is no longer listed")

@@ -98,7 +98,7 @@ func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
 	cleared := lists.Filter(list.Orphans, repair.Orphan.Cleared)
 	s.rep.result = j
 	s.rep.text = s.page().Orphans(slices.DeleteFunc(list.Orphans, repair.Orphan.Cleared), list.Hidden, j.Next)
-	s.rep.text += s.page().ClearedNotes(cleared, len(cleared) == len(j.Orphans)+j.Hidden+j.Unconfirmed)
+	s.rep.text += s.page().ClearedTombstones(cleared, len(cleared) == len(j.Orphans)+j.Hidden+j.Unconfirmed)
 	if j.Confirmed > 0 {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}

@@ -48,7 +48,7 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 	id := list.Orphans[0].ID
 	i := slices.IndexFunc(list.Orphans, func(one repair.Orphan) bool { return one.Tombstone == nil })
 	if i < 0 {
-		return s.resolveNotes(ctx, list, to)
+		return s.resolveTombstones(ctx, list, to)
 	}
 	switch orphan := list.Orphans[i]; {
 	case to == action.Delete:
@@ -129,8 +129,8 @@ func (s *session) deleteOrphan(ctx context.Context, list *repair.OrphanList, ref
 	return s.applyAlone(ctx, prepare.Alone(c, s.opt.Invocation), false)
 }
 
-// resolveNotes applies the user's answer to a resource for which the store has only tombstones.
-func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to action.Kind) error {
+// resolveTombstones applies the user's answer to a resource for which the store has only tombstones.
+func (s *session) resolveTombstones(ctx context.Context, list *repair.OrphanList, to action.Kind) error {
 	check, err := s.app.Repair.CheckTombstones(ctx, list.Orphans, to)
 	s.rep.text = s.page().Orphans(list.Orphans, 0, nil)
 	id := s.names.Typed(list.Orphans[0].ID)
@@ -144,7 +144,7 @@ func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to 
 		}
 		return s.forget(ctx, check.Drop)
 	case to == action.Delete:
-		return s.deleteNoted(ctx, list, check.Found)
+		return s.deleteFromTombstone(ctx, list, check.Found)
 	}
 	if err := approve("Reclaim it as " + id + "?"); err != nil {
 		return err
@@ -155,14 +155,14 @@ func (s *session) resolveNotes(ctx context.Context, list *repair.OrphanList, to 
 	return err
 }
 
-// deleteNoted turns a tombstone back into a record and deletes the resource. It asks first, so that the tombstone is
+// deleteFromTombstone turns a tombstone back into a record and deletes the resource. It asks first, so that the tombstone is
 // unchanged if the user declines.
-func (s *session) deleteNoted(ctx context.Context, list *repair.OrphanList, note *recovery.Orphan) error {
+func (s *session) deleteFromTombstone(ctx context.Context, list *repair.OrphanList, tombstone *recovery.Orphan) error {
 	if err := s.checkUnattended(true, list.Stack.Scope, ""); err != nil {
 		return err
 	}
-	id := note.ID
-	data := s.Types.Data(note.Type)
+	id := tombstone.ID
+	data := s.Types.Data(tombstone.Type)
 	allowed := slices.Contains(s.opt.Deletes, id) || slices.Contains(s.opt.Deletes, "*")
 	switch {
 	case !s.interactive() && !s.opt.Yes:
@@ -172,12 +172,12 @@ func (s *session) deleteNoted(ctx context.Context, list *repair.OrphanList, note
 	case !s.interactive() && data != "" && !slices.Contains(s.opt.Losses, id):
 		return workspace.Blocked("deleting %s loses %s: add --allow-data-loss %s. Nothing was changed", id, data, command.Quote(id))
 	case !allowed:
-		if err := s.require(ctx, "Delete "+note.Label()+"? This cannot be undone.", s.names.Typed(id), runner.ErrNotApproved); err != nil {
+		if err := s.require(ctx, "Delete "+tombstone.Label()+"? This cannot be undone.", s.names.Typed(id), runner.ErrNotApproved); err != nil {
 			return err
 		}
 		s.opt.Deletes = append(s.opt.Deletes, id)
 	}
-	r, err := s.app.Repair.Restore(ctx, note, action.Delete, prepare.Control{}) // unreported: "restore" reads like the opposite of a delete
+	r, err := s.app.Repair.Restore(ctx, tombstone, action.Delete, prepare.Control{}) // unreported: "restore" reads like the opposite of a delete
 	if err != nil {
 		return err
 	}

@@ -46,14 +46,14 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 	return w.String()
 }
 
-// ClearedNotes lists deleted resources whose tombstones remain only to detect a late create. alone is set if the check
+// ClearedTombstones lists deleted resources whose tombstones remain only to detect a late create. alone is set if the check
 // found nothing else.
-func (pg Page) ClearedNotes(notes []repair.Orphan, alone bool) string {
+func (pg Page) ClearedTombstones(tombstones []repair.Orphan, alone bool) string {
 	w := pg.open()
-	if alone && len(notes) > 0 {
+	if alone && len(tombstones) > 0 {
 		w.para(0, good, "Nothing is left over, and there is nothing to do.")
 	}
-	for _, o := range notes {
+	for _, o := range tombstones {
 		name := o.Label()
 		if o.Superseded {
 			name = "An earlier " + name

@@ -63,11 +63,11 @@ type answer struct {
 
 // Sections of a sheet's question.
 const (
-	deletes      = "DELETES"
-	sendsCalls   = "SENDS REQUESTS TO AWS"
-	sendsNothing = "CHANGES NOTHING IN AWS"
-	changesOwner = "RECLAIMS OR LETS GO"
-	dropsNotes   = "DROPS TOMBSTONES"
+	deletes         = "DELETES"
+	sendsCalls      = "SENDS REQUESTS TO AWS"
+	sendsNothing    = "CHANGES NOTHING IN AWS"
+	changesOwner    = "RECLAIMS OR LETS GO"
+	dropsTombstones = "DROPS TOMBSTONES"
 )
 
 // decided reports whether D would do something about it.
@@ -102,10 +102,10 @@ func (t *topic) choose(a *answer) {
 	for _, other := range t.siblings {
 		switch {
 		case other == t:
-		case a != nil && a.section == dropsNotes:
+		case a != nil && a.section == dropsTombstones:
 			other.chosen = other.answerTo(action.Forget, "")
 			other.byHand = true
-		case other.decided() && (t.decided() || other.chosen.section == dropsNotes): // a run handles one of them, or drops all
+		case other.decided() && (t.decided() || other.chosen.section == dropsTombstones): // a run handles one of them, or drops all
 			other.chosen = nil
 		}
 	}
@@ -338,7 +338,7 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) (
 	s.command = s.sameAs()
 	q := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}
 	run := s.newRun(s.stack, s.verb, s.command)
-	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsNotes} {
+	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsTombstones} {
 		topics := lists.Filter(s.decided(), func(t *topic) bool { return t.chosen.section == section })
 		role := sectionRole(section)
 		var lines widget.Text
@@ -346,7 +346,7 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) (
 			entry(&lines, role, t.chosen.sign, t.name, explain(t)+": "+t.chosen.Full)
 			run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
 		}
-		if section == dropsNotes {
+		if section == dropsTombstones {
 			lines = widget.Text{line(plain(" .  " + some(lists.Map(topics, topicName))))}
 		}
 		switch {

@@ -55,7 +55,7 @@ var orphanAnswers = []struct {
 	alias, sign, section string
 }{
 	{1, action.Reclaim, "K", "~", changesOwner},
-	{1, action.Forget, "F", ".", dropsNotes},
+	{1, action.Forget, "F", ".", dropsTombstones},
 	{2, action.Abandon, "", ".", changesOwner},
 	{2, action.Noop, "", "", ""},
 	{3, action.Delete, "X", "-", deletes},

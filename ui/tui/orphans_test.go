@@ -83,7 +83,7 @@ func TestOrphansFollowARunThatEndsBehindThem(t *testing.T) {
 	})
 }
 
-func TestEveryNoteOfOneResourceCanBeAnswered(t *testing.T) {
+func TestEveryTombstoneOfOneResourceCanBeAnswered(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		w.copyAPI("OrdersApi")
@@ -161,9 +161,9 @@ func TestARetainedBucketWithObjectsIsRefusedBeforeItsNameIsAskedFor(t *testing.T
 		object := map[string]any{"Bucket": "shop-files", "Key": "a"}
 		w.byHand("PutObject", object, nil)
 		u := w.open("").press("o").seesNo("3 delete it").refused("3").sees("has objects")
-		notes, err := u.m.app.Repair.Orphans(w.Context(), repair.OrphanQuery{})
+		tombstones, err := u.m.app.Repair.Orphans(w.Context(), repair.OrphanQuery{})
 		w.must(err)
-		if _, err := u.m.app.Repair.CheckTombstones(w.Context(), notes.Orphans, action.Delete); workspace.ExitCode(err) != deploy.ExitBlocked {
+		if _, err := u.m.app.Repair.CheckTombstones(w.Context(), tombstones.Orphans, action.Delete); workspace.ExitCode(err) != deploy.ExitBlocked {
 			w.Errorf("the command is not refused: %v", err)
 		}
 		w.byHand("DeleteObject", object, nil)

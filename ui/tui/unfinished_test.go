@@ -73,10 +73,10 @@ func TestTheNoteOfADeletedResourceSaysSo(t *testing.T) {
 		w.open("").press("X D Y").enters("shop").sent("DeleteApi")
 		a := w.as("dev")
 		a.VisibilityDelay = time.Hour
-		notes, err := a.Repair.AllOrphans(w.Context(), true)
+		tombstones, err := a.Repair.AllOrphans(w.Context(), true)
 		w.must(err)
-		for _, seen := range []*recovery.OrphanCheck{nil, &notes[0].Seen} {
-			if got := describe.Orphan(&notes[0].Orphan, seen); got.Row != "deleted" || testtool.Says(got.Full, words.OrphanEarly.With()) {
+		for _, seen := range []*recovery.OrphanCheck{nil, &tombstones[0].Seen} {
+			if got := describe.Orphan(&tombstones[0].Orphan, seen); got.Row != "deleted" || testtool.Says(got.Full, words.OrphanEarly.With()) {
 				t.Error(got)
 			}
 		}

@@ -21,18 +21,18 @@ var short = strings.NewReplacer("reclaim orphans", "orphans", "reclaim deploy", 
 // S18, S20
 func TestOnlyAnOrphanThatIsProvenYoursIsOfferedForDeletion(t *testing.T) {
 	const (
-		reclaim  = "orphans resolve shop Jobs reclaim --gen 1"
-		remove   = "orphans resolve shop Jobs delete --gen 1"
-		forget   = "orphans resolve shop Jobs forget --gen 1"
-		dropNote = "state forget shop Jobs --note --gen 1"
+		reclaim       = "orphans resolve shop Jobs reclaim --gen 1"
+		remove        = "orphans resolve shop Jobs delete --gen 1"
+		forget        = "orphans resolve shop Jobs forget --gen 1"
+		dropTombstone = "state forget shop Jobs --note --gen 1"
 	)
 	retained := &record.Tombstone{Why: record.WhyRetained}
-	note := Orphan{Orphan: recovery.Orphan{Kind: recovery.OrphanTombstone, Tombstone: retained}}
-	superseded := note
+	tombstone := Orphan{Orphan: recovery.Orphan{Kind: recovery.OrphanTombstone, Tombstone: retained}}
+	superseded := tombstone
 	superseded.Superseded = true
-	custom := note
+	custom := tombstone
 	custom.Type = "Custom::Seed"
-	ofTrial := note
+	ofTrial := tombstone
 	ofTrial.AddedInTrial = true
 	ofTrial.StackLeft = true
 	dropped := Orphan{Orphan: recovery.Orphan{Kind: recovery.OrphanUnnamed, Record: &record.Record{}}}
@@ -43,14 +43,14 @@ func TestOnlyAnOrphanThatIsProvenYoursIsOfferedForDeletion(t *testing.T) {
 		unproven bool
 		want     []string
 	}{
-		"a retained one exists":       {orphan: note, seen: verdict.OrphanFound, want: []string{reclaim, remove, dropNote}},
-		"a newer one has its ID":      {orphan: superseded, seen: verdict.OrphanFound, want: []string{remove, dropNote}},
-		"it is gone":                  {orphan: note, seen: verdict.OrphanAbsent, want: []string{forget}},
-		"a stranger's has its name":   {orphan: note, seen: verdict.OrphanAnother, want: []string{forget}},
-		"nothing tells whose that is": {orphan: note, seen: verdict.OrphanAnother, unproven: true},
+		"a retained one exists":       {orphan: tombstone, seen: verdict.OrphanFound, want: []string{reclaim, remove, dropTombstone}},
+		"a newer one has its ID":      {orphan: superseded, seen: verdict.OrphanFound, want: []string{remove, dropTombstone}},
+		"it is gone":                  {orphan: tombstone, seen: verdict.OrphanAbsent, want: []string{forget}},
+		"a stranger's has its name":   {orphan: tombstone, seen: verdict.OrphanAnother, want: []string{forget}},
+		"nothing tells whose that is": {orphan: tombstone, seen: verdict.OrphanAnother, unproven: true},
 		"no check could ever find it": {orphan: custom, seen: verdict.Unknown, want: []string{"state forget shop Jobs --note"}},
 		"an ended trial has added it": {orphan: ofTrial, seen: verdict.OrphanFound,
-			want: []string{"import --from-cloudformation shop --keep-stack", remove, dropNote}},
+			want: []string{"import --from-cloudformation shop --keep-stack", remove, dropTombstone}},
 		"the template has dropped it":    {orphan: dropped, seen: verdict.OrphanFound, want: []string{remove}},
 		"the read was denied":            {orphan: dropped, seen: verdict.Unknown},
 		"several fit":                    {orphan: dropped, seen: verdict.OrphanSeveral},

@@ -82,9 +82,9 @@ func (rp *Repair) PrepareForget(ctx context.Context, r ForgetRequest) (*Forgetti
 		gens := lists.Map(found, func(f *Forgetting) string { return strconv.Itoa(f.Gen) })
 		return nil, words.ForgetWhichVersion.With(r.ID, len(found), strings.Join(gens, ", "))
 	case r.Tombstones:
-		return nil, words.ForgetNoNote.With(r.ID, stack, rp.Line("orphans", "--stack", stack))
+		return nil, words.ForgetNoTombstone.With(r.ID, stack, rp.Line("orphans", "--stack", stack))
 	case slices.ContainsFunc(state.Tombstones, func(t record.Tombstone) bool { return r.matches(t.ID, t.Gen) }):
-		return nil, words.ForgetOnlyNote.With(r.ID, rp.Line("state", "forget", stack, r.ID, "--note"))
+		return nil, words.ForgetOnlyTombstone.With(r.ID, rp.Line("state", "forget", stack, r.ID, "--note"))
 	default:
 		return nil, words.ForgetNoRecord.With(r.ID, stack, rp.Line("state", "list", stack))
 	}

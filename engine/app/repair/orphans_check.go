@@ -159,9 +159,9 @@ func (o *Orphan) neverClears() bool {
 func (rp *Repair) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 	due := &OrphanList{query: list.query}
 	var open []Orphan
-	for _, notes := range lists.GroupBy(list.Unconfirmed, func(o Orphan) record.StackID { return o.Stack }) {
-		w, err := rp.OpenOffline(ctx, notes[0].Stack) // deletes in an unreachable stack stay unconfirmed
-		for _, o := range notes {
+	for _, tombstones := range lists.GroupBy(list.Unconfirmed, func(o Orphan) record.StackID { return o.Stack }) {
+		w, err := rp.OpenOffline(ctx, tombstones[0].Stack) // deletes in an unreachable stack stay unconfirmed
+		for _, o := range tombstones {
 			if err == nil && deploy.Confirmable(w.Cloud, o.Tombstone, rp.Now()) {
 				due.Orphans = append(due.Orphans, o)
 			} else {

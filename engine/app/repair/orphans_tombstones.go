@@ -43,7 +43,7 @@ func (rp *Repair) CheckTombstones(ctx context.Context, tombstones []Orphan, to a
 	}
 	var gone []record.Tombstone
 	var notEmpty words.Messages
-	why := words.NoteCheckedGone
+	why := words.TombstoneCheckedGone
 	for i := range tombstones {
 		orphan := &tombstones[i]
 		if err := rp.checkOrphan(ctx, w, orphan, &OrphanQuery{}); err != nil {
@@ -57,7 +57,7 @@ func (rp *Repair) CheckTombstones(ctx context.Context, tombstones []Orphan, to a
 		}
 		if orphan.Seen.State == verdict.OrphanAnother {
 			c.nameIsTaken = true
-			why = words.NoteCheckedStranger
+			why = words.TombstoneCheckedUnproven
 		}
 	}
 	// Deleting a resource that is already gone only drops its tombstone. If a resource that the stack does not own now
@@ -72,15 +72,15 @@ func (rp *Repair) CheckTombstones(ctx context.Context, tombstones []Orphan, to a
 	case to == action.Delete && notEmpty != nil:
 		err = workspace.WithExit(deploy.ExitBlocked, notEmpty)
 	case to == action.Reclaim && c.Found.StackLeft:
-		err = workspace.BlockedBy(words.NoteStackLeft.With(c.Found.ID, rp.stackInfo.FinishImportCommand(ctx, w.ID)))
+		err = workspace.BlockedBy(words.TombstoneStackLeft.With(c.Found.ID, rp.stackInfo.FinishImportCommand(ctx, w.ID)))
 	case to == action.Reclaim && tombstones[0].Superseded:
-		err = workspace.BlockedBy(words.NoteSuperseded.With(c.Found.ID, nextOf(rp.rollbackCommandFor(&tombstones[0]))))
+		err = workspace.BlockedBy(words.TombstoneSuperseded.With(c.Found.ID, nextOf(rp.rollbackCommandFor(&tombstones[0]))))
 	}
 	return c, err
 }
 
 func refuseAnswer(orphan *Orphan, to action.Kind) error {
-	return workspace.BlockedBy(words.NoteAnswerRefused.With(to, orphan.ID, strings.TrimSuffix(orphan.Seen.Summary, "."), nextOf(orphan.Next)))
+	return workspace.BlockedBy(words.TombstoneAnswerRefused.With(to, orphan.ID, strings.TrimSuffix(orphan.Seen.Summary, "."), nextOf(orphan.Next)))
 }
 
 // rollbackCommandFor returns the rollback command that makes a retained resource current again, if the run that retained it is
@@ -117,7 +117,7 @@ func (rp *Repair) Restore(ctx context.Context, orphan *recovery.Orphan, to actio
 		}
 		if onTrial { // A tombstone does not say whether CloudFormation owns the resource.
 			finish := rp.stackInfo.FinishImportCommand(ctx, orphan.Stack)
-			return runner.Result{}, workspace.BlockedBy(words.NoteOfImported.With(orphan.Stack.Name, orphan.ID, finish))
+			return runner.Result{}, workspace.BlockedBy(words.TombstoneOfImported.With(orphan.Stack.Name, orphan.ID, finish))
 		}
 		_, why, err := rp.whyStays(ctx, orphan)
 		if why != nil {

@@ -25,10 +25,11 @@ import (
 // slowScripts wait half a minute or more, mostly for the end of a dead call or of a consistency window.
 // They take no turn, because one that started late would go on alone after all the others.
 var slowScripts = []string{
-	"advice-reverted-key", "app-delete-first", "app-repaired-export", "app-stream", "revert-unfinished-replacement", "canary", "delete-first-only-waits",
+	"advice-reverted-key", "app-delete-first", "app-repaired-export", "app-stream", "canary", "delete-first-only-waits",
 	"export-new-values", "export-outside", "gateway-public", "group-refresh", "guards-canary", "import-trial-reused-id",
-	"import-trial-stopped", "move-version", "move-version-outdated", "one-effect-other-stack", "one-effect-replacement", "pipeline",
-	"recover-replace", "rollback-deleted-first", "secret-elsewhere", "throwaway-custom", "rollback-replaced",
+	"import-trial-stopped", "move-version", "move-version-outdated", "one-effect-other-stack", "one-effect-replacement",
+	"pipeline", "recover-replace", "revert-unfinished-replacement", "rollback-deleted-first", "rollback-replaced",
+	"secret-elsewhere", "throwaway-custom",
 }
 
 // TestScripts runs testdata/scripts. rebuild.txtar tests S59.
