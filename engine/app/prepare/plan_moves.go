@@ -170,6 +170,7 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 	if n.expands {
 		sealer, err := w.Store.SealerOf(ctx, stack) // Use that stack's key, so that its own plan can reuse the expansion.
 		if err != nil {
+			n.storeErr = cmp.Or(n.storeErr, record.SkipDamaged(err))
 			return nil
 		}
 		in.Expand = pl.selector.expand(ctx, &workspace.Stack{ID: stack, Store: w.Store, Cloud: w.Cloud, Sealer: sealer}, t)
