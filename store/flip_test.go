@@ -65,7 +65,11 @@ func TestWhateverHappensToAByteIsHarmlessOrReported(t *testing.T) {
 		seed = rand.Uint64()
 	}
 	rnd, seen := rand.New(rand.NewPCG(seed, 1)), map[string]int{}
-	for i := range *flips {
+	cases := *flips
+	if testing.Short() {
+		cases /= 3
+	}
+	for i := range cases {
 		b := bytes.Clone(whole)
 		at := rnd.IntN(len(b))
 		var what string
@@ -95,7 +99,7 @@ func TestWhateverHappensToAByteIsHarmlessOrReported(t *testing.T) {
 		}
 	}
 	t.Logf("seed %d: %v", seed, seen)
-	if seen["refused"] < *flips/8 || seen["harmless"] == 0 || seen["reported"] == 0 {
+	if seen["refused"] < cases/8 || seen["harmless"] == 0 || seen["reported"] == 0 {
 		t.Errorf("too few kinds of damage occurred: %v", seen)
 	}
 }
