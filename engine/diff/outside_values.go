@@ -133,9 +133,9 @@ func hideOthers(f *resource.Field, read value.Value, ours []value.Value) (_ valu
 	return read, found
 }
 
-// hideMember applies hideOthers to one member of an object. A variable is a map entry, or the Value of a Name/Value
-// pair. Scalars in a Loose JSON document are included, because the registry types many maps as JSON, such as a job's
-// arguments.
+// hideMember marks the member v as sensitive if it is a variable that no value in ours sets. Otherwise it searches v
+// with hideOthers. A variable is a map entry, the Value of a Name/Value pair, or a scalar member of a Loose JSON
+// document, because the registry types many maps as JSON.
 func hideMember(f *resource.Field, read value.Value, name string, v value.Value, ours []value.Value) (value.Value, bool) {
 	var known []value.Value
 	pair := name == "Value" && read.Get("Name").IsSet()

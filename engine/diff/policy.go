@@ -157,7 +157,7 @@ func (c comparer) sameScalars(a, b value.Value, eq itemsEqual) (answer, Caveat) 
 	}
 	hashAndList := func(x, y value.Value) bool { return x.Kind() == value.Hash && y.Kind() == value.List }
 	if hashAndList(a, b) || hashAndList(b, a) {
-		// The hash of a single value may still match a list of one, below.
+		// If the list has one item, the hash may be of that item alone, so continue to the set comparison.
 		if res, why := c.sameHash(&resource.Field{}, a, b); res == yes || len(a.Items())+len(b.Items()) != 1 {
 			return res, why
 		}

@@ -226,8 +226,8 @@ func (r echoBuilder) shown(before, after place, lost bool) (_ value.Value, known
 	return after.read, !setOutside
 }
 
-// temporaryGaps returns the gaps that a later read may not have, such as a denied call. A write-only field is missing
-// from every read.
+// temporaryGaps returns the gaps (unread fields) that a later read may fill: those caused by a denied call or an
+// undecodable response. It omits other gaps, such as write-only fields.
 func temporaryGaps(gaps map[value.Path]resource.Gap) map[value.Path]resource.Gap {
 	gaps = maps.Clone(gaps)
 	maps.DeleteFunc(gaps, func(_ value.Path, g resource.Gap) bool {

@@ -9,8 +9,8 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// pathless holds signatures that ignore a Name tag containing a path. The CDK tags VPC resources with their construct
-// path, so a rename also changes the tag. Both fields are "" if there is no such tag.
+// pathless holds digests of a resource's params that leave out the construct path in its Name tag. The CDK tags VPC
+// resources with that path, so a rename also changes the tag. Both fields are "" if no Name tag contains a "/".
 type pathless struct {
 	settings     string // a digest of the params without the tag
 	withLastPart string // also includes the last path element, which distinguishes the Elastic IPs of two subnets

@@ -193,8 +193,9 @@ func (s Siblings) sharesItem(by, holder *record.Record, list *resource.Field, it
 	return inThatList && decide.SameMember(p.Schema(), s.Sealer, by.Params, item.Fields())
 }
 
-// declaresItem reports whether the params of a record (by) match an item of the holder's list. The item may have more
-// fields, which AWS filled in.
+// declaresItem reports whether the resource by declares an item of holder's list. That resource must refer to holder
+// and belong to the same service. At least two of its unhashed params must be fields of the list's items, and all of
+// those must equal the item's values.
 func declaresItem(by, holder *record.Record, list *resource.Field, item value.Value) bool {
 	if state.Service(by.Type) != state.Service(holder.Type) || !state.RefersTo(by, holder) {
 		return false

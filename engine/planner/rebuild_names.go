@@ -31,8 +31,8 @@ func (su *surveyor) findUnderOtherNames(ctx context.Context, s *decide.Subject) 
 	return su.findAmong(ctx, s, mayBeGenerated)
 }
 
-// findAmong reads the inventory's objects with likely names, and stores those with the subject's tags in s.Look. It
-// does nothing if the subject's object was already found.
+// findAmong reads each inventory object for whose name likely returns true, and stores those with s's ownership tags in
+// s.Look. It does nothing if s's object was already found, or an earlier read failed.
 func (su *surveyor) findAmong(ctx context.Context, s *decide.Subject, likely func(*decide.Subject, string) bool) error {
 	if su.search.inventory == nil || s.Look.Err != nil {
 		return nil

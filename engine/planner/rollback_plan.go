@@ -294,8 +294,9 @@ func (m *maker) plannedEarlier(ctx context.Context, id string, match func(*plan.
 	return found
 }
 
-// explains reports whether an earlier plan's item accounts for a field's live value: it planned to write that value, or
-// it was a rollback that attributed the value to Reclaim.
+// explains reports whether an item of the earlier plan p shows that Reclaim wrote a field's live value. Either the item
+// planned to write that value, or p is a rollback that read the same value and could change it without
+// --allow-overwrite.
 func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
 	foundOurs := p.Verb == plan.VerbRollback && it.CanRun() && !slices.Contains(it.Needs, plan.GrantOverwrite)
 	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {

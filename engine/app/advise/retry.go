@@ -140,7 +140,8 @@ func onlyAwaitsDependents(o *deploy.Outcome) bool {
 	return slices.Equal(o.Exits, []int{deploy.ExitBlocked}) && !slices.ContainsFunc(o.Items, refused)
 }
 
-// onlyRemovalsAreBlocked reports whether a run finished everything except some blocked removals.
+// onlyRemovalsAreBlocked reports whether ExitBlocked is the run's only exit code and every blocked item is a removal.
+// It ignores stale and skipped items.
 func onlyRemovalsAreBlocked(p *plan.Plan, o *deploy.Outcome) bool {
 	isOtherBlock := func(it deploy.ItemResult) bool {
 		if it.Result != event.Blocked || it.Action == action.Delete || it.Action == action.Retain {

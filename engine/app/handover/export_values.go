@@ -74,9 +74,9 @@ func producerOf(used resource.Answered, reader record.StackID) record.StackID {
 	return id
 }
 
-// checkValuesInCloudFormation verifies that CloudFormation returns the values that this stack uses from CloudFormation
-// stacks. An empty plan does not prove that, because a plan may take the values from the store. CloudFormation sees
-// neither outputs that a trial deployed nor outputs that were removed.
+// checkValuesInCloudFormation blocks the export if CloudFormation returns a different value for an output that this
+// stack reads. A plan may take that value from the store, so an empty plan would miss a removed output, or one that a
+// trial deployed. The check is skipped if this stack is already in CloudFormation.
 func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values []resource.Answered) error {
 	w := v.opened
 	cloud, canAnswer := v.PlanEnv(w).Cloud.(resource.Answerer)

@@ -107,8 +107,9 @@ func (s AppStack) IsSuccessorOf(ctx context.Context, v record.View, old record.S
 	return s.Uses(v, old)
 }
 
-// mayNeed reports whether this stack may be the renamed successor of the stack old, or again declares a resource that
-// was moved there. It returns true if the store cannot be read, so that destroying the old stack is not suggested.
+// mayNeed reports whether s may need resources of the stack old: s may be that stack under a new name, or s again
+// declares a resource that moved from s to old. It returns true if the store cannot be read, so that destroying old is
+// not suggested.
 func (s AppStack) mayNeed(ctx context.Context, v record.View, old record.StackID) bool {
 	if succeeds, err := s.IsSuccessorOf(ctx, v, old); succeeds || err != nil {
 		return true

@@ -98,8 +98,8 @@ func (s *Status) IsRolledBack() bool {
 // Region (see workspace.PlannedByMistake).
 func (si *Reader) Stacks(ctx context.Context) ([]Status, error) { return si.ListStacks(ctx, false) }
 
-// ListStacks is like Stacks, but includes the stacks that seem planned by mistake if mistakes is set. That classification
-// is a guess, which must not hide a stack from a script.
+// ListStacks returns each stack's status, sorted by name. If mistakes is set, it includes stacks that seem to have been
+// planned in the wrong Region. That is only a guess, so it must not hide a stack from a script.
 func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
 	stacks, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]Status, error) {
 		all, err := v.Stacks()

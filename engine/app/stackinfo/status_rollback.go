@@ -58,8 +58,8 @@ func missedRollback(v record.View, runs []record.Execution) string {
 	return failed.ID
 }
 
-// restOfRollbackRun returns the work that a rollback has left, in all stacks if it rolls back a release. It returns nil
-// if the run is no rollback, has not ended, or no longer has its plan.
+// restOfRollbackRun returns a rollback's unfinished plan items. For the rollback of a release, it covers all stacks. It
+// returns nil if run is not a rollback, has not ended, or no longer has its plan.
 func restOfRollbackRun(v record.View, run *record.Execution) plan.Bundle {
 	if run.Of == "" || run.Ended.IsZero() {
 		return nil
