@@ -62,10 +62,7 @@ func (op *operator) rollBackRelease(s step, before commit) {
 	op.write(shop, op.project.files(before))
 	// After an automatic rollback has retained a new table, the retry takes that table over. A rollback never removes a
 	// resource that was taken over (S24), so the earlier commit still has to drop the table's record.
-	takenOver := map[address]bool{}
-	for _, r := range op.records() {
-		takenOver[r.address()] = r.Origin == "adopted"
-	}
+	takenOver := op.takenOverBetween(began, rollbackBegan)
 	isUnexpected := func(it item) bool {
 		dropsTakenOver := it.Action == "retain" && takenOver[it.address()]
 		return it.changes() && !dropsTakenOver
@@ -73,6 +70,22 @@ func (op *operator) rollBackRelease(s step, before commit) {
 	if slices.ContainsFunc(planIn(op.read(op.deploying("", manner{}).run.preview())).items, isUnexpected) {
 		fail("the earlier commit has changes after the rollback of a release", "")
 	}
+}
+
+// takenOverBetween returns the existing resources that the deploys of a period planned to reclaim or take over.
+func (op *operator) takenOverBetween(from, until time.Time) map[address]bool {
+	found := map[address]bool{}
+	for _, r := range op.releases {
+		if r.began.Before(from) || !r.began.Before(until) {
+			continue
+		}
+		for _, it := range r.shown.items {
+			if it.Action == "reclaim" || it.Action == "adopt" {
+				found[it.address()] = true
+			}
+		}
+	}
+	return found
 }
 
 // mustRevertRelease reports whether the rollback of a release says that only a deploy of the earlier templates can undo the release,

@@ -209,7 +209,6 @@ func (it item) dropped() string {
 type record struct {
 	Stack        struct{ Name string }
 	ID, Physical string
-	Origin       string
 }
 
 func (r record) address() address { return address{r.Stack.Name, r.ID} }
