@@ -30,7 +30,7 @@ type completion struct {
 // flagPlaceholders say what completes each flag.
 var flagPlaceholders = map[string]string{
 	"stack": "STACK", "throwaway": "STACK", "take-lock": "LOCK", "decide": "ID", "plan": "DEPLOY|FILE", "type": "TYPE",
-	"only": "CHANGE", "take-over": "CHANGE",
+	"only": "CHANGE", "take-over": "CHANGE", "keep-drift": "CHANGE", "undo-drift": "CHANGE",
 	"allow-delete": "CHANGE", "allow-replace": "CHANGE", "allow-data-loss": "CHANGE", "allow-probably-yours": "CHANGE",
 	"allow-unguarded": "CHANGE",
 	"move":            "detected|none", "on-failure": "stop|rollback", "format": "mermaid|dot", "theme": "auto|dark|light|none|FILE",

@@ -60,7 +60,7 @@ type options struct {
 // Flags that several commands share.
 const (
 	templateFlags = "stack parameters template-file tags config-env "
-	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move only no-refresh ignore-cloudformation throwaway as-of "
+	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move keep-drift undo-drift only no-refresh ignore-cloudformation throwaway as-of "
 	mannerFlags   = "all-or-nothing on-failure undo-updates strict no-wait full-wait timeout "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
@@ -97,6 +97,8 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.Transform, "transform", false, "expand SAM and macros through a temporary CloudFormation stack")
 	f.StringSliceVar(&o.Only, "only", nil, "only resource `ID` and what must change before it")
 	f.BoolVar(&o.NoRefresh, "no-refresh", false, "do not check for drift: read only what was edited, and its dependents")
+	f.StringSliceVar(&o.KeepDrift, "keep-drift", nil, "this time, keep the outside changes of `ID`, a type or a pattern")
+	f.StringSliceVar(&o.UndoDrift, "undo-drift", nil, "this time, undo the outside changes of `ID`, a type or a pattern")
 	f.StringVar(&o.AsOf, "as-of", "", "use the stored templates and parameters of `RUN`")
 	f.StringVar(&o.SavedPlan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 

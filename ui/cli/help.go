@@ -15,6 +15,7 @@ var flagGroups = []struct{ heading, flags string }{
 	{"Renamed and existing resources", "move take-over decide ignore-cloudformation"},
 	{"Failures and rollback", "on-failure undo-updates as-of resume take-lock strict"},
 	{"More planning options", "plan exclusively tags config-env reset-parameter transform throwaway"},
+	{"Changes made outside Reclaim", "keep-drift undo-drift"},
 	{"Speed and progress", "no-refresh no-wait full-wait parallel timeout events"},
 }
 

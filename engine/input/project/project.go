@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
@@ -41,6 +42,7 @@ type File struct {
 	AllOrNothing bool
 
 	allow   Allow             // of every stack
+	drift   command.DriftMode // of every stack that has none of its own
 	ignores Ignores           // of every stack
 	omits   Omits             // of every stack
 	tags    map[string]string // of every stack
@@ -61,6 +63,7 @@ type Stack struct {
 	scopeAt template.Problem
 	tags    map[string]string
 	allow   Allow
+	drift   command.DriftMode
 	ignores Ignores
 	omits   Omits
 }

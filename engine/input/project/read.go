@@ -71,7 +71,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		r.fail(doc, "", hint, "the file is empty")
 		return
 	}
-	sections := []string{"stacks", "store", "transform", "tags", "undo-updates", "ignore", "omit", "moved", "allow", allOrNothingKey, "wait"}
+	sections := []string{"stacks", "store", "transform", "tags", "undo-updates", "drift", "ignore", "omit", "moved", "allow", allOrNothingKey, "wait"}
 	hasSettings := false
 	r.members(doc.Content[0], "", sections, func(section string, _, v *yaml.Node) {
 		hasSettings = hasSettings || section != "stacks"
@@ -86,6 +86,8 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 			})
 		case "store":
 			f.Store = r.store(v)
+		case "drift":
+			f.drift = r.drift(v, section)
 		case "ignore":
 			f.ignores = r.ignores(v, section, true)
 		case "omit":
@@ -173,7 +175,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 		r.fail(at, "stacks", "Use letters, digits, '.', '_' and '-'", "invalid stack name %q", name)
 		return out
 	}
-	known := append([]string{"template", "scope", "profile", "role", "parameters", "tags", "ignore", "omit", "allow"}, guardKeys...)
+	known := append([]string{"template", "scope", "profile", "role", "parameters", "tags", "drift", "ignore", "omit", "allow"}, guardKeys...)
 	r.members(n, where, known, func(key string, _, v *yaml.Node) {
 		switch in := where + "." + key; key {
 		case "template":
@@ -188,6 +190,8 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 			}
 		case "profile":
 			out.Profile = r.text(v, in)
+		case "drift":
+			out.drift = r.drift(v, in)
 		case "ignore":
 			out.ignores = r.ignores(v, in, false)
 		case "omit":
@@ -209,7 +213,8 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 	})
 	// A stack of a CDK app gets its template and its parameters from the app.
 	saysWhere := out.scope != "" || out.Profile != "" || out.Role != ""
-	saysHow := len(out.tags) > 0 || len(out.ignores)+len(out.omits) > 0 || !out.allow.isZero() || len(out.Guards.Keys) > 0
+	saysWhatStays := out.drift != "" || len(out.ignores)+len(out.omits) > 0
+	saysHow := len(out.tags) > 0 || saysWhatStays || !out.allow.isZero() || len(out.Guards.Keys) > 0
 	ofCDKApp := (saysWhere || saysHow) && len(out.Parameters) == 0
 	if out.Template != "" {
 		out.Template = r.absolute(out.Template)

@@ -56,6 +56,9 @@ type Once struct {
 	TakeOver []string `json:"takeOver,omitempty"`
 	Only     []string `json:"only,omitempty"`
 	Moves    []string `json:"moves,omitempty"`
+
+	KeepDrift []string `json:"keepDrift,omitempty"`
+	UndoDrift []string `json:"undoDrift,omitempty"`
 }
 
 // Run says how a plan is carried out.
@@ -114,6 +117,8 @@ func (i *Invocation) flags() []flag {
 		{"take-over", planning, i.TakeOver},
 		{"only", allVerbs, i.Only},
 		{"move", planning, i.Moves},
+		{"keep-drift", planning, i.KeepDrift},
+		{"undo-drift", planning, i.UndoDrift},
 		{"region", allVerbs + " export", i.Region},
 		{"transform", planning, i.Transform},
 		{"ignore-cloudformation", planning, i.IgnoreCloudFormation},
