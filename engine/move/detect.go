@@ -34,12 +34,13 @@ const (
 	SameID                 // Another stack gains the logical ID, with equal create-only properties.
 	OtherTags              // Only the tags differ, as after an edit of the stack's tags.
 	SameParts              // The resources differ, but their child constructs have equal properties.
+	OtherRevision          // Only the references to revisions differ, as for a service that is renamed with its task definition.
 	SameType               // Only the type matches. Only MatchOrphans accepts such weak evidence.
 )
 
 // Guessed reports whether the evidence is indirect, rather than the record's history, its key or equal properties.
 func (e Evidence) Guessed() bool {
-	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags, SameParts}, e)
+	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags, SameParts, OtherRevision}, e)
 }
 
 // Certain reports whether the match has exactly one removed and one new resource.
@@ -64,6 +65,8 @@ type side struct {
 	sameID   string // see idSignature
 	untagged string // see untaggedOf
 	pathless pathless
+
+	revisionless string // see revisionlessOf
 }
 
 // signatures lists the signatures by which two sides can match, strongest first. An empty signature never matches.
@@ -83,6 +86,7 @@ var signatures = []struct {
 	{func(s side) string { return within(s.stage, s.place) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.sameID) }, SameID},
 	{func(s side) string { return within(s.at.Stack, s.untagged) }, OtherTags},
+	{func(s side) string { return within(s.at.Stack, s.revisionless) }, OtherRevision},
 }
 
 // within prefixes a signature, so that it matches only within one stack, stage or type. An empty signature stays empty.
@@ -199,7 +203,7 @@ func newDetector(env Env, stacks []Stack) *detector {
 			}
 			d.left = append(d.left, r)
 			if KeepsItsObject(p.Schema()) || (p.Schema().Revision && d.isNewInOtherStack(r)) {
-				d.removed = append(d.removed, removedSide(r, p.Schema(), s.Stage))
+				d.removed = append(d.removed, removedSide(r, p.Schema(), s.Stage, d.usesRecordedRevision(r, versions)))
 				d.types[r.Type] = true
 			}
 		}
@@ -228,7 +232,7 @@ func KeepsItsObject(schema *resource.Schema) bool {
 	return !schema.Revision && !resource.IsCustom(schema.Type)
 }
 
-func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
+func removedSide(r *record.Record, schema *resource.Schema, stage string, usesRevision func(value.Value) bool) side {
 	params := state.SentParams(r)
 	s := side{
 		at:       r.Address(),
@@ -250,6 +254,7 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string) side {
 	}
 	s.sameID = idSignature(r.ID, schema, params)
 	s.untagged = untaggedOf(schema, params)
+	s.revisionless = revisionlessOf(schema, params, usesRevision)
 	return s
 }
 
@@ -311,6 +316,7 @@ func (d *detector) added(ctx context.Context) (sides []side) {
 				untagged: untaggedOf(r.Schema, sealed),
 				pathless: pathlessOf(r.Schema, sealed),
 			}
+			added.revisionless = revisionlessOf(r.Schema, sealed, d.usesDeclaredRevision(&s, r))
 			if r.Schema.Name != nil {
 				added.unnamed = unhashedOf(r.Schema, sealed)
 			}

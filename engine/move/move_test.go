@@ -44,6 +44,25 @@ func TestDetectionFollowsDependenciesAndPassesOverRevisions(t *testing.T) {
 }
 
 // S67
+func TestAServiceThatIsRenamedWithItsTaskIsSuggestedButNeverMovedUnasked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		write := func(name string) {
+			w.write("api", "Cluster: {Type: AWS::ECS::Cluster}",
+				name+"Task: {Type: AWS::ECS::TaskDefinition, Properties: {Family: "+name+
+					", ContainerDefinitions: [{Name: main, Image: main, Memory: 64}]}}",
+				name+": {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref "+name+"Task}}")
+		}
+		write("Billing")
+		w.deploy("api")
+		write("Invoices")
+		w.wantSuggested(w.plan("api"), "Billing=Invoices")
+		if moves := w.plan("api", "detected").Plan.Moves; len(moves) > 0 {
+			w.Errorf("--move detected has applied a guess: %v", moves)
+		}
+	})
+}
+
+// S67
 func TestAMoveKeepsTheObjectAndRetagsIt(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("api", logs("Audit"), parameter("Name", "!Ref Audit"))

@@ -27,7 +27,7 @@ func (c *chooser) hasTrialOrphan(at record.Address) bool {
 // trial retained an object, and then each match that has no target left.
 func (c *chooser) withoutTrialOrphans(matches []Match) (kept []Match) {
 	for _, m := range matches {
-		if slices.Contains([]Evidence{SameSettings, SameID, OtherTags, SameParts}, m.Evidence) {
+		if slices.Contains([]Evidence{SameSettings, SameID, OtherTags, SameParts, OtherRevision}, m.Evidence) {
 			m.New = slices.DeleteFunc(slices.Clone(m.New), c.hasTrialOrphan)
 		}
 		if len(m.New) > 0 {
