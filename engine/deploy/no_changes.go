@@ -65,6 +65,9 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 	if last < 0 {
 		return len(p.Items) > 0, nil
 	}
+	if !runs[last].Complete() { // The deploy supersedes an unfinished rollback.
+		return true, nil
+	}
 	packed, err := v.Source(p.Stack, runs[last].Basis.Source)
 	if err != nil { // A damaged source must be stored again.
 		return true, record.SkipDamaged(err)

@@ -89,7 +89,7 @@ func unfinishedRelease(v record.View, exporter, importer record.StackID) (string
 	}
 	theirs, err := v.Executions(importer)
 	began := slices.IndexFunc(theirs, func(e record.Execution) bool { return e.ID == together[importer] })
-	if err != nil || record.CompleteBefore(theirs, len(theirs)) >= began {
+	if err != nil || record.LastComplete(theirs) >= began {
 		return "", err
 	}
 	return together[exporter], nil

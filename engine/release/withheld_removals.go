@@ -17,7 +17,7 @@ func Withheld(v record.View, stack record.StackID, appStacks []string) (map[stri
 		return nil, err
 	}
 	var settled time.Time
-	if last := record.CompleteBefore(runs, len(runs)); last >= 0 {
+	if last := record.LastComplete(runs); last >= 0 {
 		runs = runs[last:] // Include that deploy, which may have skipped its clean-up.
 		settled = runs[0].Began
 	}

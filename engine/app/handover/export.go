@@ -132,7 +132,7 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 	}
 	e := &Export{Member: m, FlagPrefix: s.FlagPrefix(m), Cancels: s.Asked.Cancel, selection: s, opened: w}
 	e.request.StackExport = deploy.StackExport{Stack: m.ID, Service: w.Cloud.CloudFormation(), FlagPrefix: e.FlagPrefix}
-	last := record.CompleteBefore(runs, len(runs))
+	last := record.LastComplete(runs)
 	custody := record.CustodyOf(runs)
 	switch begun := custody.Export(); {
 	case begun != nil:
@@ -180,7 +180,7 @@ func newestOnTrial(runs []record.Execution) string {
 // PlanExport reports for that stack.
 func (ho *Handover) secretsOfExport(ctx context.Context, id record.StackID) []string {
 	runs := optional.Value(ho.Runs(ctx, id))
-	last := record.CompleteBefore(runs, len(runs))
+	last := record.LastComplete(runs)
 	w, err := ho.Connect(ctx, id)
 	if err != nil || last < 0 {
 		return nil

@@ -34,7 +34,7 @@ func (v *exportSurvey) addNotes(ctx context.Context) error {
 
 // noteUnreviewed warns if the reviewed template differs from what a trial has deployed.
 func (v *exportSurvey) noteUnreviewed() {
-	if v.exportedRun() != record.CompleteBefore(v.runs, len(v.runs)) {
+	if v.exportedRun() != record.LastComplete(v.runs) {
 		v.Notes = append(v.Notes, words.CFNExportOfIncomplete.With(v.request.CFNExport.Of).String())
 	}
 	lacking := lists.Filter(v.records.Records(), func(r record.Record) bool { return v.opened.Graph.Resource(r.ID) == nil })

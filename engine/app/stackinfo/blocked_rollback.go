@@ -46,12 +46,3 @@ func blockedRollback(v record.View, r *record.Execution) *plan.Plan {
 	}
 	return p
 }
-
-// onlyKeepsNewInStack is OnlyKeepsNewResources for the stack of one rollback run.
-func onlyKeepsNewInStack(v record.View, r *record.Execution) bool {
-	if r.Exit != deploy.ExitBlocked {
-		return false
-	}
-	p := optional.Value(plan.Load(v, r.Plan))
-	return p != nil && OnlyKeepsNewResources(plan.Bundle{{Plan: restOfRollback(v, p)}})
-}

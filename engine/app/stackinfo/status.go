@@ -334,8 +334,7 @@ func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution
 func basisAfterRollback(v record.View, runs []record.Execution) *record.Execution {
 	rollback := &runs[len(runs)-1]
 	target := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == rollback.Basis.AsOf })
-	neverFinishes := blockedRollback(v, rollback) != nil || onlyKeepsNewInStack(v, rollback)
-	if target >= 0 && neverFinishes {
+	if target >= 0 && blockedRollback(v, rollback) != nil {
 		return &runs[target]
 	}
 	return record.LastWithParameters(runs)

@@ -12,7 +12,7 @@ import (
 
 // ExportFormat is Export.Format of this program. Later formats only add members, such as the sources and a tombstone's
 // history.
-const ExportFormat = 6
+const ExportFormat = 7
 
 // Export is a store's content without its plans. The same state always gives the same value. Secrets are keyed hashes.
 type Export struct {

@@ -99,13 +99,14 @@ func LastWholeDeploy(runs []Execution) *Execution {
 	return lastInEffect(runs, func(e *Execution) bool { return e.deploys() && !e.Refused && len(e.Only) == 0 })
 }
 
-// LastWithParameters returns the run whose parameters the stack has. Unlike LastDeploy, it counts a rebuild but no refused deploy.
+// LastWithParameters returns the run whose parameters the stack has. Unlike LastDeploy, it counts a rebuild and an
+// unfinished rollback, but no refused deploy.
 func LastWithParameters(runs []Execution) *Execution {
 	return lastInEffect(runs, func(e *Execution) bool {
 		if e.Verb == VerbRebuild {
 			return e.Exit == 0 && e.Basis.Parameters != nil
 		}
-		return e.deploys() && !e.Refused
+		return (e.deploys() && !e.Refused) || e.IsRollbackInEffect()
 	})
 }
 

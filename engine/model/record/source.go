@@ -11,7 +11,7 @@ type Source struct {
 // KeptDeploys is how many complete deploys of a stack keep their sources. Those with equal sources count once.
 const KeptDeploys = 5
 
-// KeptSources returns the digests of the sources that a stack keeps: those of its newest complete deploys, and of its last run.
+// KeptSources returns the digests of the sources that a stack keeps: those of its newest rollback targets, and of its last run.
 // An unfinished import keeps its own, since its last step needs the characters that CloudFormation does not show.
 func KeptSources(runs []Execution) []string {
 	var digests []string
@@ -20,7 +20,7 @@ func KeptSources(runs []Execution) []string {
 			break
 		}
 		digest := e.Basis.Source
-		if e.Complete() && digest != "" && !slices.Contains(digests, digest) {
+		if e.isRollbackTarget() && digest != "" && !slices.Contains(digests, digest) {
 			digests = append(digests, digest)
 		}
 	}
@@ -33,16 +33,24 @@ func KeptSources(runs []Execution) []string {
 	return digests
 }
 
-// CompleteBefore returns the index of the last complete run before runs[at] that was not rolled back by then.
-// It is -1 if there is none, or if the stack was destroyed since.
+// CompleteBefore returns the index of the run that a rollback of runs[at] returns to: the last complete run or rollback
+// in effect before runs[at]. It is -1 if there is none, or if the stack was destroyed since.
 func CompleteBefore(runs []Execution, at int) int {
+	return lastBefore(runs, at, (*Execution).isRollbackTarget)
+}
+
+// LastComplete returns the index of the last complete run, or -1. Unlike CompleteBefore, it skips unfinished rollbacks.
+func LastComplete(runs []Execution) int { return lastBefore(runs, len(runs), (*Execution).Complete) }
+
+// lastBefore returns the index of the last matching run before runs[at] that was not rolled back by then, or -1.
+func lastBefore(runs []Execution, at int, matches func(*Execution) bool) int {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
 		case e.endsStack():
 			return -1
 		case i >= at:
-		case e.Complete() && !undone[e.ID]:
+		case matches(&runs[i]) && !undone[e.ID]:
 			return i
 		case e.completed(VerbRollback):
 			undone[e.Of] = true
@@ -58,3 +66,11 @@ func (e *Execution) Complete() bool {
 
 // wentBack reports whether a run is a rollback that reached an earlier deploy. One without a source only removes what a run created.
 func (e *Execution) wentBack() bool { return e.completed(VerbRollback) && e.Basis.AsOf != "" }
+
+// IsRollbackInEffect reports whether a run is a rollback of the whole stack to an earlier template, whatever it left
+// undone. The user has rejected the release that it undoes, so no later rollback may return to that release (S24).
+func (e *Execution) IsRollbackInEffect() bool {
+	return e.Verb == VerbRollback && e.Basis.AsOf != "" && len(e.Only) == 0 && !e.Refused
+}
+
+func (e *Execution) isRollbackTarget() bool { return e.Complete() || e.IsRollbackInEffect() }
