@@ -8,8 +8,14 @@ import (
 	"github.com/spf13/pflag"
 )
 
+// A flagGroup is a heading of a help text, and the names of its flags, separated by spaces.
+type flagGroup struct{ heading, flags string }
+
+// rootFlagGroups sort the flags of "reclaim --help", which has too few planning flags for several headings.
+var rootFlagGroups = []flagGroup{{"Planning options", "tags config-env no-refresh ignore-cloudformation"}}
+
 // flagGroups sort the flags of a long help text. A flag that none names is a daily one, and stands first.
-var flagGroups = []struct{ heading, flags string }{
+var flagGroups = []flagGroup{
 	{"Approvals", "allow-delete allow-replace allow-data-loss allow-revisions allow-unguarded all-or-nothing allow-overwrite " +
 		"allow-probably-yours ignore-protection"},
 	{"Renamed and existing resources", "move take-over decide ignore-cloudformation"},
@@ -26,25 +32,29 @@ const mostUngrouped = 12
 // every method of the SDK.
 func arrangeFlags(c *cobra.Command, help string, width int) string {
 	local, inherited := c.LocalFlags(), c.InheritedFlags()
-	help = strings.Replace(help, trimmed(local.FlagUsages()), groupedUsages(local, width), 1)
+	groups := flagGroups
+	if !c.HasParent() {
+		groups = rootFlagGroups
+	}
+	help = strings.Replace(help, trimmed(local.FlagUsages()), groupedUsages(local, groups, width), 1)
 	return strings.Replace(help, trimmed(inherited.FlagUsages()), trimmed(inherited.FlagUsagesWrapped(width)), 1)
 }
 
-func groupedUsages(all *pflag.FlagSet, width int) string {
+func groupedUsages(all *pflag.FlagSet, groups []flagGroup, width int) string {
 	var daily []string
 	all.VisitAll(func(f *pflag.Flag) { daily = append(daily, f.Name) })
 	if len(daily) <= mostUngrouped {
 		return trimmed(all.FlagUsagesWrapped(width))
 	}
-	var groups strings.Builder
-	for _, group := range flagGroups {
+	var sections strings.Builder
+	for _, group := range groups {
 		names := strings.Fields(group.flags)
 		daily = slices.DeleteFunc(daily, func(name string) bool { return slices.Contains(names, name) })
 		if usages := usagesOf(all, names, width); usages != "" {
-			groups.WriteString("\n\n" + group.heading + ":\n" + usages)
+			sections.WriteString("\n\n" + group.heading + ":\n" + usages)
 		}
 	}
-	return usagesOf(all, daily, width) + groups.String()
+	return usagesOf(all, daily, width) + sections.String()
 }
 
 // usagesOf lists those of the named flags that a command has, in the order of the names.

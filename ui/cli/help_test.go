@@ -83,6 +83,17 @@ func TestEveryHelpFitsEightyColumns(t *testing.T) {
 	}
 }
 
+func TestTheMainHelpHasOneHeadingForPlanningFlags(t *testing.T) {
+	_, root := tree()
+	_, section, _ := strings.Cut(arrangeFlags(root, root.UsageString(), 80), "\nPlanning options:\n")
+	section, _, _ = strings.Cut(section, "\n\n")
+	for _, flag := range []string{"--tags", "--config-env", "--no-refresh", "--ignore-cloudformation"} {
+		if !strings.Contains(section, flag) {
+			t.Errorf("%s is missing from the planning options:\n%s", flag, section)
+		}
+	}
+}
+
 func TestNoHelpHasABannedWord(t *testing.T) {
 	_, root := tree()
 	for _, c := range visibleCommands(root) {
