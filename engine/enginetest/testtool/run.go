@@ -12,6 +12,14 @@ import (
 	"testing"
 )
 
+// `make mutants` passes these environment variables to the tests.
+const (
+	// ProgramVariable is the path of a program that [Build] returns instead of building one.
+	ProgramVariable = "RECLAIM_TEST_PROGRAM"
+	// MutantsVariable lists the conditions that an instrumented build drops.
+	MutantsVariable = "RECLAIM_TEST_MUTANTS"
+)
+
 // programs is the folder of [Build]. It is not in memory, where the system would map a program in smaller pieces at each start.
 var programs string
 
@@ -20,7 +28,7 @@ var programs string
 func Run(m *testing.M, setup ...func() error) {
 	programs = newFolder(os.TempDir())
 	defer os.RemoveAll(programs)
-	dir := newFolder(memory())
+	dir := newFolder(MemoryFolder())
 	defer os.RemoveAll(dir)
 	os.Setenv("TMPDIR", dir)
 	os.Unsetenv("AWS_CA_BUNDLE") // the SDK would parse it for every session, and no test uses TLS
@@ -43,8 +51,8 @@ func newFolder(parent string) string {
 	return dir
 }
 
-// memory returns a folder in memory that has a GiB to spare and can run programs, or "".
-func memory() string {
+// MemoryFolder returns a folder in memory that has a GiB to spare and can run programs, or "".
+func MemoryFolder() string {
 	const (
 		dir    = "/dev/shm"
 		noExec = 8 // the mount flag ST_NOEXEC
@@ -66,6 +74,9 @@ func memory() string {
 
 // Build builds the program and returns its path. [Run] removes it.
 func Build(flags ...string) (string, error) {
+	if prebuilt := os.Getenv(ProgramVariable); prebuilt != "" {
+		return prebuilt, nil
+	}
 	program := filepath.Join(programs, "reclaim")
 	args := slices.Concat([]string{"build", "-ldflags=-s", "-buildvcs=false"}, flags, []string{"-o", program, "reclaim"})
 	if out, err := Go(args...); err != nil {

@@ -63,6 +63,7 @@ func TestScripts(t *testing.T) {
 			if err := copyMachineID(env.Getenv("HOME")); err != nil {
 				return err
 			}
+			env.Setenv(testtool.MutantsVariable, os.Getenv(testtool.MutantsVariable))
 			env.Setenv("LIBRARY", releases)
 			env.Setenv("CANARY", canaries)
 			env.Setenv("ROLLING", filepath.Join(canaries, "../rolling"))

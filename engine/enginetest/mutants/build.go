@@ -1,0 +1,135 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
+)
+
+const (
+	// scriptsFolder has the tests that start the built program.
+	scriptsFolder = "ui/cli/e2e"
+	// scriptsTest runs testdata/scripts. Each script is treated as a test of its own.
+	scriptsTest = "TestScripts"
+	// withLimits is a shell script that limits a process to 20 seconds of CPU time and 4 GB, because a mutant can loop
+	// for ever. Unlike a short timeout, these limits do not depend on the machine's load.
+	withLimits = `ulimit -t 20; ulimit -d 4000000; exec "$0" "$@"`
+)
+
+// A build compiles and runs tests with the instrumented sources.
+type build struct {
+	dir     string   // a temporary folder for the overlay and the binaries
+	folders []string // the mutated packages
+	skip    string   // a pattern of tests that do not run
+}
+
+// A test is a top-level test or a script.
+type test struct{ folder, name string }
+
+func (t test) String() string { return t.folder + " " + t.name }
+
+func (b build) overlay() string    { return filepath.Join(b.dir, "overlay.json") }
+func (b build) program() string    { return filepath.Join(b.dir, "reclaim") }
+func (b build) testBinary() string { return filepath.Join(b.dir, "suite.test") }
+
+// compile builds a suite, which is FOLDER or FOLDER=REGEXP, in place of the previous suite, and returns its tests.
+// It returns no tests if they import none of the mutated packages.
+func (b build) compile(ctx context.Context, suite string) ([]test, error) {
+	name, pattern, _ := strings.Cut(suite, "=")
+	folder := filepath.Clean(name)
+	listing, err := output(exec.CommandContext(ctx, "go", "list", "-test", "-deps", "./"+folder))
+	if err != nil {
+		return nil, err
+	}
+	isListed := func(pkg string) bool { return strings.Contains(listing, "/"+pkg+"\n") }
+	hasTests := isListed(folder + ".test")
+	isAffected := slices.ContainsFunc(b.folders, isListed)
+	if !hasTests || !isAffected {
+		return nil, nil
+	}
+	if folder == scriptsFolder {
+		if err := b.link(ctx, b.program(), ".", "build"); err != nil {
+			return nil, err
+		}
+	}
+	if err := b.link(ctx, b.testBinary(), "./"+folder, "test", "-c"); err != nil {
+		return nil, err
+	}
+	return b.listTests(ctx, folder, cmp.Or(pattern, "^(Test|Fuzz)"))
+}
+
+func (b build) link(ctx context.Context, binary, pkg string, command ...string) error {
+	args := slices.Concat(command, []string{"-overlay", b.overlay(), "-ldflags=-s", "-o", binary, pkg})
+	_, err := output(exec.CommandContext(ctx, "go", args...))
+	return err
+}
+
+func (b build) listTests(ctx context.Context, folder, pattern string) ([]test, error) {
+	names, err := output(b.command(ctx, folder, "-test.list", pattern))
+	if err != nil {
+		return nil, err
+	}
+	var tests []test
+	for _, name := range strings.Fields(names) {
+		if name != scriptsTest {
+			tests = append(tests, test{folder, name})
+			continue
+		}
+		scripts, err := filepath.Glob("testdata/scripts/*.txtar")
+		if err != nil {
+			return nil, err
+		}
+		for _, script := range scripts {
+			tests = append(tests, test{folder, name + "/" + strings.TrimSuffix(filepath.Base(script), ".txtar")})
+		}
+	}
+	return tests, nil
+}
+
+// passes runs one test of the compiled suite without the dropped conditions.
+func (b build) passes(ctx context.Context, t test, dropped []condition) (bool, error) {
+	ids := lists.Map(dropped, func(c condition) string { return strconv.Itoa(c.id) })
+	pattern := "^" + strings.ReplaceAll(t.name, "/", "$/^") + "$"
+	cmd := b.command(ctx, t.folder, "-test.run", pattern, "-test.skip", b.skip, "-test.failfast", "-test.timeout=3m")
+	cmd.Env = append(cmd.Env, testtool.MutantsVariable+"="+strings.Join(ids, " "))
+	// A test that panics leaves its child processes running, so end the whole process group.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	if err := cmd.Start(); err != nil {
+		return false, err
+	}
+	defer syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
+	err := cmd.Wait()
+	if _, failed := errors.AsType[*exec.ExitError](err); failed {
+		return false, ctx.Err()
+	}
+	return err == nil, err
+}
+
+func (b build) command(ctx context.Context, folder string, flags ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "sh", append([]string{"-c", withLimits, b.testBinary(), "-test.short"}, flags...)...)
+	cmd.Dir = folder
+	cmd.Env = append(cmd.Environ(), testtool.ProgramVariable+"="+b.program(), "TMPDIR="+b.dir,
+		"RAPID_NOFAILFILE=true", "RAPID_SHRINKTIME=0s")
+	return cmd
+}
+
+// output runs a command, passes its error messages on, and returns its standard output.
+func output(cmd *exec.Cmd) (string, error) {
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", cmd, err)
+	}
+	return string(out), nil
+}
