@@ -12,10 +12,11 @@ import (
 	"reclaim/providers/aws/snapshot"
 )
 
-// ownActions are the IAM actions that Cloud Control needs in addition to those of the service.
+// ownActions are the IAM actions that Cloud Control needs in addition to those of the service. A read
+// includes the status of a request, because a plan checks the requests of an interrupted run.
 var ownActions = map[string][]string{
 	"create": {"cloudformation:CreateResource", "cloudformation:GetResourceRequestStatus"},
-	"read":   {"cloudformation:GetResource"},
+	"read":   {"cloudformation:GetResource", "cloudformation:GetResourceRequestStatus"},
 	"update": {"cloudformation:UpdateResource", "cloudformation:GetResourceRequestStatus"},
 	"delete": {"cloudformation:DeleteResource", "cloudformation:GetResourceRequestStatus"},
 	"list":   {"cloudformation:ListResources"},
@@ -28,11 +29,13 @@ const cancelRequest = "cloudformation:CancelResourceRequest"
 var moreActions = map[string]map[string][]string{
 	"AWS::AppSync::GraphQLSchema":        {"create": {"s3:GetObject"}, "update": {"s3:GetObject"}},
 	"AWS::AutoScaling::AutoScalingGroup": refreshActions,
+	"AWS::CloudFront::Distribution":      {"delete": {"lambda:DisableReplication*"}},
 	"AWS::DocDB::DBCluster":              {"create": {"rds:ModifyDBCluster", "rds:RestoreDBClusterFromSnapshot", "rds:RestoreDBClusterToPointInTime"}},
 	"AWS::EC2::SecurityGroup":            {"read": {"ec2:DescribeSecurityGroupRules"}},
 	"AWS::EC2::SecurityGroupEgress":      {"read": {"ec2:DescribeSecurityGroups"}},
 	"AWS::ECR::Repository":               {"read": {"ecr:ListImages"}},
 	"AWS::ECS::Service":                  {"update": {cancelRequest}, "delete": {cancelRequest}},
+	"AWS::EFS::MountTarget":              mountTargetActions,
 	"AWS::IAM::UserToGroupAddition":      members("iam:AddUserToGroup", "iam:RemoveUserFromGroup", "iam:GetGroup"),
 	"AWS::Events::Rule":                  {"list": {"events:ListEventBuses"}, "update": {"events:DisableRule", "events:EnableRule"}},
 	"AWS::IAM::Role":                     {"read": {"iam:ListInstanceProfilesForRole"}},
@@ -70,6 +73,14 @@ var namespaceWithZone = map[string][]string{
 	"read":   {"servicediscovery:GetOperation"},
 	"update": {"route53:ChangeResourceRecordSets"},
 	"delete": {"route53:DeleteHostedZone"},
+}
+
+// mountTargetActions are what EFS does to a mount target's network interface with the caller's permissions.
+var mountTargetActions = map[string][]string{
+	"create": {"ec2:CreateNetworkInterface", "ec2:DescribeNetworkInterfaces", "ec2:DescribeSubnets"},
+	"read":   {"ec2:DescribeNetworkInterfaceAttribute"},
+	"update": {"ec2:ModifyNetworkInterfaceAttribute"},
+	"delete": {"ec2:DeleteNetworkInterface"},
 }
 
 // refreshActions are those of an instance refresh, and of the wait for a new group's health.

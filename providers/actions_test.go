@@ -78,6 +78,11 @@ func TestActionsGoBeyondTheMainOperation(t *testing.T) {
 		{"AWS::Lambda::Function", "update", "ecr:BatchGetImage"},
 		{"AWS::AppSync::GraphQLSchema", "update", "s3:GetObject"},
 		{"AWS::ApplicationAutoScaling::ScalableTarget", "read", "application-autoscaling:ListTagsForResource"}, // for a newer property
+		{"AWS::ECS::Cluster", "read", "cloudformation:GetResourceRequestStatus"},
+		{"AWS::EFS::MountTarget", "create", "ec2:CreateNetworkInterface"},
+		{"AWS::EFS::MountTarget", "read", "ec2:DescribeNetworkInterfaceAttribute"},
+		{"AWS::EFS::MountTarget", "delete", "ec2:DeleteNetworkInterface"},
+		{"AWS::CloudFront::Distribution", "update", "lambda:EnableReplication*"},
 		{"AWS::ECR::Repository", "read", "ecr:ListImages"},
 	} {
 		if got := providers.Actions(c.typ)[c.call]; !slices.Contains(got, c.action) {

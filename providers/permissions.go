@@ -8,7 +8,9 @@ import (
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/alarms"
+	"reclaim/providers/aws/custom"
 )
 
 // everyStack are the reads that any stack in AWS may cause: a look for a CloudFormation stack of its name and for its tags, the schema of a
@@ -26,7 +28,7 @@ func Permissions(u access.Usage) []access.Statement {
 	if !u.InAWS && !slices.ContainsFunc(u.Types, inAWS) {
 		return nil
 	}
-	return slices.Concat(forTypes(u), forTemplates(u), forAssets(u), forExport(u))
+	return slices.Concat(forTypes(u), forTemplates(u), forStagedTemplates(u), forHandlers(u), forAssets(u), forExport(u))
 }
 
 // forTypes has one statement for each service.
@@ -56,12 +58,15 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 
 // forTemplates allows what reading the templates takes: their parameters, secrets, files and macros.
 func forTemplates(u access.Usage) []access.Statement {
-	var values, objects []string
+	var values, versions, objects []string
 	if u.Parameters {
 		values = append(values, "ssm:GetParameter", "ssm:GetParameters")
 	}
 	if u.Secrets {
 		values = append(values, "secretsmanager:GetSecretValue")
+	}
+	for _, name := range u.BootstrapVersions {
+		versions = append(versions, "arn:*:ssm:*:*:parameter/"+strings.TrimPrefix(name, "/"))
 	}
 	for _, url := range u.Objects {
 		path, _, _ := strings.Cut(strings.TrimPrefix(url, "s3://"), "?versionId=")
@@ -69,6 +74,7 @@ func forTemplates(u access.Usage) []access.Statement {
 	}
 	statements := []access.Statement{
 		access.Allow("TemplateValues", values, "*"),
+		access.Allow("BootstrapVersion", []string{"ssm:GetParameters"}, versions...),
 		access.Allow("TemplateFiles", []string{"s3:GetObject", "s3:GetObjectVersion"}, objects...),
 	}
 	if u.Macros {
@@ -76,13 +82,33 @@ func forTemplates(u access.Usage) []access.Statement {
 		statements = append(statements,
 			access.Allow("Macros", expand, "arn:*:cloudformation:*:*:stack/reclaim-expand-*", "arn:*:cloudformation:*:aws:transform/*"))
 	}
-	if u.Macros || u.Export {
-		stage := []string{
-			"s3:CreateBucket", "s3:DeleteObject", "s3:GetEncryptionConfiguration", "s3:GetObject", "s3:ListBucket", "s3:PutObject",
-		}
-		statements = append(statements, access.Allow("LargeTemplates", stage, s3ARN(ownBucket)))
-	}
 	return statements
+}
+
+// forStagedTemplates allows passing a large template to CloudFormation through Reclaim's bucket. That bucket also
+// contains deployed code, so a planner may access only the keys of the templates that it expands.
+func forStagedTemplates(u access.Usage) []access.Statement {
+	if !u.Macros && !u.Export {
+		return nil
+	}
+	bucket := s3ARN(ownBucket)
+	objects := bucket // The final wildcard also matches every key.
+	if u.PlanOnly {
+		objects = bucket + "/reclaim-expand-*"
+	}
+	return []access.Statement{
+		access.Allow("TemplateBucket", []string{"s3:CreateBucket", "s3:GetEncryptionConfiguration", "s3:ListBucket"}, bucket),
+		access.Allow("LargeTemplates", []string{"s3:DeleteObject", "s3:GetObject", "s3:PutObject"}, objects),
+	}
+}
+
+// forHandlers allows reading the encrypted NoEcho values of custom resources, which a plan needs too.
+func forHandlers(u access.Usage) []access.Statement {
+	if !slices.ContainsFunc(u.Types, resource.IsCustom) {
+		return nil
+	}
+	objects := lists.Map(custom.SecretObjects(), s3ARN)
+	return []access.Statement{access.Allow("HandlerSecrets", []string{"s3:GetObject"}, objects...)}
 }
 
 // forExport allows an export and its cancelling. CloudFormation's handlers act with the caller's rights, which forTypes has.

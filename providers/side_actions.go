@@ -52,6 +52,12 @@ var sideNeeds = []sideNeed{
 		actions: []string{"acm:DescribeCertificate", "acm:ListCertificates"},
 		types:   []string{"AWS::CloudFront::Distribution"},
 	},
+	{ // A distribution replicates its Lambda@Edge functions. CloudFront's guide requires the wildcards.
+		actions: []string{
+			"iam:CreateServiceLinkedRole", "lambda:DisableReplication*", "lambda:EnableReplication*", "lambda:GetFunction",
+		},
+		types: []string{"AWS::CloudFront::Distribution"},
+	},
 	{ // An edge-optimized domain name is served by a distribution of API Gateway's.
 		actions: []string{"cloudfront:UpdateDistribution"},
 		types:   []string{"AWS::ApiGateway::DomainName"},

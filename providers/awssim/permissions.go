@@ -11,7 +11,8 @@ import (
 // Restrict gives callers only what an identity policy allows; "" lifts that. Strangers and assumed roles stay free.
 //
 // It checks each operation's own action, and for Cloud Control also the actions that the registry lists for the handler. It knows the resource only
-// for S3, STS and CloudFormation's stacks; any other call needs "*". It does not check what AWS demands on the side, such as iam:PassRole.
+// for S3, STS, lists of SSM parameters and CloudFormation's stacks; any other call needs "*".
+// It does not check what AWS demands on the side, such as iam:PassRole.
 func (s *Server) Restrict(policy string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -51,16 +52,28 @@ func (s *Server) permits(c *call, o operation) bool {
 		return true
 	}
 	allowed := true
-	resource := resourceOf(c)
-	for _, action := range actionsOf(c, o.name) {
-		need := [2]string{action, resource}
-		if _, known := r.granted[need]; !known {
-			grants, denies := grantsOf(r.policy, action, resource)
-			r.granted[need] = grants && !denies
+	for _, resource := range resourcesOf(c) {
+		for _, action := range actionsOf(c, o.name) {
+			need := [2]string{action, resource}
+			if _, known := r.granted[need]; !known {
+				grants, denies := grantsOf(r.policy, action, resource)
+				r.granted[need] = grants && !denies
+			}
+			allowed = allowed && r.granted[need]
 		}
-		allowed = allowed && r.granted[need]
 	}
 	return allowed
+}
+
+// resourcesOf is resourceOf for a call that may specify several resources.
+func resourcesOf(c *call) (arns []string) {
+	if c.service != "ssm" || !c.has("Names") {
+		return []string{resourceOf(c)}
+	}
+	for _, name := range texts(c.params["Names"]) {
+		arns = append(arns, "arn:aws:ssm:"+c.region+":"+c.account+":parameter/"+strings.TrimPrefix(name, "/"))
+	}
+	return arns
 }
 
 // resourceOf returns the ARN that a policy must allow a call on.

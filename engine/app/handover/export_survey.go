@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/params"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -377,7 +378,7 @@ func (ho *Handover) checkSSMParameters(ctx context.Context, w *workspace.Stack, 
 	for _, name := range lists.SortedKeys(questions) {
 		switch q := questions[name]; {
 		case answers[q].Found():
-		case name == prepare.BootstrapParameter:
+		case name == template.BootstrapParameter:
 			route.Block("", words.CFNExportNoBootstrap.With())
 		default:
 			route.Block("", words.CFNExportNoSSM.With(name, q.Name))

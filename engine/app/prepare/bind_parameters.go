@@ -144,14 +144,11 @@ func (sl *Selector) decryptedParameters(ctx context.Context, id record.StackID, 
 	return parameters, nil
 }
 
-// BootstrapParameter is the parameter that the CDK adds to every template. It is not shown to users.
-const BootstrapParameter = "BootstrapVersion"
-
 // Origins says where the value of each parameter came from.
 func (t *Target) Origins() map[string]plan.Origin {
 	origins := map[string]plan.Origin{}
 	for _, p := range t.Template.Parameters() {
-		if t.CDK == nil || p.Name != BootstrapParameter {
+		if t.CDK == nil || p.Name != template.BootstrapParameter {
 			origins[p.Name] = t.originOf(p.Name)
 		}
 	}

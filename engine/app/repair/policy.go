@@ -62,6 +62,7 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, r prepare.Reque
 	}
 	uses := g.AccountUse()
 	u.Parameters = u.Parameters || uses.Parameters
+	u.BootstrapVersions = append(u.BootstrapVersions, uses.BootstrapVersions...)
 	u.Secrets = u.Secrets || uses.Secrets
 	u.LocalCode = u.LocalCode || uses.LocalCode
 	u.Macros = u.Macros || len(t.Expansions) > 0

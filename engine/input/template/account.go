@@ -3,12 +3,19 @@ package template
 import (
 	"slices"
 	"strings"
+
+	"reclaim/engine/model/value"
 )
+
+// BootstrapParameter is the parameter that the CDK adds to every template. It is not shown to users.
+const BootstrapParameter = "BootstrapVersion"
 
 // AccountUse says what a template needs of an account, besides its resources.
 type AccountUse struct {
 	Parameters, Secrets bool // of Parameter Store and Secrets Manager
 	LocalCode           bool // that is not among Graph.Assets yet, because the region is unknown
+	// BootstrapVersions are the SSM parameters that BootstrapParameter reads. They do not set Parameters.
+	BootstrapVersions []string
 }
 
 // AccountUse goes by the template's text, so it needs no value to be known, and counts both branches of a condition.
@@ -37,12 +44,28 @@ func (g *Graph) AccountUse() AccountUse {
 	}
 	for b := range stacks {
 		visit(b.root)
-		uses.Parameters = uses.Parameters || slices.ContainsFunc(b.parameters, func(p *parameter) bool { return p.FromSSM() })
+		for _, p := range b.parameters {
+			uses.addParameter(p, b.params[p.Name])
+		}
 		for _, given := range b.params {
 			consider(given.Reveal())
 		}
 	}
 	return uses
+}
+
+// addParameter adds the SSM parameter that a template's parameter reads, if any. Only the bootstrap version is listed
+// by name, because a later deploy may pass any name for the user's own parameters.
+func (u *AccountUse) addParameter(p *parameter, name value.Value) {
+	if !p.FromSSM() {
+		return
+	}
+	isPlainName := name.Kind() == value.String && !name.Sensitive() && !strings.Contains(name.Reveal(), ":")
+	if p.Name == BootstrapParameter && isPlainName {
+		u.BootstrapVersions = append(u.BootstrapVersions, name.Reveal())
+	} else {
+		u.Parameters = true
+	}
 }
 
 // awaitsUpload reports whether the resource has local code that has no place in S3 yet.

@@ -128,7 +128,7 @@ func (b *binder) rules(g *Graph) {
 
 // notChecked says why a rule was not checked.
 func (b *binder) notChecked(r *rule) words.Message {
-	_, asked := b.answers[resource.Lookup{Kind: resource.LookupParameter, Name: b.params["BootstrapVersion"].Reveal()}]
+	_, asked := b.answers[resource.Lookup{Kind: resource.LookupParameter, Name: b.params[BootstrapParameter].Reveal()}]
 	if asked && r.name == "CheckBootstrapVersion" {
 		return words.NoBootstrap.With()
 	}

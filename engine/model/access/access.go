@@ -17,6 +17,7 @@ type Usage struct {
 	InAWS    bool // the stacks are in AWS whatever their types, as those of a CDK app are
 	// What the templates read from the account.
 	Parameters, Secrets bool
+	BootstrapVersions   []string // names of the SSM parameters with the CDK's bootstrap version
 	Objects             []string // as s3://BUCKET/KEY
 	Macros              bool
 	Export              bool // the stacks are handed to CloudFormation

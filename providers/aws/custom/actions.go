@@ -22,11 +22,12 @@ func Actions(typ string) map[string][]string {
 		}
 	case resource.WaitHandle:
 		return map[string][]string{
-			"create": {
+			"create": { // The handle's URL is a secret, so the create also sets up the bucket for responses.
 				"s3:CreateBucket", "s3:DeleteObjectVersion", "s3:GetBucketVersioning", "s3:GetEncryptionConfiguration",
-				"s3:ListBucket", "s3:ListBucketVersions", "s3:PutBucketVersioning", "s3:PutObject",
+				"s3:GetLifecycleConfiguration", "s3:ListBucket", "s3:ListBucketVersions", "s3:PutBucketPolicy",
+				"s3:PutBucketVersioning", "s3:PutLifecycleConfiguration", "s3:PutObject",
 			},
-			"delete": {"s3:DeleteObjectVersion", "s3:ListBucketVersions"},
+			"delete": {"s3:DeleteObject", "s3:DeleteObjectVersion", "s3:ListBucketVersions"},
 		}
 	case resource.WaitCondition:
 		return map[string][]string{"create": {"s3:DeleteObjectVersion", "s3:GetObjectVersion", "s3:ListBucketVersions"}}

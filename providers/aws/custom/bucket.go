@@ -27,13 +27,26 @@ const (
 	callLimit   = time.Minute
 )
 
+func ownBucket(scope resource.Scope) string {
+	return "reclaim-answers-" + scope.Account + "-" + scope.Region
+}
+
+// SecretObjects returns patterns of the form BUCKET/KEY for the objects that PutSecrets writes, in any scope.
+func SecretObjects() []string {
+	patterns := []string{ownBucket(resource.Scope{Account: "*", Region: "*"}) + "/" + secrets + "*"}
+	if chosen := os.Getenv(bucketVariable); chosen != "" {
+		patterns = append(patterns, chosen+"/"+secrets+"*")
+	}
+	return patterns
+}
+
 // bucket returns the bucket to use, and sets it up if it is Reclaim's own.
 func (c *Client) bucket(ctx context.Context, name string) (string, error) {
 	scope, err := c.session.Verify(ctx)
 	if err != nil {
 		return "", err
 	}
-	own := "reclaim-answers-" + scope.Account + "-" + scope.Region
+	own := ownBucket(scope)
 	name = cmp.Or(name, os.Getenv(bucketVariable), own)
 	defer c.lock()()
 	if c.ready[name] {

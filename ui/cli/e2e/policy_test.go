@@ -2,8 +2,43 @@ package e2e
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
+
+// succeedsUnder runs a command with only the permissions of a policy, and checks that no call was denied.
+func (w *world) succeedsUnder(policy string, args ...string) {
+	w.t.Helper()
+	w.Restrict(policy)
+	w.exits(0, args...)
+	if lacking := w.Lacking(); len(lacking) > 0 {
+		w.t.Errorf("%v lacked %q", args, lacking)
+	}
+}
+
+func TestAPlannerReadsTheBootstrapVersionAndStoredSecrets(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.file("bootstrap.yaml", `Resources:
+  Version: {Type: AWS::SSM::Parameter, Properties: {Name: /cdk/version, Type: String, Value: "30"}}`)
+	w.file("app.yaml", `Parameters:
+  BootstrapVersion: {Type: "AWS::SSM::Parameter::Value<String>", Default: /cdk/version}
+Resources:
+  Handle: {Type: AWS::CloudFormation::WaitConditionHandle} # Its URL is stored like a handler's NoEcho attribute.
+  Wait: {Type: AWS::CloudFormation::WaitCondition, Properties: {Handle: !Ref Handle, Count: 0, Timeout: 1}}
+Outputs:
+  Version: {Value: !Ref BootstrapVersion}`)
+	w.exits(0, slices.Concat([]string{"deploy", "bootstrap.yaml"}, consent)...)
+	planner := w.exits(0, "policy", "app.yaml", "--plan-only").stdout
+	deployer := w.exits(0, "policy", "app.yaml").stdout
+
+	w.succeedsUnder(deployer, slices.Concat([]string{"deploy", "app.yaml"}, consent)...)
+	w.succeedsUnder(planner, "plan", "app.yaml")
+	w.exits(1, "plan", "app.yaml", "--parameters", "BootstrapVersion=/payroll")
+	if lacking := w.Lacking(); len(lacking) != 1 || !strings.HasSuffix(lacking[0], ":parameter/payroll") {
+		t.Errorf("reading another parameter lacked %q", lacking)
+	}
+}
 
 // The stacks' own actions are tried in engine/enginetest/stacks.
 func TestThePrintedPoliciesAreEnoughForATeamStore(t *testing.T) {
@@ -14,21 +49,13 @@ func TestThePrintedPoliciesAreEnoughForATeamStore(t *testing.T) {
 	w.exits(0, "store", "init", "--yes")
 	planner := w.exits(0, "policy", "app.yaml", "--plan-only").stdout
 	deployer := w.exits(0, "policy", "app.yaml").stdout
-	allowed := func(policy string, args ...string) {
-		t.Helper()
-		w.Restrict(policy)
-		w.exits(0, args...)
-		if lacking := w.Lacking(); len(lacking) > 0 {
-			t.Errorf("%v lacked %q", args, lacking)
-		}
-	}
 
-	allowed(deployer, slices.Concat([]string{"deploy", "app.yaml"}, consent)...)
+	w.succeedsUnder(deployer, slices.Concat([]string{"deploy", "app.yaml"}, consent)...)
 	w.file("app.yaml", teamTemplate+"      Description: edited\n")
-	allowed(planner, "plan", "app.yaml", "--out", "ci.plan")
-	allowed(planner, "drift", "app")
-	allowed(deployer, slices.Concat([]string{"deploy", "ci.plan"}, consent)...)
-	allowed(deployer, slices.Concat([]string{"destroy", "app", "--allow-delete", "Role"}, consent)...)
+	w.succeedsUnder(planner, "plan", "app.yaml", "--out", "ci.plan")
+	w.succeedsUnder(planner, "drift", "app")
+	w.succeedsUnder(deployer, slices.Concat([]string{"deploy", "ci.plan"}, consent)...)
+	w.succeedsUnder(deployer, slices.Concat([]string{"destroy", "app", "--allow-delete", "Role"}, consent)...)
 
 	w.Restrict(planner)
 	if r := w.run(slices.Concat([]string{"deploy", "app.yaml"}, consent)...); r.code == 0 || len(w.State().Roles) > 0 {
