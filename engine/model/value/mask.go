@@ -1,6 +1,8 @@
 package value
 
 import (
+	"encoding/json"
+	"net/url"
 	"slices"
 	"strings"
 	"unicode"
@@ -51,20 +53,29 @@ func (v Value) RevealSecrets() []string {
 	return slices.DeleteFunc(secrets, func(secret string) bool { return secret == "" })
 }
 
-// Mask replaces each of v's secrets in a text from outside.
+// Mask replaces each of v's secrets in a text from outside, also where the text has them escaped; see [Needle].
 func (v Value) Mask(text, mask string) string {
 	secrets := v.RevealSecrets()
 	// Longest first: masking a part of a longer secret would leave the rest of it readable.
 	slices.SortFunc(secrets, func(a, b string) int { return len(b) - len(a) })
 	for _, secret := range secrets {
-		text = strings.ReplaceAll(text, secret, mask)
+		text = NewNeedle(secret).Replace(text, mask)
 	}
 	return text
 }
 
-// Mask is Value.Mask for a value that may have only the hashes of its secrets. It finds one of those where it is no part of a longer
-// word. That takes a hash of every run of words, so it is meant for a short text such as an error.
+// Mask is Value.Mask for a value that may have only the hashes of its secrets; see [Sealer.Recognize].
 func (s Sealer) Mask(v Value, text, mask string) string {
+	return ListOf(v, Of(s.Recognize(v, text)).AsSensitive()).Mask(text, mask)
+}
+
+// mostEdges limits how many words and punctuation marks a recognized secret can have. Without a limit, the cost of
+// Recognize would grow with the cube of the text's length.
+const mostEdges = 128
+
+// Recognize returns the secrets in a text whose hashes v has. It finds a secret that is no part of a longer word, also
+// in JSON or URL encoding. That takes a hash of every run of words, so it is meant for a short text such as an error.
+func (s Sealer) Recognize(v Value, text string) (secrets []string) {
 	hashes := map[string]bool{}
 	v.Walk("", func(_ Path, e Value) bool {
 		if e.keyed() {
@@ -72,16 +83,38 @@ func (s Sealer) Mask(v Value, text, mask string) string {
 		}
 		return true
 	})
-	found := []Value{v}
+	if len(hashes) == 0 {
+		return nil
+	}
 	edges := wordEdges(text)
-	for i := 0; len(hashes) > 0 && i < len(edges); i++ {
-		for _, end := range edges[i+1:] {
-			if part := Of(text[edges[i]:end]); hashes[s.hash(part)] {
-				found = append(found, part.AsSensitive())
+	for i, start := range edges {
+		for _, end := range edges[i+1 : min(i+1+mostEdges, len(edges))] {
+			for _, candidate := range decodings(text[start:end]) {
+				if hashes[s.hash(Of(candidate))] {
+					secrets = append(secrets, candidate)
+				}
 			}
 		}
 	}
-	return ListOf(found...).Mask(text, mask)
+	return secrets
+}
+
+// decodings returns a text, and what the text means in a JSON string or in a URL.
+func decodings(text string) []string {
+	all := []string{text}
+	if !strings.ContainsAny(text, `\%+`) {
+		return all
+	}
+	var fromJSON string
+	err := json.Unmarshal([]byte(`"`+text+`"`), &fromJSON)
+	if err == nil {
+		all = append(all, fromJSON)
+	}
+	fromURL, err := url.QueryUnescape(text)
+	if err == nil {
+		all = append(all, fromURL)
+	}
+	return slices.Compact(all)
 }
 
 // wordEdges returns the offsets in a text that do not lie between two letters or digits.

@@ -160,20 +160,13 @@ func Whole(operation string, params value.Map) error {
 	}
 }
 
-// quoting escapes text as it appears in a JSON document that an error quotes.
-var quoting = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\t", `\t`)
-
 // Conceal masks the secrets of params in err, because services quote what they refuse (S32).
 func Conceal(err error, params value.Map) error {
 	e, ok := errors.AsType[*resource.Error](err)
 	if !ok || e.Err == nil || resource.Interrupted(err) {
 		return err
 	}
-	var secrets []string
-	for _, secret := range value.OfMap(params).RevealSecrets() {
-		secrets = append(secrets, secret, quoting.Replace(secret))
-	}
-	text := value.Of(secrets).AsSensitive().Mask(e.Err.Error(), "(sensitive)")
+	text := value.OfMap(params).Mask(e.Err.Error(), "(sensitive)")
 	if text == e.Err.Error() {
 		return err
 	}
