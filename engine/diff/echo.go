@@ -74,6 +74,9 @@ func (e echoes) align(f *resource.Field, echo, read value.Value) value.Value {
 		return value.Value{}
 	case echo.Kind() == value.Hash && read.IsScalar() && echo.Reveal() == e.hashes.scalar(read):
 		return read
+	// The echo has the secret's hash if its list item was not recognized at that time, as in earlier releases.
+	case echo.Kind() == value.Hash && read.IsScalar() && read.HasReference():
+		return read
 	case both(echo, read, value.Object):
 		return e.alignMembers(f, echo, read)
 	case both(echo, read, value.List):

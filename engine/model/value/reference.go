@@ -69,22 +69,75 @@ func Covered(read, known Value) Value {
 		}
 		return OfMap(m)
 	case known.kind == List && read.kind == List:
-		items := make([]Value, len(read.Items()))
-		for i, e := range read.Items() {
-			items[i] = coveredItem(e, known.Items())
-		}
-		return ListOf(items...)
+		return ListOf(coveredItems(read.Items(), known.Items())...)
 	default:
 		return read.AsSensitive()
 	}
 }
 
-// coveredItem matches a read item with a sent one, since a service may reorder lists.
-func coveredItem(read Value, known []Value) Value {
-	for _, k := range known {
-		if c := Covered(read, k); Equal(c, k) {
-			return c
+// coveredItems pairs the items of a read with the sent items, the most similar first, and covers each pair. A service
+// may reorder a list and add defaults to its items. An item without a partner may be a secret.
+func coveredItems(read, known []Value) []Value {
+	type pair struct{ read, known, score int }
+	var pairs []pair
+	for i := range read {
+		for j := range known {
+			equal, different := countMatches(read[i], known[j])
+			if equal > different || different == 0 {
+				pairs = append(pairs, pair{i, j, equal - different})
+			}
 		}
 	}
-	return read.AsSensitive()
+	slices.SortStableFunc(pairs, func(a, b pair) int { return b.score - a.score })
+
+	items := mapItems(read, Value.AsSensitive)
+	isCovered := make([]bool, len(read))
+	isUsed := make([]bool, len(known))
+	for _, p := range pairs {
+		if !isCovered[p.read] && !isUsed[p.known] {
+			items[p.read] = coveredItem(read[p.read], known[p.known])
+			isCovered[p.read] = true
+			isUsed[p.known] = true
+		}
+	}
+	return items
+}
+
+// coveredItem covers one list item. Every scalar that was not sent is marked sensitive, because the pairing is a guess.
+func coveredItem(read, known Value) Value {
+	return Covered(read, known).Rewrite(func(leaf Value) Value {
+		wasSent := known.any(func(sent Value) bool { return sent.IsScalar() && sent.Reveal() == leaf.Reveal() })
+		if wasSent || leaf.IsNil() {
+			return leaf
+		}
+		return leaf.AsSensitive()
+	})
+}
+
+// countMatches counts the scalars of known that read has too, and those for which read has another value. Secrets and
+// missing members count as neither.
+func countMatches(read, known Value) (equal, different int) {
+	switch {
+	case read.IsNil(), known.kind == Hash, known.refersToSecret():
+	case known.kind == Object && read.kind == Object:
+		for name, member := range known.Fields() {
+			e, d := countMatches(read.Get(name), member)
+			equal += e
+			different += d
+		}
+	case known.kind == List && read.kind == List:
+		for _, item := range known.Items() {
+			best := 0
+			for _, candidate := range read.Items() {
+				e, _ := countMatches(candidate, item)
+				best = max(best, e)
+			}
+			equal += best
+		}
+	case read.Reveal() == known.Reveal():
+		equal = 1
+	default:
+		different = 1
+	}
+	return equal, different
 }

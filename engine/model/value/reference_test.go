@@ -41,3 +41,24 @@ func TestAReadSecretIsComparedByItsReference(t *testing.T) {
 		}
 	}
 }
+
+func TestAReferenceIsPutBackIntoAListItemThatTheServiceChanged(t *testing.T) {
+	expand := strings.NewReplacer("REF", password, "OTHER", "{{resolve:ssm-secure:other}}").Replace
+	parse := func(text string) Value { return mustSucceed(ParseJSON([]byte(expand(text)))) }
+	for name, c := range map[string]struct{ sent, read, want string }{
+		"added default": {`[{"N":"a","V":"REF"}]`, `[{"N":"a","T":"x","V":"s3cret"}]`, `[{"N":"a","T":(sensitive),"V":"REF"}]`},
+		"reordered inner list": {
+			`[{"E":[{"N":"a","V":"REF"},{"N":"b","V":"1"}]}]`,
+			`[{"E":[{"N":"b","V":"1"},{"N":"a","V":"s3cret"}]}]`,
+			`[{"E":[{"N":"b","V":"1"},{"N":"a","V":"REF"}]}]`,
+		},
+		"number as a string": {`[{"P":80,"V":"REF"}]`, `[{"P":"80","V":"s3cret"}]`, `[{"P":"80","V":"REF"}]`},
+		"arguments":          {`["REF","-v","OTHER"]`, `["s3cret","-v","t0ken"]`, `["REF","-v","OTHER"]`},
+		"another item":       {`[{"N":"a","T":"x","V":"REF"}]`, `[{"N":"b","T":"x","V":"s3cret"}]`, `[(sensitive)]`},
+		"ambiguous pair":     {`[{"N":"a"},{"N":"a","V":"REF"}]`, `[{"N":"a","V":"s3cret"}]`, `[{"N":"a","V":(sensitive)}]`},
+	} {
+		if got := Covered(parse(c.read), parse(c.sent)).String(); got != expand(c.want) {
+			t.Errorf("%s: got %s, want %s", name, got, expand(c.want))
+		}
+	}
+}
