@@ -44,6 +44,7 @@ func TestUpdatesThatDestroyData(t *testing.T) {
 		{"RDS::DBCluster", "BackupRetentionPeriod", `1`, `null`, false, false},
 		{"RDS::DBInstance", "BackupRetentionPeriod", `null`, `0`, true, false},
 		{"Redshift::Cluster", "AutomatedSnapshotRetentionPeriod", `7`, `0`, true, false},
+		{"SecretsManager::Secret", "GenerateSecretString", `null`, `{}`, true, true},
 		{"Timestream::Table", "RetentionProperties", `null`, `{"MagneticStoreRetentionPeriodInDays": "7"}`, true, false},
 	} {
 		facts, _ := registry.Lookup("AWS::" + c.typ)

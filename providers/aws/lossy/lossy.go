@@ -24,6 +24,7 @@ var byType = map[string][]resource.Loss{
 	"AWS::RDS::DBCluster":                {backups},
 	"AWS::RDS::DBInstance":               {backups},
 	"AWS::Redshift::Cluster":             {period("AutomatedSnapshotRetentionPeriod", "older snapshots", 1)},
+	"AWS::SecretsManager::Secret":        {{Param: "GenerateSecretString", What: "the current password", When: isGenerated}},
 	"AWS::Timestream::Table":             {{Param: "RetentionProperties", What: "older rows", When: storesShorter}},
 }
 
@@ -52,3 +53,7 @@ func storesShorter(have, want value.Value) bool {
 	const days = "MagneticStoreRetentionPeriodInDays"
 	return resource.Shorter(have.Get(days), want.Get(days))
 }
+
+// isGenerated reports whether a secret's value is generated before or after an update. Every write of the generator
+// gives the secret a new value, while a database that was given the old password keeps it.
+func isGenerated(have, want value.Value) bool { return !have.IsNil() || !want.IsNil() }
