@@ -21,6 +21,7 @@ func parameterOperations() []operation {
 		{"GetParameters", nil, (*Server).getParameters},
 		{"DescribeParameters", nil, (*Server).describeParameters},
 		{"DeleteParameter", name, (*Server).deleteParameter},
+		{"DeleteParameters", nil, (*Server).deleteParameters},
 		{"AddTagsToResource", id, on((*Server).taggedParameter, (*Server).tagParameter)},
 		{"RemoveTagsFromResource", id, on((*Server).taggedParameter, (*Server).tagParameter)},
 		{"ListTagsForResource", id, on((*Server).taggedParameter, (*Server).listParameterTags)},
@@ -157,12 +158,18 @@ func (s *Server) getParameter(c *call) (any, *failure) {
 	return map[string]any{"Parameter": p}, nil
 }
 
-// getParameters takes at most ten names, and lists the missing ones separately.
-func (s *Server) getParameters(c *call) (any, *failure) {
+// parameterNames returns the names of a batch request, which may have at most ten.
+func parameterNames(c *call) []string {
 	names := c.list("Names", shape{min: 1})
 	if len(names) == 0 || len(names) > 10 {
 		c.breaks("Names", names, "Member must have length between 1 and 10")
 	}
+	return names
+}
+
+// getParameters lists the missing parameters separately.
+func (s *Server) getParameters(c *call) (any, *failure) {
+	names := parameterNames(c)
 	if f := c.violations(); f != nil {
 		return nil, f
 	}
@@ -242,6 +249,29 @@ func (s *Server) deleteParameter(c *call) (any, *failure) {
 		return nil, noParameter(name)
 	}
 	return map[string]any{}, s.dropResource(c, r, c.now)
+}
+
+// deleteParameters lists the missing parameters separately.
+func (s *Server) deleteParameters(c *call) (any, *failure) {
+	names := parameterNames(c)
+	if f := c.violations(); f != nil {
+		return nil, f
+	}
+	deleted := []string{}
+	missing := []string{}
+	for _, name := range names {
+		r := s.resource(c, parameterType, name)
+		if r == nil {
+			missing = append(missing, name)
+			continue
+		}
+		f := s.dropResource(c, r, c.now)
+		if f != nil {
+			return nil, f
+		}
+		deleted = append(deleted, name)
+	}
+	return map[string]any{"DeletedParameters": deleted, "InvalidParameters": missing}, nil
 }
 
 func (s *Server) taggedParameter(c *call) (*Resource, *failure) {
