@@ -88,12 +88,6 @@ func (a Answered) IsFromStack() bool { return a.Kind == LookupExport || a.Kind =
 // IsPredicted reports whether the answer is an SSM parameter's value that comes from another stack's plan, and not from SSM.
 func (a Answered) IsPredicted() bool { return a.Kind == LookupParameter && a.From != "" }
 
-// The type whose objects a LookupParameter reads, and the property that it reads. The physical ID of such an object is its name.
-const (
-	ParameterType  = "AWS::SSM::Parameter"
-	ParameterValue = "Value"
-)
-
 // Answerer is a Cloud that can answer lookups. A missing value is Absent; an error means that a service could not be asked.
 type Answerer interface {
 	Answer(ctx context.Context, questions []Lookup) (map[Lookup]Answer, error)
