@@ -163,7 +163,7 @@ func (s *Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant)
 // have failed on something that already existed, which the handler would now delete. No approval is needed if the
 // handler is known to ignore the Delete, or if Reclaim is the handler.
 func (s *Subject) planRecreate(it *plan.Item) {
-	if s.Provider.(resource.Handler).IgnoresDelete(s.Record.Physical) || resource.HandledByReclaim(s.Record.Params) {
+	if s.ignoresDelete() || resource.HandledByReclaim(s.Record.Params) {
 		s.planRequest(it, action.Create, plan.GrantChange)
 	} else {
 		s.planRequest(it, action.Replace, plan.GrantReplace, plan.GrantDeleteFirst)
@@ -255,6 +255,8 @@ func (s *Subject) removeCustom(it *plan.Item, policy string) {
 		it.Block(verdict.Uncertain, s.Finding.Why...)
 	case state.Keeps(policy):
 		it.Act(action.Retain, plan.GrantChange, words.CustomRecordOnly.With())
+	case s.Finding == nil && s.replaced() && s.ignoresDelete():
+		it.Act(action.Delete, plan.GrantChange, words.CustomOldIDDropped.With())
 	case s.IsLeftoverDefaultID():
 		it.Act(action.Retain, plan.GrantChange, words.CustomOldDefaultID.With())
 	case policy == record.PolicySnapshot:
@@ -264,6 +266,12 @@ func (s *Subject) removeCustom(it *plan.Item, policy string) {
 	default:
 		s.planRequest(it, action.Delete, plan.GrantDelete)
 	}
+}
+
+// ignoresDelete reports whether the handler is known to do nothing for the Delete of this generation. The generation's
+// own properties decide, because the Delete would carry those (S48).
+func (s *Subject) ignoresDelete() bool {
+	return s.Provider.(resource.Handler).IgnoresDelete(s.Record.Physical, s.applied())
 }
 
 // HasDefaultID reports whether a custom resource's physical ID is the name of its handler's log stream. The ID's form

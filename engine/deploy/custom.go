@@ -46,6 +46,8 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		tomb := t.tombstone(c.rec, record.WhyRetained, it.Detail)
 		tomb.Disowned = it.Why.Has(words.Disowned)
 		return c.drop(ctx, tomb, ends(event.Kept, it.Why))
+	case it.DropsOnlyRecord():
+		return c.drop(ctx, nil, ends(event.Done, it.Why))
 	case it.Action == action.Adopt:
 		return c.reclaimRetained(ctx, it)
 	case s.Custom.Next.Type == "":

@@ -63,6 +63,11 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 	removing := c.wanted == nil
 	deleted := q.Type == resource.DeleteRequest
 	switch {
+	case c.isFailedCleanUp(q, a):
+		c.warn(words.CustomCleanUpFailed.With(a.Failure, c.line("orphans", "--stack", c.stack.String())))
+		if removing || c.mode == recovering {
+			return ends(event.Kept, words.CustomFailed.With(q.Type, a.Failure))
+		}
 	case a.Failure != "" && (deleted || !removing):
 		c.warn(recovery.HandlerLog(ctx, c.handler, &q)...)
 		return failed(words.CustomFailed.With(q.Type, a.Failure))
@@ -72,6 +77,13 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
 	return proceed
+}
+
+// isFailedCleanUp reports whether the handler has failed the Delete for a failed Create. Many handlers cannot delete what
+// they never created, so the record becomes an orphan instead of blocking the corrected Create. That Delete is never sent
+// again, because it could remove what the corrected Create makes (S48).
+func (c *customStep) isFailedCleanUp(q record.Request, a *resource.CustomAnswer) bool {
+	return q.Type == resource.DeleteRequest && a.Failure != "" && c.rec.Incomplete != ""
 }
 
 // hideEchoes marks as sensitive the attributes that contain a secret property (S32).
@@ -89,6 +101,9 @@ func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *reso
 	why := words.CustomAnswered.With(q.Type, "SUCCESS")
 	var with []change
 	switch {
+	case c.isFailedCleanUp(q, a):
+		tomb := c.tombstone(c.rec, record.WhyCleanUpFailed, a.Failure)
+		return c.drop(ctx, tomb, ending{why: words.CustomFailed.With(q.Type, a.Failure)})
 	case a.Failure != "":
 		why = words.CustomFailed.With(q.Type, a.Failure)
 	case q.Type == resource.DeleteRequest:

@@ -277,6 +277,8 @@ func whyDropped(t *record.Tombstone) string {
 		return words.OrphanLater.With().String()
 	case t.Why == record.WhyOldDefaultID:
 		return words.CustomOldDefaultID.With().String()
+	case t.Why == record.WhyCleanUpFailed:
+		return words.CustomCleanUpOrphan.With(t.Note).String()
 	case t.Why == record.WhyLeftByExport:
 		return t.Note
 	case t.Why == record.WhyRetained:

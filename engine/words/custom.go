@@ -131,3 +131,25 @@ var (
 	CustomDefaultIDUndeletable = define("custom-default-id-undeletable",
 		"Reclaim cannot send a Delete request for %1, because the custom resource has been recreated or uses that ID again.")
 )
+
+// Deletes that do nothing, or that follow a failed Create.
+var (
+	CustomOldIDDropped = defineRow("custom-old-id-dropped", "old ID, record only",
+		"An update replaced this physical ID. The handler would ignore a Delete request, so Reclaim sends none.")
+	CustomCleanUpFailed = define("custom-clean-up-failed",
+		"The Delete request for the failed Create failed too (%1). The Create may have left something in AWS, so "+
+			"Reclaim lists it as an orphan, and does not send the Delete again. To see the orphan, run: %2")
+	CustomCleanUpOrphan = define("custom-clean-up-orphan",
+		"The handler failed a Create request, and then the Delete request to clean up (%1). Check whether the Create "+
+			"left anything in AWS.")
+)
+
+// Custom resources in renames and rollbacks.
+var (
+	CustomUsesMoved = defineRow("custom-uses-moved", "may change %1",
+		"This custom resource refers to %1, so its Delete request may change or empty that resource even after a "+
+			"move. Approve the Delete by name. If the custom resource was renamed too, pass --move for it instead.")
+	CustomAwaitsParameter = defineRow("custom-awaits-parameter", "skipped: needs %2",
+		"The rollback skips this custom resource, because the handler would read the SSM parameter %1, which stack %2 "+
+			"changed in the same release and has not restored. To roll back both stacks, run: %3")
+)

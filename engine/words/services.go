@@ -20,6 +20,6 @@ var (
 		"unless the domain is in this account's Route 53, AWS waits until you add its DNS records. The Amplify "+
 			"console and aws amplify get-domain-association list the records")
 	ReplicasRemain = define("service.replicas-remain",
-		"AWS does not allow deleting this version until some hours after Lambda"+deployEarlier+"Edge last "+
+		"AWS does not allow deleting this version until some hours after Lambda@Edge last "+
 			"used it. Reclaim keeps tracking the version, and a later deploy deletes it")
 )

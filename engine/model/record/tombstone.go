@@ -85,6 +85,7 @@ const (
 	WhyHandedOver       DropReason = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated or renamed it
 	WhyLeftByExport     DropReason = "left by an export"        // neither CloudFormation's stack nor a record has the object (S82)
 	WhyOldDefaultID     DropReason = "old default ID"           // a handler replaced an ID that was a log stream's name, and got no Delete (S48)
+	WhyCleanUpFailed    DropReason = "clean-up failed"          // a handler failed a Create, and then the Delete for that Create (S48)
 	WhyLate             DropReason = "an unanswered request"    // never stored: it stands for a request in the record with its Seq (S15)
 )
 

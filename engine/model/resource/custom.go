@@ -107,8 +107,8 @@ type Handler interface {
 	Target(properties value.Map) (target Target, known bool)
 	// Exists reads a target that the handler Creates.
 	Exists(ctx context.Context, target Target) (bool, error)
-	// IgnoresDelete reports whether the handler is known to do nothing when it is asked to delete this physical ID.
-	IgnoresDelete(physical string) bool
+	// IgnoresDelete reports whether the handler is known to do nothing for a Delete with this ID and these properties.
+	IgnoresDelete(physical string, properties value.Map) bool
 	// IsDefaultID reports whether a physical ID has the form of a log stream's name, which the response modules
 	// return for a handler that sets no ID.
 	IsDefaultID(physical string) bool

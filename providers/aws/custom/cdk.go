@@ -172,7 +172,7 @@ func retentionSteps(r resource.CustomRequest) []step {
 // Loss implements resource.Handler. A Delete counts as a loss unless the handler is known to destroy nothing (S25).
 func (p *provider) Loss(ctx context.Context, r resource.CustomRequest) (string, error) {
 	switch {
-	case p.IgnoresDelete(r.Physical):
+	case p.IgnoresDelete(r.Physical, r.Properties):
 		return "", nil
 	case resource.HandledByReclaim(r.Properties) && p.schema.Type == retentionType:
 		return p.lostLogs(ctx, r)
@@ -184,7 +184,7 @@ func (p *provider) Loss(ctx context.Context, r resource.CustomRequest) (string, 
 
 // MayDeleteContent implements resource.Handler. Only Reclaim's own handling and some of the CDK's handlers are known not to.
 func (p *provider) MayDeleteContent(properties value.Map) bool {
-	if resource.HandledByReclaim(properties) {
+	if resource.HandledByReclaim(properties) || p.hasNoDeleteAction(properties) {
 		return false
 	}
 	switch p.schema.Type {
@@ -192,8 +192,8 @@ func (p *provider) MayDeleteContent(properties value.Map) bool {
 		return !properties["NotificationConfiguration"].IsSet()
 	case "Custom::CDKBucketDeployment":
 		return properties["RetainOnDelete"].IsSet() && !properties["RetainOnDelete"].IsTrue()
-	case "Custom::AWS":
-		return properties["Delete"].IsSet()
+	case "Custom::CrossRegionExportReader", resource.ExportWriterType: // They remove only tags and copies of values.
+		return false
 	}
 	return true
 }
@@ -214,9 +214,29 @@ func (p *provider) LostByDelete(properties value.Map, staying func(property stri
 	return ""
 }
 
-// IgnoresDelete implements resource.Handler. The CDK's handlers fail a Create with this ID, and do nothing for a Delete of it.
-func (*provider) IgnoresDelete(physical string) bool {
-	return physical == "AWSCDK::CustomResourceProviderFramework::CREATE_FAILED"
+// failedCreateID is the physical ID with which the CDK's provider framework fails a Create. The framework ignores a
+// Delete for that ID.
+const failedCreateID = "AWSCDK::CustomResourceProviderFramework::CREATE_FAILED"
+
+// IgnoresDelete implements resource.Handler.
+func (p *provider) IgnoresDelete(physical string, properties value.Map) bool {
+	return physical == failedCreateID || p.hasNoDeleteAction(properties)
+}
+
+// hasNoDeleteAction reports whether the resource has one of the CDK's handlers that do nothing for a Delete.
+func (p *provider) hasNoDeleteAction(properties value.Map) bool {
+	if actions, isAwsCustomResource := resource.SDKActions(properties); isAwsCustomResource {
+		_, deletes := actions[resource.DeleteRequest]
+		return !deletes
+	}
+	switch p.schema.Type {
+	case "Custom::Trigger": // Hand-written resources use this name too.
+		return properties["HandlerArn"].IsSet()
+	case "Custom::AWSCDKCfnJson", "Custom::AWSCDKCfnJsonStringify", "Custom::CrossRegionStringParameterReader",
+		"Custom::DeleteExistingRecordSet", "Custom::AWSCDK-EKS-KubernetesObjectValue":
+		return true
+	}
+	return false
 }
 
 // lostLogs says which log events a request of the CDK's log retention would destroy, or "".
