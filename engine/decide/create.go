@@ -141,14 +141,16 @@ func (s *Subject) setKey(it *plan.Item, params value.Map) (known bool) {
 
 // MayCreateDuplicate reports whether a create resembles an existing object, and the type is not a revision. Revisions are
 // excluded because those that earlier releases retained look the same, and a new logical ID asks for a new revision.
-func (s *Subject) MayCreateDuplicate() bool {
-	return len(s.Lookalikes) > 0 && !s.Provider.Schema().Revision
+func (s *Subject) MayCreateDuplicate(it *plan.Item) bool {
+	// The item already mentions an object that the user has let go.
+	onlyLetGo := slices.Equal(s.Lookalikes, []string{it.Retained}) && s.fate().Kind == state.LetGo
+	return len(s.Lookalikes) > 0 && !onlyLetGo && !s.Provider.Schema().Revision
 }
 
 // warnOfDuplicate lists existing objects that the user may want to take over instead of creating a duplicate. It does not
 // block, because the create changes none of them.
 func (s *Subject) warnOfDuplicate(it *plan.Item) {
-	if !s.MayCreateDuplicate() {
+	if !s.MayCreateDuplicate(it) {
 		return
 	}
 	duplicate := words.DuplicateByName

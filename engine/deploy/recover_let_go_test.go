@@ -23,8 +23,12 @@ func TestADeployLeavesAloneTheAPIsThatWereLetGo(t *testing.T) {
 		letGo := slices.Sorted(slices.Values(w.liveAPIs()))
 		wantDone(t, w.decideAs("Api", action.Abandon, ""))
 
-		if it := w.plan(w.graph(text)).Item("Api", 0); it.Action != action.Create || !it.Why.Has(words.DuplicateOfLetGo) {
+		it := w.plan(w.graph(text)).Item("Api", 0)
+		if it.Action != action.Create || !it.Why.Has(words.DuplicateOfLetGo) {
 			t.Fatalf("with %d copies, the plan has %s: %s", copies, it.Action, it.Detail)
+		}
+		if row := it.Why.Row(); row != "you let the old one go" {
+			t.Errorf("the row says %q", row)
 		}
 		wantDone(t, w.deploy(text))
 		w.wantNoop(text)

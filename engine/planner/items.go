@@ -146,7 +146,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	findEndOfRetain(&it, s)
 	m.keepSubject(&it, s)
 	m.publish(&it, s)
-	if it.Action == action.Create && s.MayCreateDuplicate() {
+	if it.Action == action.Create && s.MayCreateDuplicate(&it) {
 		m.search.notePossibleDuplicate(it.ID)
 	}
 	return it, nil

@@ -30,7 +30,7 @@ var (
 		"AWS assigns the resource's ID. Until then, Reclaim identifies it by %1.")
 	DuplicateByName = defineRow("change.twin-by-name", "a duplicate",
 		"%1 has the same name, but this stack does not manage it. This deploy creates a duplicate.")
-	DuplicateOfLetGo = defineRow("change.twin-let-go", "a duplicate",
+	DuplicateOfLetGo = defineRow("change.twin-let-go", "you let the old one go",
 		"You let %1 go in a recovery. This deploy creates a new, empty resource.")
 	DuplicateOfRetained = defineRow("change.twin-retained", "a duplicate",
 		"An earlier run retained %1. This deploy creates a new, empty resource.")

@@ -127,6 +127,7 @@ func (s *session) page() text.Page {
 	return text.Page{
 		Width: s.Terminal.Width, Words: s.plain, Color: s.usesColor(), All: s.opt.all, Brief: s.isBrief(),
 		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants, RunsWhole: s.app.Runner.RunsWhole,
+		Piped: !s.Terminal.Out,
 	}
 }
 

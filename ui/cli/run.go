@@ -120,6 +120,7 @@ func (r *runReport) printRest() {
 // printResult counts what the runs have done in the words of the review.
 func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 	done := map[doneItem]bool{}
+	changed := map[string]bool{} // by qualified ID, in any generation
 	var runs []string
 	for step, run := range r.ended {
 		if run.Result == nil || run.Result.Execution == "" {
@@ -128,6 +129,9 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 		runs = append(runs, run.Result.Execution)
 		for _, it := range run.Result.Items {
 			done[doneItem{step.Path, record.Ref{ID: it.ID, Gen: it.Gen}}] = it.Result.Succeeded()
+			if it.Result != event.Unchanged {
+				changed[plan.Qualified(step.Path, it.ID)] = true
+			}
 		}
 	}
 	ranAny := len(runs) > 0
@@ -137,6 +141,10 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 		r.rep.text += r.page().Idle(withReview(p).review)
 	case ranAny && p.Plan.HasChanges():
 		counts := func(s describe.StackItem) bool { return isDone(done, s.Stack, s.Item) }
+		tally = tally.WithoutUnchanged(func(s describe.StackItem) bool {
+			// A removal also ends as unchanged if another task of the run has deleted its resource.
+			return counts(s) && !s.Item.Removal && !changed[plan.Qualified(s.Stack, s.Item.ID)]
+		})
 		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates), runs)
 	}
 }

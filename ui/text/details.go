@@ -48,7 +48,7 @@ func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
 	}
 	ofSeveralTypes := slices.ContainsFunc(e.Items, func(other *plan.Item) bool { return other.Type != it.Type })
 	if ofSeveralTypes { // The settings, reasons and calls of one are not those of the others.
-		return append(out, detail{diff: describe.Lines(describe.Changes(it), pg.All)})
+		return append(out, detail{diff: pg.diffOf(describe.Changes(it))})
 	}
 	if it.Action == action.Create {
 		out = append(out, pg.newSettings(e)...)
@@ -112,13 +112,12 @@ func (r review) effects(e *describe.Entry) (out []detail) {
 	return append(out, detail{label: "needs", text: e.Stack.Names.In(command.Shell(it.Approvals(r.standing[e.Stack][it.ID])...)), flags: true})
 }
 
-// fields lists blocked settings, then changes, then unverified settings. Unless all is shown, it only counts the rest.
+// fields lists blocked settings, then changes, then unverified settings. Equal settings are listed only if all is shown.
 func (pg Page) fields(fields []diff.Field, changes []describe.Change) (out []detail) {
 	for _, c := range describe.BlockedFields(fields) {
 		out = append(out, pg.uncompared(c, bad)...)
 	}
-	out = append(out, detail{diff: describe.Lines(changes, pg.All)})
-	equal := 0
+	out = append(out, detail{diff: pg.diffOf(changes)})
 	for i := range fields {
 		f := &fields[i]
 		inTemplate := !f.Folded && !f.Outside
@@ -128,18 +127,22 @@ func (pg Page) fields(fields []diff.Field, changes []describe.Change) (out []det
 			out = append(out, pg.uncompared(describe.ChangeOf(f), faint)...)
 		case f.Verdict == diff.Match && pg.All:
 			out = append(out, detail{level: ofSetting, tone: faint, label: describe.Path(f.Path), text: pg.value(f.Desired)})
-		case f.Verdict == diff.Match:
-			equal++
 		}
 	}
-	return append(out, equalSettings(equal))
+	return out
 }
 
-func equalSettings(n int) detail {
-	if n == 0 {
-		return detail{}
+// diffOf returns the lines of some changes. Only --all adds where each old value comes from.
+func (pg Page) diffOf(changes []describe.Change) []describe.Line {
+	lines := describe.Lines(changes, pg.All)
+	if pg.All {
+		return lines
 	}
-	return detail{level: ofSetting, tone: faint, text: words.Plural(n, "property is", "properties are") + " equal", minor: true}
+	return withoutSources(lines)
+}
+
+func withoutSources(lines []describe.Line) []describe.Line {
+	return slices.DeleteFunc(lines, func(line describe.Line) bool { return line.OnlyNamesSource })
 }
 
 // uncompared is an unverified, blocked or invalid setting with its reason.

@@ -28,6 +28,7 @@ type Page struct {
 	Words         bool // for screen readers: words instead of signs
 	All           bool // unfold what is unchanged or filled in by the cloud
 	Brief         bool // a person reads it on a terminal, so an edit is one line; a log keeps every field
+	Piped         bool // the output is not a terminal
 	Preview       bool // it is the log before a run, which leaves the settings of many new resources to "show"
 	Redraws       bool // it is on a terminal, where progress may be drawn over
 	AfterProgress bool // progress on the same terminal has listed what was done

@@ -445,9 +445,14 @@ func (pg Page) Idle(of *describe.Review) string {
 	return w.String()
 }
 
+// notes writes a plan's notes. In a pipe, each note stays on one line, so that a search finds all of it.
 func (w *page) notes(notes []string) {
 	for _, note := range notes {
-		w.para(0, warn, "note: "+note)
+		if w.Piped {
+			w.line(warn, "note: "+note)
+		} else {
+			w.para(0, warn, "note: "+note)
+		}
 	}
 }
 
@@ -530,10 +535,6 @@ func (w *page) entry(r review, e *describe.Entry, detailed bool) {
 
 // followers writes one line for each change that follows from a row.
 func (w *page) followers(r review, e *describe.Entry) {
-	if len(e.Followers) == 0 {
-		return
-	}
-	w.para(3, faint, w.sign("└ ", "")+e.WhatFollows())
 	folded(w, e.Followers, foldAbove, "     and %d more; show --all lists them", func(e **describe.Entry) { w.entryLine(r, *e, 5) })
 }
 

@@ -167,8 +167,7 @@ func (r review) briefDetails(e *describe.Entry) (out []detail) {
 	}
 	hasDiff := it.Intended() != action.Create && it.Intended() != action.Delete
 	if hasDiff && (e.Class != describe.Ordinary || !e.SaysEveryChange()) {
-		onlyNamesSource := func(line describe.Line) bool { return line.OnlyNamesSource }
-		out = append(out, detail{diff: slices.DeleteFunc(e.Diff(), onlyNamesSource)})
+		out = append(out, detail{diff: withoutSources(e.Diff())})
 	}
 	for _, same := range lists.GroupBy(describe.BlockedFields(it.Fields), describe.WhyUnread) {
 		paths := lists.Map(same, func(c describe.Change) string { return describe.Path(c.Field.Path) })

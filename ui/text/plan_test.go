@@ -58,3 +58,19 @@ func TestARowThatSendsNothingListsNoChange(t *testing.T) {
 		}
 	}
 }
+
+func TestAPipedPlanKeepsNotesWholeAndOmitsWhatIsEqual(t *testing.T) {
+	note := words.SecondOne.With("Jobs")
+	p := &plan.Plan{Items: []plan.Item{{ID: "Fn", Action: action.Update, Fields: []diff.Field{
+		{Path: "Timeout", Verdict: diff.Changed, Code: words.FieldChanged, Recorded: value.Of(3), Desired: value.Of(9)},
+		{Path: "Handler", Verdict: diff.Match},
+	}}}}
+	p.Note(note)
+	for _, piped := range []bool{true, false} {
+		got := Page{Piped: piped}.Plan(alone(p), command.Advice{})
+		isPadded := strings.Contains(got, "equal") || strings.Contains(got, words.FieldFromRecord.With().String())
+		if strings.Contains(got, note.String()) != piped || isPadded {
+			t.Errorf("piped is %t:\n%s", piped, got)
+		}
+	}
+}

@@ -38,6 +38,7 @@ func foldFollowers(entries []*Entry, tags map[string]bool, taken map[*Entry]bool
 		}
 	}
 	for _, e := range rest {
+		e.nameRemainingWork()
 		e.nameSuccessor()
 	}
 	return rest
@@ -56,7 +57,7 @@ func (f following) shownUnder(e *Entry) *Entry {
 			causes = append(causes, f.shownUnder(e.Stack.Entry(cause)))
 		}
 	}
-	causes = slices.DeleteFunc(causes, func(cause *Entry) bool { return cause == e })
+	causes = slices.DeleteFunc(causes, func(cause *Entry) bool { return cause == e || onlyEditsRecord(cause.Item()) })
 	if len(causes) > 0 && mayBeFolded(e) {
 		f.under[e] = slices.MinFunc(causes, func(a, b *Entry) int { return cmp.Compare(f.rank(a), f.rank(b)) })
 	}
@@ -97,6 +98,10 @@ func onlyRecordsDependencies(it *plan.Item) bool {
 	onlyReason := len(it.Why) == 1 && it.Why[0].Equal(words.NotedOnly.With(words.ItsDependencies.With()))
 	return it.Action == action.Update && onlyReason
 }
+
+// onlyEditsRecord reports whether an item applies an edit that AWS never sees, such as a new DeletionPolicy. Its row
+// must not stand for other changes.
+func onlyEditsRecord(it *plan.Item) bool { return it.Why.Has(words.NotedOnly) }
 
 // changedDependencies returns the IDs of an item's dependencies that come or go. For example, the CDK makes a function depend on its
 // role's policy, which comes with the first grant and goes with the last.
@@ -188,6 +193,20 @@ func (e *Entry) WhatFollows() string {
 	if len(e.Followers) == 0 {
 		return ""
 	}
+	return words.Plural(len(e.Followers), "follows", "follow") + ": " + e.countFollowers()
+}
+
+// nameRemainingWork describes a row by its followers if its own resource needs no request. For example, a killed
+// deploy may have updated a function, and left its new version and its alias to this one.
+func (e *Entry) nameRemainingWork() {
+	it := e.Item()
+	isApplied := it.Why.Has(words.FinishesOnly) || it.Why.Has(words.AsTemplateSays)
+	if it.Action == action.Update && isApplied && len(e.Followers) > 0 {
+		e.Change = "still to do: " + e.countFollowers()
+	}
+}
+
+func (e *Entry) countFollowers() string {
 	type effect struct {
 		typ, settings string
 		meant         action.Kind
@@ -216,7 +235,7 @@ func (e *Entry) WhatFollows() string {
 		}
 		return count + " (" + effect.settings + ")"
 	})
-	return words.Plural(len(e.Followers), "follows", "follow") + ": " + strings.Join(counts, ", ")
+	return strings.Join(counts, ", ")
 }
 
 // successor returns the follower that takes the place of a removed resource, or nil.

@@ -45,6 +45,7 @@ func equalEntry(same []*Entry) *Entry {
 	}
 	fold.Label = fold.Name
 	fold.Change = first.Change
+	fold.nameRemainingWork()
 	if it.Action == action.Create {
 		fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), AccessRow(it, first.Stack.Names.Of)), "new, identical except for the name")
 	}

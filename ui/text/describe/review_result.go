@@ -2,6 +2,7 @@ package describe
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"reclaim/engine/deploy"
@@ -17,6 +18,8 @@ type Tally struct {
 	verb  plan.Verb
 	size  Size
 	edits [][]StackItem
+	// unchanged counts the resources that WithoutUnchanged has removed.
+	unchanged int
 }
 
 // A StackItem is an item with the path of its stack.
@@ -30,6 +33,22 @@ func (r *Review) Tally() Tally {
 	itemOf := func(e *Entry) StackItem { return StackItem{e.Stack.Path, e.Item()} }
 	edits := lists.Map(byEdit(r.Edits()), func(edit []*Entry) []StackItem { return lists.Map(edit, itemOf) })
 	return Tally{app: r.App, verb: r.Verb(), size: r.Size, edits: edits}
+}
+
+// WithoutUnchanged returns a tally that counts separately the planned changes which turned out to be unnecessary.
+func (t Tally) WithoutUnchanged(isUnchanged func(StackItem) bool) Tally {
+	planned := t.edits
+	t.edits = nil
+	for _, edit := range planned {
+		rest := slices.DeleteFunc(slices.Clone(edit), isUnchanged)
+		t.unchanged += len(edit) - len(rest)
+		t.size.Resources -= len(edit) - len(rest)
+		if len(rest) > 0 {
+			t.edits = append(t.edits, rest)
+		}
+	}
+	t.size.Edits = min(t.size.Edits, len(t.edits))
+	return t
 }
 
 // Result sums up runs that have all succeeded. done says which resources they have changed. leavesUpdates is that of a rollback's plan.
@@ -47,6 +66,9 @@ func (t Tally) Result(done func(StackItem) bool, leavesUpdates bool) string {
 	if t.verb == plan.VerbDestroy {
 		items := lists.Map(lists.Filter(slices.Concat(t.edits...), done), func(s StackItem) *plan.Item { return s.Item })
 		count = cmp.Or(Destroyed(items, t.size.Resources), count)
+	}
+	if t.unchanged > 0 {
+		count += fmt.Sprintf("; %d needed no change", t.unchanged)
 	}
 	return words.Join(" ", t.app, ending) + ": " + count
 }

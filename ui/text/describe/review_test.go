@@ -149,3 +149,19 @@ func TestAChangeOfDependenciesAloneIsFoldedUnderWhatComesOrGoes(t *testing.T) {
 		}
 	}
 }
+
+func TestARowThatSendsNothingHidesNoRequest(t *testing.T) {
+	alias := edited("Alias", "Fn")
+	alias.Type = "AWS::Lambda::Alias"
+	function := plan.Item{ID: "Fn"}
+	function.Act(action.Update, plan.GrantChange, words.FinishesOnly.With())
+	rows := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{function, alias}})).Edits()
+	if got, want := rows[0].Change, "still to do: 1 alias"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+
+	function.Act(action.Update, plan.GrantChange, words.NotedOnly.With("DeletionPolicy from none to Retain"))
+	if got := outline(function, alias); strings.Contains(got, "(Alias)") {
+		t.Errorf("the alias is folded: %s", got)
+	}
+}
