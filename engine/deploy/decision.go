@@ -24,8 +24,8 @@ func (t *task) applyVerdict(ctx context.Context, s *decide.Subject, it *plan.Ite
 	if f == nil {
 		return proceed
 	}
-	if d := t.decision; d != nil {
-		t.decision = nil
+	d := t.takeDecision(f)
+	if d != nil {
 		return t.applyDecision(ctx, s, it, d)
 	}
 	if it.Action == action.Blocked {
@@ -57,6 +57,18 @@ func (t *task) applyVerdict(ctx context.Context, s *decide.Subject, it *plan.Ite
 		return t.choose(f, c.Physical)
 	}
 	return proceed
+}
+
+// takeDecision returns the user's decision once, or nil. It drops a decision to wait if the finding has changed since,
+// because that change is what the user was waiting for.
+func (t *task) takeDecision(f *recovery.Finding) *record.Decision {
+	d := t.decision
+	t.decision = nil
+	waits := d != nil && d.Choice == action.Wait && t.auto
+	if waits && (d.InputHash != f.InputHash || d.Verdict != f.Verdict) {
+		return nil
+	}
+	return d
 }
 
 // applyDecision applies the user's decision, unless the finding has changed since the decision was made (S17).

@@ -135,11 +135,14 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	item := &plan.Item{ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Action: action.Reclaim, Physical: rec.Physical}
 	t := &task{activeRun: c.activeRun, mode: recovering, planned: item}
 	t.postponed = c.isPostponed(rec)
-	t.auto = c.req.Auto && !t.postponed
 	t.decision = c.decision(rec)
+	// Waiting does not resolve a record, so the automatic choice follows the wait (S19).
+	waits := t.decision != nil && t.decision.Choice == action.Wait
+	isUndecided := t.decision == nil || waits
+	t.auto = (c.req.Auto || waits) && !t.postponed && !c.req.OnlyDecided
 	t.dataLoss = slices.Contains(c.req.AllowDataLoss, rec.ID)
 	afterRollback := rec.RolledBack || (c.lock.Taken != nil && c.lock.Taken.Of != "")
-	t.noRetry = afterRollback && t.decision == nil // A retry would make what the rollback is to remove (S24).
+	t.noRetry = afterRollback && isUndecided // A retry would make what the rollback is to remove (S24).
 	p, ok := c.env.Cloud.Provider(rec.Type)
 	if !ok {
 		return t.end(ends(event.Blocked, words.RunUnknownType.With(rec.Type)))
@@ -152,7 +155,7 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	if rec.PendingRollout.Started() {
 		return t.end(t.reportWork(ctx, rec))
 	}
-	if t.auto && t.decision == nil && t.atStart.OutOfReach(rec, t.env.Cloud.Machine()) {
+	if t.auto && isUndecided && t.atStart.OutOfReach(rec, t.env.Cloud.Machine()) {
 		return t.end(t.leaveUnfinished(ctx, rec))
 	}
 	guarded, err := t.takesOverGuarded(ctx, rec)

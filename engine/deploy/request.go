@@ -135,6 +135,8 @@ type RecoverRequest struct {
 	Auto     bool              // recover automatically where that is safe (S19)
 	Decide   []record.Decision // bound to revision and input hash
 	Later    []string          // the IDs that the user has postponed; Auto does not apply to them
+	// OnlyDecided forbids the automatic step that follows a decision to wait.
+	OnlyDecided bool
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).
 	AllowDataLoss []string
 	Parallel      int

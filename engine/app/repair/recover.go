@@ -123,6 +123,7 @@ func (rp *Repair) limitOlderCopy(ctx context.Context, w *workspace.Stack, r *dep
 			return workspace.WithExit(deploy.ExitBlocked, *outdated)
 		}
 	}
+	r.OnlyDecided = true
 	if r.Auto {
 		r.Auto = false
 		rp.Tell(words.NotRecovered.With(outdated))
