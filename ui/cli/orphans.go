@@ -95,10 +95,8 @@ func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
 	if list.Stack.Name != "" {
 		s.rep.stack = list.Stack.String()
 	}
-	cleared := lists.Filter(list.Orphans, repair.Orphan.Cleared)
 	s.rep.result = j
-	s.rep.text = s.page().Orphans(slices.DeleteFunc(list.Orphans, repair.Orphan.Cleared), list.Hidden, j.Next)
-	s.rep.text += s.page().ClearedTombstones(cleared, len(cleared) == len(j.Orphans)+j.Hidden+j.Unconfirmed)
+	s.rep.text = s.orphansText(list, &j)
 	if j.Confirmed > 0 {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}
@@ -110,6 +108,21 @@ func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
 		s.printf("%s deleted. The next run checks that AWS has finished. To check without a run: %s",
 			words.Plural(j.Unconfirmed, "resource is", "resources are"), s.app.Line(list.CheckArgs()...))
 	}
+}
+
+// orphansText lists the orphans. Unless the user asks for a type, those that need no decision get one line for each type.
+func (s *session) orphansText(list *repair.OrphanList, j *orphansJSON) string {
+	isFolded := func(o repair.Orphan) bool { return s.opt.orphans.Type == "" && s.app.Repair.NeedsNoDecision(o) }
+	folded := lists.Filter(list.Orphans, isFolded)
+	listed := slices.DeleteFunc(list.Orphans, isFolded)
+	cleared := lists.Filter(listed, repair.Orphan.Cleared)
+	text := s.page().FoldedOrphans(folded, func(typ string) string { return s.app.Line(list.ArgsOfType(typ, j.Checked)...) })
+	isAllFolded := len(folded) > 0 && len(listed)+list.Hidden == 0
+	if isAllFolded {
+		return "No orphans need a decision.\n" + text
+	}
+	text += s.page().Orphans(slices.DeleteFunc(listed, repair.Orphan.Cleared), list.Hidden, j.Next)
+	return text + s.page().ClearedTombstones(cleared, len(cleared) == len(j.Orphans)+j.Hidden+j.Unconfirmed)
 }
 
 // statusTombstone is what users call recovery.OrphanTombstone.

@@ -4,7 +4,9 @@ import (
 	"fmt"
 
 	"reclaim/engine/app/repair"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -43,6 +45,18 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 		w.para(0, plain, words.Plural(hidden, "orphan is", "orphans are")+" left out by the filters")
 	}
 	w.next(next)
+	return w.String()
+}
+
+// FoldedOrphans counts orphans that need no decision, with a line for each type. listing returns the command that lists
+// the orphans of a type.
+func (pg Page) FoldedOrphans(orphans []repair.Orphan, listing func(typ string) string) string {
+	w := pg.open()
+	for _, same := range lists.GroupBy(orphans, func(o repair.Orphan) string { return o.Type }) {
+		tombstones := lists.Map(same, func(o repair.Orphan) *record.Tombstone { return o.Tombstone })
+		label := describe.NothingToDo(tombstones) + "; see"
+		w.labelledLines(0, len(label)+1).commands(label, listing(same[0].Type))
+	}
 	return w.String()
 }
 

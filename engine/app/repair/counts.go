@@ -21,7 +21,7 @@ type Counts struct {
 	Blocked   int       // in the plan, or in the last run if that is newer
 	BlockedAt time.Time // the time of that plan or run
 	Missing   int       // resources in the plan that do not exist yet
-	Orphans   int       // not counting uncertain creates
+	Orphans   int       // not counting uncertain creates, and orphans that need no decision
 
 	// These fields are set only if the plan is for a deploy and has not been applied.
 	Changes, Losses int
@@ -47,7 +47,9 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 		if deploys {
 			c.Missing = countMissing(last, records)
 		}
-		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool { return o.Kind == recovery.OrphanUnfinished }))
+		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool {
+			return o.Kind == recovery.OrphanUnfinished || rp.NeedsNoDecision(Orphan{Orphan: o})
+		}))
 		return c, cmp.Or(planErr, runErr, recordErr, deployErr, orphanErr)
 	})
 }

@@ -1,0 +1,38 @@
+package repair
+
+import (
+	"cmp"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
+)
+
+// NeedsNoDecision reports whether a list may fold an orphan. That holds for a deleted resource, and for a revision that
+// a policy has retained, as SAM does with every version of a function. It no longer holds if a check finds a deleted
+// resource again, or cannot read the resource.
+func (rp *Repair) NeedsNoDecision(o Orphan) bool {
+	if o.Tombstone == nil {
+		return false
+	}
+	seen := cmp.Or(o.Seen, &recovery.OrphanCheck{})
+	isUnchecked := seen.State == ""
+	if o.Tombstone.Deleted() {
+		successorHasItsName := seen.State == verdict.OrphanClaimed && o.Superseded
+		return isUnchecked || o.Cleared() || successorHasItsName
+	}
+	schema, isKnown := rp.Types.Lookup(o.Type)
+	isRetainedRevision := isKnown && schema.Revision && o.Tombstone.Why == record.WhyRetained
+	return isRetainedRevision && seen.State != verdict.Unknown
+}
+
+// ArgsOfType returns the arguments of the command that lists only the list's orphans of one type.
+func (l *OrphanList) ArgsOfType(typ string, check bool) []string {
+	narrowed := OrphanList{query: l.query}
+	narrowed.query.Type = typ
+	if check {
+		return narrowed.CheckArgs()
+	}
+	return lists.Without(narrowed.CheckArgs(), "--check")
+}
