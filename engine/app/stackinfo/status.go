@@ -33,13 +33,21 @@ type Status struct {
 	Unfinished *record.Execution
 	// Pending lists the stacks that an unfinished release of the app never started. It may include this stack.
 	Pending []record.StackID
+	// Interrupted is a run of the release that was killed or stopped, in this stack or in another stack of the release.
+	// It is nil once a later deploy, rollback or destroy has finished, and while the release is known to be running.
+	Interrupted *record.Execution
+	// Live is the run that the next rollback would return to, or nil. LiveIsMixed is set if the stack has only a part
+	// of that run, or also a part of a later run.
+	Live        *record.Execution
+	LiveIsMixed bool
 
 	Counts      map[record.Status]int
 	Uncertain   []string     // logical IDs
 	Refused     []string     // those whose create was refused
 	Deleting    []string     // those whose delete has begun
 	Incomplete  []string     // those whose create has failed and left an object
-	Names       *names.Table // for the four lists above; nil if they are empty
+	NotUpdated  []string     // those whose accepted update has failed
+	Names       *names.Table // for the five lists above; nil if they are empty
 	Uncompared  int          // how many updating records are uncompared; see record.Record.Uncompared
 	Tombstones  int
 	Unconfirmed int // accepted deletes that no read has confirmed
@@ -173,9 +181,11 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 			s.Deleting = append(s.Deleting, r.ID)
 		case r.Incomplete != "" && r.Current():
 			s.Incomplete = append(s.Incomplete, r.ID)
+		case r.FailedUpdate != nil && r.Current():
+			s.NotUpdated = append(s.NotUpdated, r.ID)
 		}
 	}
-	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting)+len(s.Incomplete) > 0 {
+	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting)+len(s.Incomplete)+len(s.NotUpdated) > 0 {
 		s.Names = record.Names(records)
 	}
 	if err := cmp.Or(recordErr, lockErr, tombstoneErr, ownerErr, si.addLastRun(v, &s, apps)); err != nil {
@@ -238,6 +248,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	if s.Lock != nil {
 		use(s.Lock.Template, s.Lock.Plan)
 	}
+	s.addLive(runs)
 	custody := record.CustodyOf(runs)
 	s.HalfImported = custody.IsOnTrial()
 	if s.HalfImported {
@@ -353,7 +364,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}
 	s.rollback = rollbackOfFailed(v, s, runs, stopped)
-	return err
+	return cmp.Or(err, si.addInterrupted(v, s, runs, stopped))
 }
 
 func (s *Status) leavesNothing() bool {

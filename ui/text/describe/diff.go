@@ -62,6 +62,9 @@ func (d *differ) change(c Change) {
 	if len(edits) == 0 {
 		d.put(nil, Line{Op: delta.Changed, Label: joinSegments(segments(c.steps)), Pieces: unmarked(c.invisible())})
 	}
+	for i := start; i < len(d.lines); i++ {
+		d.lines[i].Path = c.Field.Path
+	}
 	if cut := len(d.lines) - start - linesLimit; cut > 0 && !d.all {
 		d.lines = d.lines[:start+linesLimit]
 		d.open = nil

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"reclaim/engine/model/value"
 	"reclaim/ui/text/delta"
 )
 
@@ -17,7 +18,8 @@ type Line struct {
 	Label  string // the property, or its path within the heading above
 	Column int    // the width that Label is padded to, so that values line up
 	Pieces []Piece
-	Note   string // "all actions"
+	Note   string     // "all actions"
+	Path   value.Path // of the changed property that the line belongs to; may be ""
 
 	// OnlyNamesSource marks a remark that says no more than that the old value is the recorded one.
 	OnlyNamesSource bool

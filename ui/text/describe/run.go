@@ -25,11 +25,16 @@ var phases = map[string]Text{
 	"wait":    {"waiting", "Waiting."},
 }
 
+// longestCountdown is the longest wait that a row counts down. A later time is a deadline, which a wait rarely reaches.
+const longestCountdown = 5 * time.Minute
+
 // Phase says what a run is doing with a resource.
 func Phase(p event.Phase, now time.Time) Text {
 	t := cmp.Or(phases[p.Phase], Text{Row: p.Phase})
 	t.Full = words.Join(" ", t.Full, p.Detail)
-	if left := p.Until.Sub(now); p.Phase == "wait" && left > 0 {
+	left := p.Until.Sub(now)
+	isDeadline := left > longestCountdown && p.ID != event.WatchID
+	if p.Phase == "wait" && left > 0 && !isDeadline {
 		t.Row = "waits " + Countdown(left)
 	}
 	return t

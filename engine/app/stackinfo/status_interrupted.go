@@ -1,0 +1,173 @@
+package stackinfo
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+	"reclaim/engine/support/lists"
+)
+
+// This file finds the run that is live in a stack, and the interrupted release that still needs the user.
+
+// addLive sets s.Live and s.LiveIsMixed.
+func (s *Status) addLive(runs []record.Execution) {
+	at := record.CompleteBefore(runs, len(runs))
+	if at < 0 {
+		return
+	}
+	s.Live = &runs[at]
+	leftUpdates := !s.Live.Complete() && (s.Live.Ended.IsZero() || s.Live.ChangesLeft)
+	s.LiveIsMixed = leftUpdates || slices.ContainsFunc(runs[at+1:], mayHaveChangedStack)
+}
+
+// mayHaveChangedStack reports whether a run has applied some of a plan, other than the removal of orphans.
+func mayHaveChangedStack(run record.Execution) bool {
+	return run.Plan != "" && !run.Refused && !isCleanUp(&run)
+}
+
+func isCleanUp(run *record.Execution) bool {
+	return run.Verb == record.VerbDestroy && len(run.Only) > 0
+}
+
+// addInterrupted sets s.Interrupted. stopped is a run of the app's unfinished request, or nil.
+func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) error {
+	own := s.ownInterruptedRun(runs)
+	known := cmp.Or(own, stopped)
+	if known == nil {
+		return nil
+	}
+	members, err := si.membersOf(v, known)
+	if err != nil || slices.ContainsFunc(members, member.isRunning) {
+		return err
+	}
+	isEmpty := s.Lock == nil && len(s.Counts) == 0
+	if isEmpty && len(members) == 1 { // Nothing of the release is live.
+		return nil
+	}
+	s.Interrupted = own
+	everyRunSucceeded := true
+	for _, m := range members {
+		cutOff := lastCutOff(m.runs)
+		if cutOff != nil && IsSameRelease(cutOff, known) {
+			s.Interrupted = cmp.Or(s.Interrupted, cutOff)
+		}
+		if m.run != nil && m.run.HasStoppedShort() {
+			everyRunSucceeded = false
+		}
+	}
+	if everyRunSucceeded && len(s.Pending) > 0 { // The release stopped between two stacks.
+		s.Interrupted = cmp.Or(s.Interrupted, stopped)
+	}
+	return nil
+}
+
+// ownInterruptedRun returns the stack's run that was cut off, or that has left a resource uncertain. It may return nil.
+func (s *Status) ownInterruptedRun(runs []record.Execution) *record.Execution {
+	cutOff := lastCutOff(runs)
+	if cutOff != nil || len(s.Uncertain) == 0 {
+		return cutOff
+	}
+	for i, run := range slices.Backward(runs) {
+		if run.Plan != "" && run.Exit == deploy.ExitUncertain && !run.Refused {
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+// lastCutOff returns the newest run of a plan that has no end or was stopped by a signal. It returns nil if a later run
+// has finished the stack. A clean-up is no release, so it counts only until its recovery.
+func lastCutOff(runs []record.Execution) *record.Execution {
+	for i, run := range slices.Backward(runs) {
+		isCutOff := run.Plan != "" && (run.Ended.IsZero() || run.Exit == deploy.ExitInterrupted)
+		isEarlierCleanUp := isCleanUp(&run) && i < len(runs)-1
+		switch {
+		case finishesStack(&run):
+			return nil
+		case isCutOff && !isEarlierCleanUp:
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+// finishesStack reports whether a run has brought the whole stack into the state that the user asked for. A rollback or
+// a destroy may have left resources whose deletes were not approved.
+func finishesStack(run *record.Execution) bool {
+	removes := run.Verb == record.VerbRollback || run.Verb == record.VerbDestroy
+	ranToItsEnd := !run.Ended.IsZero() && (run.Exit == deploy.ExitDone || run.Exit == deploy.ExitBlocked)
+	hasRemoved := removes && ranToItsEnd && !run.Refused && len(run.Only) == 0
+	return run.Complete() || run.HandsOver() || hasRemoved
+}
+
+// IsSameRelease reports whether two runs belong to one command. Either may be nil.
+func IsSameRelease(a, b *record.Execution) bool {
+	switch {
+	case a == nil || b == nil:
+		return false
+	case a.Release == nil || b.Release == nil:
+		return a.ID == b.ID
+	}
+	return a.Release.ID == b.Release.ID
+}
+
+// member is one stack of a release, with its history.
+type member struct {
+	record.Member
+	runs []record.Execution
+	run  *record.Execution // its run in the release, or nil
+	at   int               // the index of run in runs
+	lock *workspace.Lock   // nil unless run still has the lock
+}
+
+func (m member) isRunning() bool { return m.lock != nil && m.lock.Alive == resource.Yes }
+
+// membersOf returns the stacks of a run's release. An automatic rollback shares the release of its deploy, so only runs
+// with the same verb count. Damaged runs are skipped.
+func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, error) {
+	members := []member{{Member: record.Member{Path: of.Stack.Name, Stack: of.Stack}}}
+	if of.Release != nil && len(of.Release.Stacks) > 1 {
+		members = lists.Map(of.Release.Stacks, func(m record.Member) member { return member{Member: m} })
+	}
+	for i := range members {
+		m := &members[i]
+		runs, runErr := v.Executions(m.Stack)
+		lock, lockErr := si.LockOf(v, m.Stack)
+		if err := cmp.Or(record.SkipDamaged(runErr), lockErr); err != nil {
+			return nil, err
+		}
+		m.runs = runs
+		for at := range runs {
+			if run := &runs[at]; run.Verb == of.Verb && IsSameRelease(run, of) {
+				m.run = run
+				m.at = at
+			}
+		}
+		if m.run != nil && lock != nil && lock.Execution == m.run.ID {
+			m.lock = lock
+		}
+	}
+	return members, nil
+}
+
+// CompletesEarlierRequest reports whether a plan without changes must run, so that an unfinished deploy or destroy is
+// stored as complete.
+func (si *Reader) CompletesEarlierRequest(ctx context.Context, p *plan.Plan) (bool, error) {
+	if p.HasChanges() {
+		return false, nil
+	}
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
+		runs, err := v.Executions(p.Stack)
+		if err != nil {
+			return false, err
+		}
+		return release.CompletesEarlierRequest(v, runs, p)
+	})
+}
