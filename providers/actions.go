@@ -33,6 +33,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::DocDB::DBCluster":              {"create": {"rds:ModifyDBCluster", "rds:RestoreDBClusterFromSnapshot", "rds:RestoreDBClusterToPointInTime"}},
 	"AWS::EC2::SecurityGroup":            {"read": {"ec2:DescribeSecurityGroupRules"}},
 	"AWS::EC2::SecurityGroupEgress":      {"read": {"ec2:DescribeSecurityGroups"}},
+	"AWS::EC2::VPC":                      {"delete": {"ec2:DescribeInternetGateways", "ec2:DescribeRouteTables", "ec2:DescribeSubnets"}},
 	"AWS::ECR::Repository":               {"read": {"ecr:ListImages"}},
 	"AWS::ECS::Service":                  {"update": {cancelRequest}, "delete": {cancelRequest}},
 	"AWS::EFS::MountTarget":              mountTargetActions,

@@ -19,7 +19,7 @@ type cloudControlProvider interface {
 	resource.Provider
 	resource.Finder
 	resource.Requester
-	resource.UpdateTracker
+	resource.RequestTracker
 	resource.Bodied
 	resource.SideEffecter
 }

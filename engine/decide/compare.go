@@ -51,22 +51,16 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 // readable, mutable params are returned, so that an old tombstone never causes a replacement or keeps a password from
 // being sent.
 func (s *Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
-	if obs == nil || !s.OwnTags(obs.Owner) {
+	tombstone := s.ownTombstone(obs)
+	if tombstone == nil {
 		return nil
 	}
-	for _, tombstone := range slices.Backward(s.retainedOfType()) {
-		isThisObject := tombstone.Key.Equal(obs.Key) && tombstone.Nonce == obs.Owner[resource.TagNonce] && !tombstone.Identity.Differs(obs.Identity)
-		if tombstone.ID != s.ID || !isThisObject {
-			continue
-		}
-		params := maps.Clone(tombstone.Params)
-		maps.DeleteFunc(params, func(name string, _ value.Value) bool {
-			f := s.Provider.Schema().Param(name)
-			return f == nil || f.Mode != resource.Mutable || f.WriteOnly
-		})
-		return params
-	}
-	return nil
+	params := maps.Clone(tombstone.Params)
+	maps.DeleteFunc(params, func(name string, _ value.Value) bool {
+		f := s.Provider.Schema().Param(name)
+		return f == nil || f.Mode != resource.Mutable || f.WriteOnly
+	})
+	return params
 }
 
 // hasAllParams reports whether a record has every param that the last template set. A record that was built from tags

@@ -143,6 +143,8 @@ func (s *Subject) decideExisting(it *plan.Item) {
 			return
 		}
 		it.Block(verdict.Foreign, s.whyStranger(obs), takeOver(s.ID, it.Physical))
+	case r.InFlight.DeleteAccepted() && !s.plansReplacement(): // A read shows the object until its delete ends (S88).
+		it.Act(action.Wait, plan.GrantChange, words.AwaitsDelete.With(r.InFlight.DeleteRequest))
 	case r.DeleteBegun() && s.inWindow() && !s.plansReplacement():
 		s.wait(it, words.BeingDeleted.With())
 	default:
@@ -154,10 +156,13 @@ func (s *Subject) decideExisting(it *plan.Item) {
 
 // whyGone returns the message that explains why a recorded object is missing. A link is a resource that connects two
 // others, and updating a link removes it first. If such an update is unfinished, the message names that update as the
-// cause. Otherwise it reports a deletion outside Reclaim.
+// cause. Otherwise it reports a deletion, by an earlier run or outside Reclaim.
 func (s *Subject) whyGone() words.Message {
 	if len(s.recordedSchema().Ends) > 0 && s.Record.Status == record.Updating && s.Record.Pending != nil {
 		return words.LeftApart.With()
+	}
+	if s.Record.DeleteBegun() {
+		return words.DeletedByEarlierRun.With()
 	}
 	return words.DeletedOutside.With()
 }

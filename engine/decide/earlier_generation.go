@@ -72,7 +72,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 		return false
 	}
 	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
-	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight.Unanswered()
+	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight.Unanswered() || old.InFlight.DeleteAccepted()
 	isUsable := old.Type == s.Provider.Schema().Type && stays && !doubtful
 	return isUsable && !s.isStaleSnapshot(old)
 }

@@ -3,6 +3,7 @@ package decide
 import (
 	"slices"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -20,6 +21,9 @@ func (s *Subject) noteEarlierRequest(it *plan.Item) {
 	}
 	if it.Action == action.Reclaim && it.Incomplete != "" && s.canForceDeployment() {
 		it.Also(words.ForcesDeployment.With())
+	}
+	if s.CancelsCreate(it) {
+		it.Also(words.CancelsCreate.With())
 	}
 	if s.Finding != nil || s.Look.Obs == nil {
 		return
@@ -63,7 +67,7 @@ func (s *Subject) possibleRetry() words.Message {
 // leave such a record, and earlier releases stored neither.
 func (s *Subject) LacksOutcome() bool {
 	r := s.Record
-	if _, tracks := s.Provider.(resource.UpdateTracker); !tracks || r.Status != record.Updating || r.AwaitsSuccess() {
+	if _, tracks := s.Provider.(resource.RequestTracker); !tracks || r.Status != record.Updating || r.AwaitsSuccess() {
 		return false
 	}
 	finishesCreate := r.Intent != nil && r.Intent.Params != nil
@@ -86,6 +90,28 @@ func (s *Subject) CancelsUpdate(it *plan.Item) bool {
 		return slices.ContainsFunc(changedParams(it.Fields), isNew)
 	}
 	return false
+}
+
+// CancelsCreate is like CancelsUpdate for the record's create. New tags alone cancel nothing, because a pipeline may
+// tag each deploy with its commit.
+func (s *Subject) CancelsCreate(it *plan.Item) bool {
+	if !s.hasCancellableCreate() || !it.CanRun() {
+		return false
+	}
+	if !s.Wanted {
+		return slices.Contains(it.Needs, plan.GrantDelete)
+	}
+	edited := diff.Edited(s.Provider.Schema(), s.Desired, s.Record.Intent.Params, s.Sealer)
+	return len(s.withoutTags(edited)) > 0
+}
+
+// hasCancellableCreate reports whether the record's create may still be watching a deployment.
+func (s *Subject) hasCancellableCreate() bool {
+	r := s.Record
+	if r == nil || r.Intent == nil || s.recordedSchema().Deployments == nil {
+		return false
+	}
+	return r.Running != "" || (s.Finding != nil && s.Finding.Request != "")
 }
 
 // PredecessorInService returns the ID of a resource that awaits deletion, and that still serves if the record's last

@@ -53,7 +53,8 @@ func (s *Subject) IsDeploy() bool { return s.shared.graph != nil && !s.shared.is
 
 func (s *Subject) canForceDeployment() bool {
 	deployments := s.Provider.Schema().Deployments
-	return s.IsDeploy() && deployments != nil && deployments.CanForce(s.Desired)
+	isReviewed := s.IsDeploy() || s.shared.requested
+	return isReviewed && deployments != nil && deployments.CanForce(s.Desired)
 }
 
 // failedValues returns the values of the record's failed create and failed updates.
@@ -153,7 +154,8 @@ func WhyFailed(r *record.Record) words.Message {
 // RemediesForFailure explains what the user can do about a failure for which the run has no remedy.
 func (s *Subject) RemediesForFailure() words.Messages {
 	if s.shared.isRollback() {
-		return words.Messages{words.FailureStays.With(s.flags.Line("deploy", "--as-of", s.shared.target))}
+		accepting := s.flags.Line("deploy", "--as-of", s.shared.target, plan.GrantReclaim.Flag(), s.ID+"=reclaim")
+		return words.Messages{words.FailureStays.With(accepting)}
 	}
 	remedies := words.Messages{words.NothingToRetry.With(plan.ApprovalLine(plan.GrantReclaim, s.ID, ""))}
 	if s.Record.Incomplete != "" {

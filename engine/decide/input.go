@@ -63,8 +63,8 @@ type Shared struct {
 	target      string             // see SetRollback
 	withOthers  bool               // see SetRollback
 	undone      []string
-	recreates   bool                       // see RecreateRevisions
-	published   map[string]resource.Copies // see RecreateRevisions
+	requested   bool                       // see SetRequested
+	published   map[string]resource.Copies // see SetRequested
 	history     *state.History             // see UseHistory
 
 	awaits func(user record.StackID, r *record.Record) bool // see AwaitUsers; may be nil

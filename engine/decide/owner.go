@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -59,13 +60,20 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	}
 	if it.Action != action.Blocked {
 		s.planSync(it, obs)
+		s.reclaimAfterRollback(it, obs)
 	}
 }
 
 // missingParents returns the absent dependencies without which an object cannot be the one that the template
 // describes (S38). If the user has asked to take the object over, a revision is left out if the object can be switched
-// to it in place, as an alias can to a new version.
+// to it in place, as an alias can to a new version. The resource's own retained object has outlived its dependencies,
+// so none is missing unless a property awaits its value.
 func (s *Subject) missingParents(obs *resource.Observation) []string {
+	awaited := plan.Awaited(value.OfMap(s.Desired))
+	awaitsParent := slices.ContainsFunc(s.absentDeps, func(id string) bool { return slices.Contains(awaited, id) })
+	if !awaitsParent && s.ownTombstone(obs) != nil {
+		return nil
+	}
 	isNamed := s.userAskedToTakeOver(s.Provider.Schema().Physical(obs.Key))
 	if !isNamed || len(s.absentDeps) == 0 || s.shared.graph == nil {
 		return s.absentDeps

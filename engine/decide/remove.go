@@ -234,6 +234,9 @@ func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 		it.Act(action.Retain, plan.GrantChange, words.TakeOverDropped.With())
 	case verdict.NotVisible, verdict.Deleting:
 		it.Act(action.Wait, plan.GrantChange, f.Why...)
+		if s.hasCancellableCreate() && !state.Keeps(policy) {
+			it.Need(plan.GrantDelete)
+		}
 	default:
 		it.Block(verdict.Uncertain, f.Why...)
 	}

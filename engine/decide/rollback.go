@@ -44,7 +44,7 @@ func (u *Undo) readOld(ctx context.Context, cloud resource.Cloud, scope resource
 }
 
 // decideRollback handles a record in a rollback.
-// Only its nonce, or without tags its acknowledged key, proves that the run created the object (S24).
+// Only its nonce, or without tags a response or a recovery, proves that the run created the object (S24).
 func (s *Subject) decideRollback(it *plan.Item) {
 	r := s.Record
 	u := s.Undo
@@ -52,7 +52,7 @@ func (s *Subject) decideRollback(it *plan.Item) {
 	case in == nil || in.Maker() != u.Execution:
 		it.Block(verdict.NotRolledBack, words.NotFromThatDeploy.With(u.Execution))
 		return
-	case r.Origin == record.Presumed, !s.provenWithoutAnswer() && !r.Uncertain() && !in.Confirmed():
+	case r.Origin == record.Presumed:
 		it.Block(verdict.NotRolledBack, words.RollbackNoProof.With())
 		return
 	case u.UsedBy != "":
@@ -85,13 +85,6 @@ func (s *Subject) decideRollback(it *plan.Item) {
 	}
 	s.remove(it, policy)
 	s.adaptToRollback(it)
-}
-
-// provenWithoutAnswer reports whether an object can be proven ours although its create got no response: by its own tags
-// or, for a link, by the tags of its ends.
-func (s *Subject) provenWithoutAnswer() bool {
-	schema := s.recordedSchema()
-	return schema.Taggable() || len(schema.Ends) > 0
 }
 
 // blockIfUnmarked blocks an object that lacks the nonce of the create being rolled back.

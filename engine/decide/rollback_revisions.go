@@ -12,10 +12,11 @@ import (
 // A requested rollback recreates the revisions that the undone runs deleted. A revision gathers no data, so a new one from the
 // earlier template cannot be mistaken for a resource that has lost its content (S24).
 
-// RecreateRevisions lets the plan of a rollback create revisions. Call it before the first decision.
+// SetRequested marks a rollback as requested by the user, so that it may create revisions and force deployments.
+// Call it before the first decision.
 // published has, by logical ID, the resources whose drift the rollback overwrites because a new snapshot would copy that drift.
-func (sh *Shared) RecreateRevisions(published map[string]resource.Copies) {
-	sh.recreates = true
+func (sh *Shared) SetRequested(published map[string]resource.Copies) {
+	sh.requested = true
 	sh.published = published
 }
 
@@ -29,7 +30,7 @@ func (s *Subject) mayRecreate() bool {
 		return s.run.Publishes
 	}
 	//seed:recreate
-	return s.shared.recreates
+	return s.shared.requested
 }
 
 // recreatesRevision reports whether an item of a rollback may run although it creates an object.

@@ -52,7 +52,7 @@ func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	case createdInThisRun: // No plan has shown how to finish it.
 		return failed(words.HalfMadeKept.With(resource.Recorded(rec.Incomplete), rec.ID))
 	case t.unplanned():
-		t.warn(words.CreateFailed.With(resource.Recorded(rec.Incomplete))) // The line of a done item shows no reason.
+		t.caveats = words.Messages{words.CreateFailed.With(resource.Recorded(rec.Incomplete))}
 		return ends(event.Done, words.HalfMadeKept.With(resource.Recorded(rec.Incomplete), rec.ID))
 	}
 	return proceed

@@ -35,7 +35,8 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 	e.HadTries = s.earlier.ChangedAny
 	e.Uncertain = s.records.Any((*record.Record).Uncertain)
 	isUndoable := s.lock.Of == "" && s.lock.Verb != string(plan.VerbDestroy) && !s.live
-	e.CanRollBack = isUndoable && counts[event.Failed] > 0 && s.halt.stopped() == nil && s.canRollBack()
+	hasFailed := counts[event.Failed] > 0 || s.halt.draining() == whyBlocked
+	e.CanRollBack = isUndoable && hasFailed && s.halt.stopped() == nil && s.canRollBack()
 	if s.lock.Taken != nil {
 		e.Interrupted = new(s.lock.Taken.Begun())
 	}

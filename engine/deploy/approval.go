@@ -91,9 +91,9 @@ func (t *task) permitUnplanned(it *plan.Item) ending {
 		return proceed
 	}
 	if it.Action == action.Create && it.Finding != nil {
-		return ends(event.Done, words.RollbackNotRetried.With())
+		return t.doneWith(words.RollbackNotRetried.With())
 	}
-	return ends(event.Done, words.RunLeftForPlan.With(it.Detail))
+	return t.doneWith(words.RunLeftForPlan.With(it.Detail))
 }
 
 // mayDoUnplanned reports whether the task's mode allows an action without a plan. A recovery retries only creates that

@@ -113,7 +113,7 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	switch {
 	case rec.Running != "":
 		t.publish(s.Desired, created.Output)
-		return ends(event.Done, words.NotAwaited.With())
+		return t.doneWith(words.NotAwaited.With())
 	case complete:
 		t.publish(s.Desired, created.Output)
 		t.recordFirstEcho(ctx, rec, s.Desired)

@@ -3,19 +3,15 @@ package deploy
 import (
 	"cmp"
 	"context"
-	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
-	"reclaim/engine/support/crash"
-	"reclaim/engine/support/pace"
 	"reclaim/engine/words"
 )
 
@@ -48,7 +44,7 @@ func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *
 		return proceed
 	}
 	status := resource.Request{State: resource.RequestUnknown}
-	tracker, tracks := t.provider.(resource.UpdateTracker)
+	tracker, tracks := t.provider.(resource.RequestTracker)
 	hasRequest := tracks && s.Record.InFlight.Accepted()
 	lacksOutcome := it.Action == action.Update && !t.earlierRequest.resolved && s.LacksOutcome()
 	//seed:earlier-update
@@ -58,7 +54,7 @@ func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *
 	rec := t.records.Generation(s.Record.Ref())
 	if hasRequest {
 		var err error
-		status, err = t.updateStatus(ctx, tracker, rec)
+		status, err = t.requestStatus(ctx, tracker, acceptedUpdate(rec))
 		if err != nil {
 			return failed(words.OutcomeUnreadable.With(rec.InFlight.Request, err))
 		}
@@ -69,7 +65,7 @@ func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *
 			return proceed
 		}
 		var end ending
-		status, end = t.endUpdate(ctx, tracker, rec, s.CancelsUpdate(it))
+		status, end = t.awaitUpdate(ctx, tracker, rec, s.CancelsUpdate(it))
 		if end.ended() {
 			return end
 		}
@@ -80,15 +76,6 @@ func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *
 
 func acceptedUpdate(rec *record.Record) resource.AcceptedRequest {
 	return resource.AcceptedRequest{Call: rec.InFlight.Call, ID: rec.InFlight.Request, Key: rec.Key}
-}
-
-func (t *task) updateStatus(ctx context.Context, tracker resource.UpdateTracker, rec *record.Record) (status resource.Request, err error) {
-	t.withSlot(func() { status, err = tracker.UpdateStatus(ctx, acceptedUpdate(rec)) })
-	if err == nil && status.State == resource.RequestUnknown { // Another account would not know the request either (S2).
-		err = t.reader().Verify(ctx)
-	}
-	t.drainExpired(err)
-	return status, err
 }
 
 // sentValues returns the values of the record's unfinished update. Without an accepted request, they are the pending
@@ -102,67 +89,13 @@ func (t *task) sentValues(rec *record.Record) record.SentValues {
 	return record.SentValues{}.With(rec.Pending, changed, schema.TagParam)
 }
 
-// endUpdate waits until the record's running update has ended, and returns its status. If cancel is set, it first
-// cancels the update.
-func (t *task) endUpdate(ctx context.Context, tracker resource.UpdateTracker, rec *record.Record, cancel bool) (resource.Request, ending) {
-	request := acceptedUpdate(rec)
-	if !cancel {
-		t.showCancelCommand(request)
-	} else if end := t.cancelUpdate(ctx, rec, tracker.CancelCall(request)); end.ended() {
-		return resource.Request{}, end
-	}
-	running := words.UpdateRunning.With(request.ID)
-	until := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
-	t.phase("wait", running.String(), until)
-	ctx = t.listening(ctx, rec)
-	for n := 0; t.sleep(ctx, pace.Pause(n)); n++ {
-		status, err := t.updateStatus(ctx, tracker, rec)
-		switch {
-		case err == nil && status.State != resource.RequestRunning:
-			return status, proceed
-		case t.halt.stopped() != nil:
-			return status, ends(event.Skipped, t.halt.stopped())
-		case resource.Is(err, resource.AccessDenied), resource.Is(err, resource.Expired):
-			return status, failed(words.OutcomeUnreadable.With(request.ID, err))
-		case !t.now().Before(until):
-			return status, failed(words.RunStillRunning.With(running))
-		}
-	}
-	return resource.Request{}, ends(event.Skipped, words.RunStoppedWaiting.With(running))
-}
-
-// cancelUpdate journals and sends the call that cancels the record's update. The request stays on the record, and a
-// refusal only means that the task has to wait longer.
-func (t *task) cancelUpdate(ctx context.Context, rec *record.Record, cancel resource.Call) ending {
-	var commitErr error
-	err := t.journalAndSend(ctx, cancel.Name, func() (time.Time, bool) {
-		at := t.now()
-		commitErr = t.journal.put(ctx, rec, record.StepCall(rec.ID, cancel.Name, "before"), cancel.Detail)
-		return at, commitErr == nil
-	}, func(ctx context.Context) error { return t.sendCall(ctx, rec, cancel) })
-	if commitErr != nil {
-		return t.commitFailed(commitErr)
-	}
-	if err != nil {
-		t.warn(words.CancelRefused.With(rec.InFlight.Request, err))
-		t.showCancelCommand(acceptedUpdate(rec))
-	}
-	return proceed
-}
-
-func (t *task) showCancelCommand(request resource.AcceptedRequest) {
-	if tracker, ok := t.provider.(resource.UpdateTracker); ok {
-		t.warn(words.HowToCancel.With(tracker.CancelCommand(request)))
-	}
-}
-
 // storeOutcome replaces the record's update request by its outcome.
 func (t *task) storeOutcome(ctx context.Context, rec *record.Record, status resource.Request) ending {
 	var failure string
 	outcome := words.OutcomeUnknown.With()
 	switch {
 	case status.State == resource.RequestDone:
-		outcome = words.UpdateDone.With(rec.InFlight.Request)
+		outcome = words.RequestSucceeded.With(rec.InFlight.Request)
 		rec.FailedUpdate = nil
 		rec.Incomplete = ""
 	case status.State == resource.RequestFailed:
@@ -205,7 +138,7 @@ func (t *task) judgeUnknownOutcome(rec *record.Record) string {
 
 // failureOfCreate returns why a create whose object a recovery has found counts as failed, or "".
 func (t *task) failureOfCreate(s *decide.Subject) string {
-	_, tracks := t.provider.(resource.UpdateTracker)
+	_, tracks := t.provider.(resource.RequestTracker)
 	wasAcknowledged := s.Record.Status != record.Creating
 	isOutcomeKnown := wasAcknowledged || s.Finding.RequestEnded
 	if !tracks || !s.Wanted || isOutcomeKnown {
@@ -224,9 +157,9 @@ func (t *task) resolveRunningCreate(ctx context.Context) ending {
 	if r.State == resource.RequestRunning {
 		if len(t.planned.Calls) == 0 && withoutWaiting(ctx, &resource.Observation{Output: rec.Output}) {
 			t.publish(plan.Readable(rec.Params), plan.Readable(rec.Output))
-			return ends(event.Done, words.NotAwaited.With())
+			return t.doneWith(words.NotAwaited.With())
 		}
-		if end := t.awaitRequest(ctx, rec, rec.Running); end.ended() {
+		if end := t.endRunningCreate(ctx, rec); end.ended() {
 			return end
 		}
 		r, err = t.reader().Request(ctx, rec.Running)
@@ -252,4 +185,25 @@ func (t *task) resolveRunningCreate(ctx context.Context) ending {
 		return t.commitFailed(err)
 	}
 	return proceed
+}
+
+// endRunningCreate waits for a create that --no-wait has left running, and cancels the create first if the task must
+// change or delete its object.
+func (t *task) endRunningCreate(ctx context.Context, rec *record.Record) ending {
+	if t.provider.Schema().Deployments == nil {
+		return t.awaitCreate(ctx, rec, rec.Running, false)
+	}
+	s, err := t.observe(ctx)
+	if err != nil {
+		return failed(err)
+	}
+	it := decide.Decide(s)
+	return t.awaitCreate(ctx, rec, rec.Running, t.mayCancelCreate(s, &it))
+}
+
+// mayCancelCreate reports whether an approved item of a plan supersedes the record's running create. A recovery never
+// cancels, and neither does the task that has sent the create.
+func (t *task) mayCancelCreate(s *decide.Subject, it *plan.Item) bool {
+	isApproved := !t.unplanned() && t.planned.CanRun() && len(t.lacking(it.Needs)) == 0
+	return isApproved && !t.acted && s.CancelsCreate(it)
 }

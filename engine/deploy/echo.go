@@ -115,17 +115,15 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 	}
 }
 
-// warnOfUnmoved warns of the values that the service left unchanged although it acknowledged the write. It returns the
-// last warning, if any.
-func (t *task) warnOfUnmoved(w diff.Write) (note words.Message) {
+// unmovedValues returns caveats about the values that the service left unchanged although it acknowledged the write.
+func unmovedValues(w diff.Write) (caveats words.Messages) {
 	for _, message := range []words.Message{
 		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),
 		words.NotApplied.With(plan.JoinPaths(w.Unmoved(diff.Lost))),
 	} {
 		if message.Args[0] != "" {
-			t.warn(message)
-			note = message
+			caveats = append(caveats, message)
 		}
 	}
-	return note
+	return caveats
 }

@@ -140,7 +140,7 @@ func TestADeploymentTakesTheStageThatItMadeWithIt(t *testing.T) {
 // S40
 func TestANetworkThatIsStillInUseIsDeletedOnceItIsFree(t *testing.T) {
 	const halfAnHourOfTries = 180
-	byEC2 := awssim.Fault{Operation: "DeleteVpc", Kind: awssim.Refused, Code: "DependencyViolation", Times: halfAnHourOfTries}
+	byEC2 := awssim.Fault{Operation: "DeleteVpc", Kind: awssim.Refused, Code: "DependencyViolation", Times: 30}
 	byHandler := awssim.Fault{Operation: "DeleteResource", Kind: awssim.HandlerFails, Code: "InvalidRequest",
 		Message: "It has dependencies and cannot be deleted.", Times: halfAnHourOfTries}
 	for _, c := range []struct {
@@ -161,4 +161,24 @@ func TestANetworkThatIsStillInUseIsDeletedOnceItIsFree(t *testing.T) {
 			}
 		})
 	}
+}
+
+// S40
+func TestAVPCThatStaysInUseFailsSoonAndNamesItsDependents(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, instantCloud)
+		created := w.deploy(stack("  It: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}\n"))
+		group := map[string]any{"VpcId": created.Items[0].Physical, "GroupName": "agent", "GroupDescription": "agent"}
+		if err := w.sim.Do(awssim.Action{Op: "CreateSecurityGroup", Params: group}); err != nil {
+			t.Fatal(err)
+		}
+		began := time.Now()
+		reason := w.destroy().Items[0].Reason
+		if took := time.Since(began); took < 5*time.Minute || took > 6*time.Minute {
+			t.Errorf("the delete was retried for %s", took)
+		}
+		if strings.Count(reason, "sg-") != 1 || strings.Contains(reason, "rtb-") || strings.Contains(reason, "acl-") {
+			t.Errorf("the reason does not name exactly the other security group: %s", reason)
+		}
+	})
 }

@@ -14,6 +14,7 @@ const (
 	whyExpired     = "credentials expired"
 	whyInterrupted = "interrupted"
 	whyFailed      = "a resource failed"
+	whyBlocked     = "a resource is blocked"
 	whyAlarm       = "the alarm watch failed"
 	whyLockLost    = "hold lost"
 	whyStoreFailed = "store failed"

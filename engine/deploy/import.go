@@ -114,19 +114,17 @@ func (t *task) tagImported(ctx context.Context) ending {
 	}
 	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: l.Obs.Params, Observed: l.Obs, Own: t.tags("")})
 	if err != nil {
-		t.warn(words.ImportNotTagged.With(err))
-		return ends(event.Done, words.ImportNotTagged.With(err))
+		return t.doneWith(words.ImportNotTagged.With(err))
 	}
-	var note words.Message
+	var caveats words.Messages
 	if end := t.runCalls(ctx, rec, calls); end != proceed {
-		note = words.ImportNotTagged.With(end.why)
-		t.warn(note)
+		caveats = append(caveats, words.ImportNotTagged.With(end.why))
 	}
 	rec.Status = record.Created
-	if end := t.save(uncancelled(ctx, rec.ID), rec, note.String()); end.ended() {
+	if end := t.save(uncancelled(ctx, rec.ID), rec, caveats.String()); end.ended() {
 		return end
 	}
-	return ends(event.Done, note)
+	return t.doneWith(caveats...)
 }
 
 // tombstoneAfterTrial builds a tombstone with the params that a trial deployed to an object and the address that it moved

@@ -29,11 +29,11 @@ func (e withoutPeriod) Error() string { return strings.TrimSuffix(e.error.Error(
 
 func (e withoutPeriod) Unwrap() error { return e.error }
 
-// warnOfOmitted reports each omitted value that the update has changed. It returns the last warning, if any.
-func (t *task) warnOfOmitted(u preparedUpdate) (note words.Message) {
+// omittedChanges returns a caveat for each omitted value that the update has changed.
+func omittedChanges(u preparedUpdate) (caveats words.Messages) {
 	omitted := resource.OmittedBy(u.calls)
 	if len(omitted) == 0 || u.After == nil {
-		return note
+		return nil
 	}
 	after := u.Input
 	after.Observed = u.After
@@ -43,8 +43,7 @@ func (t *task) warnOfOmitted(u preparedUpdate) (note words.Message) {
 			continue
 		}
 		was := plan.ValueWords(diff.ObservedAt(u.Fields, path))
-		note = words.OmittedChanged.With(path, was, plan.ValueWords(diff.ObservedAt(fieldsAfter, path)))
-		t.warn(note)
+		caveats = append(caveats, words.OmittedChanged.With(path, was, plan.ValueWords(diff.ObservedAt(fieldsAfter, path))))
 	}
-	return note
+	return caveats
 }

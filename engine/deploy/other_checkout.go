@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -16,7 +15,7 @@ func (t *task) leaveUnfinished(ctx context.Context, rec *record.Record) ending {
 	if err := t.journal.commit(ctx, t.dropFromOtherCheckout(rec)); err != nil {
 		return failed(err)
 	}
-	return ends(event.Done, words.OutOfReach.With())
+	return t.doneWith(words.OutOfReach.With())
 }
 
 // dropFromOtherCheckout returns the change that drops the record of another checkout's file. The tombstone lets that checkout

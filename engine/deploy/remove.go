@@ -159,7 +159,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	}
 	sent := &sentDelete{}
 	sent.call = resource.Call{Name: t.provider.Schema().DeleteCall(d.Recorded), Run: func(ctx context.Context) error {
-		err := t.provider.Delete(ctx, d)
+		err := t.provider.Delete(t.recordingDelete(ctx, rec), d)
 		t.expiring = resource.Is(err, resource.Expiring)
 		sent.notFound = nil
 		if resource.Is(err, resource.NotFound) {
@@ -168,7 +168,22 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 		}
 		return err
 	}}
-	return sent, t.runCall(ctx, rec, sent.call)
+	end := t.runCall(ctx, rec, sent.call)
+	return sent, t.withDependents(ctx, rec, end)
+}
+
+// withDependents adds to the ending of a delete that was refused as "in use" what still uses the object.
+func (t *task) withDependents(ctx context.Context, rec *record.Record, end ending) ending {
+	finder, finds := t.provider.(resource.DependentFinder)
+	if !finds || !resource.Is(end.why, resource.InUse) {
+		return end
+	}
+	var dependents []string
+	t.withSlot(func() { dependents = finder.Dependents(ctx, rec.Key) })
+	if len(dependents) > 0 {
+		end.why = words.StillUsedBy.With(withoutPeriod{end.why}, words.Some(dependents, maxListed))
+	}
+	return end
 }
 
 // sharesObject reports whether another generation has the same object. A service may respond to a create by returning

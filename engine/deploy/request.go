@@ -92,8 +92,9 @@ type Request struct {
 	PassedAlarms []string
 
 	// Only an automatic rollback has these.
-	skips skips
-	inUse []record.Ref // see movesBack
+	automatic bool
+	skips     skips
+	inUse     []record.Ref // see movesBack
 }
 
 // limits returns the IDs that the run is limited to, by --only or because its plan removes only those. It is nil for the whole stack.
@@ -159,6 +160,8 @@ type ItemResult struct {
 	SameRevision bool `json:"-"`
 	// Replicated is set if the delete of a superseded revision is left for a later run, because AWS still has replicas of it.
 	Replicated bool `json:"-"`
+	// KeepsFailure is set if the item is blocked because the run had no remedy for an earlier failed request (S88).
+	KeepsFailure bool `json:"-"`
 	// AwaitsParent is set while the result of a retained version is not reported yet; see settleRetainedVersions.
 	AwaitsParent bool `json:"-"`
 }

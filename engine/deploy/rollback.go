@@ -40,15 +40,16 @@ func (t *task) restore(ctx context.Context, rec *record.Record, with []change) e
 }
 
 // needsRollback reports whether a run should be rolled back automatically: its release is not live, it has something to
-// undo, and only a failed resource or an alarm ended it.
+// undo, and only a failed resource, a blocked change or an alarm ended it.
 func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	failed := slices.ContainsFunc(o.Items, func(it ItemResult) bool { return it.Result == event.Failed })
 	hasUpdates := d.hasUpdatesToUndo() || len(d.earlier.Updated) > 0
 	undoable := d.journal.createdAny() || (d.req.OnFailure.UndoUpdates && hasUpdates)
-	if !failed || !undoable || d.live {
+	hasStopped := failed || d.halt.draining() == whyBlocked
+	if !hasStopped || !undoable || d.live {
 		return false
 	}
-	endedByFailure := d.halt.draining() == whyFailed || d.halt.draining() == whyAlarm
+	endedByFailure := slices.Contains([]string{whyFailed, whyBlocked, whyAlarm}, d.halt.draining())
 	if ctx.Err() != nil || d.halt.stopped() != nil || !endedByFailure {
 		o.Summary = words.RunNotRolledBack.With(o.Summary).String()
 		return false
@@ -99,7 +100,7 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 	if err != nil {
 		return Request{}, err
 	}
-	req := Request{Plan: p, Parallel: r.Parallel, Strict: r.Strict, Release: r.Release}
+	req := Request{Plan: p, Parallel: r.Parallel, Strict: r.Strict, Release: r.Release, automatic: true}
 	//seed:undo-own-run
 	run.limit(&req)
 	losses := r.OnFailure.AllowDataLoss

@@ -62,12 +62,13 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 		if err != nil {
 			return err
 		}
-		steps, err := v.Steps(back.Stack, 0, 0)
-		steps = lists.Filter(steps, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) })
+		journal, err := v.Steps(back.Stack, 0, 0)
+		steps := lists.Filter(journal, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) })
 		isUpdateOfTry := func(s record.Step) bool {
 			return slices.Contains(tries.Runs, s.Execution) && slices.Contains(tries.Updated, s.ID)
 		}
 		f.changedEarlier = release.ChangedBy(slices.DeleteFunc(f.withoutRolledBack(steps, runs), isUpdateOfTry))
+		f.addLeftByTarget(journal, runs)
 		return err
 	})
 	if err != nil {
@@ -78,6 +79,21 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 		again = f.addTakers()
 	}
 	return f, nil
+}
+
+// addLeftByTarget marks as changed earlier the resources that the rollback's target, an unfinished rollback, may not
+// have restored, unless a later run has changed them.
+func (f *failedRun) addLeftByTarget(journal []record.Step, runs []record.Execution) {
+	partlyUndone := record.PartlyUndone(runs, f.back.Basis.AsOf)
+	lastRun := map[string]string{}
+	for _, s := range journal {
+		lastRun[s.ID] = s.Execution
+	}
+	for id, run := range lastRun {
+		if slices.Contains(partlyUndone, run) {
+			f.changedEarlier[id] = true
+		}
+	}
 }
 
 // withoutRolledBack removes the journal steps of each resource that a run changed and that its rollback then fully

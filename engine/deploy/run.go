@@ -62,6 +62,9 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.atStart.Removes = r.Plan.Removes
 	sh.atStart.Disowned = planner.DisownedIn(r.Plan)
 	sh.decisions.SetRollback(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
+	if r.Plan.Verb == plan.VerbRollback && !r.automatic {
+		sh.decisions.SetRequested(nil)
+	}
 	d := newDeployment(sh, r)
 	d.owesWatch = owed
 	d.earlier, err = readEarlierWork(ctx, env.Store, lock)
@@ -199,7 +202,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.live = d.isLive()
 	d.awaitImport = d.removalsAwaitingImport()
 	d.awaitDependents(ctx)
-	d.changesLeft = d.req.Plan.Verb == plan.VerbDeploy && (!d.live || d.others.behind != "")
+	d.changesLeft = d.hasChangesLeft()
 	d.runNodes(ctx, d.cleanupNodes())
 	d.settleRetainedVersions()
 	at := map[string]int{}
@@ -265,7 +268,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 // that request, and must not report the resource as unchanged (S88).
 func (d *deployment) awaitsSuccess(it *plan.Item) bool {
 	rec := d.records.Peek(it.ID)
-	return rec != nil && rec.Rev != it.Rev && rec.AwaitsSuccess()
+	return rec != nil && rec.Rev != it.Rev && (rec.AwaitsSuccess() || rec.DeleteBegun())
 }
 
 // isAboutToBePublished reports whether the run will publish a version of a resource's code. The resource is then read
@@ -429,12 +432,33 @@ func (d *deployment) addResult(it *plan.Item, r ItemResult) {
 	if !it.Removal {
 		d.results[it.ID] = r.Result
 	}
-	if r.Result == event.Failed && !d.live {
-		d.halt.drain(whyFailed)
-		if d.req.OnFailure != nil && d.req.OnFailure.UndoUpdates { // To finish a rollout would only delay its undoing.
-			d.halt.cancelWork(words.RollbackComes.With(r.ID))
-		}
+	if r.KeepsFailure && d.req.Plan.Verb == plan.VerbRollback { // A stored failure holds back no other step of a rollback.
+		d.results[it.ID] = event.Done
 	}
+	why := d.whyStop(it, r)
+	if why == "" {
+		return
+	}
+	d.halt.drain(why)
+	if d.req.OnFailure != nil && d.req.OnFailure.UndoUpdates { // To finish a rollout would only delay its undoing.
+		d.halt.cancelWork(words.RollbackComes.With(r.ID))
+	}
+}
+
+// whyStop returns why an item's result stops the run, or "". If the run rolls back on failure, an approved change that
+// the run has blocked stops it too, because half of the release would otherwise stay live (S24). An earlier failure
+// without a remedy does not, because the rest of the run may be its fix (S88).
+func (d *deployment) whyStop(it *plan.Item, r ItemResult) string {
+	if r.Result == event.Failed && !d.live {
+		return whyFailed
+	}
+	if r.Result != event.Blocked || r.KeepsFailure || d.req.OnFailure == nil {
+		return ""
+	}
+	if !it.Removal && it.CanRun() && d.approved(it) {
+		return whyBlocked
+	}
+	return ""
 }
 
 // newTask prepares the task of an item.

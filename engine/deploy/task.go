@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"reclaim/engine/decide"
@@ -111,6 +112,8 @@ type progress struct {
 	lastRead     *decide.Prefetched // a read that the next round need not repeat
 	deletedFirst string             // the physical ID of the object that a replacement has deleted before its create
 	leftBehind   []string           // what it left in the account, for the result
+	caveats      words.Messages     // see doneWith
+	keepsFailure bool               // see ItemResult
 }
 
 // unplanned reports whether no plan has shown the task's work.
@@ -144,6 +147,13 @@ var done = ending{result: event.Done}
 func failed(why error) ending { return ending{event.Failed, why} }
 
 func ends(result event.Result, why error) ending { return ending{result, why} }
+
+// doneWith ends a task as done, with caveats that the user must see, such as a change that is still running. The line
+// of a done item shows no reason, so task.end prints each caveat as a warning.
+func (t *task) doneWith(caveats ...words.Message) ending {
+	t.caveats = caveats
+	return ends(event.Done, t.caveats)
+}
 
 // step runs one action.
 type step func(t *task, ctx context.Context, s *decide.Subject, it *plan.Item) ending
@@ -246,6 +256,9 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 		if end := t.awaitEarlierCall(ctx); end.ended() {
 			return end
 		}
+		if end := t.resolveEarlierDelete(ctx); end.ended() {
+			return end
+		}
 		t.expectEarlierUpdate()
 		return t.resolveRunningCreate(ctx)
 	}
@@ -299,7 +312,10 @@ func (t *task) end(e ending) ItemResult {
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
 	if e.result == event.Done {
 		warnings := snapshotWarnings(t.planned)
-		t.warn(warnings...)
+		t.warn(slices.Concat(t.caveats, warnings)...)
+		for _, note := range t.leftBehind {
+			t.out.emit(event.Warning{ID: t.planned.ID, Text: note})
+		}
 		reason = words.Join("; ", reason, warnings.String())
 	}
 	if e.result.Succeeded() && t.earlierRequest.unknown {
@@ -313,7 +329,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
-		Replicated: t.replicated}
+		Replicated: t.replicated, KeepsFailure: t.keepsFailure}
 	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.
 		r.Answer = t.refusal.Answer()
 	}

@@ -17,8 +17,20 @@ import (
 // isLive reports whether the run is a deploy whose creates and updates have all succeeded. A delete that must precede a
 // create is treated as part of that create.
 func (d *deployment) isLive() bool {
-	unfinished := func(it *plan.Item) bool { return !it.Removal && !succeeded(d.results[it.ID]) }
-	return d.req.Plan.Verb == plan.VerbDeploy && d.halt.draining() == "" && !d.part.Any(unfinished)
+	return d.req.Plan.Verb == plan.VerbDeploy && d.halt.draining() == "" && !d.part.Any(d.isUnfinishedChange)
+}
+
+// hasChangesLeft returns the value of record.Execution.ChangesLeft.
+func (d *deployment) hasChangesLeft() bool {
+	if d.req.Plan.Verb == plan.VerbDeploy {
+		return !d.live || d.others.behind != ""
+	}
+	keepsFailure := slices.ContainsFunc(d.items, func(it ItemResult) bool { return it.KeepsFailure })
+	return keepsFailure || d.part.Any(d.isUnfinishedChange)
+}
+
+func (d *deployment) isUnfinishedChange(it *plan.Item) bool {
+	return !it.Removal && !succeeded(d.results[it.ID])
 }
 
 func (d *deployment) removalsAwaitingImport() []record.Ref {

@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -40,13 +39,12 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		u.acceptFailure(s, it)
 		rec.FailedUpdate = nil
 	case decide.ClearFailure:
-		u.notes = words.Messages{words.FailureObsolete.With()}
+		u.caveats = words.Messages{words.FailureObsolete.With()}
 		rec.FailedUpdate = nil
 	}
-	t.warn(u.notes...)
 	u.sent = s.ValuesToSend(u.written)
 	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() && !s.FromSource() {
-		return ends(event.Done, words.RunFinishNeedsSecrets.With())
+		return t.doneWith(words.RunFinishNeedsSecrets.With())
 	}
 	if end := t.beforeWrite(ctx, rec, u.work); end != proceed {
 		return end
@@ -106,7 +104,7 @@ type preparedUpdate struct {
 	remedy   decide.Remedy
 	sent     record.SentValues
 	accepted bool           // a call has started a request that the service carries out later
-	notes    words.Messages // for the result
+	caveats  words.Messages // for the result
 }
 
 // writesOnlyTags reports whether the update has calls, and they send nothing but tags.
@@ -180,12 +178,9 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if end := t.confirmSwitch(ctx, s, &u); end.ended() {
 		return end
 	}
-	note := t.warnOfOmitted(u)
-	if unmoved := t.warnOfUnmoved(u.Write); !unmoved.IsZero() {
-		note = unmoved
-	}
+	caveats := slices.Concat(u.caveats, omittedChanges(u), unmovedValues(u.Write))
 	if rec.InFlight.Accepted() || (u.After == nil && withoutWaiting(ctx, obs)) {
-		note = words.NotAwaited.With()
+		caveats = append(caveats, words.NotAwaited.With())
 	}
 	isFirstEcho := u.Own == diff.OwnsAll || rec.Echo == nil
 	t.recordWrite(s, u)
@@ -218,10 +213,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		t.awaitSuccessors(s)
 	}
 	t.publish(s.Desired, output)
-	if !note.IsZero() {
-		u.notes = append(u.notes, note)
-	}
-	return ends(event.Done, u.notes)
+	return t.doneWith(caveats...)
 }
 
 // recordWrite puts what an update has deployed into its record. A param that was not written, or not applied, keeps its value.

@@ -28,7 +28,7 @@ func (t *task) sendUpdate(ctx context.Context, rec *record.Record, u *preparedUp
 			u.accepted = true
 			rec.InFlight.Request = id
 			rec.InFlight.Sent = u.sent
-			t.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.UpdateAccepted.With(id).String())
+			t.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RequestAccepted.With(id).String())
 		},
 		LeftRunning: func() { running = rec.InFlight },
 	}
@@ -88,31 +88,35 @@ func reasonOf(err error) string {
 	return words.Join(": ", e.Code, e.Err.Error())
 }
 
-// keepFailure ends an update that has no remedy for its record's failure. A deploy ends as blocked, because a failed
-// result would stop the run and roll back a fix in another resource. A rollback or a recovery continues.
+// keepFailure ends an update that has no remedy for its record's failure. The item ends as blocked, because a failed
+// result would stop the run and roll back a fix in another resource. A rollback still continues with the dependents. A
+// recovery has done its work, and only reports the failure.
 func (t *task) keepFailure(s *decide.Subject) ending {
 	why := append(words.Messages{decide.WhyFailed(s.Record)}, s.RemediesForFailure()...)
-	if s.IsDeploy() {
-		return ends(event.Blocked, why)
+	if !s.IsDeploy() {
+		t.publish(s.Desired, s.Look.Obs.Output)
 	}
-	t.warn(why...)
-	t.publish(s.Desired, s.Look.Obs.Output)
-	return ends(event.Done, why)
+	if t.mode == recovering {
+		return t.doneWith(why...)
+	}
+	t.keepsFailure = true
+	return ends(event.Blocked, why)
 }
 
 // acceptFailure notes in an update that the user has accepted the record's failure. The update then does not repeat the
 // write-only values of the failed request, unless it has something else to send.
 func (u *preparedUpdate) acceptFailure(s *decide.Subject, it *plan.Item) {
-	u.notes = words.Messages{words.FailureAccepted.With(s.Record.Failure())}
+	u.caveats = words.Messages{words.FailureAccepted.With(s.Record.Failure())}
 	if unconfirmed := s.OnlyUnconfirmed(it); len(unconfirmed) > 0 {
-		u.notes = append(u.notes, words.ValuesUnconfirmed.With(strings.Join(unconfirmed, ", ")))
+		u.caveats = append(u.caveats, words.ValuesUnconfirmed.With(strings.Join(unconfirmed, ", ")))
 		u.calls = nil
 		u.written = nil
 	}
 }
 
-// confirmSwitch fails a successful request if the object still uses something that the run would delete. For example,
-// ECS's circuit breaker can return a service to its old task definition, and the request then reports success.
+// confirmSwitch fails a successful request if the object still uses something that the run would delete, or has
+// returned to its old revision. For example, ECS's circuit breaker can return a service to its old task definition, and
+// the request then reports success.
 func (t *task) confirmSwitch(ctx context.Context, s *decide.Subject, u *preparedUpdate) ending {
 	rec := s.Record
 	// A service may keep an old value for good, so the user can waive the check. A new deployment is always checked.
@@ -120,7 +124,7 @@ func (t *task) confirmSwitch(ctx context.Context, s *decide.Subject, u *prepared
 	if !u.accepted || rec.InFlight.Accepted() || isWaived {
 		return proceed
 	}
-	abandoned := abandonedNames(s)
+	abandoned := slices.Concat(abandonedNames(s), replacedRevisions(s, u.sent))
 	if len(abandoned) == 0 {
 		return proceed
 	}
@@ -161,6 +165,24 @@ func abandonedNames(s *decide.Subject) (names []string) {
 		}
 	}
 	return names
+}
+
+// replacedRevisions returns the revisions that a deployment was sent to replace: the recorded one, and the one that the
+// read before the update showed. The template may name a revision by a part of its ARN, such as "web" or "web:3".
+func replacedRevisions(s *decide.Subject, sent record.SentValues) []string {
+	deployments := s.Provider.Schema().Deployments
+	if deployments == nil {
+		return nil
+	}
+	param := deployments.RevisionParam
+	hasSecret := s.Desired[param].HasSecret() || s.Record.Params[param].HasSecret()
+	if hasSecret || !slices.Contains(sent.Params(), param) {
+		return nil
+	}
+	return lists.Filter([]string{s.Record.Params.Text(param), s.Look.Obs.Params.Text(param)}, func(old string) bool {
+		isStillWanted := strings.Contains("/"+old+":", "/"+s.Desired.Text(param)+":")
+		return old != "" && !isStillWanted
+	})
 }
 
 // firstUsed returns one of the names that a read shows in some params, or "". It skips a param that the template has

@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/crash"
-	"reclaim/engine/support/pace"
 	"reclaim/engine/words"
 )
 
@@ -25,7 +24,7 @@ func minWait() time.Duration { return max(crash.Scale(time.Second), 100*time.Mil
 // wait sleeps until the resource can be judged again.
 func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if f := s.Finding; f != nil && f.Request != "" {
-		return t.awaitRequest(ctx, s.Record, f.Request)
+		return t.awaitCreate(ctx, s.Record, f.Request, t.mayCancelCreate(s, it))
 	}
 	until := t.now().Add(minWait())
 	if f := s.Finding; f != nil {
@@ -46,30 +45,6 @@ func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) endin
 		return ends(event.Skipped, words.RunStoppedWaiting.With(it.Why))
 	}
 	return ends(event.Uncertain, words.RunStoppedWaiting.With(it.Why))
-}
-
-// awaitRequest polls a running request until it ends. A failed poll says nothing about the request.
-func (t *task) awaitRequest(ctx context.Context, rec *record.Record, name string) ending {
-	until := t.now().Add(crash.Scale(t.provider.Schema().Deadlines.Settle))
-	status := words.RequestRunning.With(name).String()
-	t.phase("wait", status, until)
-	t.askPerson(rec)
-	t.showCancelCommand(resource.AcceptedRequest{Call: t.provider.Schema().Create, ID: name, Key: rec.Key})
-	ctx = t.listening(ctx, rec)
-	for n := 0; ; n++ {
-		if !t.sleep(ctx, pace.Pause(n)) {
-			return ends(event.Uncertain, words.RunStoppedWaiting.With(status))
-		}
-		var r resource.Request
-		var err error
-		t.withSlot(func() { r, err = t.reader().Request(ctx, name) })
-		if err == nil && r.State != resource.RequestRunning {
-			return proceed
-		}
-		if !t.now().Before(until) || t.halt.stopped() != nil {
-			return ends(event.Uncertain, words.RunStillRunning.With(status))
-		}
-	}
 }
 
 // awaitResult waits until the object is ready, and returns its outputs. It sets u.After if a read shows the object after the last call.
@@ -106,9 +81,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 			return nil, end
 		}
 		if !latest.Ready {
-			backfill := words.StillBackfilling.With(latest.Backfilling)
-			t.warn(backfill)
-			u.notes = append(u.notes, backfill)
+			u.caveats = append(u.caveats, words.StillBackfilling.With(latest.Backfilling))
 		}
 		if poll.params != nil && t.isReadyObjectOf(rec, latest) {
 			u.After = latest

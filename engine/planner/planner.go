@@ -362,7 +362,7 @@ func (m *maker) use(records *state.Stack) {
 		m.decisions.LeaveUnsent(m.back.started.onlyRecorded)
 	}
 	if m.back != nil && m.back.Requested {
-		m.decisions.RecreateRevisions(m.back.published)
+		m.decisions.SetRequested(m.back.published)
 	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.importAliases = sync.OnceValue(m.replacedImports)

@@ -47,7 +47,7 @@ func (m *maker) usersInRollback(r *record.Record) (users undoneUsers) {
 		switch {
 		case m.undo.made[user], m.inTemplate(user.ID) && m.state.IsCurrent(user):
 			users.first = append(users.first, user.ID)
-		case m.onlyWaitsFor(m.state.Generation(user), r):
+		case m.onlyWaitsFor(m.state.Generation(user), r), m.isOnlyNamedAfter(user, r.Ref()):
 			users.onlyOrder = append(users.onlyOrder, user)
 		default:
 			users.staying = user.ID
@@ -247,6 +247,9 @@ func withdrawnOutputs(p *plan.Plan, target RollbackTarget) (names []string) {
 
 // stepsOf returns the journal steps of the given runs.
 func stepsOf(ctx context.Context, st record.Store, stack record.StackID, executions ...string) ([]record.Step, error) {
+	if len(executions) == 0 {
+		return nil, nil
+	}
 	var out []record.Step
 	err := st.Read(ctx, func(v record.View) error {
 		all, err := v.Steps(stack, 0, 0)
@@ -276,16 +279,26 @@ func (m *maker) isNewWithRetainPolicy(id string) bool {
 	return !m.inTemplate(id) && len(generations) == 1 && state.Keeps(generations[0].DeletionPolicy)
 }
 
+// isOnlyNamedAfter reports whether a dependent has only its name from a dependency, as a log group has from its function.
+func (m *maker) isOnlyNamedAfter(user, dependency record.Ref) bool {
+	named := m.state.Generation(user)
+	namesake := m.state.Generation(dependency)
+	p, known := m.env.Cloud.Provider(named.Type)
+	return known && p.Schema().NamedAfter == namesake.Type && strings.Contains(named.Physical, namesake.Physical)
+}
+
 // keepUsed blocks a rollback's removal of the resources that a retained resource depends on. If the retained resource
-// is new, keepUsed blocks dropping its record too. For example, a retained log group keeps its function from being
-// deleted. The function then keeps its name, so the next deploy needs the same log group.
-func keepUsed(items []plan.Item, isNew func(id string) bool) {
+// is new, keepUsed blocks dropping its record too. For example, a retained table keeps its encryption key. A retained
+// resource does not keep a dependency that it is only named after.
+func keepUsed(items []plan.Item, isNew func(id string) bool, isOnlyNamedAfter func(user, dependency record.Ref) bool) {
 	retained := map[string]*plan.Item{}
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Retain }) {
 		retained[it.ID] = it
 	}
 	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
-		users := lists.Filter(it.DependsOn, func(id string) bool { return retained[id] != nil && id != it.ID })
+		users := lists.Filter(it.DependsOn, func(id string) bool {
+			return retained[id] != nil && id != it.ID && !isOnlyNamedAfter(retained[id].Ref(), it.Ref())
+		})
 		if len(users) > 0 {
 			it.Block(verdict.StillUsed, words.StillUsed.With(users[0]))
 		}

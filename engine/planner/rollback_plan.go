@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -24,7 +25,7 @@ import (
 type RollbackTarget struct {
 	Run    string
 	Runs   []record.Execution // all runs of the stack
-	Target *record.Execution  // the last complete deploy before Run, or nil
+	Target *record.Execution  // the last complete deploy or rollback in effect before Run, or nil
 	Undone []record.Execution // all runs after Target
 	// Requested is set if the user asked for the rollback, and is false for an automatic rollback. Only a requested
 	// rollback recreates revisions (S24).
@@ -91,7 +92,7 @@ func runIDs(runs []record.Execution) []string {
 // rollbackPlanner is the state of planning a rollback to an earlier deploy.
 type rollbackPlanner struct {
 	RollbackTarget
-	touched  map[string]bool // the IDs in the journal of the undone runs
+	touched  map[string]bool // the IDs in the journal of the undone runs, and of those that Target only partly undid
 	restores map[string]int  // by ID: the replaced generation that becomes current again
 	started  startedItems    // only for an automatic rollback
 
@@ -125,11 +126,15 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 			return nil, err
 		}
 	}
+	leftSteps, err := stepsOf(ctx, env.Store, stack, record.PartlyUndone(target.Runs, target.Target.ID)...)
+	if err != nil {
+		return nil, err
+	}
 	b.touched = map[string]bool{}
 	b.restores = map[string]int{}
 	b.leftDrift = map[string][]value.Path{}
 	m.back = b
-	for _, s := range steps {
+	for _, s := range slices.Concat(leftSteps, steps) {
 		m.back.touched[s.ID] = true
 	}
 	m.since = undone
@@ -316,7 +321,11 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 			others = append(others, run.ID)
 		}
 	}
-	p.Note(words.RollbackTo.With(m.back.Target.ID, words.Stamp(m.back.Target.Ended)))
+	shown := m.back.Target
+	if !shown.Complete() { // An unfinished rollback stands for the deploy that it was returning to.
+		shown = release.OriginOf(shown, m.back.Runs)
+	}
+	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Ended)))
 	if len(others) > 0 {
 		p.Note(words.RollbackUndoesMore.With(strings.Join(others, ", ")))
 	}

@@ -9,6 +9,13 @@ var (
 		"An earlier run did not store the result of its update.")
 	CancelsUpdate = defineRow("outcome.cancels-update", "cancels the last update",
 		"If AWS is still working on the last update (request %1), this run cancels that request first.")
+	CancelsCreate = defineRow("outcome.cancels-create", "cancels the create",
+		"If AWS is still working on the create, this run cancels that request first.")
+	AwaitsDelete = defineRow("outcome.awaits-delete", "being deleted",
+		"AWS has accepted a delete of this resource (request %1). This run waits for the result. If the delete "+
+			"succeeds, a deploy creates the resource again, without its data.")
+	DeletedByEarlierRun = defineRow("outcome.deleted-earlier", "deleted by earlier run",
+		"An earlier run deleted the resource. The deploy creates it again.")
 	MayForceDeployment = define("outcome.may-force-deployment",
 		"If the last deployment has failed, this run forces a new deployment.")
 	MayResend = define("outcome.may-resend",
@@ -19,12 +26,16 @@ var (
 		"The template no longer has the values of the failed update, so this run clears the failure.")
 	FailureStays = define("outcome.failure-stays",
 		"The rollback has nothing to send that would repair the resource, so the failure remains. To resolve it, "+
-			"deploy a fix, or deploy the earlier release again: %1")
+			"deploy a fix. If you have checked that the resource works, run: %1")
 	WillBeBlocked = define("outcome.will-be-blocked",
 		"Unless you accept the failure, a deploy reports this resource as blocked, and applies only the changes that "+
 			"do not depend on it.")
-	AcceptIfWorking = define("outcome.accept-if-working", "%1  # only if you have checked %2, which AWS reported as failed")
-	NothingToRetry  = define("outcome.nothing-to-retry",
+	AcceptIfWorking    = define("outcome.accept-if-working", "%1  # only if you have checked %2, which AWS reported as failed")
+	AfterEditingFailed = define("outcome.after-editing", "%1  # first edit the properties of %2")
+	UndoInstead        = define("outcome.undo-instead", "%1  # or give up this release's changes")
+	RemakeInstead      = define("outcome.remake-instead", "%1  # or delete and recreate %2")
+	LostByRemake       = define("outcome.lost-by-remake", "%1 (the partly created resource, and any data in it)")
+	NothingToRetry     = define("outcome.nothing-to-retry",
 		"Reclaim has no changed property to send, so it cannot retry the request. To continue, edit the "+
 			"resource's properties or roll the deploy back. If you have checked that the resource works, deploy "+
 			"with %1")
@@ -32,11 +43,16 @@ var (
 
 // What a run says about such a request.
 var (
-	CreateFailed   = define("outcome.create-failed", "The create failed, and left the resource partly created: %1.")
-	UpdateRunning  = define("outcome.update-running", "AWS is still working on the last update (request %1).")
-	UpdateAccepted = define("outcome.update-accepted", "AWS accepted request %1")
-	UpdateDone     = define("outcome.update-done", "request %1 succeeded")
-	HowToCancel    = define("outcome.how-to-cancel",
+	CreateFailed         = define("outcome.create-failed", "The create failed, and left the resource partly created: %1.")
+	UpdateRunning        = define("outcome.update-running", "AWS is still working on the last update (request %1).")
+	DeleteRunning        = define("outcome.delete-running", "AWS is still working on an earlier delete (request %1).")
+	EarlierDeleteFailed  = define("outcome.delete-failed", "An earlier delete failed: %1.")
+	DeleteOutcomeUnknown = define("outcome.delete-unknown",
+		"The result of an earlier delete is unknown, because its request ID was not stored or has expired. AWS may "+
+			"still be deleting the resource, so check it again with reclaim drift.")
+	RequestAccepted  = define("outcome.update-accepted", "AWS accepted request %1")
+	RequestSucceeded = define("outcome.update-done", "request %1 succeeded")
+	HowToCancel      = define("outcome.how-to-cancel",
 		"Reclaim is waiting for an earlier request. Cancelling the request may leave its work half done. "+
 			"To cancel it anyway: %1")
 	CancelRefused = define("outcome.cancel-refused",

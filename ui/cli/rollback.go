@@ -29,7 +29,7 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 	example: `  reclaim rollback e-5c6b32bd
   reclaim rollback e-5c6b32bd --undo-updates --yes --scope $SCOPE
   reclaim rollback e-5c6b32bd --release --allow-revisions`,
-	flags: deleteFlags + "release undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded parameters only resume take-lock",
+	flags: deleteFlags + "release undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded parameters only timeout resume take-lock",
 	flagHelp: flagHelp{
 		"allow-unguarded": "allow changing `ID` despite a guard that was just removed from reclaim.yaml",
 		"resume":          "take a dead run's lock, then roll back",

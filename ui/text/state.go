@@ -85,8 +85,9 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 	if failure := r.Failure(); failure != "" {
 		f.toned(warn, "failed", failure)
 	}
-	if c := r.InFlight; c.Accepted() {
-		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, accepted as request %s", c.Call, words.Stamp(c.SentAt), c.Execution, c.Request))
+	if c := r.InFlight; c != nil && !c.Unanswered() {
+		request := cmp.Or(c.Request, c.DeleteRequest)
+		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, accepted as request %s", c.Call, words.Stamp(c.SentAt), c.Execution, request))
 	} else if c != nil {
 		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no response recorded", c.Call, words.Stamp(c.SentAt), c.Execution))
 	}

@@ -25,18 +25,12 @@ func (a *Adviser) suggestWithApprovals(inv command.Invocation, p *plan.Plan) com
 // if a deploy cannot retry those requests. This command must not be the first suggestion, because a script may run the
 // first suggestion unread (S88).
 func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
-	if !p.Any((*plan.Item).CannotRetry) {
+	failed := lists.Map(lists.Where(p.Items, (*plan.Item).CannotRetry), func(it *plan.Item) string { return it.ID })
+	if len(failed) == 0 {
 		return
 	}
-	accepting := *p
-	accepting.Items = slices.Clone(p.Items)
-	table := p.Names()
-	var failed []string
-	for _, it := range lists.Where(accepting.Items, (*plan.Item).CannotRetry) {
-		it.Needs = append(slices.Clone(it.Needs), plan.GrantReclaim)
-		failed = append(failed, table.Of(it.ID))
-	}
-	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(inv, &accepting), words.AcceptIfWorking, words.Some(failed, 3)))
+	accepting := a.suggestWithApprovals(inv, alsoNeeding(p, failed, acceptance))
+	advice.Add(stackinfo.Remarked(accepting, words.AcceptIfWorking, words.Some(p.Names().OfEach(failed), 3)))
 }
 
 // suggestPartsWithApprovals is like suggestWithApprovals for several plans, but omits the approvals that reclaim.yaml

@@ -51,6 +51,10 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 	}
 	p.inv.NoRefresh = false // A skipped read may have caused the failure.
 	p.begun = true
+	if len(keptFailures(o)) > 0 && !at.hasFailed() && !p.looksMoved() {
+		a.addWaysPastFailure(ctx, advice, at, p)
+		return
+	}
 	planning := command.Suggestions{p.inv.As(command.Plan).Suggest()}
 	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.isFullyBlocked(p.inv, p.parts.Merged())
 	if isDeploy && onlyForbidden { // No command helps until the user edits a file. The plan's row names that file.

@@ -181,6 +181,7 @@ func (a *Adviser) addAfterRollbacks(ctx context.Context, advice *command.Suggest
 		case e.Plan.Verb != plan.VerbRollback:
 		case at.wasRolledBack():
 			a.addAfterAutomatic(ctx, advice, at, isUnfinished)
+		case onlyKeepsFailures(&e.Outcome): // Repeating the rollback would send nothing.
 		case isUnfinished:
 			stopped = append(stopped, at)
 		default:
@@ -189,6 +190,9 @@ func (a *Adviser) addAfterRollbacks(ctx context.Context, advice *command.Suggest
 	}
 	if len(stopped) > 0 {
 		a.addRestOfRollback(ctx, advice, stopped[0], after.Reached)
+	}
+	for _, at := range after.Attempts {
+		a.addAcceptingAfterRollback(advice, at)
 	}
 	for i, at := range slices.Backward(back) {
 		offeredRest := false

@@ -280,6 +280,8 @@ func (r *StackRun) Succeeded() bool {
 		return false
 	case r.Result == nil || r.Result.Exit == deploy.ExitDone:
 		return true
+	case r.Result.Rollback != nil:
+		return false
 	case r.Result.Exit == deploy.ExitError && r.Result.HasLooseEnds(), r.leavesOnlyWhatMayStay():
 		return true
 	}
@@ -339,6 +341,9 @@ func (rn *Runner) removeIfOnlyPlanned(ctx context.Context, id record.StackID) (*
 func (r *StackRun) leavesOnlyWhatMayStay() bool {
 	find := r.Part.Plan.Finder()
 	holdsUp := func(result deploy.ItemResult) bool {
+		if result.KeepsFailure && r.Part.Plan.Verb == plan.VerbRollback { // A stored failure never stops a rollback (S88).
+			return false
+		}
 		left := *cmp.Or(find(result.ID, result.Gen), &plan.Item{})
 		left.Action = result.Action // The delete of a replaced generation has no item of its own.
 		return !result.Result.Succeeded() && r.Step.Change.IsHeldUpBy(&left)

@@ -15,7 +15,7 @@ import (
 // This file suggests a deploy when repeating a rollback would get no further.
 
 // OnlyKeepsNewResources reports whether the rest of a rollback consists of blocked removals, and a new resource with a
-// Retain policy keeps it from ever finishing. An example is a new function with a retained log group.
+// Retain policy keeps it from ever finishing. An example is a retained table with a new encryption key.
 func OnlyKeepsNewResources(rest plan.Bundle) bool {
 	isRetained := func(it *plan.Item) bool { return it.Why.Has(words.RollbackKeepsRetained) }
 	isOtherWork := func(it *plan.Item) bool {

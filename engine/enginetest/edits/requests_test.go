@@ -15,7 +15,7 @@ import (
 )
 
 // disclosures are the warnings with which a run continues although a request has not succeeded.
-var disclosures = []words.Code{words.FailureAccepted, words.FailureObsolete, words.FailureStays, words.OutcomeUnknown}
+var disclosures = []words.Code{words.FailureAccepted, words.FailureObsolete, words.OutcomeUnknown}
 
 // disclosedRequests has the tokens of the requests that such a warning was about.
 type disclosedRequests struct{ tokens sync.Map }

@@ -113,9 +113,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 		pl.good = nil
 	case change.Plan.CountBlocked() > 0 || keepsWhatItDidNotCreate(change.Plan) || len(pl.hotfixed) > 0:
 		pl.checkRestWentBack(change.Plan, result, good.template)
-		if result.Exit == deploy.ExitDone {
-			pl.good = nil // The next rollback returns to this one, which has left more than any template says.
-		}
+		pl.good = nil // The next rollback returns to this one, which has left more than any template says.
 	case result.Exit != deploy.ExitDone:
 		fail("the plan's approvals did not roll it back", "%s", result.Summary)
 	default:
@@ -151,8 +149,7 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 	})
 	lostForGood := slices.ContainsFunc(good.lostAmong(now), func(o object) bool { return !isRevision(o.owner) })
 	inDoubt := slices.ContainsFunc(records, func(r record.Record) bool {
-		unanswered := r.Made() != nil && !r.Made().Confirmed() && r.Nonce == "" // without a tag, only an answer proves a create (S24)
-		return r.DeleteBegun() || r.Origin == record.Presumed || unanswered
+		return r.DeleteBegun() || r.Origin == record.Presumed
 	})
 	knownLimit := p.Any(func(it *plan.Item) bool {
 		dropsImmutable := it.Why.Has(words.RollbackWouldReplace) && slices.ContainsFunc(it.Fields, func(f diff.Field) bool {

@@ -63,12 +63,12 @@ func (p *process) answerUpdate(ctx context.Context, r *request) error {
 // forgetSent notes that an update has arrived, so that no later run has to wait for it to be out of transit (S33).
 func (x *run) forgetSent(r *request) { delete(x.sent, x.objectName(r.typ, r.object.key())) }
 
-// UpdateStatus implements resource.UpdateTracker.
-func (b tokenProvider) UpdateStatus(ctx context.Context, r resource.AcceptedRequest) (resource.Request, error) {
+// RequestStatus implements resource.RequestTracker.
+func (b tokenProvider) RequestStatus(ctx context.Context, r resource.AcceptedRequest) (resource.Request, error) {
 	return b.Request(ctx, r.ID)
 }
 
-// CancelCall implements resource.UpdateTracker. No fake type has deployments, so nothing may be cancelled.
+// CancelCall implements resource.RequestTracker. No fake type has deployments, so nothing may be cancelled.
 func (b tokenProvider) CancelCall(r resource.AcceptedRequest) resource.Call {
 	return resource.Call{Name: "cancel", Run: func(context.Context) error {
 		b.p.x.broken("S88: %s is cancelled", r.ID)
@@ -76,7 +76,7 @@ func (b tokenProvider) CancelCall(r resource.AcceptedRequest) resource.Call {
 	}}
 }
 
-// CancelCommand implements resource.UpdateTracker.
+// CancelCommand implements resource.RequestTracker.
 func (tokenProvider) CancelCommand(r resource.AcceptedRequest) string { return "cancel " + r.ID }
 
 // noteDisclosure marks a resource's requests if a run warns that it continues without their success.

@@ -2,13 +2,13 @@ package requests
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -52,6 +52,7 @@ func TestOnlyADecisionAcceptsAFailure(t *testing.T) {
 		if next := rerun.afterPlan; len(next) != 2 || strings.Contains(next[0], "--decide") || !strings.Contains(next[1], "--decide") {
 			w.Errorf("the plan suggests %q", next)
 		}
+		w.wantSays(strings.Join(rerun.Next, "\n"), words.AfterEditingFailed, words.UndoInstead, words.AcceptIfWorking)
 		blocked := rerun.reasons()
 		w.wantText(blocked, "--decide Web=reclaim")
 		if strings.Contains(blocked, "delete-first") {
@@ -81,7 +82,11 @@ func TestAFailedCreateCanBeAcceptedOrReplaced(t *testing.T) {
 				template := external("DesiredCount: 2")
 				w.failNext("CreateResource", 0)
 				w.deploy(template, deploy.ExitError)
-				w.wantSays(w.deploy(template, deploy.ExitBlocked).reasons(), words.NothingToRetry, words.HalfMadeAgain)
+				rerun := w.deploy(template, deploy.ExitBlocked)
+				w.wantSays(rerun.reasons(), words.NothingToRetry, words.HalfMadeAgain)
+				remake := rerun.Next[len(rerun.Next)-1]
+				w.wantText(remake, "Web=delete-first")
+				w.wantSays(rerun.Loses[remake], words.LostByRemake)
 				w.deploy(template, deploy.ExitDone, way)
 				w.wantNoChanges(template)
 			})
@@ -143,16 +148,64 @@ func TestACircuitBreakerRollsBackByItself(t *testing.T) {
 	}
 }
 
-func TestARepeatedRollbackKeepsItsOwnFailure(t *testing.T) {
+func TestARepeatedRollbackForcesADeployment(t *testing.T) {
 	in(t, func(w *world) {
-		failed := w.failUpdate(service("v1"), service("v1", "Count: 2", "Count: 3"))
+		failed := w.failUpdate(service("v1"), service("v2"))
 		w.failNext("UpdateResource", 0)
 		w.rollBack(failed.Execution, deploy.ExitError)
-		w.wantSays(w.rollBack(failed.Execution, deploy.ExitDone).reasons(), words.FailureStays)
-		if state := w.driftOf("Web").State; state != verdict.DriftOwesWork {
-			w.Errorf("drift reports the service as %s", state)
+		w.wantSays(w.rollBack(failed.Execution, deploy.ExitDone).planned(), words.ForcesDeployment)
+		w.wantServes("v1")
+	})
+}
+
+func TestARollbackWithoutARemedyContinuesButIsNotDone(t *testing.T) {
+	withDependent := func(count string) string {
+		return external("DesiredCount: "+count) +
+			"  Count: {Type: AWS::SSM::Parameter, DependsOn: Web, Properties: {Type: String, Value: n" + count + "}}\n"
+	}
+	in(t, func(w *world) {
+		good := w.deploy(withDependent("2"), deploy.ExitDone)
+		bad := w.deploy(withDependent("3"), deploy.ExitDone)
+		w.failNext("UpdateResource", 0)
+		w.rollBack(bad.Execution, deploy.ExitError)
+		again := w.rollBack(bad.Execution, deploy.ExitBlocked)
+		w.wantSays(again.reasons(), words.FailureStays)
+		w.wantText(again.Next[0], "deploy --as-of "+good.Execution)
+		w.wantText(again.Next[0], "Web=reclaim")
+		w.wantParameter("n2")
+		w.wantText(w.driftOf("Web").Detail, breaker)
+		asOf := command.Invocation{Verb: command.Deploy, Inputs: command.Inputs{AsOf: good.Execution}}
+		accept("Web")(&asOf)
+		w.run(asOf, deploy.ExitDone)
+	})
+}
+
+func TestAReturnToARetainedTaskDefinitionIsAFailure(t *testing.T) {
+	retaining := func(image string) string {
+		return service(image, "  Task:\n", "  Task:\n    UpdateReplacePolicy: Retain\n")
+	}
+	in(t, func(w *world) {
+		w.deploy(retaining("v1"), deploy.ExitDone)
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack, Times: -1})
+		scaled := strings.Replace(retaining("v1"), "Count: 2", "Count: 3", 1)
+		w.wantSays(w.deploy(scaled, deploy.ExitDone).warnings, words.NotApplied)
+		w.wantSays(w.deploy(retaining("v2"), deploy.ExitError).reasons(), words.StillUsesOld)
+	})
+}
+
+func TestAChangeThatTheRunBlocksIsRolledBack(t *testing.T) {
+	const setting = "Resources:\n  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: %s}}\n"
+	in(t, func(w *world) {
+		w.deploy(fmt.Sprintf(setting, "old"), deploy.ExitDone)
+		// Only the run reads a log group with a generated name.
+		w.Cloud.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Denied, Times: -1})
+		release := fmt.Sprintf(setting, "new") + "  Logs: {Type: AWS::Logs::LogGroup, DependsOn: Setting}\n"
+		if w.deploy(release, deploy.ExitBlocked, asWorkflow).Rollback == nil {
+			w.Error("the deploy was not rolled back")
 		}
-		w.destroy()
+		w.wantParameter("old")
+		w.deploy(release, deploy.ExitBlocked)
+		w.wantParameter("new")
 	})
 }
 

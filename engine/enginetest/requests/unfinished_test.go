@@ -114,7 +114,7 @@ func TestAnUnawaitedChangeIsCheckedLater(t *testing.T) {
 				w.Cloud.AddFault(awssim.Fault{Operation: "UpdateDomainConfig", Kind: kind, Delay: 20 * time.Minute})
 				w.noWait = true
 				for range 2 {
-					w.wantSays(w.deploy(domain("20"), deploy.ExitDone).reasons(), words.NotAwaited)
+					w.wantSays(w.deploy(domain("20"), deploy.ExitDone).warnings, words.NotAwaited)
 				}
 				if state := w.driftOf("Search").State; state != verdict.DriftNone {
 					w.Errorf("drift reports the domain as %s", state)

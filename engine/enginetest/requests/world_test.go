@@ -58,6 +58,7 @@ type world struct {
 	// rewrite changes the cloud's responses. It may be nil.
 	rewrite func(*http.Response)
 	noWait  bool
+	timeout time.Duration // for the service; 0 for the default
 }
 
 func in(t *testing.T, test func(*world)) {
@@ -122,6 +123,9 @@ func (w *world) run(inv command.Invocation, exit int) report {
 	inv.Yes = true
 	inv.NoWait = w.noWait
 	a.Asked = inv
+	if w.timeout > 0 {
+		a.Timeouts = map[string]time.Duration{serviceType: w.timeout}
+	}
 	r, err := w.execute(ctx, a, inv)
 	w.Must(a.Close())
 	if ctx.Err() != nil {
@@ -255,6 +259,15 @@ func (w *world) wantServes(image string) {
 	requests := lists.Filter(w.Cloud.State().Requests, func(r *awssim.ResourceRequest) bool { return r.Type == serviceType })
 	if status := requests[len(requests)-1].Status(time.Now()); status != "SUCCESS" {
 		w.Errorf("the service's last request is %s", status)
+	}
+}
+
+// wantParameter checks the value of the stack's only SSM parameter.
+func (w *world) wantParameter(want string) {
+	w.Helper()
+	parameters := w.objects("AWS::SSM::Parameter")
+	if got := parameters[len(parameters)-1].Model["Value"]; got != want {
+		w.Errorf("the parameter is %v, want %s", got, want)
 	}
 }
 

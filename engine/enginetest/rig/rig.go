@@ -64,6 +64,7 @@ func NewApp(dir string, cloud http.RoundTripper) *app.App {
 					Region:    c.Region,
 					Machine:   c.Machine,
 					Pace:      c.Pace,
+					Timeouts:  c.Timeouts,
 					Transport: cloud,
 				}, types)
 			},

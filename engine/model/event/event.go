@@ -124,7 +124,7 @@ type Warning struct {
 
 // Draining says that no new change is started.
 type Draining struct {
-	Why string `json:"why"` // "interrupted", "credentials expired", "a resource failed", "hold lost", "store failed"
+	Why string `json:"why"` // "interrupted", "credentials expired", "a resource failed", "a resource is blocked", "hold lost", "store failed"
 }
 
 // Ended is the last event.

@@ -49,11 +49,14 @@ func digestOf(v value.Value) string {
 	return hex.EncodeToString(digest[:])
 }
 
-// Accepted reports whether the service has returned an ID for the call's request. f may be nil.
+// Accepted reports whether the service has returned an ID for the call's update. f may be nil.
 func (f *InFlight) Accepted() bool { return f != nil && f.Request != "" }
 
 // Unanswered reports whether the call may still be in transit. f may be nil.
-func (f *InFlight) Unanswered() bool { return f != nil && f.Request == "" }
+func (f *InFlight) Unanswered() bool { return f != nil && f.Request == "" && f.DeleteRequest == "" }
+
+// DeleteAccepted reports whether the service has returned an ID for the call's delete. f may be nil.
+func (f *InFlight) DeleteAccepted() bool { return f != nil && f.DeleteRequest != "" }
 
 // Failure returns why the record's last accepted request has failed, or "".
 func (r *Record) Failure() string {

@@ -85,6 +85,7 @@ type Execution struct {
 	// OutputsFailed is set if a deploy has made all its creates and updates, and could not resolve an output. It counts as complete.
 	OutputsFailed bool `json:"outputsFailed,omitempty"`
 	// ChangesLeft is set if a deploy ended before all creates and updates were done: its own, or those of a stack that it waited for.
+	// A rollback has it if a resource of the earlier template was not restored.
 	ChangesLeft bool `json:"changesLeft,omitempty"`
 	// WatchPassed is set if the stack's alarms have stayed quiet for as long as the deploy had to watch them.
 	WatchPassed bool `json:"watchPassed,omitempty"`

@@ -74,3 +74,21 @@ func (e *Execution) IsRollbackInEffect() bool {
 }
 
 func (e *Execution) isRollbackTarget() bool { return e.Complete() || e.IsRollbackInEffect() }
+
+// PartlyUndone returns the IDs of the runs whose updates may still be in service after the run target, because target
+// is a rollback that did not restore every resource. The result includes target, and is nil for any other run.
+func PartlyUndone(runs []Execution, target string) (ids []string) {
+	for _, e := range slices.Backward(runs) {
+		if e.ID == target {
+			leftUpdates := e.IsRollbackInEffect() && (e.ChangesLeft || e.Ended.IsZero())
+			if !leftUpdates {
+				break
+			}
+			target = e.Basis.AsOf
+		} else if len(ids) == 0 { // The run came after target.
+			continue
+		}
+		ids = append(ids, e.ID)
+	}
+	return ids
+}

@@ -237,6 +237,12 @@ type LingeringProvider interface {
 	Held(ctx context.Context, key Key, params value.Map) (string, error)
 }
 
+// DependentFinder is a Provider that can explain a delete which the service has refused as InUse.
+type DependentFinder interface {
+	// Dependents describes the objects that use an object, as far as the provider can read them.
+	Dependents(ctx context.Context, key Key) []string
+}
+
 // Held asks a provider that may be no LingeringProvider.
 func Held(ctx context.Context, p Provider, key Key, params value.Map) (string, error) {
 	if r, ok := p.(LingeringProvider); ok {

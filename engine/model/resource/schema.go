@@ -128,7 +128,7 @@ type Schema struct {
 	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
 	Settles bool
 
-	// Deployments is set if a create or an update starts a deployment. It needs an UpdateTracker.
+	// Deployments is set if a create or an update starts a deployment. It needs a RequestTracker.
 	Deployments *Deployments `json:"-"`
 
 	// Patched is set if an update changes a read and sends the result back whole, including values that the template does not declare.
@@ -154,6 +154,9 @@ type Schema struct {
 	// FreedLate is set if the service considers an object in use long after its dependent resources are deleted. The
 	// object's delete is retried until the deadline.
 	FreedLate bool `json:",omitempty"`
+	// NamedAfter is a type whose objects lend their names to objects of this type without being needed by them, as a
+	// function does to its log group. It may be "".
+	NamedAfter string `json:"-"`
 
 	// Revision is set if the object is an immutable version of something else, which every release supersedes (S25).
 	Revision bool `json:",omitempty"`

@@ -130,7 +130,7 @@ func (i *Invocation) flags() []flag {
 		{"strict", planning, i.Strict},
 		{"no-wait", planning, i.NoWait},
 		{"full-wait", "plan deploy destroy", i.FullWait},
-		{"timeout", "plan deploy destroy", i.Timeouts},
+		{"timeout", allVerbs, i.Timeouts},
 		{"out", "plan", i.Out},
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // deployments has the types whose handlers start a deployment, and then only watch it.
 var deployments = map[string]*resource.Deployments{
-	"AWS::ECS::Service": {CanForce: hasECSController},
+	"AWS::ECS::Service": {CanForce: hasECSController, RevisionParam: "TaskDefinition"},
 }
 
 // hasECSController reports whether ECS itself deploys a service. ECS cannot force a deployment for other controllers.

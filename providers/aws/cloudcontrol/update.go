@@ -136,14 +136,14 @@ func (p *provider) update(ctx context.Context, identifier string, steps []step) 
 	if err != nil {
 		return p.awaitConflict(ctx, err)
 	}
-	if request := s.event.Text("RequestToken"); request != "" {
-		resource.RequestHooksOf(ctx).Accepted(request)
-	}
 	return p.finish(ctx, "UpdateResource", s, p.schema.Deadlines.Settle)
 }
 
-// finish waits for the end of an update or a delete.
+// finish reports an accepted update or delete to the engine, and waits for its end.
 func (p *provider) finish(ctx context.Context, operation string, s status, limit time.Duration) error {
+	if request := s.event.Text("RequestToken"); request != "" {
+		resource.RequestHooksOf(ctx).Accepted(request)
+	}
 	s, err := p.await(resource.AfterAccepted(ctx), operation, s, limit, func(s status) bool { return begun(ctx, s) })
 	if err != nil || s.event.Text("OperationStatus") == "SUCCESS" {
 		return err

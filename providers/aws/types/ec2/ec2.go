@@ -66,6 +66,8 @@ func define(name string, adapt func(*resource.Schema), open native.Opener) {
 	native.Define(name, service, func() *resource.Schema { return adapted(name, adapt) }, open)
 }
 
+const deleteDeadline = 5 * time.Minute
+
 func adapted(name string, adapt func(*resource.Schema)) *resource.Schema {
 	known, ok := cloudcontrol.Described(name)
 	if !ok {
@@ -75,7 +77,7 @@ func adapted(name string, adapt func(*resource.Schema)) *resource.Schema {
 	s.Params = slices.Clone(known.Params)
 	s.Outputs = slices.Clone(known.Outputs)
 	s.TokenLife = 0
-	s.Deadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 10 * time.Minute, Delete: 5 * time.Minute}
+	s.Deadlines = resource.Deadlines{Call: 30 * time.Second, Settle: 10 * time.Minute, Delete: deleteDeadline}
 	if s.FreedLate {
 		s.Deadlines.Delete = known.Deadlines.Delete
 	}

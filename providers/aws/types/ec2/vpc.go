@@ -18,6 +18,9 @@ const defaultTenancy = "default"
 
 func vpcSchema(s *resource.Schema) {
 	s.Doc = "A private network. It comes with a main route table, a default security group and a default network ACL."
+	// The deletes of the subnets have already waited for lingering network interfaces. What still uses the VPC
+	// afterwards rarely goes away without help.
+	s.Deadlines.Delete = deleteDeadline
 	tenancy := s.Param("InstanceTenancy")
 	tenancy.Mode = resource.Mutable
 	tenancy.Default = value.Of(defaultTenancy)

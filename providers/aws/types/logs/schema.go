@@ -27,6 +27,8 @@ func groupSchema() *resource.Schema {
 		Data:     "log events",
 		Losses:   []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
 		Window:   10 * time.Second,
+
+		NamedAfter: "AWS::Lambda::Function",
 	}
 }
 

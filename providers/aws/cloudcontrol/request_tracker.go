@@ -10,10 +10,10 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-var _ resource.UpdateTracker = (*provider)(nil)
+var _ resource.RequestTracker = (*provider)(nil)
 
-// UpdateStatus implements resource.UpdateTracker.
-func (p *provider) UpdateStatus(ctx context.Context, r resource.AcceptedRequest) (resource.Request, error) {
+// RequestStatus implements resource.RequestTracker.
+func (p *provider) RequestStatus(ctx context.Context, r resource.AcceptedRequest) (resource.Request, error) {
 	if r.Call == updateDomainConfig {
 		return domainChangeStatus(ctx, api.Open(p.session, openSearch), p.schema.Physical(r.Key), r.ID)
 	}
@@ -27,11 +27,13 @@ func (p *provider) UpdateStatus(ctx context.Context, r resource.AcceptedRequest)
 		return resource.Request{State: resource.RequestRunning}, nil
 	case s.event.Text("OperationStatus") == "SUCCESS":
 		return resource.Request{State: resource.RequestDone}, nil
+	case s.event.Text("Operation") == "DELETE":
+		return resource.Request{State: resource.RequestFailed, Err: p.failed("DeleteResource", s)}, nil
 	}
 	return resource.Request{State: resource.RequestFailed, Err: p.updateFailed(s)}, nil
 }
 
-// CancelCall implements resource.UpdateTracker.
+// CancelCall implements resource.RequestTracker.
 func (p *provider) CancelCall(r resource.AcceptedRequest) resource.Call {
 	request := api.Request{Operation: "CancelResourceRequest", Members: value.Map{"RequestToken": value.Of(r.ID)}}
 	return resource.Call{Name: request.Operation, Detail: r.ID, Run: func(ctx context.Context) error {
@@ -40,7 +42,7 @@ func (p *provider) CancelCall(r resource.AcceptedRequest) resource.Call {
 	}}
 }
 
-// CancelCommand implements resource.UpdateTracker.
+// CancelCommand implements resource.RequestTracker.
 func (p *provider) CancelCommand(r resource.AcceptedRequest) string {
 	args := []string{"aws", "cloudcontrol", "cancel-resource-request", "--request-token", r.ID}
 	if r.Call == updateDomainConfig {

@@ -13,27 +13,30 @@ type AcceptedRequest struct {
 	Key  Key
 }
 
-// UpdateTracker is a Provider whose updates can fail after the service has accepted them. A read may show the new
-// values both while such an update runs and after it has failed, so only the request's status proves success (S88).
-type UpdateTracker interface {
-	// UpdateStatus returns the status of an update that a call has passed to RequestHooks.Accepted.
-	UpdateStatus(ctx context.Context, r AcceptedRequest) (Request, error)
-	// CancelCall returns the call that cancels an update. The engine uses it only for a type with Schema.Deployments.
+// RequestTracker is a Provider whose changes can fail after the service has accepted them. A read may show the new
+// values both while an update runs and after it has failed, so only the request's status proves success (S88).
+type RequestTracker interface {
+	// RequestStatus returns the status of an update or a delete that a call has passed to RequestHooks.Accepted.
+	RequestStatus(ctx context.Context, r AcceptedRequest) (Request, error)
+	// CancelCall returns the call that cancels a create or an update of a type with Schema.Deployments.
 	CancelCall(r AcceptedRequest) Call
 	// CancelCommand returns the command line with which a user can cancel a create or an update.
 	CancelCommand(r AcceptedRequest) string
 }
 
 // Deployments describes a type whose create or update starts a deployment, and then only watches it, as that of an ECS
-// service does. Cancelling such an update leaves no work half done.
+// service does. Cancelling such a request leaves no work half done.
 type Deployments struct {
 	// CanForce reports whether an object with these params accepts Change.ForceDeployment.
 	CanForce func(params value.Map) bool
+	// RevisionParam names the param that says which revision is deployed. It has its old value again after the service
+	// has rolled a deployment back.
+	RevisionParam string
 }
 
 // RequestHooks let the engine follow the request that a call starts.
 type RequestHooks struct {
-	// Accepted gets the ID of an update before the call waits for the update.
+	// Accepted gets the ID of an update or a delete before the call waits for that request.
 	Accepted func(id string)
 	// LeftRunning is called if the call returns no error although the update has not ended (Patience).
 	LeftRunning func()

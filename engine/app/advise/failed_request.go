@@ -1,0 +1,106 @@
+package advise
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file suggests how to continue after a run had nothing to send for a request that AWS has failed (S88).
+
+// keptFailures returns the IDs of the resources whose earlier failure a run could not resolve.
+func keptFailures(o *deploy.Outcome) (ids []string) {
+	for _, it := range o.Items {
+		if it.KeepsFailure {
+			ids = append(ids, it.ID)
+		}
+	}
+	return ids
+}
+
+// onlyKeepsFailures reports whether such failures are the only reason why a run has not finished.
+func onlyKeepsFailures(o *deploy.Outcome) bool {
+	hasOtherProblem := slices.ContainsFunc(o.Items, func(it deploy.ItemResult) bool {
+		return !it.KeepsFailure && !it.Result.Succeeded() && it.Result != event.Skipped
+	})
+	return len(keptFailures(o)) > 0 && !hasOtherProblem && slices.Equal(o.Exits, []int{deploy.ExitBlocked})
+}
+
+// addWaysPastFailure suggests an edit, a rollback, accepting the failure and, after a failed create, a replacement. The
+// edit comes first because it loses nothing, and a script may run the first suggestion unread.
+func (a *Adviser) addWaysPastFailure(ctx context.Context, advice *command.Suggestions, at *Attempt, p prospect) {
+	failed := keptFailures(at.outcome())
+	namesOf := func(ids []string) string { return workspace.ShortList(at.Part.Names().OfEach(ids)) }
+	deployWith := func(ids []string, grants func(*plan.Item) []plan.Grant) command.Suggestion {
+		parts := slices.Clone(p.parts)
+		for i := range parts {
+			if parts[i].Plan.Stack == at.Part.Stack {
+				parts[i].Plan = alsoNeeding(parts[i].Plan, ids, grants)
+			}
+		}
+		return a.suggestPartsWithApprovals(p.inv, parts)
+	}
+	advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterEditingFailed, namesOf(failed)))
+	a.addUndoingFailure(ctx, advice, at, failed)
+	if p.deploysOnlySaved() { // The new plan suggests the deploy that accepts the failure.
+		return
+	}
+	advice.Add(stackinfo.Remarked(deployWith(failed, acceptance), words.AcceptIfWorking, namesOf(failed)))
+	halfMade := lists.Filter(failed, func(id string) bool { return at.Part.Item(id, 0).Incomplete != "" })
+	if len(halfMade) > 0 {
+		remake := deployWith(halfMade, (*plan.Item).ReplacementGrants)
+		remake.Loses = words.Join(", ", words.LostByRemake.With(namesOf(halfMade)).String(), stackinfo.Losses(p.parts.Merged()))
+		advice.Add(stackinfo.Remarked(remake, words.RemakeInstead, namesOf(halfMade)))
+	}
+}
+
+// addUndoingFailure suggests the rollback of a deploy, if that rollback would send something for a failed resource.
+func (a *Adviser) addUndoingFailure(ctx context.Context, advice *command.Suggestions, at *Attempt, failed []string) {
+	run := at.ending.Run.ID
+	back, preview := a.releaseRollback(ctx, at.Change, run)
+	if back == nil {
+		var err error
+		preview, err = a.planner.PreviewRollback(ctx, at.Change, run, true)
+		undoesFailed := func(it *plan.Item) bool { return slices.Contains(failed, it.ID) && it.CanRun() && len(it.Calls) > 0 }
+		if err != nil || !preview.Any(undoesFailed) {
+			return
+		}
+		back = new(stackinfo.Undoing(run))
+	}
+	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(*back, preview), words.UndoInstead))
+}
+
+// addAcceptingAfterRollback suggests the deploy that accepts the failures which a requested rollback has kept. A
+// rollback itself takes no --decide.
+func (a *Adviser) addAcceptingAfterRollback(advice *command.Suggestions, at *Attempt) {
+	failed := keptFailures(at.outcome())
+	if at.Part.Verb != plan.VerbRollback || len(failed) == 0 {
+		return
+	}
+	rest := at.left().Filter(func(it *plan.Item) bool { return it.Removal || slices.Contains(failed, it.ID) })
+	accepting := a.suggestWithApprovals(stackinfo.DeployAsOf(at.Part), alsoNeeding(rest, failed, acceptance))
+	advice.Add(stackinfo.Remarked(accepting, words.AcceptIfWorking, workspace.ShortList(at.Part.Names().OfEach(failed))))
+}
+
+// acceptance returns the grant that accepts an item's failure.
+func acceptance(*plan.Item) []plan.Grant { return []plan.Grant{plan.GrantReclaim} }
+
+// alsoNeeding returns a copy of p in which the changes of some resources need further grants.
+func alsoNeeding(p *plan.Plan, ids []string, grants func(*plan.Item) []plan.Grant) *plan.Plan {
+	extended := *p
+	extended.Items = slices.Clone(p.Items)
+	for _, it := range lists.Where(extended.Items, (*plan.Item).CanRun) {
+		if !it.Removal && slices.Contains(ids, it.ID) {
+			it.Needs = slices.Concat(it.Needs, grants(it))
+		}
+	}
+	return &extended
+}

@@ -1,0 +1,53 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// ownTombstone returns the newest tombstone with which this resource has retained an object that still has our tags,
+// or nil. obs may be nil.
+func (s *Subject) ownTombstone(obs *resource.Observation) *record.Tombstone {
+	if obs == nil || !s.OwnTags(obs.Owner) {
+		return nil
+	}
+	for _, tombstone := range slices.Backward(s.retainedOfType()) {
+		hasSameMarks := tombstone.Nonce == obs.Owner[resource.TagNonce] && !tombstone.Identity.Differs(obs.Identity)
+		if tombstone.ID == s.ID && tombstone.Key.Equal(obs.Key) && hasSameMarks {
+			return &tombstone
+		}
+	}
+	return nil
+}
+
+// reclaimAfterRollback lets an item reclaim an object without --decide if a rollback has retained that object, and the
+// object needs no replacement. Nobody removed the resource from the template, so the corrected release means the same
+// object (S38).
+func (s *Subject) reclaimAfterRollback(it *plan.Item, obs *resource.Observation) {
+	tombstone := s.ownTombstone(obs)
+	if it.Action != action.Reclaim || tombstone == nil {
+		return
+	}
+	isUnknownAndImmutable := func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }
+	mayNeedReplacement := len(it.Cause) > 0 || slices.ContainsFunc(it.Fields, isUnknownAndImmutable)
+	mayHaveOtherOwner := s.wasLetGo(obs.Key) || obs.Owner[resource.TagCloudFormation] != ""
+	byRollback := slices.ContainsFunc(optional.Value(s.shared.atStart.Runs()), func(run record.Execution) bool {
+		return run.ID == tombstone.DroppedBy() && run.Verb == record.VerbRollback
+	})
+	if !byRollback || mayNeedReplacement || mayHaveOtherOwner {
+		return
+	}
+	it.Needs = lists.Filter(it.Needs, func(g plan.Grant) bool { return g != plan.GrantReclaim })
+	it.Need(plan.GrantChange)
+	changes := it.Why.Without(words.YoursByTags)
+	it.Explain(words.RetainedByRollback.With(tombstone.DroppedBy()))
+	it.Also(changes...)
+}

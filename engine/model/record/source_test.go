@@ -1,0 +1,44 @@
+package record
+
+import (
+	"slices"
+	"testing"
+	"time"
+)
+
+// S24
+func TestWhichRollbackIsInEffect(t *testing.T) {
+	ended := time.Unix(1, 0)
+	back := Basis{AsOf: "good", Source: "restored"}
+	for name, c := range map[string]struct {
+		rollback     Execution
+		want         string
+		partlyUndone []string
+	}{
+		"it left a delete":   {Execution{Basis: back, Ended: ended, Exit: 4}, "back", nil},
+		"it left an update":  {Execution{Basis: back, Ended: ended, Exit: 1, ChangesLeft: true}, "back", []string{"back", "bad"}},
+		"it was killed":      {Execution{Basis: back}, "back", []string{"back", "bad"}},
+		"it was refused":     {Execution{Basis: back, Ended: ended, Exit: 4, Refused: true}, "bad", nil},
+		"it had --only":      {Execution{Basis: back, Ended: ended, Only: []string{"Api"}}, "bad", nil},
+		"it had no template": {Execution{Ended: ended, Exit: 4}, "bad", nil},
+	} {
+		c.rollback.ID = "back"
+		c.rollback.Verb = VerbRollback
+		c.rollback.Of = "bad"
+		runs := []Execution{
+			{ID: "good", Verb: VerbDeploy, Ended: ended}, {ID: "bad", Verb: VerbDeploy, Ended: ended}, c.rollback, {Verb: VerbRecover},
+		}
+		if target := runs[CompleteBefore(runs, len(runs))].ID; target != c.want || LastWithParameters(runs).ID != c.want {
+			t.Errorf("%s: the target is %s, and the parameters are from %s", name, target, LastWithParameters(runs).ID)
+		}
+		if isKept := slices.Contains(KeptSources(runs), back.Source); isKept != (c.want == "back") {
+			t.Errorf("%s: its source is kept: %t", name, isKept)
+		}
+		if got := PartlyUndone(runs, c.want); !slices.Equal(got, c.partlyUndone) {
+			t.Errorf("%s: %q are partly undone, want %q", name, got, c.partlyUndone)
+		}
+		if runs[LastComplete(runs)].ID != "bad" {
+			t.Errorf("%s: the rollback is treated as complete", name)
+		}
+	}
+}
