@@ -42,6 +42,9 @@
 //
 // Every second story begins or ends with a release of several edits, which the operator rolls back with --release.
 //
+// Every second story also has an incident: a bad release whose rollback leaves a new table behind, and then up to three
+// further releases that succeed, fail or are rolled back too.
+//
 // Some stories export the app to CloudFormation, import it again as a trial, try a release during the trial, and finish
 // the import. Neither the export nor the import may create or delete an object, or leave different records. The later
 // steps then work on imported resources. If the trial changes the SSM parameter, the import must refuse to finish until
@@ -95,6 +98,8 @@
 //
 //   - An ordinary release succeeds.
 //   - After the rollback of a release, the alias serves the earlier code, and the earlier commit plans no change.
+//   - After each rollback of an incident, the cloud has the values of the last release that was not rolled back. The
+//     story keeps track of that release itself.
 //   - Planning a branch changes nothing that the orphans or status command shows.
 //   - A preview leaves only retained objects.
 //   - A repeated pipeline job deletes nothing that it has withheld, and its rollback undoes the updates of both

@@ -19,11 +19,12 @@ type operator struct {
 	witness *witness
 
 	releases      []release
-	settled       bool   // the head is deployed whole, and nothing has happened since
-	saved         *order // the deploy of the last plan that was put aside
-	deletedByHand bool   // so an earlier state may be gone for good
-	wasImported   bool   // so nothing shows whether the function was edited after its version was published
-	replies       int    // how many it has checked
+	settled       bool         // the head is deployed whole, and nothing has happened since
+	live          *liveRelease // nil if the story does not tell
+	saved         *order       // the deploy of the last plan that was put aside
+	deletedByHand bool         // so an earlier state may be gone for good
+	wasImported   bool         // so nothing shows whether the function was edited after its version was published
+	replies       int          // how many it has checked
 }
 
 // A release is one changing command of the operator's.

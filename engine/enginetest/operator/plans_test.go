@@ -40,7 +40,7 @@ func (op *operator) checkWayBack(p plan, earlier release, records []record) {
 func (op *operator) checkNothingIsCalledDeleted(p plan) {
 	for _, it := range p.items {
 		_, exists := op.witness.now[it.Physical]
-		if exists && it.says(words.DeletedOutside, words.DeletedSince) {
+		if exists && it.says(words.DeletedOutside, words.DeletedByEarlierRun, words.DeletedSince) {
 			fail("an existing object is called deleted", "%s is %s: %s", it.address(), it.Physical, it.Detail)
 		}
 	}

@@ -32,12 +32,7 @@ func (op *operator) rollBackRelease(s step, before commit) {
 	began := time.Now()
 	op.deployApp(s)
 	op.settled = false
-	var wishes []wish
-	for _, stack := range stacks {
-		for _, r := range op.deploysSince(stack, began) {
-			wishes = append(wishes, wish{run: line{"rollback", r.ID, "--release"}, stack: stack, manner: manner{mishap: s.mishap}})
-		}
-	}
+	wishes := op.releaseRollbacksSince(began, manner{mishap: s.mishap})
 	if len(wishes) == 0 {
 		return
 	}
@@ -70,6 +65,16 @@ func (op *operator) rollBackRelease(s step, before commit) {
 	if slices.ContainsFunc(planIn(op.read(op.deploying("", manner{}).run.preview())).items, isUnexpected) {
 		fail("the earlier commit has changes after the rollback of a release", "")
 	}
+}
+
+// releaseRollbacksSince returns a rollback with --release for each deploy run since a time.
+func (op *operator) releaseRollbacksSince(began time.Time, m manner) (wishes []wish) {
+	for _, stack := range stacks {
+		for _, r := range op.deploysSince(stack, began) {
+			wishes = append(wishes, wish{run: line{"rollback", r.ID, "--release"}, stack: stack, manner: m})
+		}
+	}
+	return wishes
 }
 
 // takenOverBetween returns the existing resources that the deploys of a period planned to reclaim or take over.

@@ -54,6 +54,12 @@ func (op *operator) begin() {
 }
 
 func (op *operator) take(s step) {
+	switch {
+	case s.action != releaseAndUndo && s.action != failAndUndo:
+		op.live = nil
+	case op.settled:
+		op.live = &liveRelease{op.repo.head(), op.served()}
+	}
 	if s.action == planBranch {
 		op.planBranch(s.edits)
 		return
@@ -80,6 +86,8 @@ func (op *operator) take(s step) {
 		op.goBack(s)
 	case rollBackRelease:
 		op.rollBackRelease(s, before)
+	case releaseAndUndo, failAndUndo:
+		op.releaseAndUndo(s)
 	case savePlan:
 		op.saved = op.savePlan(op.deploying("", s.manner))
 	case deploySaved:

@@ -42,6 +42,8 @@ const (
 	runJobTwice     // a pipeline deploys the app, and is simply run again
 	deployBadOutput // an output of a new topic cannot be resolved
 	rollBackRelease // the app is deployed, and rolled back with --release
+	releaseAndUndo  // likewise, but the operator approves no loss of data
+	failAndUndo     // likewise, after a deploy that fails and rolls back automatically
 )
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
@@ -118,6 +120,9 @@ func drawStory(seed uint64) story {
 	if d.oneIn(2) {
 		at := choose([]int{0, len(s.steps)}, d.Int())
 		s.steps = slices.Insert(s.steps, at, d.badRelease(s.hasService))
+	}
+	if d.oneIn(2) {
+		s.steps = slices.Insert(s.steps, choose([]int{0, 0, len(s.steps)}, d.Int()), d.incident(s.hasService)...)
 	}
 	return s
 }
