@@ -27,7 +27,7 @@ func Owner() record.Owner {
 func Alive(o record.Owner) resource.Tri {
 	host, err := os.Hostname()
 	boot := bootID()
-	sameHost := err == nil && o.Host == host
+	sameHost := err == nil && o.SharesHost(record.Owner{Host: host, BootID: boot})
 	identifiable := o.BootID != "" && boot != "" && o.StartTick != ""
 	if !sameHost || !identifiable {
 		return resource.Perhaps

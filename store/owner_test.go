@@ -38,7 +38,7 @@ func TestAlive(t *testing.T) {
 		"a number that another process has":    {with(func(o *record.Owner) { o.StartTick += "1" }), resource.No},
 		"a number nobody has":                  {with(func(o *record.Owner) { o.PID = 1 << 30 }), resource.No},
 		"a boot before this one":               {with(func(o *record.Owner) { o.BootID = "x" }), resource.No},
-		"another host":                         {with(func(o *record.Owner) { o.Host += "x" }), resource.Perhaps},
+		"another host":                         {with(func(o *record.Owner) { o.Host, o.BootID = "x", "x" }), resource.Perhaps},
 		"a container that shares its name":     {with(func(o *record.Owner) { o.Space, o.PID = "pid:[1]", 1<<30 }), resource.Perhaps},
 		"a host that says nothing of boots":    {with(func(o *record.Owner) { o.BootID = "" }), resource.Perhaps},
 		"a host that says nothing of starts":   {with(func(o *record.Owner) { o.StartTick = "" }), resource.Perhaps},

@@ -48,7 +48,7 @@ func (s *activeRun) sentBy(run string, recorded time.Time) time.Time {
 		known = true
 	}
 	//seed:foreign-clock
-	if known && (owner.Host != s.lock.Owner.Host || owner.BootID != s.lock.Owner.BootID) { // CI runners often share a host name.
+	if known && (!owner.SharesHost(s.lock.Owner) || owner.BootID != s.lock.Owner.BootID) { // CI runners often share a host name.
 		return s.lock.Since
 	}
 	return earlier(recorded, s.now()) // The clock may have been set back.

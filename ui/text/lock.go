@@ -49,7 +49,7 @@ func machineOf(h workspace.Lock, here record.Owner) (host, boot string) {
 	otherBoot := o.BootID != "" && here.BootID != "" && o.BootID != here.BootID
 	host = o.Host + ", this machine"
 	switch {
-	case o.Host != here.Host, otherBoot && h.Alive == resource.Perhaps:
+	case !o.SharesHost(here), otherBoot && h.Alive == resource.Perhaps:
 		return o.Host + "; this machine is " + here.Host, o.BootID
 	case here.BootID == "":
 		return host, o.BootID + "; this machine does not report its own"
