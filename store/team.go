@@ -59,12 +59,13 @@ type team struct {
 type teamStack struct {
 	refreshes coalescer
 
-	verified    bool   // the log has the entry that the copy stands at
-	locked      bool   // by anyone
-	missing     uint64 // an entry of this process that the copy lacks, or 0
-	lastWrite   time.Time
-	snapshotDue bool
-	stopBeating context.CancelFunc // set while this process has the lock
+	verified     bool   // the log has the entry that the copy stands at
+	locked       bool   // by anyone
+	missing      uint64 // an entry of this process that the copy lacks, or 0
+	lastWrite    time.Time
+	snapshotDue  bool
+	pastSnapshot bool               // this process has seen entries that the stack's snapshot lacks
+	stopBeating  context.CancelFunc // set while this process has the lock
 }
 
 func newTeam(s *Store, config Team) *team {

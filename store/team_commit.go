@@ -168,6 +168,7 @@ func (c *teamCommit) append(ctx context.Context) error {
 		c.store.opts.Log("saved to %s, but not to this machine's copy: %v", c.URL, err)
 	}
 	c.with(c.stack, func(s *teamStack) {
+		s.pastSnapshot = true
 		s.snapshotDue = s.snapshotDue || e.At.Number%snapshotEvery == 0
 		if err != nil {
 			s.missing = e.At.Number

@@ -78,11 +78,46 @@ func (t *tx) replay(id record.StackID, entries []teamlog.Entry) error {
 	return t.put(bucketMeta, metaPosition+stackKey(id), p)
 }
 
+// isDormant reports whether the copy shows a stack without records or a lock, such as a destroyed preview. The answer
+// only saves requests, so an unreadable stack is treated as active.
+func (t *team) isDormant(id record.StackID) bool {
+	var active bool
+	err := t.store.live.read(func(v *view) error {
+		lock, _, lockErr := v.Lock(id)
+		active = lock.Execution != ""
+		scanErr := v.scan(bucketRecords, stackKey(id), "", func(string, []byte) error {
+			active = true
+			return errStop
+		})
+		return errors.Join(lockErr, scanErr)
+	})
+	return err == nil && !active
+}
+
+// dueSnapshots returns the stacks whose snapshots this process should save. They include dormant stacks, because
+// those may never reach snapshotEvery entries, and every new runner would read their whole logs.
+func (t *team) dueSnapshots() []record.StackID {
+	due := t.where(func(s *teamStack) bool { return s.snapshotDue })
+	if t.store.opts.ReadOnly || t.store.opts.transfer {
+		return due
+	}
+	for _, id := range t.where(func(s *teamStack) bool { return s.pastSnapshot && !s.snapshotDue }) {
+		if t.isDormant(id) {
+			due = append(due, id)
+		}
+	}
+	return due
+}
+
 // saveSnapshots saves the snapshots that are due. A failure only makes other machines read more entries.
 func (t *team) saveSnapshots() {
-	for _, id := range t.where(func(s *teamStack) bool { return s.snapshotDue }) {
-		_ = t.await(t.ctx, func(ctx context.Context) error { return t.saveSnapshot(ctx, id) })
+	due := t.dueSnapshots()
+	if len(due) == 0 {
+		return
 	}
+	_ = t.await(t.ctx, func(ctx context.Context) error {
+		return forStacks(due, func(id record.StackID) error { return t.saveSnapshot(ctx, id) })
+	})
 }
 
 func (t *team) saveSnapshot(ctx context.Context, id record.StackID) error {
@@ -95,6 +130,11 @@ func (t *team) saveSnapshot(ctx context.Context, id record.StackID) error {
 		}
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	// The bucket may have been rolled back since the last refresh. A snapshot beyond its log would stop every new runner.
+	_, err = t.log.Verify(ctx, id, at.Position)
 	if err != nil {
 		return err
 	}

@@ -255,8 +255,15 @@ func (t *team) download(ctx context.Context, id record.StackID, at teamlog.Posit
 		at = snapshot.At
 		err = t.apply(id, snapshot)
 	}
+	start := at
+	if found && err == nil && t.isDormant(id) { // Such a log rarely continues.
+		more, err = t.downloadBatch(ctx, id, &at, 1)
+	}
 	for batch := smallBatch; more && err == nil; batch = largeBatch {
 		more, err = t.downloadBatch(ctx, id, &at, batch)
+	}
+	if err == nil && at != start {
+		t.with(id, func(s *teamStack) { s.pastSnapshot = true })
 	}
 	return err
 }
