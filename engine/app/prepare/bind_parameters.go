@@ -38,7 +38,7 @@ func (sl *Selector) KeepParameters(ctx context.Context, id record.StackID, runs 
 type parameterKey struct{ stack, region, file, name string }
 
 func (sl *Selector) parameterKey(t *Target, name string) parameterKey {
-	return parameterKey{t.Name, cmp.Or(t.region, sl.Region, sl.Getenv("AWS_REGION")), fileutil.Absolute(t.File), name}
+	return parameterKey{t.Name, cmp.Or(t.region, sl.Region, sl.ShellRegion()), fileutil.Absolute(t.File), name}
 }
 
 // ParameterError means that a plan needs a value that the user can be asked for.

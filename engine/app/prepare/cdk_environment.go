@@ -299,7 +299,7 @@ func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []s
 // offlineRegion returns the Region to pass to a CDK app that runs offline. Without --region, it prefers the Region in
 // the CDK settings, unless the app is deployed only in other Regions.
 func (sl *Selector) offlineRegion(ctx context.Context, s *assembly.Settings) string {
-	shell := cmp.Or(sl.Region, sl.Getenv("AWS_REGION"))
+	shell := cmp.Or(sl.Region, sl.ShellRegion())
 	if sl.Region != "" || s.Region == "" {
 		return shell
 	}
