@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"slices"
+	"strings"
 
 	"reclaim/providers/awssim/models"
 )
@@ -55,7 +57,7 @@ func (s *Server) secret(c *call) (*Resource, *failure) {
 	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	r := find(s.resources(c, secretType), func(r *Resource) bool {
+	r := find(slices.Concat(s.resources(c, secretType), s.databaseSecrets(c)), func(r *Resource) bool {
 		return c.sees(r.Birth) && isSecretNamed(r, id)
 	})
 	if r == nil {
@@ -65,6 +67,23 @@ func (s *Server) secret(c *call) (*Resource, *failure) {
 		r.Model["SecretString"] = generated(r.Model["GenerateSecretString"])
 	}
 	return r, nil
+}
+
+// databaseSecrets returns the secrets that RDS manages for its databases. They are derived from the databases and not
+// stored, so that each secret disappears with its database.
+func (s *Server) databaseSecrets(c *call) (secrets []*Resource) {
+	for _, db := range slices.Concat(s.resources(c, "AWS::RDS::DBCluster"), s.resources(c, "AWS::RDS::DBInstance")) {
+		arn := models.Text(db.Model, "MasterUserSecret/SecretArn")
+		_, name, _ := strings.Cut(arn, ":secret:")
+		if len(name) <= secretSuffixLength {
+			continue
+		}
+		password := sha256.Sum256([]byte(arn))
+		login := map[string]any{"username": db.Model["MasterUsername"], "password": hex.EncodeToString(password[:14])}
+		model := map[string]any{"Name": name[:len(name)-secretSuffixLength], "SecretString": string(mustJSON(login))}
+		secrets = append(secrets, &Resource{Birth: db.Birth, ID: arn, Model: model})
+	}
+	return secrets
 }
 
 // keepNewestValue lets an update's value take the place of the old one, which may have been given in the other form.

@@ -21,6 +21,7 @@ type Place struct {
 func Complete(t *registry.Type, model map[string]any, p Place) {
 	m := maker{Place: p, t: t, model: model, habits: Of(t.Name), busy: map[string]bool{}}
 	m.fill()
+	m.split()
 	for _, path := range t.Identifier {
 		if Get(model, path) == nil && !m.assigned(path) {
 			m.set(path, m.newName(path))
@@ -37,6 +38,7 @@ func Complete(t *registry.Type, model map[string]any, p Place) {
 			m.inItems(path)
 		}
 	}
+	m.applyFlags()
 	m.normalize()
 }
 
@@ -49,6 +51,7 @@ func Renew(t *registry.Type, model map[string]any, p Place) {
 		remove(model, path)
 		m.need(path)
 	}
+	m.applyFlags()
 	m.normalize()
 }
 
@@ -72,6 +75,32 @@ func (m *maker) fill() {
 			if v, err := Decode(`{"v":` + string(d) + `}`); err == nil && v["v"] != nil {
 				m.model[name] = v["v"]
 			}
+		}
+	}
+}
+
+// split fills in the properties that another property contains.
+func (m *maker) split() {
+	for _, split := range m.habits.Splits {
+		names := split[1:]
+		parts := strings.Split(Text(m.model, split[0]), "|")
+		if len(parts) != len(names) {
+			continue
+		}
+		for i, name := range names {
+			m.set(name, parts[i])
+		}
+	}
+}
+
+// applyFlags makes or removes the properties that depend on a flag.
+func (m *maker) applyFlags() {
+	for _, only := range m.habits.OnlyIf {
+		switch {
+		case Text(m.model, only.Value) != "true":
+			remove(m.model, only.Name)
+		case Get(m.model, only.Name) == nil:
+			m.generate(only.Name)
 		}
 	}
 }
@@ -119,10 +148,16 @@ func (m *maker) need(path string) {
 	}
 	m.busy[path] = true
 	parts := strings.Split(path, "/")
-	property := m.t.Root.Field(parts...)
 	if len(parts) > 1 && Get(m.model, parts[0]) == nil && !m.allReadOnly(parts[0]) {
 		return // part of something that the caller did not ask for
 	}
+	m.generate(path)
+}
+
+// generate gives a property a value in its known form, or else a plausible value.
+func (m *maker) generate(path string) {
+	parts := strings.Split(path, "/")
+	property := m.t.Root.Field(parts...)
 	for _, made := range m.habits.Made {
 		if made.Name == path {
 			m.set(path, literal(property, m.expand(made.Value)))

@@ -18,6 +18,8 @@ var habitsText string
 type Habits struct {
 	Made    []Pair      // read-only property → its form, in the order in which they are created
 	Renewed []string    // those of Made that each update makes anew
+	OnlyIf  []Pair      // one of Made → the property that must be true for the service to make it
+	Splits  [][]string  // a property, followed by the properties that it joins with "|"
 	Filled  []Pair      // property → the value that it gets when none is given
 	Kept    []Pair      // property → the form in which the service keeps it
 	Dropped []Pair      // property → a value that the service does not keep
@@ -90,6 +92,10 @@ func (h *Habits) add(line string) (err error) {
 		h.Kept = append(h.Kept, Pair{first, value})
 	case first == "renews":
 		h.Renewed = strings.Fields(rest)
+	case first == "only":
+		h.OnlyIf = append(h.OnlyIf, Pair{second, value})
+	case first == "splits":
+		h.Splits = append(h.Splits, strings.Fields(rest))
 	case first == "drops":
 		h.Dropped = append(h.Dropped, Pair{second, value})
 	case first == "blank":

@@ -124,3 +124,17 @@ func TestOnlyOneJSONObjectIsAModel(t *testing.T) {
 		}
 	}
 }
+
+func TestADatabaseHasASecretOnlyWhileItsPasswordIsManaged(t *testing.T) {
+	for _, name := range []string{"AWS::RDS::DBInstance", "AWS::RDS::DBCluster"} {
+		db := model(t, `{}`)
+		Complete(typeOf(t, name), db, somewhere)
+		for _, managed := range []bool{false, true, false} {
+			db["ManageMasterUserPassword"] = managed
+			Renew(typeOf(t, name), db, somewhere)
+			if arn := Text(db, "MasterUserSecret/SecretArn"); strings.Contains(arn, ":secret:rds!") != managed {
+				t.Errorf("%s: managed is %t, and the secret is %q", name, managed, arn)
+			}
+		}
+	}
+}
