@@ -117,19 +117,10 @@ func TestAHandlersCrashIsShownOnceAndTheDeployKeepsWaiting(t *testing.T) { // S4
 	}
 }
 
-func TestAResponseURLSatisfiesAnEncryptionPolicy(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		w.cloud.RequireEncryption(awssim.EncryptionInHeaderOrQuery)
-		const secret = "Parameters: {Key: {Type: String, Default: hunter2, NoEcho: true}}\n" // Reclaim uploads this itself.
-		w.apply(0, w.plan(secret+function+customResource("Thing", "ServiceTimeout: 10, Key: !Ref Key")))
-	})
-}
-
 func TestAHandlerThatCouldNotRespondIsNotInvoked(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
-		w.cloud.RequireEncryption(awssim.EncryptionInHeader)
+		w.cloud.RequireEncryption()
 		r := w.apply(deploy.ExitError, w.plan(function+customResource("Thing", "ServiceTimeout: 10")))
 		for _, want := range []string{"reclaim-answers-123456789012-eu-west-1", "service control policy"} {
 			if !slices.ContainsFunc(r.Items, func(it deploy.ItemResult) bool { return strings.Contains(it.Reason, want) }) {
@@ -139,13 +130,16 @@ func TestAHandlerThatCouldNotRespondIsNotInvoked(t *testing.T) {
 		if len(w.requestsFor("Invoke")) > 0 || len(w.checkedOrphans()) > 0 {
 			t.Error("the request was sent or recorded")
 		}
+		if n := len(w.requestsFor("PutObject")); n != 1 {
+			t.Errorf("%d test uploads, want 1", n)
+		}
 	})
 }
 
 func TestAWaitHandleWarnsOfAnEncryptionPolicy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
-		w.cloud.RequireEncryption(awssim.EncryptionInHeader)
+		w.cloud.RequireEncryption()
 		c := w.plan(`Resources:
   Handle: {Type: AWS::CloudFormation::WaitConditionHandle}
   Wait: {Type: AWS::CloudFormation::WaitCondition, Properties: {Handle: !Ref Handle, Count: 0, Timeout: 1}}`)

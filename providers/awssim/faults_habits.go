@@ -70,6 +70,8 @@ func overlapFailure(service string) *failure {
 		return fail("ConflictException", http.StatusConflict, "Unable to complete operation due to concurrent modification. Please try again later.")
 	case "lambda":
 		return fail("ResourceConflictException", http.StatusConflict, "The function could not be updated due to a concurrent update operation.")
+	case "s3":
+		return fail("OperationAborted", http.StatusConflict, "Another operation on this bucket is in progress. Try again.")
 	case "iam":
 		return fail("ConcurrentModification", http.StatusConflict,
 			"The request was rejected because multiple requests to change this object were submitted simultaneously.")

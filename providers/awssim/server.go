@@ -53,8 +53,8 @@ type Server struct {
 	faults   []*armed
 	sessions map[string]session // by access key
 
-	restriction *restriction // nil: callers may do everything
-	encryption  EncryptionPolicy
+	restriction        *restriction // nil: callers may do everything
+	requiresEncryption bool
 
 	underWay map[string]time.Time     // until when a change holds up others of the same parent
 	buckets  map[bucket]*rate.Limiter // see overLimit

@@ -116,7 +116,7 @@ func TestAUsersMacroRunsForEachPlanButNotForItsDeploy(t *testing.T) {
 func TestALargeTemplateGoesThroughS3(t *testing.T) {
 	w, x := newWorld(t), request("a", true)
 	x.Body = append(x.Body, bytes.Repeat([]byte(" "), 60_000)...)
-	w.sim.RequireEncryption(awssim.EncryptionInHeader)
+	w.sim.RequireEncryption()
 	if _, err := w.plan(x); err != nil {
 		t.Fatal(err)
 	}

@@ -75,11 +75,11 @@ func (c *Client) Mailbox(ctx context.Context, bucket, requestID string, timeout 
 	if err != nil {
 		return resource.Mailbox{}, err
 	}
-	query, err := c.uploadQuery(ctx, bucket, c.delete)
+	err = c.probeUpload(ctx, bucket, c.delete)
 	if err != nil {
 		return resource.Mailbox{}, words.CustomNotInvoked.With(err)
 	}
-	url, expires, err := c.s3.PresignPut(ctx, bucket, answers+requestID, query, timeout+lambdaQueue)
+	url, expires, err := c.s3.PresignPut(ctx, bucket, answers+requestID, timeout+lambdaQueue)
 	return resource.Mailbox{Bucket: bucket, URL: url, Life: time.Until(expires)}, err
 }
 

@@ -8,7 +8,6 @@ package custom
 
 import (
 	"context"
-	"net/url"
 	"strings"
 	"time"
 
@@ -101,9 +100,9 @@ type Client struct {
 	s3      *s3.Client
 
 	// turn guards the maps, also during calls. A sync.Mutex would stop a simulated clock.
-	turn    chan struct{}
-	ready   map[string]bool       // buckets that are set up
-	queries map[string]url.Values // by bucket; see uploadQuery
+	turn   chan struct{}
+	ready  map[string]bool // buckets that are set up
+	probed map[string]bool // buckets that have accepted a test upload
 }
 
 // Open returns a client. It calls nothing.
@@ -113,7 +112,7 @@ func Open(s *session.Session) *Client {
 		s3:      s3.Open(s),
 		turn:    make(chan struct{}, 1),
 		ready:   map[string]bool{},
-		queries: map[string]url.Values{},
+		probed:  map[string]bool{},
 	}
 }
 

@@ -2,7 +2,6 @@ package custom
 
 import (
 	"context"
-	"net/url"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/optional"
@@ -12,23 +11,22 @@ import (
 // probeKey is the key of the empty object with which Reclaim tests a presigned URL. No request has this ID.
 const probeKey = answers + "probe"
 
-// uploadQuery returns the query that a bucket's presigned URLs need. It tests one URL on first use, because the URLs
-// are signed with the deployer's credentials and so are subject to the account's policies, unlike CloudFormation's.
-// remove deletes the test object.
-func (c *Client) uploadQuery(ctx context.Context, bucket string,
-	remove func(ctx context.Context, bucket, key string) error) (url.Values, error) {
+// probeUpload tests one presigned URL on the first use of a bucket. The URLs are signed with the deployer's
+// credentials and so are subject to the account's policies, unlike CloudFormation's. remove deletes the test object.
+func (c *Client) probeUpload(ctx context.Context, bucket string,
+	remove func(ctx context.Context, bucket, key string) error) error {
 	defer c.lock()()
-	if query, tested := c.queries[bucket]; tested {
-		return query, nil
+	if c.probed[bucket] {
+		return nil
 	}
-	query, err := c.s3.ProbePresignedPut(ctx, bucket, probeKey)
+	err := c.s3.ProbePresignedPut(ctx, bucket, probeKey)
 	if resource.Is(err, resource.AccessDenied) {
-		return nil, words.CustomUploadDenied.With(bucket, err)
+		return words.CustomUploadDenied.With(bucket, err)
 	}
 	if err != nil {
-		return nil, words.CustomUploadUntested.With(bucket, err)
+		return words.CustomUploadUntested.With(bucket, err)
 	}
 	optional.Step(remove(ctx, bucket, probeKey)) // The next command's test removes an object that is left.
-	c.queries[bucket] = query
-	return query, nil
+	c.probed[bucket] = true
+	return nil
 }

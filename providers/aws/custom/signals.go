@@ -85,8 +85,8 @@ func (p *provider) runHandle(ctx context.Context, r resource.CustomRequest, a *r
 		return err
 	}
 	p.session.RenewBefore(ctx, longestWait)
-	query, probeErr := p.uploadQuery(ctx, bucket, p.deleteVersions)
-	signed, expires, err := p.s3.PresignPut(ctx, bucket, a.Physical, query, handleLife)
+	probeErr := p.probeUpload(ctx, bucket, p.deleteVersions)
+	signed, expires, err := p.s3.PresignPut(ctx, bucket, a.Physical, handleLife)
 	a.Data = value.Map{resource.CustomRef: value.Of(signed).AsSensitive()}
 	switch {
 	case probeErr != nil: // This is only a warning, because a condition with Count 0 needs no signals.

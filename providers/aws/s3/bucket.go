@@ -2,10 +2,12 @@ package s3
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/pace"
 	"reclaim/providers/aws/api"
 )
 
@@ -15,10 +17,40 @@ func (c *Client) CreateBucket(ctx context.Context, bucket string) error {
 	if region := c.xml.Session.Region(); region != "us-east-1" {
 		r.Body = api.XML("CreateBucketConfiguration", namespace, value.Map{"LocationConstraint": value.Of(region)})
 	}
-	if _, _, err := c.raw.Call(ctx, r); !resource.Is(err, resource.AlreadyExists) {
+	err := retryWhileBusy(ctx, func() error {
+		_, _, err := c.raw.Call(ctx, r)
 		return err
+	})
+	if resource.Is(err, resource.AlreadyExists) {
+		return nil
 	}
-	return nil
+	return err
+}
+
+// configure replaces one of a bucket's settings, such as "policy".
+func (c *Client) configure(ctx context.Context, operation, bucket, setting string, body []byte) error {
+	return retryWhileBusy(ctx, func() error {
+		_, err := c.onBucket(ctx, operation, http.MethodPut, bucket, setting, body)
+		return err
+	})
+}
+
+// busyRetries limits the wait for another change of a bucket to about 40 seconds.
+const busyRetries = 40
+
+// retryWhileBusy repeats a change while S3 reports another change of the same bucket. That happens when parallel jobs
+// deploy to an account for the first time, because each job sets up Reclaim's buckets.
+func retryWhileBusy(ctx context.Context, change func() error) error {
+	for n := 0; ; n++ {
+		err := change()
+		if !resource.Is(err, resource.Busy) || n == busyRetries {
+			return err
+		}
+		waitErr := pace.AwaitPoll(ctx, n)
+		if waitErr != nil {
+			return fmt.Errorf("%w after %w", waitErr, err)
+		}
+	}
 }
 
 // EnsureBucket creates a bucket only if it is missing, so later callers need no permission to create buckets.

@@ -48,7 +48,7 @@ func TestAnObjectIsWrittenFoundAndDeleted(t *testing.T) {
 func TestAPresignedURLExpires(t *testing.T) {
 	c, sim := open(t)
 	for life, want := range map[time.Duration]int{time.Hour: http.StatusOK, 0: http.StatusForbidden} {
-		url, _, err := c.PresignPut(t.Context(), "files", "answer", nil, life)
+		url, _, err := c.PresignPut(t.Context(), "files", "answer", life)
 		must(t, err)
 		req, err := http.NewRequest(http.MethodPut, url, strings.NewReader(life.String()))
 		must(t, err)

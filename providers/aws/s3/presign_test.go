@@ -17,7 +17,7 @@ func TestAProbeSendsNoCredentialsAndItsErrorShowsNoSignature(t *testing.T) {
 		}
 		panic(http.ErrAbortHandler)
 	}))
-	_, err := c.ProbePresignedPut(t.Context(), "files", "probe")
+	err := c.ProbePresignedPut(t.Context(), "files", "probe")
 	if err == nil || strings.Contains(err.Error(), "X-Amz-") {
 		t.Errorf("got %v", err)
 	}

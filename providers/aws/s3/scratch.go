@@ -26,12 +26,12 @@ func (c *Client) EnsureScratchBucket(ctx context.Context, bucket, partition, pre
 		return err
 	}
 	if c.xml.Session.Endpoint("S3") == nil { // an emulator has no TLS
-		if _, err := c.onBucket(ctx, "PutBucketPolicy", http.MethodPut, bucket, "policy", fmt.Appendf(nil, tlsOnly, partition, bucket)); err != nil {
+		err = c.configure(ctx, "PutBucketPolicy", bucket, "policy", fmt.Appendf(nil, tlsOnly, partition, bucket))
+		if err != nil {
 			return err
 		}
 	}
-	_, err = c.onBucket(ctx, "PutBucketLifecycleConfiguration", http.MethodPut, bucket, "lifecycle", fmt.Appendf(nil, expiry, prefix, days))
-	return err
+	return c.configure(ctx, "PutBucketLifecycleConfiguration", bucket, "lifecycle", fmt.Appendf(nil, expiry, prefix, days))
 }
 
 // EnsureVersionedBucket sets up a private bucket that keeps every version of its objects.
@@ -42,7 +42,7 @@ func (c *Client) EnsureVersionedBucket(ctx context.Context, bucket string) error
 	out, err := c.onBucket(ctx, "GetBucketVersioning", http.MethodGet, bucket, "versioning", nil)
 	if err == nil && out.Text("Status") != "Enabled" {
 		body := `<VersioningConfiguration xmlns="` + namespace + `"><Status>Enabled</Status></VersioningConfiguration>`
-		_, err = c.onBucket(ctx, "PutBucketVersioning", http.MethodPut, bucket, "versioning", []byte(body))
+		err = c.configure(ctx, "PutBucketVersioning", bucket, "versioning", []byte(body))
 	}
 	return err
 }
