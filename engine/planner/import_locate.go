@@ -111,6 +111,9 @@ func guessKeys(schema *resource.Schema, params value.Map, physical string) (keys
 	if key, err := schema.ParsePhysical(physical, ""); err == nil {
 		keys = append(keys, key)
 	}
+	if schema.DeriveKey != nil {
+		params = schema.DeriveKey(params)
+	}
 	known := schema.Place(params)
 	maps.DeleteFunc(known, func(part, _ string) bool { return !slices.Contains(schema.Key, part) })
 	missing := slices.DeleteFunc(slices.Clone(schema.Key), func(part string) bool { return known[part] != "" })

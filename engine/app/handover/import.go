@@ -249,7 +249,7 @@ func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 	if err != nil {
 		return err
 	}
-	im.survey.Graph, err = planner.Bind(ctx, ho.PlanEnv(w), t.Template, ho.selector.Binding(t, w.ID.Scope), w.ID, runs, t.Basis)
+	im.survey.Graph, err = ho.selector.BindOnline(ctx, w, t, ho.selector.Binding(t, w.ID.Scope), runs)
 	return err
 }
 

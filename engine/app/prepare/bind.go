@@ -248,11 +248,23 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 	}
 	in := sl.Binding(t, w.ID.Scope)
 	in.Expand = sl.expand(ctx, w, t)
-	w.Graph, err = planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, t.runs, t.Basis)
+	w.Graph, err = sl.BindOnline(ctx, w, t, in, t.runs)
 	if err != nil && len(t.Params.Kept) > 0 {
 		sl.Tell(words.ParametersKept.With(workspace.ShortList(t.Params.Kept)))
 	}
 	return err
+}
+
+// BindOnline binds a template with the values that it looks up. It fetches the schemas that the offline check did not
+// ask for, such as that of a resource whose condition depends on the Region.
+func (sl *Selector) BindOnline(ctx context.Context, w *workspace.Stack, t *Target, in template.Binding,
+	runs []record.Execution) (*template.Graph, error) {
+	graph, err := planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, runs, t.Basis)
+	fetched := sl.fetchSchemas(ctx, t, sl.Types.Outdated(err))
+	if fetched {
+		return planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, runs, t.Basis)
+	}
+	return graph, err
 }
 
 // Relabel makes a template's problems name the file as the user typed it.

@@ -113,6 +113,7 @@ func (b *binder) bind(t *Template) *Graph {
 	b.attributes()
 	b.conditions()
 	b.exclude()
+	b.reportUnknownTypes()
 	b.rules(g)
 	if !in.Lenient {
 		b.convertOpenAPI()
@@ -196,38 +197,6 @@ func (b *binder) at(section string) *node {
 	return b.root
 }
 
-// types looks every type up, whether its resources exist or not.
-func (b *binder) types() {
-	missing := map[string]int{}
-	for _, d := range b.Template.resources {
-		needsSchema := !d.badType && !d.makesNothing() && d.typ != stackType
-		if !needsSchema || b.schemas[d.typ] != nil {
-			continue
-		}
-		if b.Schemas != nil {
-			s, known := b.Schemas(d.typ)
-			// A template from S3 must not touch this machine's files.
-			if known && !(s.Local && b.remote()) {
-				b.schemas[d.typ] = s
-				continue
-			}
-		}
-		// An unsupported type is reported once, with the number of its resources.
-		at, known := missing[d.typ]
-		if !known {
-			at = len(b.problems)
-			kind, hint, message := b.typeProblem(d.typ)
-			b.fail(d.typeNode, hint, message)
-			b.problems.about(d.typ, at)
-			b.problems.mark(at, kind)
-			missing[d.typ] = at
-		}
-		if at < len(b.problems) { // otherwise the list of problems is full
-			b.problems[at].Count++
-		}
-	}
-}
-
 // attributes checks every GetAtt against the schema of its resource, also in branches that are not taken.
 func (b *binder) attributes() {
 	for _, n := range b.refs {
@@ -276,6 +245,9 @@ func (b *binder) graph(g *Graph) {
 				r.constant = params
 			}
 			g.Notices = append(g.Notices, e.warnings...)
+		}
+		if r.Schema == nil && b.mayBeExcluded(d) {
+			r.Schema = provisionalSchema(d)
 		}
 		r.creationPolicy = b.guardPolicy(d, d.creationPolicy)
 		r.updatePolicy = b.guardPolicy(d, d.updatePolicy)

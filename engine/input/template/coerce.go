@@ -232,6 +232,9 @@ func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 		}
 		return e.wrong(f, r, hint, "a map")
 	}
+	if f.AnyCase {
+		r.items = respelled(f, r.parts())
+	}
 	parts := r.parts()
 	if !slices.ContainsFunc(parts, result.mayVanish) && !e.within(f, r, int64(len(parts)), "members") {
 		return value.Wait()
@@ -255,6 +258,21 @@ func (e *evaluation) fitObject(f *resource.Field, r result) value.Value {
 		e.required(r.at, f.Fields, given)
 	}
 	return value.OfMap(out)
+}
+
+// respelled returns the members of an object with the schema's upper and lower case. A second spelling of the same
+// member stays as it is, so that it is reported instead of overwriting the first.
+func respelled(f *resource.Field, members []result) []result {
+	members = slices.Clone(members)
+	names := fieldNames(f.Fields)
+	for i := range members {
+		name := misspelled(names, members[i].key)
+		isTaken := slices.ContainsFunc(members, func(other result) bool { return other.key == name })
+		if name != "" && !isTaken {
+			members[i].key = name
+		}
+	}
+	return members
 }
 
 // unknownMember reports a member that an object cannot have. It returns the one that was probably meant, or "".

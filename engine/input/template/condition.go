@@ -165,7 +165,7 @@ func (e *evaluation) decide(n *node) value.Value {
 		m.add(v)
 		return m.apply(value.Of(isFalse(v)))
 	case opEquals:
-		if e.comparesIDWithEmpty(n) {
+		if e.comparesIDWithPlaceholder(n) {
 			return value.Of(false)
 		}
 		a := e.eval(n.items[0]).value()

@@ -25,6 +25,8 @@ type evaluation struct {
 	// statedNames makes a reference return the name that the template gives a resource, instead of waiting for it.
 	statedNames bool
 	naming      []*declared // the resources whose stated names are being evaluated
+	// comparedWith is the constant that a condition compares the value with. See result.hasID.
+	comparedWith string
 }
 
 func (e *evaluation) fail(n *node, hint string, f words.Message) {
@@ -195,10 +197,9 @@ func (e *evaluation) resourceAttribute(n *node) result {
 	if e.byID[n.text].typ == stackType {
 		return e.nestedAttribute(n)
 	}
-	isID := n.attr == "" || strings.HasSuffix(n.attr, "Arn") || strings.HasSuffix(n.attr, "Id")
 	if e.statedNames {
 		if name, isStated := e.statedName(n); isStated {
-			return result{v: name, at: n, hasID: isID}
+			return result{v: name, at: n, hasID: refersToID(n) && e.comparedWith == ""}
 		}
 	}
 	if e.attributes != nil {
@@ -212,7 +213,7 @@ func (e *evaluation) resourceAttribute(n *node) result {
 			return result{v: v, at: n}
 		}
 	}
-	return result{v: value.Wait(e.prefix + n.source()), at: n, hasID: isID && !resource.IsCustom(e.byID[n.text].typ)}
+	return result{v: value.Wait(e.prefix + n.source()), at: n, hasID: e.isDistinctID(n)}
 }
 
 // scalar returns the text of a part.
@@ -225,6 +226,9 @@ func (e *evaluation) scalar(m *mix, r result, name string) string {
 		m.add(value.Wait(r.at.source()).AsSensitive())
 	case value.String, value.Number, value.Bool:
 		m.add(r.v)
+		if e.comparedWith != "" && strings.Contains(r.v.Reveal(), "{{resolve:") {
+			m.looksUp = true
+		}
 		return r.v.Reveal()
 	case value.Absent:
 		m.add(e.bad(r.at, words.HintNoValue, words.TextNotNoValue.With(name)).v)

@@ -11,7 +11,7 @@ import (
 // in continues an evaluation in the parent or in a nested stack.
 func (e *evaluation) in(other *bound) *evaluation {
 	return &evaluation{bound: other, attributes: e.attributes, problems: e.problems, asked: e.asked, lenient: e.lenient,
-		optional: e.optional, statedNames: e.statedNames, naming: e.naming}
+		optional: e.optional, statedNames: e.statedNames, naming: e.naming, comparedWith: e.comparedWith}
 }
 
 // argumentText evaluates and checks what the parent passes for a parameter.
@@ -56,6 +56,9 @@ func (e *evaluation) argument(n *node) result {
 		}
 		if p.NoEcho || p.IsList() || p.FromSSM() { // the text is a secret, or not what Ref gives
 			r.v = r.v.WithoutParts()
+		}
+		if p.FromSSM() && e.comparedWith != "" { // The ID names an SSM parameter, which can have any value but "".
+			r.hasID = false
 		}
 		return r
 	}
@@ -127,18 +130,6 @@ func (e *evaluation) tooLate(n *node, what string, v value.Value, hint string) b
 		(*e.problems)[before].Awaited = id
 	}
 	return true
-}
-
-// comparesIDWithEmpty recognizes the usual tests for an optional parameter, such as !Equals [!Ref Vpc, ""] and
-// !Equals [!Join [",", !Ref Subnets], ""]. They are false for the IDs of resources, even before those are created.
-func (e *evaluation) comparesIDWithEmpty(equals *node) bool {
-	probe := &evaluation{bound: e.bound, problems: new(Problems)}
-	for i, operand := range equals.items {
-		if e.parent != nil && equals.items[1-i].is("") && probe.eval(operand).hasID {
-			return true
-		}
-	}
-	return false
 }
 
 // awaitedStacks returns the nested stacks that a resource waits for, directly or through other resources.

@@ -13,7 +13,7 @@ type result struct {
 	key    string   // in the object around it
 	items  []result // parts of a list or object literal
 	either []result // both branches, while the condition is unknown
-	hasID  bool     // it contains the ID or ARN of a resource, so it is not empty
+	hasID  bool     // it contains the ID or ARN of a resource, so it differs from evaluation.comparedWith
 }
 
 var (
@@ -79,8 +79,11 @@ type mix struct {
 	waits              []string
 	unknown, sensitive bool
 	hasID              bool // see result
+	looksUp            bool // a part begins a dynamic reference, whose value replaces the IDs inside it
 	secrets            []value.Value
 }
+
+func (m *mix) keepsID() bool { return m.hasID && !m.looksUp }
 
 func (m *mix) add(v value.Value) {
 	if v.Sensitive() {

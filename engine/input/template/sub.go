@@ -98,5 +98,5 @@ func (e *evaluation) sub(n *node) result {
 			return e.tooLong(n)
 		}
 	}
-	return result{v: m.joined(b.String(), parts, ""), at: n, hasID: m.hasID}
+	return result{v: m.joined(b.String(), parts, ""), at: n, hasID: m.keepsID()}
 }

@@ -77,14 +77,14 @@ func (e *evaluation) join(n *node) result {
 			return e.tooLong(n)
 		}
 	}
-	return result{v: m.joined(strings.Join(texts, delimiter), items, delimiter), at: n, hasID: m.hasID}
+	return result{v: m.joined(strings.Join(texts, delimiter), items, delimiter), at: n, hasID: m.keepsID()}
 }
 
 func (e *evaluation) split(n *node) result {
 	var m mix
 	delimiter := e.scalar(&m, e.eval(n.items[0]), "Fn::Split")
 	source := e.scalar(&m, e.eval(n.items[1]), "Fn::Split")
-	return result{v: m.apply(value.Of(strings.Split(source, delimiter))), at: n, hasID: m.hasID}
+	return result{v: m.apply(value.Of(strings.Split(source, delimiter))), at: n, hasID: m.keepsID()}
 }
 
 func (e *evaluation) base64(n *node) result {

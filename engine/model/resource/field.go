@@ -27,6 +27,8 @@ type Field struct {
 	// Loose marks a field from the inexact registry, which the service may respell. It is compared by meaning: see Matches and
 	// engine/diff.
 	Loose bool `json:",omitempty"`
+	// AnyCase marks an object whose members a template may write in any case. They are sent as Fields spells them.
+	AnyCase bool `json:"-"`
 	// NeedsNoCall marks a param whose edit alone changes nothing in the service, such as one that only says how other edits are made.
 	NeedsNoCall bool `json:"-"`
 	// OnDemand marks a rarely used param whose read costs a call. A plan reads it only if the template or the record has

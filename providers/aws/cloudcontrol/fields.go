@@ -175,6 +175,7 @@ func (b *fields) shape(path string, p *registry.Property) resource.Field {
 	defer delete(b.open, p)
 	switch f.Type {
 	case resource.TObject:
+		f.AnyCase = b.q.anyCase
 		b.members(path, p, f)
 	case resource.TMap, resource.TList:
 		if elem := elemOf(p); elem != nil {

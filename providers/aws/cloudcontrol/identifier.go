@@ -64,3 +64,13 @@ func partsOf(names []string, rest string, known value.Map) []string {
 	parts[first] = rest
 	return parts
 }
+
+// withScalableDimension adds the second part of a scaling policy's identifier, if the template has it only inside
+// ScalingTargetId. That ID has the form RESOURCE|DIMENSION|NAMESPACE.
+func withScalableDimension(params value.Map) value.Map {
+	parts := strings.Split(params.Text("ScalingTargetId"), "|")
+	if len(parts) < 3 {
+		return params
+	}
+	return params.With("ScalableDimension", value.Of(parts[len(parts)-2]))
+}

@@ -32,6 +32,10 @@ type quirk struct {
 	fields     map[string]field // by path, without "*"
 	anywhere   map[string]field // by name, for a property that the type has in many places
 
+	// anyCase sets resource.Field.AnyCase throughout the type.
+	anyCase bool
+	// deriveKey is resource.Schema.DeriveKey.
+	deriveKey func(params value.Map) value.Map
 	// check is resource.Schema.Check.
 	check func(params value.Map) []resource.Problem
 	// stages splits a change that the handler takes only in steps. It returns nil if one patch will do.
@@ -145,7 +149,7 @@ var quirks = map[string]quirk{
 	"AWS::AppConfig::Environment":                {ref: "EnvironmentId"},
 	"AWS::AppConfig::HostedConfigurationVersion": {ref: "VersionNumber"},
 	"AWS::AppSync::GraphQLApi":                   {ref: "Arn"},
-	"AWS::ApplicationAutoScaling::ScalingPolicy": {ref: "Arn"},
+	"AWS::ApplicationAutoScaling::ScalingPolicy": {ref: "Arn", deriveKey: withScalableDimension},
 	"AWS::Athena::PreparedStatement":             {ref: "StatementName"},
 	"AWS::AutoScaling::AutoScalingGroup": {fields: map[string]field{
 		"TargetGroupARNs":   shared,
@@ -301,4 +305,8 @@ var quirks = map[string]quirk{
 		"TracingConfiguration/Enabled": {empty: false},
 	}},
 	"AWS::Transfer::User": {ref: "UserName"},
+
+	// The CDK does not translate members such as singleHeader's name, and these handlers accept them (aws/aws-cdk#27993).
+	"AWS::WAFv2::RuleGroup": {anyCase: true},
+	"AWS::WAFv2::WebACL":    {anyCase: true},
 }

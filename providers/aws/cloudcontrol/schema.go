@@ -124,6 +124,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Undeletable = q.undeletable
 	s.Obstacles = t.Name == repositoryType
 	s.Check = q.check
+	s.DeriveKey = q.deriveKey
 	s.FreedLate = slices.Contains(freedLate, t.Name)
 	revision.Describe(s)
 	auxiliary.Describe(s)
