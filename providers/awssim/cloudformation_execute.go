@@ -15,7 +15,7 @@ import (
 // nothing done. Meanwhile the stack's part "Executing" has the change set, and what a rollback needs.
 
 // executeChangeSet creates a stack, imports or adds resources, or changes outputs, tags, policies and metadata.
-// It refuses to change or remove a resource.
+// It refuses to remove a resource, or to change one beyond its updatableProperties.
 func (s *Server) executeChangeSet(c *call) (any, *failure) {
 	r, set, f := s.changeSet(c)
 	switch {
@@ -120,6 +120,11 @@ func (r *stackRun) execute(set map[string]any) {
 	}
 	if r.err == nil && r.work["Fate"] == any(string(HalfMade)) {
 		r.failByFault(changes)
+	}
+	for _, id := range sortedKeys(changes) {
+		if r.err == nil && asObject(changes[id])["Action"] == any("Modify") {
+			r.updateProperties(id)
+		}
 	}
 	if r.err == nil {
 		r.setOutputs()

@@ -101,7 +101,9 @@ func (r *stackRun) change(id string, was, set map[string]any) map[string]any {
 	for _, name := range sortedKeys(merged(old, wanted)) {
 		if !bytes.Equal(mustJSON(old[name]), mustJSON(wanted[name])) {
 			add("Properties", name, "Static", "DirectModification")
-			set["ChangesResources"] = true
+			if !slices.Contains(updatableProperties[models.Text(now, "Type")], name) {
+				set["ChangesResources"] = true
+			}
 		}
 	}
 	if t := typeOf(models.Text(now, "Type")); t != nil && t.Tags.Property != "" && r.changesTags() {

@@ -52,6 +52,10 @@ func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange 
 	x.call.requestID = x.entry.RequestID
 	body, tooLarge := readBody(w, r)
 	key, auth := s.authenticate(r, x.call)
+	if auth != nil && isWebIdentityCall(body) {
+		x.call.service = "sts"
+		auth = nil
+	}
 	x.wire = services[x.call.service].wireOf(r)
 	op, params, f := x.wire.decode(r, body)
 	x.op = op

@@ -16,7 +16,7 @@ import (
 func (s *Server) Restrict(policy string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.restriction = &restriction{policy: policy, granted: map[[2]string]bool{}}
+	s.restriction = newRestriction(policy)
 	if policy == "" {
 		s.restriction = nil
 	}
@@ -43,12 +43,19 @@ type restriction struct {
 	granted map[[2]string]bool // by action and resource; evaluating is slow
 }
 
-// permits reports whether the policy of Restrict, if any, allows a call.
+func newRestriction(policy string) *restriction {
+	return &restriction{policy: policy, granted: map[[2]string]bool{}}
+}
+
+// permits reports whether the policy of Restrict or of a web identity's role, if any, allows a call.
 func (s *Server) permits(c *call, o operation) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	r := s.restriction
-	if r == nil || c.session != nil || o.name == "GetCallerIdentity" {
+	if c.session != nil {
+		r = c.session.restriction
+	}
+	if r == nil || o.name == "GetCallerIdentity" || o.name == webIdentityOperation {
 		return true
 	}
 	allowed := true

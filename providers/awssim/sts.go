@@ -20,6 +20,7 @@ func identityOperations() []operation {
 	return []operation{
 		{"GetCallerIdentity", nil, (*Server).getCallerIdentity},
 		{"AssumeRole", []string{"RoleArn"}, (*Server).assumeRole},
+		{webIdentityOperation, []string{"RoleArn"}, (*Server).assumeRoleWithWebIdentity},
 	}
 }
 
@@ -27,6 +28,7 @@ func identityOperations() []operation {
 type session struct {
 	account, arn, id string
 	expires          time.Time
+	restriction      *restriction // nil if the session may do everything
 }
 
 // who is the caller's ARN and unique ID.
@@ -67,12 +69,18 @@ func (s *Server) assumeRole(c *call) (any, *failure) {
 	if seconds > longest {
 		return nil, reject("ValidationError", "The requested DurationSeconds exceeds the MaxSessionDuration set for this role.")
 	}
+	return s.startSession(c, r, name, seconds, nil), nil
+}
+
+// startSession returns the response with the credentials of a new session.
+func (s *Server) startSession(c *call, r *Role, name string, seconds int, limit *restriction) any {
 	key := "ASIA" + randomID(roleIDAlphabet, uniqueIDRandoms)
 	made := session{
-		account: r.Account,
-		arn:     "arn:aws:sts::" + r.Account + ":assumed-role/" + r.Name + "/" + name,
-		id:      r.ID + ":" + name,
-		expires: c.now.Add(time.Duration(seconds) * time.Second),
+		account:     r.Account,
+		arn:         "arn:aws:sts::" + r.Account + ":assumed-role/" + r.Name + "/" + name,
+		id:          r.ID + ":" + name,
+		expires:     c.now.Add(time.Duration(seconds) * time.Second),
+		restriction: limit,
 	}
 	if s.sessions == nil {
 		s.sessions = map[string]session{}
@@ -81,5 +89,5 @@ func (s *Server) assumeRole(c *call) (any, *failure) {
 	return struct {
 		Credentials     credentialsXML
 		AssumedRoleUser assumedXML
-	}{credentialsXML{key, randomHex(20), randomHex(32), xmlTime(made.expires)}, assumedXML{made.id, made.arn}}, nil
+	}{credentialsXML{key, randomHex(20), randomHex(32), xmlTime(made.expires)}, assumedXML{made.id, made.arn}}
 }
