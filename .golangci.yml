@@ -101,6 +101,11 @@ linters:
           list-mode: lax
           allow: [reclaim/engine/model/, reclaim/engine/support/, reclaim/engine/words$]
           deny: [{pkg: reclaim/, desc: "diff and state work on values and records alone"}]
+        pipeline:
+          files: ["${base-path}/engine/pipeline/**", "!$test"]
+          list-mode: lax
+          allow: [reclaim/engine/model/, reclaim/engine/support/, reclaim/engine/words$]
+          deny: [{pkg: reclaim/, desc: "pipeline only generates text, from what app has read"}]
         recovery:
           files: ["${base-path}/engine/recovery/**", "!$test"]
           list-mode: lax

@@ -47,6 +47,7 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 		ValidArgsFunction: s.completeArgs(sp)}
 	for name := range strings.FieldsSeq(sp.flags) {
 		flag := *flags.Lookup(name)
+		flag.Name, _, _ = strings.Cut(name, ":") // NAME:COMMAND defines a flag whose type differs in one command.
 		flag.Usage = cmp.Or(sp.flagHelp[name], flag.Usage)
 		c.Flags().AddFlag(&flag)
 	}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/app/repair"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
+	"reclaim/engine/pipeline"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 )
@@ -49,6 +50,9 @@ type options struct {
 	gen              int
 	note, printOnly  bool
 	from, why, until string
+
+	// Of init and policy.
+	repository, environment, setupStack string
 
 	// Of other commands.
 	accept, check, planOnly     bool
@@ -170,6 +174,11 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.revertDrift, "revert-drift", false, "forecast a deploy that reverts drift")
 	f.StringSliceVar(&o.failOn, "fail-on", []string{string(plan.RiskFailure)}, "exit 4 for each `RISK`: failure, loss, delete, access, drift")
 	f.StringSliceVar(&o.excused, "allow", nil, "exempt the row `ID` from --fail-on")
+
+	// init and policy
+	f.StringVar(&o.repository, "repository", "", "trust the jobs of `OWNER/NAME`, OWNER@ID/NAME@ID or a URL (default: the remote origin)")
+	f.StringVar(&o.environment, "environment", pipeline.Production, "`NAME` of the environment; preview deploys each pull request of a CDK app")
+	f.StringVar(&o.setupStack, "check:policy", "", "exit 4 if the roles of the deployed `SETUP-STACK` lack a permission")
 
 	// inspect
 	f.BoolVar(&o.inspectOrphans, "orphans", false, "list resources that CloudFormation no longer manages but that still exist")

@@ -65,7 +65,6 @@ var commandHints = []hint{
 	{"describe-stacks,list,list-exports,list-stacks,ls", "Use status for stacks, output for their outputs, or state list for their resources"},
 	{"detect-stack-drift", "Did you mean drift?"},
 	{"execute-change-set", "Use deploy with the plan's FILE"},
-	{"init", "No setup is needed. Start with the plan command"},
 	{"local", "Keep using sam for that. To try a deploy without AWS, use the sim command"},
 	{"login,whoami", "Reclaim uses the aws CLI's credentials. To share state, use store init"},
 	{"logs", "Use history for runs, and aws logs tail for a function's log"},

@@ -6,8 +6,10 @@ import (
 	"errors"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/access"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
 
 var policyCommand = spec{
@@ -18,10 +20,13 @@ template, including its uploads and a team store. It calls AWS only to read a
 team store, to expand macros, and to read templates in S3.
 
 For a CDK app, pass its folder or cdk.out, then stacks such as Api or 'Prod/*'.
-They share one policy.`,
+They share one policy.
+
+With --check, it compares the policy with the roles in the deployed setup stack
+of "reclaim init", and lists the permissions that are missing.`,
 	example: `  reclaim policy orders.yaml > deploy.json
   reclaim policy cdk.out --plan-only`,
-	flags:     templateFlags + "context transform plan-only to-cloudformation",
+	flags:     templateFlags + "context transform plan-only to-cloudformation check:policy",
 	flagHelp:  flagHelp{"to-cloudformation": "also allow an export to CloudFormation"},
 	anyArgs:   true,
 	writes:    true, // the result of a macro
@@ -36,6 +41,9 @@ type policyJSON struct {
 }
 
 func (s *session) policy(ctx context.Context) error {
+	if s.cmd.Flag("check").Changed {
+		return s.checkPolicy(ctx)
+	}
 	planOnly := s.opt.planOnly
 	if planOnly && s.opt.ToCloudFormation {
 		return errors.New("an export changes things, so use --plan-only or --to-cloudformation, not both")
@@ -62,5 +70,33 @@ func (s *session) policy(ctx context.Context) error {
 	}
 	s.rep.result = policyJSON{policy, parts}
 	s.rep.text = escapeJSON(string(text)) + "\n"
+	return nil
+}
+
+func (s *session) checkPolicy(ctx context.Context) error {
+	if s.opt.planOnly || s.opt.ToCloudFormation {
+		return errors.New("--check compares both roles of a pipeline, so omit --plan-only and --to-cloudformation")
+	}
+	if err := s.refuseEmptyFlags("check"); err != nil {
+		return err
+	}
+	setup, err := s.app.Repair.DeployedSetup(ctx, s.opt.setupStack)
+	if err != nil {
+		return err
+	}
+	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{Offline: true, Scope: setup.Home()})
+	if err != nil {
+		return err
+	}
+	check, err := s.app.Repair.CheckPolicy(ctx, setup, sel.Members)
+	if err != nil {
+		return err
+	}
+	s.rep.result = check
+	s.rep.text = s.page().PolicyCheck(check)
+	if len(check.Missing) > 0 {
+		failed := words.PolicyCheckFailed.With(check.SetupStack)
+		s.rep.problem(Problem{Exit: deploy.ExitBlocked, Code: failed.Code, Message: failed.String(), shown: true})
+	}
 	return nil
 }

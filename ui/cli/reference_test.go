@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/pipeline"
 	"reclaim/ui/text"
 )
 
@@ -47,6 +48,8 @@ var jsonRoots = []jsonref.Root{
 	{Name: "Valid template", Sample: validJSON{}},
 	{Name: "Graph", Sample: text.Graph{}},
 	{Name: "Policy result", Sample: policyJSON{}},
+	{Name: "Policy check", Sample: pipeline.Check{}},
+	{Name: "Pipeline", Sample: pipeline.Result{}},
 	{Name: "Import", Sample: handover.Import{}},
 	{Name: "Export", Sample: handover.Export{}},
 	{Name: "Inspection", Sample: inspectionJSON{}},

@@ -69,7 +69,7 @@ func (s *session) root() *cobra.Command {
 		driftCommand, historyCommand, destroyCommand)
 	group("When a run went wrong:", recoverCommand, rollbackCommand, lockCommand, orphansCommand)
 	group("For stacks in CloudFormation:", reviewCommand, inspectCommand, importCommand, exportCommand)
-	group("More:", graphCommand, policyCommand,
+	group("More:", initCommand, graphCommand, policyCommand,
 		stateCommand, storeCommand, typesCommand, simCommand, demoCommand, manCommand, versionCommand)
 	root.SetHelpCommandGroupID("More:")
 	root.SetCompletionCommandGroupID("More:")

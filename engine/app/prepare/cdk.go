@@ -98,7 +98,9 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 	}
 	cdk := assembly.App{Dir: fileutil.Absolute(dir), Settings: settings, Context: in.Context, Profile: sl.Profile}
 	if use.Offline {
-		cdk.Region = sl.offlineRegion(ctx, settings)
+		cdk.Region = cmp.Or(use.Scope.Region, sl.offlineRegion(ctx, settings))
+		cdk.Account = use.Scope.Account
+		cdk.Offline = true
 		return sl.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
 	}
 	routes, err := sl.newRouteChoice(settings, use)

@@ -34,6 +34,8 @@ type Use struct {
 	NamesOnly   bool // accept an assembly that must not be deployed
 	Forecast    bool // CloudFormation manages the stacks, so the store has nothing to prefetch
 	OneTemplate bool // the arguments mean one stack, even if they name an app
+	// Scope is the account and Region that an Offline run of a CDK app assumes. It may be zero.
+	Scope resource.Scope
 
 	early *earlyReading  // collects the reads prefetched while a CDK app runs; may be nil
 	only  record.StackID // set if the app runs only to remake or deploy this stack's plan

@@ -363,3 +363,6 @@ func (t *Target) FallbackRegion() string {
 	}
 	return cmp.Or(t.region, t.sam.Region)
 }
+
+// DefaultToRegion makes a target that has no Region of its own use this Region, instead of the shell's.
+func (t *Target) DefaultToRegion(region string) { t.region = cmp.Or(t.FallbackRegion(), region) }

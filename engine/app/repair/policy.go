@@ -17,32 +17,52 @@ import (
 
 // Policy returns the IAM policy that planning or deploying some stacks needs, including access to a team store.
 func (rp *Repair) Policy(ctx context.Context, stacks []*prepare.Member, planOnly bool) (access.Policy, error) {
-	usage := access.Usage{PlanOnly: planOnly, Export: rp.Asked.ToCloudFormation}
-	for _, m := range stacks {
-		if err := rp.addUsage(ctx, &usage, m.Request); err != nil {
-			return access.Policy{}, err
-		}
-	}
-	location, _, err := rp.StoreLocation()
+	usage, store, err := rp.usageAndStore(ctx, stacks)
 	if err != nil {
 		return access.Policy{}, err
 	}
-	forStore, err := rp.NewStoreAdmin(rp.StoreOptions(workspace.StoreOptions{})).Permissions(location, planOnly)
+	usage.PlanOnly = planOnly
+	usage.Export = rp.Asked.ToCloudFormation
+	return rp.policyFor(usage, store)
+}
+
+// usageAndStore returns what some stacks use of an account, and the location of their store.
+func (rp *Repair) usageAndStore(ctx context.Context, stacks []*prepare.Member) (usage access.Usage, store string, err error) {
+	for _, m := range stacks {
+		t, err := rp.selector.ResolveTarget(ctx, m.Request)
+		if err == nil {
+			err = rp.addUsage(ctx, &usage, t)
+		}
+		if err != nil {
+			return usage, "", err
+		}
+	}
+	store, _, err = rp.StoreLocation()
+	return usage, store, err
+}
+
+func (rp *Repair) policyFor(usage access.Usage, store string) (access.Policy, error) {
+	forStore, err := rp.storeAdmin().Permissions(store, usage.PlanOnly)
 	return access.NewPolicy(slices.Concat(rp.Types.Permissions(usage), forStore)), err
+}
+
+// storeAdmin is for the operations that send no request, and so also work with --offline.
+func (rp *Repair) storeAdmin() workspace.StoreAdmin {
+	return rp.NewStoreAdmin(rp.StoreOptions(workspace.StoreOptions{}))
 }
 
 // addUsage adds the resource types and AWS features that one stack uses to u. It calls AWS only if the template has
 // macros or parts in S3.
-func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, r prepare.Request) error {
-	t, err := rp.selector.ResolveTarget(ctx, r)
-	if err != nil {
-		return err
-	}
+func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) error {
 	g, err := rp.selector.BindOffline(t)
 	if err != nil {
 		return t.Relabel(err)
 	}
 	if len(g.Unread) > 0 {
+		err = rp.OpenStoreOrScratch() // OpenTemplate would otherwise create a store.
+		if err != nil {
+			return err
+		}
 		w, err := rp.selector.OpenTemplate(ctx, t)
 		if err != nil {
 			return err

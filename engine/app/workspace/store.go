@@ -171,7 +171,7 @@ func (ws *Workspace) noStore(location string) error {
 // CreateStore opens the store or creates it (S35). It warns if the store would be lost when the CI job ends.
 func (ws *Workspace) CreateStore(evenIfLost bool) (Store, error) {
 	location, _, err := ws.StoreLocation()
-	if err == nil && ws.vanishesWithRunner(location) {
+	if err == nil && !ws.hasScratchStore() && ws.vanishesWithRunner(location) {
 		ws.warnedOfCI.Do(func() {
 			ws.Tell(words.StoreInWorkspace.With(location))
 		})
@@ -185,6 +185,11 @@ func (ws *Workspace) OpenStoreOrScratch() error {
 	if _, err := ws.Store(); !errors.Is(err, record.ErrNoStore) {
 		return err
 	}
+	return ws.OpenScratchStore()
+}
+
+// OpenScratchStore makes the workspace use an empty temporary store until Close. No store may be open.
+func (ws *Workspace) OpenScratchStore() error {
 	dir, err := os.MkdirTemp("", "reclaim-scratch-")
 	if err != nil {
 		return fmt.Errorf("make a temporary folder: %w", err)
@@ -196,7 +201,15 @@ func (ws *Workspace) OpenStoreOrScratch() error {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	ws.store = scratchStore{st, dir}
+	ws.teamErr = nil
 	return nil
+}
+
+func (ws *Workspace) hasScratchStore() bool {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	_, isScratch := ws.store.(scratchStore)
+	return isScratch
 }
 
 // A scratchStore is a store in a temporary folder, which Close deletes.
@@ -214,7 +227,7 @@ func (ws *Workspace) vanishesWithRunner(location string) bool {
 		return false
 	}
 	wd, err := ws.Getwd()
-	return err == nil && (ws.namedStore() == "" || fileutil.IsInside(wd, location))
+	return err == nil && (ws.NamedStore() == "" || fileutil.IsInside(wd, location))
 }
 
 // Read runs f on a consistent view of the store. f must not call the store.

@@ -16,7 +16,7 @@ const storeFolder = ".reclaim"
 // StoreLocation returns where the store is, or would be created: a folder or a URL. found is true if --store,
 // RECLAIM_STORE or reclaim.yaml specifies the location, or if a store exists in the current folder or above it.
 func (ws *Workspace) StoreLocation() (location string, found bool, err error) {
-	named := ws.namedStore()
+	named := ws.NamedStore()
 	if project.IsURL(named) {
 		return named, true, nil
 	}
@@ -39,7 +39,8 @@ var urlExtras = lazy.Regexp(`^(\w+://)(?:[^?]*:[^?]*@)?([^?]*).*`)
 // StoreName returns a store's location for display, without a URL's query or any password that the URL contains.
 func StoreName(location string) string { return urlExtras().ReplaceAllString(location, "$1$2") }
 
-func (ws *Workspace) namedStore() string {
+// NamedStore returns the location that --store or RECLAIM_STORE specifies, or "".
+func (ws *Workspace) NamedStore() string {
 	return cmp.Or(ws.StorePath, ws.Getenv("RECLAIM_STORE"))
 }
 
@@ -61,7 +62,7 @@ func (ws *Workspace) nearestStore() (dir string, found bool, err error) {
 // refuseSecondStore fails if reclaim.yaml names a store while a different local store is still in use. A deploy would
 // otherwise create the local store's stacks again.
 func (ws *Workspace) refuseSecondStore(location string) error {
-	if ws.namedStore() != "" {
+	if ws.NamedStore() != "" {
 		return nil
 	}
 	dir, found, err := ws.nearestStore()

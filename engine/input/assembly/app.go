@@ -31,12 +31,16 @@ type App struct {
 	Dir             string // absolute
 	Settings        *Settings
 	Context         []string // KEY=VALUE, from the command line
-	Account, Region string   // the caller's; empty offline
+	Account, Region string   // the caller's; may be empty offline
+	Offline         bool     // Account is only assumed, and the assembly will not be deployed
 	Profile         string
 	Output          io.Writer // gets what the app prints
 	// Lookup answers what the app asks of an account. It may be nil.
 	Lookup func(context.Context, Lookup) (answer any, err error)
 }
+
+// OfflineFolder is the folder, inside the usual output folder, to which an app writes when it runs offline.
+const OfflineFolder = "offline"
 
 // IsApp reports whether a folder has a cdk.json.
 func IsApp(dir string) bool { return exists(filepath.Join(dir, projectFile)) }
@@ -105,8 +109,8 @@ func (a *App) run(ctx context.Context, command string, answers map[string]json.R
 		return nil, err
 	}
 	out := a.Settings.output
-	if a.Account == "" { // without an account the templates may differ, so they must not replace the real ones
-		out = filepath.Join(out, "offline")
+	if a.Account == "" || a.Offline { // the templates may differ, so they must not replace the real ones
+		out = filepath.Join(out, OfflineFolder)
 	}
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return nil, err

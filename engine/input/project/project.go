@@ -1,11 +1,10 @@
 // Package project reads the folder that a user works in: its reclaim.yaml, and the templates and CDK app in it.
 //
 // It needs neither a store nor AWS. Problems of reclaim.yaml are a template.Problems, each with its line and column.
-// Start at [Load] and at read.go. The only write is [File.AllowTransform], which appends one line.
+// Start at [Load] and at read.go. The only write is [File.Append], which adds settings at the end.
 package project
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -46,6 +45,7 @@ type File struct {
 	ignores Ignores           // of every stack
 	omits   Omits             // of every stack
 	tags    map[string]string // of every stack
+	keys    []string          // the top-level keys
 	source  []byte
 }
 
@@ -202,24 +202,4 @@ func ScopeMatches(typed string, scope resource.Scope) bool {
 		return true
 	}
 	return !scope.IsLocal() && typed == scope.Account+"/"+scope.Region
-}
-
-const transformLine = "transform: cloudformation"
-
-// AllowTransform saves the consent to expand macros, and keeps the rest of the file as it is. It creates the file if there is none.
-func (f File) AllowTransform() error {
-	path := cmp.Or(f.Path, FileName)
-	line := []byte(transformLine + "\n")
-	if len(f.source) > 0 && !bytes.HasSuffix(f.source, []byte("\n")) {
-		line = slices.Insert(line, 0, '\n')
-	}
-	if extended, err := parse(path, slices.Concat(f.source, line)); err != nil || !extended.Transform {
-		return fmt.Errorf("cannot extend %s. Add this yourself: %s", path, transformLine)
-	}
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
-	if err != nil {
-		return err
-	}
-	_, err = file.Write(line)
-	return errors.Join(err, file.Close())
 }

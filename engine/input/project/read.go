@@ -74,6 +74,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 	sections := []string{"stacks", "store", "transform", "tags", "undo-updates", "drift", "ignore", "omit", "moved", "allow", allOrNothingKey, "wait"}
 	hasSettings := false
 	r.members(doc.Content[0], "", sections, func(section string, _, v *yaml.Node) {
+		f.keys = append(f.keys, section)
 		hasSettings = hasSettings || section != "stacks"
 		switch section {
 		case "stacks":
@@ -107,7 +108,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		case "transform":
 			f.Transform = v.Value == "cloudformation"
 			if !f.Transform {
-				r.fail(v, section, "Write "+transformLine, "found %s", describe(v))
+				r.fail(v, section, "Write "+TransformLine, "found %s", describe(v))
 			}
 		}
 	})

@@ -4,26 +4,39 @@
 package access
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"reclaim/engine/support/invariant"
 )
 
-// Usage is what some stacks use of an account.
+// Usage is what some stacks use of an account. A pipeline's setup template stores its JSON form, so the fields must
+// keep their names.
 type Usage struct {
-	PlanOnly bool // nothing is changed
-	Types    []string
-	InAWS    bool // the stacks are in AWS whatever their types, as those of a CDK app are
+	PlanOnly bool     `json:"-"` // nothing is changed
+	Export   bool     `json:"-"` // the stacks are handed to CloudFormation
+	Types    []string `json:",omitempty"`
+	InAWS    bool     `json:",omitempty"` // the stacks are in AWS whatever their types, as those of a CDK app are
 	// What the templates read from the account.
-	Parameters, Secrets bool
-	BootstrapVersions   []string // names of the SSM parameters with the CDK's bootstrap version
-	Objects             []string // as s3://BUCKET/KEY
-	Macros              bool
-	Export              bool // the stacks are handed to CloudFormation
-	Alarms              bool // a deploy watches some
-	LocalCode           bool // it goes to Reclaim's own bucket
-	Uploads             []Upload
+	Parameters, Secrets bool     `json:",omitempty"`
+	BootstrapVersions   []string `json:",omitempty"` // names of the SSM parameters with the CDK's bootstrap version
+	Objects             []string `json:",omitempty"` // as s3://BUCKET/KEY
+	Macros              bool     `json:",omitempty"`
+	Alarms              bool     `json:",omitempty"` // a deploy watches some
+	LocalCode           bool     `json:",omitempty"` // it goes to Reclaim's own bucket
+	Uploads             []Upload `json:",omitempty"`
+}
+
+// Compact returns the usage with its lists sorted and without repeats.
+func (u Usage) Compact() Usage {
+	u.Types = set(u.Types)
+	u.BootstrapVersions = set(u.BootstrapVersions)
+	u.Objects = set(u.Objects)
+	byText := func(a, b Upload) int { return cmp.Compare(fmt.Sprint(a), fmt.Sprint(b)) }
+	u.Uploads = slices.Compact(slices.SortedFunc(slices.Values(u.Uploads), byText))
+	return u
 }
 
 // Upload is where a CDK app's asset goes. A * stands for an account or region that the app leaves open.

@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -31,17 +30,11 @@ func TestEveryCommandOfThePagesDoesWhatTheySay(t *testing.T) {
 					t.Errorf("line %d: `%s`: %v", m.line, m.command, err)
 				}
 			}
-			p.steps = slices.DeleteFunc(p.steps, docStep.needsMinistack)
 			if len(p.steps) > 0 {
 				p.run(t)
 			}
 		})
 	}
-}
-
-// needsMinistack reports whether a step has CloudFormation deploy a template. docs_ministack_test.go runs the page that has one.
-func (s docStep) needsMinistack() bool {
-	return strings.HasPrefix(s.command, "aws cloudformation deploy ")
 }
 
 func (p docPage) run(t *testing.T) {

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -10,17 +11,21 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// gitHub plays as much of GitHub Actions as the manual's workflows use, and fails on anything else.
+// gitHub plays as much of GitHub Actions as the workflows use, and fails on anything else.
 type gitHub struct {
-	*cdkProject
-	workflows [4]workflow
+	*teamProject
 	artifacts string
 }
 
 type workflow struct {
 	On   workflowEvents
 	Env  map[string]string
-	Jobs map[string]struct{ Steps []workflowStep }
+	Jobs map[string]workflowJob
+}
+
+type workflowJob struct {
+	Environment string
+	Steps       []workflowStep
 }
 
 // workflowEvents has the inputs that a workflow declares for a manual run.
@@ -41,13 +46,19 @@ type workflowStep struct {
 	With, Env     map[string]string
 }
 
-func newGitHub(p *cdkProject) ciSystem {
-	g := &gitHub{cdkProject: p, artifacts: p.t.TempDir()}
-	p.readPipeline("github-actions.md", ".github/workflows/deploy.yml", &g.workflows[0])
-	p.readPipeline("github-actions.md", ".github/workflows/preview.yml", &g.workflows[1])
-	p.readPipeline("forecast.md", ".github/workflows/review.yml", &g.workflows[2])
-	p.readPipeline("github-actions.md", ".github/workflows/maintain.yml", &g.workflows[3])
-	p.standIn("gh", `[ "$GH_TOKEN $1 $2 $3 $4" = "secret pr comment 7 --body-file" ] && cp "$5" '`+p.path("comment")+`'`)
+// ghStandIn answers the calls of init and of the jobs. It keeps its files in the folder $state.
+const ghStandIn = `case "$GH_TOKEN $*" in
+*" api repos/"*" --hostname github.com") echo '{"id": 22, "owner": {"id": 11}}' ;;
+"secret api "*"/issues/7/comments --paginate --jq "*) jq -r "$5" "$state/comments.json" ;;
+"secret api "*" --field body=@"*) cp "${6#body=@}" "$state/comment" && echo "$4 $2" >>"$state/gh.log" ;;
+"secret pr comment 7 --body-file "*) cp "$5" "$state/comment" ;;
+*) exit 1 ;;
+esac`
+
+func newGitHub(p *teamProject) ciSystem {
+	g := &gitHub{teamProject: p, artifacts: p.t.TempDir()}
+	p.file("comments.json", "[]")
+	p.standIn("gh", "state='"+p.dir+"'\n"+ghStandIn)
 	return g
 }
 
@@ -57,16 +68,31 @@ func (g *gitHub) comments() string {
 }
 
 func (g *gitHub) run(job string, on trigger) (int, string) {
-	for _, w := range g.workflows {
-		if steps := w.Jobs[job].Steps; steps != nil {
-			return g.runSteps(w, steps, on)
+	files, err := fs.Glob(os.DirFS(g.repository), ".github/workflows/*.yml")
+	must(g.t, err)
+	for _, file := range files {
+		var w workflow
+		g.readPipeline(file, &w)
+		if found, ok := w.Jobs[job]; ok {
+			return g.runSteps(w, found, on)
 		}
 	}
 	g.t.Fatalf("no job %s", job)
 	return 0, ""
 }
 
-func (g *gitHub) runSteps(w workflow, steps []workflowStep, on trigger) (int, string) {
+// subject returns the subject of a job's OIDC token.
+func (g *gitHub) subject(job workflowJob, on trigger) string {
+	switch {
+	case job.Environment != "":
+		return "repo:" + g.name + ":environment:" + job.Environment
+	case on.request != "":
+		return "repo:" + g.name + ":pull_request"
+	}
+	return "repo:" + g.name + ":ref:refs/heads/" + g.branch
+}
+
+func (g *gitHub) runSteps(w workflow, job workflowJob, on trigger) (int, string) {
 	contexts := map[string]string{
 		"vars.RECLAIM_URL": g.releaseURL, "vars.RECLAIM_SHA256": g.release,
 		"github.token": "secret", "github.event.pull_request.number": on.request,
@@ -82,14 +108,16 @@ func (g *gitHub) runSteps(w workflow, steps []workflowStep, on trigger) (int, st
 	temp := g.t.TempDir()
 	maps.Copy(r.variables, map[string]string{
 		"RUNNER_TEMP": temp, "GITHUB_PATH": filepath.Join(temp, "path"), "GITHUB_STEP_SUMMARY": filepath.Join(temp, "summary"),
+		"GITHUB_REPOSITORY": g.name,
 	})
 	exit := 0
-	for _, step := range steps {
+	for _, step := range job.Steps {
 		runs, known := map[string]bool{
 			"":                                    exit == 0,
 			"failure()":                           exit != 0,
 			"${{ !cancelled() }}":                 true,
 			"github.event_name != 'pull_request'": exit == 0 && on.request == "",
+			"${{ !cancelled() && github.event_name == 'pull_request' }}": on.request != "",
 		}[step.If]
 		switch {
 		case !known:
@@ -98,7 +126,7 @@ func (g *gitHub) runSteps(w workflow, steps []workflowStep, on trigger) (int, st
 			g.t.Fatalf("an expression in a script could run a user's text as a command:\n%s", step.Run)
 		case !runs:
 		case step.Uses != "":
-			g.use(r, step.Uses, g.expand(step.With, contexts))
+			g.use(r, step.Uses, g.expand(step.With, contexts), g.subject(job, on))
 		default:
 			exit = max(exit, r.shell(step.Run, g.expand(step.Env, contexts)))
 			if added, err := os.ReadFile(r.variables["GITHUB_PATH"]); err == nil {
@@ -110,11 +138,11 @@ func (g *gitHub) runSteps(w workflow, steps []workflowStep, on trigger) (int, st
 	return exit, r.log.String() + string(summary)
 }
 
-func (g *gitHub) use(r *runner, action string, with map[string]string) {
+func (g *gitHub) use(r *runner, action string, with map[string]string, subject string) {
 	switch name, _, _ := strings.Cut(action, "@"); name {
 	case "actions/checkout":
 		r.checkOut()
-	case "actions/setup-node":
+	case "actions/setup-node", "aws-actions/setup-sam":
 	case "actions/upload-artifact":
 		artifact := filepath.Join(g.artifacts, with["name"])
 		must(g.t, os.MkdirAll(artifact, 0o700))
@@ -122,11 +150,13 @@ func (g *gitHub) use(r *runner, action string, with map[string]string) {
 	case "actions/download-artifact":
 		must(g.t, os.CopyFS(r.workspace, os.DirFS(filepath.Join(g.artifacts, with["name"]))))
 	case "aws-actions/configure-aws-credentials":
-		if !pipelineRole.MatchString(with["role-to-assume"]) {
-			g.t.Fatalf("no role %s", with["role-to-assume"])
+		if strings.HasSuffix(with["role-to-assume"], "/reclaim-review") { // The user creates this role by hand.
+			r.variables["AWS_ACCESS_KEY_ID"] = "simulated"
+			r.variables["AWS_SECRET_ACCESS_KEY"] = "simulated"
+			return
 		}
-		r.variables["AWS_ACCESS_KEY_ID"] = "simulated"
-		r.variables["AWS_SECRET_ACCESS_KEY"] = "simulated"
+		r.variables["AWS_ROLE_ARN"] = with["role-to-assume"]
+		r.variables["AWS_WEB_IDENTITY_TOKEN_FILE"] = write(g.t, g.t.TempDir(), "token", subject)
 	default:
 		g.t.Fatalf("unknown action %s", action)
 	}

@@ -12,10 +12,9 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// gitLab plays as much of GitLab CI as the manual's pipeline uses.
+// gitLab plays as much of GitLab CI as the generated pipeline uses.
 type gitLab struct {
-	*cdkProject
-	pipeline  map[string]yaml.Node
+	*teamProject
 	api       string
 	notes     output
 	artifacts map[string]string // folders, by job
@@ -25,15 +24,15 @@ type gitLabJob struct {
 	IDTokens     map[string]any `yaml:"id_tokens"`
 	BeforeScript []string       `yaml:"before_script"`
 	AfterScript  []string       `yaml:"after_script"`
+	Extends      string
 	Script       []string
 	Needs        []string
 	Variables    map[string]string
 	Artifacts    struct{ Paths []string }
 }
 
-func newGitLab(p *cdkProject) ciSystem {
-	g := &gitLab{cdkProject: p, artifacts: map[string]string{}}
-	p.readPipeline("gitlab-ci.md", ".gitlab-ci.yml", &g.pipeline)
+func newGitLab(p *teamProject) ciSystem {
+	g := &gitLab{teamProject: p, artifacts: map[string]string{}}
 	routes := http.NewServeMux()
 	routes.HandleFunc("POST /projects/42/merge_requests/7/notes", func(_ http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Private-Token") == "secret" {
@@ -48,8 +47,15 @@ func newGitLab(p *cdkProject) ciSystem {
 
 func (g *gitLab) comments() string { return g.notes.String() }
 
+// decode reads a job from the files that .gitlab-ci.yml includes.
 func (g *gitLab) decode(key string, into any) {
-	node, ok := g.pipeline[key]
+	var root struct{ Include []struct{ Local string } }
+	g.readPipeline(".gitlab-ci.yml", &root)
+	var jobs map[string]yaml.Node
+	for _, file := range root.Include {
+		g.readPipeline(file.Local, &jobs)
+	}
+	node, ok := jobs[key]
 	if !ok {
 		g.t.Fatalf("the pipeline has no %s", key)
 	}
@@ -57,9 +63,9 @@ func (g *gitLab) decode(key string, into any) {
 }
 
 func (g *gitLab) run(name string, on trigger) (int, string) {
-	var job gitLabJob
-	g.decode("default", &job)
-	g.decode("variables", &job.Variables)
+	var own, job gitLabJob
+	g.decode(name, &own)
+	g.decode(own.Extends, &job)
 	g.decode(name, &job)
 
 	r := g.newRunner()
@@ -73,8 +79,12 @@ func (g *gitLab) run(name string, on trigger) (int, string) {
 	for variable, value := range job.Variables {
 		r.variables[variable] = os.Expand(value, func(other string) string { return r.variables[other] })
 	}
+	branch := g.branch
+	if on.request != "" {
+		branch = "feature"
+	}
 	for variable := range job.IDTokens {
-		r.variables[variable] = idToken
+		r.variables[variable] = "project_path:" + g.name + ":ref_type:branch:ref:" + branch
 	}
 	if r.variables["GIT_STRATEGY"] != "none" {
 		r.checkOut()

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"html"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,11 +12,11 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// These stories finish an incident with only the inputs of the manual's pipelines. Each input gets the value that an
+// These stories finish an incident with only the inputs of the generated workflows. Each input gets the value that an
 // earlier job printed.
 
-func (p *cdkProject) takeOverAndMove() {
-	p.job(0, "maintain", createStore)
+func (p *teamProject) takeOverAndMove() {
+	p.setUp()
 	for _, name := range []string{"audit", "trail"} {
 		p.byHand("CreateLogGroup", map[string]any{"logGroupName": name})
 	}
@@ -33,8 +32,8 @@ func (p *cdkProject) takeOverAndMove() {
 	p.wantsSent("DeleteLogGroup", 0)
 }
 
-func (p *cdkProject) undoRelease() {
-	p.job(0, "maintain", createStore)
+func (p *teamProject) undoRelease() {
+	p.setUp()
 	p.commitResources(logGroupJSON("Audit", "audit", 7))
 	p.planAndDeploy(0, nil)
 	p.commitResources(logGroupJSON("Audit", "audit", 14))
@@ -52,8 +51,8 @@ func (p *cdkProject) undoRelease() {
 	p.hasRetention("audit", 14)
 }
 
-func (p *cdkProject) passRemovedGuard() {
-	p.job(0, "maintain", createStore)
+func (p *teamProject) passRemovedGuard() {
+	p.setUp()
 	write(p.t, p.repository, "reclaim.yaml", "stacks: {Data: {never: {update: [Audit]}}}\n")
 	p.commitResources(logGroupJSON("Audit", "audit", 7))
 	p.planAndDeploy(0, nil)
@@ -66,15 +65,15 @@ func (p *cdkProject) passRemovedGuard() {
 }
 
 // deleteUnproven reclaims a retained log group, and deletes a route whose create got no response. Routes have no tags.
-func (p *cdkProject) deleteUnproven() {
+func (p *teamProject) deleteUnproven() {
 	const (
 		api   = `"Http": {"Type": "AWS::ApiGatewayV2::Api", "Properties": {"Name": "shop", "ProtocolType": "HTTP"}}`
 		route = `"Home": {"Type": "AWS::ApiGatewayV2::Route", "Properties": {"ApiId": {"Ref": "Http"}, "RouteKey": "GET /"}}`
 		kept  = `"Kept": {"Type": "AWS::Logs::LogGroup", "DeletionPolicy": "Retain", "Properties": {"LogGroupName": "kept"}}`
 	)
-	p.job(0, "maintain", createStore)
 	p.AddFault(awssim.Fault{Operation: "CreateRoute", Kind: awssim.ErrorAfterExecute})
 	p.commitResources(api, route, kept)
+	p.setUp()
 	p.planAndDeploy(0, nil)
 
 	p.commitResources(api)
@@ -88,8 +87,8 @@ func (p *cdkProject) deleteUnproven() {
 	p.planAndDeploy(0, inputs{"decide": p.printed(log, "--decide", " ")})
 }
 
-func (p *cdkProject) destroyStack() {
-	p.job(0, "maintain", createStore)
+func (p *teamProject) destroyStack() {
+	p.setUp()
 	p.planAndDeploy(0, nil)
 
 	ran := p.path("the-app-ran")
@@ -108,8 +107,8 @@ func (p *cdkProject) destroyStack() {
 }
 
 // cancelDeploy interrupts only the step's shell, as GitHub does.
-func (p *cdkProject) cancelDeploy() {
-	p.job(0, "maintain", createStore)
+func (p *teamProject) cancelDeploy() {
+	p.setUp()
 	p.job(0, "plan", trigger{})
 	release := p.stall("CreateTable")
 	defer release()
@@ -128,7 +127,8 @@ func (p *cdkProject) cancelDeploy() {
 	p.hasTables(1)
 }
 
-func (p *cdkProject) recoverPreview() {
+func (p *teamProject) recoverPreview() {
+	p.setUp("--environment", "preview")
 	request := trigger{request: "7"}
 	p.commit(withoutTable)
 	log := p.job(0, "preview", request)
@@ -150,11 +150,10 @@ func (p *cdkProject) recoverPreview() {
 }
 
 // killPreviewDeploy kills a deploy of a preview's stack Data while the deploy has the lock and reads the table.
-func (p *cdkProject) killPreviewDeploy(preview, jobURL string) {
-	const store = "--store=s3://acme-reclaim-previews/shop"
+func (p *teamProject) killPreviewDeploy(preview, jobURL string) {
+	store := "--store=" + p.generated.Store
 	app := p.t.TempDir()
 	must(p.t, os.CopyFS(app, os.DirFS(p.repository)))
-	must(p.t, os.Mkdir(filepath.Join(app, "node_modules"), 0o700))
 	machine := &world{t: p.t, dir: app, env: append(slices.Clone(p.env), "RECLAIM_JOB_URL="+jobURL)}
 	machine.exits(0, "plan", preview+"-Data", "--context", "preview="+preview, store, "--out", "dead.plan")
 	reads := p.sent("DescribeTable")
@@ -167,9 +166,9 @@ func (p *cdkProject) killPreviewDeploy(preview, jobURL string) {
 
 // planAndDeploy runs the pipeline on the main branch. It checks the exit code of the last job that runs, and returns
 // that job's log.
-func (p *cdkProject) planAndDeploy(exit int, entered inputs) string {
+func (p *teamProject) planAndDeploy(exit int, entered inputs) string {
 	p.t.Helper()
-	planned, log := p.ci.run("plan", trigger{inputs: entered})
+	planned, log := p.ci.run(jobNames["plan"], trigger{inputs: entered})
 	if planned == 0 {
 		return p.job(exit, "deploy", trigger{inputs: entered})
 	}
@@ -179,13 +178,13 @@ func (p *cdkProject) planAndDeploy(exit int, entered inputs) string {
 	return log
 }
 
-func (p *cdkProject) maintain(exit int, entered inputs) string {
+func (p *teamProject) maintain(exit int, entered inputs) string {
 	p.t.Helper()
 	return p.job(exit, "maintain", trigger{inputs: entered})
 }
 
 // printed returns the values of a flag in a job's log, joined as a person would enter them.
-func (p *cdkProject) printed(log, flag, separator string) string {
+func (p *teamProject) printed(log, flag, separator string) string {
 	p.t.Helper()
 	log = html.UnescapeString(log) // as the plan's Markdown is rendered
 	withoutStack := strings.NewReplacer("Data:", "")
@@ -203,7 +202,7 @@ func (p *cdkProject) printed(log, flag, separator string) string {
 }
 
 // commitResources commits a template of the stack Data that has these resources beside its exported topic.
-func (p *cdkProject) commitResources(resources ...string) {
+func (p *teamProject) commitResources(resources ...string) {
 	p.commit(`{"Resources": {` + strings.Join(resources, ",") + "," + exportedTopic)
 }
 
@@ -212,11 +211,11 @@ func logGroupJSON(id, name string, days int) string {
 		id, name, days)
 }
 
-func (p *cdkProject) byHand(operation string, params map[string]any) {
+func (p *teamProject) byHand(operation string, params map[string]any) {
 	must(p.t, p.Do(awssim.Action{Op: operation, Params: params}))
 }
 
-func (p *cdkProject) hasRetention(name string, days int) {
+func (p *teamProject) hasRetention(name string, days int) {
 	p.t.Helper()
 	for _, group := range p.State().LogGroups {
 		if group.Name == name && group.RetentionInDays == days {

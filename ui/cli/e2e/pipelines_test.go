@@ -3,8 +3,6 @@ package e2e
 import (
 	"crypto/sha256"
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,12 +14,14 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/pipeline"
 )
 
-// These tests run the pipelines of the manual as their pages have them. Each job gets a new machine: an empty folder and home,
-// no credentials and no program. What starts a job is not evaluated; the story names the jobs.
+// These tests run the workflows that "reclaim init" writes. Each job gets a new machine: an empty folder and home, no
+// credentials and no program. The job signs in to its generated role, and the simulator allows only that role's
+// policies. What starts a job is not evaluated; the story names the jobs.
 
-// A ciSystem runs the jobs of one page.
+// A ciSystem runs the jobs of one repository.
 type ciSystem interface {
 	// run returns the job's exit code and log.
 	run(job string, on trigger) (int, string)
@@ -38,57 +38,50 @@ type trigger struct {
 // inputs are the values that a person enters for a manual run, by the names that they have on GitHub.
 type inputs map[string]string
 
-var createStore = trigger{inputs: inputs{"action": "create-store"}}
-
-func TestThePipelinesOfTheManual(t *testing.T) {
+func TestGeneratedPipelines(t *testing.T) {
 	t.Parallel()
-	for _, tool := range []string{"bash", "curl", "jq", "tar", "sha256sum"} {
+	for _, tool := range []string{"bash", "curl", "git", "jq", "tar", "sha256sum"} {
 		testtool.Need(t, tool)
 	}
-	t.Run("GitHub reviews for CloudFormation", func(t *testing.T) {
-		t.Parallel()
-		p := newCDKProject(t)
-		p.ci = newGitHub(p)
-		p.forecast()
-	})
-	t.Run("GitHub's Cancel button reaches Reclaim", func(t *testing.T) {
-		t.Parallel()
-		p := newCDKProject(t)
-		p.ci = newGitHub(p)
-		p.cancelDeploy()
-	})
-	for name, open := range map[string]func(*cdkProject) ciSystem{"GitHub": newGitHub, "GitLab": newGitLab} {
-		t.Run(name+" deploys selected stacks to two regions, and rolls a failure back", func(t *testing.T) {
+	for title, story := range map[string]func(*teamProject){
+		"reviews for CloudFormation":  (*teamProject).forecast,
+		"passes Cancel on to Reclaim": (*teamProject).cancelDeploy,
+		"edits only its own comment":  (*teamProject).editOwnComment,
+	} {
+		t.Run("github "+title, func(t *testing.T) {
 			t.Parallel()
-			p := newCDKProject(t)
-			p.edits = strings.NewReplacer("STACKS: '**'", "STACKS: Da* Edge",
-				"SCOPE: 123456789012/eu-west-1", "SCOPE: 123456789012/eu-west-1,123456789012/us-east-1")
-			p.ci = open(p)
-			p.selectAndFail()
+			story(newCDKProject(t, "github"))
 		})
-		for title, story := range map[string]func(*cdkProject){
-			"deploys the reviewed plan":    (*cdkProject).reviewAndDeploy,
-			"takes a lock and rolls back":  (*cdkProject).takeLockAndRollBack,
-			"tears a preview down":         (*cdkProject).previewAndTearDown,
-			"recovers a cancelled preview": (*cdkProject).recoverPreview,
-			"takes over and moves":         (*cdkProject).takeOverAndMove,
-			"undoes a release":             (*cdkProject).undoRelease,
-			"passes a removed guard":       (*cdkProject).passRemovedGuard,
-			"deletes an unproven resource": (*cdkProject).deleteUnproven,
-			"destroys only a stack":        (*cdkProject).destroyStack,
+	}
+	for _, name := range []string{"github", "gitlab"} {
+		for title, story := range map[string]func(*teamProject){
+			"deploys the reviewed plan":     (*teamProject).reviewAndDeploy,
+			"takes a lock and rolls back":   (*teamProject).takeLockAndRollBack,
+			"tears a preview down":          (*teamProject).previewAndTearDown,
+			"recovers a cancelled preview":  (*teamProject).recoverPreview,
+			"takes over and moves":          (*teamProject).takeOverAndMove,
+			"undoes a release":              (*teamProject).undoRelease,
+			"passes a removed guard":        (*teamProject).passRemovedGuard,
+			"deletes an unproven resource":  (*teamProject).deleteUnproven,
+			"destroys only a stack":         (*teamProject).destroyStack,
+			"selects stacks in two regions": (*teamProject).selectAndFail,
+			"adds and removes a type":       (*teamProject).addAndRemoveType,
+			"moves a local store":           (*teamProject).moveLocalStore,
+			"keeps and undoes drift":        (*teamProject).keepAndUndoDrift,
+			"deploys SAM":                   (*teamProject).deploySAM,
+			"serves two repositories":       (*teamProject).deployTwoRepositories,
+			"says what is not set up":       (*teamProject).failUntilSetUp,
 		} {
 			t.Run(name+" "+title, func(t *testing.T) {
 				t.Parallel()
-				p := newCDKProject(t)
-				p.ci = open(p)
-				story(p)
+				story(newCDKProject(t, name))
 			})
 		}
 	}
 }
 
-func (p *cdkProject) reviewAndDeploy() {
-	p.job(0, "maintain", createStore)
+func (p *teamProject) reviewAndDeploy() {
+	p.setUp()
 	p.job(0, "plan", trigger{request: "7"})
 	if comment := p.ci.comments(); !strings.Contains(comment, "Orders") || !strings.Contains(comment, "Logs") {
 		p.t.Errorf("the comment does not name the resources of both stacks:\n%s", comment)
@@ -126,13 +119,13 @@ cat >"$CDK_OUTDIR/manifest.json" <<END
 END
 `
 
-func (p *cdkProject) selectAndFail() {
+func (p *teamProject) selectAndFail() {
 	const logs = `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup", "Properties": {"RetentionInDays": 7}}`
 	write(p.t, p.repository, "app.sh", stagedApp)
 	write(p.t, p.repository, "edge.json", logs+"}}")
 	write(p.t, p.repository, "Database.md", "The shell would expand the pattern Da* to this file.")
 	p.commit(logs + "}}")
-	p.job(0, "maintain", createStore)
+	p.setUp("Da*", "Edge", "--scope", scope+",123456789012/us-east-1")
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
 	if groups := len(p.State().LogGroups); groups != 2 {
@@ -152,18 +145,17 @@ func (p *cdkProject) selectAndFail() {
 
 var runID = regexp.MustCompile(`\be-[0-9a-f]{8}\b`)
 
-func (p *cdkProject) takeLockAndRollBack() {
-	p.job(0, "maintain", createStore)
+func (p *teamProject) takeLockAndRollBack() {
+	p.setUp()
 	p.commit(withoutTable)
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
 
 	// A deploy dies while it has the lock, and has sent nothing.
 	p.commit(withTable)
-	store := "--store=s3://acme-reclaim/prod"
+	store := "--store=" + p.generated.Store
 	app := p.path("app")
 	must(p.t, os.CopyFS(app, os.DirFS(p.repository)))
-	must(p.t, os.Mkdir(filepath.Join(app, "node_modules"), 0o700))
 	p.exits(0, "plan", app, "Data", store, "--out", "dead.plan")
 	reads := p.sent("DescribeTable")
 	release := p.stall("DescribeTable")
@@ -186,7 +178,8 @@ func (p *cdkProject) takeLockAndRollBack() {
 	p.hasTables(0)
 }
 
-func (p *cdkProject) previewAndTearDown() {
+func (p *teamProject) previewAndTearDown() {
+	p.setUp("--environment", "preview")
 	p.job(0, "preview", trigger{request: "7"})
 	p.job(0, "preview", trigger{request: "70"})
 	p.hasTables(2)
@@ -229,76 +222,75 @@ cat >"$CDK_OUTDIR/manifest.json" <<END
 END
 `
 
-// cdkProject is a repository with a CDK app, its account, and a release of the program to download.
-type cdkProject struct {
+// teamProject is a repository, its account, and a release of the program to download.
+type teamProject struct {
 	*world
-	ci                  ciSystem
-	edits               *strings.Replacer // changes the pipeline as a user would; may be nil
-	repository          string
-	standIns            string // a folder of programs
-	endpoint            string // the cloud, with a sign-in by OIDC
-	releaseURL, release string // and its SHA-256
+	ci                   ciSystem
+	system, name, branch string          // such as github, acme/shop and main
+	repository           string          // the folder of a clone
+	laptop               *world          // runs commands in that clone, as an administrator
+	generated            pipeline.Result // of the last init
+	standIns             string          // a folder of programs
+	releaseURL, release  string          // and its SHA-256
 
 	duringStep func(script string, shell *process) // is called once a step has started; may be nil
 }
 
-func newCDKProject(t *testing.T) *cdkProject {
-	p := &cdkProject{world: newWorld(t), repository: t.TempDir(), standIns: t.TempDir()}
-	front := httptest.NewServer(http.HandlerFunc(p.serveWithSignIn))
-	t.Cleanup(front.Close)
-	p.endpoint = front.URL
-	p.env = append(p.env, "AWS_ENDPOINT_URL="+p.endpoint)
-
+func newCDKProject(t *testing.T, system string) *teamProject {
+	p := newWorld(t).newRepository(system, "acme/shop", "main")
 	write(t, p.repository, "cdk.json", `{"app": "sh app.sh"}`)
+	write(t, p.repository, "package-lock.json", "{}")
 	write(t, p.repository, "app.sh", cdkApp)
 	p.commit(withTable)
 	p.standIn("npm", `[ "$*" = ci ] && mkdir node_modules`)
-
-	// The archive has a link in place of the program, which would take seconds to compress.
-	must(t, os.Symlink(program, p.path("reclaim")))
-	must(t, exec.Command("tar", "-czf", p.path("release.tar.gz"), "-C", p.dir, "reclaim").Run())
-	archive, err := os.ReadFile(p.path("release.tar.gz"))
-	must(t, err)
-	p.releaseURL = "file://" + p.path("release.tar.gz")
-	p.release = fmt.Sprintf("%x", sha256.Sum256(archive))
+	p.onLaptop("npm ci")
 	return p
 }
 
-const idToken = "token-of-the-job"
+// newRepository returns an empty repository whose jobs use the world's account.
+func (w *world) newRepository(system, name, branch string) *teamProject {
+	t := w.t
+	p := &teamProject{world: w, system: system, name: name, branch: branch, repository: t.TempDir(), standIns: t.TempDir()}
+	p.laptop = &world{t: t, dir: p.repository, env: append(slices.Clone(w.env), "PATH="+p.standIns+":"+os.Getenv("PATH"))}
+	p.onLaptop(fmt.Sprintf(`git init --quiet; git remote add origin git@%s.com:%s.git
+		git symbolic-ref refs/remotes/origin/HEAD refs/remotes/origin/%s`, system, name, branch))
+	p.ci = map[string]func(*teamProject) ciSystem{"github": newGitHub, "gitlab": newGitLab}[system](p)
 
-// serveWithSignIn exchanges a job's OIDC token for credentials, which the simulated cloud cannot do.
-func (p *cdkProject) serveWithSignIn(w http.ResponseWriter, r *http.Request) {
-	switch {
-	case r.Header.Get("Authorization") != "":
-		p.serve(w, r)
-	case r.PostFormValue("WebIdentityToken") == idToken && pipelineRole.MatchString(r.PostFormValue("RoleArn")):
-		fmt.Fprint(w, `<AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
-			<AccessKeyId>simulated</AccessKeyId><SecretAccessKey>simulated</SecretAccessKey><SessionToken>simulated</SessionToken>
-			<Expiration>2999-01-01T00:00:00Z</Expiration></Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>`)
-	default:
-		w.WriteHeader(http.StatusForbidden)
-	}
+	// The archive has a link in place of the program, which would take seconds to compress.
+	dist := t.TempDir()
+	archive := filepath.Join(dist, "release.tar.gz")
+	must(t, os.Symlink(program, filepath.Join(dist, "reclaim")))
+	must(t, exec.Command("tar", "-czf", archive, "-C", dist, "reclaim").Run())
+	p.releaseURL = "file://" + archive
+	p.release = fmt.Sprintf("%x", sha256.Sum256([]byte(p.read(archive))))
+	return p
 }
 
-var pipelineRole = regexp.MustCompile(`^arn:aws:iam::123456789012:role/reclaim-(plan|deploy|review)$`)
+// jobNames maps the stories' names of jobs to those in the workflows.
+var jobNames = map[string]string{
+	"plan": "reclaim-plan-production", "deploy": "reclaim-deploy-production", "maintain": "reclaim-maintain-production",
+	"preview": "reclaim-deploy-preview", "tear-down": "reclaim-tear-down-preview", "review": "review",
+}
 
-func (p *cdkProject) commit(dataTemplate string) { write(p.t, p.repository, "data.json", dataTemplate) }
+func (p *teamProject) commit(dataTemplate string) {
+	write(p.t, p.repository, "data.json", dataTemplate)
+}
 
-func (p *cdkProject) standIn(name, script string) {
+func (p *teamProject) standIn(name, script string) {
 	must(p.t, os.Chmod(write(p.t, p.standIns, name, "#!/bin/sh\n"+script+"\n"), 0o700))
 }
 
 // job runs a job, checks its exit code, and returns its log.
-func (p *cdkProject) job(exit int, name string, on trigger) string {
+func (p *teamProject) job(exit int, name string, on trigger) string {
 	p.t.Helper()
-	got, log := p.ci.run(name, on)
+	got, log := p.ci.run(jobNames[name], on)
 	if got != exit {
 		p.t.Fatalf("job %s on %+v exits %d, want %d\n%s", name, on, got, exit, log)
 	}
 	return log
 }
 
-func (p *cdkProject) hasTables(want int) {
+func (p *teamProject) hasTables(want int) {
 	p.t.Helper()
 	if got := len(p.State().Tables); got != want {
 		p.t.Fatalf("the account has %d tables, want %d", got, want)
@@ -306,7 +298,12 @@ func (p *cdkProject) hasTables(want int) {
 }
 
 // forecast opens a pull request for an app that CloudFormation deploys, and then has it drop the table.
-func (p *cdkProject) forecast() {
+func (p *teamProject) forecast() {
+	const file = ".github/workflows/review.yml"
+	_, block, _ := strings.Cut(p.read(checkout+"/docs/how-to/forecast.md"), "<!-- pipeline: "+file+" -->\n```yaml\n")
+	block, _, _ = strings.Cut(block, "```")
+	must(p.t, os.MkdirAll(filepath.Join(p.repository, filepath.Dir(file)), 0o700))
+	write(p.t, p.repository, file, block)
 	must(p.t, p.BuildStack("Data", nil, strings.ReplaceAll(withTable, "PREFIX", "shop")))
 	p.job(0, "review", trigger{request: "7"})
 	p.commit(withoutTable)
@@ -317,41 +314,36 @@ func (p *cdkProject) forecast() {
 	p.hasTables(1)
 }
 
-// readPipeline decodes the block of a page that is marked as that file.
-func (p *cdkProject) readPipeline(page, file string, into any) {
-	text, err := os.ReadFile(filepath.Join(checkout, "docs/how-to", page))
-	must(p.t, err)
-	_, block, found := strings.Cut(string(text), "<!-- pipeline: "+file+" -->\n```yaml\n")
-	if !found {
-		p.t.Fatalf("%s has no %s", page, file)
-	}
-	block, _, _ = strings.Cut(block, "```")
-	block = strings.ReplaceAll(block, "210987654321", "123456789012") // the simulated cloud has one account
-	if p.edits != nil {
-		block = p.edits.Replace(block)
-	}
-	must(p.t, yaml.Unmarshal([]byte(block), into))
+// readPipeline decodes a file of the repository.
+func (p *teamProject) readPipeline(file string, into any) {
+	must(p.t, yaml.Unmarshal([]byte(p.read(filepath.Join(p.repository, file))), into))
 }
 
 // A runner is the new machine of one job.
 type runner struct {
-	*cdkProject
+	*teamProject
 	workspace string
 	variables map[string]string
 	log       strings.Builder
 }
 
-func (p *cdkProject) newRunner() *runner {
+func (p *teamProject) newRunner() *runner {
 	path := slices.DeleteFunc(filepath.SplitList(os.Getenv("PATH")), func(dir string) bool { return dir == filepath.Dir(program) })
-	return &runner{cdkProject: p, workspace: p.t.TempDir(), variables: map[string]string{
+	return &runner{teamProject: p, workspace: p.t.TempDir(), variables: map[string]string{
 		"CI": "true", "HOME": p.t.TempDir(), "TMPDIR": p.t.TempDir(), "PATH": p.standIns + ":" + strings.Join(path, ":"),
-		"AWS_ENDPOINT_URL": p.endpoint, "AWS_EC2_METADATA_DISABLED": "true",
+		"AWS_ENDPOINT_URL": p.front.URL, "AWS_EC2_METADATA_DISABLED": "true",
 		"RECLAIM_JOB_URL": "https://ci.example.com/jobs/1",
 		"HTTPS_PROXY":     "http://127.0.0.1:9", // a call that ignores the endpoint must not leave this machine
 	}}
 }
 
-func (r *runner) checkOut() { must(r.t, os.CopyFS(r.workspace, os.DirFS(r.repository))) }
+// checkOut copies the repository, without the files that nobody commits.
+func (r *runner) checkOut() {
+	must(r.t, os.CopyFS(r.workspace, os.DirFS(r.repository)))
+	for _, ignored := range []string{"node_modules", "cdk.out", ".aws-sam", ".reclaim"} {
+		must(r.t, os.RemoveAll(filepath.Join(r.workspace, ignored)))
+	}
+}
 
 // shell runs a script that stops at its first failure, and returns the exit code.
 func (r *runner) shell(script string, more map[string]string) int {

@@ -1,0 +1,190 @@
+package repair
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"reclaim/engine/input/project"
+	"reclaim/engine/pipeline"
+	"reclaim/engine/words"
+)
+
+// InitRequest holds the arguments of "reclaim init", except for the flags that the workspace has. An argument that is
+// empty keeps its value from an existing setup template.
+type InitRequest struct {
+	System      pipeline.System
+	Environment string
+	Repository  string
+	Stacks      []string
+}
+
+// An initializer holds the state of one "reclaim init".
+type initializer struct {
+	repair  *Repair
+	request InitRequest
+	origin  project.Origin
+	root    *os.Root // the repository; no symbolic link can lead a write out of it
+	project project.File
+
+	former     pipeline.Setup   // this environment's existing setup template
+	others     []pipeline.Setup // the setup templates of the other environments
+	spec       pipeline.Spec
+	app        pipeline.App
+	localStore string // the folder of a local store that must move to the team store, or ""
+	result     pipeline.Result
+}
+
+// InitPipeline writes the workflows and the setup template of one environment, and extends reclaim.yaml. It checks all
+// input before it writes the first file. It must be the workspace's first use of a store.
+func (rp *Repair) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Result, error) {
+	in, err := rp.newInitializer(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	defer in.root.Close()
+	for _, step := range []func() error{
+		in.readSetups,
+		in.applyArguments,
+		in.refuseOtherPipeline,
+		in.findSource,
+		func() error { return in.chooseRepository(ctx) },
+		in.chooseStore,
+		in.checkSpec,
+		func() error { return in.openStore(ctx) },
+		func() error { return in.readApp(ctx) },
+		in.generateSetup,
+		in.generateWorkflows,
+		in.chooseSettings,
+		in.write,
+	} {
+		err = step()
+		if err != nil {
+			return nil, err
+		}
+	}
+	return &in.result, nil
+}
+
+func (rp *Repair) newInitializer(ctx context.Context, r InitRequest) (*initializer, error) {
+	if err := pipeline.CheckEnvironment(r.Environment); err != nil {
+		return nil, err
+	}
+	dir, err := rp.Getwd()
+	if err != nil {
+		return nil, err
+	}
+	in := &initializer{repair: rp, request: r, origin: project.OriginOf(ctx, dir)}
+	in.project, err = rp.Project()
+	hasSettingsElsewhere := in.project.Path != "" && filepath.Dir(in.project.Path) != dir
+	switch {
+	case err != nil:
+		return nil, err
+	case in.origin.Root == "":
+		return nil, words.InitNoRepository.With()
+	case in.origin.Root != dir, hasSettingsElsewhere:
+		return nil, words.InitBelowRoot.With(in.origin.Root)
+	}
+	in.root, err = os.OpenRoot(dir)
+	return in, err
+}
+
+func (in *initializer) warn(warnings ...words.Message) {
+	in.result.Warnings = append(in.result.Warnings, warnings...)
+}
+
+func (in *initializer) generateSetup() error {
+	rp := in.repair
+	needed, err := rp.rolePolicies(in.spec.Usage, in.spec.Store)
+	if err != nil {
+		return err
+	}
+	storeTemplate, err := rp.storeAdmin().Template(in.spec.Store)
+	if err != nil {
+		return err
+	}
+	setup, err := pipeline.NewSetup(in.spec, needed, storeTemplate, in.former)
+	if err != nil {
+		return err
+	}
+	in.warn(setup.Warnings(in.former)...)
+	in.result.SetupStack = setup.Name
+	in.result.Store = setup.Store
+	in.result.RepositorySteps = setup.RepositorySteps()
+	in.result.AccountSteps = setup.AccountSteps(in.app, in.localStore)
+	if in.former.Exists() {
+		in.result.Added = setup.Granted().Beyond(in.former.Granted())
+		in.result.Removed = in.former.Granted().Beyond(setup.Granted())
+	}
+	_, err = in.addFile(pipeline.File{Path: setup.SetupPath(), Content: setup.Text}, pipeline.Updated)
+	return err
+}
+
+func (in *initializer) generateWorkflows() error {
+	workflows, err := in.spec.Workflows(in.app)
+	if err != nil {
+		return err
+	}
+	for i, workflow := range workflows {
+		status, err := in.addFile(workflow, pipeline.Kept)
+		runsApp := i == 0
+		switch {
+		case err != nil:
+			return err
+		case status == pipeline.Kept:
+			in.warn(words.InitWorkflowKept.With(workflow.Path))
+		case runsApp && in.app.Build == pipeline.CustomBuild:
+			in.warn(words.InitEditBuild.With(workflow.Path))
+		}
+	}
+	if in.spec.System == pipeline.GitLab {
+		return in.includeInGitLab(workflows[0])
+	}
+	return nil
+}
+
+// These lines of reclaim.yaml suit every pipeline.
+const (
+	revisionsLine = "allow: {revisions: true}"
+	driftLine     = "drift: keep"
+)
+
+// chooseSettings finds the keys that reclaim.yaml lacks.
+func (in *initializer) chooseSettings() error {
+	add := func(line string, effect words.Code) {
+		if !in.project.HasKeyOf(line) {
+			in.result.Settings = append(in.result.Settings, pipeline.NewStep(effect.With(), line))
+		}
+	}
+	switch {
+	case in.hasSeveralStages() && in.project.Store != "":
+		in.warn(words.InitRemoveStore.With())
+	case !in.hasSeveralStages() && in.spec.Environment == pipeline.Production:
+		add(in.spec.StoreSetting(), words.InitSetsStore)
+	}
+	add(revisionsLine, words.InitSetsRevisions)
+	if in.project.HasKeyOf(revisionsLine) && !in.project.Allowed("").Revisions {
+		in.warn(words.InitAddRevisions.With())
+	}
+	add(driftLine, words.InitSetsDrift)
+	if in.spec.Usage.Macros {
+		add(project.TransformLine, words.InitSetsTransform)
+	}
+	return in.project.CheckAppend(in.settingLines()...)
+}
+
+func (in *initializer) settingLines() (lines []string) {
+	for _, setting := range in.result.Settings {
+		lines = append(lines, setting.Lines...)
+	}
+	return lines
+}
+
+// hasSeveralStages reports whether any environment, such as staging, is neither production nor preview. People run
+// commands for such an environment too, so no store can be the default.
+func (in *initializer) hasSeveralStages() bool {
+	isStage := func(name string) bool { return name != pipeline.Production && name != pipeline.Preview }
+	return isStage(in.spec.Environment) ||
+		slices.ContainsFunc(in.others, func(other pipeline.Setup) bool { return isStage(other.Environment) })
+}

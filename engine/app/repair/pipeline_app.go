@@ -1,0 +1,174 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/input/project"
+	"reclaim/engine/input/samconfig"
+	"reclaim/engine/pipeline"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// examplePreview stands for a pull request while init runs a CDK app for the environment preview.
+const examplePreview = "pr-1"
+
+// findSource decides which kind of app the repository has, in the same order as a plan without arguments.
+func (in *initializer) findSource() error {
+	dir := in.origin.Root
+	switch {
+	case in.spec.ConfigEnv != "":
+		in.app.Source = pipeline.FromSAM
+	case len(in.project.Stacks) > 0:
+		in.app.Source = pipeline.FromTemplates
+	case assembly.IsApp(dir):
+		in.app.Source = pipeline.FromCDK
+	case samconfig.In(dir) != "":
+		in.app.Source = pipeline.FromSAM
+		in.spec.ConfigEnv = samconfig.DefaultEnv
+	default:
+		return words.InitNoApp.With()
+	}
+	in.app.Build = pipeline.NoBuild
+	selectsStacks := len(in.spec.Stacks) > 0
+	switch {
+	case in.spec.Environment == pipeline.Preview && (in.app.Source != pipeline.FromCDK || selectsStacks):
+		return words.InitPreviewOfCDK.With()
+	case in.app.Source != pipeline.FromSAM:
+		return nil
+	case selectsStacks:
+		return words.InitStacksOfSAM.With()
+	}
+	return in.checkSAMConfig()
+}
+
+func (in *initializer) checkSAMConfig() error {
+	path := samconfig.In(in.origin.Root)
+	if path == "" {
+		return words.ConfigMissing.With()
+	}
+	config, err := samconfig.Read(path, in.spec.ConfigEnv)
+	if err == nil && config.Stack == "" && len(in.project.Stacks) == 0 {
+		return words.InitNoStackName.With(config.Env, filepath.Base(path))
+	}
+	return err
+}
+
+// readApp adds what the environment's stacks use to the Spec, and finds out how they are built.
+func (in *initializer) readApp(ctx context.Context) error {
+	rp := in.repair
+	members, err := in.selectStacks(ctx)
+	if err != nil {
+		return err
+	}
+	for _, m := range members {
+		t, err := rp.selector.ResolveTarget(ctx, m.Request)
+		if err != nil {
+			return err
+		}
+		t.DefaultToRegion(in.spec.Home().Region)
+		if err := in.checkScope(t); err != nil {
+			return err
+		}
+		err = rp.addUsage(ctx, &in.spec.Usage, t)
+		if err != nil {
+			return err
+		}
+		err = cmp.Or(in.findBuild(t), in.warnOfOwnCredentials(t))
+		if err != nil {
+			return err
+		}
+	}
+	in.spec.Usage = in.spec.Usage.Compact()
+	return nil
+}
+
+// selectStacks selects the same stacks as the jobs will.
+func (in *initializer) selectStacks(ctx context.Context) ([]*prepare.Member, error) {
+	inv := command.Invocation{Verb: command.Plan}
+	switch in.app.Source {
+	case pipeline.FromCDK:
+		inv.Targets = append([]string{"."}, in.spec.Stacks...)
+	case pipeline.FromTemplates:
+		inv.Targets = append([]string{project.FileName}, in.spec.Stacks...)
+	case pipeline.FromSAM:
+		inv.ConfigEnv = in.spec.ConfigEnv
+	}
+	isPreview := in.spec.Environment == pipeline.Preview
+	if isPreview {
+		inv.Context = []string{"preview=" + examplePreview}
+	}
+	selection, err := in.repair.selector.Select(ctx, inv, prepare.Use{Offline: true, Scope: in.spec.Home()})
+	if err != nil {
+		return nil, err
+	}
+	if !isPreview {
+		return selection.Members, nil
+	}
+	previews := lists.Filter(selection.Members, func(m *prepare.Member) bool { return isPreviewStack(m.Name) })
+	if len(previews) == 0 {
+		in.warn(words.InitNoPreviewStacks.With())
+	}
+	return lists.Or(previews, selection.Members), nil
+}
+
+func isPreviewStack(name string) bool { return strings.HasPrefix(name, examplePreview+"-") }
+
+// checkScope fails if the jobs could not deploy a stack, because it specifies another account or Region.
+func (in *initializer) checkScope(t *prepare.Target) error {
+	if in.spec.Environment == pipeline.Preview && !isPreviewStack(t.Name) {
+		return nil
+	}
+	listed := in.project.Entry(t.Name)
+	account, _, _ := strings.Cut(listed.Scope(), "/")
+	region := listed.Region
+	if t.CDK != nil {
+		account = cmp.Or(account, t.CDK.Account)
+		region = cmp.Or(region, t.CDK.Region)
+	}
+	account = cmp.Or(account, in.spec.Account)
+	region = cmp.Or(region, t.FallbackRegion())
+	if account != in.spec.Account || !slices.Contains(in.spec.Regions, region) {
+		return words.InitOutsideScope.With(t.Name, account+"/"+region, in.spec.Scope())
+	}
+	return nil
+}
+
+// findBuild records how the jobs build a loaded target, if it needs a build.
+func (in *initializer) findBuild(t *prepare.Target) error {
+	dir := in.origin.Root
+	switch {
+	case in.app.Source == pipeline.FromCDK:
+		in.app.Build = pipeline.CustomBuild
+		if project.UsesNPM(dir) {
+			in.app.Build = pipeline.NPMBuild
+		}
+		output := strings.TrimSuffix(t.CDK.Assembly.Dir, "/"+assembly.OfflineFolder)
+		if !fileutil.IsInside(dir, output) {
+			return words.InitOutputOutside.With(output)
+		}
+		in.app.Output = fileutil.Relative(output)
+	case in.app.Source == pipeline.FromSAM, samconfig.IsBuilt(fileutil.Absolute(t.File)):
+		in.app.Build = pipeline.SAMBuild
+		in.app.Output = samconfig.WorkFolder
+		in.app.Runtime = project.SAMRuntime(dir)
+	}
+	return nil
+}
+
+func (in *initializer) warnOfOwnCredentials(t *prepare.Target) error {
+	listed, err := in.repair.Listed(t.Name)
+	hasCDKProfile := t.CDKSettings != nil && t.CDKSettings.Profile != ""
+	if listed.Profile != "" || listed.Role != "" || hasCDKProfile {
+		in.warn(words.InitOwnCredentials.With(t.Name))
+	}
+	return err
+}

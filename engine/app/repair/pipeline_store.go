@@ -1,0 +1,105 @@
+package repair
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/pipeline"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// chooseStore decides which team store the jobs use, and whether the setup stack creates its bucket. A folder in
+// --store is not that store, but the local store to move.
+func (in *initializer) chooseStore() error {
+	var named, listed string
+	if project.IsURL(in.repair.NamedStore()) {
+		named = pipeline.WithOwner(in.repair.NamedStore(), in.spec.Account)
+	}
+	isProduction := in.spec.Environment == pipeline.Production
+	if isProduction {
+		listed = in.project.Store
+	}
+	store := cmp.Or(named, listed, in.former.Store, in.spec.DefaultStore())
+	if named == "" && pipeline.SameStore(store, in.former.Store) {
+		store = in.former.Store // The jobs keep their own options, such as no profile.
+	}
+	in.spec.Store = store
+	if !in.former.Exists() {
+		in.spec.OwnsBucket = pipeline.Bucket(store) == pipeline.Bucket(in.spec.DefaultStore())
+	}
+	switch {
+	case listed != "" && !pipeline.SameStore(store, listed):
+		return words.InitTwoStores.With(workspace.StoreName(listed), workspace.StoreName(store))
+	case !isProduction && pipeline.SameStore(store, in.project.Store):
+		return words.InitSharedStore.With(workspace.StoreName(store), pipeline.Production, project.FileName)
+	case in.former.OwnsBucket && pipeline.Bucket(store) != pipeline.Bucket(in.former.Store):
+		return words.InitKeepsBucket.With(in.former.SetupPath(), pipeline.Bucket(in.former.Store))
+	}
+	return nil
+}
+
+// openStore opens the store that has the environment's stacks today. That is a local store which has yet to move, or
+// the team store, or else an empty temporary store.
+func (in *initializer) openStore(ctx context.Context) error {
+	rp := in.repair
+	err := in.openLocalStore(ctx)
+	if err != nil || in.localStore != "" {
+		return err
+	}
+	rp.StorePath = in.spec.Store
+	if in.hasNewStore() {
+		return rp.OpenScratchStore()
+	}
+	_, err = rp.Store()
+	if err == nil {
+		return nil
+	}
+	rp.Tell(words.PolicyWithoutStore.With(err))
+	return rp.OpenScratchStore()
+}
+
+// hasNewStore reports whether init has just made up the team store's URL.
+func (in *initializer) hasNewStore() bool {
+	return !in.former.Exists() && in.spec.OwnsBucket && !pipeline.SameStore(in.spec.Store, in.project.Store)
+}
+
+// openLocalStore sets localStore if a local store belongs to the environment. Otherwise it leaves no store open.
+func (in *initializer) openLocalStore(ctx context.Context) error {
+	rp := in.repair
+	dir, found := rp.Discover(in.origin.Root)
+	isNamed := rp.NamedStore() != "" && !project.IsURL(rp.NamedStore())
+	if isNamed {
+		dir, found = fileutil.Absolute(rp.NamedStore()), true
+	}
+	if !found || in.spec.Environment == pipeline.Preview {
+		return nil
+	}
+	rp.StorePath = dir
+	ids, err := rp.StackIDs(ctx)
+	isProduction := in.spec.Environment == pipeline.Production
+	hasMoved := errors.Is(err, record.ErrMoved)
+	isEmptyFolder := errors.Is(err, record.ErrNoStore) && !isNamed
+	switch {
+	case hasMoved && isProduction && in.hasNewStore(): // The error names the team store that has the stacks.
+		return err
+	case hasMoved, isEmptyFolder:
+		return rp.Close()
+	case err != nil:
+		return err
+	}
+	elsewhere := lists.Filter(ids, func(id record.StackID) bool { return id.Scope.Account != in.spec.Account })
+	if len(elsewhere) == len(ids) && in.hasSeveralStages() {
+		return rp.Close()
+	}
+	if len(elsewhere) > 0 {
+		in.warn(words.InitMixedStore.With(elsewhere[0]))
+	}
+	in.localStore = fileutil.Relative(dir)
+	return nil
+}

@@ -1,0 +1,59 @@
+package repair
+
+import (
+	"context"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/model/access"
+	"reclaim/engine/pipeline"
+	"reclaim/engine/words"
+)
+
+// DeployedSetup reads a setup stack's template from CloudFormation. The repository's copy would not show whether an
+// administrator has deployed it.
+func (rp *Repair) DeployedSetup(ctx context.Context, stack string) (setup pipeline.Setup, _ error) {
+	text, err := rp.deployedTemplate(ctx, stack)
+	if err == nil {
+		setup, err = pipeline.ParseSetup(text)
+	}
+	if err != nil {
+		return setup, words.PolicyCheckUnreadable.With(stack, err)
+	}
+	return setup, nil
+}
+
+func (rp *Repair) deployedTemplate(ctx context.Context, stack string) ([]byte, error) {
+	env, err := rp.Inspector(ctx)
+	if err != nil {
+		return nil, err
+	}
+	_, err = env.Cloud.Verify(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return env.Stacks.Template(ctx, stack)
+}
+
+// CheckPolicy compares what some stacks need with what a setup template grants to the pipeline's roles.
+func (rp *Repair) CheckPolicy(ctx context.Context, setup pipeline.Setup, stacks []*prepare.Member) (pipeline.Check, error) {
+	usage, store, err := rp.usageAndStore(ctx, stacks)
+	if err != nil {
+		return pipeline.Check{}, err
+	}
+	needed, err := rp.rolePolicies(usage, store)
+	return setup.Compare(needed), err
+}
+
+// rolePolicies returns what both roles of a pipeline need.
+func (rp *Repair) rolePolicies(usage access.Usage, store string) (pipeline.Policies, error) {
+	needed := pipeline.Policies{}
+	for _, role := range pipeline.Roles {
+		usage.PlanOnly = role == pipeline.Planner
+		policy, err := rp.policyFor(usage, store)
+		if err != nil {
+			return nil, err
+		}
+		needed[role] = policy.Statement
+	}
+	return needed, nil
+}

@@ -1,0 +1,162 @@
+package pipeline
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/access"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A Setup is a setup template: a CloudFormation template with both roles of a pipeline, and usually its bucket.
+// The zero value stands for a template that does not exist, and grants nothing.
+type Setup struct {
+	Spec
+	Text string
+
+	resources value.Value
+}
+
+// SetupPattern matches the paths of all setup templates. They are not in the repository's root, where a plan would
+// mistake them for the app's templates.
+const SetupPattern = ".{github,gitlab}/reclaim-setup-*.json"
+
+// SetupPath returns the path of the pipeline's setup template.
+func (s Spec) SetupPath() string {
+	return fmt.Sprintf(".%s/reclaim-setup-%s.json", s.System, s.Environment)
+}
+
+// audience is the audience of the jobs' OIDC tokens.
+const audience = "sts.amazonaws.com"
+
+// keptProperties are the properties of a role that users may add to the template, and that NewSetup keeps.
+var keptProperties = []string{"MaxSessionDuration", "PermissionsBoundary"}
+
+type object = map[string]any
+
+// NewSetup generates the template that replaces former. It takes the bucket from storeTemplate, which is the output of
+// "store init --print".
+func NewSetup(s Spec, needed Policies, storeTemplate []byte, former Setup) (Setup, error) {
+	resources := object{}
+	if s.OwnsBucket {
+		var store struct{ Resources object }
+		err := json.Unmarshal(storeTemplate, &store)
+		if err != nil {
+			return Setup{}, fmt.Errorf("read the store's template: %w", err)
+		}
+		resources["Bucket"] = store.Resources["Bucket"]
+		resources["BucketPolicy"] = store.Resources["BucketPolicy"]
+	}
+	home := s.Home()
+	ownStack := fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/*", home.Partition, home.Region, home.Account, s.Name)
+	forCheck := Policies{Planner: {access.Allow("SetupStack", []string{"cloudformation:GetTemplate"}, ownStack)}}
+	for _, role := range Roles {
+		policy := access.NewPolicy(slices.Concat(needed[role], forCheck[role]))
+		maps.Copy(resources, s.roleResources(role, policy, former))
+	}
+	text, err := formatTemplate(object{
+		"AWSTemplateFormatVersion": "2010-09-09",
+		"Description":              "The roles of a Reclaim pipeline. reclaim init regenerates this template from its Metadata.",
+		"Metadata":                 object{"Reclaim": s},
+		"Resources":                resources,
+	})
+	if err != nil {
+		return Setup{}, err
+	}
+	return ParseSetup([]byte(text))
+}
+
+// roleResources returns a role and its managed policies, by logical ID.
+func (s Spec) roleResources(role Role, policy access.Policy, former Setup) object {
+	resources := object{}
+	var attached []object
+	for i, part := range policy.Split() {
+		id := fmt.Sprint(logicalIDs[role], i+1)
+		resources[id] = object{"Type": "AWS::IAM::ManagedPolicy", "Properties": object{"PolicyDocument": part}}
+		attached = append(attached, object{"Ref": id})
+	}
+	properties := object{
+		"RoleName":                 s.roleName(role),
+		"AssumeRolePolicyDocument": s.trustPolicy(role),
+		"ManagedPolicyArns":        attached,
+	}
+	for _, name := range keptProperties {
+		if kept := former.role(role).Get(name); kept.IsSet() {
+			properties[name] = kept.Plain()
+		}
+	}
+	resources[logicalIDs[role]] = object{"Type": "AWS::IAM::Role", "Properties": properties}
+	return resources
+}
+
+func (s Spec) trustPolicy(role Role) object {
+	provider := "arn:${AWS::Partition}:iam::${AWS::AccountId}:oidc-provider/" + s.issuer()
+	return object{"Version": "2012-10-17", "Statement": []object{{
+		"Effect":    "Allow",
+		"Action":    "sts:AssumeRoleWithWebIdentity",
+		"Principal": object{"Federated": object{"Fn::Sub": provider}},
+		"Condition": object{
+			"StringEquals": object{s.issuer() + ":aud": audience},
+			"StringLike":   object{s.issuer() + ":sub": s.subjects(role)},
+		},
+	}}}
+}
+
+// ParseSetup reads a setup template. The caller must check the Spec before generating anything from it, because anyone
+// who can open a pull request can edit the template.
+func ParseSetup(text []byte) (Setup, error) {
+	var template struct {
+		Metadata  struct{ Reclaim Spec }
+		Resources value.Value
+	}
+	err := json.Unmarshal(text, &template)
+	if err != nil {
+		return Setup{}, words.SetupNotJSON.With(err)
+	}
+	spec := template.Metadata.Reclaim
+	if spec.Name == "" || len(spec.Regions) == 0 {
+		return Setup{}, words.SetupWithoutMetadata.With()
+	}
+	return Setup{Spec: spec, Text: string(text), resources: template.Resources}, nil
+}
+
+// Exists reports whether there is a template.
+func (s Setup) Exists() bool { return s.Text != "" }
+
+func (s Setup) role(role Role) value.Value {
+	return s.resources.Get(logicalIDs[role]).Get("Properties")
+}
+
+// Granted returns what the template's policies allow each role without a condition.
+func (s Setup) Granted() Policies {
+	granted := Policies{}
+	for _, role := range Roles {
+		for _, attached := range s.role(role).Get("ManagedPolicyArns").Items() {
+			policy := s.resources.Get(attached.Get("Ref").Reveal()).Get("Properties").Get("PolicyDocument")
+			for _, statement := range policy.Get("Statement").AsList() {
+				if statement.Get("Effect").Reveal() == "Allow" && !statement.Get("Condition").IsSet() {
+					allowed := access.Allow("", texts(statement.Get("Action")), texts(statement.Get("Resource"))...)
+					granted[role] = append(granted[role], allowed)
+				}
+			}
+		}
+	}
+	return granted
+}
+
+func texts(v value.Value) []string { return lists.Map(v.AsList(), value.Value.Reveal) }
+
+// trusted returns the token subjects in a role's trust policy.
+func (s Setup) trusted(role Role) (subjects []string) {
+	for _, statement := range s.role(role).Get("AssumeRolePolicyDocument").Get("Statement").AsList() {
+		conditions := statement.Get("Condition").Get("StringLike")
+		for _, key := range conditions.Fields().Keys() {
+			subjects = append(subjects, texts(conditions.Get(key))...)
+		}
+	}
+	return subjects
+}

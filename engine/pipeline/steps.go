@@ -1,0 +1,133 @@
+package pipeline
+
+import (
+	"strings"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// Result is what "reclaim init" did, and what is left for people to do.
+type Result struct {
+	SetupStack string `json:"setupStack"`
+	Store      string `json:"store"`
+	Files      []File `json:"files"`
+	Settings   []Step `json:"settings,omitempty"` // the lines added to reclaim.yaml, each with its effect
+	// Added and Removed compare the roles with those of the earlier setup template, if there was one.
+	Added    []Permission   `json:"added,omitempty"`
+	Removed  []Permission   `json:"removed,omitempty"`
+	Warnings words.Messages `json:"warnings,omitempty"`
+
+	RepositorySteps []Step `json:"repositorySteps"`
+	AccountSteps    []Step `json:"accountSteps"`
+}
+
+// A Step is an instruction or an explanation, with the commands or the lines of a file that it is about.
+type Step struct {
+	Message words.Message `json:"message"`
+	Lines   []string      `json:"lines,omitempty"`
+}
+
+// NewStep returns a Step.
+func NewStep(message words.Message, lines ...string) Step { return Step{message, lines} }
+
+// Limits of AWS.
+const (
+	maxTemplateBytes = 51_200 // CloudFormation reads a larger template only from S3
+	maxRolePolicies  = 10     // IAM's default quota
+)
+
+// RepositorySteps returns what must be set on GitHub or GitLab before the roles exist.
+func (s Spec) RepositorySteps() []Step {
+	var steps []Step
+	switch {
+	case s.Environment == Preview:
+		steps = []Step{NewStep(words.InitPreviewUnprotected.With(s.Account))}
+	case s.System == GitHub:
+		steps = []Step{
+			NewStep(words.InitProtectGitHub.With(s.Environment, s.Branch)),
+			NewStep(words.InitPrivateRepository.With()),
+			NewStep(words.InitGitHubArtifacts.With()),
+		}
+	default:
+		steps = []Step{
+			NewStep(words.InitProtectGitLab.With(s.Branch)),
+			NewStep(words.InitCommentToken.With()),
+			NewStep(words.InitPipelineVariables.With()),
+			NewStep(words.InitGitLabArtifacts.With()),
+		}
+	}
+	return append(steps, NewStep(words.InitPinRelease.With()))
+}
+
+// AccountSteps returns what an administrator does in AWS. localStore is the folder of a store to move, or "".
+func (s Setup) AccountSteps(app App, localStore string) []Step {
+	steps := []Step{NewStep(words.InitReview.With(s.SetupPath(), s.Account))}
+	add := func(message words.Message, args ...string) {
+		steps = append(steps, NewStep(message, command.Shell(args...)))
+	}
+	if app.Source == FromCDK {
+		bootstrap := []string{"cdk", "bootstrap"}
+		for _, region := range s.Regions {
+			bootstrap = append(bootstrap, "aws://"+s.Account+"/"+region)
+		}
+		add(words.InitBootstrap.With(), bootstrap...)
+	}
+	add(words.InitProvider.With(),
+		"aws", "iam", "create-open-id-connect-provider", "--url", "https://"+s.issuer(), "--client-id-list", audience)
+	steps = append(steps, s.deployStep())
+	add(words.InitCreateStore.With(), "reclaim", "store", "init", "--store", s.Store, "--yes")
+	if localStore != "" {
+		add(words.InitMoveStore.With(command.Quote(localStore)),
+			"reclaim", "store", "move", s.Store, "--store", localStore, "--yes")
+	}
+	return append(steps, NewStep(words.InitMerge.With()))
+}
+
+func (s Setup) deployStep() Step {
+	deploy := command.Shell("aws", "cloudformation", "deploy", "--stack-name", s.Name, "--template-file", s.SetupPath(),
+		"--capabilities", "CAPABILITY_NAMED_IAM", "--region", s.Home().Region)
+	if len(s.Text) > maxTemplateBytes {
+		return NewStep(words.InitDeployLargeSetup.With(), deploy+" --s3-bucket BUCKET")
+	}
+	return NewStep(words.InitDeploySetup.With(), deploy)
+}
+
+// Warnings returns what an administrator must know before this template replaces former.
+func (s Setup) Warnings(former Setup) (warnings words.Messages) {
+	const trust = "AssumeRolePolicyDocument"
+	for _, role := range Roles {
+		if former.Exists() && !value.Equal(former.role(role).Get(trust), s.role(role).Get(trust)) {
+			warnings = append(warnings, words.InitTrustChanges.With(role,
+				strings.Join(former.trusted(role), ", "), former.issuer(), strings.Join(s.trusted(role), ", "), s.issuer()))
+		}
+		if count := len(s.role(role).Get("ManagedPolicyArns").Items()); count > maxRolePolicies {
+			warnings = append(warnings, words.InitManyPolicies.With(role, count, maxRolePolicies))
+		}
+	}
+	if reads := SecretReads(s.Granted().Beyond(former.Granted())); len(reads) > 0 {
+		warnings = append(warnings, words.PlannerReadsSecrets.With(strings.Join(reads, ", ")))
+	}
+	return warnings
+}
+
+// A Check is the result of comparing what an app needs with a deployed setup stack.
+type Check struct {
+	SetupStack string       `json:"setupStack"`
+	Missing    []Permission `json:"missing"`
+	Remedy     []Step       `json:"remedy,omitempty"`
+}
+
+// Compare finds the needed permissions that the template does not grant.
+func (s Setup) Compare(needed Policies) Check {
+	check := Check{SetupStack: s.Name, Missing: needed.Beyond(s.Granted())}
+	if len(check.Missing) > 0 {
+		regenerate := command.Shell("reclaim", "init", string(s.System), "--environment", s.Environment)
+		check.Remedy = []Step{
+			NewStep(words.PolicyCheckRegenerate.With(s.SetupPath()), regenerate),
+			NewStep(words.PolicyCheckRedeploy.With()),
+		}
+	}
+	return check
+}

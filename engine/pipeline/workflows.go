@@ -1,0 +1,152 @@
+package pipeline
+
+import (
+	"cmp"
+	"embed"
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/support/invariant"
+)
+
+// workflows holds ordinary YAML files with two additions. __NAME__ stands for a value, and never occurs in a script.
+// The lines between the comments "#if A B" and "#end" are kept only if the app has the trait A or B.
+//
+// Package text/template is not used, because it makes the linker keep every method of the AWS SDK.
+//
+//go:embed workflows
+var workflows embed.FS
+
+// Source says where the jobs find the stacks.
+type Source string
+
+// The sources of stacks.
+const (
+	FromCDK       Source = "cdk"
+	FromSAM       Source = "sam"
+	FromTemplates Source = "templates" // the stacks of reclaim.yaml
+)
+
+// Build says what a job runs before it plans.
+type Build string
+
+// The build steps.
+const (
+	NoBuild     Build = "no-build"
+	NPMBuild    Build = "npm"
+	SAMBuild    Build = "sam-build"
+	CustomBuild Build = "custom-build" // a step that fails until the user edits it
+)
+
+// App is what the workflows need to know about the repository's app.
+type App struct {
+	Source  Source
+	Build   Build
+	Output  string // the folder that the plan job passes to the deploy job; "" with NoBuild
+	Runtime string // the Lambda runtime that sam build needs, or "" if unknown
+}
+
+// A File is a generated file.
+type File struct {
+	Path    string     `json:"path"` // from the repository's root
+	Status  FileStatus `json:"status"`
+	Content string     `json:"-"`
+}
+
+// FileStatus says what happened to a generated file.
+type FileStatus string
+
+// The statuses of a file.
+const (
+	Created   FileStatus = "created"
+	Updated   FileStatus = "updated"
+	Unchanged FileStatus = "unchanged"
+	Kept      FileStatus = "kept" // the user's version differs, and stays
+)
+
+// GitLabFile is the file from which GitLab reads a project's pipeline.
+const GitLabFile = ".gitlab-ci.yml"
+
+// A workflow is a file in the repository, and the embedded file from which it is generated.
+type workflow struct{ path, source string }
+
+func (s Spec) workflows() []workflow {
+	switch {
+	case s.System == GitLab && s.Environment == Preview:
+		return []workflow{{".gitlab/reclaim-preview.yml", "gitlab-preview.yml"}}
+	case s.System == GitLab:
+		return []workflow{{".gitlab/reclaim-" + s.Environment + ".yml", "gitlab-deploy.yml"}}
+	case s.Environment == Preview:
+		return []workflow{{".github/workflows/reclaim-preview.yml", "github-preview.yml"}}
+	}
+	return []workflow{
+		{".github/workflows/reclaim-deploy-" + s.Environment + ".yml", "github-deploy.yml"},
+		{".github/workflows/reclaim-maintain-" + s.Environment + ".yml", "github-maintain.yml"},
+	}
+}
+
+// HasWorkflow reports whether path is one of the pipeline's workflows.
+func (s Spec) HasWorkflow(path string) bool {
+	return slices.ContainsFunc(s.workflows(), func(w workflow) bool { return w.path == path })
+}
+
+// GitLabInclude returns the lines with which GitLabFile includes a workflow.
+func GitLabInclude(workflow File) []string {
+	return []string{"include:", "  - local: " + strconv.Quote("/"+workflow.Path)}
+}
+
+// Workflows generates the pipeline's workflows. The Spec must have passed Check.
+func (s Spec) Workflows(app App) (files []File, _ error) {
+	if err := checkText("the app's output folder", app.Output, patternCharacters); err != nil {
+		return nil, err
+	}
+	traits := []string{string(app.Source), string(app.Build)}
+	if app.Build != NoBuild {
+		traits = append(traits, "output")
+	}
+	values := s.values(app)
+	for _, w := range s.workflows() {
+		source := invariant.Must(workflows.ReadFile("workflows/" + w.source))
+		files = append(files, File{Path: w.path, Content: values.Replace(selectLines(string(source), traits))})
+	}
+	return files, nil
+}
+
+// values replaces the placeholders. Go and YAML quote printable text in the same way.
+func (s Spec) values(app App) *strings.Replacer {
+	return strings.NewReplacer(
+		"__ENV__", s.Environment, // only inside longer names, where CheckEnvironment makes quotes unnecessary
+		"__ENVIRONMENT__", strconv.Quote(s.Environment),
+		"__BRANCH__", strconv.Quote(s.Branch),
+		"__STORE__", strconv.Quote(s.Store),
+		"__REGION__", strconv.Quote(s.Home().Region),
+		"__SCOPE__", strconv.Quote(s.Scope()),
+		"__SETUP_STACK__", strconv.Quote(s.Name),
+		"__STACKS__", strconv.Quote(strings.Join(s.Stacks, " ")),
+		"__CONFIG_ENV__", strconv.Quote(s.ConfigEnv),
+		"__BUILD_OUTPUT__", strconv.Quote(app.Output),
+		"__SAM_IMAGE__", strconv.Quote("public.ecr.aws/sam/build-"+cmp.Or(app.Runtime, "provided.al2023")),
+		"__PLAN_ROLE__", strconv.Quote(s.roleARN(Planner)),
+		"__DEPLOY_ROLE__", strconv.Quote(s.roleARN(Deployer)),
+	)
+}
+
+// selectLines applies a file's "#if" comments, which cannot be nested.
+func selectLines(source string, traits []string) string {
+	var selected strings.Builder
+	hasTrait := func(trait string) bool { return slices.Contains(traits, trait) }
+	keeps := true
+	for line := range strings.Lines(source) {
+		first, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
+		switch {
+		case first == "#if":
+			keeps = slices.ContainsFunc(strings.Fields(rest), hasTrait)
+		case first == "#end":
+			keeps = true
+		case keeps:
+			selected.WriteString(line)
+		}
+	}
+	return selected.String()
+}

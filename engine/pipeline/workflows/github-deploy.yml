@@ -1,0 +1,223 @@
+# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Pass inputs and branch names to scripts through env. An expression inside a script could run them as commands.
+name: Deploy __ENV__
+run-name: ${{ github.event_name == 'workflow_dispatch' && format('Deploy __ENV__ {0}', toJSON(inputs)) || '' }}
+
+env:
+  RECLAIM_STORE: __STORE__
+  AWS_REGION: __REGION__
+  SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
+  SETUP_STACK: __SETUP_STACK__
+  #if cdk templates
+  STACKS: __STACKS__ # separated by spaces; empty for all stacks
+  #end
+  #if sam
+  CONFIG_ENV: __CONFIG_ENV__
+  #end
+  #if output
+  BUILD_OUTPUT: __BUILD_OUTPUT__
+  #end
+  # An ECS update that takes longer is rolled back before the credentials expire, even if its rollout is healthy.
+  ECS_TIMEOUT: 25m
+
+on:
+  pull_request:
+  push:
+    branches: [__BRANCH__]
+  workflow_dispatch:
+    inputs:
+      delete:
+        description: Resources that may be deleted, separated by commas
+      replace:
+        description: Resources that may be replaced
+      data-loss:
+        description: Resources whose data may be lost
+      move:
+        description: Renamed resources, as OLD=NEW, separated by spaces
+      undo-drift:
+        description: Resources whose outside changes are undone, separated by commas
+      as-of:
+        description: An earlier run, whose templates are deployed instead of the app
+      take-over:
+        description: Existing resources to manage, as ID=PHYSICAL, separated by spaces
+      decide:
+        description: Answers, as ID=reclaim, separated by spaces
+      unguarded:
+        description: Resources that may change without their guard, separated by commas
+      probably-yours:
+        description: Resources that may be deleted or reverted although they are only probably yours
+
+jobs:
+  reclaim-plan-__ENV__:
+    # A pull request from a fork gets no credentials.
+    if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name == github.repository
+    runs-on: ubuntu-24.04
+    permissions: {contents: read, id-token: write, pull-requests: write}
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      #if npm
+      - uses: actions/setup-node@v5
+        with: {node-version: 24}
+      - run: npm ci
+      #end
+      #if custom-build
+      - name: Install the app's dependencies
+        run: |
+          echo "Edit this step, so that it installs the language and the dependencies of your CDK app." >&2
+          exit 1
+      #end
+      #if sam-build
+      # If the runner lacks the runtime of your functions, install it here.
+      - uses: aws-actions/setup-sam@v2
+        with: {use-installer: true}
+      - run: sam build ${CONFIG_ENV:+--config-env="$CONFIG_ENV"}
+      #end
+      - &install
+        name: Install Reclaim
+        env:
+          RECLAIM_URL: ${{ vars.RECLAIM_URL }}
+          RECLAIM_SHA256: ${{ vars.RECLAIM_SHA256 }}
+        run: |
+          : "${RECLAIM_URL:?set this variable in the settings of the repository}"
+          : "${RECLAIM_SHA256:?set this variable in the settings of the repository}"
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output reclaim.tar.gz "$RECLAIM_URL"
+          echo "$RECLAIM_SHA256  reclaim.tar.gz" | sha256sum --check
+          tar -xzf reclaim.tar.gz reclaim
+          echo "$PWD" >>"$GITHUB_PATH"
+      - uses: aws-actions/configure-aws-credentials@v5
+        with:
+          role-to-assume: __PLAN_ROLE__
+          aws-region: ${{ env.AWS_REGION }}
+      - name: Plan
+        env:
+          MOVE: ${{ inputs.move }}
+          UNDO_DRIFT: ${{ inputs.undo-drift }}
+          AS_OF: ${{ inputs.as-of }}
+          TAKE_OVER: ${{ inputs.take-over }}
+        run: |
+          set -f # the shell must not expand the patterns in the variables
+          flags=()
+          for value in $MOVE; do flags+=(--move="$value"); done
+          for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+          if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
+          if [ -n "$AS_OF" ]; then
+            flags+=(--as-of="$AS_OF")
+          else
+            #if cdk templates
+            read -ra stacks <<<"$STACKS"
+            #end
+            #if cdk
+            flags+=(-- . "${stacks[@]}")
+            #end
+            #if templates
+            flags+=(-- reclaim.yaml "${stacks[@]}")
+            #end
+            #if sam
+            flags+=(--config-env="$CONFIG_ENV")
+            #end
+          fi
+          # exec lets the Cancel button reach Reclaim.
+          exec reclaim plan --out ci.plan --markdown "${flags[@]}" >plan.md
+      # Only pull requests are checked, so that the check never blocks a deploy during an incident.
+      - name: Check the permissions of both roles
+        if: ${{ !cancelled() && github.event_name == 'pull_request' }}
+        run: |
+          #if cdk templates
+          read -ra stacks <<<"$STACKS"
+          #end
+          #if cdk
+          reclaim policy --check "$SETUP_STACK" -- "$BUILD_OUTPUT" "${stacks[@]}" >permissions.txt
+          #end
+          #if templates
+          reclaim policy --check "$SETUP_STACK" -- reclaim.yaml "${stacks[@]}" >permissions.txt
+          #end
+          #if sam
+          reclaim policy --check "$SETUP_STACK" --config-env="$CONFIG_ENV" >permissions.txt
+          #end
+          rm permissions.txt # only a failed check belongs in the comment
+      - name: Show the plan, also if it is blocked
+        if: ${{ !cancelled() }}
+        env:
+          ENVIRONMENT: __ENVIRONMENT__
+          GH_TOKEN: ${{ github.token }}
+          PULL_REQUEST: ${{ github.event.pull_request.number }}
+        run: |
+          printf '## Reclaim: %s\n\n' "$ENVIRONMENT" >comment.md
+          if [ -f permissions.txt ]; then
+            cat permissions.txt
+            {
+              printf '**The check of permissions failed.** The log of the job has its whole output.\n\n'
+              sed 's/^/    /' permissions.txt | awk '(size += length + 1) < 4000' # leave room for the plan
+              echo
+            } >>comment.md
+          fi
+          [ -s plan.md ] || echo "There is no plan. See the log of the job." >plan.md
+          cat plan.md >>comment.md
+          cat comment.md >>"$GITHUB_STEP_SUMMARY"
+          [ -n "$PULL_REQUEST" ] || exit 0
+          # The heading identifies this environment's earlier comment.
+          issues="repos/$GITHUB_REPOSITORY/issues"
+          own=$(gh api "$issues/$PULL_REQUEST/comments" --paginate --jq '.[]
+            | select(.user.login == "github-actions[bot]" and (.body | startswith("## Reclaim: \(env.ENVIRONMENT)\n")))
+            | .id' | tail -n 1)
+          if [ -n "$own" ]; then
+            gh api "$issues/comments/$own" --method PATCH --field body=@comment.md --silent
+          else
+            gh api "$issues/$PULL_REQUEST/comments" --method POST --field body=@comment.md --silent
+          fi
+      # The deploy job gets what was planned, and does not run the app. tar keeps the modes of the assets.
+      - if: github.event_name != 'pull_request'
+        run: |
+          #if output
+          mkdir -p -- "$BUILD_OUTPUT" # with as-of, the folder may not exist
+          tar -czf planned.tar.gz -- ci.plan "$BUILD_OUTPUT"
+          #end
+          #if no-build
+          tar -czf planned.tar.gz ci.plan
+          #end
+      # A plan file can contain private values. Anyone who can read the repository can download this artifact.
+      - if: github.event_name != 'pull_request'
+        uses: actions/upload-artifact@v4
+        with: {name: planned, path: planned.tar.gz, retention-days: 7}
+
+  reclaim-deploy-__ENV__:
+    if: github.event_name != 'pull_request'
+    needs: reclaim-plan-__ENV__
+    environment: __ENVIRONMENT__
+    concurrency: {group: reclaim-__ENV__, queue: max} # without the queue, a merge would cancel a waiting rollback
+    runs-on: ubuntu-24.04
+    permissions: {contents: read, id-token: write}
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - uses: actions/download-artifact@v5
+        with: {name: planned}
+      - *install
+      - uses: aws-actions/configure-aws-credentials@v5
+        with:
+          role-to-assume: __DEPLOY_ROLE__
+          aws-region: ${{ env.AWS_REGION }}
+      - name: Deploy the reviewed plan
+        env:
+          DELETE: ${{ inputs.delete }}
+          REPLACE: ${{ inputs.replace }}
+          DATA_LOSS: ${{ inputs.data-loss }}
+          TAKE_OVER: ${{ inputs.take-over }}
+          DECIDE: ${{ inputs.decide }}
+          UNGUARDED: ${{ inputs.unguarded }}
+          PROBABLY_YOURS: ${{ inputs.probably-yours }}
+        run: |
+          tar -xzf planned.tar.gz
+          set -f
+          flags=()
+          for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+          for value in $DECIDE; do flags+=(--decide="$value"); done
+          exec reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
+            --on-failure rollback --undo-updates --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
+            ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+            ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
+            ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}
+      - if: failure()
+        run: echo "::error::To try again, run this workflow on the default branch. A re-run would deploy this run's commit."

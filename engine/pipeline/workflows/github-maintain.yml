@@ -1,0 +1,82 @@
+# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Pass inputs and branch names to scripts through env. An expression inside a script could run them as commands.
+name: Maintain __ENV__
+run-name: Maintain __ENV__ ${{ toJSON(inputs) }}
+
+env:
+  RECLAIM_STORE: __STORE__
+  AWS_REGION: __REGION__
+  SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
+
+on:
+  workflow_dispatch:
+    inputs:
+      action:
+        type: choice
+        options: [roll-back-release, roll-back, take-lock, destroy]
+      run:
+        description: The run from the deploy's log, such as e-5c6b32bd
+      stack:
+        description: "take-lock, destroy: the name of the stack"
+      decide:
+        description: "take-lock: answers for uncertain resources, as ID=CHOICE, separated by spaces"
+      delete:
+        description: Resources that may be deleted, separated by commas
+      replace:
+        description: Resources that a rollback may replace
+      data-loss:
+        description: Resources whose data may be lost
+      overwrite:
+        description: Resources whose later changes a rollback may overwrite
+
+jobs:
+  reclaim-maintain-__ENV__:
+    environment: __ENVIRONMENT__
+    concurrency: {group: reclaim-__ENV__, queue: max} # without the queue, a merge would cancel a waiting rollback
+    runs-on: ubuntu-24.04
+    permissions: {contents: read, id-token: write}
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - name: Install Reclaim
+        env:
+          RECLAIM_URL: ${{ vars.RECLAIM_URL }}
+          RECLAIM_SHA256: ${{ vars.RECLAIM_SHA256 }}
+        run: |
+          : "${RECLAIM_URL:?set this variable in the settings of the repository}"
+          : "${RECLAIM_SHA256:?set this variable in the settings of the repository}"
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output reclaim.tar.gz "$RECLAIM_URL"
+          echo "$RECLAIM_SHA256  reclaim.tar.gz" | sha256sum --check
+          tar -xzf reclaim.tar.gz reclaim
+          echo "$PWD" >>"$GITHUB_PATH"
+      - uses: aws-actions/configure-aws-credentials@v5
+        with:
+          role-to-assume: __DEPLOY_ROLE__
+          aws-region: ${{ env.AWS_REGION }}
+      - env:
+          ACTION: ${{ inputs.action }}
+          RUN: ${{ inputs.run }}
+          STACK: ${{ inputs.stack }}
+          DECIDE: ${{ inputs.decide }}
+          DELETE: ${{ inputs.delete }}
+          REPLACE: ${{ inputs.replace }}
+          DATA_LOSS: ${{ inputs.data-loss }}
+          OVERWRITE: ${{ inputs.overwrite }}
+        run: |
+          set -f
+          flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
+          case "$ACTION" in
+            roll-back-release | roll-back)
+              if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+              exec reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
+                ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+                ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+            take-lock)
+              for value in $DECIDE; do flags+=(--decide="$value"); done
+              exec reclaim recover "${flags[@]}" ${RUN:+--take-lock="$RUN"} -- "$STACK" ;;
+            destroy)
+              reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
+              exec reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
+            *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
+          esac

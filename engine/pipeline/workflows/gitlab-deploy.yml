@@ -1,0 +1,187 @@
+# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+
+.reclaim-__ENV__:
+  variables:
+    ENVIRONMENT: __ENVIRONMENT__
+    RECLAIM_STORE: __STORE__
+    AWS_REGION: __REGION__
+    SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
+    SETUP_STACK: __SETUP_STACK__
+    #if cdk templates
+    STACKS: __STACKS__ # separated by spaces; empty for all stacks
+    #end
+    #if sam
+    CONFIG_ENV: __CONFIG_ENV__
+    #end
+    #if output
+    BUILD_OUTPUT: __BUILD_OUTPUT__
+    #end
+    # An ECS update that takes longer is rolled back before the credentials expire, even if its rollout is healthy.
+    ECS_TIMEOUT: 25m
+  stage: deploy
+  # The including file's scripts, caches and variables must not reach a job that has AWS credentials.
+  inherit: {default: [tags], variables: false}
+  image: node:24
+  id_tokens:
+    AWS_ID_TOKEN: {aud: sts.amazonaws.com}
+  before_script:
+    - |
+      : "${RECLAIM_URL:?set this variable in the settings of the repository}"
+      : "${RECLAIM_SHA256:?set this variable in the settings of the repository}"
+      tools=$(mktemp -d)
+      curl --fail --silent --show-error --location --output "$tools/reclaim.tar.gz" "$RECLAIM_URL"
+      echo "$RECLAIM_SHA256  $tools/reclaim.tar.gz" | sha256sum --check
+      tar -xzf "$tools/reclaim.tar.gz" -C "$tools" reclaim
+      export PATH="$tools:$PATH"
+    - |
+      printf %s "$AWS_ID_TOKEN" >"$tools/token"
+      export AWS_WEB_IDENTITY_TOKEN_FILE="$tools/token" AWS_ROLE_ARN="$ROLE"
+
+reclaim-plan-__ENV__:
+  extends: .reclaim-__ENV__
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  dependencies: []
+  #if sam-build
+  image: __SAM_IMAGE__ # must have the runtimes of your functions
+  #end
+  variables: {ROLE: __PLAN_ROLE__}
+  script:
+    #if npm
+    - npm ci
+    #end
+    #if custom-build
+    - |
+      echo "Edit this step, so that it installs the language and the dependencies of your CDK app." >&2
+      exit 1
+    #end
+    #if sam-build
+    - sam build ${CONFIG_ENV:+--config-env="$CONFIG_ENV"}
+    #end
+    - |
+      set -f # the shell must not expand the patterns in the variables
+      flags=()
+      for value in $MOVE; do flags+=(--move="$value"); done
+      for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+      if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
+      if [ -n "$AS_OF" ]; then
+        flags+=(--as-of="$AS_OF")
+      else
+        #if cdk templates
+        read -ra stacks <<<"$STACKS"
+        #end
+        #if cdk
+        flags+=(-- . "${stacks[@]}")
+        #end
+        #if templates
+        flags+=(-- reclaim.yaml "${stacks[@]}")
+        #end
+        #if sam
+        flags+=(--config-env="$CONFIG_ENV")
+        #end
+      fi
+      planned=0
+      reclaim plan --out ci.plan --markdown "${flags[@]}" >plan.md || planned=$?
+    # Only merge requests are checked, so that the check never blocks a deploy during an incident.
+    - |
+      if [ -n "$CI_MERGE_REQUEST_IID" ]; then
+        #if cdk templates
+        read -ra stacks <<<"$STACKS"
+        #end
+        #if cdk
+        reclaim policy --check "$SETUP_STACK" -- "$BUILD_OUTPUT" "${stacks[@]}" >permissions.txt
+        #end
+        #if templates
+        reclaim policy --check "$SETUP_STACK" -- reclaim.yaml "${stacks[@]}" >permissions.txt
+        #end
+        #if sam
+        reclaim policy --check "$SETUP_STACK" --config-env="$CONFIG_ENV" >permissions.txt
+        #end
+        rm permissions.txt # only a failed check belongs in the comment
+      fi
+    #if output
+    - mkdir -p -- "$BUILD_OUTPUT" # with AS_OF, the folder may not exist
+    #end
+    - exit "$planned"
+  after_script: # it also runs if the plan is blocked
+    - |
+      printf '## Reclaim: %s\n\n' "$ENVIRONMENT" >comment.md
+      if [ -f permissions.txt ]; then
+        cat permissions.txt
+        {
+          printf '**The check of permissions failed.** The log of the job has its whole output.\n\n'
+          sed 's/^/    /' permissions.txt | awk '(size += length + 1) < 4000' # leave room for the plan
+          echo
+        } >>comment.md
+      fi
+      [ -s plan.md ] || echo "There is no plan. See the log of the job." >plan.md
+      cat plan.md >>comment.md
+      cat plan.md
+      if [ -n "$CI_MERGE_REQUEST_IID" ]; then
+        curl --fail --silent --show-error --output /dev/null \
+          --header "PRIVATE-TOKEN: $COMMENT_TOKEN" --data-urlencode body@comment.md \
+          "$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
+      fi
+  artifacts: # the deploy job gets what was planned, and does not run the app
+    paths:
+      - ci.plan
+      #if output
+      - __BUILD_OUTPUT__
+      #end
+    access: developer # a plan file can contain private values
+    expire_in: 1 week
+
+reclaim-deploy-__ENV__:
+  extends: .reclaim-__ENV__
+  needs: [reclaim-plan-__ENV__]
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      when: manual
+  environment: __ENVIRONMENT__
+  resource_group: reclaim-__ENV__
+  timeout: 1h # the OIDC token lasts as long
+  variables: {ROLE: __DEPLOY_ROLE__}
+  script:
+    - |
+      set -f
+      flags=()
+      for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+      for value in $DECIDE; do flags+=(--decide="$value"); done
+      reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
+        --on-failure rollback --undo-updates --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
+        ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+        ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
+        ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}
+  after_script:
+    - '[ "$CI_JOB_STATUS" = success ] || echo "To try again, run a new pipeline. This job alone would deploy the old plan."'
+
+reclaim-maintain-__ENV__:
+  extends: .reclaim-__ENV__
+  needs: []
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      when: manual
+      allow_failure: true
+  environment: {name: __ENVIRONMENT__, action: access}
+  resource_group: reclaim-__ENV__ # so it waits for a deploy that is still running
+  timeout: 1h
+  variables: {ROLE: __DEPLOY_ROLE__}
+  script:
+    - |
+      set -f
+      flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
+      case "$ACTION" in
+        roll-back-release | roll-back)
+          if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+          reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
+            ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+            ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+        take-lock)
+          for value in $DECIDE; do flags+=(--decide="$value"); done
+          reclaim recover "${flags[@]}" ${RUN:+--take-lock="$RUN"} -- "$STACK" ;;
+        destroy)
+          reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
+          reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
+        *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
+      esac

@@ -1,0 +1,217 @@
+package words
+
+// These messages say why reclaim init refuses to write a pipeline.
+var (
+	InitNoRepository = define("init.no-repository",
+		"this folder is not in a git repository. Run init in the root of a clone of your repository")
+	InitBelowRoot = define("init.below-root",
+		"init supports only an app in the repository's root, %1, with its reclaim.yaml in that folder. Run init "+
+			"there, or write the jobs yourself, as in the manual's \"Run Reclaim in a pipeline\"")
+	InitNoApp = define("init.no-app",
+		"the repository's root has no cdk.json, no samconfig.toml, and no reclaim.yaml that lists stacks. An app "+
+			"in a subfolder is not supported. For SAM, set stack_name in samconfig.toml. For a plain template, add "+
+			"this to reclaim.yaml: stacks: {NAME: {template: FILE}}")
+	InitNoOrigin = define("init.no-origin",
+		"the remote origin is missing, or is not a repository on %1. Pass --repository OWNER/NAME, or the "+
+			"project's URL for your own GitLab server. GitHub Enterprise Server is not supported")
+	InitNoBranch = define("init.no-branch",
+		"the default branch is unknown, because git cannot read origin/HEAD. Push that branch, and then run: git "+
+			"remote set-head origin --auto")
+	InitNoIDs = define("init.no-ids",
+		"the roles need GitHub's IDs of %1, but gh could not read them: %2. Install gh and run gh auth login, or "+
+			"pass --repository OWNER@ID/NAME@ID")
+	InitRenamed = define("init.renamed",
+		"GitHub reports that %1 is now %2. Correct the remote origin or --repository, because anyone could "+
+			"register the old name")
+	InitBadRepository = define("init.bad-repository",
+		"the repository must be OWNER/NAME, GitHub's OWNER@ID/NAME@ID, or a URL on the CI system. Names may "+
+			"contain only letters, digits, '.', '_' and '-'. Pass such a value with --repository")
+	InitNeedsScope = define("init.needs-scope",
+		"pass the account and Region that the pipeline deploys to, such as --scope 123456789012/eu-west-1")
+	InitBadScope = define("init.bad-scope",
+		"--scope %1: expected ACCOUNT/REGION, such as 123456789012/eu-west-1. Separate several with commas")
+	InitSeveralAccounts = define("init.several-accounts",
+		"--scope has several accounts, but an environment has only one. Run init for each account, with its own "+
+			"--environment")
+	InitBadEnvironment = define("init.bad-environment",
+		"--environment %1: use at most 100 lower-case letters, digits, '-' and '_', and start with a letter or "+
+			"digit")
+	InitBadName = define("init.bad-name",
+		"the setup stack's name %1 must start with %2, and contain only lower-case letters, digits and '-'")
+	InitEmptyStack = define("init.empty-stack",
+		"expected a STACK, got an empty argument")
+	InitBadCharacter = define("init.bad-character",
+		"%1 %2 contains %3, which a pipeline would not treat as plain text. Use a name without that character")
+	InitBadStore = define("init.bad-store",
+		"a pipeline needs a team store at s3://BUCKET/PREFIX, with no options other than region and owner. Pass "+
+			"such a URL with --store. If your store is elsewhere, first move it with reclaim store move, and update "+
+			"reclaim.yaml")
+	InitTwoStores = define("init.two-stores",
+		"reclaim.yaml specifies the store %1, but the pipeline would use %2, and would create the stacks again. "+
+			"Use the same store in both, or remove store: from reclaim.yaml")
+	InitKeepsBucket = define("init.keeps-bucket",
+		"the setup stack in %1 owns the bucket %2, so the store must stay in that bucket. Correct --store, "+
+			"RECLAIM_STORE or reclaim.yaml")
+	InitKeepsScope = define("init.keeps-scope",
+		"the setup stack in %1 belongs in %2, so --scope must start with that account and Region. For another "+
+			"account, pass another --environment. If the stack was never deployed, delete the files that init wrote, "+
+			"and store: in reclaim.yaml")
+	InitSharedAccount = define("init.shared-account",
+		"the environment %1 already uses the account %2 (see %3), and each deploy role could change the other's "+
+			"resources. Pass another account with --scope")
+	InitSharedStore = define("init.shared-store",
+		"the store %1 belongs to the environment %2 (see %3). Pass another --store, or omit --store and "+
+			"RECLAIM_STORE to get a new one")
+	InitNeedsStacks = define("init.needs-stacks",
+		"specify which stacks belong to the environment %1: pass their names or patterns, or --config-env for a "+
+			"SAM app")
+	InitStacksOfSAM = define("init.stacks-of-sam",
+		"a SAM app takes its stack from samconfig.toml. Omit STACK, and choose the stack with --config-env")
+	InitNoStackName = define("init.no-stack-name",
+		"the environment %1 in %2 has no stack_name. Add one, so that every job deploys the same stack")
+	InitPreviewOfCDK = define("init.preview-of-cdk",
+		"the environment preview needs a CDK app, and takes no STACK, because its jobs select the stacks that are "+
+			"named after a pull request. Omit STACK, or pass another --environment")
+	InitOutsideScope = define("init.outside-scope",
+		"the stack %1 belongs in %2, which is not in --scope %3. Add its Region to --scope, or pass only the "+
+			"stacks of this account")
+	InitOutputOutside = define("init.output-outside",
+		"the CDK app writes to %1, but the jobs can only pass on a folder inside the repository. Change output in "+
+			"cdk.json")
+	InitOtherOrigin = define("init.other-origin",
+		"%1 trusts the branch %2 of %3, but origin is the branch %4 of %5. If the repository or its default branch "+
+			"was renamed, confirm that with --repository %6. If this repository is a copy, delete the files that init "+
+			"wrote, and store: in reclaim.yaml, so that the copy gets its own roles and store")
+	InitOtherPipeline = define("init.other-pipeline",
+		"%1 already installs Reclaim, and the release that it pins would reject the key drift: in reclaim.yaml. To "+
+			"replace that pipeline:\n"+
+			"  1. Point RECLAIM_URL and RECLAIM_SHA256 at this release.\n"+
+			"  2. Delete that file, or its Reclaim jobs. Jobs that deploy nothing can return after step 3.\n"+
+			"  3. Run init again, and pass the file's RECLAIM_STORE as --store.\n"+
+			"Keep the old setup stack, because it owns the store's bucket")
+	InitBadSetup = define("init.bad-setup",
+		"%1: %2. Restore the file from git, because it lists the resource types that deletes and rollbacks still "+
+			"need")
+	SetupNotJSON = define("setup.not-json",
+		"the template is not the JSON that reclaim init writes: %1")
+	SetupWithoutMetadata = define("setup.without-metadata",
+		"the template lacks the Metadata that reclaim init writes")
+	SetupMisplaced = define("setup.misplaced",
+		"the template's Metadata belongs to %1")
+)
+
+// These messages explain what reclaim init wrote.
+var (
+	InitSetsStore = define("init.sets-store",
+		"Every clone uses the team store.")
+	InitSetsRevisions = define("init.sets-revisions",
+		"A deploy may delete the versions, task definitions and API deployments that it supersedes.")
+	InitSetsDrift = define("init.sets-drift",
+		"A deploy sends only what the template changed, and keeps changes made outside Reclaim. Earlier releases "+
+			"of Reclaim reject this key.")
+	InitSetsTransform = define("init.sets-transform",
+		"A plan may expand SAM and macros through a temporary CloudFormation stack.")
+	InitAddRevisions = define("init.add-revisions",
+		"reclaim.yaml already has allow:, which stays as it is. Add revisions: true there, or comments will ask "+
+			"for an approval that the deploy job already passes.")
+	InitRemoveStore = define("init.remove-store",
+		"Remove store: from reclaim.yaml, or commands for another environment will use production's store. The "+
+			"jobs set RECLAIM_STORE. On your own machine, set that variable or pass --store.")
+	InitOverlap = define("init.overlap",
+		"The environment %1 deploys all stacks of the app. If some belong only to %2, run init for %1 with its own "+
+			"stacks, and set STACKS in its workflow.")
+	InitMixedStore = define("init.mixed-store",
+		"The local store also has stacks of other accounts, such as %1, and store move moves all stacks. Another "+
+			"environment's store will not know those stacks.")
+	InitWorkflowKept = define("init.workflow-kept",
+		"%1 differs from what init would write, and stays as it is. To get the current version, delete the file "+
+			"and run init again.")
+	InitEditBuild = define("init.edit-build",
+		"The app does not use npm, so the build step in %1 fails until you edit it.")
+	InitOwnCredentials = define("init.own-credentials",
+		"The stack %1 specifies an AWS profile or a role, but the jobs can use only the pipeline's roles. Remove "+
+			"that setting from reclaim.yaml, samconfig.toml or cdk.json.")
+	InitNoPreviewStacks = define("init.no-preview-stacks",
+		"The preview jobs fail until the app starts its stack names with the context value preview, as in "+
+			"pr-7-Shop.")
+	InitTrustChanges = define("init.trust-changes",
+		"The trust policy of the %1 role changes. It trusted %2 from %3. It now trusts %4 from %5.")
+	InitManyPolicies = define("init.many-policies",
+		"The %1 role needs %2 managed policies, but IAM's default quota is %3 for each role. Request a higher "+
+			"quota before you deploy the setup template.")
+	PlannerReadsSecrets = define("policy.planner-reads-secrets",
+		"These actions of the plan role can read secrets or data in the whole account, and every pull request runs "+
+			"with that role: %1.")
+)
+
+// These messages are the steps that follow reclaim init.
+var (
+	InitInclude = define("init.include",
+		"Add these lines to %1. If that file lists stages, the list must contain deploy. If it has workflow rules, "+
+			"they must allow merge request pipelines.")
+	InitProtectGitHub = define("init.protect-github",
+		"In the repository's settings, create the environment %1, restrict it to the branch %2, and add required "+
+			"reviewers. Do this first, because GitHub creates a missing environment unprotected. Without reviewers, "+
+			"every merge is deployed immediately.")
+	InitPrivateRepository = define("init.private-repository",
+		"In a private repository, required reviewers need GitHub Enterprise, and the restriction to a branch needs "+
+			"a paid plan. Without that restriction, anyone who can push a branch can assume the deploy role.")
+	InitGitHubArtifacts = define("init.github-artifacts",
+		"Check who has access. Anyone who can push can assume the plan role, which writes to the store. Anyone who "+
+			"can read the repository can download the plan files, which can contain private values.")
+	InitProtectGitLab = define("init.protect-gitlab",
+		"Protect the branch %1 first, because every job on that branch can assume the deploy role.")
+	InitCommentToken = define("init.comment-token",
+		"Set the CI/CD variable COMMENT_TOKEN to a project access token with the role Reporter and the scope api. "+
+			"Mask the variable, but do not protect it.")
+	InitPipelineVariables = define("init.pipeline-variables",
+		"In the CI/CD settings, set the minimum role to use pipeline variables to Maintainer. The jobs take their "+
+			"inputs from those variables.")
+	InitGitLabArtifacts = define("init.gitlab-artifacts",
+		"Check who has access. Anyone who can push can assume the plan role, which writes to the store. Every "+
+			"Developer can download the plan files, which can contain private values.")
+	InitPreviewUnprotected = define("init.preview-unprotected",
+		"Leave the environment preview unprotected. Its jobs deploy unreviewed code, so anyone who can push a "+
+			"branch controls the account %1. Use that account only for previews.")
+	InitPinRelease = define("init.pin-release",
+		"Run make dist in Reclaim's source, and host the archive for Linux on amd64 where the jobs can download "+
+			"it. Set the repository's variable RECLAIM_URL to the archive's URL, and RECLAIM_SHA256 to its hash from "+
+			"checksums.txt. Do not make them secret or protected.")
+	InitReview = define("init.review",
+		"Review %1. The deploy role is usually as powerful as an administrator. Run the following commands in this "+
+			"folder, with credentials for the account %2.")
+	InitBootstrap = define("init.bootstrap",
+		"Bootstrap the CDK, unless that is already done:")
+	InitProvider = define("init.provider",
+		"Register the OIDC provider, unless the account already has it:")
+	InitDeploySetup = define("init.deploy-setup",
+		"Deploy the setup template. When the template changes later, repeat only this command:")
+	InitDeployLargeSetup = define("init.deploy-large-setup",
+		"Deploy the setup template. It is larger than 51,200 bytes, so replace BUCKET with an existing bucket for "+
+			"the upload. When the template changes later, repeat only this command:")
+	InitCreateStore = define("init.create-store",
+		"Create the team store. An existing store stays as it is:")
+	InitMoveStore = define("init.move-store",
+		"On this machine, move the local store's stacks to the team store. Until then, other commands need --store "+
+			"%1:")
+	InitMerge = define("init.merge",
+		"Commit the files, and merge them. If CloudFormation deploys the app today, merge only after you have "+
+			"imported its stacks.")
+)
+
+// These messages belong to reclaim policy --check.
+var (
+	PolicyCheckUnreadable = define("policy.setup-unreadable",
+		"cannot read the setup stack %1: %2. Check the stack's name and Region, and that an administrator has "+
+			"deployed the template from reclaim init")
+	PolicyCheckPassed = define("policy.check-passed",
+		"The roles of %1 have every permission that the app needs. The check cannot see permissions boundaries or "+
+			"organization policies.")
+	PolicyCheckFailed = define("policy.check-failed",
+		"The roles of %1 lack permissions that the app needs, so a deploy could fail.")
+	PolicyCheckRegenerate = define("policy.regenerate",
+		"Regenerate and commit %1:")
+	PolicyCheckRedeploy = define("policy.redeploy",
+		"Have an administrator review that template, and deploy it with the command that init prints. Then run "+
+			"this check again.")
+)

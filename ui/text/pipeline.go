@@ -1,0 +1,70 @@
+package text
+
+import (
+	"fmt"
+	"strings"
+
+	"reclaim/engine/pipeline"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Pipeline lists what "reclaim init" wrote, and the two steps that remain.
+func (pg Page) Pipeline(r *pipeline.Result) string {
+	w := pg.open()
+	w.para(0, bold, "1. The pipeline's files")
+	for _, file := range r.Files {
+		w.labelledLines(2, 11).commands(string(file.Status), file.Path)
+	}
+	if len(r.Settings) > 0 {
+		w.section(plain, "Added to reclaim.yaml:")
+		w.pipelineSteps(r.Settings)
+	}
+	w.rolePermissions("The %s role gains, on %s:", r.Added)
+	w.rolePermissions("The %s role loses, on %s:", r.Removed)
+	for _, warning := range r.Warnings {
+		w.blank()
+		w.labelledLines(0, 9).toned(warn, "warning:", warning.String())
+	}
+	w.section(bold, "2. Prepare the repository, before the roles exist")
+	w.pipelineSteps(r.RepositorySteps)
+	w.section(bold, "3. Have an administrator set up the account")
+	w.pipelineSteps(r.AccountSteps)
+	w.section(plain, "Reclaim's workflows have been tested only in a simulation, and have not run on GitHub, GitLab or AWS.")
+	return w.String()
+}
+
+// PolicyCheck lists the permissions that a pipeline's roles lack. The remedy and the warning come first, because a
+// pull request's comment may have room for only a part of the list.
+func (pg Page) PolicyCheck(check pipeline.Check) string {
+	w := pg.open()
+	if len(check.Missing) == 0 {
+		w.para(0, plain, words.PolicyCheckPassed.With(check.SetupStack).String())
+		return w.String()
+	}
+	w.para(0, bad, words.PolicyCheckFailed.With(check.SetupStack).String())
+	w.pipelineSteps(check.Remedy)
+	if reads := pipeline.SecretReads(check.Missing); len(reads) > 0 {
+		w.blank()
+		w.labelledLines(0, 9).toned(warn, "warning:", words.PlannerReadsSecrets.With(strings.Join(reads, ", ")).String())
+	}
+	w.rolePermissions("The %s role lacks, on %s:", check.Missing)
+	return w.String()
+}
+
+func (w *page) pipelineSteps(steps []pipeline.Step) {
+	for _, step := range steps {
+		w.labelledLines(2, 2).add("-", step.Message.String())
+		w.labelledLines(6, 0).commands("", step.Lines...)
+	}
+}
+
+// rolePermissions lists actions by role and resource, which are the arguments of the heading.
+func (w *page) rolePermissions(heading string, permissions []pipeline.Permission) {
+	headingOf := func(p pipeline.Permission) string { return fmt.Sprintf(heading, p.Role, p.Resource) }
+	for _, group := range lists.GroupBy(permissions, headingOf) {
+		w.blank()
+		w.line(plain, headingOf(group[0]))
+		w.para(2, plain, strings.Join(lists.Map(group, func(p pipeline.Permission) string { return p.Action }), ", "))
+	}
+}
