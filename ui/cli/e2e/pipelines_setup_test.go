@@ -23,7 +23,7 @@ func (p *teamProject) addAndRemoveType() {
 	p.commit(withSecret)
 	p.job(4, "plan", trigger{request: "7"})
 	p.commentHas("ssm:PutParameter", "reclaim init "+p.system)
-	if !testtool.Says(p.ci.comments(), words.PlannerReadsSecrets.With("ssm:GetParameters")) {
+	if !testtool.Says(p.ci.comments(), words.PlannerReadsSecrets.With("*ssm:GetParameters")) {
 		p.t.Errorf("the comment does not flag the read of secrets:\n%s", p.ci.comments())
 	}
 
@@ -88,7 +88,7 @@ func (p *teamProject) deploySAM() {
 	p.setUp()
 	p.planAndDeploy(0, nil)
 	p.maintain(0, inputs{"action": "roll-back-release", "run": p.lastRun("notes"), "delete": "Events"})
-	p.wantsSent("DeleteResource", 1)
+	p.wantsSent("DeleteTopic", 1)
 }
 
 // deployTwoRepositories sets up a second repository in the same account, with plain templates and a branch whose name
