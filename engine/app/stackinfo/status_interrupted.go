@@ -65,7 +65,21 @@ func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Executi
 	if everyRunSucceeded && len(s.Pending) > 0 { // The release stopped between two stacks.
 		s.Interrupted = cmp.Or(s.Interrupted, stopped)
 	}
+	isRecovered := s.Lock == nil && len(s.Uncertain) == 0
+	if s.Interrupted != nil && isRecovered && wasRolledBackWithout(members, s.Interrupted.Stack) {
+		s.Interrupted = nil
+	}
 	return nil
+}
+
+// wasRolledBackWithout reports whether the whole release was rolled back, and that rollback had nothing to do in one
+// stack. Such a stack gets no run that would end its interruption.
+func wasRolledBackWithout(members []member, stack record.StackID) bool {
+	return slices.ContainsFunc(members, func(m member) bool {
+		return m.run != nil && slices.ContainsFunc(m.runs[m.at+1:], func(run record.Execution) bool {
+			return run.Release.IsRollback() && finishesStack(&run) && !run.Release.IsPending(stack)
+		})
+	})
 }
 
 // ownInterruptedRun returns the stack's run that was cut off, or that has left a resource uncertain. It may return nil.
