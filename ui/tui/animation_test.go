@@ -13,8 +13,8 @@ func TestScreensOfTheAnimation(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.openDemo()
 		typeName := func() { u.enters(askedName.FindStringSubmatch(u.screen())[1]) }
-		a.shoot(u.sees("deploy died"), 3.5, "Recover: a deploy was killed while two creates were under way")
-		a.shoot(u.press("enter").sees("reclaim the first"), 4.5, "Each request was recorded first, so Reclaim can compare it with what exists")
+		a.shoot(u.sees("deploy died"), 3.5, "Recover: a release was killed halfway")
+		a.shoot(u.press("enter").sees("reclaim the first", "2 edits live"), 4.5, "One list shows what is live, what is uncertain and what has not started")
 		a.shoot(u.press("1 down").sees("replace it"), 4, "Reclaim a resource or replace it. An answer that deletes says so")
 		u.press("4")
 		typeName()

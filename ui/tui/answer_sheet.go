@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,13 +18,11 @@ import (
 // sheet is a screen that collects one numbered answer for each resource. Recovery and orphans are sheets.
 type sheet struct {
 	view
-	verb      string       // what D does
-	headings  []widget.Row // topic.group is an index into them
+	verb      string // what D does
+	listRows  func() []widget.Row
 	sameAs    func() string
 	spent     func() // called when the answers have gone to a run
 	topics    []*topic
-	answered  int
-	mixed     bool // the topics are of several stacks
 	checkedAt time.Time
 }
 
@@ -41,6 +38,7 @@ type topic struct {
 	name              string // what id is shown as
 	terms             string // for find and filter
 	group             int
+	optional          bool     // it may be answered, but does not need the user
 	inputHash         string   // an answer is void once these change (S17)
 	kind              string   // B answers all of one kind
 	fold              string   // equal ones share a row; "" for a row of its own
@@ -72,6 +70,9 @@ const (
 
 // decided reports whether D would do something about it.
 func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
+
+// isOpen reports whether the topic still needs an answer.
+func (t *topic) isOpen() bool { return t.chosen == nil && !t.optional }
 
 // title names the resource in one line of a given width.
 func (t *topic) title(width int) string {
@@ -143,22 +144,11 @@ func (s *sheet) take(topics []*topic) {
 }
 
 func (s *sheet) arrange() {
-	s.mixed = slices.ContainsFunc(s.topics, func(t *topic) bool { return t.orphan != nil && t.orphan.Stack != s.topics[0].orphan.Stack })
-	var rows []widget.Row
-	for i, h := range s.headings {
-		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i })
-		folded := lists.GroupBy(members, func(t *topic) string {
-			if t.fold == "" || s.showsAll() {
-				return t.key
-			}
-			return t.fold + cmp.Or(t.chosen, &answer{}).Row
-		})
-		rows = append(rows, group(h.Role, h.Name, len(members), h.Note, lists.Map(folded, s.row))...)
-	}
-	s.list.Set(rows)
+	s.list.Set(s.listRows())
 	s.command = s.sameAs()
-	s.answered = len(lists.Filter(s.topics, func(t *topic) bool { return t.chosen != nil }))
 }
+
+func (s *sheet) unanswered() int { return len(lists.Filter(s.topics, (*topic).isOpen)) }
 
 func (s *sheet) row(same []*topic) widget.Row {
 	t := same[0]
@@ -169,12 +159,9 @@ func (s *sheet) row(same []*topic) widget.Row {
 		Type:   describe.Noun(t.typ),
 		Text:   t.Row,
 		Note:   "what to do?",
-		Urgent: t.chosen == nil,
+		Urgent: t.isOpen(),
 		Data:   same,
 		Values: func() string { return strings.Join([]string{t.id, t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") },
-	}
-	if s.mixed {
-		row.Place = s.home.lookup(t.orphan.Stack).word
 	}
 	switch {
 	case t.chosen != nil:
@@ -185,6 +172,9 @@ func (s *sheet) row(same []*topic) widget.Row {
 		if t.decided() {
 			row.Mark = "✓"
 		}
+	case t.optional:
+		row.Mark = "="
+		row.Note = ""
 	case s.whyLocked(t) != "":
 		row.Note = ""
 	case t.finding != nil:
@@ -224,7 +214,7 @@ func (s *sheet) whyLocked(t *topic) string {
 
 func (s *sheet) frame() widget.Frame {
 	row, t := s.selected()
-	f := widget.Frame{Count: fmt.Sprintf("%d of %d answered", s.answered, len(s.topics)), Status: dim(""), Question: true}
+	f := widget.Frame{Status: dim(""), Question: true}
 	if !s.checkedAt.IsZero() {
 		f.Status = dim("checked " + s.ago(s.checkedAt))
 	}
@@ -292,7 +282,7 @@ func (s *sheet) choose(row []*topic, a *answer) {
 		return
 	}
 	notice := "Nothing has changed yet. Press tab for the next unanswered row."
-	if s.answered == len(s.topics) {
+	if s.unanswered() == 0 {
 		notice = "All rows are answered. Press D to review and apply the answers."
 	}
 	if changed {
@@ -305,18 +295,19 @@ func (s *sheet) choose(row []*topic, a *answer) {
 func (s *sheet) chooseAlike() {
 	_, like := s.selected()
 	to := like.chosen.Option.Choice
-	before := s.answered
+	answered := 0
 	for _, row := range s.list.Rows() {
 		same, _ := row.Data.([]*topic)
 		for _, t := range same {
 			open := t.chosen == nil && t.kind == like.kind && s.whyLocked(t) == ""
 			if a := t.answerTo(to, ""); open && a != nil && a.typed == "" {
 				t.choose(a)
+				answered++
 			}
 		}
 	}
 	s.arrange()
-	s.tell(fmt.Sprint(s.answered-before, " more answered. Answer rows that need a typed name one at a time."))
+	s.tell(fmt.Sprint(answered, " more answered. Answer rows that need a typed name one at a time."))
 }
 
 // keysAround adds the keys of all sheets to a screen's own.
@@ -326,7 +317,7 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 	next := widget.Key{Names: "tab n", Word: "next", Help: "next unanswered row", Do: s.next}
 	alike := widget.Key{Names: "B", Word: "all like it", Help: "same answer for similar rows", Effect: widget.Chooses, Off: s.waiting(), Do: s.chooseAlike}
 	undo := widget.Key{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: s.waiting(), Do: func() { s.choose(row, nil) }}
-	more := s.answered < len(s.topics)
+	more := s.unanswered() > 0
 	return slices.Concat(choiceKeys(s.choices(), s.waiting()), widget.Keys{next.InFooterIf(more)}, own, widget.Keys{
 		alike.InFooterIf(more).OffIf(t.chosen == nil, unanswered),
 		undo.OffIf(t.chosen == nil, unanswered),

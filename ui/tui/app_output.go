@@ -79,7 +79,8 @@ func (m *model) addAppProgress(f *widget.Frame, v *view) {
 	}
 	title := words.Join("  ", describe.Stopwatch(m.now().Sub(output.started)), capital(output.announcement.String()))
 	switch {
-	case len(v.list.Rows()) == 0:
+	case len(v.list.Rows()) == 0, isRun:
+		f.List = &widget.List{} // No row of a run has started yet, and the build's output needs the room.
 		f.Banner = widget.Detail{}
 		f.Detail = widget.Detail{Lead: widget.Text{line(dim(title))}, Body: m.lastLines(app.lines, progressLines)}
 	case len(app.lines) > 0:

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -19,24 +19,22 @@ type appRow struct {
 	stacks []*stack // as far as the store has them, the most urgent first
 }
 
-func (s *stacksScreen) appRows() (rows []widget.Row) {
-	for _, app := range project.Apps(s.templates) {
-		own := &appRow{App: app}
-		own.stacks = lists.Filter(s.stacks, func(st *stack) bool {
+func (s *stacksScreen) apps() []*appRow {
+	return lists.Map(project.Apps(s.templates), func(app project.App) *appRow {
+		return &appRow{App: app, stacks: lists.Filter(s.stacks, func(st *stack) bool {
 			return slices.ContainsFunc(s.templates, func(t project.Template) bool { return t.App() == app && t.Stack == st.ID.Name })
-		})
-		row := widget.Row{Key: "app " + app.Path, Mark: "*", Name: app.Path, Text: "plan all its stacks as one", Data: own}
-		if news := s.newsOf(own); news != "" {
-			row.Mark = "!"
-			row.Role = theme.Warn
-			row.Text = news
-		}
-		rows = append(rows, row)
+		})}
+	})
+}
+
+func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {
+	row := widget.Row{Key: "app " + a.Path, Mark: "*", Name: a.Path, Text: "plan all its stacks as one", Data: a}
+	if news := s.newsOf(a); news != "" {
+		row.Mark = "!"
+		row.Role = theme.Warn
+		row.Text = news
 	}
-	if rows == nil {
-		return nil
-	}
-	return append([]widget.Row{widget.Heading(theme.Strong, "THE APP IN THIS FOLDER", "")}, rows...)
+	return row
 }
 
 func (a *appRow) in(state state) []*stack {
@@ -45,15 +43,12 @@ func (a *appRow) in(state state) []*stack {
 
 func stackName(st *stack) string { return st.ID.Name }
 
-// deathDetail says what is uncertain in each of the stacks that need a recovery.
-func (s *stacksScreen) deathDetail(a *appRow) widget.Detail {
-	d := widget.Detail{Title: a.Path}
-	d.Lead.Say(theme.Plain, capital(s.newsOf(a))+".")
-	for _, st := range lists.Filter(a.in(uncertain), func(st *stack) bool { return len(st.Uncertain) > 0 }) {
-		d.Lead.Say(theme.Plain, "In "+st.ID.Name+", these resources may or may not exist: "+some(st.Names.OfEach(st.Uncertain))+".")
+// toRecover returns the most urgent stack that is uncertain or has an interrupted release, or nil.
+func (a *appRow) toRecover() *stack {
+	if len(a.in(running)) > 0 && len(a.in(uncertain)) == 0 { // Somebody is continuing the release.
+		return nil
 	}
-	d.Lead.Say(theme.Plain, stateStyles[uncertain].enter)
-	return d
+	return cmp.Or(lists.Filter(a.stacks, func(st *stack) bool { return st.state() == uncertain || st.Interrupted != nil })...)
 }
 
 // newsOf says how the app's last release stands, unless there is nothing to do about it.
@@ -61,17 +56,12 @@ func (s *stacksScreen) newsOf(a *appRow) string {
 	names := func(stacks []*stack) string {
 		return some(lists.Map(stacks, stackName))
 	}
-	dead := a.in(uncertain)
-	unsure := 0
-	for _, st := range dead {
-		unsure += len(st.Uncertain)
-	}
 	ahead := lists.Filter(a.stacks, (*stack).KeepsUndoneRelease)
-	switch {
-	case len(dead) > 0 && dead[0].Lock != nil:
-		return words.Join(": ", dead[0].lock().Row+" "+s.lastSign(dead[0])+" in "+names(dead), counted("%d uncertain", unsure))
-	case len(dead) > 0:
-		return words.Count(unsure, "resource") + " uncertain in " + names(dead)
+	switch st := a.toRecover(); {
+	case st != nil && st.Interrupted != nil:
+		return s.howItStopped(st.Interrupted, describe.Commit(st.Interrupted).Row)
+	case st != nil:
+		return st.ID.Name + ": " + s.summary(st)
 	case len(ahead) > 0:
 		return "rolled back in part: the release is still in " + names(ahead)
 	case len(a.in(failed)) > 0:
@@ -119,8 +109,8 @@ func (s *stacksScreen) planApp(a *appRow) {
 }
 
 func (s *stacksScreen) enterApp(a *appRow) {
-	if dead := a.in(uncertain); len(dead) > 0 {
-		s.openRecovery(dead[0].ID, "")
+	if st := a.toRecover(); st != nil {
+		s.openRecovery(st.ID, "")
 		return
 	}
 	s.planApp(a)

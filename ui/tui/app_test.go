@@ -117,7 +117,7 @@ func (w *world) replaceExported() *user {
 
 func TestImportersFollowAnExporterOfWhichSomethingElseIsUnticked(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("api: deployed", "done in part", "Spare new queue left out")
+		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("done in part", "Spare new queue left out")
 	})
 }
 
@@ -181,7 +181,7 @@ func TestIndependentStacksRunTogetherAndStopTogether(t *testing.T) {
 			w.cloud.AddFault(awssim.Fault{Operation: create, Kind: awssim.AnsweredLate, Delay: 5 * time.Second})
 		}
 		u := w.openApp().size(120, 35).press("D").settle().sees("independent ones together").press("Y").settle()
-		u.sees("Stacks", "stack 1 of 2", "0 of 1 done: Queue", "Events").press("]").sees("stack 2 of 2")
+		u.sees("of 3 resources", ">* + api Queue", "* + data Events").press("]").sees(">* + data Events")
 		u.press("S").sees("Stop the deploy of 2 stacks?").press("Y").finish().seesNo("under way")
 	})
 }

@@ -13,7 +13,7 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-const demoStory = `A real deploy to a simulated cloud was killed while it created an API and a log group. ` +
+const demoStory = `A real deploy to a simulated cloud was killed. Two of its edits are live, and it was creating an API and a log group. ` +
 	`Since then, somebody has copied the API, and a load test has changed the log group.
 
 In three steps, you recover that deploy, review the next release, and clear an orphan. Nothing here reaches AWS.

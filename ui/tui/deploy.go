@@ -29,7 +29,7 @@ func (s *planScreen) sending() (stacks []*stackPlan) {
 	for _, st := range s.stacks {
 		awaited := slices.ContainsFunc(stacks, func(other *stackPlan) bool { return other.plan.Stack.Name == st.plan.Awaits() })
 		onlyGetsValues := awaited && st.plan.IsLive()
-		runsWithoutRows := st.onlyOutputs || onlyGetsValues || st.savesGuards() || st.step.Change.RestoresOutputs()
+		runsWithoutRows := st.onlyOutputs || st.completesEarlier || onlyGetsValues || st.savesGuards() || st.step.Change.RestoresOutputs()
 		if len(st.selection.Ready) > 0 || (runsWithoutRows && st.heldBy == "") {
 			stacks = append(stacks, st)
 		}
@@ -165,5 +165,9 @@ func (s *stackPlan) prepareRun() *runScreen {
 	for _, it := range s.itemsWhere(s.omits) {
 		r.leftOut[refKey(s.stack, it.ID, it.Gen)] = true
 	}
+	r.retell()
 	return r
 }
+
+// onlyCompletes reports whether a deploy has nothing to do but to store an unfinished deploy as complete.
+func (r *review) onlyCompletes() bool { return r.completesEarlier && !r.onlyOutputs }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -96,6 +97,19 @@ func (m *model) ago(at time.Time) string {
 		return "just now"
 	}
 	return words.Age(m.now(), at)
+}
+
+// age is ago for a narrow column: "2d".
+func (m *model) age(at time.Time) string {
+	return strings.TrimPrefix(strings.TrimSuffix(m.ago(at), " ago"), "just ")
+}
+
+// needYou counts the rows that need the user, unless there are none.
+func needYou(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return words.Plural(n, "needs you", "need you")
 }
 
 // clock is a local time, with its day unless that is today.

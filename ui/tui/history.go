@@ -146,7 +146,7 @@ func (s *historyScreen) keys() widget.Keys {
 	return widget.Keys{
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(e) }},
 		{Names: "v", Word: "steps", Help: "every step of its journal", Off: off, Do: func() { s.openSteps(e) }},
-		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, true) }},
+		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, asFilm) }},
 		{Names: "Z B", Word: back, Help: "plan a rollback", Effect: widget.Acts,
 			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.rollBackOrResume(e) }},
 		{Names: "r l h", Help: "refresh", Do: s.tick},
@@ -158,7 +158,7 @@ func (m *model) openRun(e *record.Execution) {
 		m.watch(st)
 		return
 	}
-	m.openPast(e, false)
+	m.openPast(e, asTimeline)
 }
 
 func (s *historyScreen) openSteps(e *record.Execution) {

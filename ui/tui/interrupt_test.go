@@ -16,7 +16,7 @@ func TestAStopEndsTheWaitForADeadRunsUpdate(t *testing.T) {
 		w.open("").press("R D Y").finish()
 		w.write("shop.yaml", logs("Reports", 60))
 		for range 2 {
-			u := w.open("shop.yaml").press("D Y").sees("Reports waits 0:", "earlier run")
+			u := w.open("shop.yaml").press("D Y").sees("60 days waits 0:", "earlier run")
 			u.press("ctrl+c").wait(time.Second).sees("stopped; completed 0 of 1").sent()
 		}
 	})
@@ -26,7 +26,7 @@ func TestAStopEndsTheWaitForALostCreate(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", api("Api", origin))
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
-		u := w.open("shop.yaml").press("D Y").sees("Api waits")
+		u := w.open("shop.yaml").press("D Y").sees("Api waits 0:")
 		u.press("ctrl+c").wait(time.Second).sees("uncertain; completed 0 of 1", "R recover")
 	})
 }

@@ -185,7 +185,7 @@ func (m *model) addStatus(f *widget.Frame, v *view) {
 		}
 		f.Status = info(status)
 	}
-	if len(m.runs) > 0 && f.Status.Role == theme.Dim && !slices.Contains(m.screens, screen(m.runs[0])) {
+	if len(m.runs) > 0 && f.Status.Role == theme.Dim && m.runs[0].openScreen() == nil {
 		f.Status = info(m.runs[0].name() + " " + m.runs[0].count())
 	}
 }

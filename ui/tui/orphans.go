@@ -32,19 +32,21 @@ type orphansScreen struct {
 
 // Groups of orphans.
 const (
-	leftOver = iota
-	unfinished
+	unfinished = iota
+	leftOver
 	notOwned
 	unclear
 	gone
+	routine // see repair.NeedsNoDecision
 )
 
-var orphanHeadings = []widget.Row{
-	leftOver:   {Name: "YOURS, LEFT OVER"},
-	unfinished: {Name: "UNFINISHED CREATES"},
-	notOwned:   {Name: "PROBABLY NOT YOURS"},
-	unclear:    {Name: "CANNOT TELL YET"},
-	gone:       {Name: "NOTHING THERE"},
+var orphanHeadings = []string{
+	unfinished: "UNFINISHED CREATES",
+	leftOver:   "YOURS, LEFT OVER",
+	notOwned:   "PROBABLY NOT YOURS",
+	unclear:    "CANNOT TELL YET",
+	gone:       "NOTHING THERE",
+	routine:    "NOTHING TO DO",
 }
 
 // orphanAnswers have the numbers that a recovery gives them for a resource that is yours: 1 reclaims, 2 leaves it in AWS, 3 deletes.
@@ -65,7 +67,7 @@ var orphanAnswers = []struct {
 // openOrphans shows what the store knows at once, and then asks AWS.
 func (m *model) openOrphans() {
 	s := &orphansScreen{}
-	s.sheet = sheet{view: m.newView(record.StackID{}), verb: verbCleanUp, headings: orphanHeadings, sameAs: s.commandLine, spent: s.dropAnswers}
+	s.sheet = sheet{view: m.newView(record.StackID{}), verb: verbCleanUp, listRows: s.rows, sameAs: s.commandLine, spent: s.dropAnswers}
 	m.open(s)
 	load(&s.view, "reading the store", s.read(false), func(topics []*topic) {
 		s.topics = topics
@@ -149,10 +151,10 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.Row = "probably a copy"
 		t.Full = "This is probably somebody's copy, because " + tombstone.Who + " chose another resource as " + o.Label() + "."
 		t.headline = "It may be somebody's copy: a recovery chose another " + describe.Noun(o.Type) + "."
-	case tombstone.Deleted() && (state == verdict.NotVisible || state == verdict.OrphanAbsent):
-		t.group = gone
+	case s.app.Repair.NeedsNoDecision(repair.Orphan{Orphan: o.Orphan, Seen: &o.Seen}):
+		t.group = routine
+		t.optional = true
 		t.Full += " There is nothing to do."
-		t.chosen = t.answerTo(action.Later, "")
 	case state == verdict.OrphanFound:
 		t.group = leftOver
 	case state == verdict.OrphanAnother && !o.Seen.Unproven:
@@ -162,6 +164,40 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	}
 	t.kind = string(o.Kind) + t.Row
 	return t
+}
+
+// routineOrphans is the data of the row that stands for the orphans which need no decision.
+type routineOrphans struct{}
+
+func (s *orphansScreen) rows() (rows []widget.Row) {
+	isFolded := func(t *topic) bool { return t.optional && t.chosen == nil && !s.showsAll() }
+	isOfSeveralStacks := slices.ContainsFunc(s.topics, func(t *topic) bool { return t.orphan.Stack != s.topics[0].orphan.Stack })
+	rowOf := func(same []*topic) widget.Row {
+		row := s.row(same)
+		row.Cells = s.age(same[0].orphan.Since)
+		if isOfSeveralStacks {
+			row.Place = s.home.lookup(same[0].orphan.Stack).word
+		}
+		return row
+	}
+	for i, heading := range orphanHeadings {
+		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i && !isFolded(t) })
+		rows = append(rows, group(theme.Strong, heading, len(members), "", lists.Map(lists.GroupBy(members, s.rowKey), rowOf))...)
+	}
+	folded := lists.Map(lists.Filter(s.topics, isFolded), func(t *topic) *record.Tombstone { return t.orphan.Tombstone })
+	if len(folded) > 0 {
+		rows = append(rows, widget.Row{Key: "routine", Role: theme.Dim, Mark: "=", Text: describe.NothingToDo(folded),
+			Aside: widget.Aside{Role: theme.Dim, Full: unfoldHint, Short: unfoldHint}, Data: &routineOrphans{}})
+	}
+	return rows
+}
+
+// rowKey is equal for the topics that share a row.
+func (s *orphansScreen) rowKey(t *topic) string {
+	if t.fold == "" || s.showsAll() {
+		return t.key
+	}
+	return t.fold + cmp.Or(t.chosen, &answer{}).Row
 }
 
 // copied reports a candidate that the user did not choose. Its tags prove nothing, since they were copied.
@@ -270,7 +306,15 @@ func (s *orphansScreen) frame() widget.Frame {
 	o := s.orphan()
 	f := s.sheet.frame()
 	f.Title = "Orphans: what no stack manages"
-	f.Place = place("orphans", plain("of all stacks"))
+	f.Place = place("orphans", plain("of all stacks"), warn(needYou(s.unanswered())))
+	if s.unanswered() == 0 && slices.ContainsFunc(s.topics, func(t *topic) bool { return t.chosen != nil }) {
+		f.Count = "all answered"
+	}
+	if current[*routineOrphans](&s.view) != nil {
+		f.Detail.Title = "Nothing to do"
+		f.Detail.Lead.Say(theme.Plain, "Reclaim remembers a deleted resource in case a request to create it runs late. "+
+			"A retained version stays in AWS, as its policy asks.")
+	}
 	if len(s.topics) == 0 && s.busy == "" {
 		f.Detail.Lead.Say(theme.Plain, "No orphans. Every resource belongs to a stack.")
 	}
@@ -303,7 +347,8 @@ func whyNoDelete(o *plan.CheckedOrphan) string {
 func (s *orphansScreen) keys() widget.Keys {
 	enter := widget.Key{Names: "enter", Word: "reasons", Help: "open the row", Do: s.openReasons}.
 		OffIf(s.orphan().ID == "", "No row is selected.")
-	if row, t := s.selected(); len(row) > 1 {
+	if row, t := s.selected(); len(row) > 1 || current[*routineOrphans](&s.view) != nil {
+		enter.Off = ""
 		enter.Word = "open"
 		enter.Do = s.foldKey("").Do
 	} else if t.group == unfinished {

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -19,15 +20,15 @@ func TestARetainedResourceIsDeletedByName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("auth.yaml", with(retain, table("A", "id")), with(retain, table("B", "id")))
 		w.deploy("auth.yaml", role("Auth", ""))
-		u := w.open("").press("o 3 enter").sees("0 of 2").enters("shop-a").press("B").sees("1 of 2 answered")
-		u.press("D").sees("ALL ITEMS").sent().press("Y").sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees("0 of 1 answered", "shop-b")
+		u := w.open("").press("o 3 enter").sees("2 need you").enters("shop-a").press("B").sees("1 needs you")
+		u.press("D").sees("ALL ITEMS").sent().press("Y").sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees("1 needs you", "shop-b")
 	})
 }
 
 func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		w.open("").press("o").on("LoginLogs").press("3 2 X K").sees("0 of 8 answered").press("1 D Y").sent()
+		w.open("").press("o").on("LoginLogs").press("3 2 X K").sees("8 need you").press("1 D Y").sent()
 	})
 }
 
@@ -35,9 +36,9 @@ func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 func TestAnAnswerForAnOrphanIsBoundToItsEvidence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		u := w.open("").press("o G 1 esc o").sees("5 of 8 answered")
+		u := w.open("").press("o G 1 esc o").sees("3 need you")
 		w.byHand("CreateLogGroup", named("/shop/job03"), nil)
-		u.press("r").sees("4 of 8 answered", "again: Job03").on("OldApi").press("3 D")
+		u.press("r").sees("4 need you", "again: Job03").on("OldApi").press("3 D")
 		w.deploy("api.yaml", api("OldApi", origin), role("Api", "")) // it is wanted again
 		u.wait(time.Second).press("Y").sent().sees("! - OldApi")
 	})
@@ -46,7 +47,7 @@ func TestAnAnswerForAnOrphanIsBoundToItsEvidence(t *testing.T) {
 func TestOrphansOfALockedStackAreLeftToRecovery(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
-		w.open("").press("o 1 2 3").sees("0 of 4 answered").press("enter").sees("4 resources to recover")
+		w.open("").press("o 1 2 3").sees("4 need you").press("enter").sees("4 uncertain")
 	})
 }
 
@@ -64,7 +65,7 @@ func TestARecoveryLeavesNoMisleadingOrphans(t *testing.T) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("").press("enter 1 tab 1").on("Orders").press("3").enters("shop-orders").press("D Y").finish()
-		u.press("o").on("OrdersApi").sees("somebody's copy", "1 of 3 answered").seesNo(orphanHeadings[leftOver].Name, "reclaim it")
+		u.press("o").on("OrdersApi").sees("somebody's copy", "2 need you").seesNo(orphanHeadings[leftOver], "reclaim it")
 	})
 }
 
@@ -72,7 +73,7 @@ func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin), role("Pay", "Description: !Ref Api"))
 		w.deployCreates("shop.yaml", role("Pay", ""), logs("PayLogs", 7))
-		w.open("shop.yaml").press("o").refused("3").sees("PayRole", "0 of 1 answered")
+		w.open("shop.yaml").press("o").refused("3").sees("PayRole", "1 needs you")
 	})
 }
 
@@ -88,7 +89,7 @@ func TestEveryTombstoneOfOneResourceCanBeAnswered(t *testing.T) {
 		w.crash()
 		w.copyAPI("OrdersApi")
 		time.Sleep(time.Hour)
-		w.open("").press("enter 1 tab 1 D Y").finish().press("o 2 tab 2 tab 1").sees("3 of 3 answered")
+		w.open("").press("enter 1 tab 1 D Y").finish().press("o 2 tab 2 tab 1").sees("all answered")
 	})
 }
 
@@ -108,7 +109,7 @@ func TestACleanUpNeedsAnAnswerAndCanBeStopped(t *testing.T) {
 			w.deployCreates(file, logs(file[:3], 7))
 		}
 		w.slow(20*time.Second, "DeleteApi")
-		w.open("").press("o").refused("D").press("3 B").sees("2 of 2 answered").press("D Y S Y").sent("DeleteApi")
+		w.open("").press("o").refused("D").press("3 B").sees("all answered").press("D Y S Y").sent("DeleteApi")
 	})
 }
 
@@ -125,7 +126,7 @@ func TestAnAnswerHasTheSameNumberInRecoveryAndInOrphans(t *testing.T) {
 				numbers[asked.id][a.Key] = a.Option.Choice
 			}
 		}
-		u.press("D Y").finish().press("esc o").sees("0 of 4 answered")
+		u.press("D Y").finish().press("esc o").sees("4 need you")
 		for _, asked := range u.m.top().(*orphansScreen).topics {
 			for _, a := range asked.answers {
 				want, isUsed := numbers[asked.id][a.Key]
@@ -149,7 +150,7 @@ func TestAnOrphansRowDoesNotSayThatItsLiveSuccessorIsDeleted(t *testing.T) {
 			u := w.open("").press("enter")
 			_, asked := u.m.top().(*recoveryScreen).selected()
 			u.press("4").enters(asked.answerTo(action.Replace, "").typed).press("D Y").finish().press("o")
-			u.sees("earlier "+describe.Noun(asked.typ)+": deleted", "not the current Orders")
+			u.sees("nothing to do: 1 deleted").press("x").sees("earlier "+describe.Noun(asked.typ)+": deleted", "not the current Orders")
 		})
 	}
 }
@@ -168,5 +169,20 @@ func TestARetainedBucketWithObjectsIsRefusedBeforeItsNameIsAskedFor(t *testing.T
 		}
 		w.byHand("DeleteObject", object, nil)
 		u.press("r 3").enters("shop-files").press("D Y").finish().sees("cleaned up: 1 of 1")
+	})
+}
+
+func TestRetainedVersionsAreFoldedUnlessTheyCannotBeRead(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", with(retain, table("Coupons", "id")))
+		for n := 1; n <= 3; n++ {
+			version := fmt.Sprintf("Version%d: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref PayFn}}", n)
+			w.deploy("shop.yaml", role("Pay", ""), function("Pay", 128*n, "pass"), with(retain, version))
+		}
+		u := w.open("").sees("orphans 1;").press("o").picture("orphans-folded")
+		u.sees("1 needs you", "Coupons", "nothing to do: 2 retained versions").seesNo("Version1")
+		u.press("x").sees("1 needs you", "Version1", "Version2").press("x")
+		w.fault(awssim.Denied, "GetResource", -1)
+		u.press("r").sees("3 need you", "Version1").seesNo("nothing to do")
 	})
 }

@@ -35,6 +35,9 @@ type planScreen struct {
 	planner planner
 	listing listing
 
+	interrupted *record.Execution // the run that the plans are to continue, or nil
+	otherCommit string            // see otherCommitWarning
+
 	planSet   *prepare.PlanSet // nil until the first plans are there
 	whole     *describe.Review
 	stacks    []*stackPlan
@@ -169,6 +172,8 @@ func (s *planScreen) frame() widget.Frame {
 	}
 	f.Status = s.worstStatus()
 	f.Detail = st.detail()
+	f.Banner.Title = "Check the commit"
+	f.Banner.Lead.Say(theme.Warn, s.otherCommit)
 	if s.whole.Size.Runnable() > 0 {
 		f.Count = s.counted().String()
 	}
@@ -195,6 +200,8 @@ func (s *planScreen) title() string {
 	switch first := s.stacks[0]; {
 	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).savesGuards):
 		return "Only guards need a deploy"
+	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).onlyCompletes):
+		return "Nothing to change: D marks the " + first.verb() + " as complete"
 	case size.Resources == 0 && len(s.sending()) > 0:
 		return onlyOutputsTitle
 	case size.Resources == 0 && s.whole.Unread.Any():
@@ -254,9 +261,12 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		return d
 	}
 	it := r.Items[0]
+	if r.detailFor != s.canvas.Height {
+		r.detail = nil
+		r.detailFor = s.canvas.Height
+	}
 	if r.detail == nil && r.Kind == describe.OneResource {
-		r.detail = new(s.itemDetail(it))
-		r.detail.Body.Section("", followerText(r.Entry))
+		r.detail = new(s.itemDetail(r.Entry))
 	} else if r.detail == nil && r.Kind == describe.OneEdit {
 		r.detail = new(s.editDetail(r.Entry))
 	} else if r.detail == nil {

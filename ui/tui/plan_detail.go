@@ -74,13 +74,18 @@ func (s *stackPlan) explanation(it *plan.Item) widget.Text {
 }
 
 // itemDetail describes a resource of the plan.
-func (s *stackPlan) itemDetail(it *plan.Item) widget.Detail {
+func (s *stackPlan) itemDetail(e *describe.Entry) widget.Detail {
+	it := e.Item()
+	explanation, followers := s.explanation(it), followerText(e)
+	if s.replacesRevision(it) {
+		explanation, followers = s.revisionSteps(e), nil
+	}
 	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Body: s.changeText(it)}
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
 		d.Body = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
 	} else {
 		d.Body.Section("", uncomparedText(it))
-		d.Body.Section("", s.explanation(it))
+		d.Body.Section("", explanation)
 		d.Body.Section("", driftText(it, false))
 		d.Body.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
 		d.Body.Section("LEFT ALONE", leftAlone(it))
@@ -90,6 +95,7 @@ func (s *stackPlan) itemDetail(it *plan.Item) widget.Detail {
 		d.Body.Section("OUTPUTS OF THE STACK", outputText(s.plan.Outputs))
 		d.Body.Section("PROPERTIES", valueText(s.recordOf(it).Params))
 	}
+	d.Body.Section("", followers)
 	return d
 }
 
@@ -135,9 +141,9 @@ func matches(f diff.Field) bool     { return f.Verdict == diff.Match }
 const withheld = "… enter shows it"
 
 // changeText is the diff of an item. A create has only new values, so it lists its settings.
-func (r *review) changeText(it *plan.Item) widget.Text {
+func (s *stackPlan) changeText(it *plan.Item) widget.Text {
 	if it.Action != action.Create {
-		return diffText(r.outline.Entry(it).Diff(), 0)
+		return s.paneDiff(s.outline.Entry(it))
 	}
 	changes := describe.Changes(it)
 	column := 10
@@ -302,8 +308,8 @@ func diffLine(l describe.Line) widget.Line {
 	if l.Kind == describe.Folded || l.Kind == describe.Remark {
 		return out.With(dim(l.Text(describe.Piece.String)))
 	}
-	for _, p := range l.Pieces {
-		out = out.With(widget.T(cmp.Or(markRoles[p.Mark], role), p.String()))
+	for i, p := range l.Pieces {
+		out = out.With(widget.T(cmp.Or(markRoles[p.Mark], sideRole(l.Pieces, i), role), p.String()))
 	}
 	return out.With(warn(labelled("   ", l.Note)))
 }

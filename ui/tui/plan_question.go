@@ -21,6 +21,7 @@ func (s *planScreen) askAbout(sending []*stackPlan) *question {
 	first := sending[0]
 	q := &question{verb: first.verb(), title: s.questionTitle(sending), body: s.circumstances(sending)}
 	q.where = someScopes(lists.Map(sending, (*stackPlan).destination))
+	q.dangers.Say(theme.Warn, s.otherCommit)
 	var toType []string
 	for _, st := range sending {
 		owner := st.plan.Template.Displaces
@@ -53,6 +54,9 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 	}
 	if s.whole.Size.Resources == 0 && slices.ContainsFunc(sending, (*stackPlan).savesGuards) {
 		return "Deploy the guards of " + subject + "?"
+	}
+	if s.whole.Size.Runnable() == 0 && slices.ContainsFunc(sending, (*stackPlan).onlyCompletes) {
+		return "Mark the " + sending[0].verb() + " of " + subject + " as complete?"
 	}
 	if s.whole.Size.Runnable() == 0 {
 		return "Save the outputs and parameters of " + subject + "?"

@@ -24,8 +24,9 @@ type planRow struct {
 	box      string
 	aside    widget.Aside
 
-	values string         // made on first use
-	detail *widget.Detail // made on first use
+	values    string         // made on first use
+	detail    *widget.Detail // made on first use
+	detailFor int            // the height of the terminal that detail was made for
 }
 
 // first returns the resource of the row, or the first one of its fold.
@@ -385,12 +386,7 @@ func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
 }
 
 // followerText lists what changes only because of a row.
-func followerText(e *describe.Entry) (out widget.Text) {
-	if len(e.Followers) > 0 {
-		out.Say(theme.Dim, "Not edited, but changed by this (→ opens them):")
-	}
-	return append(out, resourceText(e.Stack, e.Followers)...)
-}
+func followerText(e *describe.Entry) widget.Text { return resourceText(e.Stack, e.Followers) }
 
 // resourceText has a line for each of the first resources, in columns.
 func resourceText(own *describe.Stack, resources []*describe.Entry) (out widget.Text) {

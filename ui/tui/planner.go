@@ -7,8 +7,10 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
@@ -56,8 +58,21 @@ func (m *model) openSavedPlan(id record.StackID) {
 
 func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.Planner.PlanStack) }
 
+// openRest plans what the last run of a stack has left to do.
 func (m *model) openRest(id record.StackID) {
-	m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.PlanRest(ctx, id) })
+	s := &planScreen{view: m.newView(id), interrupted: m.home.lookup(id).Interrupted}
+	s.planner = func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.PlanRest(ctx, id) }
+	m.open(s)
+	s.refresh()
+}
+
+// compareCommits returns the warning for plans that deploy another commit than the interrupted deploy did, or "".
+func (s *planScreen) compareCommits(ctx context.Context, p *plan.Plan) string {
+	if s.interrupted == nil || p.Verb != plan.VerbDeploy || p.Basis.AsOf != "" {
+		return ""
+	}
+	commit, dirty := project.Commit(ctx, p.Template.Path)
+	return otherCommitWarning(s.interrupted, record.Git{Commit: commit, Dirty: dirty})
 }
 
 func (m *model) openDestroy(id record.StackID) {
@@ -74,10 +89,11 @@ func (s *planScreen) replanWith(chosen command.Once) {
 
 // reviewed is a rollout with the review of each stack that has a plan.
 type reviewed struct {
-	planSet *prepare.PlanSet
-	whole   *describe.Review
-	reviews []*review
-	dead    *workspace.Lock // in place of all that: a stack that must be recovered first
+	planSet     *prepare.PlanSet
+	whole       *describe.Review
+	reviews     []*review
+	otherCommit string
+	dead        *workspace.Lock // in place of all that: a stack that must be recovered first
 }
 
 // replan replaces the plans. It first waits until the last ticks are saved, since the new reviews read them from the store.
@@ -100,6 +116,7 @@ func (s *planScreen) replan(makePlans planner) {
 		plans.whole.HideGeneratedIDs()
 		plans.whole.UseOwnNames(ctx, s.app)
 		plans.whole.FoldRollbackTargets()
+		plans.otherCommit = s.compareCommits(ctx, plans.whole.Stacks[0].Plan)
 		for i, step := range r.Planned() {
 			own, err := readReview(ctx, s.app, step.Change, plans.whole.Stacks[i])
 			if err != nil {
@@ -134,6 +151,7 @@ func (s *planScreen) show(plans reviewed) {
 		return s.app.Planner.Replan(ctx, r, command.Once{})
 	}
 	s.whole = plans.whole
+	s.otherCommit = plans.otherCommit
 	s.rowOf = map[*describe.Entry]*planRow{}
 	s.units = unitsOf(s.whole)
 	s.stackOf = map[*describe.Stack]*stackPlan{}

@@ -19,18 +19,21 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
-	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
-// recoveryScreen collects an answer for each uncertain resource of a stack, or of all stacks in which one release has died.
+// recoveryScreen shows how far an interrupted release has got, and collects an answer for each uncertain resource.
 type recoveryScreen struct {
 	sheet
-	stacks []record.StackID
-	first  string // the name of the row to start on
+	stacks []record.StackID  // those that a recovery would run in
+	first  func(*topic) bool // matches the row to start on; nil once the cursor is there
+
+	run         *record.Execution   // of the release; nil if there is none
+	release     *interruptedRelease // nil until it is read
+	releasePoll poller
+	locksSeen   int // at the last check
 }
 
 // Groups of findings.
@@ -39,19 +42,32 @@ const (
 	ready    // answered in advance
 )
 
-var recoveryHeadings = []widget.Row{
-	needsYou: widget.Heading(theme.Warn, "NEEDS YOU", "choose with a number"),
-	ready:    widget.Heading(theme.Strong, "READY", ""),
-}
-
 var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+", action.Abandon: ".", action.Wait: "?"}
 
+// openRecovery starts on the row of the logical ID first, if there is such a row.
 func (m *model) openRecovery(id record.StackID, first string) {
-	s := &recoveryScreen{stacks: m.home.diedWith(id)}
-	s.first = s.qualified(id, first)
-	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, headings: recoveryHeadings, sameAs: s.commandLine, spent: m.back}
+	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: m.home.lookup(id).Interrupted}
+	s.first = func(t *topic) bool { return t.finding.Stack == id && t.id == first }
+	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, listRows: s.rows, sameAs: s.commandLine, spent: m.back}
 	m.open(s)
 	s.refresh()
+}
+
+// readRelease reads only the store, so the release shows before AWS has responded, and also without credentials.
+func (s *recoveryScreen) readRelease() {
+	run := s.run
+	if run == nil {
+		return
+	}
+	read := func(ctx context.Context) (*interruptedRelease, error) { return readInterrupted(ctx, s.app, run) }
+	poll(&s.view, &s.releasePoll, read, func(release *interruptedRelease, err error) {
+		if err != nil {
+			s.err = err
+			return
+		}
+		s.release = release
+		s.arrange()
+	})
 }
 
 // qualified puts the stack before a name where there are several.
@@ -75,6 +91,9 @@ func (s *recoveryScreen) subject() record.StackID {
 
 // refresh checks every uncertain create again, and with it each ID that the user has entered.
 func (s *recoveryScreen) refresh() {
+	s.locksSeen = len(s.locks())
+	s.releasePoll.due = time.Time{}
+	s.readRelease()
 	entered := map[string]string{}
 	for _, t := range s.answers[s.stack] {
 		entered[t.key] = t.finding.Entered
@@ -90,8 +109,11 @@ func (s *recoveryScreen) refresh() {
 		return all, nil
 	}, func(found []recovery.Finding) {
 		s.take(lists.Map(found, s.topicOf))
-		s.list.Seek(1, func(r *widget.Row) bool { return r.Name == s.first })
-		s.first = ""
+		s.list.Seek(1, func(r *widget.Row) bool {
+			same, _ := r.Data.([]*topic)
+			return s.first != nil && slices.ContainsFunc(same, s.first)
+		})
+		s.first = nil
 	})
 }
 
@@ -109,8 +131,18 @@ func (s *recoveryScreen) findings(ctx context.Context, stack record.StackID, ent
 	return found, err
 }
 
+// tick follows a run that may still be alive on another machine, and checks again when a wait is over or a lock has changed.
 func (s *recoveryScreen) tick() {
-	if s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.finding.Until })) {
+	s.run = cmp.Or(s.run, s.home.lookup(s.stack).Interrupted)
+	mayBeRunning := slices.ContainsFunc(s.locks(), func(st *stack) bool { return !st.lockedBy(resource.No) })
+	if s.idle() && (mayBeRunning || s.release == nil) {
+		s.readRelease()
+	}
+	locksChanged := s.idle() && len(s.locks()) != s.locksSeen
+	if locksChanged {
+		s.stacks = s.home.interruptedWith(s.stack)
+	}
+	if locksChanged || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.finding.Until })) {
 		s.refresh()
 	}
 }
@@ -232,34 +264,6 @@ func (s *recoveryScreen) identify(ctx context.Context, before *recovery.Finding,
 	return identified{finding: f}, nil
 }
 
-func (s *recoveryScreen) frame() widget.Frame {
-	f := s.sheet.frame()
-	f.Title = "Recover"
-	if len(s.topics) > 0 {
-		f.Title = words.Count(len(s.topics), "resource") + " to recover"
-	}
-	f.Place = place(s.name(), plain("recover"), s.scope())
-	d := &f.Detail
-	switch _, t := s.selected(); {
-	case s.checkedAt.IsZero():
-		d.Lead.Say(theme.Plain, "Checking the result of each request in AWS. This changes nothing.")
-	case len(s.topics) == 0:
-		openDeletes := lists.Map(s.stacks, func(id record.StackID) string { return s.home.lookup(id).openDeletes() })
-		lead := cmp.Or(words.Join(" ", openDeletes...), "No resource is uncertain.")
-		if len(s.locks()) > 0 {
-			lead += " Press D to release the lock."
-		}
-		d.Lead.Say(theme.Plain, lead)
-	case t.finding != nil:
-		left := t.finding.Until.Sub(s.now())
-		if left > 0 {
-			d.Lead.Say(theme.Info, "Reclaim checks again automatically in "+describe.Countdown(left)+".")
-		}
-		d.Body = s.briefComparison(t.finding)
-	}
-	return f
-}
-
 func (s *recoveryScreen) copies() []clip {
 	_, t := s.selected()
 	candidates := cmp.Or(t.finding, &recovery.Finding{}).Candidates
@@ -267,12 +271,24 @@ func (s *recoveryScreen) copies() []clip {
 }
 
 func (s *recoveryScreen) keys() widget.Keys {
-	row, _ := s.selected()
-	return s.keysAround(
-		widget.Key{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts, Off: s.whyNotNow(), Do: s.askRecover},
-		widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence}.OffIf(row == nil, "No row is selected."),
-		widget.Key{Names: "p", Do: func() { s.list.Move(-1) }},
-		s.refreshKey(s.refresh))
+	only := widget.Key{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts, Off: s.whyNotNow(),
+		Do: func() { s.askRecover(nil) }}
+	sequels := s.sequelKeys()
+	if s.unanswered() > 0 { // The last line then needs its room for the answers.
+		sequels = lists.Map(sequels, func(k widget.Key) widget.Key { return k.InFooterIf(s.canvas.Width >= widget.TwoPanes) })
+	}
+	if slices.ContainsFunc(sequels, func(k widget.Key) bool { return k.Word != "" }) {
+		only.Word = "only recover…"
+	}
+	own := append(sequels, only.InFooterIf(len(s.topics)+len(s.locks()) > 0))
+	if row, _ := s.selected(); row != nil {
+		own = append(own, widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence})
+	}
+	keys := s.keysAround(append(own, widget.Key{Names: "p", Do: func() { s.list.Move(-1) }}, s.refreshKey(s.refresh))...)
+	if s.unanswered() == 0 { // The ways to continue now matter more than the answers.
+		return append(own, keys...)
+	}
+	return keys
 }
 
 // whyNotNow never lets the lock be taken from a run that is alive (S33).

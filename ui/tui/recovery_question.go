@@ -18,7 +18,8 @@ import (
 )
 
 // askRecover is the last question of a recovery. It has one line for each answer that changes something, and x spells all of them out.
-func (s *recoveryScreen) askRecover() {
+// next follows a successful recovery, and may be nil.
+func (s *recoveryScreen) askRecover(next *sequel) {
 	requests := lists.Map(s.stacks, s.request)
 	answers := len(s.decided())
 	if answers == 0 && len(s.locks()) == 0 {
@@ -66,11 +67,14 @@ func (s *recoveryScreen) askRecover() {
 		}
 		q.dangers = slices.Concat(lockWarning, q.dangers)
 	}
-	if st := s.home.lookup(s.stack); st.Replan != nil && st.Resume == nil {
-		q.offer("P", capital(q.verb)+", then plan the rest", func() {
-			run.then = func() {
-				s.openRest(s.stack)
-			}
+	switch st := s.home.lookup(s.stack); {
+	case next != nil:
+		q.verb += ", then " + next.label
+		run.then = next.open
+	case st.Replan != nil && st.Resume == nil && s.whyNoCheckout() == "":
+		rest := s.rest()
+		q.offer("P", capital(q.verb)+", then "+rest.label, func() {
+			run.then = rest.open
 			q.yes()
 		})
 	}

@@ -16,8 +16,8 @@ func TestUnansweredResourcesStayUncertain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter C tab C").on("Orders").press("B").sees("2 of 4 answered")
-		u.press("D Y").sent("CreateRole").press("esc").sees("2 resources uncertain")
+		u := w.open("").press("enter C tab C").on("Orders").press("B").sees("2 need you")
+		u.press("D Y").sent("CreateRole").press("esc").sees("2 uncertain")
 	})
 }
 
@@ -26,9 +26,9 @@ func TestAnAnswerIsBoundToItsEvidence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter 1 1").sees("3 of 4 answered").press("tab 1 r esc enter").sees("4 of 4 answered")
+		u := w.open("").press("enter 1 1").sees("1 needs you").press("tab 1 r esc enter").sees("all answered")
 		w.copyAPI("OrdersApi")
-		u.press("r").sees("3 of 4 answered", "again: OrdersApi")
+		u.press("r").sees("1 needs you", "again: OrdersApi")
 	})
 }
 
@@ -70,7 +70,7 @@ func TestATypedIDIsCheckedFirst(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
 		id := w.cloud.State().Apis[0].ID
-		u := w.open("").press("enter").picture("recovery-cannot-tell").press("1").enters(id).sees(id, "0 of 1 answered",
+		u := w.open("").press("enter").picture("recovery-cannot-tell").press("1").enters(id).sees(id, "1 needs you",
 			words.TakesOverAs.With().Row())
 		u.press("r").sees(id).press("D").asked(false).sent()
 	})
@@ -87,8 +87,8 @@ func TestABlockedRowOpensItsRecoveryWhereAnAnswerCanBeTakenBack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("orders.yaml").on("TrailLogs").press("R").sees("/shop/trail", "2 of 4 answered")
-		u.refused("U").press("1").sees("3 of 4 answered").press("U").sees("2 of 4 answered").sent()
+		u := w.open("orders.yaml").on("TrailLogs").press("R").sees("/shop/trail", "2 need you")
+		u.refused("U").press("1").sees("1 needs you").press("U").sees("2 need you").sent()
 	})
 }
 

@@ -16,26 +16,29 @@ import (
 // killApp kills a deploy of independentStacks while a create of each stack is under way.
 func (w *world) killApp() {
 	w.independentStacks()
-	w.killRun(func(ctx context.Context) func() {
-		a := w.as("ci")
-		inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
-		inv.Yes = true
-		r, err := a.Planner.Open(ctx, inv)
-		w.must(err)
-		p, err := a.Runner.Propose(ctx, r)
-		w.must(err)
-		var running sync.WaitGroup
-		running.Go(func() { _, _ = a.Runner.Run(ctx, p, runner.Hooks{}) }) // It is killed.
-		return running.Wait
-	}, "CreateQueue", "CreateTopic")
+	w.killRun(w.beginApp, "CreateQueue", "CreateTopic")
 	time.Sleep(time.Hour)
+}
+
+// beginApp starts a deploy of reclaim.yaml that is to be killed.
+func (w *world) beginApp(ctx context.Context) (wait func()) {
+	a := w.as("ci")
+	inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
+	inv.Yes = true
+	r, err := a.Planner.Open(ctx, inv)
+	w.must(err)
+	p, err := a.Runner.Propose(ctx, r)
+	w.must(err)
+	var running sync.WaitGroup
+	running.Go(func() { _, _ = a.Runner.Run(ctx, p, runner.Hooks{}) }) // It is killed.
+	return running.Wait
 }
 
 func TestOneRecoveryHasAllStacksInWhichAReleaseHasDied(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.killApp()
-		u := w.open("").sees(">! reclaim.yaml deploy died 1h ago in api, data: 2 uncertain").picture("app-died")
-		u.press("enter").sees("api:Queue", "data:Events").picture("app-recovery").press("D").sees("Recover api, data?")
+		u := w.open("").sees(">! reclaim.yaml deploy died 1h ago").picture("app-died")
+		u.press("enter").sees("api Queue", "data Events").picture("app-recovery").press("D").sees("Recover api, data?")
 		u.press("Y").finish().sees("api, data recovered: 2 of 2").press("D").sees("planned just now")
 		u.press("esc h").sees("did not finish, recovered")
 		if created := len(w.cloud.State().Resources); created != 2 {

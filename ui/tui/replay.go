@@ -26,8 +26,17 @@ type film struct {
 	playing bool
 }
 
-// openPast shows how a run ended, or plays it from its start.
-func (m *model) openPast(e *record.Execution, play bool) {
+// pastView says how a past run is shown.
+type pastView int
+
+const (
+	asTimeline pastView = iota
+	asList              // the rows of its review
+	asFilm              // played from its start
+)
+
+// openPast shows a run that is over.
+func (m *model) openPast(e *record.Execution, how pastView) {
 	st := m.home.lookup(e.Stack)
 	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", st.word, e.ID))
 	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
@@ -40,13 +49,16 @@ func (m *model) openPast(e *record.Execution, play bool) {
 		m.open(r)
 		r.plan = describe.ReviewOfRun(past.Plan)
 		r.gaps = describe.Gaps(e, &past)
-		if play {
+		if how == asFilm {
 			r.film = &film{events: past.Events, playing: true}
 			r.play()
 			return
 		}
 		r.timeline = past.Timeline()
 		r.arrange()
+		if how == asList {
+			r.listPlan(e.Plan)
+		}
 	})
 }
 

@@ -43,6 +43,8 @@ type review struct {
 
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
 	changesAccess bool
+	// completesEarlier is set if no resource changes, but a deploy would store an unfinished deploy as complete.
+	completesEarlier bool
 
 	acceptsFailure map[*plan.Item]bool // see failureChoices
 }
@@ -59,11 +61,13 @@ func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *des
 	unticked, ticksErr := a.Runner.Ticks(c.Plan)
 	since, sinceErr := a.StackInfo.ChangedSince(ctx, c.Plan)
 	state, stateErr := a.State(ctx, c.Plan.Stack)
-	if err := cmp.Or(ticksErr, sinceErr, stateErr); err != nil {
+	completes, runErr := a.StackInfo.CompletesEarlierRequest(ctx, c.Plan)
+	if err := cmp.Or(ticksErr, sinceErr, stateErr, runErr); err != nil {
 		return nil, err
 	}
 	r := newReview(c, outline, unticked, state.Records)
 	r.setSince(since)
+	r.completesEarlier = completes
 	var err error
 	r.onlyOutputs, err = a.StackInfo.OutputsDiffer(ctx, c.Plan)
 	return r, err

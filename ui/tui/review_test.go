@@ -20,7 +20,7 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.release(library.Mixed)
 		w.openLibrary().size(80, 24).sees("6 edits",
 			"Catalog LOSES DATA: database replaced, all rows", "Waitlist LOSES DATA: table deleted", "+ in tcp 5432", "EVERYONE",
-			"+ dynamodb:*", "Search/Task replaced: image", "2.8.0", "Overdue Grace.Seconds 259200 → 604800", "~ StorageEncrypted false → true",
+			"+ dynamodb:*", "Search/Task replaced: image", "2.8.0", "Overdue Grace.Seconds 259200 → 604800", "+ StorageEncrypted true forces replacement",
 			"? UNVERIFIED MasterUserPassword")
 	})
 }

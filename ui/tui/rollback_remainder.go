@@ -65,7 +65,7 @@ func (r *runScreen) remnantText() (text widget.Text) {
 	}
 	for _, rest := range r.series.remnants {
 		lead := "Not rolled back"
-		if rest.stack != r.stack || r.series.hasResult() {
+		if rest.stack != r.stack || r.series.hasSeveralStacks() {
 			lead += " in " + rest.path
 		}
 		text.Say(theme.Warn, lead+": "+some(rest.names)+".")

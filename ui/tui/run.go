@@ -12,11 +12,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/app/prepare"
-	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -34,13 +32,13 @@ type runScreen struct {
 	plan     *describe.Stack      // nil if the run has none, or it is not read yet
 	asked    map[string]intention // by task, in a run without a plan
 	leftOut  map[string]bool
-	then     func()  // opens the screen that follows a success; may be nil
-	series   *series // nil unless it is ours and has a plan
+	then     func()    // opens the screen that follows a success; may be nil
+	series   *series   // nil unless it is ours and has a plan
+	edits    *editList // shared by the runs of a series; nil if the screen has only a timeline
 
 	live      bool
 	outcome   runner.Result
 	failure   error
-	missing   int // resources that the stack still lacks after a recovery
 	stopAsked bool
 	control   *control // nil unless the run is ours
 	film      *film    // nil unless it is played again
@@ -127,27 +125,35 @@ func (r *runScreen) begin() {
 	r.arrange()
 }
 
-// show puts the run in place of the screen on top.
-func (r *runScreen) show() {
-	r.back()
-	r.open(r)
+// show puts the run in place of the screen on top, with its timeline or with the list.
+func (r *runScreen) show(timeline bool) {
+	if r.top() != screen(r) {
+		r.back()
+		r.open(r)
+	}
+	r.unfolded = timeline
+	r.arrange()
+}
+
+// showResult returns to the run's first view, and puts the cursor on the first failure.
+func (r *runScreen) showResult() {
+	r.list = widget.List{}
+	r.unfolded = false
+	r.arrange()
 }
 
 // watch shows the run that has a stack's lock: ours, or that of another process.
 func (m *model) watch(st *stack) {
 	if r := m.runOf(st.ID); r != nil {
-		m.close(r)
+		m.close(cmp.Or(r.openScreen(), r))
 		m.open(r)
+		r.arrange()
 		return
 	}
 	r := m.newRun(st.ID, st.Lock.Verb, m.app.Line("status", st.word, "--follow"))
 	r.timeline.Began.Owner = st.Lock.Owner
 	r.timeline.Since = st.Lock.Since
-	readPlan := func(ctx context.Context) (*plan.Plan, error) { return m.app.StackInfo.PlanOfRun(ctx, st.Lock.Plan) }
-	background(&r.view, readPlan, func(p *plan.Plan, _ error) { // without it, the rows only say less
-		r.plan = describe.ReviewOfRun(p)
-		r.arrange()
-	})
+	r.listPlan(st.Lock.Plan)
 	r.open(r)
 	r.follow(func(sink event.Sink) (runner.Result, error) {
 		outcome, err := m.app.StackInfo.Follow(r.ctx, st.Lock.Lock, sink)
@@ -175,35 +181,34 @@ func (r *runScreen) end(result runner.Result, err error) {
 		t := r.timeline.Settle(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: it.Result, Reason: it.Reason})
 		t.Type = cmp.Or(t.Type, it.Type)
 	}
-	r.list = widget.List{}
-	r.unfolded = false
-	r.arrange()
+	r.retell()
+	if r.series == nil {
+		r.showResult()
+	} else {
+		r.series.arrange()
+	}
 	r.home.refresh()
 	if r.control == nil {
 		return
 	}
 	r.runsEnded++
 	r.retire()
-	if !slices.Contains(r.screens, screen(r)) {
+	if r.openScreen() == nil {
 		notice := r.name() + ": " + r.ending().Text
 		if err != nil { // the history lacks a run that never began
 			notice += ": " + err.Error()
 		}
 		r.tell(notice)
 	}
-	switch onTop := r.screens[len(r.screens)-1] == screen(r); {
-	case r.leaving:
-	case r.then != nil && r.succeeded() && onTop:
+	continues := r.then != nil && r.succeeded() && !r.leaving
+	if continues && r.top() == screen(r) {
 		r.close(r)
 		r.then()
-	case r.verb == verbRecover && r.several == "":
-		load(&r.view, "reading the store", func(ctx context.Context) (repair.Counts, error) { return r.app.Repair.Counts(ctx, r.stack) },
-			func(c repair.Counts) { r.missing = c.Missing })
 	}
 }
 
 func (r *runScreen) tick() {
-	if r.live {
+	if r.anyLive() {
 		r.arrange()
 	}
 }
@@ -231,12 +236,12 @@ func (r *runScreen) askStop() {
 		stopAll()
 		r.control.abort()
 	}
-	subject := r.name()
+	subject := r.leading().name()
 	if n := len(runs()); n > 1 {
 		subject = words.Count(n, "stack")
 	}
 	q := &question{title: "Stop the " + r.verb + " of " + subject + "?", verb: "finish, then stop", yes: stopAll}
-	q.where = r.scopes()
+	q.where = someScopes(lists.Map(runs(), (*runScreen).scopes))
 	q.offer("X", "Stop now", abortAll)
 	q.refusal = func() string {
 		if r.anyLive() {
@@ -271,13 +276,11 @@ func (r *runScreen) keys() widget.Keys {
 	for i, k := range next {
 		next[i] = k.InFooterIf(r.canvas.Short()) // On a taller screen, the detail shows these keys.
 	}
-	return slices.Concat(r.filmKeys(), next, r.failureKeys(), r.series.keys(r), widget.Keys{
-		{Names: "enter", Word: "open", Help: "changes and calls of the row", Do: r.enter},
-		widget.Key{Names: "S", Word: "stop…", Help: "stop this run", Effect: widget.Acts, Do: r.askStop}.
-			OffIf(!r.anyLive(), "The run has ended.").
-			OffIf(r.control == nil, "You are only watching."),
-		r.foldKey("show all").InFooterIf(r.live),
-	})
+	stop := widget.Key{Names: "S", Word: "stop…", Help: "stop this run", Effect: widget.Acts, Do: r.askStop}.
+		OffIf(!r.anyLive(), "The run has ended.").
+		OffIf(r.control == nil, "You are only watching.")
+	open := widget.Key{Names: "enter", Word: "open", Help: "changes and calls of the row", Do: r.enter}
+	return slices.Concat(r.filmKeys(), next, widget.Keys{stop}, r.failureKeys(), r.viewKeys(), widget.Keys{open})
 }
 
 // failureKeys work on the row of a failure.
@@ -311,16 +314,11 @@ func (r *runScreen) enter() {
 func (r *runScreen) copies() []clip {
 	t, run := r.task()
 	t = cmp.Or(t, &runevents.Task{})
-	run = cmp.Or(run, r)
 	var clips []clip
-	if cause := r.story.Cause; cause != nil {
+	if cause := r.leading().story.Cause; cause != nil {
 		clips = append(clips, clip{"error", cause.Label() + ": " + cause.Reason})
 	}
-	outputs := run.outputs()
-	if r.series.hasResult() {
-		outputs = r.series.outputs()
-	}
-	return slices.Concat(clips, outputClips(outputs),
+	return slices.Concat(clips, outputClips(r.shownOutputs()),
 		[]clip{{"ID", t.Physical}, {"logical ID", t.ID}, {"reason", t.Reason}, {"run", run.outcome.Execution}},
-		lists.Map(r.outcome.Next, func(command string) clip { return clip{"next", command} }))
+		lists.Map(r.leading().outcome.Next, func(command string) clip { return clip{"next", command} }))
 }

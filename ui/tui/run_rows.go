@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -28,8 +29,8 @@ const unfoldHint = "x shows them"
 // foldedTasks is the data of a row that stands for several tasks.
 type foldedTasks []*runevents.Task
 
-// arrange tells the run's story anew, and lists its timeline.
-func (r *runScreen) arrange() {
+// retell brings the run's story up to date with its events.
+func (r *runScreen) retell() {
 	run := describe.Run{Timeline: r.timeline, Live: r.live, Now: r.now(), Review: r.plan}
 	if r.film != nil {
 		run.Now = r.timeline.Latest
@@ -39,27 +40,39 @@ func (r *runScreen) arrange() {
 	}
 	r.story = describe.Tell(run)
 	r.silence = r.timeline.SilentSince()
+}
+
+// arrange rebuilds the rows from the events so far.
+func (r *runScreen) arrange() {
+	for _, run := range r.siblings() {
+		if run == r || run.live {
+			run.retell()
+		}
+	}
 	r.arrangedFor = r.room()
-	if r.series.hasResult() {
-		r.list.Set(r.series.resultRows())
+	if r.edits != nil {
+		r.edits.update(lists.Map(r.siblings(), func(run *runScreen) *describe.Story { return run.story }))
+	}
+	if r.showsEdits() {
+		r.arrangeEdits()
 		return
 	}
-
-	var rows []widget.Row
-	if r.showsPlanRows() {
-		rows = r.series.resultRows()
-	} else {
-		rows = r.timelineRows(r.story.Rows(r.arrangedFor))
-	}
-	if len(r.timeline.Warnings) > 0 {
-		rows = append(rows, widget.Heading(theme.Warn, fmt.Sprint("WARNINGS ", len(r.timeline.Warnings)), ""))
-	}
-	for _, w := range r.timeline.Warnings {
-		text := words.Join(": ", r.timeline.Label(w.ID), w.Text)
-		rows = append(rows, widget.Row{Key: text, Mark: "!   ", Name: "warning", Text: text, Data: text})
-	}
-	r.list.Set(rows)
+	r.list.Set(append(r.timelineRows(r.story.Rows(r.arrangedFor)), r.warningRows()...))
 	r.list.StartAt(func(row *widget.Row) bool { return row.Data == r.focus() })
+}
+
+func (r *runScreen) warningRows() (rows []widget.Row) {
+	for _, run := range r.shownRuns() {
+		for _, w := range run.timeline.Warnings {
+			text := words.Join(": ", run.timeline.Label(w.ID), w.Text)
+			row := widget.Row{Key: run.name() + text, Mark: "!   ", Name: "warning", Text: text, Data: text}
+			if r.showsApp() {
+				row.Place = run.plan.Path
+			}
+			rows = append(rows, row)
+		}
+	}
+	return group(theme.Warn, "WARNINGS", len(rows), "", rows)
 }
 
 // focus is the task that the cursor stands on until the user moves it, or nil.

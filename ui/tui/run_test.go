@@ -15,7 +15,7 @@ import (
 func (w *world) deploying() *user {
 	w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
 	w.slow(20*time.Second, "CreateRole")
-	return w.open("shop.yaml").press("D Y").sees("* + PayRole creating")
+	return w.open("shop.yaml").press("D Y").sees("* + PayRole", "creating")
 }
 
 func TestARunGoesOnWhenItsScreenIsLeft(t *testing.T) {
@@ -80,7 +80,7 @@ func TestASlowReadOpensNoScreenOverAnother(t *testing.T) {
 func TestADestroyedStackHasNoOutputs(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
-		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("EMPTY").seesNo("Payer")
+		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("0 empty").seesNo("Payer")
 	})
 }
 

@@ -27,8 +27,18 @@ const (
 // patience is how long AWS may leave all calls unanswered before the screen says so.
 const patience = 5 * time.Second
 
-func (r *runScreen) name() string  { return cmp.Or(r.several, r.stack.Name, "orphans") }
-func (r *runScreen) count() string { return r.story.HowFar() }
+func (r *runScreen) name() string { return cmp.Or(r.several, r.stack.Name, "orphans") }
+
+// countsEdits reports whether the run is the only one of its review, so that it counts in that review's unit.
+func (r *runScreen) countsEdits() bool { return r.edits != nil && !r.series.hasSeveralStacks() }
+
+// count says how far the run has got.
+func (r *runScreen) count() string {
+	if r.countsEdits() {
+		return r.edits.howFar()
+	}
+	return r.story.HowFar()
+}
 
 // in counts the tasks of a stage.
 func (r *runScreen) in(stage describe.Stage) int { return len(r.story.In(stage)) }
@@ -91,41 +101,58 @@ func (r *runScreen) frame() widget.Frame {
 	if r.arrangedFor != r.room() { // the terminal has another size
 		r.arrange()
 	}
-	if r.series.hasResult() {
-		return r.resultFrame()
-	}
-	f := widget.Frame{Title: capital(r.verb) + ": timeline", Count: r.series.position(r), Detail: r.detail(), Wide: true}
-	if r.showsPlanRows() {
-		f.Title = capital(r.verb)
-		f.Count = "x shows the timeline"
-	}
+	f := widget.Frame{Title: capital(r.verb), Detail: r.detail(), Diff: r.showsEdits(), Wide: !r.showsEdits()}
+	f.Banner = widget.Detail{Title: "Cause", Lead: r.causes()}
 	f.Status = dim(describe.Stopwatch(r.story.Took))
-	f.Banner = r.series.overview(r)
-	if cause := r.story.Cause; cause != nil {
-		f.Banner = widget.Detail{Title: "Cause"}
-		f.Banner.Lead.Say(stageRoles[r.story.StageOf(cause)], describe.Failure(cause))
+	name := r.name()
+	if r.showsApp() {
+		name = r.series.review.App
+		f.Count = r.series.review.CountStacks()
+		f.Status = dim(describe.Stopwatch(r.series.took()))
+	} else if !r.showsEdits() {
+		f.Title += ": timeline"
 	}
-	if !r.live {
-		f.Status.Text = "took " + f.Status.Text
-		if len(f.Banner.Lead) == 0 {
-			f.Banner = outputsBanner(r.outputs())
-		}
-		f.Place = place(r.name(), r.ending())
-		r.addScope(&f, r.scopes())
-		return f
+	if r.anyLive() {
+		r.addProgress(&f, name)
+	} else {
+		r.addResult(&f, name)
 	}
+	r.addScope(&f, someScopes(lists.Map(r.shownRuns(), (*runScreen).scopes)))
+	return f
+}
+
+func (r *runScreen) addResult(f *widget.Frame, name string) {
+	f.Status.Text = "took " + f.Status.Text
+	if len(f.Banner.Lead) == 0 {
+		f.Banner = outputsBanner(r.shownOutputs())
+	}
+	switch {
+	case r.showsApp():
+		f.Place = place(name, r.series.ending(r))
+	case r.timeline.Since.IsZero() && r.series != nil:
+		f.Place = place(name, dim("not started"))
+	default:
+		f.Place = place(name, r.ending())
+	}
+}
+
+func (r *runScreen) addProgress(f *widget.Frame, name string) {
+	_, selected := r.task()
 	f.Side = func() widget.Detail {
-		calls := r.timeline.Calls
-		return widget.Detail{Title: "Last calls", Body: r.logText(calls[max(len(calls)-r.canvas.Height/2, 0):], true, false)}
+		calls := selected.timeline.Calls
+		return widget.Detail{Title: "Last calls", Body: selected.logText(calls[max(len(calls)-r.canvas.Height/2, 0):], true, false)}
 	}
+	lead := r.leading()
 	barWidth := min(max(r.canvas.Width-70, 0), 24)
-	if r.silent() { // the warning needs the room
+	if lead.silent() { // the warning needs the room
 		barWidth = 0
 	}
-	done, all := r.story.Progress()
-	bar := widget.Bar(done, all, barWidth)
-	f.Place = place(r.name(), r.activity(), bar, plain(r.count()))
-	r.addScope(&f, r.scopes())
+	progress, howFar := r.story.Progress, r.story.HowFar
+	if r.edits != nil {
+		progress, howFar = r.edits.progress, r.edits.howFar
+	}
+	done, all := progress()
+	f.Place = place(name, lead.activity(), widget.Bar(done, all, barWidth), plain(howFar()))
 	switch {
 	case r.film != nil:
 		position := fmt.Sprintf("replay: step %d of %d", r.film.at, len(r.film.events))
@@ -133,14 +160,13 @@ func (r *runScreen) frame() widget.Frame {
 			position += "; the run recorded no end"
 		}
 		f.Message = line(dim(position))
-	case r.timeline.Stopping != nil:
-		f.Message = line(warn(describe.Stopping(*r.timeline.Stopping).Full))
+	case lead.timeline.Stopping != nil:
+		f.Message = line(warn(describe.Stopping(*lead.timeline.Stopping).Full))
 	case r.control == nil:
 		f.Message = line(dim("watching " + describe.Who(r.timeline.Began.Owner) + "; this screen is read-only"))
 	default:
 		f.Message = line(dim("press esc to leave this screen; the run continues"))
 	}
-	return f
 }
 
 // scopes names the accounts and Regions of the run. A clean-up or a recovery may span several stacks.
@@ -188,6 +214,9 @@ func (r *runScreen) ending() widget.Span {
 	var total, soFar string
 	if r.story.UpTo(describe.StageDone) > 0 {
 		total = ": " + r.count() + " done"
+		if r.countsEdits() {
+			total = ": " + r.count() + counted(", %d left out", r.edits.leftOut())
+		}
 		soFar = "; completed " + r.count() // After "failed:", the number would read as the number of failures.
 	}
 	switch {
@@ -218,15 +247,33 @@ func (r *runScreen) ending() widget.Span {
 
 func (r *runScreen) detail() (d widget.Detail) {
 	t, _ := r.task()
+	edit := current[*editRow](&r.view)
+	delay := r.delayDetail()
 	switch warning := current[string](&r.view); {
 	case warning != "":
 		d.Title = "Warning"
 		d.Lead.Say(theme.Warn, warning)
 		_, d.Choices = r.nextSteps()
+	case edit != nil:
+		return r.editsDetail(edit)
 	case !r.live:
 		return r.endDetail(t)
-	case t != nil && t.Result != "":
+	case t != nil && (t.Result != "" || len(delay.Lead) == 0):
 		return r.taskDetail(t, false)
+	case len(delay.Lead) > 0:
+		return delay
+	case len(r.timeline.Tasks) == 0:
+		d.Lead.Say(theme.Plain, "This run has reported nothing here yet.")
+	default:
+		d.Title = r.list.Current().Name
+		d.Body = r.foldedText()
+	}
+	return d
+}
+
+// delayDetail says why a live run makes no progress. It is empty otherwise.
+func (r *runScreen) delayDetail() (d widget.Detail) {
+	switch {
 	case r.waits() > 0:
 		d.Title = "Why it waits"
 		d.Lead.Say(theme.Plain, "A request from the killed deploy can still reach AWS for "+describe.Countdown(r.waits())+".\n"+
@@ -239,19 +286,13 @@ func (r *runScreen) detail() (d widget.Detail) {
 			outlook += " You can also press S to stop it, and recover the stack later with R."
 		}
 		d.Body.Say(theme.Plain, outlook)
-		d.Body.Labelled("last error", cmp.Or(t, &runevents.Task{}).Lost)
-	case t != nil:
-		return r.taskDetail(t, false)
+		lost := lists.Map(r.story.In(describe.StageRunning), func(t *runevents.Task) string { return t.Lost })
+		d.Body.Labelled("last error", cmp.Or(lost...))
 	case r.isStarting():
 		d.Lead.Say(theme.Plain, "Starting.")
 		if progress := r.upload.Load(); progress != nil {
 			d.Lead.Say(theme.Dim, capital(progress.String()))
 		}
-	case len(r.timeline.Tasks) == 0:
-		d.Lead.Say(theme.Plain, "This run has reported nothing here yet.")
-	default:
-		d.Title = r.list.Current().Name
-		d.Body = r.foldedText()
 	}
 	return d
 }
@@ -304,21 +345,29 @@ func (r *runScreen) logText(log []event.Envelope, names, requestIDs bool) (out w
 	return out
 }
 
-// endDetail says how a run has ended and how to go on. t is the task under the cursor, or nil.
-func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
-	d := widget.Detail{Title: "What next"}
-	nothing := len(r.timeline.Tasks) == 0
+// outcomeText says what no row shows about the end of a run. It is usually empty.
+func (r *runScreen) outcomeText() (out widget.Text) {
 	switch {
 	case r.died():
-		d.Lead.Say(theme.Warn, "The process died. The changes that were in progress may or may not have been applied.")
+		out.Say(theme.Warn, "The process died. The changes that were in progress may or may not have been applied.")
 	case r.failure != nil:
-		d.Lead.Say(theme.Bad, capital(r.failure.Error()))
+		out.Say(theme.Bad, capital(r.failure.Error()))
 	case len(r.outcome.FailedOutputs) > 0:
-		d.Lead.Say(theme.Plain, capital(r.outcome.Summary))
+		out.Say(theme.Plain, capital(r.outcome.Summary))
 	case r.keptForOthers():
-		d.Lead.Say(theme.Plain, "This stack's changes are done. Kept until the other stacks stop using them: "+some(r.outcome.LeftToDelete)+".")
+		out.Say(theme.Plain, "This stack's changes are done. Kept until the other stacks stop using them: "+some(r.outcome.LeftToDelete)+".")
 	case len(r.outcome.LeftToDelete) > 0:
-		d.Lead.Say(theme.Plain, "The release is live. Left to clean up: "+some(r.outcome.LeftToDelete)+".")
+		out.Say(theme.Plain, "The release is live. Left to clean up: "+some(r.outcome.LeftToDelete)+".")
+	}
+	return out
+}
+
+// endDetail says how a run has ended and how to go on. t is the task under the cursor, or nil.
+func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
+	d := widget.Detail{Title: "What next", Lead: r.outcomeText()}
+	nothing := len(r.timeline.Tasks) == 0
+	switch {
+	case len(d.Lead) > 0:
 	case t != nil && t == r.story.Cause: // it stands on top
 		if t.Answer != "" {
 			d.Body.Say(theme.Dim, t.Reason)
@@ -335,25 +384,15 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		d.Lead.Say(theme.Plain, "Nothing is uncertain any more.")
 	default:
 		d.Title = "Result"
-		lead := "All done."
-		if r.series != nil && r.series.complete() && r.plan.Plan.HasChanges() {
-			lead = "Done: " + cmp.Or(r.series.destroyed, r.series.size) + "."
-		}
-		if len(r.leftOut) > 0 && !r.leavesRelease() {
-			lead += " The next plan lists what you left out."
-		}
-		d.Lead.Say(theme.Plain, lead)
+		d.Lead.Say(theme.Plain, "All done.")
 	}
 	d.Lead = append(d.Lead, r.remnantText()...)
-	if r.missing > 0 {
-		d.Lead.Say(theme.Plain, "The stack is not complete yet: it lacks "+words.Count(r.missing, "resource")+".")
-	}
 	d.Body.Labelled("saved in", r.outcome.Emergency)
 	d.Body.Section("", r.foldedText())
 	if t != nil {
 		d.Body.Section("", r.changedText(t))
 	}
-	if len(r.story.Longest) > 1 && !r.showsPlanRows() {
+	if len(r.story.Longest) > 1 {
 		d.Body.Section("LONGEST PATH", paragraphs(r.story.Path()))
 	}
 	if r.gaps != "" {
@@ -372,8 +411,11 @@ func (r *runScreen) outputs() []record.Output {
 	return r.outcome.Outputs
 }
 
-// nextSteps are the ways to go on after a run.
-func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
+// nextSteps are the ways to continue after the runs on the screen.
+func (r *runScreen) nextSteps() (widget.Keys, widget.Text) { return r.leading().stepsFrom(r) }
+
+// stepsFrom returns the ways to continue after a run. Each closes the screen that shows the run.
+func (r *runScreen) stepsFrom(shown *runScreen) (keys widget.Keys, offers widget.Text) {
 	finished := r.succeeded() && r.verb != verbRecover && r.series.complete()
 	bygone := r.film != nil || r.superseded
 	if r.anyLive() || bygone || r.stack.IsZero() {
@@ -382,7 +424,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	add := func(name, word, effect string, open func()) {
 		offer(&offers, name, word+"…", plain(effect))
 		keys = append(keys, widget.Key{Names: name, Word: word + "…", Help: word, Effect: widget.Acts, Do: func() {
-			r.close(r)
+			r.close(shown)
 			open()
 		}})
 	}
@@ -409,7 +451,7 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 	add("D", again, "plans the remaining changes, and asks before applying them", r.planAgain)
 	if run := r.runToRollBack(); run != "" {
 		effect := "plans a rollback to the last complete deploy"
-		if r.series.hasResult() {
+		if r.series.hasSeveralStacks() {
 			effect = "plans the rollback of the whole release"
 		}
 		add("Z", "roll back", effect, func() { r.openRollback(r.stack, run) })

@@ -278,6 +278,6 @@ func TestARecoveredReleaseIsNotListedAsDeployed(t *testing.T) {
 		w.kill("shop.yaml", "CreateRole")
 		time.Sleep(12 * time.Minute)
 		w.open("").press("enter D Y").finish().sees("recovered")
-		w.open("").seesNo("DEPLOYED").sees("not all changes were made")
+		w.open("").seesNo(">= ").sees("deploy interrupted")
 	})
 }

@@ -41,7 +41,7 @@ func TestScreensOfStacks(t *testing.T) {
 		w.slow(20*time.Second, "CreateRole")
 		w.begin(w.Context(), "ops", "search.yaml")
 		u := w.open("").wait(2*time.Second).picture("stacks", tiny)
-		u.on("search").press("enter").picture("run-watched").press("S").sees("only watching").wait(time.Minute).sees("3 of 3 done")
+		u.on("search").press("enter").picture("run-watched").press("S").sees("only watching").wait(time.Minute).sees("deployed: 3 of 3")
 		u.press("esc").on("billing").press("enter").sees("x + BillingRole", "D try again")
 	})
 }
@@ -105,7 +105,7 @@ func TestScreensOfSilence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", logs("Reports", 7), api("Api", origin), table("Stock", "id"), role("Pay", ""), function("Pay", 128, "pass"))
 		w.slow(20*time.Second, "CreateApi", "CreateTable", "CreateRole")
-		w.open("shop.yaml").press("D Y").seesNo("not responding").wait(18 * time.Second).picture("run-silent").finish().sees("5 of 5 done")
+		w.open("shop.yaml").press("D Y").seesNo("not responding").wait(18 * time.Second).picture("run-silent").finish().sees("deployed: 5 of 5")
 	})
 }
 
@@ -116,8 +116,8 @@ func TestScreensWhenSomebodyDeploysMeanwhile(t *testing.T) {
 		w.write("tuning/shop.yaml", oldShop(256)...)
 		w.slow(20*time.Second, "UpdateFunctionConfiguration")
 		w.begin(w.Context(), "ops", "tuning/shop.yaml")
-		u.wait(5 * time.Second).press("D").picture("plan-locked").press("w").wait(40 * time.Second).sees("1 of 1 done")
-		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("space D Y").enters("shop").finish().sees("10 of 10 done")
+		u.wait(5 * time.Second).press("D").picture("plan-locked").press("w").wait(40 * time.Second).sees("deployed: 1 of 1")
+		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("space D Y").enters("shop").finish().sees("7 of 7 edits, 5 left out")
 	})
 }
 
@@ -146,6 +146,6 @@ func TestScreensOfOrphans(t *testing.T) {
 		w.orphans()
 		u := w.open("").press("o 3 tab").picture("orphans")
 		u.press("enter").picture("orphans-why").press("2 tab 1 tab 1 D").picture("orphans-question").sent()
-		u.press("Y").sent("DeleteApi").picture("orphans-done").press("o").sees("0 of 1 answered", "Sessions")
+		u.press("Y").sent("DeleteApi").picture("orphans-done").press("o").sees("1 needs you", "Sessions")
 	})
 }

@@ -29,8 +29,9 @@ const (
 	damaged state = iota
 	uncertain
 	failed
-	cutShort  // a destroy or rollback
-	elsewhere // locked by a run on another machine, which may be alive or not
+	interrupted // by a kill or a signal, and no longer locked
+	cutShort    // a destroy or rollback
+	elsewhere   // locked by a run on another machine, which may be alive or not
 	running
 	planned
 	partlyDeleted // on purpose
@@ -49,8 +50,10 @@ func (s *stack) state() state {
 		return elsewhere
 	case s.Lock != nil || len(s.Uncertain) > 0:
 		return uncertain
-	case s.lastRunFailed() && !s.plannedLast():
+	case s.lastRunFailed() || s.storedFailure() != "":
 		return failed
+	case s.wasCutOff():
+		return interrupted
 	case s.Unfinished != nil && !s.plannedLast():
 		if describe.Partial(s.Unfinished) {
 			return partlyDeleted
@@ -68,9 +71,43 @@ func (s *stack) lastRunFailed() bool {
 	return s.Last != nil && (describe.Failed(s.Last) || s.Last.Exit == deploy.ExitStore)
 }
 
+// storedFailure names the resources whose create or update has failed in AWS, or is "".
+func (s *stack) storedFailure() string {
+	switch {
+	case len(s.Incomplete) > 0:
+		return words.Some(s.Names.OfEach(s.Incomplete), 2) + ": create failed"
+	case len(s.NotUpdated) > 0:
+		return words.Some(s.Names.OfEach(s.NotUpdated), 2) + ": update failed"
+	}
+	return ""
+}
+
+// wasCutOff reports whether a release was interrupted during its run in this stack.
+func (s *stack) wasCutOff() bool {
+	return s.Interrupted != nil && s.Interrupted.Stack == s.ID && s.Interrupted.HasStoppedShort()
+}
+
+// howLive continues a sentence about the deploy that was cut off. Another machine's progress is only in the journal.
+func (s *stack) howLive() string {
+	hasReportedResults := s.Progress != nil && s.Progress.Done() > 0
+	if hasReportedResults || s.Interrupted.Counts[string(event.Done)] > 0 {
+		return " is partly live"
+	}
+	return " may be partly live"
+}
+
+// wasNotReached reports whether a release was interrupted before it started this stack.
+func (s *stack) wasNotReached() bool { return s.Interrupted != nil && s.IsPending() }
+
+// needsUser reports whether the first line counts the stack. If a release stopped between two stacks, no other stack
+// stands for it, so those that it has not started need the user.
+func (s *stack) needsUser() bool {
+	return s.state() < elsewhere || (s.wasNotReached() && !s.Interrupted.HasStoppedShort())
+}
+
 // hasWorkLeft reports whether the last plan has changes that were not made, or the last run stopped short and no plan has followed it.
 func (s *stack) hasWorkLeft() bool {
-	if s.Last == nil || s.Resume != nil || s.HalfImported {
+	if s.Last == nil || s.Resume != nil || s.HalfImported || s.wasNotReached() {
 		return true
 	}
 	stoppedShort := (s.StoppedShort || s.IsRolledBack() || s.IsPending()) && !s.plannedLast()
@@ -111,6 +148,34 @@ func (m *model) lastSign(s *stack) string {
 	return m.ago(cmp.Or(s.Lock.LastWrite, s.Lock.Since))
 }
 
+const takeLockHint = "If its process is gone, press R to take the lock."
+
+func (m *model) lockedElsewhere(s *stack) string {
+	return "locked by " + describe.Who(s.Lock.Owner) + ", last active " + m.lastSign(s)
+}
+
+// howItStopped says in a few words what became of a release. It says "died" only if this machine can prove that.
+// commit names a deploy, and may be "".
+func (m *model) howItStopped(run *record.Execution, commit string) string {
+	st := m.home.lookup(run.Stack)
+	verb := describe.Verb(run)
+	if run.Verb == record.VerbDeploy {
+		verb += labelled(" of ", commit)
+	}
+	when := m.ago(cmp.Or(run.Ended, run.Began))
+	switch hasLock := st.Lock != nil && st.Lock.Execution == run.ID; {
+	case hasLock && st.lockedBy(resource.No):
+		return verb + " died " + m.lastSign(st)
+	case hasLock:
+		return "locked by " + run.Owner.User
+	case run.Ended.IsZero():
+		return verb + " interrupted " + when
+	case st.Interrupted == nil: // It has ended while the user was looking.
+		return describe.Ended(run) + " " + when
+	}
+	return verb + " stopped " + when
+}
+
 // whyLocked refuses a change while another run has the lock.
 func (s *stack) whyLocked() string {
 	switch {
@@ -121,34 +186,27 @@ func (s *stack) whyLocked() string {
 	case s.lockedBy(resource.No):
 		return "Not now: a " + s.Lock.Verb + " of this stack died. Press R to recover."
 	}
-	return "Not now: " + describe.Who(s.Lock.Owner) + " has the lock. If its process is gone, press R to take the lock."
+	return "Not now: " + describe.Who(s.Lock.Owner) + " has the lock. " + takeLockHint
+}
+
+// openCreates counts the records that a recovery would check.
+func (s *stack) openCreates() int {
+	return len(s.Uncertain) + len(s.Refused) + s.Counts[record.Acknowledged]
 }
 
 func (s *stack) whyNoRecovery() string {
-	open := len(s.Uncertain) + len(s.Refused) + s.Counts[record.Acknowledged]
 	switch {
 	case s.lockedBy(resource.Yes):
 		return s.whyLocked()
-	case s.Lock == nil && open == 0:
+	case s.Lock == nil && s.openCreates() == 0 && s.Interrupted == nil:
 		return "Nothing to recover in " + s.ID.Name + "."
 	}
 	return ""
 }
 
-// openDeletes names the deletes that a run began and did not finish.
-func (s *stack) openDeletes() string {
-	if len(s.Deleting) > 0 {
-		return "The delete of " + some(s.Names.OfEach(s.Deleting)) + " did not finish. The next plan checks what is left."
-	}
-	return ""
-}
-
-// summary is the stack's row.
+// summary is the remark in a stack's row. A stack that needs nothing has none.
 func (m *model) summary(s *stack) string {
-	var unsure string
-	if len(s.Uncertain) > 0 {
-		unsure = words.Count(len(s.Uncertain), "resource") + " uncertain"
-	}
+	unsure := counted("%d uncertain", len(s.Uncertain))
 	switch s.state() {
 	case damaged:
 		return words.Count(len(s.Unreadable), "record") + " cannot be read"
@@ -157,18 +215,25 @@ func (m *model) summary(s *stack) string {
 			return unsure
 		}
 		return s.lock().Row + " " + m.lastSign(s) + labelled(", ", unsure)
+	case interrupted:
+		return m.howItStopped(s.Interrupted, "")
 	case failed:
+		if stored := s.storedFailure(); stored != "" {
+			return stored
+		}
 		return fmt.Sprintf("%s failed %s on %d of %d", s.Last.Verb, m.ago(s.Last.Ended), s.Last.Counts[string(event.Failed)], total(s.Last.Counts))
 	case cutShort, partlyDeleted:
 		return describe.Unfinished(s.Unfinished) + ", " + m.ago(cmp.Or(s.Unfinished.Ended, s.Unfinished.Began))
 	case elsewhere:
-		return "locked by " + describe.Who(s.Lock.Owner) + ", last active " + m.lastSign(s)
+		return m.lockedElsewhere(s)
 	case running:
 		return s.lock().Row + s.howFar() + ", " + describe.Stopwatch(m.now().Sub(s.Lock.Since))
 	case planned:
 		return m.pendingWork(s)
+	case empty:
+		return "empty"
 	}
-	return words.Count(s.resources(), "resource") + ", " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
+	return ""
 }
 
 func (m *model) pendingWork(s *stack) string {
@@ -179,6 +244,8 @@ func (m *model) pendingWork(s *stack) string {
 		return "import unfinished"
 	case s.Exporting:
 		return "export unfinished"
+	case s.wasNotReached():
+		return cmp.Or(describe.Commit(s.Interrupted).Row, s.Interrupted.Verb) + " not started"
 	case s.plannedLast():
 		parts := []string{words.Count(c.Changes+c.Blocked, "resource") + " to change"}
 		if c.Losses > 0 {
@@ -190,7 +257,7 @@ func (m *model) pendingWork(s *stack) string {
 		parts = append(parts, "planned "+m.ago(c.PlannedAt))
 		return words.Join(", ", parts...)
 	case c.Missing > 0:
-		return words.Count(s.resources(), "resource") + fmt.Sprintf(", %d not created yet", c.Missing)
+		return fmt.Sprintf("%d not created yet", c.Missing)
 	case s.Last == nil:
 		return "not deployed yet"
 	case s.Last.Verb == string(plan.VerbRollback) && s.Last.HasStoppedShort(): // The stack may well be complete.

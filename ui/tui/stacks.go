@@ -57,21 +57,23 @@ func (s *stacksScreen) lookup(id record.StackID) *stack {
 	return &stack{Status: stackinfo.Status{ID: id}, word: id.String()}
 }
 
-// diedWith returns a stack, and the others whose locks the same release has left behind, by name.
-func (s *stacksScreen) diedWith(id record.StackID) []record.StackID {
-	releaseOf := func(st *stack) string {
-		if st.Lock == nil || st.lockedBy(resource.Yes) {
-			return ""
+// interruptedWith returns the stacks that the interrupted release of a stack has left locked or uncertain, by name. If
+// there are none, it returns that stack.
+func (s *stacksScreen) interruptedWith(id record.StackID) []record.StackID {
+	own := s.lookup(id)
+	lockedFor := func(st *stack) *record.Execution { // A move between stacks has a lock, but no plan.
+		if st.Lock == nil {
+			return nil
 		}
-		return cmp.Or(st.Lock.Release, &record.Release{}).ID
+		return new(st.Lock.Begun())
 	}
-	release := releaseOf(s.lookup(id))
-	if release == "" {
-		return []record.StackID{id}
-	}
-	dead := lists.Map(lists.Filter(s.stacks, func(st *stack) bool { return releaseOf(st) == release }), stackID)
-	slices.SortFunc(dead, func(a, b record.StackID) int { return cmp.Compare(a.String(), b.String()) })
-	return dead
+	stacks := lists.Map(lists.Filter(s.stacks, func(st *stack) bool {
+		isOfRelease := st == own || stackinfo.IsSameRelease(st.Interrupted, own.Interrupted) ||
+			stackinfo.IsSameRelease(lockedFor(st), lockedFor(own))
+		return isOfRelease && !st.lockedBy(resource.Yes) && (st.Lock != nil || st.openCreates() > 0)
+	}), stackID)
+	slices.SortFunc(stacks, func(a, b record.StackID) int { return cmp.Compare(a.String(), b.String()) })
+	return lists.Or(stacks, []record.StackID{id})
 }
 
 func stackID(st *stack) record.StackID { return st.ID }
@@ -238,14 +240,14 @@ func (s *stacksScreen) enter() {
 // enterStack opens the screen that a stack's state calls for.
 func (s *stacksScreen) enterStack(st *stack) {
 	switch state := st.state(); {
-	case state == running || state == elsewhere || s.runOf(st.ID) != nil:
+	case state == running, s.runOf(st.ID) != nil, state == elsewhere && st.Interrupted == nil:
 		s.watch(st)
 	case state == damaged:
 		s.zoom()
-	case state == uncertain:
+	case state == uncertain, state == elsewhere, st.wasCutOff(), st.wasNotReached():
 		s.openRecovery(st.ID, "")
-	case state == failed:
-		s.openPast(st.Last, false)
+	case st.lastRunFailed():
+		s.openPast(st.Last, asList)
 	case state == planned && (st.plannedLast() || st.Last == nil):
 		s.openSavedPlan(st.ID)
 	case state == deployed:

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -22,22 +23,21 @@ import (
 // manyStacks is the number from which quiet stacks form one group, so that each is always in the same place.
 const manyStacks = 30
 
-const resumeHint = "Press enter to see what is left to delete, or P to plan a deploy instead. Neither changes anything."
-
 var stateStyles = [...]struct {
-	group, sign, enter string
-	role               theme.Role
+	sign string
+	role theme.Role
 }{
-	damaged:       {"NEEDS YOU", "!", "", theme.Bad},
-	uncertain:     {"NEEDS YOU", "?", "Press enter to check AWS and see your options. This changes nothing.", theme.Warn},
-	failed:        {"NEEDS YOU", "x", "Press enter to see what failed, and how to continue.", theme.Bad},
-	cutShort:      {"NEEDS YOU", "!", resumeHint, theme.Warn},
-	elsewhere:     {"LOCKED FROM ANOTHER MACHINE", "*", "Press enter to watch the run. If its process is gone, press R to take the lock.", theme.Warn},
-	running:       {"DEPLOYING NOW", "*", "Press enter to watch the run.", theme.Plain},
-	planned:       {"CHANGES PENDING", "~", "Press enter to see the plan. This changes nothing.", theme.Plain},
-	partlyDeleted: {"PARTLY DELETED", "-", resumeHint, theme.Plain},
-	deployed:      {"DEPLOYED", "=", "Press enter to see the stack's resources, or P to compare the stack with its template.", theme.Plain},
-	empty:         {"EMPTY", ".", "Press enter to plan the stack again. This changes nothing.", theme.Dim},
+	damaged:       {"!", theme.Bad},
+	uncertain:     {"?", theme.Warn},
+	failed:        {"x", theme.Bad},
+	interrupted:   {"!", theme.Warn},
+	cutShort:      {"!", theme.Warn},
+	elsewhere:     {"*", theme.Warn},
+	running:       {"*", theme.Plain},
+	planned:       {"~", theme.Plain},
+	partlyDeleted: {"-", theme.Plain},
+	deployed:      {"=", theme.Plain},
+	empty:         {".", theme.Dim},
 }
 
 func (s *stacksScreen) arrange() {
@@ -57,19 +57,18 @@ func (s *stacksScreen) arrange() {
 	slices.SortFunc(s.stacks, func(a, b *stack) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), s.compareInGroup(a, b)) })
 
 	var rows []widget.Row
-	var heading widget.Row
-	for _, st := range s.stacks {
-		own := widget.Heading(theme.Strong, stateStyles[st.state()].group, "")
-		if many && st.state() >= planned {
-			own = widget.Heading(theme.Strong, "ALL STACKS", s.orderHint())
-		}
-		if own.Name != heading.Name {
-			heading = own
-			rows = append(rows, heading)
-		}
-		rows = append(rows, s.stackRow(st))
+	titles, cells := s.liveColumns()
+	if len(s.stacks) > 0 {
+		rows = append(rows, widget.Row{Role: theme.Dim, Name: "STACK", Cells: titles})
 	}
-	s.list.Set(slices.Concat(s.appRows(), rows, s.starters()))
+	apps := s.apps()
+	rows = append(rows, lists.Map(apps, s.rowOfApp)...)
+	for i, st := range s.stacks {
+		row := s.stackRow(st, slices.ContainsFunc(apps, func(a *appRow) bool { return slices.Contains(a.stacks, st) }))
+		row.Cells = cells[i]
+		rows = append(rows, row)
+	}
+	s.list.Set(append(rows, s.starters()...))
 }
 
 func (s *stacksScreen) compareInGroup(a, b *stack) int {
@@ -88,11 +87,17 @@ func (s *stacksScreen) orderHint() string {
 	return "by name; v: by last deploy"
 }
 
-func (s *stacksScreen) stackRow(st *stack) widget.Row {
+// stackRow leaves it to the row of the stack's app, if there is one, to say how a release has stopped.
+func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 	style := stateStyles[st.state()]
 	text := s.summary(st)
+	isUnfinished := st.state() == uncertain || st.state() == interrupted
+	if hasAppRow && isUnfinished && st.wasCutOff() && st.Interrupted.Verb == record.VerbDeploy {
+		release := cmp.Or(describe.Commit(st.Interrupted).Row, "deploy")
+		text = words.Join(", ", release+st.howLive(), counted("%d uncertain", len(st.Uncertain)))
+	}
 	if st.word != st.ID.Name { // another stack has the same name
-		text = where(st.ID) + ": " + text
+		text = words.Join(": ", where(st.ID), text)
 	}
 	return widget.Row{
 		Key:    st.ID.String(),
@@ -100,9 +105,9 @@ func (s *stacksScreen) stackRow(st *stack) widget.Row {
 		Mark:   style.sign,
 		Name:   st.ID.Name,
 		Text:   text,
-		Urgent: st.state() <= elsewhere,
+		Urgent: st.needsUser() || st.state() == elsewhere,
 		Data:   st,
-		Values: func() string { return st.ID.String() + " " + st.Template + " " + style.group },
+		Values: func() string { return st.ID.String() + " " + st.Template },
 	}
 }
 
@@ -141,16 +146,11 @@ func (s *stacksScreen) hasStackOf(t project.Template) bool {
 }
 
 func (s *stacksScreen) frame() widget.Frame {
-	var states [empty + 1]int
-	for _, st := range s.stacks {
-		states[st.state()]++
-	}
-	var needy string
-	if n := states[damaged] + states[uncertain] + states[failed] + states[cutShort]; n > 0 {
-		needy = words.Plural(n, "needs you", "need you")
-	}
-	f := widget.Frame{Title: "Stacks", Status: dim("updates automatically")}
-	f.Place = place("reclaim", plain(words.Count(len(s.stacks), "stack")), warn(needy), plain(counted("%d deploying", states[running])))
+	needy := needYou(len(lists.Filter(s.stacks, (*stack).needsUser)))
+	deploying := len(lists.Filter(s.stacks, func(st *stack) bool { return st.state() == running }))
+	scopes := lists.Map(s.stacks, func(st *stack) string { return where(st.ID) })
+	f := widget.Frame{Title: "Stacks", Status: dim(someScopes(scopes))}
+	f.Place = place("reclaim", plain(words.Count(len(s.stacks), "stack")), warn(needy), plain(counted("%d deploying", deploying)))
 	switch {
 	case s.byID == nil:
 		return widget.Frame{Title: f.Title, Place: place("reclaim")}
@@ -160,7 +160,10 @@ func (s *stacksScreen) frame() widget.Frame {
 		f.Status = dim("nothing read from AWS yet")
 	}
 	if s.snapshot.teamCopy != nil {
-		f.Status = dim("team store, read " + s.ago(s.snapshot.teamCopy.AsOf))
+		f.Count = "team store, read " + s.ago(s.snapshot.teamCopy.AsOf)
+	}
+	if len(s.stacks) >= manyStacks {
+		f.Count = words.Join("; ", f.Count, s.orderHint())
 	}
 	f.Detail, s.command = s.detail()
 	return f
@@ -189,8 +192,8 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you review the changes and press Y.")
 		return d, s.app.Line(append([]string{"plan", row.Path}, command.Optional("--stack", row.Stack)...)...)
 	case *appRow:
-		if len(row.in(uncertain)) > 0 {
-			return s.deathDetail(row), s.app.Line("status")
+		if st := row.toRecover(); st != nil {
+			return s.stackDetail(st), s.app.Line("status")
 		}
 		d.Body.Say(theme.Plain, "Press enter to compare all stacks of "+row.Path+" with AWS and see their changes in one list.")
 		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you review the changes and press Y.")
@@ -214,16 +217,21 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	case st.Lock != nil:
 		d.Lead.Say(theme.Plain, st.lock().Full)
 		d.Body.Labelled("job", st.Lock.Owner.Job)
-	default:
-		d.Lead.Say(theme.Plain, capital(s.summary(st))+".")
+	case st.lastRunFailed():
+		d.Lead.Say(theme.Bad, describe.Cause(event.Cause(st.Last.Problems)))
 	}
 	if len(st.Uncertain) > 0 {
 		d.Lead.Say(theme.Plain, "These resources may or may not exist: "+some(st.Names.OfEach(st.Uncertain))+".")
 	}
-	if st.state() < elsewhere {
-		d.Lead.Say(theme.Plain, st.openDeletes())
+	switch st.state() {
+	case elsewhere:
+		d.Lead.Say(theme.Plain, takeLockHint)
+	case cutShort, partlyDeleted:
+		d.Lead.Say(theme.Plain, "Press enter to see what is left to delete, or P to plan a deploy instead.")
 	}
-	d.Lead.Say(theme.Plain, stateStyles[st.state()].enter)
+	if st.LiveIsMixed {
+		d.Lead.Say(theme.Dim, "+ means that an unfinished run may have left parts of two releases live.")
+	}
 	d.Body.Labelled("template", s.shortPath(st.Template))
 	d.Body.Labelled("where", whereExactly(st.ID))
 	d.Body.Labelled("orphans", counted("%d; press o to list them", st.planned.Orphans))

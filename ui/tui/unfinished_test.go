@@ -18,7 +18,7 @@ func TestAFailedDestroyNeedsYouAlthoughARowWasLeftOut(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin), logs("PayLogs", 7))
 		w.fault(awssim.NotExecutedUnanswered, "DeleteApi", -1)
 		u := w.open("").press("X").on("PayLogs").press("space D Y").enters("shop").finish().seesNo("deploy")
-		u.press("esc").sees("NEEDS YOU", "destroy failed").seesNo("blocked").press("enter D").sees("Destroy: 2")
+		u.press("esc").sees("1 needs you", "destroy failed").seesNo("blocked").press("enter D").sees("Destroy: 2")
 	})
 }
 
@@ -31,7 +31,8 @@ func TestAKilledDestroyNamesItsDeleteAndIsResumed(t *testing.T) {
 		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, a, c) }, "DeleteApi")
 		time.Sleep(time.Hour)
 		u := w.open("").size(200, 50).press("enter").sees("Api", "--yes --scope").press("D Y").finish()
-		u.press("esc").sees("NEEDS YOU", "destroy did not finish").press("enter").sees("Destroy: 1")
+		u.press("esc").sees("1 needs you", "destroy interrupted")
+		u.press("enter").sees("IN FLIGHT", "P continue the destroy…").refused("Z").press("P").sees("Destroy: 1")
 	})
 }
 
@@ -39,7 +40,7 @@ func TestAPartialRollbackCanBeResumed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin), role("Pay", "")+"\nOutputs: {Payer: {Value: !GetAtt PayRole.Arn}}")
 		w.open("").press("h Z").on("PayRole").press("space D Y").sent("DeleteRole")
-		u := w.open("").size(120, 40).sees("rollback left 1", "BEFORE THE ROLLBACK").seesNo("NEEDS YOU", "PENDING")
+		u := w.open("").size(120, 40).sees("rollback left 1", "BEFORE THE ROLLBACK").seesNo("1 needs you", ">~")
 		u.press("enter").sees("Roll back: 1").press("esc P").sees("Plan: 1")
 		u.press("esc h Z space D Y").sent("DeleteApi")
 	})

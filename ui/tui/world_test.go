@@ -35,6 +35,7 @@ type world struct {
 	opening sync.Mutex
 	alive   sync.Map  // user → resource.Tri; the default is Yes
 	expires time.Time // of the credentials; zero for never
+	job     string    // the link of the user ci
 }
 
 // shownTypes keeps the pictures the same when the program learns a type.
@@ -98,7 +99,7 @@ func (w *world) as(user string) *app.App {
 		MachineID: func() string { return "51ab70c2d9e84f16" },
 		Owner: func() record.Owner {
 			if user == "ci" {
-				return record.Owner{User: user, Host: "runner-7", PID: 4821}
+				return record.Owner{User: user, Host: "runner-7", PID: 4821, Job: w.job}
 			}
 			return record.Owner{User: user, Host: "laptop", PID: 4821}
 		},

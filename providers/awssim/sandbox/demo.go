@@ -23,6 +23,12 @@ var (
 // secondRelease begins the resources that the killed deploy adds to checkoutTemplate.
 const secondRelease = "  CheckoutApi:"
 
+// firstRelease undoes the edits that the killed deploy makes before it creates those resources.
+var firstRelease = strings.NewReplacer(
+	"python3.13", "python3.12",
+	"VisibilityTimeout: 120", "VisibilityTimeout: 60",
+)
+
 // nextRelease has the edits that the user reviews after the recovery.
 var nextRelease = strings.NewReplacer(
 	"AttributeName: session", "AttributeName: customer",
@@ -44,7 +50,7 @@ func StageDemo(cloud *awssim.Server, dir string, deploy Deployer) (story []strin
 	}{
 		{d.deployFirstRelease, "deployed checkout.yaml to the simulated cloud"},
 		{d.abandonPreview, "a deploy of preview.yaml got no response to CreateApi, and was forgotten"},
-		{d.killSecondRelease, "the next deploy of checkout.yaml sent CreateApi and CreateLogGroup, and was killed with SIGKILL"},
+		{d.killSecondRelease, "the next deploy of checkout.yaml made two edits, sent CreateApi and CreateLogGroup, and was killed with SIGKILL"},
 		{d.meddle, "someone copied the new API with its tags, and a load test changed the new log group"},
 		{d.prepareNextRelease, "checkout.yaml was edited for the next release"},
 	} {
@@ -81,7 +87,7 @@ func (d demo) deploy(file, template string, killWhen func() bool) error {
 
 func (d demo) deployFirstRelease() error {
 	first, _, _ := strings.Cut(checkoutTemplate, secondRelease)
-	return d.deploy("checkout.yaml", first, nil)
+	return d.deploy("checkout.yaml", firstRelease.Replace(first), nil)
 }
 
 func (d demo) abandonPreview() error {

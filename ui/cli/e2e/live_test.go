@@ -80,7 +80,7 @@ func TestASignalEndsTheInterfaceAndRestoresTheTerminal(t *testing.T) {
 			w.crash()
 			s := w.terminal(80, 24)
 			s.command("reclaim")
-			s.shows("3 resources uncertain")
+			s.shows("3 uncertain")
 			s.press("m") // the mouse is on, and a page is open
 			s.shows("Mouse on")
 			s.press("?")
@@ -138,24 +138,24 @@ func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 	w.crash()
 	s := w.terminal(80, 24)
 	s.command("reclaim")
-	s.shows("3 resources uncertain")
+	s.shows("3 uncertain")
 	s.press("m")
 	s.shows("Mouse on")
 	s.press("R")
-	s.shows("NEEDS YOU 2")
+	s.shows("UNCERTAIN: 2 need you")
 	for _, size := range [][2]int{{120, 40}, {80, 24}} {
 		s.press("C-z")
 		s.shows("Stopped")
 		s.sane()
 		s.must("resize-window", "-x", fmt.Sprint(size[0]), "-y", fmt.Sprint(size[1]))
 		s.command("fg")
-		s.shows("NEEDS YOU 2", "\n─ CheckoutApi", "\n"+strings.Repeat("─", size[0])+"\n")
+		s.shows("UNCERTAIN: 2 need you", "\n─ CheckoutApi", "\n"+strings.Repeat("─", size[0])+"\n")
 		s.await(func() string {
 			return s.must("display-message", "-p", "alternate screen and mouse: #{alternate_on}#{mouse_any_flag}")
 		}, "mouse: 11")
 	}
 	s.press("q")
-	s.shows("3 resources uncertain")
+	s.shows("3 uncertain")
 	s.press("q")
 	s.restored(0)
 }

@@ -78,7 +78,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.command("reclaim")
 	s.shows("4 stacks")
 	asked := w.changes()
-	s.key("o", "0 of 6 answered", "checked")
+	s.key("o", "6 need you", "checked")
 	s.key("1", "1 of 6") // reclaims the API that was let go
 	s.press("Tab")
 	s.key("3", "2 of 6") // deletes the file
@@ -110,7 +110,7 @@ func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	s.command("reclaim --region us-east-1")
 	s.shows("1 stack")
 	s.key("o", "cannot tell", "Omit --region")
-	s.key("2", "1 of 1 answered")
+	s.key("2", "all answered")
 	s.key("D", "No answer")
 	s.press("q")
 	s.shows("1 stack")

@@ -48,7 +48,7 @@ func TestTheDemoStartsFromAnEmptyFolderAndTellsItsStory(t *testing.T) {
 	s := newWorld(t).terminal(80, 24)
 	s.command("reclaim")
 	s.shows("no stacks", "demo")
-	s.key("Enter", demoStory, "2 resources uncertain")
+	s.key("Enter", demoStory, "2 uncertain")
 	s.key("q", "no stacks")
 	s.press("q")
 	s.restored(0)

@@ -66,7 +66,7 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 		w.wantsSent("CreateRole", 0)
 
 		s.confirms()
-		s.shows("deployed: 10 of 10")
+		s.shows("deployed: 1 of 1 edit")
 		w.wantsSent("CreateRole", 10)
 		w.wantsSent("DeleteTable", 0)
 		s.press("q", "q")
@@ -88,20 +88,20 @@ func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 	made, copied := w.crash()
 	nonces, heard := w.nonces(), len(w.cloud.Log())
 	s.command("reclaim")
-	s.shows("deploy died", "3 resources uncertain")
+	s.shows("deploy died", "3 uncertain")
 	if log := w.cloud.Log(); len(log) != heard {
 		w.t.Errorf("the first screen asked the cloud: %+v", log[heard:])
 	}
-	if strings.Contains(s.key("Enter", "1 of 3 answered", "the second"), "1 "+made) { // both may be from the same second
+	if strings.Contains(s.key("Enter", "2 need you", "the second"), "1 "+made) { // both may be from the same second
 		s.press("1")
 	} else {
 		s.press("2")
 	}
-	s.key("Tab", "2 of 3 answered", letGo)
+	s.key("Tab", "1 needs you", letGo)
 	answerLogGroup()
-	s.shows("3 of 3 answered")
+	s.shows("all answered")
 	s.confirms()
-	s.shows("recovered: 3 of 3", "not complete")
+	s.shows("recovered: 3 of 3", "plan the rest")
 	w.recovered(nonces, made, copied, choice)
 }
 
@@ -140,8 +140,8 @@ func TestStoryTheUIDiesWithSevenCreatesUnanswered(t *testing.T) {
 		first.signal(syscall.SIGKILL)
 
 		s.command("reclaim")
-		s.shows("deploy died", "7 resources uncertain")
-		s.key("Enter", "7 of 7 answered")
+		s.shows("deploy died", "7 uncertain")
+		s.key("Enter", "all answered")
 		s.confirms()
 		s.shows("recovered: 7 of 7")
 		w.wantsSent("CreateRole", 7)
@@ -164,7 +164,7 @@ func TestStoryClearEightOrphans(t *testing.T) {
 
 		s.command("reclaim")
 		s.shows("2 stacks")
-		s.key("o", "0 of 8 answered", "checked")
+		s.key("o", "8 need you", "checked")
 		s.press("3", "Tab", "2", "Tab", "1", "Tab", "1")
 		s.confirms()
 		s.shows("cleaned up: 7 of 7")

@@ -205,8 +205,14 @@ func (s *screen) key(name string, shows ...string) string {
 // confirms presses D and then Y, which only counts once there was time to read the question.
 func (s *screen) confirms() {
 	s.w.t.Helper()
+	s.confirmsAfter("D")
+}
+
+// confirmsAfter is confirms for another key that opens a question.
+func (s *screen) confirmsAfter(key string) {
+	s.w.t.Helper()
 	asked := s.w.changes()
-	s.key("D", "Go back")
+	s.key(key, "Go back")
 	s.hides(checkingCredentials)
 	time.Sleep(350 * time.Millisecond)
 	if s.w.changes() != asked {

@@ -57,8 +57,8 @@ func constructs(b *testing.B, n int) (path string) {
 	return path
 }
 
-// review opens the plan of a template until its first picture, and returns a function that handles a key and draws.
-func review(b *testing.B, path string) func(tea.Msg) {
+// openPlan returns the UI on the plan of a template, with an empty store.
+func openPlan(b *testing.B, path string) tea.Model {
 	a := app.New(&workspace.Workspace{Options: workspace.Options{StorePath: filepath.Join(b.TempDir(), "store")}, Env: workspace.Env{
 		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
 		Types: workspace.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
@@ -72,6 +72,12 @@ func review(b *testing.B, path string) func(tea.Msg) {
 	b.Cleanup(func() { a.Close() })
 	m, err := tui.New(b.Context(), a, tui.Options{Plan: new(command.PlanOf(path, "")), Theme: "dark"})
 	must(b, err)
+	return m
+}
+
+// review opens the plan of a template until its first picture, and returns a function that handles a key and draws.
+func review(b *testing.B, path string) func(tea.Msg) {
+	m := openPlan(b, path)
 	untilPlanned := tea.WithFilter(func(m tea.Model, msg tea.Msg) tea.Msg {
 		if text := m.View().Content; strings.Contains(text, "new resources") {
 			return tea.QuitMsg{}
@@ -80,7 +86,7 @@ func review(b *testing.B, path string) func(tea.Msg) {
 		}
 		return msg
 	})
-	_, err = tea.NewProgram(m, untilPlanned, tea.WithInput(nil), tea.WithoutRenderer(), tea.WithWindowSize(columns, lines)).Run()
+	_, err := tea.NewProgram(m, untilPlanned, tea.WithInput(nil), tea.WithoutRenderer(), tea.WithWindowSize(columns, lines)).Run()
 	must(b, err)
 	return func(msg tea.Msg) { m.Update(msg); m.View() }
 }
@@ -167,6 +173,53 @@ func BenchmarkFirstPictureOfAPlan(b *testing.B) {
 	b.ReportMetric(float64(median(times["tree-5000"]))/float64(median(times["rows-5000"])), "tree/rows")
 }
 
+// frameRequest is a message that the program answers with its frame, once it has handled all earlier messages.
+type frameRequest chan string
+
+// BenchmarkKeysDuringADeploy times cursor keys while the UI deploys 2,000 resources that each have a row. The time
+// includes a key's wait behind the run's events.
+func BenchmarkKeysDuringADeploy(b *testing.B) {
+	answerRequests := tea.WithFilter(func(m tea.Model, msg tea.Msg) tea.Msg {
+		if request, ok := msg.(frameRequest); ok {
+			request <- m.View().Content
+			return nil
+		}
+		return msg
+	})
+	var times []time.Duration
+	for b.Loop() {
+		p := tea.NewProgram(openPlan(b, template(b, 2000)), answerRequests,
+			tea.WithInput(nil), tea.WithoutRenderer(), tea.WithWindowSize(columns, lines))
+		ended := make(chan error)
+		go func() {
+			_, err := p.Run()
+			ended <- err
+		}()
+		pressUntil := func(key, text string) (times []time.Duration) {
+			for frame := ""; !strings.Contains(frame, text); time.Sleep(5 * time.Millisecond) {
+				began := time.Now()
+				request := make(frameRequest, 1)
+				p.Send(tea.KeyPressMsg{Text: key})
+				p.Send(request)
+				frame = <-request
+				times = append(times, time.Since(began))
+				if strings.Contains(frame, "failed") {
+					b.Fatal(frame)
+				}
+			}
+			return times
+		}
+		pressUntil("D", "Go back")
+		pressUntil("Y", "deploying")
+		times = append(times, pressUntil("j", "deployed: 2000")...)
+		p.Quit()
+		must(b, <-ended)
+	}
+	reportMedian(b, times, "key")
+	b.ReportMetric(slices.Max(times).Seconds()*1000, "ms/slowest-key")
+	b.ReportMetric(float64(len(times)), "keys")
+}
+
 // start runs the program on a terminal until its output has the stack, and returns the output that follows.
 func start(b *testing.B, program, dir string) (output <-chan string, stop func()) {
 	cmd := exec.Command(program)
@@ -181,7 +234,7 @@ func start(b *testing.B, program, dir string) (output <-chan string, stop func()
 			chunks <- string(buffer[:n])
 		}
 	}()
-	for text := ""; !strings.Contains(text, "DEPLOYED"); {
+	for text := ""; !strings.Contains(text, "RESOURCES"); {
 		chunk, open := <-chunks
 		if text += chunk; !open {
 			b.Fatalf("the program ended: %q", text)

@@ -22,7 +22,7 @@ const (
 
 // columns has a width for each column: that of its widest cell or, after share, the width that it gets.
 type columns struct {
-	mark, place, name, kind, text, note, fold int
+	mark, place, name, kind, cells, text, note, fold int
 
 	tail     int // the widest text together with its aside and its fold sign
 	sentence int // the widest text of a row that spans the columns
@@ -43,6 +43,7 @@ func (c *columns) include(r *Row, lead int) {
 	c.place = max(c.place, quickWidth(r.Place))
 	c.name = max(c.name, levelIndent*r.Depth+quickWidth(r.Name))
 	c.kind = max(c.kind, quickWidth(r.Type))
+	c.cells = max(c.cells, quickWidth(r.Cells))
 	c.text = max(c.text, text)
 	c.note = max(c.note, quickWidth(r.Note))
 	c.fold = max(c.fold, fold)
@@ -53,7 +54,7 @@ func (c *columns) include(r *Row, lead int) {
 func (c columns) join(o columns) columns {
 	return columns{
 		mark: max(c.mark, o.mark), place: max(c.place, o.place), name: max(c.name, o.name), kind: max(c.kind, o.kind),
-		text: max(c.text, o.text), note: max(c.note, o.note), fold: max(c.fold, o.fold),
+		cells: max(c.cells, o.cells), text: max(c.text, o.text), note: max(c.note, o.note), fold: max(c.fold, o.fold),
 		tail: max(c.tail, o.tail), sentence: max(c.sentence, o.sentence),
 	}
 }
@@ -70,7 +71,7 @@ func quickWidth(s string) int {
 
 // beforeText is the width of all that stands left of the text.
 func (c columns) beforeText() int {
-	return 2 + c.mark + padded(c.place) + c.name + columnGap + padded(c.kind)
+	return 2 + c.mark + padded(c.place) + c.name + columnGap + padded(c.kind) + padded(c.cells)
 }
 
 // width is the width of a list in which no column is cut, with its right margin.
@@ -103,6 +104,7 @@ func (c columns) shrink(width int) columns {
 	c.kind = min(c.kind, width/5)
 	if width < typesFrom {
 		c.kind = 0
+		c.cells = 0
 	}
 	needed := min(c.text, readableText)
 	if c.note > 0 {
@@ -148,7 +150,7 @@ func (c columns) draw(r *Row, fold string, width, height int) Text {
 
 // head lays out the columns before a row's text.
 func (c columns) head(r *Row) Line {
-	const mostSpans = 7
+	const mostSpans = 8
 	box, sign := r.MarkSpans()
 	spans := append(make([]Span, 0, mostSpans), T(r.Role, " "), box, sign, T(theme.Plain, spaces(c.mark-Width(r.Mark)+1)))
 	if r.isSentence() {
@@ -161,6 +163,9 @@ func (c columns) head(r *Row) Line {
 	spans = append(spans, Cell(r.Change, spaces(indent)+CutPath(r.Name, c.name-indent), c.name+columnGap))
 	if c.kind > 0 {
 		spans = append(spans, Cell(theme.Dim, Cut(r.Type, c.kind), c.kind+columnGap))
+	}
+	if c.cells > 0 {
+		spans = append(spans, Cell(theme.Plain, r.Cells, c.cells+columnGap))
 	}
 	return L(spans...)
 }

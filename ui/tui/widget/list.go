@@ -276,6 +276,8 @@ func (l *List) draw(at int, shared columns, width, height int) Text {
 	switch r := &l.rows[i]; {
 	case r.Draw != nil:
 		return Text{r.Draw(width)}
+	case r.isHeading() && r.Cells != "":
+		return Text{L(T(r.Role, shared.head(r).String()))}
 	case r.isHeading():
 		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}
 	}

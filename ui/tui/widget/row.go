@@ -15,6 +15,7 @@ type Row struct {
 	Mark       string
 	Place      string // in a column before the name, such as the stack
 	Name, Type string // without a name, the text spans the columns
+	Cells      string // columns that the screen has laid out, before the text; a narrow list omits them. A heading has their titles
 	Text       string
 	Lead       string // begins the text while the list has no room for its headings
 	Wraps      bool   // the text gets spare lines before the texts of other rows do
@@ -60,7 +61,7 @@ func (r *Row) MarkSpans() (before, sign Span) {
 // Matches reports whether the row contains every word of query.
 func (r *Row) Matches(query string) bool {
 	for word := range strings.FieldsSeq(query) {
-		if !Contains(r.Place+" "+r.Name+" "+r.Type+" "+r.Text+" "+r.Note+" "+r.Aside.Full, word) && (r.Values == nil || !Contains(r.Values(), word)) {
+		if !Contains(r.Place+" "+r.Name+" "+r.Type+" "+r.Cells+" "+r.Text+" "+r.Note+" "+r.Aside.Full, word) && (r.Values == nil || !Contains(r.Values(), word)) {
 			return false
 		}
 	}

@@ -46,6 +46,9 @@ func (l *List) layOut() {
 		l.visible = append(l.visible, i)
 		if l.rows[i].isHeading() {
 			l.headings = append(l.headings, len(l.visible)-1)
+			if l.rows[i].Cells != "" { // Its name is the title of a column.
+				l.topColumns.include(&l.rows[i], 0)
+			}
 			continue
 		}
 		if l.rows[i].Tall {

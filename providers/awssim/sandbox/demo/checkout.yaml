@@ -41,8 +41,14 @@ Resources:
           def charge(cart, context):
               return sum(cart["prices"])
 
+  Receipts:
+    Type: AWS::SQS::Queue
+    Properties:
+      VisibilityTimeout: 120
+
   CheckoutApi:
     Type: AWS::ApiGatewayV2::Api
+    DependsOn: [Charge, Receipts]
     Properties:
       Name: checkout
       ProtocolType: HTTP
@@ -54,3 +60,9 @@ Resources:
     Type: AWS::Logs::LogGroup
     Properties:
       RetentionInDays: 30
+
+  CheckoutStage:
+    Type: AWS::ApiGatewayV2::Stage
+    Properties:
+      ApiId: !Ref CheckoutApi
+      StageName: live

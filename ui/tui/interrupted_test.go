@@ -1,0 +1,43 @@
+package tui
+
+import (
+	"fmt"
+	"os"
+	"testing"
+	"time"
+
+	"reclaim/providers/awssim"
+)
+
+func TestAReleaseCanBeRolledBackIfItsKilledStackHadChangedNothing(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.releaseChain()
+		w.chain(map[string][]string{
+			"data": {logs("dataOne", 7), logs("dataTwo", 7), role("data", "Description: new")},
+			"api":  {logs("apiOne", 7), logs("apiTwo", 7), role("api", ""), table("Orders", "id")},
+		})
+		w.cloud.AddFault(awssim.Fault{Operation: "DescribeTable", Skip: 1, Kind: awssim.AnsweredLate, Delay: time.Hour})
+		w.killRun(w.beginApp)
+		u := w.open("").press("enter").sees("1 edit live, 1 not started").press("Z Y").finish()
+		u.press("D Y").sent("UpdateRole").press("esc").seesNo("needs you", "interrupted")
+	})
+}
+
+func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.small()
+		w.kill("shop.yaml", retention)
+		u := w.open("").press("enter D Y").finish()
+		killed := u.m.home.stacks[0].Interrupted
+		w.fault(awssim.Denied, "UpdateRole", -1)
+		for n := range 25 {
+			w.deploy("shop.yaml", role("Mail", fmt.Sprint("Description: try", n)), with("DependsOn: MailRole", logs("PayLogs", 30)))
+		}
+		kept, err := u.m.app.StackInfo.PlanOfRun(w.Context(), killed.Plan)
+		if kept != nil || err != nil {
+			w.Fatalf("the plan was not pruned: %v", err)
+		}
+		w.must(os.RemoveAll(".reclaim/events"))
+		w.open("").press("enter").sees("IN FLIGHT >? ~ PayLogs log group no response")
+	})
+}

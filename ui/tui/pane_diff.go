@@ -1,0 +1,94 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// paneDiff is the diff of a row in the detail pane. An edited value gets a red line and a green line if the pane has
+// room for that, and one line otherwise.
+func (m *model) paneDiff(e *describe.Entry) widget.Text {
+	lines := e.Diff()
+	markForcing(lines, e.Item())
+	tall := slices.Concat(lists.Map(lines, oldAboveNew)...)
+	if room := m.canvas.Height / 5; len(tall) <= room {
+		lines = tall
+	}
+	return diffText(lines, 0)
+}
+
+// markForcing adds a note to the last changed line of each property that forces an item's replacement.
+func markForcing(lines []describe.Line, it *plan.Item) {
+	marked := map[value.Path]bool{}
+	for i, l := range slices.Backward(lines) {
+		forces := it.Intended() == action.Replace && l.Path != "" && slices.ContainsFunc(it.Cause, l.Path.Within)
+		if forces && l.Op != delta.Same && !marked[l.Path] {
+			lines[i].Note = words.Join("; ", l.Note, "forces replacement")
+			marked[l.Path] = true
+		}
+	}
+}
+
+// oldAboveNew splits a line of the form "old → new" in two. It returns any other line as it is.
+func oldAboveNew(l describe.Line) []describe.Line {
+	isPair := l.Op == delta.Changed && l.Label != "" && len(l.Pieces) == 3 && l.Pieces[1].Mark == describe.Arrow
+	if !isPair {
+		return []describe.Line{l}
+	}
+	was, is := l, l
+	was.Op = delta.Gone
+	was.Pieces = l.Pieces[:1]
+	was.Note = ""
+	is.Op = delta.Added
+	is.Pieces = l.Pieces[2:]
+	return []describe.Line{was, is}
+}
+
+// sideRole is red for the piece before an arrow, and green for the piece after it.
+func sideRole(pieces []describe.Piece, i int) theme.Role {
+	switch {
+	case i+1 < len(pieces) && pieces[i+1].Mark == describe.Arrow:
+		return theme.Deleted
+	case i > 0 && pieces[i-1].Mark == describe.Arrow:
+		return theme.Created
+	}
+	return theme.Plain
+}
+
+// replacesRevision reports the routine replacement of an immutable revision, such as a task definition: the new
+// revision comes first, and the old revision is then deleted without a loss.
+func (s *stackPlan) replacesRevision(it *plan.Item) bool {
+	schema, isKnown := s.app.Types.Lookup(it.Type)
+	deletesAfterwards := it.OldFate == words.DeletedAfter.With(it.Old).String()
+	isRoutine := it.Action == action.Replace && deletesAfterwards && describe.Loss(it).Full == "" && !it.Outlook.WouldFail()
+	return isKnown && schema.Revision && isRoutine
+}
+
+// revisionSteps shows such a replacement as its steps. The sentences that say more than those steps follow them.
+func (s *stackPlan) revisionSteps(e *describe.Entry) (out widget.Text) {
+	it := e.Item()
+	out.Say(theme.Created, "+  new revision")
+	for _, follower := range e.Followers[:min(len(e.Followers), listedInDetail)] {
+		says := ": " + follower.Says()
+		if follower.Item().Action == action.Update && slices.Contains(follower.Item().CausedBy, it.ID) {
+			says = " switches to it"
+		}
+		out.Say(changeRole(follower.Sign, theme.Plain), fmt.Sprintf("%-2s %s%s", follower.Sign, follower.Label, says))
+	}
+	out.Say(theme.Dim, counted("and %d more", len(e.Followers)-listedInDetail))
+	out.Say(theme.Dim, "-  revision "+it.Old[strings.LastIndex(it.Old, ":")+1:])
+	others := lists.Without(describe.Reasons(it, words.TakeOverWith, words.Immutable), it.OldFate)
+	out.Say(theme.Plain, s.names.In(describe.WithShortID(it, strings.Join(others, "\n"))))
+	return out
+}

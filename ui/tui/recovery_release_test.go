@@ -1,0 +1,173 @@
+package tui
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"testing"
+	"time"
+
+	"reclaim/engine/model/resource"
+	"reclaim/providers/awssim"
+	"reclaim/ui/text/describe"
+)
+
+// writeRelease writes an app of three stacks that deploy in turn. Each release edits all of them.
+func (w *world) writeRelease(n int) {
+	version := fmt.Sprint("CheckoutFnVersion", n)
+	w.chain(map[string][]string{
+		"data": {role("Backup", fmt.Sprintf("MaxSessionDuration: %d", 3600*n))},
+		"api": {
+			role("Checkout", ""),
+			logs("AuditLogs", 30*n),
+			with("DependsOn: AuditLogs", function("Checkout", 512*n, "pass")),
+			version + ": {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref CheckoutFn}}",
+			"Serving: {Type: AWS::Lambda::Alias, Properties: {Name: serving, FunctionName: !Ref CheckoutFn, " +
+				"FunctionVersion: !GetAtt " + version + ".Version}}",
+			with("DependsOn: Serving", api("OrdersApi", fmt.Sprintf(`"https://%d.example"`, n))),
+		},
+		"web": {role("Site", fmt.Sprintf("Description: release %d", n))},
+	})
+}
+
+// commitAll commits the templates. The dates are fixed, so that the pictures keep their commits.
+func (w *world) commitAll() {
+	git := exec.Command("sh", "-c", "git init -q && git add *.yaml && git -c user.name=dev -c user.email=dev@example.com commit -qm edit")
+	git.Env = append(os.Environ(), "GIT_AUTHOR_DATE=2026-03-02T12:00:00Z", "GIT_COMMITTER_DATE=2026-03-02T12:00:00Z")
+	w.must(git.Run())
+}
+
+// killRelease deploys the first release, and kills the second while it waits for the response to an operation.
+func (w *world) killRelease(operation string) {
+	w.writeRelease(1)
+	w.commitAll()
+	w.deployWithYes()
+	time.Sleep(50 * time.Hour)
+	w.writeRelease(2)
+	w.commitAll()
+	w.killRun(func(ctx context.Context) func() {
+		wait := w.beginApp(ctx)
+		time.Sleep(20 * time.Second)
+		return wait
+	}, operation)
+	time.Sleep(4 * time.Minute)
+}
+
+const updateFunction = "UpdateFunctionConfiguration"
+
+func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.killRelease(updateFunction)
+		u := w.open("").picture("stacks-interrupted").sees("1 needs you", "is partly live", "not started", "+ 2d ci")
+		u.press("enter").picture("recovery-release", tiny, wide)
+		u.sees("deploy died 4m ago", "2 edits live, 1 in flight, 1 edit and 1 stack not started", "checked just now",
+			"IN FLIGHT >? ~ api CheckoutFn", "no response", "web the whole stack", "LIVE ✓ ~ data BackupRole",
+			updateFunction+" sent", "P continue…")
+		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
+		w.slow(4*time.Second, "UpdateAlias")
+		u.press("D Y").wait(2*time.Second).picture("app-run").sees("0 of 3 edits", ">* ~ api CheckoutFn")
+		u.press("]").sees(">. ~ web SiteRole").press("[ x").sees("api deploying", "timeline").press("x")
+		u.finish().sees("shop deployed: 3 edits").press("esc").seesNo("needs you", "died", "+")
+	})
+}
+
+func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.killRelease("UpdateApi")
+		u := w.open("").press("enter").sees("3 edits live", "clean-up left").press("D Y").finish()
+		u.press("D").sees("Plan: ").press("esc").sees("1 needs you").press("enter").sees("deploy interrupted", "3 edits live")
+		u.press("Z").sees("Roll back to").on("AuditLogs").press("space").enters("/shop/audit").press("D Y").finish()
+		u.sees("shop rolled back").press("esc").seesNo("needs you", "interrupted", "not started", "+")
+		if live := u.m.home.stacks; live[0].Live.Basis.Git != live[len(live)-1].Live.Basis.Git {
+			w.Errorf("the stacks show different commits:\n%s", u.screen())
+		}
+	})
+}
+
+func TestAnotherMachineSeesTheSameRowsFromTheJournal(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.job = "https://ci.example.com/jobs/7"
+		w.killRelease(updateFunction)
+		w.must(os.RemoveAll(".reclaim/events"))
+		w.alive.Store("ci", resource.Perhaps)
+		w.writeRelease(3)
+		w.commitAll()
+		u := w.open("").seesNo("died").press("enter").picture("recovery-elsewhere").seesNo("died")
+		u.sees("2 edits live, 1 in flight, 1 edit and 1 stack not started", "it may still be running", w.job,
+			"pipeline again", takeLockHint, "P plan this folder…")
+		killed := "The interrupted deploy was of " + describe.Commit(u.m.home.stacks[0].Interrupted).Row
+		u.press("P Y").enters("runner-7").finish().sees("This folder has", killed).press("D").sees(killed).sent()
+	})
+}
+
+func TestWithoutACheckoutARecoveryShowsTheCommand(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.small()
+		w.kill("shop.yaml", retention)
+		w.must(os.Remove("shop.yaml"))
+		w.open("").press("enter").sees("in a checkout: reclaim deploy shop.yaml", "PayLogs").refused("P")
+	})
+}
+
+func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
+	inWorld(t, func(w *world) {
+		inTurn := func(days int) []string {
+			return []string{logs("A", days), with("DependsOn: A", logs("B", days)), with("DependsOn: B", logs("C", days))}
+		}
+		w.deploy("shop.yaml", inTurn(7)...)
+		w.write("shop.yaml", inTurn(30)...)
+		w.cloud.AddFault(awssim.Fault{Operation: retention, Skip: 1, Kind: awssim.AnsweredLate, Delay: time.Hour})
+		w.kill("shop.yaml")
+		u := w.open("").press("enter").sees("IN FLIGHT >? ~ B", "NOT STARTED . ~ C", "LIVE ✓ ~ A")
+		u.on("C").sees("is still 7").press("D Y").finish()
+
+		w.fault(awssim.Denied, retention, -1)
+		w.deploy("shop.yaml", inTurn(60)...)
+		w.open("").sees("1 needs you").press("enter").sees("DONE ✓ ~ A", "A later run").seesNo("LIVE")
+	})
+}
+
+func TestAFailureBeforeTheKillIsListedWithOrWithoutEvents(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
+		w.write("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: new"))
+		w.fault(awssim.Denied, "UpdateRole", 1)
+		w.kill("shop.yaml", retention)
+		w.open("").press("enter").sees("FAILED >x ~ PayRole", "IN FLIGHT ? ~ PayLogs")
+		w.must(os.RemoveAll(".reclaim/events"))
+		w.open("").press("enter").sees("FAILED >x ~ PayRole", "IN FLIGHT ? ~ PayLogs")
+	})
+}
+
+func TestADeployThatOnlyLackedItsEndCanBeCompleted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7))
+		w.write("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
+		w.kill("shop.yaml", "CreateRole")
+		u := w.open("").press("enter D Y").finish().press("esc").sees("1 needs you").press("enter").sees("LIVE >✓ + PayRole")
+		u.press("P").sees("Nothing to change").press("D Y").sent().press("esc").seesNo("needs you")
+	})
+}
+
+func service(image string) []string {
+	return []string{
+		"Cluster: {Type: AWS::ECS::Cluster}",
+		"Task: {Type: AWS::ECS::TaskDefinition, Properties: {Family: web, " +
+			`ContainerDefinitions: [{Name: web, Image: "` + image + `", Memory: 128}]}}`,
+		"Service: {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref Task, DesiredCount: 2}}",
+	}
+}
+
+// S19: the create may end during the wait, or while the user still reads the question.
+func TestASuccessfulWaitEndsTheRecovery(t *testing.T) {
+	for _, reading := range []time.Duration{0, 5 * time.Minute} {
+		inWorld(t, func(w *world) {
+			w.deploy("shop.yaml", service("web:1")[:2]...)
+			w.write("shop.yaml", service("web:1")...)
+			w.cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Slow, Delay: 3 * time.Minute})
+			w.kill("shop.yaml")
+			w.open("").press("enter D").sees("wait Service").wait(reading).press("Y").sent().sees("recovered: 1 of 1")
+		})
+	}
+}

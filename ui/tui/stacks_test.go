@@ -1,0 +1,31 @@
+package tui
+
+import (
+	"testing"
+
+	"reclaim/providers/awssim"
+)
+
+func TestAStoredFailureNeedsTheUserAfterAPlan(t *testing.T) {
+	for operation, failure := range map[string]string{"CreateResource": "create failed", "UpdateResource": "update failed"} {
+		inWorld(t, func(w *world) {
+			w.cloud.AddFault(awssim.Fault{Operation: operation, Target: "AWS::ECS::Service", Kind: awssim.NotStabilized})
+			w.deploy("shop.yaml", service("web:1")...)
+			if operation == "UpdateResource" {
+				w.deploy("shop.yaml", service("web:2")...)
+			}
+			w.plan(w.as("dev"), "shop.yaml")
+			w.open("").sees("1 needs you", "Service: "+failure)
+		})
+	}
+}
+
+func TestARollbackThatLeftAnUpdateIsMarkedAsUnfinished(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: good"))
+		target := w.open("").m.home.stacks[0].Last.ID
+		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", "Description: bad"))
+		u := w.open("").seesNo(target).press("Z").on("PayRole").press("space D Y").finish().press("esc").sees(target + "+")
+		u.press("enter").on("PayRole").press("A D Y").finish().press("esc").sees(target + " ")
+	})
+}
