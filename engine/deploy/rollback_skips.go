@@ -82,17 +82,28 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 }
 
 // addLeftByTarget marks as changed earlier the resources that the rollback's target, an unfinished rollback, may not
-// have restored, unless a later run has changed them.
+// have restored, unless a later run has changed them. A hotfix with --only stays marked until a rollback has undone it.
 func (f *failedRun) addLeftByTarget(journal []record.Step, runs []record.Execution) {
-	partlyUndone := record.PartlyUndone(runs, f.back.Basis.AsOf)
-	lastRun := map[string]string{}
-	for _, s := range journal {
-		lastRun[s.ID] = s.Execution
+	ids := record.PartlyUndone(runs, f.back.Basis.AsOf)
+	partlyUndone := map[string]*record.Execution{}
+	for _, run := range lists.Where(runs, func(e *record.Execution) bool { return slices.Contains(ids, e.ID) }) {
+		partlyUndone[run.ID] = run
 	}
-	for id, run := range lastRun {
-		if slices.Contains(partlyUndone, run) {
-			f.changedEarlier[id] = true
+	isLeft := map[string]bool{}
+	hasHotfix := map[string]bool{}
+	for _, s := range journal {
+		run := partlyUndone[s.Execution]
+		isLeft[s.ID] = run != nil
+		switch {
+		case run == nil:
+		case run.Verb == record.VerbRollback:
+			hasHotfix[s.ID] = false
+		case len(run.Only) > 0:
+			hasHotfix[s.ID] = true
 		}
+	}
+	for id := range isLeft {
+		f.changedEarlier[id] = f.changedEarlier[id] || isLeft[id] || hasHotfix[id]
 	}
 }
 

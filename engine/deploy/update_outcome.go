@@ -89,18 +89,17 @@ func reasonOf(err error) string {
 }
 
 // keepFailure ends an update that has no remedy for its record's failure. The item ends as blocked, because a failed
-// result would stop the run and roll back a fix in another resource. A rollback still continues with the dependents. A
-// recovery has done its work, and only reports the failure.
+// result would stop the run and roll back a fix in another resource. The run's advice lists the ways forward.
 func (t *task) keepFailure(s *decide.Subject) ending {
-	why := append(words.Messages{decide.WhyFailed(s.Record)}, s.RemediesForFailure()...)
-	if !s.IsDeploy() {
+	failure := words.Messages{decide.WhyFailed(s.Record)}
+	if t.mode == recovering { // A recovery has done its work, and only reports the failure.
+		return t.doneWith(append(failure, s.RemediesForFailure()...)...)
+	}
+	if !s.IsDeploy() { // A rollback continues with the dependents.
 		t.publish(s.Desired, s.Look.Obs.Output)
 	}
-	if t.mode == recovering {
-		return t.doneWith(why...)
-	}
 	t.keepsFailure = true
-	return ends(event.Blocked, why)
+	return ends(event.Blocked, append(failure, words.NotRetried.With()))
 }
 
 // acceptFailure notes in an update that the user has accepted the record's failure. The update then does not repeat the

@@ -44,6 +44,7 @@ var (
 // What a run says about such a request.
 var (
 	CreateFailed         = define("outcome.create-failed", "The create failed, and left the resource partly created: %1.")
+	NotRetried           = define("outcome.not-retried", "This run had nothing to send that would retry it.")
 	UpdateRunning        = define("outcome.update-running", "AWS is still working on the last update (request %1).")
 	DeleteRunning        = define("outcome.delete-running", "AWS is still working on an earlier delete (request %1).")
 	EarlierDeleteFailed  = define("outcome.delete-failed", "An earlier delete failed: %1.")

@@ -11,7 +11,7 @@ import (
 var rollbackCommand = spec{
 	use:   "rollback RUN",
 	short: "Roll back to the last good deploy before a run",
-	long: `Returns the stack to the last complete deploy before RUN, as a plan that you
+	long: `Returns the stack to the release that was live before RUN, as a plan that you
 review. Old values are restored, replaced resources become current again, and
 resources created since are deleted. Deleted revisions, such as a function's
 version, are created again. To recreate any other deleted resource, use

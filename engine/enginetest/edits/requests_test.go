@@ -60,7 +60,7 @@ func (w *world) checkRequestsSucceeded(records []record.Record) {
 // added anything.
 func acceptFailures(result runner.Result, grants plan.Grants) (added bool) {
 	for _, item := range result.Items {
-		if testtool.Says(item.Reason, words.NothingToRetry.With()) && !grants.Has(item.ID, plan.GrantReclaim) {
+		if testtool.Says(item.Reason, words.NotRetried.With()) && !grants.Has(item.ID, plan.GrantReclaim) {
 			grants.Give(item.ID, plan.GrantReclaim)
 			added = true
 		}
@@ -71,7 +71,7 @@ func acceptFailures(result runner.Result, grants plan.Grants) (added bool) {
 // keptFailure reports whether a rollback has said that only a deploy can resolve a failure.
 func keptFailure(result runner.Result) bool {
 	for _, item := range result.Items {
-		if testtool.Says(item.Reason, words.FailureStays.With()) {
+		if testtool.Says(item.Reason, words.NotRetried.With()) {
 			return true
 		}
 	}

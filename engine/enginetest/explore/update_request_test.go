@@ -95,7 +95,7 @@ func (x *run) noteDisclosure(w event.Warning) {
 // failures for which the deploy had no remedy.
 func (x *run) checkRequests(p *process, o deploy.Outcome) {
 	for _, it := range o.Items {
-		if testtool.Says(it.Reason, words.NothingToRetry.With()) {
+		if testtool.Says(it.Reason, words.NotRetried.With()) {
 			x.accepts[it.ID] = true
 		}
 	}

@@ -52,11 +52,12 @@ func TestOnlyADecisionAcceptsAFailure(t *testing.T) {
 		if next := rerun.afterPlan; len(next) != 2 || strings.Contains(next[0], "--decide") || !strings.Contains(next[1], "--decide") {
 			w.Errorf("the plan suggests %q", next)
 		}
-		w.wantSays(strings.Join(rerun.Next, "\n"), words.AfterEditingFailed, words.UndoInstead, words.AcceptIfWorking)
-		blocked := rerun.reasons()
-		w.wantText(blocked, "--decide Web=reclaim")
-		if strings.Contains(blocked, "delete-first") {
-			w.Errorf("the result suggests deleting a live service: %s", blocked)
+		w.wantSays(rerun.reasons(), words.UpdateFailed, words.NotRetried)
+		ways := strings.Join(rerun.Next, "\n")
+		w.wantSays(ways, words.AfterEditingFailed, words.UndoInstead, words.AcceptIfWorking)
+		w.wantText(ways, "Web=reclaim")
+		if strings.Contains(ways, "delete-first") {
+			w.Errorf("the result suggests deleting a live service: %s", ways)
 		}
 		w.wantSays(w.deploy(edited, deploy.ExitDone, accept("Web")).reasons(), words.FailureAccepted)
 		w.wantSent("UpdateResource", 1)
@@ -83,7 +84,7 @@ func TestAFailedCreateCanBeAcceptedOrReplaced(t *testing.T) {
 				w.failNext("CreateResource", 0)
 				w.deploy(template, deploy.ExitError)
 				rerun := w.deploy(template, deploy.ExitBlocked)
-				w.wantSays(rerun.reasons(), words.NothingToRetry, words.HalfMadeAgain)
+				w.wantSays(rerun.planned(), words.NothingToRetry, words.HalfMadeAgain)
 				remake := rerun.Next[len(rerun.Next)-1]
 				w.wantText(remake, "Web=delete-first")
 				w.wantSays(rerun.Loses[remake], words.LostByRemake)
@@ -169,7 +170,7 @@ func TestARollbackWithoutARemedyContinuesButIsNotDone(t *testing.T) {
 		w.failNext("UpdateResource", 0)
 		w.rollBack(bad.Execution, deploy.ExitError)
 		again := w.rollBack(bad.Execution, deploy.ExitBlocked)
-		w.wantSays(again.reasons(), words.FailureStays)
+		w.wantSays(again.planned(), words.FailureStays)
 		w.wantText(again.Next[0], "deploy --as-of "+good.Execution)
 		w.wantText(again.Next[0], "Web=reclaim")
 		w.wantParameter("n2")
@@ -230,5 +231,21 @@ func TestAStoredReasonHasNoSecret(t *testing.T) {
 		w.killAfter = "GetResourceRequestStatus"
 		w.deploy(withSecret("4"), killed)
 		check(w.deploy(withSecret("4"), deploy.ExitBlocked))
+	})
+}
+
+func TestNoLaterAutomaticRollbackUndoesASkippedHotfix(t *testing.T) {
+	release := func(setting, count string) string {
+		return external("DesiredCount: "+count) + "    DependsOn: Setting\n" +
+			"  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: " + setting + "}}\n"
+	}
+	in(t, func(w *world) {
+		w.deploy(release("broken", "2"), deploy.ExitDone)
+		w.deploy(release("hotfix", "2"), deploy.ExitDone, func(inv *command.Invocation) { inv.Only = []string{"Setting"} })
+		for _, setting := range []string{"hotfix", "hotfix", "improved"} {
+			w.failNext("UpdateResource", 0)
+			w.deploy(release(setting, "3"), deploy.ExitBlocked, asWorkflow)
+			w.wantParameter(setting)
+		}
 	})
 }
