@@ -26,21 +26,23 @@ type Match struct {
 type Evidence int
 
 const (
-	SameSettings  Evidence = iota
-	SameKey                // The new resource identifies the same physical resource.
-	FormerAddress          // The record once had the new resource's address. No other evidence is proof.
-	SameUsers              // The dependents of the old resource switch to the new one.
-	MissedEntry            // An entry under moved: leads to the new resource, and its source has no record.
-	SameID                 // Another stack gains the logical ID, with equal create-only properties.
-	OtherTags              // Only the tags differ, as after an edit of the stack's tags.
-	SameParts              // The resources differ, but their child constructs have equal properties.
-	OtherRevision          // Only the references to revisions differ, as for a service that is renamed with its task definition.
-	SameType               // Only the type matches. Only MatchOrphans accepts such weak evidence.
+	SameSettings      Evidence = iota
+	SameKey                    // The new resource identifies the same physical resource.
+	FormerAddress              // The record once had the new resource's address. No other evidence is proof.
+	SameUsers                  // The dependents of the old resource switch to the new one.
+	MissedEntry                // An entry under moved: leads to the new resource, and its source has no record.
+	SameID                     // Another stack gains the logical ID, with equal create-only properties.
+	OtherTags                  // Only the tags differ, as after an edit of the stack's tags.
+	SameParts                  // The resources differ, but their child constructs have equal properties.
+	OtherRevision              // Only the references to revisions differ, as for a service that is renamed with its task definition.
+	RenamedAlong               // A custom resource has equal properties, and another resource's rename explains its new ID.
+	MaybeRenamedAlong          // Like RenamedAlong, but the properties differ or the other rename is guessed.
+	SameType                   // Only the type matches. Only MatchOrphans accepts such weak evidence.
 )
 
 // Guessed reports whether the evidence is indirect, rather than the record's history, its key or equal properties.
 func (e Evidence) Guessed() bool {
-	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags, SameParts, OtherRevision}, e)
+	return slices.Contains([]Evidence{SameUsers, MissedEntry, SameID, OtherTags, SameParts, OtherRevision, MaybeRenamedAlong}, e)
 }
 
 // Certain reports whether the match has exactly one removed and one new resource.
@@ -104,8 +106,9 @@ func within(place, likeness string) string {
 func (d *detector) detect(ctx context.Context) []Match {
 	proven := d.matchFormerAddresses()
 	matches := proven
-	for range len(d.removed) + len(proven) {
+	for range len(d.left) + len(proven) {
 		matches = d.splitByOwner(d.splitByConstruct(match(proven, d.removed, d.added(ctx))))
+		matches = append(matches, d.matchCustom(ctx, matches)...)
 		assumed := map[record.Address]*record.Record{}
 		for _, m := range lists.Filter(matches, Match.Certain) {
 			assumed[m.New[0]] = d.current[m.Old[0]]
@@ -227,7 +230,7 @@ func (s side) asRevision() side {
 func hasObject(r *record.Record) bool { return !r.Refused() && !r.DeleteBegun() }
 
 // KeepsItsObject reports whether a resource of this type is meant to survive a change of logical ID. For revisions and
-// custom resources, a new logical ID is how a template requests a new object.
+// custom resources, a new logical ID is how a template requests a new object; matchCustom finds the exceptions.
 func KeepsItsObject(schema *resource.Schema) bool {
 	return !schema.Revision && !resource.IsCustom(schema.Type)
 }
@@ -299,6 +302,9 @@ func digest(typ string, sealed value.Map) string {
 
 // added returns a side for each new resource that has the same type as a removed resource.
 func (d *detector) added(ctx context.Context) (sides []side) {
+	if len(d.types) == 0 {
+		return nil
+	}
 	for _, s := range d.stacks {
 		for r, params := range d.unrecorded(ctx, &s) {
 			if !d.types[r.Type] {

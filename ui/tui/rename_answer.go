@@ -43,7 +43,7 @@ func (a renameAnswer) covers(e *describe.Entry) bool {
 	}
 	isPart := slices.Contains(a.parts, addressOf(e)) || slices.Contains(a.parts, it.MovedFrom)
 	onlyReplaces := needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst)
-	return isPart && onlyReplaces && it.Loss == "" && len(it.LooksMoved) == 0
+	return isPart && onlyReplaces && it.Loss == "" && len(it.LooksMoved) == 0 && !it.MayHaveMoved
 }
 
 // asksAboutRename reports whether a row has numbered answers about a suspected rename.

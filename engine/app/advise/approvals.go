@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/diff"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -18,7 +19,22 @@ import (
 
 // suggestWithApprovals returns a suggestion for inv that includes the approval flags that p needs, and lists what would be lost.
 func (a *Adviser) suggestWithApprovals(inv command.Invocation, p *plan.Plan) command.Suggestion {
+	p = withoutDeletesThatHarmMoves(p)
 	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p)}
+}
+
+// withoutDeletesThatHarmMoves returns p without the removals of custom resources that refer to a moved resource, if p
+// makes a move. The user expects a command with a move to keep the resource intact, and the handler may empty it (S67).
+func withoutDeletesThatHarmMoves(p *plan.Plan) *plan.Plan {
+	moves := func(it *plan.Item) bool { return it.MovedFrom.ID != "" || it.MovesTo.ID != "" }
+	if !p.Any(moves) {
+		return p
+	}
+	mayHarm := map[string]bool{} // by logical ID, because an approval applies to every generation
+	for _, it := range lists.Where(p.Items, (*plan.Item).IsSuspectedMove) {
+		mayHarm[it.ID] = resource.IsCustom(it.Type)
+	}
+	return p.Filter(func(it *plan.Item) bool { return !mayHarm[it.ID] })
 }
 
 // addAcceptingFailures suggests a command that also accepts resources as deployed although their last request failed,
@@ -42,7 +58,7 @@ func (a *Adviser) suggestPartsWithApprovals(inv command.Invocation, parts plan.B
 		standing.Allow(e.Plan, optional.Value(a.planner.Standing(e.Plan)))
 		open[i].Plan = standing.Subtract(e.Plan)
 	}
-	return a.suggestWithApprovals(inv, open.Merged()).Losing(stackinfo.Losses(parts.Merged()))
+	return a.suggestWithApprovals(inv, open.Merged()).Losing(stackinfo.Losses(withoutDeletesThatHarmMoves(parts.Merged())))
 }
 
 // maxNamedRevisions is the most revisions that a suggested command approves by name. Above that number the command uses

@@ -187,7 +187,7 @@ func (a *Adviser) addNothingMoved(ctx context.Context, advice *command.Suggestio
 		return
 	}
 	naming := p.namingPairs()
-	p.inv.Moves = slices.Concat(p.inv.Moves, []string{plan.MoveNone})
+	p.inv.Moves = slices.Concat(a.openMoves(ctx, p.inv.Moves, p.changes...), []string{plan.MoveNone})
 	if err := p.planAgain(ctx); err != nil { // The suggested plan will report what is missing.
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.IfNothingMoved))
 		return

@@ -164,7 +164,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		return advice
 	}
 	merged := p.parts.Merged()
-	if merged.Any(needsRenameDecision) {
+	if withoutDeletesThatHarmMoves(merged).Any(needsRenameDecision) {
 		a.addNothingMoved(ctx, &advice, p)
 		return advice
 	}

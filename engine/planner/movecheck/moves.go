@@ -67,6 +67,7 @@ func (in *Input) MarkSuspectedMoves(items []plan.Item) {
 	in.blockRenamesUndoneByImport(own)
 	in.guardData(own)
 	in.markUnresolvedMoves(own)
+	in.markCustomDeletes(own)
 	in.markWithheldDeletes(own)
 	in.warnOfMovedRevisions(own)
 	if !in.NothingMoved {
