@@ -55,6 +55,10 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	case it.Action == action.Delete && c.successor() != "":
 		return c.drop(ctx, nil, ends(event.Done, words.CustomStillUsed.With(c.successor())))
 	}
+	end := c.skipIfParameterUnrestored(ctx, s.Custom.Next)
+	if end.ended() {
+		return end
+	}
 	return c.request(ctx, s.Custom.Next)
 }
 

@@ -158,6 +158,8 @@ type ItemResult struct {
 	Moved bool `json:"-"`
 	// SameRevision is for record.Problem.
 	SameRevision bool `json:"-"`
+	// AwaitsParameter is set if a rollback skipped a custom resource, because another stack must restore an SSM parameter first.
+	AwaitsParameter bool `json:"-"`
 	// Replicated is set if the delete of a superseded revision is left for a later run, because AWS still has replicas of it.
 	Replicated bool `json:"-"`
 	// KeepsFailure is set if the item is blocked because the run had no remedy for an earlier failed request (S88).

@@ -87,6 +87,8 @@ type making struct {
 	deletedGen     int            // the version that this run has deleted ahead of its replacement, or 0
 	lostStarts     int            // starts of work after a write that got no answer
 	workDeadline   time.Time      // see workWait.deadline
+
+	awaitsParameter bool // see ItemResult.AwaitsParameter
 }
 
 // deleting is what a task remembers of its delete.
@@ -329,7 +331,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
-		Replicated: t.replicated, KeepsFailure: t.keepsFailure}
+		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure}
 	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.
 		r.Answer = t.refusal.Answer()
 	}

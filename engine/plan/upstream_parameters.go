@@ -1,12 +1,13 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 
-	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // parameter returns the value that one of the plans will write to an SSM parameter. A secret is not predicted, because
@@ -28,17 +29,34 @@ func (e Earlier) parameter(sc resource.Scope, name string) (resource.Answer, boo
 // WrittenParameter returns the value that the plan's run writes to an SSM parameter, which may be unknown or a hash.
 // It is absent if the run leaves the value alone.
 func (p *Plan) WrittenParameter(sc resource.Scope, name string) value.Value {
+	wanted := resource.Parameter{Region: sc.Region, Name: name}
+	sc.Region = p.Stack.Scope.Region // An export writer writes to another Region.
 	if p.Verb == VerbDestroy || p.Stack.Scope != sc {
 		return value.Value{}
 	}
-	for i := range p.Items {
-		it := &p.Items[i]
-		isIt := it.Type == resource.ParameterType && it.Physical == name && !it.Removal
-		if isIt && it.CanRun() && p.selects(it) {
-			return it.written(resource.ParameterValue)
+	for _, c := range p.ParameterChanges() {
+		if c.Parameter == wanted && c.After.IsSet() {
+			return c.After
 		}
 	}
 	return value.Value{}
+}
+
+// A ParameterChange is a planned create, update or delete of an SSM parameter. An absent value means that the parameter
+// does not exist. Before is unknown if the parameter's resource is deleted, because a removal lists no properties.
+type ParameterChange struct {
+	resource.Parameter
+	Before, After value.Value
+}
+
+// ParameterChanges returns the changes that the plan's run makes to SSM parameters.
+func (p *Plan) ParameterChanges() (all []ParameterChange) {
+	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
+		if changes := it.parameterChanges(p.Stack.Scope.Region); len(changes) > 0 && p.selects(it) {
+			all = append(all, changes...)
+		}
+	}
+	return all
 }
 
 func (p *Plan) selects(it *Item) bool {
@@ -49,17 +67,41 @@ func (p *Plan) selects(it *Item) bool {
 	return selected[it.ID]
 }
 
-// written returns the value that an item writes to a top-level property. It is absent if the item leaves the property
-// alone.
-func (i *Item) written(property string) value.Value {
+// parameterChanges returns the item's changes to SSM parameters, sorted by name.
+func (i *Item) parameterChanges(region string) (changes []ParameterChange) {
+	recorded, desired := i.changedProperties()
+	before := resource.WrittenParameters(i.Type, region, i.ExistingID(), recorded)
+	after := resource.WrittenParameters(i.Type, region, i.Physical, desired)
+	for parameter, v := range after {
+		// The export writer's handler writes only new names, even if the value of an existing name has changed.
+		isIgnored := i.Type == resource.ExportWriterType && before[parameter].IsSet()
+		if v.IsSet() && !isIgnored {
+			changes = append(changes, ParameterChange{Parameter: parameter, Before: before[parameter], After: v})
+		}
+	}
+	for parameter, v := range before {
+		if i.DeletesObject() {
+			v = value.Wait(i.ID)
+		}
+		if v.IsSet() && !after[parameter].IsSet() {
+			changes = append(changes, ParameterChange{Parameter: parameter, Before: v})
+		}
+	}
+	slices.SortFunc(changes, func(a, b ParameterChange) int { return cmp.Compare(a.Name, b.Name) })
+	return changes
+}
+
+// changedProperties returns the recorded and the desired values of the top-level properties that the item writes.
+func (i *Item) changedProperties() (recorded, desired value.Map) {
 	if i.Action == action.Create {
-		return i.Desired[property]
+		return nil, i.Desired
 	}
-	at := slices.IndexFunc(i.Fields, func(f diff.Field) bool {
-		return f.Path == value.Path(property) && (f.Changes() || i.Action == action.Replace)
-	})
-	if at < 0 {
-		return value.Value{}
+	for _, f := range i.Fields {
+		isWritten := f.Changes() || i.Action == action.Replace
+		if name := f.Path.Top(); isWritten && f.Path == value.Path(name) {
+			recorded = recorded.With(name, f.Recorded)
+			desired = desired.With(name, f.Desired)
+		}
 	}
-	return i.Fields[at].Desired
+	return recorded, desired
 }

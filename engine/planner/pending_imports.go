@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -64,11 +65,8 @@ func checkAwaited(ctx context.Context, env decide.Env, p *plan.Plan) error {
 		if !a.Value.HasUnknown() || comesFirst {
 			continue
 		}
-		from := record.StackID{Name: a.From, Scope: p.Stack.Scope}
-		from.Scope.Region = cmp.Or(a.Region, from.Scope.Region)
 		err := env.Store.Read(ctx, func(v record.View) error {
-			runs, err := v.Executions(from)
-			ran := slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Plan == a.Version && !e.Refused })
+			ran, err := hasProducerRun(v, p.Stack.Scope, a)
 			if err == nil && (a.Version == "" || !ran) {
 				return words.PlanIsAPreview.With(a.From).AsRefusal()
 			}
@@ -79,4 +77,26 @@ func checkAwaited(ctx context.Context, env decide.Env, p *plan.Plan) error {
 		}
 	}
 	return nil
+}
+
+// hasProducerRun reports whether the plan that predicted a value has run. An SSM parameter's lookup does not say in which
+// Region that plan's stack is, because the CDK's export writer writes to other Regions.
+func hasProducerRun(v record.View, scope resource.Scope, a resource.Answered) (bool, error) {
+	scope.Region = cmp.Or(a.Region, scope.Region)
+	producers := []record.StackID{{Name: a.From, Scope: scope}}
+	if a.IsPredicted() {
+		stacks, err := v.Stacks()
+		if err != nil {
+			return false, err
+		}
+		producers = lists.Filter(stacks, func(s record.StackID) bool { return s.Name == a.From && s.Scope.Account == scope.Account })
+	}
+	for _, producer := range producers {
+		runs, err := v.Executions(producer)
+		ran := slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Plan == a.Version && !e.Refused })
+		if ran || err != nil {
+			return ran, err
+		}
+	}
+	return false, nil
 }

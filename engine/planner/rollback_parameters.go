@@ -125,7 +125,8 @@ func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earl
 		if err != nil {
 			return nil, err
 		}
-		for _, old := range lists.Filter(read, func(a resource.Answered) bool { return release.HasRewritten(records, a) }) {
+		isRewritten := func(a resource.Answered) bool { return release.HasRewritten(records, reader.Scope.Region, a) }
+		for _, old := range lists.Filter(read, isRewritten) {
 			d, err := findDelete(v, writer, old, earlier)
 			if err != nil {
 				return nil, err

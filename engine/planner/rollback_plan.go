@@ -222,6 +222,7 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 		return
 	}
 	if it.Action == action.Update {
+		m.noteSkippedReader(ctx, it, s)
 		m.guardRepairs(ctx, it, s)
 	}
 	if isPublished && slices.Contains(it.Needs, plan.GrantOverwrite) {

@@ -13,12 +13,21 @@ import (
 
 // inRollbackOrder sorts the stacks in reverse deploy order, so that code is rolled back before an index or permission
 // that it uses. There is one exception: if the release changed a value that a stack's earlier deploy read, such as a
-// layer's ARN, the value's producer is rolled back just before that stack. Deletes always use the reverse order (S62).
+// layer's ARN, the value's producer is rolled back just before that stack. That includes an SSM parameter that a custom
+// resource reads. Deletes always use the reverse order (S62).
 func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback, error) {
 	reversed := lists.Postorder(deployed, func(reader *StackRollback) []*StackRollback {
 		return lists.Filter(deployed, reader.releaseReadsFrom) // The attempts may have had different orders.
 	})
 	slices.Reverse(reversed)
+	histories := map[*StackRollback]*parameterHistory{}
+	for _, s := range deployed {
+		history, err := readParameterHistory(v, s)
+		if err != nil {
+			return nil, err
+		}
+		histories[s] = history
+	}
 	producers := map[*StackRollback][]*StackRollback{}
 	for i, producer := range reversed {
 		producer.DeletesAfter = lists.Map(reversed[:i], func(s *StackRollback) string { return s.Stack.Name })
@@ -27,7 +36,8 @@ func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback
 			return nil, err
 		}
 		for j, reader := range reversed {
-			if j == i || !reader.needsValueOf(producer, parameters) {
+			needsProducer := reader.needsValueOf(producer, parameters) || histories[reader].readsChangeOf(histories[producer])
+			if j == i || !needsProducer {
 				continue
 			}
 			producers[reader] = append(producers[reader], producer)
@@ -55,16 +65,16 @@ func (s *StackRollback) needsValueOf(producer *StackRollback, parameters []recor
 	}
 	return slices.ContainsFunc(s.target.Basis.Answers, func(a resource.Answered) bool {
 		if a.Kind == resource.LookupParameter {
-			return producer.Stack.Scope == s.Stack.Scope && HasRewritten(parameters, a)
+			return producer.Stack.Scope.Account == s.Stack.Scope.Account && HasRewritten(parameters, s.Stack.Scope.Region, a)
 		}
 		return a.IsFromStack() && producerOf(s.Stack, a) == producer.Stack && producer.hasChangedOutput(a.Lookup)
 	})
 }
 
-// writtenParameters returns the records of the SSM parameters that the stack has written since its target.
+// writtenParameters returns the records through which the stack has written SSM parameters since its target.
 func (s *StackRollback) writtenParameters(v record.View) ([]record.Record, error) {
 	records, _, err := v.Records(s.Stack)
-	records = lists.Filter(records, func(r record.Record) bool { return r.Type == resource.ParameterType })
+	records = lists.Filter(records, func(r record.Record) bool { return len(parametersOf(r)) > 0 })
 	if len(records) == 0 || err != nil {
 		return nil, err
 	}
@@ -73,11 +83,11 @@ func (s *StackRollback) writtenParameters(v record.View) ([]record.Record, error
 	return lists.Filter(records, func(r record.Record) bool { return changed[r.ID] }), err
 }
 
-// HasRewritten reports whether one of the records is an SSM parameter that no longer has an earlier value.
-func HasRewritten(records []record.Record, old resource.Answered) bool {
-	return slices.ContainsFunc(records, func(r record.Record) bool {
-		return r.Type == resource.ParameterType && r.Physical == old.Name && !value.Equal(r.Params[resource.ParameterValue], old.Value)
-	})
+// HasRewritten reports whether one of the records writes an SSM parameter that no longer has the value which a stack in
+// region has read.
+func HasRewritten(records []record.Record, region string, old resource.Answered) bool {
+	now, isWritten := parametersOf(records...)[resource.Parameter{Region: region, Name: old.Name}]
+	return isWritten && !value.Equal(now, old.Value)
 }
 
 // hasChangedOutput reports whether any run since the target has changed, withdrawn or removed an output. The result stays

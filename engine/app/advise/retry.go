@@ -105,6 +105,13 @@ func (a *Adviser) openMoves(ctx context.Context, values []string, changes ...*pr
 func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggestions, at *Attempt, reached []*prepare.Step) {
 	c := at.Change
 	e := at.ending
+	if slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.AwaitsParameter }) && !c.RollsBackRelease() {
+		back, p := a.releaseRollback(ctx, c, e.Plan.RolledBackRun)
+		if back != nil { // Repeating this stack's rollback would skip the same custom resource again.
+			advice.Add(a.suggestWithApprovals(*back, p))
+			return
+		}
+	}
 	if c.Plan.Verb == plan.VerbRollback && c.PlanSet != nil { // A rollback of this stack alone would omit the other stacks.
 		p := a.prospectOfPlanSet(c.PlanSet, reached)
 		advice.Add(a.onProspect(ctx, p, p.inv)...)

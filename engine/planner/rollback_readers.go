@@ -1,0 +1,34 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+)
+
+// noteSkippedReader says on a custom resource's item that the rollback will skip its Update. That happens if the handler
+// reads an SSM parameter that the release has changed, and that no earlier plan of this rollback restores (S24).
+func (m *maker) noteSkippedReader(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	if s.Custom == nil || s.Custom.Next.Type != resource.UpdateRequest {
+		return
+	}
+	var unrestored []release.UnrestoredParameter
+	m.fail(m.env.Store.Read(ctx, func(v record.View) (err error) {
+		unrestored, err = release.UnrestoredParameters(v, m.stack, runIDs(m.back.Undone))
+		return err
+	}))
+	for _, parameter := range unrestored {
+		scope := m.stack.Scope
+		scope.Region = parameter.Region
+		restores := func(p *plan.Plan) bool { return p.WrittenParameter(scope, parameter.Name).IsSet() }
+		if resource.ReadsParameter(it.Type, s.Desired, parameter.Name) && !slices.ContainsFunc(m.env.Earlier, restores) {
+			it.Explain(parameter.WhySkipped(m.env.Flags))
+			return
+		}
+	}
+}
