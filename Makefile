@@ -27,7 +27,7 @@ bench dist test-dist: GOGC :=
 race: CGO_ENABLED := 1
 
 .PHONY: install dist test-dist publish-as build test test-full emulators race lint vet-darwin vulnerabilities facts newer-facts actions hosts answers golden references screens crash stacks fuzz explore bench \
-	demo commands check help mutants
+	cdk-handlers demo commands check help mutants
 
 build: ## Build bin/reclaim
 	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
@@ -174,6 +174,20 @@ screens: ## Redraw the screens and the README's animation
 crash: ## Kill the program at every crash point
 	$(GO) test -tags crash -count=1 -run 'Kills|Points' ./store ./providers/aws/session
 	$(GO) test -tags crash -count=1 -timeout 40m ./providers/std/fs ./engine/enginetest/crashtest ./engine/enginetest/stacks
+
+# Runs the CDK's own custom resource handlers against the simulated cloud. It needs Node.js with npm, and Python with pip.
+# The packages' folder starts with an underscore, so that Go ignores the Go files in it.
+CDK_TEST     := engine/enginetest/cdkhandlers
+CDK_PACKAGES := bin/_cdk-handlers
+cdk-handlers: $(CDK_PACKAGES)/installed
+	NODE_PATH='$(CURDIR)/$(CDK_PACKAGES)/node_modules' PYTHONPATH='$(CURDIR)/$(CDK_PACKAGES)/python' \
+		$(TEST) -tags cdkhandlers -count=1 ./$(CDK_TEST)
+
+$(CDK_PACKAGES)/installed: $(CDK_TEST)/testdata/package.json $(CDK_TEST)/testdata/requirements.txt
+	rm -rf $(@D) && mkdir -p $(@D) && cp $^ $(@D)
+	cd $(@D) && npm install --ignore-scripts --no-audit --no-fund
+	cd $(@D) && python3 -m pip install --quiet --no-compile --no-warn-conflicts --target python --requirement requirements.txt
+	touch $@
 
 # Puts each template or CDK assembly of FOLDER through its whole life: deployed, killed in the middle, recovered, deployed to the end, updated,
 # exported to CloudFormation, imported, destroyed. CLOUD is sim, ministack, or aws with SCOPE=ACCOUNT/REGION.
