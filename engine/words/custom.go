@@ -115,8 +115,7 @@ var (
 	CustomUploadUntested = define("custom-upload-untested", "a test upload to bucket %1 failed: %2")
 	CustomUploadDenied   = define("custom-upload-denied",
 		"S3 denied a test upload to bucket %1 through a presigned URL: %2. If a policy requires an encryption header, "+
-			"exempt that bucket from the policy. Your credentials also need s3:PutObject and "+
-			"s3:GetEncryptionConfiguration for the bucket")
+			"exempt that bucket from the policy. Your credentials also need s3:PutObject for the bucket")
 )
 
 // Replaced physical IDs that are the names of log streams.

@@ -182,7 +182,7 @@ type Schema struct {
 	Undeletable bool `json:",omitempty"`
 	// Normalize is the part of an Expander's work that needs nothing but the params, so that it can be done to a record. It may be nil.
 	Normalize func(params value.Map) value.Map `json:"-"`
-	// DeriveKey adds the parts of Key that are Derived from other params. It may be nil.
+	// DeriveKey adds the parts of Key that follow from other params. It may be nil.
 	DeriveKey func(params value.Map) value.Map `json:"-"`
 	// Replaces names changes to mutable params that still need a replacement. It may be nil.
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
