@@ -122,15 +122,17 @@ linters:
             - reclaim/engine/support/
             - reclaim/engine/words$
           deny: [{pkg: reclaim/, desc: "plan is only the saved document"}]
-        decide-move-runevents-and-release:
-          files: ["${base-path}/engine/{decide,move,runevents,release}/**", "!$test"]
+        decide-move-runevents-release-and-redact:
+          files: ["${base-path}/engine/{decide,move,runevents,release,redact}/**", "!$test"]
           list-mode: lax
           allow:
             - reclaim/engine/diff$
+            - reclaim/engine/input/cfn$
             - reclaim/engine/input/template$
             - reclaim/engine/model/
             - reclaim/engine/plan$
             - reclaim/engine/recovery$
+            - reclaim/engine/redact$
             - reclaim/engine/state$
             - reclaim/engine/support/
             - reclaim/engine/words$

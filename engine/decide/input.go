@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -37,6 +38,8 @@ type Env struct {
 	Sleep func(ctx context.Context, d time.Duration) error
 	// Tell says why a plan is waiting. It may be nil.
 	Tell func(words.Message)
+	// Mask learns the values that an error in public text must not quote. It may be nil.
+	Mask *redact.Mask
 	// Flags are added to commands in messages.
 	Flags   command.Flags
 	Earlier plan.Earlier

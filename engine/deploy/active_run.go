@@ -60,6 +60,7 @@ type activeRun struct {
 	problems     problems
 	interruption interruption
 	siblings     siblings
+	stackSecrets stackSecrets
 	turns        *Turns
 	used         sync.Map // record.Ref → when this run last changed something that depends on it
 }
@@ -101,7 +102,7 @@ func newActiveRun(env Env, lock record.Lock, records *state.Stack, parallel int)
 	h := &halt{onDrain: func(why string) { out.emit(event.Draining{Why: why}) }}
 	return &activeRun{
 		env: env, stack: lock.Stack, stores: records.Stores, lock: lock, out: out, halt: h, known: plan.NewKnown(),
-		journal: newJournal(env.Store, lock.Fence(), records, env.Clock, h), records: records, atStart: records.Snapshot(),
+		journal: newJournal(env, lock.Fence(), records, h), records: records, atStart: records.Snapshot(),
 		turns: cmp.Or(env.Turns, &Turns{}),
 		slots: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel)),
 	}

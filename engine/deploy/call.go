@@ -165,7 +165,7 @@ func (t *task) sendCall(ctx context.Context, rec *record.Record, c resource.Call
 	}
 	t.phase(phase, strings.TrimSpace(c.Name+" "+c.Detail), time.Time{})
 	began := t.now()
-	err := c.Run(ctx)
+	err := maskedError(c.Run(ctx), t.maskSecrets)
 	t.emitCall(c.Name, c.Detail, began, err)
 	return err
 }

@@ -217,6 +217,8 @@ func (t *task) callCreate(ctx context.Context, s *decide.Subject, rec *record.Re
 	//seed:token
 	c.Accepted = t.onAccepted(ctx, rec)
 	created, err := t.provider.Create(ctx, c)
+	err = maskedError(err, t.maskSecrets)
+	created.Incomplete = t.maskSecrets(created.Incomplete)
 	t.emitCall(t.provider.Schema().CreateCall(s.Desired), "", began, err)
 	return created, err
 }

@@ -47,18 +47,18 @@ func (w *crashWatch) check(ctx context.Context) {
 	w.pause = min(2*w.pause, longestLogPause)
 	if len(found.Lines) > 0 {
 		w.reported = true
-		c.reportCrash(q, found)
+		c.reportCrash(ctx, q, found)
 	}
 }
 
 // reportCrash shows a handler's error, unless the error could quote a secret of the request (S49).
-func (c *customStep) reportCrash(q record.Request, found resource.HandlerCrash) {
+func (c *customStep) reportCrash(ctx context.Context, q record.Request, found resource.HandlerCrash) {
 	c.warn(words.CustomCrashed.With(words.Clock(q.Deadline), c.line("recover", c.stack.String())))
 	if q.HasSecrets() {
 		c.warn(words.CustomLogHidden.With(found.LogGroup))
 	} else {
 		for _, line := range found.Lines {
-			c.warn(words.CustomLog.With(c.secrets.Mask(line)))
+			c.warnOfLog(ctx, words.CustomLog.With(line))
 		}
 	}
 	c.phase("wait", words.CustomWaitingAfterCrash.With(q.Type).String(), q.Deadline)

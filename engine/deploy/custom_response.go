@@ -34,7 +34,7 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 			c.drainExpired(err)
 			return ends(event.Uncertain, words.CustomUnknown.With(q.Type, err))
 		case late:
-			c.warn(append(reply.Notes, recovery.HandlerLog(ctx, c.handler, &q)...)...)
+			c.warnOfLog(ctx, append(reply.Notes, recovery.HandlerLog(ctx, c.handler, &q)...)...)
 			return ends(event.Uncertain, recovery.TimedOut(&q))
 		}
 		crashes.check(ctx)
@@ -47,8 +47,9 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending {
 	q := *c.rec.OpenRequest()
 	gen := c.rec.Gen
+	c.stackSecrets.add(a.Data)
 	a.Data = c.secrets.Seal(c.hideEchoes(a.Data))
-	a.Failure = c.secrets.Mask(a.Failure)
+	a.Failure = c.maskHandlerText(ctx, a.Failure)
 	if a.Warning != "" {
 		c.out.emit(event.Warning{ID: c.rec.ID, Text: a.Warning})
 	}
@@ -69,7 +70,7 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 			return ends(event.Kept, words.CustomFailed.With(q.Type, a.Failure))
 		}
 	case a.Failure != "" && (deleted || !removing):
-		c.warn(recovery.HandlerLog(ctx, c.handler, &q)...)
+		c.warnOfLog(ctx, recovery.HandlerLog(ctx, c.handler, &q)...)
 		return failed(words.CustomFailed.With(q.Type, a.Failure))
 	case c.mode == recovering, removing && deleted:
 		return done

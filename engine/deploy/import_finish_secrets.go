@@ -2,10 +2,8 @@ package deploy
 
 import (
 	"context"
-	"errors"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 )
 
@@ -28,15 +26,4 @@ func (h *handover) mask(text string) string {
 }
 
 // maskError hides secrets in an error's text, and keeps its kind and code. err may be nil.
-func (h *handover) maskError(err error) error {
-	if err == nil || h.mask(err.Error()) == err.Error() {
-		return err
-	}
-	typed, isTyped := errors.AsType[*resource.Error](err)
-	if !isTyped || typed.Err == nil {
-		return errors.New(h.mask(err.Error()))
-	}
-	masked := *typed
-	masked.Err = errors.New(h.mask(typed.Err.Error()))
-	return &masked
-}
+func (h *handover) maskError(err error) error { return maskedError(err, h.mask) }

@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/redact"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 )
@@ -20,6 +21,7 @@ type journal struct {
 	fence record.Fence
 	clock Clock
 	halt  *halt
+	mask  *redact.Mask
 	wrote atomic.Bool // a record was committed, as it is before every changing call
 
 	records *state.Stack // as committed
@@ -28,8 +30,8 @@ type journal struct {
 	retired map[string]int // ID → generation that this run retired
 }
 
-func newJournal(st record.Store, fence record.Fence, records *state.Stack, clock Clock, h *halt) *journal {
-	return &journal{st: st, fence: fence, records: records, clock: clock, halt: h, retired: map[string]int{}}
+func newJournal(env Env, fence record.Fence, records *state.Stack, h *halt) *journal {
+	return &journal{st: env.Store, fence: fence, records: records, clock: env.Clock, mask: env.Mask, halt: h, retired: map[string]int{}}
 }
 
 // retiredHere returns the generation that this run retired, or nil. Older ones are plan items and need their own approval.
@@ -180,6 +182,7 @@ func (j *journal) cache(c change, written *record.Record) {
 		return
 	}
 	j.records.Put(written)
+	j.mask.AddRecord(written)
 	if c.revives != nil {
 		j.records.DropTombstone(*c.revives)
 	}

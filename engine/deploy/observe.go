@@ -27,6 +27,8 @@ func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 		if err != nil {
 			return nil, err
 		}
+		t.stackSecrets.add(resolved.Desired)
+		t.env.Mask.AddRead(t.planned.Type, resolved.Desired, resolved.Desired)
 		if resolved.Generated && t.newName == "" { // This is for a replacement that the plan could not foresee.
 			t.newName = decide.NewName(t.stack.Name, t.planned.ID, t.provider.Schema().Name.For(resolved.Desired))
 		}
@@ -79,6 +81,7 @@ func (t *task) refresh(ctx context.Context, rec *record.Record, input func() dec
 	retries := &retrier{t: t, rec: rec}
 	for n := 0; ; n++ {
 		t.withSlot(func() { s, err = decide.Observe(ctx, input()) })
+		t.maskRead(s.Look.Obs)
 		lacksParts := rec != nil && resource.Is(s.Look.Err, resource.NotReady)
 		mayCatchUp := lacksParts && retries.refusedFor() < crash.Scale(t.provider.Schema().Window)
 		switch {
@@ -114,7 +117,20 @@ func (t *task) reuseRead(obs *resource.Observation) {
 
 func (t *task) read(ctx context.Context, key resource.Key) (l decide.Look) {
 	t.withSlot(func() { l = decide.At(ctx, t.env.Cloud, t.provider, t.stack.Scope, key) })
+	t.maskRead(l.Obs)
 	return l
+}
+
+// maskRead tells the mask about live values, which a warning or an error may quote. obs may be nil.
+func (t *task) maskRead(obs *resource.Observation) {
+	if obs == nil || t.env.Mask == nil {
+		return
+	}
+	declared := t.planned.Desired
+	if rec := t.record(); rec != nil {
+		declared = rec.Params
+	}
+	t.env.Mask.AddRead(t.planned.Type, obs.Params, declared)
 }
 
 func (t *task) reader() resource.Reader {

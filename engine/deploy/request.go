@@ -21,6 +21,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 )
 
@@ -40,6 +41,8 @@ type Env struct {
 	Alive func(record.Owner) resource.Tri
 	// Git tells which commit a template is of. It may be nil.
 	Git func(ctx context.Context, template string) record.Git
+	// Mask learns what the run reads and records, so that a CI log can hide private values. It may be nil.
+	Mask *redact.Mask
 	// Flags are added to the commands in messages.
 	Flags command.Flags
 	// Advise chooses the commands to suggest when a run has ended. It may be nil.

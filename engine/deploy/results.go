@@ -56,6 +56,10 @@ func (s *activeRun) announce(began event.Began, table *names.Table) {
 // changed the resource or its record.
 func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 	r.Name = s.names.IfOther(r.ID)
+	if r.Result == event.Failed {
+		r.Reason = s.maskSecrets(r.Reason)
+		r.Answer = s.maskSecrets(r.Answer)
+	}
 	neverBegan := r.Result == event.Skipped && !acted
 	isNoProblem := neverBegan || r.Replicated || event.LeftOpen(r.Action, r.Result)
 	if !r.Result.Succeeded() && !isNoProblem {

@@ -26,7 +26,9 @@ func (t *task) withSecrets(ctx context.Context, params value.Map) (value.Map, er
 	if err != nil {
 		return nil, secretsUnread(hideSecretName(err, params))
 	}
-	return value.OfMap(params).WithSecrets(secrets).Fields(), nil
+	resolved := value.OfMap(params).WithSecrets(secrets).Fields()
+	t.stackSecrets.add(resolved)
+	return resolved, nil
 }
 
 // secretsUnread returns the error for a call that was certainly not sent, because its secrets could not be read.

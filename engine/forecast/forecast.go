@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -97,7 +98,27 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 		f.plan.Items = append(f.plan.Items, r.Item)
 	}
 	f.finishPlan()
+	f.plan.Disclosure = redact.Disclose(f.plan, f.env.Schemas, f.addPublicWords)
 	return f.plan, ctx.Err()
+}
+
+// addPublicWords tells a mask about the new template, and about this stack and the earlier ones as they are deployed.
+func (f *forecaster) addPublicWords(mask *redact.Mask) {
+	mask.AddTemplate(f.next)
+	if f.old != nil {
+		mask.AddFormerParameters(f.plan.Template, f.old.Parameters)
+	}
+	for _, s := range append([]*Stack{f.Stack}, f.before...) {
+		mask.AddTemplate(s.old)
+		if s.deployed != nil {
+			s.deployed.AddTo(mask)
+		}
+		for id, live := range s.live {
+			if live != nil && live.Object != nil {
+				mask.AddRecord(&record.Record{ID: id, Params: live.Declared, Output: live.Object.Output})
+			}
+		}
+	}
 }
 
 func (f *forecaster) beginPlan() {

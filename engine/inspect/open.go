@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -105,4 +106,12 @@ func (in *Inspection) sameName(ctx context.Context, from resource.Reader, params
 	read := from.Find(ctx, resource.Query{Stack: "none", Resource: "none", Key: schema.Place(params), Like: params, Memo: &resource.Memo{}})
 	read.Found = lists.Filter(read.Found, func(c resource.Candidate) bool { return c.ByKey || schema.Contested(c.Params, params) != "" })
 	return read
+}
+
+// AddTo tells a mask about the stacks' templates, resources and parameters.
+func (in *Inspection) AddTo(mask *redact.Mask) {
+	for _, s := range in.stacks {
+		mask.AddCloudFormationStack(s.Stack)
+		mask.AddTemplate(s.graph)
+	}
 }

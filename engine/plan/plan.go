@@ -65,6 +65,8 @@ type Plan struct {
 	Watch  Watch         `json:"watch,omitzero"`
 	// Forecast is set with VerbForecast.
 	Forecast *Forecast `json:"forecast,omitempty"`
+	// Disclosure is nil in a plan from an earlier release.
+	Disclosure *Disclosure `json:"disclosure,omitempty"`
 	// Locked is set if a run held the stack's lock while the plan was made. It is not saved.
 	Locked bool `json:"-"`
 	// TrialParameters are the --parameters arguments that would keep the values deployed during an earlier trial

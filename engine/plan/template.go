@@ -64,8 +64,8 @@ const (
 	FromDefault     Origin = "default"
 )
 
-// IsPrivate reports whether a value of this origin might be unknown to people who can read the repository. A pull
-// request comment hides such a value, because many templates take API keys in parameters without NoEcho. The values of
+// IsPrivate reports whether a value of this origin might be unknown to people who can read the repository. Public
+// text hides such a value, because many templates take API keys in parameters without NoEcho. The values of
 // an earlier deploy, as in a plan with --as-of, have no origin and are private too.
 func (o Origin) IsPrivate() bool { return o == FromEnvironment || o == FromLastDeploy || o == "" }
 

@@ -219,6 +219,7 @@ func answer(ctx context.Context, env decide.Env, stack record.StackID, questions
 			return nil, words.CannotAsk.With(q)
 		}
 		own[q] = found[q]
+		env.Mask.AddAnswer(resource.Answered{Lookup: q, Answer: found[q]})
 	}
 	return own, answerFromKept(ctx, env, stack, own)
 }

@@ -308,7 +308,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	if err := m.reviewExports(ctx, p); err != nil {
 		return nil, err
 	}
-	return m.finish(p)
+	return m.finish(ctx, p)
 }
 
 // resolveOutputs returns the outputs that the stack will have after the deploy. An output that cannot be resolved is an
@@ -437,8 +437,9 @@ func (m *maker) label(it *plan.Item) {
 func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway() }
 
 // finish completes a plan whose items are final, and gives the plan its fingerprint.
-func (m *maker) finish(p *plan.Plan) (*plan.Plan, error) {
+func (m *maker) finish(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
 	m.showVersionsOfDeleted(p)
+	p.Disclosure = m.disclosure(ctx, p)
 	var err error
 	p.Fingerprint, err = plan.Fingerprint(p)
 	return p, err

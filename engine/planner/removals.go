@@ -61,11 +61,11 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	p.Removes = only
 	if m.state.HandedOver && len(items) == 0 { // CloudFormation now owns the stack's guards and exports.
 		p.Note(words.CFNExportAlready.With(stack.Name))
-		return m.finish(p)
+		return m.finish(ctx, p)
 	}
 	if m.state.LeftToCloudFormation && len(items) == 0 {
 		p.Note(words.CFNExportTrialEnded.With(stack.Name))
-		return m.finish(p)
+		return m.finish(ctx, p)
 	}
 	m.noteGuards(p)
 	m.noteInCloudFormation(p)
@@ -78,7 +78,7 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 			return nil, err
 		}
 	}
-	return m.finish(p)
+	return m.finish(ctx, p)
 }
 
 // keepInService blocks the delete of an orphan whose successor has not become healthy (S79).

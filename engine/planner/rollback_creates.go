@@ -125,7 +125,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		return nil, fmt.Errorf("read what earlier attempts have changed in %s: %w", stack, err)
 	}
 	m.noteWhatStays(p, target, steps, earlier.Updated)
-	return m.finish(p)
+	return m.finish(ctx, p)
 }
 
 // MakeUndoStack plans the rollback of a stack that a release has added. It removes what target.Run and all later runs
@@ -145,7 +145,7 @@ func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, ta
 	}
 	p.Undone = target.since
 	m.noteKeptRecords(p)
-	return m.finish(p)
+	return m.finish(ctx, p)
 }
 
 // newRollbackMaker returns the maker of a rollback that has no template.

@@ -167,7 +167,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
 	}
-	return m.finish(p)
+	return m.finish(ctx, p)
 }
 
 // assumeRestored makes the replaced generations current again in the in-memory records, so that dependents are planned

@@ -127,6 +127,7 @@ func (s *session) page() text.Page {
 	return text.Page{
 		Width: s.Terminal.Width, Words: s.plain, Color: s.usesColor(), All: s.opt.all, Brief: s.isBrief(),
 		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants, RunsWhole: s.app.Runner.RunsWhole,
+		Mask:  s.app.Mask,
 		Piped: !s.Terminal.Out,
 	}
 }
@@ -160,5 +161,6 @@ func (s *session) interactive() bool { return s.Terminal.In && s.Terminal.Out &&
 
 // note writes a message to stderr.
 func (s *session) note(format string, args ...any) {
-	fmt.Fprintln(s.notes, "reclaim: "+strings.Join(clean.Lines(s.names.In(fmt.Sprintf(format, args...))), "\n"))
+	message := s.app.Mask.Text(fmt.Sprintf(format, args...))
+	fmt.Fprintln(s.notes, "reclaim: "+strings.Join(clean.Lines(s.names.In(message)), "\n"))
 }

@@ -72,6 +72,7 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 		s.app.OnlyPlans = sp.onlyPlans
 		s.app.Asked = s.opt.As(c.Name())
 		s.app.Parallel = cmp.Or(s.opt.Parallel, plan.DefaultParallel)
+		s.startMask()
 		if sp.run == nil {
 			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))
 		}

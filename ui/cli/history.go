@@ -75,6 +75,7 @@ func (s *session) releases(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	s.app.MaskHistories(ctx, stacks...)
 	releases, err := s.app.StackInfo.Releases(ctx, stacks)
 	if err != nil {
 		return err
@@ -88,6 +89,7 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	if err != nil {
 		return err
 	}
+	s.app.MaskHistories(ctx, id)
 	run := s.arg(1)
 	entries := []historyEntryJSON{}
 	for _, e := range h.Runs {

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/project"
 	"reclaim/engine/inspect"
+	"reclaim/engine/redact"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui"
 )
@@ -99,7 +100,9 @@ func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string
 	if err != nil {
 		return err
 	}
-	s.rep.text = s.page().InspectHead(in.Stack, in.Status, in.Scope) + s.page().Chapters(describe.Diagnosis(&in.Diagnosis))
+	in.AddTo(s.app.Mask)
+	diagnosis := redact.Apply(s.app.Mask, &in.Diagnosis)
+	s.rep.text = s.page().InspectHead(in.Stack, in.Status, in.Scope) + s.page().Chapters(describe.Diagnosis(diagnosis))
 	s.flushText()
 	found, err := in.Check(ctx)
 	if err != nil {
@@ -108,7 +111,8 @@ func (s *session) inspectStack(ctx context.Context, env inspect.Env, name string
 	s.rep.result = inspectionJSON{in.Diagnosis, found}
 	s.noteTrouble(in.IsStuck() || found.HasDrift())
 	s.noteFailedReads(in.FailedReads(found))
-	s.rep.text = s.page().Chapters(describe.Findings(&in.Diagnosis, found, s.app.Adviser.DryImportLine(in.Stack)))
+	shown := redact.Apply(s.app.Mask, found)
+	s.rep.text = s.page().Chapters(describe.Findings(diagnosis, shown, s.app.Adviser.DryImportLine(in.Stack)))
 	return nil
 }
 

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -95,7 +96,7 @@ func (s *session) presentPlans(ctx context.Context, sel *selection, r *prepare.P
 		})
 	}
 	if len(r.Planned()) == 0 && s.opt.markdown {
-		s.rep.text += text.MarkdownUnplanned(describe.PlanSetOf(r, nil).Errors)
+		s.rep.text += text.MarkdownUnplanned(lists.Map(describe.PlanSetOf(r, nil).Errors, s.app.Mask.Text))
 	}
 	if len(r.Steps) == 1 || len(r.Planned()) == 0 {
 		return nil

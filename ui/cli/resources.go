@@ -54,6 +54,7 @@ func (s *session) resources(ctx context.Context, id record.StackID) error {
 			return err
 		}
 	}
+	s.app.MaskHistories(ctx, id)
 	inFull := len(s.args) > 1 || s.opt.all
 	if inFull || s.json {
 		histories, err := s.app.StackInfo.Histories(ctx, id)

@@ -42,6 +42,7 @@ func (s *session) showPlans(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	s.app.MaskStacks(ctx, p.Stack)
 	c := s.app.Planner.ChangeAsSaved(ctx, p)
 	return s.reportPlan(ctx, c, s.app.Adviser.OnPlan(ctx, c, s.arg(0)))
 }
@@ -55,6 +56,7 @@ func (s *session) showApp(ctx context.Context, file string) error {
 	defer s.endStacks(sel)
 	r := s.app.Planner.AsSaved(ctx, sel.Selection)
 	for _, step := range r.Steps {
+		s.app.MaskStacks(ctx, step.Change.Plan.Stack)
 		s.forStack(sel, func() error {
 			_, err := s.replyWithPlan(step.Change, command.Advice{})
 			return err

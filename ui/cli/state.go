@@ -96,6 +96,7 @@ func (s *session) stateShow(ctx context.Context) error {
 	s.rep.stack = stacks[0]
 	s.rep.result = found
 	for _, r := range found.Records {
+		s.app.MaskStacks(ctx, r.Stack)
 		s.rep.text += s.page().Record(&r, tables[r.Stack])
 	}
 	return nil

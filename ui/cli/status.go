@@ -83,6 +83,7 @@ func (s *session) status(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	s.app.MaskStacks(ctx, lists.Map(stacks, func(stack stackinfo.Status) record.StackID { return stack.ID })...)
 	location, _, err := s.app.StoreLocation()
 	if c := s.app.StoreCopy(); c != nil {
 		location = c.URL + ", refreshed " + words.Age(s.app.Now(), c.AsOf)
@@ -99,6 +100,7 @@ func (s *session) stackStatus(ctx context.Context, id record.StackID) error {
 	if err := cmp.Or(statusErr, stateErr); err != nil {
 		return err
 	}
+	s.app.MaskStacks(ctx, id)
 	s.rep.result = []stackJSON{stackToJSON(&status, state.Records)}
 	s.rep.text = s.page().Status([]stackinfo.Status{status}) + "\n" +
 		s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id)))
@@ -114,13 +116,14 @@ func (s *session) follow(ctx context.Context, id record.StackID) error {
 		s.printf("%s is not locked: nothing is running.", id)
 		return nil
 	}
+	s.app.MaskStacks(ctx, id)
 	pg := s.page()
 	pg.Redraws = s.mayRedraw()
 	live := text.NewLive(s.Stdout, pg)
 	defer live.Close()
 	o, err := s.app.StackInfo.Follow(ctx, lock.Lock, live)
 	if died, ok := errors.AsType[*runevents.DiedError](err); ok {
-		s.printf("%s. Next: %s", died, strings.Join(o.Next, "; "))
+		s.printf("%s. Next: %s", died, strings.Join(lists.Map(o.Next, s.app.Mask.Command), "; "))
 		return nil
 	}
 	if err == nil {

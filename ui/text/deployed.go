@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/names"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -15,6 +16,7 @@ var standingTones = map[describe.Standing]tone{describe.ChangedOutside: bad, des
 
 // Deployed lists a stack's resources, one line each, with those that need attention on top.
 func (pg Page) Deployed(d *stackinfo.Deployed) string {
+	d = redact.Apply(pg.Mask, d)
 	w := pg.open()
 	w.deployedHead(d)
 	w.para(0, plain, words.Join(", ", words.Count(len(d.Resources), "resource"), describe.DeployedSummary(d)))
@@ -42,6 +44,7 @@ func (w *page) deployedRow(r *stackinfo.Resource, table *names.Table) {
 
 // Resources shows all that is known of some of a stack's resources.
 func (pg Page) Resources(d *stackinfo.Deployed) string {
+	d = redact.Apply(pg.Mask, d)
 	w := pg.open()
 	w.deployedHead(d)
 	for i := range d.Resources {

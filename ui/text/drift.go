@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -15,6 +16,7 @@ import (
 
 // Drift shows the resources that differ from their records, and counts the rest.
 func (pg Page) Drift(d *plan.Drift, next []string) string {
+	d, hidden := redact.ApplyCounting(pg.Mask, d)
 	w := pg.open()
 	w.line(bold, "drift  "+d.Stack.String())
 	table := d.Names()
@@ -44,6 +46,7 @@ func (pg Page) Drift(d *plan.Drift, next []string) string {
 	w.managed(managed)
 	w.section(plain, cmp.Or(words.Join(", ", counts...), "Nothing is recorded")+".")
 	w.unread(describe.UnreadOfDrift(d))
+	w.para(0, faint, describe.HiddenValues(hidden, "--all"))
 	w.next(next)
 	return w.String()
 }
@@ -137,6 +140,7 @@ func (w *page) listOutside(list []outsider) bool {
 
 // Accepting lists the values that drift --accept is about to record, below the notes on what it leaves.
 func (pg Page) Accepting(d *plan.Drift) string {
+	d = redact.Apply(pg.Mask, d)
 	w := pg.open()
 	var outside []outsider
 	table := d.Names()

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -16,6 +17,7 @@ import (
 
 // Findings shows each uncertain create with its evidence and options, and then what --yes would do. lock may be nil.
 func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, list []recovery.Finding, next []string) string {
+	list = redact.Apply(pg.Mask, list)
 	w := pg.open()
 	w.line(bold, "recover  "+stack.String())
 	if lock != nil {

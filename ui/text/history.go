@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/redact"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -17,6 +18,7 @@ const historyFold = 200
 
 // History lists a stack's runs. lock may be nil.
 func (pg Page) History(stack record.StackID, runs []record.Execution, lock *workspace.Lock) string {
+	runs = redact.Apply(pg.Mask, runs)
 	w := pg.open()
 	w.line(bold, stack.String())
 	if len(runs) == 0 {
@@ -33,6 +35,7 @@ func (pg Page) History(stack record.StackID, runs []record.Execution, lock *work
 
 // Releases lists the commands that have run in several stacks, each with what it set out to change.
 func (pg Page) Releases(releases []stackinfo.Release) string {
+	releases = redact.Apply(pg.Mask, releases)
 	w := pg.open()
 	if len(releases) == 0 {
 		w.para(0, plain, "No runs yet.")

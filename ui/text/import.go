@@ -57,7 +57,7 @@ func (w *page) importOfStack(im *handover.Import) {
 	if len(im.LastStepObstacles) > 0 {
 		w.section(warn, "These problems block only the last step, which deletes CloudFormation's stack:")
 		for _, why := range im.LastStepObstacles {
-			w.para(2, plain, why.String())
+			w.para(2, plain, w.Mask.Text(why.String()))
 		}
 	}
 	if im.ExportObstacles != nil && len(im.ExportObstacles) == 0 {
@@ -94,11 +94,12 @@ func (w *page) carriedGuards(im *handover.Import) {
 }
 
 func (w *page) imported(p *plan.Plan) {
+	review := describe.NewReview(describe.Alone(p)).ForPublic(w.Mask)
+	p = review.Stacks[0].Plan
 	w.blank()
 	table := p.Names()
 	w.table(2, lists.Map(p.Items, func(it plan.Item) []string { return []string{table.Of(it.ID), describe.Noun(it.Type), it.ExistingID()} }))
 	w.blank()
-	review := describe.NewReview(describe.Alone(p))
 	if p.Counts()[action.Noop] < len(p.Items) {
 		w.write("A deploy of CloudFormation's template would do this:\n" + w.Plan(review, command.Advice{}))
 		return

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/runevents"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
@@ -132,6 +133,7 @@ func (l *Live) Emit(e event.Envelope) { l.own.Emit(e) }
 // Emit implements event.Sink.
 func (r *liveRun) Emit(e event.Envelope) {
 	l := r.live
+	e = redact.Apply(l.page.Mask, e)
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	_, begins := e.Event.(event.Began)

@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -34,7 +35,8 @@ const listedRows = 25
 // in Markdown and HTML. next are the commands to suggest, and all is the one that lists the whole plan.
 func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) string {
 	m := &markdown{all: all}
-	r := pg.review(of.ForPublic())
+	mask := cmp.Or(pg.Mask, redact.New(nil))
+	r := pg.review(of.ForComment(mask))
 	subject := code(r.Stacks[0].Plan.Stack.String())
 	made := ", made " + inert(words.Stamp(r.Stacks[0].Plan.MadeAt))
 	if isApp(of) {
@@ -62,7 +64,10 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 		m.linef("\n%s", inert(r.outputsOnlyIn()))
 	}
 	m.body(r, pg.parameterLines(r.Review))
-	m.next(of.AdviceForPublic(next.Printed()))
+	if r.Hidden > 0 {
+		m.linef("\n%s", describe.HiddenValues(r.Hidden, "`--all` without `--markdown`"))
+	}
+	m.next(mask.Advice(next.Printed()))
 	m.approvals(r)
 	if of.IsForecast() {
 		m.linef("\n%s", describe.ForecastCaveat)

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 )
@@ -15,6 +16,7 @@ import (
 // OnFailure previews an automatic rollback. losses are the IDs in --allow-data-loss, and updatedEarlier those of runner.Part.
 func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Schema, bool), losses, updatedEarlier []string,
 	undoesUpdates bool) string {
+	p = redact.Apply(pg.Mask, p)
 	mayLose := p.UnusedLosses(losses)
 	var deleted, kept, undone []string
 	for _, it := range lists.Where(p.Items, (*plan.Item).MayCreate) {

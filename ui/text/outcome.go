@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -16,6 +17,7 @@ import (
 
 // Outcome shows how a run ended. An emergency file comes last, so that nothing scrolls it away.
 func (pg Page) Outcome(o *deploy.Outcome) string {
+	o = redact.Apply(pg.Mask, o)
 	w := pg.open()
 	w.outcome(o)
 	if o.Rollback != nil {

@@ -16,6 +16,7 @@ import (
 
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
@@ -47,6 +48,8 @@ type Page struct {
 	RunsWhole func(*plan.Plan) bool
 	// Given is what the command that shows a plan approves of it, by qualified ID. It may be nil.
 	Given plan.Grants
+	// Mask is set if the page goes to a CI log. Each page passes its data through redact.Apply before formatting it.
+	Mask *redact.Mask
 }
 
 func (pg Page) width() int { return max(cmp.Or(pg.Width, 80), 40) }
@@ -123,7 +126,7 @@ func (w *page) next(commands []string) { w.advice(command.Advice{Next: commands}
 
 // advice writes the commands to suggest. One that loses data has a line before it that says which.
 func (w *page) advice(advice command.Advice) {
-	advice = advice.Printed()
+	advice = w.Mask.Advice(advice.Printed())
 	f := w.labelledLines(0, 9)
 	if len(advice.Moved) > 0 {
 		f.lines(plain, "moved:", []string{clean.Clean(advice.MovedList()) + "  # in reclaim.yaml, instead of --move"})

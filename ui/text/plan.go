@@ -31,6 +31,7 @@ var actionTones = map[action.Kind]tone{
 // Plan shows a review: dangers first, each edit with what follows from it, and what does not change in one line. next are the commands
 // to suggest.
 func (pg Page) Plan(of *describe.Review, next command.Advice) string {
+	of = of.ForPublic(pg.Mask)
 	if pg.isBrief(of) {
 		return pg.briefPlan(of, next)
 	}
@@ -274,9 +275,18 @@ func (w *page) rest(r review) {
 	if w.All {
 		return
 	}
+	w.para(0, faint, describe.HiddenValues(r.Hidden, r.showsAll()))
 	if rest := r.Rest(r.NotesOf(describe.Repeats)); rest != "" {
 		w.para(0, faint, "Also: "+rest+" (--all shows more).")
 	}
+}
+
+// showsAll names the way to see a review in full. Only some commands that print a plan have --all themselves.
+func (r review) showsAll() string {
+	if r.IsForecast() {
+		return "--all"
+	}
+	return "show --all"
 }
 
 // plannedOutputs lists of several stacks only what changes.
@@ -297,6 +307,7 @@ func (w *page) plannedOutputs(r *describe.Review) {
 
 // PlanHead shows a review that the user has seen before: its heading, parameters and counts, and what could not be read.
 func (pg Page) PlanHead(r *describe.Review) string {
+	r = r.ForPublic(pg.Mask)
 	w := pg.open()
 	if pg.isBrief(r) {
 		w.briefHead(r)
@@ -421,7 +432,7 @@ func notCompared(resources int) string { return fmt.Sprint(resources, " not comp
 func (pg Page) NotBegun(p *plan.Plan) string {
 	w := pg.open()
 	w.line(bold, words.Join(" of ", string(p.Verb), p.RolledBackRun)+"  "+p.Stack.String())
-	r := pg.review(describe.NewReview(describe.Alone(p)))
+	r := pg.review(describe.NewReview(describe.Alone(p)).ForPublic(pg.Mask))
 	w.notes(r.sentences(w.notesInFull(r)))
 	w.outside(outsideOf(r.Review))
 	w.unread(r.Unread)
@@ -431,6 +442,7 @@ func (pg Page) NotBegun(p *plan.Plan) string {
 
 // Idle is all that a deploy says of an app in which nothing changes.
 func (pg Page) Idle(of *describe.Review) string {
+	of = of.ForPublic(pg.Mask)
 	w := pg.open()
 	r := pg.review(of)
 	w.notes(r.sentences(w.notesInFull(r)))
@@ -636,6 +648,7 @@ func (r review) sum(count func(*plan.Plan) int) (n int) {
 // WorstChange repeats the most dangerous row above a question, since a long plan has scrolled it away. It also repeats the guards
 // that are lifted. It is "" if all is ordinary.
 func (pg Page) WorstChange(r *describe.Review) string {
+	r = r.ForPublic(pg.Mask)
 	w := pg.open()
 	for _, row := range r.Guards() {
 		if row.Loosens {

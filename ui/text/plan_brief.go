@@ -52,6 +52,7 @@ func (pg Page) briefPlan(of *describe.Review, next command.Advice) string {
 
 // PlanRows is a review without its heading, its counts and the notes that every plan has.
 func (pg Page) PlanRows(of *describe.Review) string {
+	of = of.ForPublic(pg.Mask)
 	w := pg.open()
 	r := pg.review(of)
 	w.notes(r.sentences(r.NotesOf(describe.News)))

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -26,6 +27,8 @@ const fewSteps = 30
 
 // Run tells one run: who ran it, why it failed, its timeline, what it changed, and its decisions and steps. lock may be nil.
 func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *stackinfo.Past) string {
+	past = redact.Apply(pg.Mask, past)
+	e = redact.Apply(pg.Mask, e)
 	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Live: lock.Runs(e), Now: pg.Now, Review: describe.ReviewOfRun(past.Plan)})
 	w := pg.open()
 	w.runHead(e, lock)

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -54,6 +55,7 @@ func (w *page) records(list []record.Record, unusable []record.BadRecord, table 
 
 // Record shows all of one generation of a resource.
 func (pg Page) Record(r *record.Record, table *names.Table) string {
+	r = redact.Apply(pg.Mask, r)
 	w := pg.open()
 	w.line(bold, fmt.Sprintf("%s  generation %d", table.Of(r.ID), r.Gen))
 	f := w.labelledLines(2, 16)

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -17,6 +18,7 @@ import (
 
 // Stacks is Status for a whole store. It only names the stacks that were destroyed.
 func (pg Page) Stacks(stacks []stackinfo.Status) string {
+	stacks = redact.Apply(pg.Mask, stacks)
 	standing := lists.Filter(stacks, func(s stackinfo.Status) bool { return !s.Destroyed })
 	if len(standing) == len(stacks) {
 		return pg.Status(stacks)
@@ -42,6 +44,7 @@ func (pg Page) Stacks(stacks []stackinfo.Status) string {
 
 // Status shows each stack's lock, its uncertain resources and what to run next.
 func (pg Page) Status(stacks []stackinfo.Status) string {
+	stacks = redact.Apply(pg.Mask, stacks)
 	return cmp.Or(strings.Join(lists.Map(stacks, pg.stack), "\n"), "No stacks yet; plan FILE makes one.\n")
 }
 

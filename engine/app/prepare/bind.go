@@ -42,6 +42,9 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	t.listedTags = t.project.Tags(t.Name)
 	t.listSAMParameters()
 	variables, err := t.Params.Merge(t.Template.Parameters(), sl.Getenv)
+	for _, name := range t.Params.FromEnvironment { // An error may quote a value before any plan has it.
+		sl.Mask.Suspect(t.Params.Values[name])
+	}
 	if len(variables) > 0 {
 		sl.TellOnce(words.UsingVariables.With(workspace.ShortList(variables)))
 	}

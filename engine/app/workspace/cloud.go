@@ -80,6 +80,7 @@ func (ws *Workspace) NewStack(ctx context.Context, id record.StackID) (*Stack, e
 	}
 	if id.Scope != (resource.Scope{}) {
 		w.Sealer, err = st.SealerOf(ctx, id)
+		ws.Mask.AddStack(ctx, st, w.Sealer, id)
 	}
 	return w, err
 }
@@ -87,7 +88,8 @@ func (ws *Workspace) NewStack(ctx context.Context, id record.StackID) (*Stack, e
 // PlanEnv is what the planner needs for a stack.
 func (ws *Workspace) PlanEnv(w *Stack) decide.Env {
 	return decide.Env{Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now, Parallel: ws.Parallel, Flags: ws.Flags(),
-		Earlier: w.Earlier, Ignored: w.Ignores.For, Omitted: w.Omits().For, Guards: ws.givenGuards(w), Sleep: ws.sleep, Tell: ws.TellOnce}
+		Earlier: w.Earlier, Ignored: w.Ignores.For, Omitted: w.Omits().For, Guards: ws.givenGuards(w), Sleep: ws.sleep, Tell: ws.TellOnce,
+		Mask: ws.Mask}
 }
 
 // Gatherer returns the recovery.Gatherer that collects the evidence on a stack's unfinished creates.
@@ -245,6 +247,7 @@ func (ws *Workspace) OpenNamed(ctx context.Context, name, region string, types [
 	w.Cloud, w.ID, err = ws.Locate(ctx, name, region, types)
 	if err == nil {
 		w.Sealer, err = w.Store.SealerOf(ctx, w.ID)
+		ws.Mask.AddStack(ctx, w.Store, w.Sealer, w.ID)
 	}
 	return w, err
 }

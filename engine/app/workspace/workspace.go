@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/pace"
 	"reclaim/engine/support/trace"
@@ -29,6 +30,8 @@ type Workspace struct {
 	WatchUploads func(progress words.Message)
 	// Tracer is the tracer that the request contexts carry. It may be nil.
 	Tracer *trace.Tracer
+	// Mask learns the public words and private values of each opened stack. It is nil unless the output is public.
+	Mask *redact.Mask
 
 	projects projectFiles
 

@@ -1,10 +1,12 @@
 package value
 
 import (
-	"encoding/json"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
 	"net/url"
+	"regexp"
 	"slices"
-	"strings"
 	"unicode"
 )
 
@@ -69,9 +71,12 @@ func (s Sealer) Mask(v Value, text, mask string) string {
 	return ListOf(v, Of(s.Recognize(v, text)).AsSensitive()).Mask(text, mask)
 }
 
-// mostEdges limits how many words and punctuation marks a recognized secret can have. Without a limit, the cost of
-// Recognize would grow with the cube of the text's length.
-const mostEdges = 128
+// In a long text, Recognize limits how many words and punctuation marks a secret can have. Its cost would otherwise
+// grow with the cube of the text's length.
+const (
+	hashesPerText  = 20_000
+	edgesPerSecret = 64 // at least
+)
 
 // Recognize returns the secrets in a text whose hashes v has. It finds a secret that is no part of a longer word, also
 // in JSON or URL encoding. That takes a hash of every run of words, so it is meant for a short text such as an error.
@@ -86,12 +91,16 @@ func (s Sealer) Recognize(v Value, text string) (secrets []string) {
 	if len(hashes) == 0 {
 		return nil
 	}
-	edges := wordEdges(text)
-	for i, start := range edges {
-		for _, end := range edges[i+1 : min(i+1+mostEdges, len(edges))] {
-			for _, candidate := range decodings(text[start:end]) {
-				if hashes[s.hash(Of(candidate))] {
-					secrets = append(secrets, candidate)
+	mac := hmac.New(sha256.New, s.key)
+	for _, decoded := range decodings(text) {
+		edges := wordEdges(decoded)
+		span := max(edgesPerSecret, hashesPerText/len(edges))
+		for i, start := range edges {
+			for _, end := range edges[i+1 : min(i+1+span, len(edges))] {
+				mac.Reset()
+				mac.Write(appendCanonical(nil, Of(decoded[start:end]), true))
+				if hashes[hex.EncodeToString(mac.Sum(nil))] {
+					secrets = append(secrets, decoded[start:end])
 				}
 			}
 		}
@@ -99,22 +108,24 @@ func (s Sealer) Recognize(v Value, text string) (secrets []string) {
 	return secrets
 }
 
-// decodings returns a text, and what the text means in a JSON string or in a URL.
+var (
+	jsonEscapes = regexp.MustCompile(`(?:\\u[0-9a-fA-F]{4}|\\["\\/bfnrt])+`)
+	urlEscape   = regexp.MustCompile(`%[0-9a-fA-F]{2}|\+`)
+)
+
+// decodings returns a text as it is, without its JSON escapes, and without its URL escapes.
 func decodings(text string) []string {
-	all := []string{text}
-	if !strings.ContainsAny(text, `\%+`) {
-		return all
-	}
-	var fromJSON string
-	err := json.Unmarshal([]byte(`"`+text+`"`), &fromJSON)
-	if err == nil {
-		all = append(all, fromJSON)
-	}
-	fromURL, err := url.QueryUnescape(text)
-	if err == nil {
-		all = append(all, fromURL)
-	}
-	return slices.Compact(all)
+	fromJSON := jsonEscapes.ReplaceAllStringFunc(text, func(escapes string) string {
+		decoded, err := ParseJSON([]byte(`"` + escapes + `"`))
+		if err != nil {
+			return escapes
+		}
+		return decoded.Reveal()
+	})
+	fromURL := urlEscape.ReplaceAllStringFunc(text, func(escape string) string {
+		return mustSucceed(url.QueryUnescape(escape))
+	})
+	return slices.Compact([]string{fromJSON, text, fromURL})
 }
 
 // wordEdges returns the offsets in a text that do not lie between two letters or digits.

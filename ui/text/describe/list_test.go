@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 )
 
 // quoted parses JSON with single quotes.
@@ -68,7 +69,7 @@ func TestAPrivateValueIsMaskedInANormalizedReadAndInExistingData(t *testing.T) {
 	it.Access = []exposure.Change{{Kind: exposure.Statement, Effect: exposure.Wider, ExistingData: []string{private}}}
 	p := &plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{it}}
 	p.Template.FormerPrivate = value.Map{"Key": value.Of(private)}
-	row := NewReview(Alone(p)).ForPublic().Edits()[0].Change
+	row := NewReview(Alone(p)).ForPublic(redact.New(nil)).Edits()[0].Change
 	if strings.Contains(row, private) || strings.Count(row, "previous Key") != 2 {
 		t.Errorf("the row is %q", row)
 	}

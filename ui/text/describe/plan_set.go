@@ -3,10 +3,12 @@ package describe
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -22,6 +24,7 @@ type PlanSet struct {
 	Refused     bool            // no stack would start, as when an importer cannot follow
 	Refusals    []string        // the reasons for that, apart from Errors, and from blocked resources, which have rows
 	Followers   []string        // stacks without all of whose changes none would start
+	Hidden      int             // how many values Review.ForPublic has hidden
 
 	changes  map[string]*prepare.Change // by path; nil if only the plans are known
 	source   *prepare.PlanSet           // nil in the same case
@@ -95,7 +98,10 @@ func (r *Review) NewOutputs(s *Stack) []plan.Output {
 		return nil
 	}
 	if c := r.changes[s.Path]; c != nil {
-		return c.NewOutputs(s.Plan.Outputs)
+		changing := c.NewOutputs(c.Plan.Outputs) // The review's own outputs may be masked.
+		return lists.Filter(s.Plan.Outputs, func(shown plan.Output) bool {
+			return slices.ContainsFunc(changing, func(o plan.Output) bool { return o.Name == shown.Name })
+		})
 	}
 	return s.Plan.Outputs
 }

@@ -1,0 +1,60 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/redact"
+	"reclaim/engine/support/optional"
+)
+
+// disclosure returns what public text may show of a finished plan.
+func (m *maker) disclosure(ctx context.Context, p *plan.Plan) *plan.Disclosure {
+	schemas := func(typ string) (*resource.Schema, bool) {
+		provider, known := m.env.Cloud.Provider(typ)
+		if !known {
+			return nil, false
+		}
+		return provider.Schema(), true
+	}
+	d := redact.Disclose(p, schemas,
+		func(mask *redact.Mask) { mask.AddTemplate(m.graph) },
+		func(mask *redact.Mask) {
+			for _, r := range m.state.Records() {
+				mask.AddRecord(&r)
+			}
+		},
+		func(mask *redact.Mask) { mask.AddStack(ctx, m.env.Store, m.env.Sealer, m.stack) },
+		func(mask *redact.Mask) {
+			mask.AddExporters(ctx, m.env.Store, m.env.Sealer, m.stack.Scope, p.Basis.Answers)
+		},
+	)
+	for _, r := range m.state.Records() {
+		if r.Failure() == "" && r.Status != record.Creating {
+			continue
+		}
+		if d.FailedRuns == nil {
+			d.FailedRuns = map[string]string{}
+		}
+		d.FailedRuns[r.ID] = lastFailedRun(optional.Value(m.state.Runs()), r.ID)
+	}
+	return d
+}
+
+// lastFailedRun returns the newest run in which a resource failed or that died, or else the last run.
+func lastFailedRun(runs []record.Execution, id string) string {
+	isFailure := func(p record.Problem) bool { return p.ID == id && event.Result(p.Result).Fails() }
+	for _, run := range slices.Backward(runs) {
+		if run.Ended.IsZero() || slices.ContainsFunc(run.Problems, isFailure) {
+			return run.ID
+		}
+	}
+	if len(runs) == 0 {
+		return ""
+	}
+	return runs[len(runs)-1].ID
+}

@@ -1,0 +1,60 @@
+package redact
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+func placeOf(path value.Path) (at place) {
+	for _, step := range path.Steps() {
+		if !step.Bracketed {
+			at = append(at, step.Name)
+		}
+	}
+	return at
+}
+
+// field hides the values of a comparison.
+func (h *hider) field(f diff.Field) diff.Field {
+	at := placeOf(f.Path)
+	hide := func(v value.Value) value.Value { return h.value(at, v) }
+	f.Normalized = hide(f.Normalized)
+	f.Observed = hide(f.Observed)
+	f.Desired = hide(f.Desired)
+	f.Recorded = hide(f.Recorded)
+	f.Added = lists.Map(f.Added, hide)
+	for _, step := range f.Path.Steps() {
+		isName := slices.Contains(nameMembers, step.Field) || strings.HasSuffix(step.Field, "Name")
+		if step.Field != "" && !isName { // Mask.path masks what is hidden here, as in Subscription[Endpoint=…].
+			h.text(place{step.Field}, step.Name)
+		}
+	}
+	return f
+}
+
+// path masks the values that identify list items.
+func (m *Mask) path(path value.Path) value.Path {
+	list, item, found := strings.Cut(string(path), "[")
+	if !found {
+		return path
+	}
+	return value.Path(list + "[" + m.Text(item))
+}
+
+// access hides the condition values and the description of a change of access. An approver needs all the rest.
+func (h *hider) access(c exposure.Change) exposure.Change {
+	for _, text := range []*string{&c.Subject, &c.Ports, &c.Peer, &c.Old, &c.New} {
+		*text = h.mask.nameParameters(*text)
+	}
+	for _, texts := range []*[]string{&c.Principals, &c.Actions, &c.Resources, &c.ExistingData} {
+		*texts = lists.Map(*texts, h.mask.nameParameters)
+	}
+	c.Condition = h.condition(c.Condition)
+	c.Note = h.text(nil, c.Note)
+	return c
+}
