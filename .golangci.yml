@@ -2,7 +2,7 @@
 version: "2"
 
 run:
-  build-tags: [crash, powercut, release]
+  build-tags: [cdkhandlers, crash, powercut, release]
   relative-path-mode: cfg
 
 issues:
