@@ -38,6 +38,10 @@ var keptProperties = []string{"MaxSessionDuration", "PermissionsBoundary"}
 
 type object = map[string]any
 
+// lintSettings turn off cfn-lint's warning about unknown IAM actions. The actions come from AWS's resource schemas,
+// which can be newer than the list in a user's cfn-lint.
+var lintSettings = object{"config": object{"ignore_checks": []string{"W3037"}}}
+
 // NewSetup generates the template that replaces former. It takes the bucket from storeTemplate, which is the output of
 // "store init --print".
 func NewSetup(s Spec, needed Policies, storeTemplate []byte, former Setup) (Setup, error) {
@@ -61,7 +65,7 @@ func NewSetup(s Spec, needed Policies, storeTemplate []byte, former Setup) (Setu
 	text, err := formatTemplate(object{
 		"AWSTemplateFormatVersion": "2010-09-09",
 		"Description":              "The roles of a Reclaim pipeline. reclaim init regenerates this template from its Metadata.",
-		"Metadata":                 object{"Reclaim": s},
+		"Metadata":                 object{"Reclaim": s, "cfn-lint": lintSettings},
 		"Resources":                resources,
 	})
 	if err != nil {

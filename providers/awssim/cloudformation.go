@@ -23,6 +23,7 @@ func stackOperations() []operation {
 		{"DescribeStacks", stack, on((*Server).stack, (*Server).describeStacks)},
 		{"ListStackResources", stack, on((*Server).stack, (*Server).listStackResources)},
 		{"GetTemplate", stack, (*Server).getTemplate},
+		{"GetTemplateSummary", stack, on((*Server).stack, (*Server).getTemplateSummary)},
 		{"UpdateTerminationProtection", stack, on((*Server).stack, (*Server).protectStack)},
 		{"GetStackPolicy", stack, on((*Server).stack, (*Server).getStackPolicy)},
 		{"SetStackPolicy", stack, on((*Server).stack, (*Server).setStackPolicy)},
@@ -58,6 +59,16 @@ func (s *Server) createStack(c *call) (any, *failure) {
 	}
 	guardStack(c, r)
 	return tree{"StackId": r.ID}, nil
+}
+
+// getTemplateSummary returns only the names of an existing stack's parameters, which "aws cloudformation deploy" reads
+// before an update.
+func (s *Server) getTemplateSummary(_ *call, r *Resource) (any, *failure) {
+	parameters := []any{}
+	for _, name := range sortedKeys(asObject(stackTemplate(r)["Parameters"])) {
+		parameters = append(parameters, tree{"ParameterKey": name})
+	}
+	return tree{"Parameters": parameters}, nil
 }
 
 // stackParameters returns those of a call; previous has the values that it may ask to keep.

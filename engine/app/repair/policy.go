@@ -8,9 +8,11 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/asset"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
@@ -80,6 +82,9 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Targ
 	for _, declared := range g.Resources {
 		u.Types = append(u.Types, declared.Type)
 	}
+	// This type stands for a nested template or a macro's output, whose resources Reclaim deploys itself. Its actions
+	// would let a deployer change every CloudFormation stack, including a pipeline's setup stack.
+	u.Types = lists.Without(u.Types, cfn.NestedType)
 	uses := g.AccountUse()
 	u.Parameters = u.Parameters || uses.Parameters
 	u.BootstrapVersions = append(u.BootstrapVersions, uses.BootstrapVersions...)

@@ -149,7 +149,7 @@ jobs:
             cat permissions.txt
             {
               printf '**The check of permissions failed.** The log of the job has its whole output.\n\n'
-              sed 's/^/    /' permissions.txt | awk '(size += length + 1) < 4000' # leave room for the plan
+              sed 's/^/    /' permissions.txt | awk '(size += length() + 1) < 4000' # leave room for the plan
               echo
             } >>comment.md
           fi

@@ -125,11 +125,15 @@ func (c *credentials) explain(ctx context.Context, err error) error {
 			Err:      fmt.Errorf("%w; next: %s", err, c.renew()),
 		}
 	case answered:
+		setting := "profile " + c.profile
+		if c.profile == "" {
+			setting = "AWS_ROLE_ARN or the default profile"
+		}
 		return &resource.Error{
 			Kind:     resource.AccessDenied,
 			Code:     api.ErrorCode(),
 			Executed: resource.No,
-			Err:      fmt.Errorf("%w; see which role profile %s names, and whom that role trusts", err, c.profile),
+			Err:      fmt.Errorf("%w; see which role %s names, and whom that role trusts", err, setting),
 		}
 	case process:
 		return fmt.Errorf("%w; run the credential_process of profile %s by hand to see why", err, c.profile)

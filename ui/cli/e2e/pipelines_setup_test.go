@@ -76,6 +76,9 @@ func (p *teamProject) deploySAM() {
 	if exists(filepath.Join(p.repository, ".reclaim")) {
 		p.t.Error("policy or init left a local store behind")
 	}
+	if strings.Contains(p.read(filepath.Join(p.repository, p.generated.Files[0].Path)), "cloudformation:UpdateStack") {
+		p.t.Error("a job could update the setup stack")
+	}
 	p.job(0, "plan", trigger{request: "7"})
 	p.planAndDeploy(0, nil)
 	p.hasTables(1)
@@ -104,6 +107,16 @@ func (p *teamProject) deployTwoRepositories() {
 	p.hasRetention("audit", 7)
 	p.planAndDeploy(0, nil)
 	p.hasTables(1)
+}
+
+// denyDeployRole runs the deploy job for a merge request, as an edited pipeline could.
+func (p *teamProject) denyDeployRole() {
+	p.setUp()
+	p.job(0, "plan", trigger{request: "7"})
+	if log := p.job(1, "deploy", trigger{request: "7"}); !strings.Contains(log, "AssumeRoleWithWebIdentity") {
+		p.t.Errorf("the job did not fail to sign in:\n%s", log)
+	}
+	p.hasTables(0)
 }
 
 func (p *teamProject) failUntilSetUp() {
@@ -172,6 +185,7 @@ func (p *teamProject) deploySetup(template pipeline.File) {
 	case pipeline.Created:
 		p.byHand("CreateStack", params)
 	case pipeline.Updated:
+		p.byHand("GetTemplateSummary", params)
 		p.byHand("CreateChangeSet", params)
 		p.byHand("DescribeChangeSet", params)
 		p.byHand("ExecuteChangeSet", params)

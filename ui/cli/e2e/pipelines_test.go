@@ -53,6 +53,10 @@ func TestGeneratedPipelines(t *testing.T) {
 			story(newCDKProject(t, "github"))
 		})
 	}
+	t.Run("gitlab denies a branch the deploy role", func(t *testing.T) {
+		t.Parallel()
+		newCDKProject(t, "gitlab").denyDeployRole()
+	})
 	for _, name := range []string{"github", "gitlab"} {
 		for title, story := range map[string]func(*teamProject){
 			"deploys the reviewed plan":     (*teamProject).reviewAndDeploy,
