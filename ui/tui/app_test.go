@@ -2,12 +2,15 @@ package tui
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
+	"reclaim/ui/tui/widget"
 )
 
 // twoStacks writes a project in which api imports from data. Both have a resource called Logs.
@@ -224,5 +227,28 @@ func TestALossInTheLastStackComesFirstAndOneRowTicksSeveralStacks(t *testing.T) 
 		u.on("21 roles").press("space").sees("[ ] ~ all 21 roles").press("D").sees("Nothing is ticked")
 		u.on("21 roles").press("space").on("Audit").press("space").enters("/shop/audit")
 		u.press("D").sees("2 edits, 22 resources").press("Y").finish().sees("shop deployed: 2 edits, 22 resources")
+	})
+}
+
+func TestTheRowsOfAReviewStayThroughItsRun(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.writeRelease(1)
+		w.deployWithYes()
+		time.Sleep(time.Hour)
+		w.writeRelease(2)
+		u := w.openApp()
+		names := func() []string {
+			edits := lists.Filter(u.m.top().base().list.Rows(), func(r widget.Row) bool { return r.Depth == 0 && r.Place != "" })
+			return lists.Map(edits, func(r widget.Row) string { return r.Name })
+		}
+		reviewed := names()
+		w.slow(10*time.Second, updateFunction)
+		u.press("D Y").wait(3*time.Second).picture("app-run").sees("2 of 5 edits", ">* ~ api CheckoutFn", "0 of 4")
+		running := names()
+		u.press("]").sees(">. ~ web SiteRole").press("[").sees(">✓ ~ api AuditLogs")
+		u.press("x").sees("api deploying", "Deploy: timeline").press("x").finish().sees("shop deployed: 5 edits")
+		if !slices.Equal(running, reviewed) || !slices.Equal(names(), reviewed) {
+			w.Errorf("rows %q in the review, %q in the run, and %q in the result", reviewed, running, names())
+		}
 	})
 }

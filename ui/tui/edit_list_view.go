@@ -129,11 +129,7 @@ func (e *editRow) partsText(state func(*editPart) string) (out widget.Text) {
 			sign = p.entry.Sign
 		}
 		head := stageMark(p.stage.Mark(), sign) + " " + widget.CutPath(names[i], longestName)
-		role := stateRole(p.stage)
-		if p.stage == describe.StageFailed { // An error takes several lines, which are hard to read in bold red.
-			role = theme.Plain
-		}
-		out.Pair(widget.T(outcomeRole(sign, p.stage), head), column, widget.T(role, state(p)))
+		out.Pair(widget.T(outcomeRole(sign, p.stage), head), column, widget.T(stateRole(p.stage), state(p)))
 	}
 	out.Say(theme.Dim, counted("and %d more", len(e.parts)-len(parts)))
 	return out
@@ -162,15 +158,16 @@ func (p *editPart) state() string {
 		return "unchanged"
 	case p.isDone():
 		return describe.Result(p.task.Result).Row + ", " + describe.Stopwatch(p.took)
-	case p.task != nil && p.task.Reason != "":
-		return stageWords[p.stage] + ": " + p.story.Reason(p.task)
 	}
 	return stageWords[p.stage]
 }
 
-// editRowDetail describes a row: the state of each of its resources, and its diff.
+// editRowDetail describes a row: the state of each of its resources, why it is not done, and its diff.
 func (m *model) editRowDetail(e *editRow, state func(*editPart) string) widget.Detail {
 	d := widget.Detail{Title: e.title(), Body: e.partsText(state)}
+	if p := e.worst(); !p.isDone() && p.task != nil && p.task.Reason != "" {
+		d.Body.Section("", paragraphs(p.story.Reason(p.task)))
+	}
 	if e.entry != nil && e.entry.Item().Intended() != action.Create {
 		d.Body.Section("", m.paneDiff(e.entry))
 	}

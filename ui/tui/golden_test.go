@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
@@ -48,6 +49,11 @@ func (u *user) saveInColour(name string) {
 		file := filepath.Join(folder, fmt.Sprintf("%s-%dx%d.ansi", name, size[0], size[1]))
 		u.must(os.WriteFile(file, []byte(u.size(size[0], size[1]).m.View().Content+"\n"), 0o600))
 	}
+	none, err := theme.Load(theme.None)
+	u.must(err)
+	canvas := u.size(80, 24).m.canvas
+	canvas.Theme = &none
+	u.must(os.WriteFile(filepath.Join(folder, name+"-none-80x24.ansi"), []byte(canvas.Draw(u.m.compose())+"\n"), 0o600))
 }
 
 func (u *user) fitsEverySize() *user {

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
@@ -26,6 +27,7 @@ import (
 type interruptedRelease struct {
 	*stackinfo.Interruption
 	list    *editList
+	isLocal bool   // it ran on this machine
 	summary string // "2 edits live, 1 in flight"; set by rows
 }
 
@@ -49,7 +51,7 @@ func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*i
 	list.update(lists.Map(in.Stacks, func(st stackinfo.InterruptedStack) *describe.Story {
 		return describe.Tell(describe.Run{Timeline: st.Timeline, Review: reviews[st.Plan], LeftOut: wasLeftOut})
 	}))
-	return &interruptedRelease{Interruption: in, list: list}, nil
+	return &interruptedRelease{Interruption: in, list: list, isLocal: a.IsAlive(run.Owner) != resource.Perhaps}, nil
 }
 
 func (r *interruptedRelease) hasSeveralStacks() bool { return len(r.Stacks)+len(r.NeverStarted) > 1 }
@@ -236,10 +238,11 @@ func (p *editPart) oldValue() string {
 		return ""
 	}
 	changes := describe.Changes(p.entry.Item())
-	if len(changes) != 1 || len(changes[0].Old) > longestValue || !strings.Contains(p.entry.Change, changes[0].Old+" → ") {
+	lines := p.entry.Diff() // It shows no more of a value than the review does.
+	if len(changes) != 1 || len(lines) != 1 || !isOldAndNew(lines[0]) || len(lines[0].Pieces[0].Text) > longestValue {
 		return ""
 	}
-	return changes[0].Label + " is still " + changes[0].Old
+	return changes[0].Label + " is still " + lines[0].Pieces[0].Text
 }
 
 // commits says "c9dc8998 → 9472021b", as far as git knows them.

@@ -40,10 +40,14 @@ func markForcing(lines []describe.Line, it *plan.Item) {
 	}
 }
 
-// oldAboveNew splits a line of the form "old → new" in two. It returns any other line as it is.
+// isOldAndNew reports whether a line has the form "property  old → new".
+func isOldAndNew(l describe.Line) bool {
+	return l.Label != "" && len(l.Pieces) == 3 && l.Pieces[1].Mark == describe.Arrow
+}
+
+// oldAboveNew splits the line of an edited value in two. It returns any other line as it is.
 func oldAboveNew(l describe.Line) []describe.Line {
-	isPair := l.Op == delta.Changed && l.Label != "" && len(l.Pieces) == 3 && l.Pieces[1].Mark == describe.Arrow
-	if !isPair {
+	if l.Op != delta.Changed || !isOldAndNew(l) {
 		return []describe.Line{l}
 	}
 	was, is := l, l

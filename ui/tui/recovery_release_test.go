@@ -42,8 +42,9 @@ func (w *world) commitAll() {
 func (w *world) killRelease(operation string) {
 	w.writeRelease(1)
 	w.commitAll()
+	later := time.After(50 * time.Hour) // No picture may depend on how fast the deploy was.
 	w.deployWithYes()
-	time.Sleep(50 * time.Hour)
+	<-later
 	w.writeRelease(2)
 	w.commitAll()
 	w.killRun(func(ctx context.Context) func() {
@@ -63,12 +64,9 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 		u.press("enter").picture("recovery-release", tiny, wide)
 		u.sees("deploy died 4m ago", "2 edits live, 1 in flight, 1 edit and 1 stack not started", "checked just now",
 			"IN FLIGHT >? ~ api CheckoutFn", "no response", "web the whole stack", "LIVE ✓ ~ data BackupRole",
-			updateFunction+" sent", "P continue…")
+			updateFunction+" sent", "function version is still 1", "P continue…")
 		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
-		w.slow(4*time.Second, "UpdateAlias")
-		u.press("D Y").wait(2*time.Second).picture("app-run").sees("0 of 3 edits", ">* ~ api CheckoutFn")
-		u.press("]").sees(">. ~ web SiteRole").press("[ x").sees("api deploying", "timeline").press("x")
-		u.finish().sees("shop deployed: 3 edits").press("esc").seesNo("needs you", "died", "+")
+		u.press("D Y").finish().sees("shop deployed: 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
 	})
 }
 

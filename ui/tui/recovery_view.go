@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -58,7 +57,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 		f.Title = r.summary
 		f.Place = place(s.releaseName(), warn(s.howItStopped(r.Run, "")), plain(r.commits()))
 		f.Count = "by " + describe.Who(r.Run.Owner)
-		if s.app.IsAlive(r.Run.Owner) != resource.Perhaps {
+		if r.isLocal {
 			f.Count = "on this machine"
 		}
 	}
@@ -131,6 +130,9 @@ func (s *recoveryScreen) describeRow(d *widget.Detail) {
 	default: // The run had no plan, as an import has none.
 		for _, st := range s.locks() {
 			d.Lead.Say(theme.Plain, st.lock().Full+" Press D to release the lock.")
+		}
+		if len(d.Lead) == 0 && s.busy == "" {
+			d.Lead.Say(theme.Plain, "Nothing to recover in "+s.name()+".")
 		}
 	}
 }

@@ -144,7 +144,7 @@ type member struct {
 func (m member) isRunning() bool { return m.lock != nil && m.lock.Alive == resource.Yes }
 
 // membersOf returns the stacks of a run's release. An automatic rollback shares the release of its deploy, so only runs
-// with the same verb count. Damaged runs are skipped.
+// with the same verb count. Damaged runs and locks are skipped.
 func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, error) {
 	members := []member{{Member: record.Member{Path: of.Stack.Name, Stack: of.Stack}}}
 	if of.Release != nil && len(of.Release.Stacks) > 1 {
@@ -154,7 +154,7 @@ func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, erro
 		m := &members[i]
 		runs, runErr := v.Executions(m.Stack)
 		lock, lockErr := si.LockOf(v, m.Stack)
-		if err := cmp.Or(record.SkipDamaged(runErr), lockErr); err != nil {
+		if err := cmp.Or(record.SkipDamaged(runErr), record.SkipDamaged(lockErr)); err != nil {
 			return nil, err
 		}
 		m.runs = runs

@@ -83,6 +83,10 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 			first := w.commitRelease(1)
 			w.exits(0, deploy...)
 			second := w.commitRelease(2)
+			if c.elsewhere { // A pipeline deploys a saved plan.
+				w.exits(0, "plan", "reclaim.yaml", "--out", "release.plan")
+				deploy = []string{"deploy", "--plan", "release.plan", "--yes", "--scope", scope}
+			}
 			respond := w.stall("UpdateRole")
 			killed := w.start(deploy...)
 			w.until("the role's update has arrived", func() bool { return w.sent("UpdateRole") == 1 })

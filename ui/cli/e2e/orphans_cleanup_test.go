@@ -79,13 +79,13 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.shows("4 stacks")
 	asked := w.changes()
 	s.key("o", "6 need you", "checked")
-	s.key("1", "1 of 6") // reclaims the API that was let go
+	s.key("1", "5 need you") // reclaims the unfinished API
 	s.press("Tab")
-	s.key("3", "2 of 6") // deletes the file
+	s.key("1", "4 need you") // reclaims the API that was let go
 	s.press("Tab")
-	s.key("1", "3 of 6") // reclaims the unfinished API
+	s.key("3", "3 need you") // deletes the file
 	s.press("Tab")
-	s.key("1", "6 of 6")
+	s.key("1", "all answered")
 	w.exits(0, "orphans", "resolve", "notes", "B", "forget", "--yes") // makes our answer for it stale
 	s.confirms()
 	s.shows("completed 5 of 6", ">! ")

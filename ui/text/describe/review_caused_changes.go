@@ -196,13 +196,16 @@ func (e *Entry) WhatFollows() string {
 	return words.Plural(len(e.Followers), "follows", "follow") + ": " + e.countFollowers()
 }
 
+// StillToDo begins the text of a row whose own resource needs no request.
+const StillToDo = "still to do: "
+
 // nameRemainingWork describes a row by its followers if its own resource needs no request. For example, a killed
 // deploy may have updated a function, and left its new version and its alias to this one.
 func (e *Entry) nameRemainingWork() {
 	it := e.Item()
 	isApplied := it.Why.Has(words.FinishesOnly) || it.Why.Has(words.AsTemplateSays)
 	if it.Action == action.Update && isApplied && len(e.Followers) > 0 {
-		e.Change = "still to do: " + e.countFollowers()
+		e.Change = StillToDo + e.countFollowers()
 	}
 }
 
