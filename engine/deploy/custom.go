@@ -164,8 +164,7 @@ func (c *customStep) resume(ctx context.Context) ending {
 // choice if that needs no approval (S19).
 func (c *customStep) choose() (record.Decision, ending) {
 	f := c.s.Finding
-	d := c.decision
-	c.decision = nil
+	d := c.takeDecision(f)
 	if d == nil {
 		if !f.Auto || !c.auto {
 			c.emitVerdict(f, "", "")
