@@ -100,6 +100,12 @@ var updates = map[string]update{
 		properties: `MinSize: "1", MaxSize: "2", LaunchConfigurationName: web, VPCZoneIdentifier: [!Ref A, %s]`,
 		outside:    map[string]any{"AvailabilityZones": []string{"eu-west-1a"}},
 	},
+	"a scheduled action gets another recurrence": {
+		typ: "AutoScaling::ScheduledAction", before: `"0 3 * * *"`, after: `"0 3 * * 6"`,
+		properties: `AutoScalingGroupName: workers, DesiredCapacity: 0, Recurrence: %s`,
+		outside:    map[string]any{"StartTime": "2040-01-03T03:00:00Z"},
+		gone:       []string{"StartTime"},
+	},
 	"a compute environment's minimum rises": {
 		typ: "Batch::ComputeEnvironment", before: "0", after: "4",
 		properties: `Type: MANAGED, ComputeResources: {Type: EC2, Subnets: [subnet-1], MinvCpus: %s, MaxvCpus: 16}`,

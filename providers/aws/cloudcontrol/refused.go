@@ -53,6 +53,8 @@ var exclusions = map[string][]exclusion{
 		{"AvailabilityZoneIds", beside("VPCZoneIdentifier")},
 		{spotOptions + "SpotInstancePools", not(where(spotOptions+"SpotAllocationStrategy", "", "lowest-price"))},
 	},
+	// A read shows the next run as StartTime. An update that repeats it makes the action run once more at the old time.
+	"AWS::AutoScaling::ScheduledAction": {{"StartTime", beside("Recurrence")}},
 	"AWS::Batch::ComputeEnvironment": {
 		outsideLimits("ComputeResources/DesiredvCpus", "ComputeResources/MinvCpus", "ComputeResources/MaxvCpus"),
 	},

@@ -18,6 +18,8 @@ var managed = map[string][]resource.ManagedProperties{
 	"AWS::AmazonMQ::Broker":                       {minorUpgrades(onByDefault)},
 	"AWS::ApplicationAutoScaling::ScalableTarget": {scheduledLimits},
 	"AWS::AutoScaling::AutoScalingGroup":          {groupPolicy, groupSchedule, groupCapacityProvider},
+	"AWS::AutoScaling::ScheduledAction":           {nextRun},
+	"AWS::Batch::ComputeEnvironment":              {always("Batch", "ComputeResources.DesiredvCpus")},
 	"AWS::Cassandra::Table": {
 		scaled("cassandra:table:ReadCapacityUnits", "TableName", "BillingMode.ProvisionedThroughput.ReadCapacityUnits"),
 		scaled("cassandra:table:WriteCapacityUnits", "TableName", "BillingMode.ProvisionedThroughput.WriteCapacityUnits"),
@@ -30,6 +32,7 @@ var managed = map[string][]resource.ManagedProperties{
 	},
 	"AWS::EC2::SpotFleet": {scaled("ec2:spot-fleet-request:TargetCapacity", "Id", "SpotFleetRequestConfigData.TargetCapacity")},
 	"AWS::ECS::Service":   {scaled("ecs:service:DesiredCount", "Name", "DesiredCount"), serviceController},
+	"AWS::EKS::Nodegroup": {always("the cluster's autoscaler", "ScalingConfig.DesiredSize")},
 	"AWS::ElastiCache::CacheCluster": {
 		scaled("elasticache:cache-cluster:Nodes", "ClusterName", "NumCacheNodes"),
 		minorUpgrades(offByDefault),
@@ -40,7 +43,8 @@ var managed = map[string][]resource.ManagedProperties{
 		minorUpgrades(offByDefault),
 	},
 	"AWS::ElasticLoadBalancingV2::Listener":     {codeDeployTraffic, serviceTraffic("ListenerArn", "DefaultActions")},
-	"AWS::ElasticLoadBalancingV2::ListenerRule": {serviceTraffic("RuleArn", "Actions")},
+	"AWS::ElasticLoadBalancingV2::ListenerRule": {codeDeployRule, serviceTraffic("RuleArn", "Actions")},
+	"AWS::ElasticLoadBalancingV2::TargetGroup":  registeredTargets,
 	"AWS::Lambda::Alias":                        {scaledConcurrency("AliasArn")},
 	"AWS::Lambda::Version":                      {scaledConcurrency("FunctionArn")},
 	"AWS::MSK::Cluster": {
@@ -55,6 +59,20 @@ var managed = map[string][]resource.ManagedProperties{
 	},
 	"AWS::WorkSpaces::WorkspacesPool": {
 		scaled("workspaces:workspacespool:DesiredUserSessions", "PoolId", "Capacity.DesiredUserSessions"),
+	},
+}
+
+// always hands over a size that changes without any resource of the stack asking for it. See NodegroupScalingConfig's
+// desiredSize and ComputeResource's desiredvCpus.
+func always(to string, size value.Path) resource.ManagedProperties {
+	return resource.ManagedProperties{To: to, Paths: func(_, _ value.Map) []value.Path { return []value.Path{size} }}
+}
+
+// nextRun hands over the undeclared StartTime of a recurring action, in which DescribeScheduledActions shows the next run.
+var nextRun = resource.ManagedProperties{
+	To: "its recurrence",
+	Paths: func(own, _ value.Map) []value.Path {
+		return pathsIf(own["Recurrence"].IsSet() && own["StartTime"].IsNil(), "StartTime")
 	},
 }
 
@@ -128,7 +146,7 @@ func serviceTraffic(arn string, actions value.Path) resource.ManagedProperties {
 
 // codeDeployTraffic does the same for the listeners in a deployment group's TargetGroupPairInfo.
 var codeDeployTraffic = resource.ManagedProperties{
-	Through: "AWS::CodeDeploy::DeploymentGroup",
+	Through: deploymentGroup,
 	To:      "blue/green deployments",
 	Paths: func(own, group value.Map) []value.Path {
 		var listeners []value.Value
