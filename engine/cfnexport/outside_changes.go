@@ -45,7 +45,7 @@ func (r *Route) CheckOutside(p *plan.Plan, ignored decide.Ignored, allowed []str
 	}
 }
 
-// setOutside returns the paths of the values that were set outside Reclaim. It includes accepted and ignored values,
+// setOutside returns the paths of the values that were set outside Reclaim. It includes accepted, kept and ignored values,
 // because those are protected only from Reclaim's deploys, not from CloudFormation.
 func (r *Route) setOutside(res *Resource, fields []diff.Field, ignored decide.Ignored) (paths []string) {
 	declared := r.graph.Resource(res.ID)
@@ -53,7 +53,7 @@ func (r *Route) setOutside(res *Resource, fields []diff.Field, ignored decide.Ig
 	for _, f := range fields {
 		isIgnored := f.ManagedBy != "" && resource.Manages(ignoredPaths, f.Path)
 		differs := f.Observed.IsSet() && !value.Equal(f.Observed, f.Desired)
-		if f.Outside || f.Accepted || (isIgnored && differs) {
+		if f.Outside || f.Accepted || f.IsKept() || (isIgnored && differs) {
 			paths = append(paths, string(f.Path))
 		}
 	}

@@ -19,7 +19,7 @@ func (s *Subject) noteOthersRelease(it *plan.Item) {
 	}
 	released := slices.DeleteFunc(slices.Clone(it.Fields), func(f diff.Field) bool {
 		isReleased := f.Path.Top() == schema.Released || schema.Witness.Covers(f.Path)
-		return !isReleased || !f.Overwrites
+		return !isReleased || !f.Overwrites || f.MayBeKept()
 	})
 	isEdit := func(f diff.Field) bool { return f.Edited || f.Verdict == diff.Unknown }
 	switch {

@@ -32,6 +32,8 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	in.Echo = r.Echo
 	in.Output = r.Output
 	in.SecretsInDoubt = r.SecretsInDoubt()
+	in.Unconfirmed = r.UnconfirmedPaths()
+	in.Keep = s.driftToKeep()
 	in.Filled = r.Filled
 	in.Accepted = r.Accepted
 	in.Recent = s.inWindow()

@@ -20,6 +20,7 @@ func Decide(s *Subject) plan.Item {
 	s.foreseeNewSnapshot(&it)
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.
+	s.blockIfDeleteIsKept(&it)
 	s.blockEmptyStandIn(&it)
 	s.blockCreatesInRollback(&it)
 	s.blockIfWithheld(&it)
@@ -34,6 +35,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteMayFollow(&it)
 	s.noteEarlierRequest(&it)
 	s.noteKept(&it)
+	s.noteSecretsNotKept(&it)
 	s.noteSharing(&it)
 	s.noteRetainedUser(&it)
 	s.noteReconnect(&it)

@@ -45,6 +45,8 @@ type Env struct {
 	Earlier plan.Earlier
 	Ignored Ignored // may be nil
 	Omitted Omitted // may be nil
+	// Drift is the stack's setting in reclaim.yaml, or "".
+	Drift command.DriftMode
 	// Guards returns what the user's files say about a stack's guards. It may be nil.
 	Guards func(record.StackID) (record.GivenGuards, error)
 	// IgnoreProtection lets a destroy go past never.delete.
@@ -73,12 +75,16 @@ type Shared struct {
 	awaits func(user record.StackID, r *record.Record) bool // see AwaitUsers; may be nil
 
 	onlyRecorded func(*record.Record, value.Path) bool // see LeaveUnsent; may be nil
+
+	customWriters func() map[string][]string // see findCustomWriters
 }
 
 // NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.
 func NewShared(env Env, records, atStart *state.Stack, graph *template.Graph) *Shared {
-	return &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart),
+	sh := &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart),
 		memo: &resource.Memo{}}
+	sh.customWriters = sync.OnceValue(sh.findCustomWriters)
+	return sh
 }
 
 // SearchThoroughly makes searches read every object that they list. Call it before the first decision.
@@ -105,6 +111,8 @@ type Goal struct {
 	Adopt   *string // set if the user asked to take the object over: a physical ID or ""
 	// Reclaims is set if the user asked to reclaim the resource, which reverses an earlier "let go".
 	Reclaims bool
+	// Drift is what a flag says about the resource's outside changes, or "".
+	Drift command.DriftMode
 	// Planned returns the item of a dependency. It is nil in a run, where the records say what became of the dependencies.
 	Planned func(id string) *plan.Item
 	// Attributes resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
@@ -133,6 +141,7 @@ type RunState struct {
 	Restores          bool               // a rollback is about to make the record current again
 	Replaced          bool               // the record is deleted for a replacement, although its successor does not exist yet
 	Managed           []resource.Managed // as the plan has found them
+	Overwrites        []value.Path       // the values that the plan sets although the resource keeps its drift
 	TypedID           string             // what the user typed for an unfinished create; it is read too
 }
 
@@ -198,6 +207,7 @@ func (s *Subject) want(g *Goal) {
 	s.adopt = g.Adopt
 	s.reclaims = g.Reclaims
 	s.planned = g.Planned
+	s.driftFlag = g.Drift
 	if sh.graph != nil {
 		r := sh.graph.Resource(s.ID)
 		s.DependsOn = r.DependsOn

@@ -78,8 +78,8 @@ func appendTexts(b []byte, texts ...string) []byte {
 	return b
 }
 
-// appendObject appends an object's identity, owner and template-set fields, in a fixed order. It omits fields that
-// something else manages, because a service that scales would otherwise make every plan stale.
+// appendObject appends an object's identity, owner and template-set fields, in a fixed order. It omits kept fields and
+// those that something else manages, because a service that scales would otherwise make every plan stale.
 func appendObject(b []byte, o *resource.Observation, it *plan.Item) []byte {
 	identity := ""
 	if !o.Identity.IsZero() {
@@ -91,7 +91,7 @@ func appendObject(b []byte, o *resource.Observation, it *plan.Item) []byte {
 	}
 	seen := make([]string, 0, len(it.Fields))
 	for i := range it.Fields {
-		if f := &it.Fields[i]; f.By == diff.ByConfig && !it.Manages(f.Path) {
+		if f := &it.Fields[i]; f.By == diff.ByConfig && !it.Manages(f.Path) && !f.IsKept() {
 			digest := value.Digest(f.Observed)
 			seen = append(seen, string(f.Path)+"="+string(digest[:]))
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -25,7 +26,7 @@ func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observati
 		if _, unread := obs.Gaps[value.Path(l.Param)]; unread && s.Record != nil {
 			have = s.Record.Params[l.Param]
 		}
-		if isLost(schema, l, have, s.Desired[l.Param]) {
+		if isLost(schema, l, have, diff.WithKeptDrift(s.Desired, it.Fields)[l.Param]) {
 			lost = append(lost, words.LosesByUpdate.With(l.What))
 		}
 	}

@@ -25,6 +25,9 @@ func (s *Subject) findManaged() []resource.Managed {
 	managed := slices.Concat(s.handedOver(), s.ignored())
 	witness := s.Provider.Schema().Witness.For(s.Desired)
 	managed = witness.Spread(managed)
+	if by := s.whyDriftIsKept(); by != "" {
+		managed = append(managed, resource.Managed{Path: resource.AnyDrift, By: by})
+	}
 	s.leftDrift = s.otherDrift(managed)
 	return witness.Spread(append(managed, s.leftDrift...))
 }

@@ -56,11 +56,12 @@ func Moves(it *plan.Item, schema *resource.Schema, o resource.Output) bool {
 
 // idleOutputs returns the names of outputs that have changed without an update, and that the template does not use. A
 // database's latest restorable time would otherwise be a change in every plan. So would an output that an earlier
-// release lacked, or that only Cloud Control returned before the type became native.
-func (s *Subject) idleOutputs() []string {
+// release lacked, or that only Cloud Control returned before the type became native, or that shows kept drift.
+func (s *Subject) idleOutputs(it *plan.Item) []string {
+	hasKeptDrift := slices.ContainsFunc(it.Fields, diff.Field.IsKept)
 	var moved []string
 	for _, o := range s.Provider.Schema().Outputs {
-		movesAlone := o.Unstable || len(o.FilledBy) > 0
+		movesAlone := o.Unstable || len(o.FilledBy) > 0 || hasKeptDrift
 		onOneSide := !s.Record.Output[o.Name].IsSet() || !s.Look.Obs.Output[o.Name].IsSet()
 		if (movesAlone || onOneSide) && !value.Equal(s.Record.Output[o.Name], s.Look.Obs.Output[o.Name]) {
 			moved = append(moved, o.Name)

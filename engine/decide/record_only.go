@@ -27,7 +27,7 @@ func (s *Subject) recordOnly(it *plan.Item) string {
 		return "DeletionPolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):
 		return words.ItsDependencies.With().String()
-	case s.Look.Obs != nil && s.outputsDiffer():
+	case s.Look.Obs != nil && s.outputsDiffer(it):
 		return "outputs"
 	}
 	// An edit that the object already shows needs no call, but the next edit is measured against it.
@@ -97,8 +97,8 @@ func textChange(name, from, to string) string {
 }
 
 // outputsDiffer compares the recorded outputs with those read. Without the hash key, sensitive ones cannot be compared (S32).
-func (s *Subject) outputsDiffer() bool {
-	skip := s.idleOutputs()
+func (s *Subject) outputsDiffer(it *plan.Item) bool {
+	skip := s.idleOutputs(it)
 	same := func(recorded, read value.Value) bool {
 		incomparable := !s.Sealer.HasKey() && recorded.HasHash() && read.HasHash()
 		return value.Equal(recorded, read) || incomparable

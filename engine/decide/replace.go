@@ -172,7 +172,7 @@ func (s *Subject) replacementCauses(fields []diff.Field, obs *resource.Observati
 		}
 	}
 	if replaces := s.Provider.Schema().Replaces; replaces != nil {
-		cause = append(cause, replaces(obs.Params, s.Desired)...)
+		cause = append(cause, replaces(obs.Params, diff.WithKeptDrift(s.Desired, fields))...)
 	}
 	return cause
 }

@@ -76,7 +76,7 @@ func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Man
 		// Scaling group that follows the latest version would get it.
 		spreads := schema.Witness.Covers(f.Path) && schema.HasOutput(schema.Witness.Name)
 		isUnedited := !f.Edited && value.Equal(f.Desired, f.Recorded)
-		hasDrifted := f.Verdict == diff.Differs && isUnedited
+		hasDrifted := f.Verdict == diff.Differs && isUnedited && !f.MayBeKept()
 		isUnsent := !isUnedited && s.wasOnlyRecorded(f)
 		driftMayStay := hasDrifted && !spreads && !s.isPublished(f.Path)
 		if isUnsent || driftMayStay {

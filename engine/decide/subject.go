@@ -47,6 +47,7 @@ type Subject struct {
 	probing    bool          // see AsNew
 	prefetched *Prefetched
 	planned    func(id string) *plan.Item // see Goal
+	driftFlag  command.DriftMode          // see Goal
 
 	newName    string   // see Goal
 	adopt      *string  // see Goal

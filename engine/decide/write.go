@@ -43,6 +43,7 @@ func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (cal
 	}
 	if !p.Schema().Local { // A file keeps its mode by itself, unless it becomes secret.
 		c.Desired = diff.WithKept(c.Desired, c.Observed.Params, fields)
+		c.Recorded = diff.WithoutRemovedItems(c.Recorded, fields)
 	}
 	c.Overwrites = slices.ContainsFunc(fields, func(f diff.Field) bool { return f.Overwrites })
 	//seed:sync

@@ -146,6 +146,7 @@ func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resour
 	if t.beforeUpdate != nil { // A refused write has deployed nothing (S31).
 		rec.DependsOn = t.beforeUpdate.DependsOn
 		rec.Pending = t.beforeUpdate.Pending
+		rec.Unconfirmed = t.beforeUpdate.Unconfirmed
 		rec.Resolved = t.beforeUpdate.Resolved
 		rec.Lasting = t.beforeUpdate.Lasting
 		rec.PendingRollout = t.beforeUpdate.PendingRollout

@@ -91,6 +91,7 @@ func (t *task) sentValues(rec *record.Record) record.SentValues {
 
 // storeOutcome replaces the record's update request by its outcome.
 func (t *task) storeOutcome(ctx context.Context, rec *record.Record, status resource.Request) ending {
+	rec.Unconfirmed = rec.UnconfirmedPaths() // A service can revert a request, and still report success.
 	var failure string
 	outcome := words.OutcomeUnknown.With()
 	switch {

@@ -19,7 +19,7 @@ import (
 
 // NeedsRun reports whether a plan without changes must run anyway: to store guards, outputs, construct paths or a new
 // source, to watch alarms again, to record that an orphan is in the template again, or to confirm earlier
-// deletes (S21).
+// deletes (S21) or writes (S66).
 func NeedsRun(v record.View, runs []record.Execution, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
 	if p.Verb == plan.VerbDeploy && p.TightensGuards() {
 		return true, nil
@@ -42,6 +42,9 @@ func NeedsRun(v record.View, runs []record.Execution, cloud resource.Cloud, p *p
 		return true, err
 	}
 	if needed, err := needsRelabel(v, cloud, p); needed || err != nil {
+		return true, err
+	}
+	if needed, err := needsConfirming(v, p); needed || err != nil {
 		return true, err
 	}
 	if wanted, err := wantsDropped(v, runs, p); wanted || err != nil {
@@ -125,6 +128,7 @@ func NoChanges(p *plan.Plan) Outcome {
 		it := &p.Items[i]
 		r := ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical}
 		r.Name = table.IfOther(it.ID)
+		r.KeptDrift = it.KeptPaths()
 		if it.Action == action.Blocked {
 			r.Result = event.Blocked
 			r.Reason = it.Detail
@@ -137,6 +141,7 @@ func NoChanges(p *plan.Plan) Outcome {
 		o.Summary = fmt.Sprintf("Nothing was changed in %s: %s blocked.", p.Stack.Name, words.Plural(blocked, "resource is", "resources are"))
 		o.Outputs = nil // Those of the plan may name what a blocked item would have made.
 	}
+	o.noteKeptDrift(p)
 	slices.Sort(o.Exits)
 	o.Exits = slices.Compact(o.Exits)
 	o.Exit = FirstExit(o.Exits)

@@ -51,6 +51,7 @@ func (t *task) runState() *decide.RunState {
 		Execution:      t.lock.Execution,
 		RefusedInPlace: t.refusedInPlace,
 		Managed:        t.planned.Managed,
+		Overwrites:     overwrittenBy(t.planned),
 		Creates:        t.planned.Action == action.Create || t.planned.Action == action.Replace,
 		Publishes:      t.planned.MayCreate() && t.planned.Action != action.Wait && !t.keptSnapshot,
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),

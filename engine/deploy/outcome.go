@@ -57,6 +57,7 @@ func Join(list ...Outcome) Outcome {
 		all.Items = append(all.Items, o.Items...)
 		all.Outputs = append(all.Outputs, o.Outputs...)
 		all.Exits = append(all.Exits, o.Exits...)
+		all.Notes = append(all.Notes, o.Notes...)
 		all.Join(o.Advice)
 		all.Cause = cmp.Or(all.Cause, o.Cause)
 		all.Emergency = cmp.Or(all.Emergency, o.Emergency)

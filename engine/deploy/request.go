@@ -157,6 +157,8 @@ type ItemResult struct {
 	Name     string       `json:"name,omitempty"` // as a person wrote it, if that is not the ID
 	Reason   string       `json:"reason,omitempty"`
 	Answer   string       `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
+	// KeptDrift has the paths of the outside changes that stay, and so differ from the template.
+	KeptDrift []value.Path `json:"keptDrift,omitempty"`
 	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
 	Moved bool `json:"-"`
 	// SameRevision is for record.Problem.
@@ -184,6 +186,8 @@ type Outcome struct {
 	LeftToDelete []string `json:"leftToDelete,omitempty"`
 	// FailedOutputs is set if the release is live, and names the outputs that could not be resolved.
 	FailedOutputs []string `json:"failedOutputs,omitempty"`
+	// Notes say which outside changes the run has kept or undone.
+	Notes []string `json:"notes,omitempty"`
 	command.Advice
 	Emergency string   `json:"emergency,omitempty"` // file of S36
 	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure

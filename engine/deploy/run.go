@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -78,6 +79,8 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	o := d.run(ctx)
+	o.noteKeptDrift(r.Plan)
+	d.noteUndoneDrift(&o)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
 		o.addRollback(rollBack(ctx, env, r, o.Execution, d.earlier))
 		o.Outputs = d.outputsAfter(o.Rollback)
@@ -148,6 +151,7 @@ type deployment struct {
 	users     map[string][]string         // ID → items that depend on it
 	fillable  map[string]*fillable        // by ID
 	finished  map[string]chan struct{}    // by ID, of creates that may release their dependents early
+	published map[string]resource.Copies  // see publishedBy
 	early     map[record.Ref]*earlyDelete
 	foundGone []record.Ref // see goneInPlan
 	stored    storedOutputs
@@ -172,6 +176,7 @@ func newDeployment(sh *activeRun, r Request) *deployment {
 	for _, a := range r.Approvals {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
 	}
+	d.published = sh.publishedBy(d.part)
 	d.remover = d.part.Remover()
 	letsOthersRun := func(it *plan.Item) bool { return d.approved(it) || (!it.Removal && r.skips.inPlace[it.ID]) }
 	d.held = d.part.HeldBack(letsOthersRun, func(*plan.Item) bool { return r.splits() })
@@ -234,8 +239,10 @@ func (d *deployment) emitBegan() {
 // runItem runs one item and keeps its result. release may be nil.
 func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func()) {
 	follows := d.followsMove(it)
-	if it.Action == action.Noop && !follows && !d.awaitsSuccess(it) && !d.isAboutToBePublished(it) {
-		d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical})
+	if it.Action == action.Noop && !follows && !d.awaitsSuccess(it) && !d.isAboutToBePublished(it) && !d.publishesKeptDrift(it) {
+		d.confirmAsPlanned(ctx, it)
+		d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical,
+			KeptDrift: it.KeptPaths()})
 		d.publishUnchanged(ctx, it)
 		return
 	}
@@ -250,6 +257,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	t, err := d.newTask(it)
 	t.release = release
 	t.follows = follows
+	t.drift.kept = it.KeptPaths()
 	if err != nil {
 		d.addResult(it, t.end(failed(err)))
 		return
@@ -259,6 +267,9 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 		return
 	}
 	result := t.reconcile(d.withWaitOptions(ctx, it))
+	if t.drift.inSync {
+		d.confirmValues(ctx, it.ID)
+	}
 	d.rereadFilled(ctx, t)
 	d.noteMove(t, result)
 	d.addResult(it, result)

@@ -56,6 +56,7 @@ type task struct {
 	release  func()       // lets dependents start; nil where they wait for the task's end
 
 	earlierRequest earlierRequest
+	drift          driftSeen
 
 	judging
 	making
@@ -209,6 +210,7 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if s.Look.Obs != nil && t.decidedOwner == "" {
 		t.decidedOwner = s.Look.Obs.Owner[resource.TagStore]
 	}
+	t.drift = driftSeen{kept: it.KeptPaths(), inSync: it.Action == action.Noop}
 	t.reportWhatRemains(&it)
 	if end := t.permitByGuards(&it); end.ended() {
 		return end
@@ -220,6 +222,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 		return end
 	}
 	if end := t.permit(&it); end.ended() {
+		return end
+	}
+	if end := t.permitDrift(&it); end.ended() {
 		return end
 	}
 	if end := t.permitSideEffects(&it); end.ended() {
@@ -332,6 +337,9 @@ func (t *task) end(e ending) ItemResult {
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
 		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure}
+	if !t.replaced {
+		r.KeptDrift = t.drift.kept
+	}
 	if t.refusal != nil && errors.Is(e.why, t.refusal) { // A refusal that a retry overcame is not why the task ended.
 		r.Answer = t.refusal.Answer()
 	}

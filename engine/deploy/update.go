@@ -63,6 +63,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		rec.AddPendingSecrets(t.secretHashes(s.Desired, u.resolved, u.written, nil))
 		rec.DependsOn = union(rec.DependsOn, s.Refs) // Until the update ends, the object may use both the old and the new dependencies.
 	}
+	rec.Unconfirmed = union(u.Unconfirmed, changedPaths(u.Fields))
 	t.owe(s, u.work)
 	editedAt := rec.EditedAt()
 	if end := t.sendUpdate(ctx, rec, &u); end != proceed {
@@ -224,6 +225,7 @@ func (t *task) recordWrite(s *decide.Subject, u preparedUpdate) {
 	for _, name := range slices.Concat(u.withheld, notApplied) {
 		params = params.With(name, u.Recorded[name])
 	}
+	rec.Unconfirmed = stillUnconfirmed(rec, u, slices.Concat(u.withheld, notApplied))
 	rec.Echo = u.Echo(params)
 	rec.Params = params
 	applied := slices.DeleteFunc(slices.Clone(u.written), func(param string) bool { return slices.Contains(notApplied, param) })

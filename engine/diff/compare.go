@@ -26,6 +26,11 @@ func Compare(in Input) Result {
 	}
 	w.proveByDerived()
 	w.judgeByWitness()
+	if keepsSecretBesideChange(w.fields) {
+		in.Keep = new(*in.Keep)
+		in.Keep.exceptSecrets = true
+		return Compare(in)
+	}
 	slices.SortStableFunc(w.fields, func(a, b Field) int { return cmp.Compare(setterOrder(a), setterOrder(b)) })
 	invalid := slices.ContainsFunc(w.fields, func(f Field) bool { return f.Verdict == Invalid })
 	return Result{Fields: w.fields, Invalid: invalid, Late: w.late}
@@ -262,7 +267,7 @@ func (w *walker) visit(p place) {
 		w.visitUnset(p)
 	case w.handleIfUnread(p):
 	case p.want.Kind() == value.Unknown:
-		w.emit(p, Unknown, plain(waits(p.want)))
+		w.unknown(p)
 	case !w.descend(p):
 		w.leaf(p)
 	}
@@ -291,7 +296,7 @@ func (w *walker) leaf(p place) {
 	}
 	missingMember := p.required && p.read.IsNil()
 	if p.want.HasUnknown() && !missingMember {
-		w.emit(p, Unknown, plain(waits(p.want)))
+		w.unknown(p)
 		return
 	}
 	if g, ok := gapInside(w.gaps, p.path); ok {
@@ -382,6 +387,13 @@ func (w *walker) differs(p place) {
 	if w.provesLoss(p) {
 		w.lastField().IfUnchanged = Lost
 	}
+	w.judgeDrift(p)
+}
+
+// unknown adds a readable field whose desired value is not known yet.
+func (w *walker) unknown(p place) {
+	w.emit(p, Unknown, plain(waits(p.want)))
+	w.judgeDrift(p)
 }
 
 // waits returns a message that lists the references on which an unknown value depends.

@@ -73,7 +73,7 @@ type Field struct {
 	// Follows lists the resources whose changes are the only cause of this field's change. Only the planner sets it.
 	Follows []string `json:"follows,omitempty"`
 	// ManagedBy names the system that manages the value, such as auto scaling, if a deploy skips the field for that
-	// reason.
+	// reason. For a field that IsKept, it says why the outside change stays.
 	ManagedBy string `json:"managedBy,omitempty"`
 	// Added holds the new list items, if adding them is the field's only outside change. Another resource of the stack
 	// may turn out to declare those items.
@@ -94,6 +94,8 @@ type Field struct {
 	// Keep is set if a write must resend the live value to preserve it; see [WithKept]. It is not set for members of
 	// shared collections, which the providers preserve themselves.
 	Keep bool `json:"-"`
+	// Kept is set if the field IsKept, and a write must carry the outside change to preserve it.
+	Kept *KeptValue `json:"-"`
 	// LeaveOut is set if a write of other fields must omit this param, because sending the template's value would undo
 	// a change made outside Reclaim.
 	LeaveOut bool `json:"-"`
@@ -186,6 +188,10 @@ type Input struct {
 	Recent bool
 	// Managed lists the properties that another system changes. They are skipped unless the template edits them.
 	Managed []resource.Managed
+	// Keep is nil if a deploy undoes outside changes.
+	Keep *Keep
+	// Unconfirmed has the paths whose recorded values the service may never have applied.
+	Unconfirmed []value.Path
 	// Stored is set if the result will be saved. Variables that were set outside Reclaim are then hashed too, because
 	// they may be secrets.
 	Stored bool

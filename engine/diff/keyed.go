@@ -89,6 +89,7 @@ func (w *walker) extra(list, p place) {
 		w.emitCloud(p, filledIn.reason(), true)
 	default:
 		w.emit(p, Differs, plain(words.FieldExtra.With()))
+		w.judgeDrift(p)
 	}
 }
 

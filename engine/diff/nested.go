@@ -59,6 +59,9 @@ func (w *walker) object(p place) bool {
 	for _, k := range memberNames(p) {
 		c := p.child(k)
 		c.f = inheritEmpty(p.f, c.f)
+		if p.read.IsNil() && w.keeps() {
+			c = w.memberOfRemoved(p, c)
+		}
 		if c.want.IsNil() && (p.f.Type == resource.TMap || p.f.Lookup(k) == nil) {
 			c.shared = p.f.Shared
 			if p.hidden() && !c.ours() { // The member may hold the template's secret under another name.
@@ -123,7 +126,10 @@ func (w *walker) members(p place) bool {
 		c.last = w.sameMember(el, d, p.last)
 		c.sent = w.sameMember(el, d, p.sent)
 		if d.Kind() == value.Unknown {
-			w.emit(c, Unknown, plain(waits(d)))
+			if w.keeps() {
+				c.last = w.missingMember(p)
+			}
+			w.unknown(c)
 			continue
 		}
 		if reads[i].IsSet() {
@@ -238,9 +244,11 @@ func (w *walker) indexed(p place) bool {
 		return v.Items()[i]
 	}
 	hidden := p.hidden()
+	p.sentWithOuter = w.mustSend(p) // Positions do not identify items, so an edit and drift cannot be merged.
 	for i, d := range p.want.Items() {
 		c := p.item(p.path.At(i), d, at(p.last, i), at(p.sent, i), p.read.Items()[i])
 		c.sensitive = c.sensitive || hidden // a secret of another item may have moved to this position
+		c.itemOf = ""
 		c.then = w.echoOfItem(p, c)
 		before := len(w.fields)
 		w.visit(c)

@@ -7,14 +7,16 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// WithKept returns the params to send in a write: desired, plus the live values of the fields marked Keep, minus the
-// params marked LeaveOut. Many services replace a whole map or object, which would delete any value that is not resent
-// (S26, S29). The result is for one call, and must not be stored.
+// WithKept returns the params to send in a write: desired, plus the live values of the fields marked Keep or Kept,
+// minus the params marked LeaveOut. Many services replace a whole map or object, which would delete any value that is
+// not resent (S26, S29). The result is for one call, and must not be stored.
 func WithKept(desired, read value.Map, fields []Field) value.Map {
 	for i := range fields {
 		switch f := &fields[i]; {
 		case f.LeaveOut:
 			desired = desired.Without(f.Path.Top())
+		case f.Kept != nil && !f.Kept.Declared.HasReference():
+			desired = f.Kept.replace(desired, f.Kept.Declared, f.Kept.Live.Rewrite(masked))
 		case f.Keep:
 			desired = graft("", f.Path, value.OfMap(desired), value.OfMap(read), masked).Fields()
 		}

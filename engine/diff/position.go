@@ -33,6 +33,11 @@ type place struct {
 	othersEntry bool // it is an entry of a map that we never set
 	required    bool // a collection member whose absence is a difference, even if parts of it are unknown
 	namesObject bool // it is a param that names the object
+
+	// These say how an outside change is kept; see keep.go.
+	itemOf        value.Path // the list of which it is an item, unless the items are paired by position
+	sentWithOuter answer     // whether it is part of a larger value that gets the template's value as a whole
+	removedOuter  *place     // the outermost unedited object around it that the read lacks, or nil
 }
 
 // hidden reports whether any value at the place may be a secret.
@@ -66,6 +71,9 @@ func (p place) inside(path value.Path, f *resource.Field) place {
 		loose:      p.loose || p.f.Loose,
 		inList:     p.inList || p.f.Type == resource.TList,
 		echoed:     p.echoed,
+
+		sentWithOuter: p.sentWithOuter,
+		removedOuter:  p.removedOuter,
 	}
 }
 
@@ -85,6 +93,7 @@ func (p place) child(name string) place {
 func (p place) item(path value.Path, want, last, sent, read value.Value) place {
 	c := p.inside(path, elem(p.f))
 	c.isItem = true
+	c.itemOf = p.path
 	c.want = want
 	c.last = last
 	c.sent = sent

@@ -93,6 +93,7 @@ func (w *walker) removed(p place) {
 		} else {
 			w.lastField().IfUnchanged = Kept
 		}
+		w.judgeDrift(p)
 	}
 }
 

@@ -72,7 +72,8 @@ func (w *walker) witnessChanged() bool {
 }
 
 // judgeByWitness adjusts the verdicts of the witness's source params. If the witness has changed, the sources are
-// marked as differing, so that the next deploy writes them again. Managed sources and accepted changes are left alone.
+// marked as differing, so that the next deploy writes them again. Managed sources, and accepted or kept changes,
+// are left alone.
 func (w *walker) judgeByWitness() {
 	witness := w.in.witness()
 	main := w.mainSource()
@@ -88,6 +89,8 @@ func (w *walker) judgeByWitness() {
 	switch {
 	case !isEdited && slices.ContainsFunc(w.in.Managed, func(m resource.Managed) bool { return witness.Covers(m.Path) }):
 		w.spareSources(declared)
+	case slices.ContainsFunc(declared, (*Field).IsKept):
+		w.spareSources(declared)
 	case !w.witnessChanged():
 	case !isEdited && w.isWitnessAccepted():
 		w.spareSources(declared)
@@ -95,6 +98,9 @@ func (w *walker) judgeByWitness() {
 			f.Verdict = Unverified
 			f.setReason(acceptedEarlier.reason())
 		}
+	case w.mustSendWitness() == no:
+		w.keepWitness()
+		w.spareSources(declared)
 	case isEdited:
 		w.markSourceChanged(declared, main)
 		w.noteOverwritten(declared)
@@ -125,7 +131,10 @@ func (w *walker) spareSources(declared []*Field) {
 		canStandIn := schema.Param(schema.Witness.Name) != nil && !schema.Param(f.Path.Top()).Required
 		f.LeaveOut = isSource && canStandIn
 		isComputed := schema.Derived[f.Path.Top()] != nil // A write must send the hash of the template's code.
-		f.Keep = f.Keep && !isComputed
+		if isComputed {
+			f.Keep = false
+			f.Kept = nil
+		}
 	}
 }
 
@@ -135,6 +144,11 @@ func (w *walker) noteOverwritten(declared []*Field) {
 	byOthers := !w.anyOfWitness(w.isUnfinished)
 	for _, f := range lists.Filter(declared, (*Field).Changes) {
 		f.Overwrites = byOthers
+		if w.mustSendWitness() == unsure {
+			f.setReason(plain(words.FieldMayBeKept.With()))
+		} else if byOthers && w.in.Stored && !f.RestoresUnedited() {
+			f.setReason(plain(words.FieldOverwrites.With()))
+		}
 		if !f.Edited { // The edit changes the witness too, which may already have the new value.
 			f.Edited = true
 			f.IfUnchanged = Harmless

@@ -218,11 +218,11 @@ func (r echoBuilder) shown(before, after place, lost bool) (_ value.Value, known
 	case !r.wrote(f) && r.anyField(f, func(field Field) bool { return field.Caveat == assumed }):
 		return value.Value{}, false
 	case before.echoed:
-		return r.merge(before, after.read), true
+		return r.merge(before, r.withoutKeptDrift(after)), true
 	}
 	// Without an earlier echo, Reclaim's values cannot be separated from outside changes. So the param gets an echo only
 	// if it has no outside change.
-	setOutside := r.anyField(f, func(field Field) bool { return field.Outside || field.Accepted || field.Keep })
+	setOutside := r.anyField(f, func(field Field) bool { return field.Outside || field.Accepted || field.Keep || field.IsKept() })
 	return after.read, !setOutside
 }
 

@@ -93,6 +93,7 @@ func Fingerprint(p *Plan) (string, error) {
 	// as damaged.
 	c.AsksCloudFormation = false
 	c.NoteCodes = nil
+	c.Drift = DriftChoices{}
 	c.Disclosure = nil
 	c.Template.Unchanged = nil
 	c.Template.FormerPrivate = nil

@@ -53,6 +53,8 @@ type Plan struct {
 	Selected []string `json:"selected,omitempty"`
 	// NoRefresh is set if the planner did not check for drift, and assumed that unedited resources match their records.
 	NoRefresh bool `json:"noRefresh,omitempty"`
+	// Drift has the setting and the flags with which the plan was made.
+	Drift DriftChoices `json:"drift,omitzero"`
 	// AsksCloudFormation makes the deploy check again that it would not duplicate a stack in CloudFormation. Plans from
 	// earlier Reclaim versions lack this field, and may have been made with --ignore-cloudformation.
 	AsksCloudFormation bool `json:"asksCloudFormation,omitempty"`

@@ -128,10 +128,10 @@ func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed
 // SameInputs reports whether a later decision has the same inputs as the planned item, so that the approval still
 // applies (S17).
 //
-// It tolerates two differences. First, a param's paths can change once its unknown parts are resolved: Policies[0]
+// It tolerates three differences. First, a param's paths can change once its unknown parts are resolved: Policies[0]
 // becomes Policies[PolicyName=jobs]. For such a param, only the paths in both items must agree. Second, a policy may
 // now show a principal's unique ID instead of its ARN, because the deploy itself may have deleted that role to replace
-// it.
+// it. Third, an item that keeps drift depends only on the values that it writes.
 func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	if planned.InputHash == now.InputHash {
 		return true
@@ -142,8 +142,11 @@ func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 			awaited[f.Path.Top()] = true
 		}
 	}
+	if planned.KeepsDrift() {
+		planned, now = withOnlyWritten(*planned, *now)
+	}
 	now, respelled := spelledAs(planned, now)
-	hashMayDiffer := len(awaited) > 0 || respelled
+	hashMayDiffer := len(awaited) > 0 || respelled || planned.KeepsDrift()
 	if !hashMayDiffer || planned.Finding != nil || now.Finding != nil {
 		return false
 	}

@@ -209,7 +209,7 @@ func (im *Import) addNotes() {
 // template's value.
 func (im *Import) driftedPlaces() (places []string) {
 	for _, it := range im.Plan.Items {
-		for _, f := range lists.Filter(it.Fields, diff.Field.Changes) {
+		for _, f := range append(lists.Filter(it.Fields, diff.Field.Changes), it.KeptDrift()...) {
 			places = append(places, it.ID+"."+f.Path.Top())
 		}
 	}

@@ -79,7 +79,9 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	rec.Identity = obs.Identity
 	rec.Params = im.env.Sealer.SealMap(params)
 	rec.Output = im.env.Sealer.SealMap(output)
-	rec.Echo = diff.FirstEcho(diff.Input{Schema: r.Schema, Desired: params, Recorded: rec.Params, Observed: obs, Sealer: im.env.Sealer, Deployed: true})
+	compared := diff.Input{Schema: r.Schema, Desired: params, Recorded: rec.Params, Observed: obs, Sealer: im.env.Sealer, Deployed: true}
+	rec.Echo = diff.FirstEcho(compared)
+	rec.Unconfirmed = im.unconfirmedInputs(r, compared)
 	im.recallMoves(&rec)
 	im.recallTrial(&rec, r.Schema, params, obs)
 	return rec, im.checkOwner(ctx, &rec, obs)

@@ -107,7 +107,7 @@ func (m *maker) observeInput(ctx context.Context, in decide.Input) (*decide.Subj
 
 // goal returns a resource's desired state, including a generated name and any requested take-over.
 func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
-	g := &decide.Goal{Resolved: res, Reclaims: slices.Contains(m.opts.Reclaim, r.ID)}
+	g := &decide.Goal{Resolved: res, Reclaims: slices.Contains(m.opts.Reclaim, r.ID), Drift: m.driftFlags.modes[r.ID]}
 	if res.Generated {
 		g.NewName = decide.NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
 	}
@@ -139,6 +139,8 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	mayReplace := it.Action == action.Replace || it.MayBeReplaced() || slices.Contains(it.Needs, plan.GrantReplace)
 	it.Superseded = mayReplace && s.Superseded()
 	noteNotKept(&it, s.Provider.Schema())
+	explainKeptDrift(&it, s)
+	m.notePublishedDrift(&it)
 	m.noteUndoneCode(&it, s)
 	m.hideSecrets(it.Fields)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)

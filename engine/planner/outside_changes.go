@@ -89,7 +89,7 @@ type comparison struct {
 func (m *maker) attributeEdited(all []comparison) {
 	edited := Siblings{ByText: map[string][]*record.Record{}, Cloud: m.env.Cloud, Sealer: m.env.Sealer}
 	for _, c := range all {
-		differing := lists.Where(c.fields, func(f *diff.Field) bool { return f.Verdict == diff.Differs })
+		differing := lists.Where(c.fields, func(f *diff.Field) bool { return f.Verdict == diff.Differs || f.IsKept() })
 		p, known := m.env.Cloud.Provider(c.record.Type)
 		if len(differing) == 0 || !known || p.Schema().Sharing == nil {
 			continue

@@ -25,6 +25,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -49,6 +50,8 @@ type Options struct {
 	Selected []string
 	// NoRefresh skips reading unedited resources, and assumes that they match their records.
 	NoRefresh bool
+	// Drift overrides the stack's drift setting for some resources.
+	Drift command.DriftFlags
 	// Early has reads that were made before the template was known. It may be nil.
 	Early *EarlyReads
 	// Uploads returns the asset hashes for TemplateRef.Assets, and plan notes about the assets. It is called with the
@@ -105,7 +108,8 @@ type maker struct {
 	departures []plan.Item                 // the items of resources that move to other stacks
 	unmoved    record.Store                // the real store; env.Store shows the moves as done
 
-	guards *stackGuards
+	guards     *stackGuards
+	driftFlags driftFlags
 
 	reading    *reading                      // nil if every resource is read
 	prefetched map[string]*decide.Prefetched // by ID
@@ -186,7 +190,8 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, template.DidYouMean(id, known))
 		}
 	}
-	return m, nil
+	m.driftFlags, err = matchDriftFlags(g, o.Drift)
+	return m, err
 }
 
 func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
@@ -222,6 +227,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	// These steps order or block items. Each step sees what the earlier steps have blocked.
 	m.blockNamesOfOtherStacks(items)
 	m.blockNamedEarlier(items)
+	m.blockDeletesOfKeptTargets(items)
 	m.planEarlyDeletes(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err
@@ -277,6 +283,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		p.Note(words.NoRefresh.With())
 	}
 	noteCodeThatStays(p)
+	m.noteDrift(p)
 	if o.Uploads != nil {
 		hashes, notes := o.Uploads(p)
 		p.Template.Assets = hashes

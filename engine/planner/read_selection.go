@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 // reading chooses the objects that a plan with --no-refresh or --only reads (S69). A plan without either flag has a nil
@@ -128,7 +129,8 @@ func costsNoCall(r *template.Resource) bool { return r.Schema.Local || resource.
 
 // skipsRead reports whether a resource is planned from its record, without reading AWS.
 func (m *maker) skipsRead(r *template.Resource, in decide.Input) bool {
-	return m.reading != nil && !costsNoCall(r) && !m.mustRead(r, in, m.reading.follows(r))
+	undoesDrift := m.driftFlags.modes[r.ID] == command.DriftUndo
+	return m.reading != nil && !undoesDrift && !costsNoCall(r) && !m.mustRead(r, in, m.reading.follows(r))
 }
 
 func (r *reading) follows(dependent *template.Resource) bool {

@@ -217,7 +217,8 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 		changed := lists.Filter(it.Fields, diff.Field.Changes)
 		m.noteLeftDrift(it.ID, lists.Map(changed, func(f diff.Field) value.Path { return f.Path }))
 		*it = plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,
-			Construct: it.Construct, DependsOn: it.DependsOn, Action: action.Noop}
+			Construct: it.Construct, DependsOn: it.DependsOn, Action: action.Noop,
+			Managed: it.Managed, Fields: lists.Filter(it.Fields, diff.Field.IsKept)}
 		it.Explain(words.RollbackUntouched.With())
 		return
 	}

@@ -56,6 +56,9 @@ func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) 
 		return
 	}
 	for _, id := range m.decisions.CopiedBy(snapshot.ID) {
+		if m.items[id].KeepsDrift() { // A deploy would publish the drift too; see notePublishedDrift.
+			continue
+		}
 		for _, f := range m.items[id].Fields {
 			stays := f.Outside && !f.Changes() && f.ManagedBy == ""
 			if stays && schema.Copies.Includes(f.Path) {

@@ -13,8 +13,8 @@ var (
 		"AWS shows the value of %1 from before the last deploy. Either the read is outdated, or someone has reverted "+
 			"the change. Check again after %2.")
 	DriftGone = define("drift.gone",
-		"The resource was deleted outside Reclaim. The next deploy creates it again, unless another resource has "+
-			"taken its place.")
+		"The resource was deleted outside Reclaim. A deploy that undoes drift creates it again, unless another "+
+			"resource has taken its place.")
 	DriftBroken      = define("drift.broken", "The resource is in a failed state: %1.")
 	DriftImpossible  = define("drift.impossible", "AWS returned an invalid value. Reclaim does not treat that as drift.")
 	DriftChanged     = define("drift.changed", "%1 changed since the last deploy.")
@@ -43,8 +43,9 @@ var (
 	StoredDifferently = define("echo.stored-differently", "AWS stored %1 differently: the template has %2, and in AWS it is %3.")
 	DriftAccepted     = define("echo.accepted", "accepted these values, which were set outside the template: %1")
 	DriftNotAccepted  = define("echo.not-accepted",
-		"not accepted: the template sets the properties that changed in %1, so the next deploy undoes the changes. "+
-			"To keep a value, write it into the template, or list it under ignore: in reclaim.yaml")
+		"not accepted: the template sets the properties that changed in %1. Unless reclaim.yaml has drift: keep, "+
+			"the next deploy undoes the changes. To stop reporting a value, write it into the template, or list it "+
+			"under ignore: in reclaim.yaml")
 	AcceptNeedsKey = define("echo.accept-needs-key",
 		"cannot accept the drift, because the store's key is missing, and Reclaim needs that key to hash the "+
 			"accepted values. Nothing was changed")

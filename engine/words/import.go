@@ -99,8 +99,8 @@ var (
 	ImportPassedOver  = define("import.passed-over", "CloudFormation has no stack %1 in %2, so the import skips that stack")
 	ImportMeansFolder = define("import.means-folder", "%1. To import the app in that folder, write ./%2")
 	ImportLeftAlone   = define("import.left-alone",
-		"These values may differ from the template. A deploy does not change them, because they are ignored or "+
-			"managed by something else: %1.")
+		"These values may differ from the template. A deploy does not change them, because they are kept drift, "+
+			"ignored, or managed by something else: %1.")
 	ImportUnchecked = define("import.unchecked",
 		"AWS does not return these values, so Reclaim assumes that they match the template: %1.")
 

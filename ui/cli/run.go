@@ -188,11 +188,11 @@ type doneItem struct {
 	record.Ref
 }
 
-// reportIdle makes the reply of a stack that had nothing to do, without its text.
+// reportIdle makes the reply of a stack that had nothing to do, with only its notes as text.
 func (r *runReport) reportIdle(run *runner.StackRun) error {
 	before := r.rep.text
 	err := r.reportStack(run, false)
-	r.rep.text = before
+	r.rep.text = before + r.page().IdleNotes(run.Step.Path, &run.Result.Outcome)
 	return err
 }
 

@@ -106,6 +106,7 @@ func (w *page) imported(p *plan.Plan) {
 	}
 	w.notes(p.Notes)
 	w.linef("%s to import. A deploy would change nothing.", words.Count(len(p.Items), "resource"))
+	w.keptDrift(review)
 	if w.listOutside(outsideOf(review)) {
 		w.para(3, faint, "Neither the import nor a deploy undoes this.")
 	}

@@ -159,6 +159,7 @@ func (m *markdown) body(r review, parameters []string) {
 	for _, s := range r.Sections {
 		m.overview(r, s)
 	}
+	m.keptDrift(r)
 	m.access(r.Review)
 	list(m, "", r.notesOnChanges(), func(n describe.Note) {
 		m.linef("\n> note: <code>%s</code>", inertUpTo(r.Sentence(n), commandRunes)) // It may end in a command.
@@ -179,6 +180,7 @@ func (m *markdown) body(r review, parameters []string) {
 	})
 	m.rest(r)
 	foldedList(m, "The changes in detail", inDetail(r), func(e *describe.Entry) { m.details(r, e) })
+	m.keptDriftInDetail(r)
 	unverified := r.Resources(hasUnverified)
 	foldedList(m, "Unverified properties of "+words.Count(len(unverified), "resource"), unverified, func(e *describe.Entry) {
 		for _, c := range describe.Unverified(e.Item().Fields) {

@@ -44,6 +44,13 @@ func (pg Page) StackHeading(path string) string {
 	return w.String()
 }
 
+// IdleNotes is all that is shown of a stack that had nothing to do while other stacks changed.
+func (pg Page) IdleNotes(stack string, o *deploy.Outcome) string {
+	w := pg.open()
+	w.notes(lists.Map(redact.Apply(pg.Mask, o).Notes, func(note string) string { return stack + ": " + note }))
+	return w.String()
+}
+
 // Advice shows only the commands to suggest.
 func (pg Page) Advice(advice command.Advice) string {
 	w := pg.open()
@@ -73,6 +80,7 @@ func (w *page) outcome(o *deploy.Outcome) {
 			w.results(r, items)
 		}
 	}
+	w.notes(o.Notes)
 	t := good
 	if o.Exit != deploy.ExitDone {
 		t = bad

@@ -46,6 +46,7 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	for _, s := range sections {
 		w.planSection(r, s)
 	}
+	w.keptDrift(of)
 	w.access(of)
 	w.outside(outsideOf(of))
 	w.managed(managedOf(of))
@@ -434,6 +435,7 @@ func (pg Page) NotBegun(p *plan.Plan) string {
 	w.line(bold, words.Join(" of ", string(p.Verb), p.RolledBackRun)+"  "+p.Stack.String())
 	r := pg.review(describe.NewReview(describe.Alone(p)).ForPublic(pg.Mask))
 	w.notes(r.sentences(w.notesInFull(r)))
+	w.keptDrift(r.Review)
 	w.outside(outsideOf(r.Review))
 	w.unread(r.Unread)
 	w.rest(r)
@@ -446,6 +448,7 @@ func (pg Page) Idle(of *describe.Review) string {
 	w := pg.open()
 	r := pg.review(of)
 	w.notes(r.sentences(w.notesInFull(r)))
+	w.keptDrift(of)
 	w.outside(outsideOf(of))
 	if stacks := words.Count(len(r.Stacks), "stack"); r.Unread.Any() {
 		w.para(0, plain, describe.NothingToChange+" of "+stacks+".")

@@ -35,6 +35,7 @@ func (pg Page) briefPlan(of *describe.Review, next command.Advice) string {
 	isMinor := func(n describe.Note) bool { return n.Kind == describe.Repeats || n.Minor }
 	w.notes(r.sentences(slices.DeleteFunc(r.notesOnChanges(), isMinor)))
 	w.briefRows(r)
+	w.keptDrift(of)
 	w.outside(outsideOf(of))
 	w.managed(managedOf(of))
 	w.briefOutputs(of)

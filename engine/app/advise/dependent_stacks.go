@@ -178,7 +178,7 @@ func (a *Adviser) planAlso(ctx context.Context, inv command.Invocation, c *prepa
 		return command.Suggestions{wider.Suggest()}
 	}
 	wider.Tags = nil // A tag cannot take a STACK: prefix, because its key may contain a colon.
-	inv.Once = command.Once{}
+	inv.Once = command.Once{DriftFlags: command.DriftFlags{KeepDrift: inv.KeepDrift}}
 	return command.Suggestions{wider.Suggest(), stackinfo.Remarked(inv.Suggest(), words.TagsAfterwards)}
 }
 
@@ -195,6 +195,8 @@ func qualified(inv command.Invocation, path string) command.Invocation {
 	inv.Parameters = lists.Map(inv.Parameters, withPath)
 	inv.Reset = lists.Map(inv.Reset, withPath)
 	inv.TakeOver = lists.Map(inv.TakeOver, withPath)
+	inv.KeepDrift = lists.Map(inv.KeepDrift, withPath)
+	inv.UndoDrift = lists.Map(inv.UndoDrift, withPath)
 	inv.Moves = lists.Map(inv.Moves, func(value string) string {
 		if pair, err := move.ParsePair(value); err == nil && pair.Old.Stack == "" {
 			return withPath(value)

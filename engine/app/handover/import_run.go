@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
 )
 
 // ImportResults has the combined result of each stack's runs. A stack that never started has no entry.
@@ -49,6 +50,9 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 			label = im.Path
 		}
 		r, err := runner.Execute(ctx, ho.runner, im.opened, controlOf(label), recordStack, im)
+		if r.Exit == deploy.ExitDone && im.opened.Project.Drift(im.Stack.Name) == "" {
+			r.Notes = append(r.Notes, words.ImportUndoesDrift.With().String())
+		}
 		if !results.add(im, r, err) {
 			return results, err
 		}

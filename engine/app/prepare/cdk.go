@@ -189,9 +189,9 @@ func (t *Target) appRef(g *template.Graph) *plan.AppRef {
 }
 
 // reusableAssembly returns the assembly that the changes were planned from, or nil if the CDK app must run again. The
-// assembly is reused if answer adds a move or take-over, this process ran the app, and no template has changed since.
+// assembly is reused if answer has a choice of the user, this process ran the app, and no template has changed since.
 func (pl *Planner) reusableAssembly(answer command.Once, changes ...*Change) *assembly.Assembly {
-	isRefresh := len(answer.Moves) == 0 && len(answer.TakeOver) == 0
+	isRefresh := len(answer.Moves) == 0 && len(answer.TakeOver) == 0 && !answer.ChoosesDrift()
 	isOutdated := func(c *Change) bool {
 		ranHere := c.Target != nil && c.Target.CDK != nil && c.Target.CDK.Assembly.AppDir != ""
 		return !ranHere || pl.stackInfo.CheckTemplateUnchanged(c.Plan) != nil

@@ -42,6 +42,7 @@ func (pl *Planner) invocationOfRequest(c *Change, moves []string) command.Invoca
 	inv := pl.selector.InvocationOfTarget(c.Target, c.Stack, withoutRenamed(c.takeOver, p))
 	inv.Only = p.Selected
 	inv.Moves = moves
+	inv.DriftFlags = p.Drift.DriftFlags
 	if ref := p.Template.App; ref != nil {
 		stackinfo.NameStackOfApp(&inv, ref, fileutil.Relative(ref.Dir))
 	}
@@ -91,7 +92,23 @@ func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
 	inv.Reset = r.FlagValues(func(s *Step) []string { return r.LeftOf(s.Change.Plan).Template.Reset })
 	inv.TakeOver = r.FlagValues(func(s *Step) []string { return stackinfo.TakeOverValues(s.Change.TakeOversIn(r.LeftOf(s.Change.Plan))) })
 	inv.Only = r.FlagValues(func(s *Step) []string { return lists.Or(s.Request.Only, s.Change.Plan.Selected) })
+	inv.DriftFlags = r.driftFlags()
 	return inv
+}
+
+// driftFlags collects --keep-drift and --undo-drift in the form STACK:VALUE. It includes the stacks that have no plan
+// yet, because a command without their flags would undo what the user wants kept.
+func (r *PlanSet) driftFlags() (all command.DriftFlags) {
+	for _, s := range r.Steps {
+		own := s.Request.DriftFlags
+		if s.Change != nil {
+			own = s.Change.Plan.Drift.DriftFlags
+		}
+		withPath := func(value string) string { return plan.Qualified(s.Path, value) }
+		all.KeepDrift = append(all.KeepDrift, lists.Map(own.KeepDrift, withPath)...)
+		all.UndoDrift = append(all.UndoDrift, lists.Map(own.UndoDrift, withPath)...)
+	}
+	return all
 }
 
 // nameSavedStacks returns an invocation that selects a plan file's stacks by their paths in the app, with the context,

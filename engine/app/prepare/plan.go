@@ -75,7 +75,9 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := pl.selector.checkMayDeployUnsaved(t, r, pl.selector.InvocationOfTarget(t, w, takeOver)); err != nil {
+	asked := pl.selector.InvocationOfTarget(t, w, takeOver)
+	asked.DriftFlags = r.DriftFlags
+	if err := pl.selector.checkMayDeployUnsaved(t, r, asked); err != nil {
 		return nil, err
 	}
 	if deploys(r.Invocation) {
@@ -90,6 +92,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Reclaim:  decidedIDs(w, r.Decide),
 		Template: plan.TemplateRef{Given: t.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute), Kept: t.Params.Kept, Reset: r.Reset},
 		Selected: r.Only,
+		Drift:    r.DriftFlags,
 		Early:    early,
 		Others:   r.others,
 	})
@@ -303,7 +306,7 @@ func (pl *Planner) replan(ctx context.Context, c *Change, more command.Once) (*C
 	return c, pl.save(ctx, c)
 }
 
-// replanDeploy makes a deploy's plan again, with more take-overs and moves.
+// replanDeploy makes a deploy's plan again, with more take-overs, moves and choices about drift.
 func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Once) (*Change, error) {
 	p := c.Plan
 	set := p.SetParameters()
@@ -342,6 +345,7 @@ func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Onc
 		Adopt:     takeOver,
 		Template:  plan.TemplateRef{Given: ref.Given, Listed: ref.Listed, Kept: ref.Kept, Reset: ref.Reset},
 		Selected:  p.Selected,
+		Drift:     p.Drift.OverriddenBy(more.DriftFlags),
 		Throwaway: p.Basis.Throwaway,
 		Early:     early.take(p.Stack.Name),
 	})
@@ -397,6 +401,7 @@ func (pl *Planner) PlanStack(ctx context.Context, id record.StackID) (*Change, e
 	last.Selected = nil
 	last.UseFiles()
 	last.Moves = nil
+	last.Drift = plan.DriftChoices{}
 	return pl.replan(ctx, &Change{Plan: pl.stackInfo.InThisCheckout(last)}, command.Once{})
 }
 

@@ -132,7 +132,8 @@ func (pl *Planner) targetOfPlan(ctx context.Context, p *plan.Plan, inherited val
 
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
 func (pl *Planner) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace.Stack, t *Target) error {
-	return cmp.Or(pl.checkPlanFits(p, w, t), pl.checkIgnored(p, w), pl.checkDeclared(p), pl.CheckUnlocked(ctx, w.ID),
+	return cmp.Or(pl.checkPlanFits(p, w, t), pl.checkIgnored(p, w), pl.checkDriftSetting(p, w), pl.checkDeclared(p),
+		pl.CheckUnlocked(ctx, w.ID),
 		pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(p, t.lastDeploy()), pl.checkPolicyOrder(p, w.Graph))
 }
 
@@ -195,6 +196,16 @@ func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 		}
 	}
 	return nil
+}
+
+// checkDriftSetting rejects a saved plan that undoes drift, if the stack's setting has become keep since.
+func (pl *Planner) checkDriftSetting(p *plan.Plan, w *workspace.Stack) error {
+	hasBecomeKeep := p.Drift.Setting != command.DriftKeep && w.Project.Drift(w.ID.Name) == command.DriftKeep
+	undoing := slices.IndexFunc(p.Items, func(it plan.Item) bool { return it.UndoesDrift() })
+	if !hasBecomeKeep || undoing < 0 {
+		return nil
+	}
+	return pl.stackInfo.StalePlan(p, words.DriftNowKept.With(p.Names().Of(p.Items[undoing].ID)))
 }
 
 // checkDeclared rejects --throwaway for a saved plan that was made without it, because the reviewer did not see that

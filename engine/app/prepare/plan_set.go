@@ -96,13 +96,14 @@ func (pl *Planner) open(ctx context.Context, inv command.Invocation, synthesized
 	return pl.Plan(ctx, s)
 }
 
-// Replan plans a plan set again, adding the take-overs and moves in more. If there are none, it is a refresh, and also
+// Replan plans a plan set again, adding the choices in more. If there are none, it is a refresh, and also
 // runs the CDK app again.
 func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*PlanSet, error) {
 	inv := r.Selection.Asked
 	if r.Selection.OfApp {
 		inv.TakeOver = slices.Concat(inv.TakeOver, more.TakeOver)
 		inv.Moves = slices.Concat(inv.Moves, more.Moves)
+		inv.DriftFlags = r.driftFlags().OverriddenBy(more.DriftFlags)
 		changes := lists.Map(r.Planned(), func(s *Step) *Change { return s.Change })
 		return pl.open(ctx, inv, pl.reusableAssembly(more, changes...))
 	}

@@ -227,6 +227,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	}
 	asked := pl.selector.InvocationOfTarget(&s.Target, w, takeOver)
 	asked.AsOf = r.AsOf
+	asked.DriftFlags = r.DriftFlags
 	if err := pl.selector.findOwnEnvs(ctx, &s.Target); err != nil {
 		return nil, err
 	}
@@ -247,6 +248,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 		}
 	}
 	o.Selected = r.Only
+	o.Drift = r.DriftFlags
 	o.NoRefresh = pl.Asked.NoRefresh
 	pl.addCloudFormationOptions(&o, w)
 	pl.selector.addThrowawayOptions(&o, w.ID)
@@ -346,6 +348,7 @@ func (pl *Planner) replanAsOf(ctx context.Context, c *Change, more command.Once)
 	r.AsOf = c.Plan.Basis.AsOf
 	r.TakeOver = append(stackinfo.TakeOverValues(c.Plan.TakeOvers()), more.TakeOver...)
 	r.Only = c.Plan.Selected
+	r.DriftFlags = c.Plan.Drift.OverriddenBy(more.DriftFlags)
 	r.Moves = append(c.Plan.MoveValues(), more.Moves...)
 	for _, arg := range c.Plan.Template.Given {
 		name, _, _ := strings.Cut(arg, "=")

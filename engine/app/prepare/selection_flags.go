@@ -26,7 +26,9 @@ func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
 	given, givenErr := s.ByStack("--parameters", inv.Parameters, true, (*Member).Takes)
 	reset, resetErr := s.ByStack("--reset-parameter", inv.Reset, true, (*Member).Takes)
 	only, onlyErr := sl.ByResource(ctx, s, "--only", inv.Only)
-	if err := cmp.Or(givenErr, resetErr, onlyErr); err != nil {
+	keep, keepErr := sl.ByResource(ctx, s, command.DriftKeep.Flag(), inv.KeepDrift)
+	undo, undoErr := sl.ByResource(ctx, s, command.DriftUndo.Flag(), inv.UndoDrift)
+	if err := cmp.Or(givenErr, resetErr, onlyErr, keepErr, undoErr); err != nil {
 		return err
 	}
 	skipped := lists.Filter(s.Members, func(m *Member) bool { return len(inv.Only) > 0 && only[m] == nil })
@@ -40,6 +42,7 @@ func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
 		own.Parameters = given[m]
 		own.Reset = reset[m]
 		own.Only = only[m]
+		own.DriftFlags = command.DriftFlags{KeepDrift: keep[m], UndoDrift: undo[m]}
 		m.Request.Invocation = own
 		sl.noteFilesPassingOver(m, inv.Parameters)
 	}

@@ -65,6 +65,10 @@ func checkFlagsOfSavedPlan(inv command.Invocation) error {
 		return words.FlagNeedsNewPlan.With("--move")
 	case inv.AsOf != "":
 		return words.FlagNeedsNewPlan.With("--as-of")
+	case len(inv.KeepDrift) > 0:
+		return words.FlagNeedsNewPlan.With(command.DriftKeep.Flag())
+	case len(inv.UndoDrift) > 0:
+		return words.FlagNeedsNewPlan.With(command.DriftUndo.Flag())
 	case len(inv.Reset) > 0:
 		return words.FlagNeedsNewPlan.With("--reset-parameter")
 	case len(inv.Tags) > 0 || inv.ConfigEnv != "":

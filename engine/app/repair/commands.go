@@ -58,6 +58,9 @@ func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(comman
 func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) string {
 	p := c.Plan
 	find := p.Finder()
+	if len(approvals) == 0 && p.Drift.ChoosesDrift() {
+		return rp.stackInfo.PlanCommand(p)
+	}
 	if len(approvals) == 0 {
 		return rp.Line("show", words.Short(p.Fingerprint))
 	}
@@ -82,7 +85,8 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 		return strings.Join(removals, " && ")
 	}
 	inv := command.Invocation{Verb: command.Deploy}
-	if p.Verb == plan.VerbDeploy {
+	showsDriftFlags := p.Drift.ChoosesDrift() && !c.OnlySaved // The deploy of a saved plan refuses them.
+	if p.Verb == plan.VerbDeploy && !showsDriftFlags {
 		inv.SavedPlan = words.Short(p.Fingerprint)
 		inv.Parameters = p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
 	} else {

@@ -57,6 +57,7 @@ func (si *Reader) InvocationOfDeploy(p *plan.Plan) command.Invocation {
 	inv.Tags = p.Template.Tags
 	inv.ConfigEnv = p.Template.ConfigEnv
 	inv.Once = command.Once{Reset: p.Template.Reset, TakeOver: TakeOverValues(p.TakeOvers()), Only: p.Selected, Moves: p.MoveValues()}
+	inv.DriftFlags = p.Drift.DriftFlags
 	inv.Region = si.RegionToName(p.Stack.Scope)
 	inv.Transform = si.Asked.Transform && len(p.Template.Expansions) > 0
 	inv.NoRefresh = p.NoRefresh

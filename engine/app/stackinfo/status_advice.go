@@ -42,6 +42,7 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	p.NoRefresh = false
 	p.Moves = nil
 	p.NothingElseMoved = false
+	p.Drift = plan.DriftChoices{}
 	listed := optional.Value(si.Listed(s.ID.Name))
 	if p.Basis.AsOf != "" && listed.Template != "" {
 		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}
@@ -132,6 +133,7 @@ func (si *Reader) retryOf(v record.View, last *record.Execution, pending []recor
 	onlyCleanUpIsLeft := last.Complete() && len(pending) == 0
 	if onlyCleanUpIsLeft { // Drop --move none: the clean-up may wait for weeks, and the flag would hide later renames.
 		inv.Moves = lists.Filter(inv.Moves, func(value string) bool { return value != plan.MoveNone })
+		inv.UndoDrift = nil // It would also undo later outside changes.
 	}
 	hasStoredParameters := !last.Refused && !inv.RollsBack()
 	if release.IsOfSeveral(last) {

@@ -88,7 +88,8 @@ func (ws *Workspace) NewStack(ctx context.Context, id record.StackID) (*Stack, e
 // PlanEnv is what the planner needs for a stack.
 func (ws *Workspace) PlanEnv(w *Stack) decide.Env {
 	return decide.Env{Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now, Parallel: ws.Parallel, Flags: ws.Flags(),
-		Earlier: w.Earlier, Ignored: w.Ignores.For, Omitted: w.Omits().For, Guards: ws.givenGuards(w), Sleep: ws.sleep, Tell: ws.TellOnce,
+		Earlier: w.Earlier, Ignored: w.Ignores.For, Omitted: w.Omits().For, Drift: w.Project.Drift(w.ID.Name),
+		Guards: ws.givenGuards(w), Sleep: ws.sleep, Tell: ws.TellOnce,
 		Mask: ws.Mask}
 }
 

@@ -8,6 +8,7 @@
 //	-run Random -rollbacks 1                       stories in which every step is rolled back
 //	-run Random -releases 1                        only stories of releases
 //	-run Random -publishing 1                      only stories of aliases and stages
+//	-run UnderKeep                                 only stories with drift: keep; -run 'RandomEdits$' has the others
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
 //
 // # Stories
@@ -50,6 +51,13 @@
 // three ways: under a new logical ID, as in the CDK; under a new logical ID while the old snapshot is retained, as in
 // SAM; or as a replacement under the same ID. Most releases are stopped, and are followed by a fix that changes only
 // configuration, by a revert or by a rollback.
+//
+// # Stories under keep
+//
+// A second search plays such stories with drift: keep. Before most steps, one property gets another value of the catalog
+// outside Reclaim. After every run, that change is still there, or the plan has said that it would be lost. After exit
+// code 0, every edit is live, the next plan is empty, and both the result and drift report what was kept. The user then
+// deploys with --undo-drift, after which the checks below apply.
 //
 // # Checks
 //

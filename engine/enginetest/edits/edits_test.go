@@ -38,7 +38,16 @@ func TestMain(m *testing.M) {
 
 func TestRandomEdits(t *testing.T) {
 	t.Parallel()
-	stories := rapid.Custom(chosenSubject(t).drawStory)
+	search(t, rapid.Custom(chosenSubject(t).drawStory))
+}
+
+func TestRandomEditsUnderKeep(t *testing.T) {
+	t.Parallel()
+	search(t, rapid.Custom(chosenSubject(t).drawKeeping))
+}
+
+// search plays random stories, and explains the first that fails.
+func search(t *testing.T, stories *rapid.Generator[story]) {
 	var failing story
 	var failed *failure
 	var happened string

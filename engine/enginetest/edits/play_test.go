@@ -32,6 +32,8 @@ type player struct {
 	rollsBack bool
 	// hotfixed has the objects that may have a hotfix which a deploy has to undo. A rollback may leave it, as it leaves other drift.
 	hotfixed []object
+	// outside is the outside change that deploys must keep, or nil.
+	outside *outsideChange
 	// released has the snapshots of the last finished release. They may lag behind what they have copied.
 	released []object
 	// listedRoutes has the routes of which a result has said that a stage keeps serving them.
@@ -63,6 +65,9 @@ func (pl *player) play(s story) {
 	if s[0].team {
 		pl.useTeamStore()
 	}
+	if s[0].keepsDrift {
+		pl.write("reclaim.yaml", "drift: keep\n")
+	}
 	pl.rollsBack = slices.ContainsFunc(s, func(st step) bool { return st.rollback != nil })
 	for i, step := range s {
 		pl.note("step %d", i+1)
@@ -70,6 +75,9 @@ func (pl *player) play(s story) {
 			pl.good = nil
 			pl.changeStack(step.mishap)
 			continue
+		}
+		if step.outsideChange > 0 {
+			pl.changeOutside(step.outsideChange, step.template)
 		}
 		good, earlierRuns := pl.good, 0
 		if step.rollback != nil {
@@ -150,6 +158,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		pl.reviveFunctions()
 	}
 
+	pl.checkOutsideChangeStays(change.Plan, t)
 	pl.noteListedRoutes(change.Plan, result)
 	if len(result.LeftToDelete) > 0 { // A rollback returns to this deploy, which has left more than its template says.
 		pl.good = nil
@@ -162,6 +171,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 	case result.Exit == deploy.ExitDone:
 		pl.unmeddle(meddled)
 		pl.checkSecretsArrived(change.Plan)
+		pl.checkKeptAndUndo(t, result)
 		if pl.isPlainFirstDeploy(m) {
 			pl.checkFirstDeploy(t)
 		} else {

@@ -97,6 +97,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	p.end()
 	time.Sleep(rest)
 	pl.checkOnlyWentBack(good, before)
+	pl.checkOutsideChangeStays(change.Plan, good.template)
 	pl.noteListedRoutes(change.Plan, result)
 	if result.Exit == deploy.ExitDone {
 		pl.released = lists.Filter(good.objects, object.isSnapshot)

@@ -29,6 +29,10 @@ type step struct {
 	rollback *mishap
 	// hotfix, unless it is 0, chooses an opaque value that somebody changes by hand before the deploy.
 	hotfix int
+	// keepsDrift gives the project the setting drift: keep. All steps of a story agree in it.
+	keepsDrift bool
+	// outsideChange, unless it is 0, chooses a property that somebody changes before the deploy. It needs keepsDrift.
+	outsideChange int
 	// rotates gives the secret outside the stack its other value before the deploy.
 	rotates bool
 	// team, in the first step, gives the story a team store.
@@ -42,6 +46,9 @@ func (s story) String() string {
 		fmt.Fprintf(&out, "step %d", i+1)
 		if step.hotfix > 0 {
 			fmt.Fprintf(&out, ", after hotfix %d", step.hotfix)
+		}
+		if step.keepsDrift {
+			fmt.Fprintf(&out, ", under keep with outside change %d", step.outsideChange)
 		}
 		if step.rotates {
 			out.WriteString(", after a rotation")

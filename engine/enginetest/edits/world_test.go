@@ -39,8 +39,9 @@ type world struct {
 
 	onlyTakesLock bool // see step.unrecovered
 
-	moves      []string // the values of --move for the next plans
-	otherStack otherStack
+	moves       []string // the values of --move for the next plans
+	undoesDrift []string // those of --undo-drift
+	otherStack  otherStack
 
 	objectVersions map[string]string // the IDs in the bucket of artifacts, by the catalog's names; nil until there is one
 	rotations      int               // of the secret outside the stack
@@ -93,7 +94,7 @@ func (w *world) planText(p *process, stack, text string, moves ...string) (*prep
 	if strings.Contains(text, artifacts) {
 		w.provideArtifacts()
 	}
-	return rig.Plan(p.ctx, p.App, rig.Request{Target: w.write(stack+".yaml", w.withVersionIDs(text)), Moves: moves})
+	return rig.Plan(p.ctx, p.App, rig.Request{Target: w.write(stack+".yaml", w.withVersionIDs(text)), Moves: moves, UndoDrift: w.undoesDrift})
 }
 
 // apply runs a plan, and notes the changing calls and the result.

@@ -21,6 +21,7 @@ import (
 type Request struct {
 	Target, Stack, AsOf               string
 	Parameters, TakeOver, Moves, Only []string
+	KeepDrift, UndoDrift              []string
 }
 
 // Plan plans a deploy.
@@ -29,6 +30,7 @@ func Plan(ctx context.Context, a *app.App, r Request) (*prepare.Change, error) {
 	inv.AsOf = r.AsOf
 	inv.Parameters = r.Parameters
 	inv.Once = command.Once{TakeOver: r.TakeOver, Moves: r.Moves, Only: r.Only}
+	inv.DriftFlags = command.DriftFlags{KeepDrift: r.KeepDrift, UndoDrift: r.UndoDrift}
 	return planOne(ctx, a, inv)
 }
 

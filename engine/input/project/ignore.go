@@ -49,8 +49,11 @@ func (i Ignore) selects(id, construct, typ string) bool {
 // Check refuses a path that none of its resources has. It warns of a target that the template lacks, which is no error because
 // a condition may leave it out.
 func (all Ignores) Check(g *template.Graph) (warnings []words.Message, err error) {
-	return checkEntries(all, g, "ignored", misfit)
+	return checkEntries(all, g, ignored, misfit)
 }
+
+// ignored is the effect of the key ignore; see checkEntries.
+const ignored = "ignored"
 
 // A pathCheck says why a type cannot have a path under some key, and what to write instead. Both are "" if it can.
 type pathCheck func(schema *resource.Schema, path value.Path) (text, hint string)
@@ -74,8 +77,18 @@ func checkEntries(all []Ignore, g *template.Graph, effect string, check pathChec
 	return slices.CompactFunc(warnings, words.Message.Equal), nil
 }
 
-// unmatched warns that a target selects nothing. An entry for every stack gets a warning only if it looks like a typing error.
+// unmatched warns that a target selects nothing. An entry for every stack gets a warning only if it looks like a typing error
+// or a pattern.
 func (i Ignore) unmatched(g *template.Graph, effect string) string {
+	if strings.Contains(i.Target, "*") {
+		p := i.targetAt
+		p.Text = fmt.Sprintf("%q matches nothing, because * is not a wildcard here, so nothing is %s for it", i.Target, effect)
+		p.Hint = "Write a logical ID, a construct path or a type"
+		if effect == ignored {
+			p.Hint += ". To keep all outside changes, write drift: keep"
+		}
+		return p.String()
+	}
 	var targets []string
 	for _, r := range g.Resources {
 		targets = append(targets, r.ID, r.Type)

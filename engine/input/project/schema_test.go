@@ -47,6 +47,8 @@ var acceptedExamples = []string{
 	`moved: [Jobs=Orders, "Api:Carts=Data:Carts"]`,
 	`wait: {AWS::CloudFront::Distribution: false}`,
 	`undo-updates: true`,
+	`drift: keep`,
+	`stacks: {a: {drift: undo}}`,
 	`transform: cloudformation`,
 }
 
@@ -102,6 +104,8 @@ var refusedExamples = []string{
 	`wait: false`,
 	`wait: {AWS::CloudFront::Distribution: never}`,
 	`undo-updates: always`,
+	`drift: true`,
+	`stacks: {a: {drift: [keep]}}`,
 	`transform: true`,
 }
 

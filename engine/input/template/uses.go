@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"reclaim/engine/model/value"
 )
@@ -116,6 +117,15 @@ func (r *Resource) Position(path value.Path) (file string, line int) {
 		at = n
 	}
 	return cmp.Or(includedFrom(r.bound.from, at), r.bound.path), int(cmp.Or(at.keyLine, at.line))
+}
+
+// IsLiteral reports whether the template writes out the single value at a path, without a function or a dynamic reference.
+func (r *Resource) IsLiteral(path value.Path) bool {
+	n := r.declared.props
+	for _, step := range path.Steps() {
+		n = n.step(step)
+	}
+	return n != nil && n.op == opLiteral && !n.secret && !strings.Contains(n.text, "{{resolve:")
 }
 
 // step returns a member or an item that is written out, or nil.

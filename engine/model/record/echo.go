@@ -24,6 +24,7 @@ type Echo struct {
 func (r *Record) ForgetReads() {
 	r.Echo = nil
 	r.Filled = nil
+	r.Unconfirmed = nil
 	r.Accepted = nil
 	r.Resolved = nil
 }

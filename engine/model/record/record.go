@@ -130,6 +130,9 @@ type Record struct {
 	Filled []string `json:"filled,omitempty"`
 	// Echo is what a read showed after the last write; nil where none did.
 	Echo *Echo `json:"echo,omitempty"`
+	// Unconfirmed has the paths whose recorded values AWS may never have applied. A difference at such a path is not an
+	// outside change to keep (S66). It is never changed in place.
+	Unconfirmed []value.Path `json:"unconfirmed,omitempty"`
 	// Accepted are keyed hashes of the values that were set outside the template and that the user has accepted.
 	Accepted []string `json:"accepted,omitempty"`
 	// Resolved has a keyed hash of each param with secret references, as it was last sent; see secrets.go. It is never changed in place.

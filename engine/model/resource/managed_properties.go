@@ -32,3 +32,17 @@ type ManagedProperties struct {
 	// RejectsEdits says whether the service rejects an update of these params. It is "" if the service accepts one.
 	RejectsEdits Tri
 }
+
+// AnyDrift is the Path of a Managed that keeps every outside change of a resource. Its By says why. It overlaps no
+// property, because kept values, unlike managed values, are still compared and reported.
+const AnyDrift value.Path = "*"
+
+// DriftKeptBy returns why a resource's outside changes are kept, or "" if a deploy undoes them.
+func DriftKeptBy(managed []Managed) string {
+	for _, m := range managed {
+		if m.Path == AnyDrift {
+			return m.By
+		}
+	}
+	return ""
+}

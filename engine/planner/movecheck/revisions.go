@@ -89,8 +89,10 @@ func (in *Input) isOnlyRenamed(own ends, old *record.Record, create *plan.Item) 
 // Such a value may have changed since the last revision, in which case the service would publish a new one.
 func (in *Input) isAsDeployed(r *record.Record, it *plan.Item) bool {
 	tags := in.schemaOf(it.Type).TagParam
-	isIgnored := func(m resource.Managed) bool { return m.Path.Top() != tags }
-	mayDiffer := func(f diff.Field) bool { return f.Path.Top() != tags && (f.Outside || f.Verdict == diff.Blocked) }
+	isIgnored := func(m resource.Managed) bool { return m.Path.Top() != tags && m.Path != resource.AnyDrift }
+	mayDiffer := func(f diff.Field) bool {
+		return f.Path.Top() != tags && (f.Outside || f.IsKept() || f.Verdict == diff.Blocked)
+	}
 	leavesValuesAlone := len(r.Accepted) > 0 || slices.ContainsFunc(it.Managed, isIgnored)
 	return !it.Unread && !leavesValuesAlone && !slices.ContainsFunc(it.Fields, mayDiffer)
 }

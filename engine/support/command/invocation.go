@@ -56,9 +56,7 @@ type Once struct {
 	TakeOver []string `json:"takeOver,omitempty"`
 	Only     []string `json:"only,omitempty"`
 	Moves    []string `json:"moves,omitempty"`
-
-	KeepDrift []string `json:"keepDrift,omitempty"`
-	UndoDrift []string `json:"undoDrift,omitempty"`
+	DriftFlags
 }
 
 // Run says how a plan is carried out.

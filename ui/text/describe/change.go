@@ -9,7 +9,6 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -45,19 +44,17 @@ func Changes(it *plan.Item) []Change {
 		return nil
 	}
 	out := fieldChanges(it.Fields, it.Gaps)
-	// After an interrupted write, a difference from the record may be our own.
-	ownWritesEnded := it.Status == record.Created && it.Action != action.Adopt
 	for i := range out {
 		c := &out[i]
-		if !ownWritesEnded || !drifted(c.Field) {
+		if !it.Undoes(*c.Field) {
 			continue
 		}
 		c.Drift = true
-		if isSeenByWitness(c.Field) { // Its reason names the evidence.
+		if isSeenByWitness(c.Field) || c.Field.Code == words.FieldUnconfirmed { // Its own reason says more.
 			continue
 		}
-		c.Why = "somebody changed it since the last deploy"
-		if was := Value(c.Field.Recorded); isShort(was) && was != c.New {
+		c.Why = words.FieldOverwrites.With().String()
+		if was := Value(c.Field.Recorded); IsSet(c.Field.Recorded) && isShort(was) && was != c.New {
 			c.Why += ", which set " + was
 		}
 	}
@@ -229,22 +226,6 @@ func tagValue(v value.Value) value.Value {
 		return v.Get("Value")
 	}
 	return v
-}
-
-// drifted is true only where it is certain. AWS respells documents and names, so "not as recorded" proves drift only for plain values.
-func drifted(f *diff.Field) bool {
-	if f.Verdict != diff.Differs {
-		return false
-	}
-	if value.Equal(f.Recorded, f.Desired) {
-		return true
-	}
-	was, wasScalar := f.Recorded.Str()
-	now, isScalar := f.Observed.Str()
-	if !wasScalar || !isScalar || strings.ContainsAny(was+now, "{[:") {
-		return false
-	}
-	return !strings.EqualFold(was, now) && !value.EqualNumber(was, now)
 }
 
 // ChangeOf describes one field, whether it changes or not.

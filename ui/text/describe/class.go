@@ -14,7 +14,7 @@ type Class int
 
 // The classes, in the order in which they are shown.
 const (
-	WouldFail Class = iota // only in a forecast, as are NotChecked and DriftStays
+	WouldFail Class = iota // only in a forecast, as is NotChecked
 	LosesData
 	OpensAccess
 	DropsProtection // such as encryption or backups, and opens nothing
@@ -25,7 +25,7 @@ const (
 	TakesOver      // needs any other approval of its own
 	NeedsAttention // needs only --yes, but is not routine; see concernOf
 	UndoesDrift
-	DriftStays
+	DriftStays // a section only in a forecast; see KeptDrift
 	Ordinary
 	PartlyRead // nothing is sent, but some of its settings could not be read
 	Unchanged

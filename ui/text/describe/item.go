@@ -217,7 +217,8 @@ func openedByDelete(it *plan.Item) string {
 
 // Reasons are the sentences that say more than an item's action, loss and list of changes. Messages with a code in omit are left out.
 func Reasons(it *plan.Item, omit ...words.Code) []string {
-	why := it.Why.Without(words.WillBeDeleted, words.ChangesSettings, words.AssignedID, words.AssignedIDOf).Without(omit...).String()
+	why := it.Why.Without(words.WillBeDeleted, words.ChangesSettings, words.AssignedID, words.AssignedIDOf, words.KeptOpensAccess).
+		Without(omit...).String()
 	if len(it.Why) == 0 && it.Detail != it.Physical { // a plan of an older version has no codes
 		why = it.Detail
 	}

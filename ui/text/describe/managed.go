@@ -11,7 +11,7 @@ import (
 func Managed(fields []diff.Field) []*diff.Field {
 	return lists.Where(fields, func(f *diff.Field) bool {
 		moved := IsSet(f.Observed) && Value(f.Observed) != Value(f.Desired)
-		return f.ManagedBy != "" && !f.Folded && moved
+		return f.ManagedBy != "" && !f.Folded && moved && !f.IsKept()
 	})
 }
 

@@ -1,0 +1,137 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// The ways in which a user asks to keep drift. Saved plans contain these values, so they must not change.
+const (
+	keptBySetting = "drift: keep"
+	keptByFlag    = "--keep-drift"
+)
+
+// whyDriftIsKept returns why a deploy leaves the subject's outside changes alone, or "" if it undoes them (S66).
+func (s *Subject) whyDriftIsKept() string {
+	isDeployed := s.Wanted && s.Record != nil && s.shared.graph != nil
+	if !isDeployed || s.IsCustom() || s.Provider.Schema().Local {
+		return ""
+	}
+	switch setting := s.shared.env.Drift; {
+	case s.driftFlag == command.DriftKeep:
+		return keptByFlag
+	case s.driftFlag == command.DriftUndo, setting == command.DriftUndo:
+		return ""
+	case setting == command.DriftKeep:
+		return keptBySetting
+	}
+	if writers := s.shared.customWriters()[s.ID]; len(writers) > 0 {
+		return words.KeptForCustom.With(strings.Join(writers, " or ")).String()
+	}
+	return ""
+}
+
+// findCustomWriters returns, by logical ID, the custom resources that may have changed a resource. Reading a resource
+// before and after each handler would be more exact, but would miss the stacks that are already deployed or imported.
+func (sh *Shared) findCustomWriters() map[string][]string {
+	placeholder := func(string, string) (value.Value, bool) { return value.Of("0"), true } // It is valid anywhere in JSON.
+	writers := map[string][]string{}
+	for _, r := range sh.graph.Resources {
+		if !resource.IsCustom(r.Type) || !resource.MayChangeOthers(r.Type, r.Sketch(placeholder)) {
+			continue
+		}
+		for name, property := range r.WrittenProperties(placeholder) {
+			for _, use := range property.Uses {
+				if name != "ServiceToken" && !slices.Contains(writers[use.ID], r.ID) {
+					writers[use.ID] = append(writers[use.ID], r.ID)
+				}
+			}
+		}
+	}
+	return writers
+}
+
+// driftToKeep returns how a comparison keeps outside changes, or nil if it keeps none. Nothing is kept of an object that
+// Reclaim's own create has not finished, or that its own delete may have stripped.
+func (s *Subject) driftToKeep() *diff.Keep {
+	by := resource.DriftKeptBy(s.managed)
+	if by == "" || s.Record.Running != "" || s.Record.DeleteBegun() {
+		return nil
+	}
+	renewed := s.renewedDependencies()
+	getsNewValue := func(f diff.Field) bool {
+		f.Verdict = diff.Unknown
+		isEdit := f.Desired.HasUnknown() && (f.Recorded.IsNil() || s.certainEdit(f))
+		return isEdit || (len(renewed) > 0 && renewed.InDependent(f.Desired))
+	}
+	return &diff.Keep{By: by, Except: s.runState().Overwrites, GetsNewValue: getsNewValue}
+}
+
+// renewedDependencies identifies the dependencies that have got another object since the subject's last deploy. Even if
+// the name stays, a reference must be sent again: deleting a role, for example, also detaches its policies.
+func (s *Subject) renewedDependencies() (ids state.Identifiers) {
+	for _, ref := range s.Refs {
+		isFormer := func(old record.Ref) bool { return old.ID == ref.ID && old.Gen != ref.Gen }
+		if r := s.shared.records.Peek(ref.ID); r != nil && slices.ContainsFunc(s.Record.DependsOn, isFormer) {
+			ids = append(ids, state.IdentifiersOf(r)...)
+		}
+	}
+	return ids
+}
+
+// blockIfDeleteIsKept blocks the create of a resource that somebody has deleted, if the user wants drift kept.
+func (s *Subject) blockIfDeleteIsKept(it *plan.Item) {
+	by := resource.DriftKeptBy(s.managed)
+	isAskedFor := s.IsDeploy() && (by == keptBySetting || by == keptByFlag)
+	isGone := it.Action == action.Create && s.Record != nil && s.Finding == nil
+	if !isAskedFor || !isGone || s.runState().Creates || s.recordedSchema().Revision || s.mayBeGoneByUs() {
+		return
+	}
+	*it = s.newItem()
+	it.Block(verdict.DriftGone, words.DeleteIsKept.With(command.Shell(command.DriftUndo.Flag(), s.ID)))
+}
+
+// mayBeGoneByUs reports whether a missing object needs no outside delete of its own to explain it. Reclaim's own request
+// may have removed it, or it was a part of a dependency that gets a new object, as a role's inline policy is.
+func (s *Subject) mayBeGoneByUs() bool {
+	r := s.Record
+	createMayHaveFailed := r.Running != "" || r.Incomplete != ""
+	isBeingReconnected := len(s.recordedSchema().Ends) > 0 && r.Pending != nil
+	if r.DeleteBegun() || createMayHaveFailed || isBeingReconnected {
+		return true
+	}
+	isGoneToo := func(ref record.Ref) bool {
+		old := s.shared.records.Generation(ref)
+		isCreatedAgain := s.planned != nil && slices.Contains(s.DependsOn, ref.ID) && s.planned(ref.ID).RecreatesDeleted()
+		return old == nil || old.DeleteBegun() || isCreatedAgain
+	}
+	return !s.recordedSchema().HasTags() && slices.ContainsFunc(r.DependsOn, isGoneToo)
+}
+
+// noteSecretsNotKept warns that an update resolves secret references again. Their reads are masked, so nothing shows
+// whether somebody has changed such a value.
+func (s *Subject) noteSecretsNotKept(it *plan.Item) {
+	if it.Action != action.Update || !it.KeepsDrift() || !slices.ContainsFunc(it.Fields, diff.Field.Changes) {
+		return
+	}
+	var paths []value.Path
+	for _, f := range it.Fields {
+		if !f.Immutable && value.OfMap(s.Desired).At(f.Path).HasReference() {
+			paths = append(paths, f.Path)
+		}
+	}
+	if len(paths) > 0 {
+		it.Also(words.SecretNotKept.With(plan.JoinPaths(paths)))
+	}
+}

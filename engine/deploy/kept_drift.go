@@ -1,0 +1,149 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file holds a run to its plan's choice between keeping and undoing drift, and reports what stays (S66).
+
+// driftSeen is what a task's latest decision has found.
+type driftSeen struct {
+	kept   []value.Path
+	inSync bool // nothing was left to send
+}
+
+// overwrittenBy returns the paths at which a planned item replaces the live value with the template's.
+func overwrittenBy(it *plan.Item) (paths []value.Path) {
+	for _, f := range it.Fields {
+		if f.Verdict == diff.Differs && !f.MayBeKept() && !f.IsLostWithOld() {
+			paths = append(paths, f.Path)
+		}
+	}
+	return paths
+}
+
+// publishedBy returns, by logical ID, the resources that a new snapshot of the plan copies.
+func (s *activeRun) publishedBy(p *plan.Plan) map[string]resource.Copies {
+	published := map[string]resource.Copies{}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && it.MayCreate() }) {
+		for _, id := range s.decisions.CopiedBy(it.ID) {
+			provider, _ := s.env.Cloud.Provider(it.Type) // The graph has only supported types.
+			published[id] = provider.Schema().Copies
+		}
+	}
+	return published
+}
+
+// publishesKeptDrift reports whether a new snapshot copies a resource that has kept values.
+func (d *deployment) publishesKeptDrift(it *plan.Item) bool {
+	_, isPublished := d.published[it.ID]
+	return isPublished && len(it.KeptDrift()) > 0
+}
+
+// permitDrift ends a task that would lose or publish an outside change without its plan having said so.
+func (t *task) permitDrift(it *plan.Item) ending {
+	wasCompared := len(it.Fields) > 0 && it.Action != action.Blocked && it.Action != action.Wait
+	if t.unplanned() || t.acted || !t.planned.KeepsDrift() || !wasCompared {
+		return proceed
+	}
+	if path := plan.UnannouncedLoss(t.planned, it); path != "" {
+		return ends(event.Stale, words.RunLosesKept.With(path))
+	}
+	copies, isPublished := t.deployment.published[it.ID]
+	if !isPublished || it.Action == action.Replace {
+		return proceed
+	}
+	if moved := lists.Filter(plan.KeptDriftMoved(t.planned, it, t.env.Sealer), copies.Includes); len(moved) > 0 {
+		return ends(event.Stale, words.RunPublishesOther.With(plan.JoinPaths(moved)))
+	}
+	return proceed
+}
+
+// changedPaths returns the paths that an update writes.
+func changedPaths(fields []diff.Field) []value.Path {
+	return lists.Map(lists.Filter(fields, diff.Field.Changes), func(f diff.Field) value.Path { return f.Path })
+}
+
+// stillUnconfirmed returns the record's unconfirmed paths after an update. unwritten has the params that the update has
+// withheld, or that the service has not applied.
+func stillUnconfirmed(rec *record.Record, u preparedUpdate, unwritten []string) []value.Path {
+	wasNotAwaited := rec.InFlight.Accepted() || (len(u.calls) > 0 && u.After == nil)
+	return lists.Filter(rec.Unconfirmed, func(path value.Path) bool { return wasNotAwaited || slices.Contains(unwritten, path.Top()) })
+}
+
+// confirmValues clears the unconfirmed paths of a resource that a deploy has found unchanged, as after --no-wait. From
+// then on, a difference at such a path is an outside change.
+func (d *deployment) confirmValues(ctx context.Context, id string) {
+	stored := d.records.Peek(id)
+	if stored == nil || len(stored.Unconfirmed) == 0 || d.req.Plan.Verb != plan.VerbDeploy {
+		return
+	}
+	rec := stored.Clone()
+	rec.Unconfirmed = nil
+	d.journal.putOrHalt(ctx, rec, record.StepPersist(id), words.RunInSync.With().String())
+}
+
+// confirmAsPlanned is confirmValues for a resource that only the plan has read.
+func (d *deployment) confirmAsPlanned(ctx context.Context, it *plan.Item) {
+	if rec := d.records.Peek(it.ID); rec != nil && confirms(it, rec) {
+		d.confirmValues(ctx, it.ID)
+	}
+}
+
+// needsConfirming reports whether confirmAsPlanned would write the record of a resource that keeps its drift.
+func needsConfirming(v record.View, p *plan.Plan) (bool, error) {
+	if !p.Any((*plan.Item).KeepsDrift) {
+		return false, nil
+	}
+	records, _, err := v.Records(p.Stack)
+	find := p.Finder()
+	return slices.ContainsFunc(records, func(r record.Record) bool {
+		it := find(r.ID, r.Gen)
+		return len(r.Unconfirmed) > 0 && it != nil && it.KeepsDrift() && confirms(it, &r)
+	}), err
+}
+
+// confirms reports whether the read of a planned item has shown all values of a record.
+func confirms(it *plan.Item, r *record.Record) bool {
+	return it.Action == action.Noop && it.Rev == r.Rev && !it.Unread
+}
+
+// noteKeptDrift adds a note that names the outside changes which stay.
+func (o *Outcome) noteKeptDrift(p *plan.Plan) {
+	keeping := lists.Where(o.Items, func(r *ItemResult) bool { return len(r.KeptDrift) > 0 })
+	if len(keeping) == 0 {
+		return
+	}
+	table := p.Names()
+	var values []string
+	for _, r := range keeping {
+		for _, path := range r.KeptDrift {
+			values = append(values, table.Of(r.ID)+"."+string(path))
+		}
+	}
+	o.Notes = append(o.Notes, words.DriftStays.With(plan.ListDrift(values)).String())
+}
+
+// noteUndoneDrift adds a note that names the resources whose drift the run has undone, unless the stack has a setting.
+func (d *deployment) noteUndoneDrift(o *Outcome) {
+	undone := lists.Where(d.part.Items, func(it *plan.Item) bool {
+		p, known := d.env.Cloud.Provider(it.Type)
+		return known && !p.Schema().Local && d.results[it.ID] == event.Done && it.UndoesDrift()
+	})
+	if len(undone) == 0 || !d.part.SuggestsKeepingDrift() {
+		return
+	}
+	names := d.req.Plan.Names().OfEach(lists.Map(undone, func(it *plan.Item) string { return it.ID }))
+	o.Notes = append(o.Notes, words.DriftWasUndone.With(plan.ListDrift(names)).String(), words.HowToKeepDrift.With().String())
+}

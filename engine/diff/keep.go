@@ -1,0 +1,187 @@
+package diff
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file decides whether a deploy keeps or overwrites an outside change of a value that the template sets (S66).
+// Saved plans store the decision as the field's reason, so that their format stays the same.
+
+// Keep tells a comparison to leave outside changes alone, unless the template has edited the value.
+type Keep struct {
+	By string // why, in words that follow "because of"
+	// Except has paths that get the template's value anyway.
+	Except []value.Path
+	// GetsNewValue reports whether a field must be sent because of what it refers to, or because the known parts of its
+	// unknown value are edited. It gets only the field's path, and the desired and recorded values.
+	GetsNewValue func(Field) bool
+
+	exceptSecrets bool // see keepsSecretBesideChange
+}
+
+// IsKept reports whether the field has an outside change that the deploy leaves alone.
+func (f Field) IsKept() bool { return f.Code == words.FieldKept }
+
+// MayBeKept is like IsKept, but also true if the answer depends on a value that is not known yet.
+func (f Field) MayBeKept() bool { return f.IsKept() || f.Code == words.FieldMayBeKept }
+
+// IsLostWithOld reports whether an update would keep the field's outside change, but a replacement loses it.
+func (f Field) IsLostWithOld() bool { return f.Code == words.FieldLostWithOld }
+
+// OverwritesByEdit reports whether the template has edited a value that was also changed outside Reclaim.
+func (f Field) OverwritesByEdit() bool { return f.Code == words.FieldOverwrites }
+
+// RestoresUnedited reports whether a deploy writes the field only because the live value has left the deployed value.
+func (f Field) RestoresUnedited() bool {
+	return f.Verdict == Differs && value.Equal(f.Recorded, f.Desired) && !f.MayBeKept()
+}
+
+// LoseWithOld turns a kept field into a difference between the old object and its replacement.
+func (f *Field) LoseWithOld() {
+	if f.IsKept() {
+		f.Verdict = Differs
+	}
+	f.ManagedBy = ""
+	f.setReason(plain(words.FieldLostWithOld.With()))
+}
+
+// keeps reports whether the comparison keeps drift. Without a finished write, an edit cannot be told from drift.
+func (w *walker) keeps() bool { return w.in.Keep != nil && w.in.Deployed && w.in.Own == OwnsNothing }
+
+// mustSend reports whether the template's value at p takes precedence over an outside change. The answer is unsure if
+// it depends on a value that is not known yet.
+func (w *walker) mustSend(p place) answer {
+	if !w.keeps() {
+		return yes
+	}
+	keep := w.in.Keep
+	isOwed := w.isUnconfirmed(p) || slices.ContainsFunc(keep.Except, p.path.Overlaps)
+	resolvesSecret := p.want.HasReference() && (p.want.IsScalar() || keep.exceptSecrets)
+	switch {
+	case isOwed, resolvesSecret, keep.GetsNewValue(Field{Path: p.path, Desired: p.want, Recorded: p.last}):
+		return yes
+	case p.want.HasUnknown():
+		return max(unsure, p.sentWithOuter)
+	case w.edited(p), w.identical(p, p.want, p.last) != yes:
+		return yes
+	}
+	return p.sentWithOuter
+}
+
+// isUnconfirmed reports whether one of Reclaim's own requests may explain a difference at p.
+func (w *walker) isUnconfirmed(p place) bool {
+	return w.isUnfinished(p) || slices.ContainsFunc(w.in.Unconfirmed, p.path.Overlaps)
+}
+
+// mustSendWitness is mustSend for the witness and its sources, which are one value. A launch template's outside version
+// is never kept, because every Auto Scaling group that follows the latest version would adopt it.
+func (w *walker) mustSendWitness() answer {
+	witness := w.in.witness()
+	if w.in.Schema.Param(witness.Name) == nil {
+		return yes
+	}
+	sends := no
+	for _, name := range witness.Names() {
+		if f := w.in.Schema.Param(name); f != nil {
+			sends = max(sends, w.mustSend(w.top(f)))
+		}
+	}
+	return sends
+}
+
+// judgeDrift keeps the outside change of the field that was emitted last, or notes that the write overwrites it.
+func (w *walker) judgeDrift(p place) {
+	f := w.lastField()
+	isOnlyDrift := f.Verdict == Differs && !f.Edited
+	if !isOnlyDrift && !w.isChangedOutside(p) {
+		return
+	}
+	sends := w.mustSend(p)
+	if w.in.witness().Covers(p.path) {
+		sends = max(sends, w.mustSendWitness())
+	}
+	switch {
+	case sends == no:
+		w.keep(f)
+		f.Kept = p.keptValue()
+	case sends == unsure:
+		f.setReason(plain(words.FieldMayBeKept.With()))
+	case w.keeps() && w.isUnconfirmed(p):
+		f.setReason(plain(words.FieldUnconfirmed.With()))
+	case !isOnlyDrift && w.in.Stored:
+		f.setReason(plain(words.FieldOverwrites.With()))
+	}
+}
+
+// isChangedOutside reports whether the live value at p has changed since the last deploy, and not by Reclaim.
+func (w *walker) isChangedOutside(p place) bool {
+	wasNeverThere := p.read.IsNil() && p.last.IsNil()
+	if !w.in.Deployed || w.in.Own != OwnsNothing || wasNeverThere || w.isUnconfirmed(p) {
+		return false
+	}
+	if p.echoed {
+		return p.drifted()
+	}
+	c := w.compare
+	c.allowRespelling = true
+	same, _ := c.same(p.f, p.last, p.read)
+	return !p.last.IsNil() && same == no
+}
+
+// keep turns a field into one that no deploy writes.
+func (w *walker) keep(f *Field) {
+	f.Verdict = Unverified
+	f.ManagedBy = w.in.Keep.By
+	f.Folded = false
+	f.Overwrites = false
+	f.IfUnchanged = Harmless
+	f.setReason(plain(words.FieldKept.With(w.in.Keep.By)))
+}
+
+// keepWitness keeps an outside change that only the witness shows, such as new code. The witness's own field stands
+// for the change, because only that field has the live value.
+func (w *walker) keepWitness() {
+	name := w.in.witness().Name
+	for _, f := range lists.Where(w.fields, func(f *Field) bool { return f.Path.Top() == name }) {
+		w.keep(f)
+	}
+}
+
+// memberOfRemoved completes the place of a member whose object, outer, is missing from the read. An unedited object
+// stays removed as a whole. An edited object comes back as a whole, because a part of it may be invalid alone. The
+// entries of a map are independent of each other.
+func (w *walker) memberOfRemoved(outer, member place) place {
+	switch sends := w.mustSend(outer); {
+	case outer.removedOuter != nil:
+	case sends == no && !outer.want.HasReference():
+		member.removedOuter = new(outer)
+	case outer.f.Type == resource.TObject && member.f.Type != resource.TMap:
+		member.sentWithOuter = sends
+	}
+	return member
+}
+
+// missingMember returns a deployed member of a shared list that neither the template's known values nor the read have,
+// or Absent. A member that is not known yet may turn out to be that one.
+func (w *walker) missingMember(list place) value.Value {
+	item := elem(list.f)
+	for _, deployed := range list.last.Items() {
+		isShown := w.findShown(item, deployed, list.read.Items()) >= 0
+		if !isShown && w.sameMember(item, deployed, list.want).IsNil() {
+			return deployed
+		}
+	}
+	return value.Value{}
+}
+
+// keepsSecretBesideChange reports whether a resource is updated, and has a kept list or document that refers to a
+// secret. The read of such a value is masked, so the update can only send the template's value.
+func keepsSecretBesideChange(fields []Field) bool {
+	keepsSecret := func(f Field) bool { return f.Kept != nil && f.Kept.Declared.HasReference() }
+	return slices.ContainsFunc(fields, keepsSecret) && slices.ContainsFunc(fields, Field.Changes)
+}

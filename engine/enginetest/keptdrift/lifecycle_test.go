@@ -1,0 +1,137 @@
+package keptdrift
+
+import (
+	"archive/zip"
+	"bytes"
+	"encoding/base64"
+	"slices"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// uploadCode gives the function other code, and returns the hash of that code.
+func (w *world) uploadCode(file string) string {
+	w.Helper()
+	var archive bytes.Buffer
+	writer := zip.NewWriter(&archive)
+	_, err := writer.Create(file)
+	w.Must(err)
+	w.Must(writer.Close())
+	w.outside("UpdateFunctionCode", members{"FunctionName": "api", "ZipFile": base64.StdEncoding.EncodeToString(archive.Bytes())})
+	return w.Cloud.State().Functions[0].CodeSha256
+}
+
+const versionType = "AWS::Lambda::Version"
+
+func TestAVersionCopiesKeptValuesAlsoInARollback(t *testing.T) {
+	in(t, keep, published+queue, func(w *world) {
+		w.patch(queueType, "/VisibilityTimeout", 120)
+		w.configure("MemorySize", 512)
+		w.configure("Timeout", 20)
+		hash := w.uploadCode("hotfix.py")
+		w.edit("BUILD: one", "BUILD: two", "VersionOne", "VersionTwo")
+		release := w.plan()
+		w.wantWhy(release.Plan, "VersionTwo", words.KeptIsPublished, "MemorySize", "Code", "Timeout")
+		run := w.run(release, deploy.ExitDone).Execution
+		w.wantIn(w.object(versionType), hash, ":512", `"BUILD":"two"`)
+
+		back, err := rig.PlanRollback(w.Context(), w.App, run, true)
+		w.Must(err)
+		w.wantWhy(back.Plan, "VersionOne", words.KeptIsPublished, "MemorySize", "Code")
+		w.want("it overwrites", back.Plan.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) }), "false")
+		w.wantIn(w.runWith(back, rig.Approved(back), deploy.ExitDone).Notes, "Api.MemorySize", "Jobs.VisibilityTimeout")
+		w.wantIn(w.object(versionType), hash, ":512", `"BUILD":"one"`)
+	})
+}
+
+func TestAReplacementGetsTheTemplatesValues(t *testing.T) {
+	in(t, keep, queue, func(w *world) {
+		w.patch(queueType, "/VisibilityTimeout", 120)
+		w.edit("QueueName: jobs", "QueueName: tasks")
+		early := w.plan()
+		w.patch(queueType, "/DelaySeconds", 9)
+		w.run(early, deploy.ExitBlocked)
+		w.wantWhy(w.deploy(), "Jobs", words.KeptIsLost, "VisibilityTimeout", "DelaySeconds")
+		w.wantLive(queueType, "VisibilityTimeout", "30")
+		w.wantKept("Jobs")
+	})
+}
+
+func TestADeleteIsBlockedWhileAKeptValueRefersToItsObject(t *testing.T) {
+	for name, edit := range map[string][]string{"removal": {queue, ""}, "replacement": {"QueueName: jobs", "QueueName: tasks"}} {
+		t.Run(name, func(t *testing.T) {
+			in(t, keep, function+queue, func(w *world) {
+				w.configure("Environment", members{"Variables": members{"MODE": w.object(queueType).ID, "BUILD": "one"}})
+				w.edit(edit...)
+				c := w.plan()
+				w.wantWhy(c.Plan, "Jobs", words.KeptRefersToDeleted, "--undo-drift Api")
+				w.run(c, deploy.ExitBlocked)
+				w.run(w.planWith(undoing("Api")), deploy.ExitDone)
+			})
+		})
+	}
+}
+
+func TestADeletedResourceIsBlockedUntilTheUserChooses(t *testing.T) {
+	for name, resolve := range map[string]func(*world){
+		"create it again": func(w *world) {
+			w.run(w.planWith(undoing("Jobs")), deploy.ExitDone)
+			w.wantKept("Jobs")
+		},
+		"drop it": func(w *world) { w.deploy(queue, "") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			in(t, keep, role+queue, func(w *world) {
+				w.outside("DeleteQueue", members{"QueueUrl": w.object(queueType).ID})
+				c := w.plan()
+				w.wantWhy(c.Plan, "Jobs", words.DeleteIsKept, "--undo-drift Jobs")
+				w.run(c, deploy.ExitBlocked)
+				resolve(w)
+			})
+		})
+	}
+}
+
+func TestADeletedRevisionIsCreatedAgain(t *testing.T) {
+	in(t, keep, function+`
+  Version: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Api}}`, func(w *world) {
+		w.outside("DeleteResource", members{"TypeName": versionType, "Identifier": w.object(versionType).ID})
+		w.want("the action", w.deploy().Item("Version", 0).Action, "create")
+	})
+}
+
+func TestASavedPlanDependsOnlyOnWhatItWritesOrPublishes(t *testing.T) {
+	moreMemory := func(w *world) { w.configure("MemorySize", 1024) }
+	otherHandler := func(w *world) { w.configure("Handler", "other.handler") }
+	otherBuild := func(w *world) {
+		w.configure("Environment", members{"Variables": members{"MODE": "live", "BUILD": "mine"}})
+	}
+	for _, c := range []struct {
+		name, resources string
+		afterPlan       func(*world)
+		exit            int
+		stays           string
+	}{
+		{"a kept value changes again", function, moreMemory, deploy.ExitDone, ":1024"},
+		{"another value changes", function, otherHandler, deploy.ExitDone, "other.handler"},
+		{"the edited value changes", function, otherBuild, deploy.ExitBlocked, "mine"},
+		{"a version would copy a changed value", published, moreMemory, deploy.ExitBlocked, ":1024"},
+		{"a version would copy new code", published, func(w *world) { w.uploadCode("late.py") }, deploy.ExitBlocked, `"BUILD":"one"`},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			in(t, keep, c.resources, func(w *world) {
+				w.configure("MemorySize", 512)
+				w.edit("BUILD: one", "BUILD: two", "VersionOne", "VersionTwo")
+				saved := w.plan()
+				c.afterPlan(w)
+				w.WriteFile("reclaim.yaml", undo) // The plan's choices hold.
+				w.run(saved, c.exit)
+				w.wantIn(w.Cloud.State().Functions, c.stays)
+			})
+		})
+	}
+}

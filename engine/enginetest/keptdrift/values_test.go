@@ -1,0 +1,204 @@
+package keptdrift
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+func TestAnEditWinsOverDriftAndThePlanSaysSo(t *testing.T) {
+	const typ = "AWS::WAFv2::IPSet"
+	const addresses = `
+  Denied: {Type: AWS::WAFv2::IPSet, Properties: {Scope: REGIONAL, IPAddressVersion: IPV4, Addresses: [192.0.2.1/32]}}`
+	for _, setting := range []string{keep, undo, noSetting} {
+		t.Run(setting, func(t *testing.T) {
+			in(t, setting, addresses, func(w *world) {
+				w.want("an ordinary edit undoes drift", w.deploy("2.1/", "2.2/").HasNote(words.DriftIsUndone), "false")
+				w.patch(typ, "/Addresses", []string{"192.0.2.2/32", "198.51.100.1/32"})
+				p := w.deploy("2.2/", "2.3/")
+				w.want("announced", p.HasNote(words.DriftIsUndone), "true")
+				w.want("the setting is suggested only without one", p.HasNote(words.HowToKeepDrift) == (setting == noSetting), "true")
+				w.wantLive(typ, "Addresses", "[192.0.2.3/32]")
+				w.wantKept("Denied")
+			})
+		})
+	}
+}
+
+func TestAVariableStaysRemovedBesideAnEdit(t *testing.T) {
+	for name, left := range map[string]members{"one": {"BUILD": "one"}, "all": {}} {
+		t.Run(name, func(t *testing.T) {
+			in(t, keep, function, func(w *world) {
+				w.configure("Environment", members{"Variables": left})
+				w.deploy("MemorySize: 128", "MemorySize: 256")
+				w.deploy("BUILD: one", "BUILD: two")
+				w.wantIn(w.Cloud.State().Functions, `"Variables":{"BUILD":"two"}`)
+				w.wantKept("Api", "Environment.Variables.MODE")
+			})
+		})
+	}
+}
+
+func TestAMemberOfASharedListStaysRemovedAndReported(t *testing.T) {
+	const admin = "arn:aws:iam::aws:policy/AdministratorAccess"
+	in(t, keep, role, func(w *world) {
+		w.outside("DetachRolePolicy", members{"RoleName": "worker", "PolicyArn": admin})
+		w.deploy(admin, admin+", arn:aws:iam::aws:policy/ReadOnlyAccess")
+		w.wantIn(w.Cloud.State().Roles, `"attachedPolicies":["arn:aws:iam::aws:policy/ReadOnlyAccess"]`)
+		w.wantKept("Role", `ManagedPolicyArns["`+admin+`"]`)
+		w.run(w.planWith(undoing("Role")), deploy.ExitDone)
+		w.wantIn(w.Cloud.State().Roles, admin)
+	})
+}
+
+func TestTheItemsOfAKeyedListAreKeptSeparately(t *testing.T) {
+	const repository = `
+  Files:
+    Type: AWS::ECR::Repository
+    Properties:
+      Tags: [{Key: owner, Value: shop}, {Key: stage, Value: test}, {Key: build, Value: one}]`
+	const typ = "AWS::ECR::Repository"
+	in(t, keep, repository, func(w *world) {
+		var tags []any
+		for _, tag := range w.object(typ).Model["Tags"].([]any) {
+			if key := tag.(members)["Key"]; key != "owner" && key != "stage" {
+				tags = append(tags, tag)
+			}
+		}
+		w.patch(typ, "/Tags", append(tags, members{"Key": "owner", "Value": "billing"}))
+		w.deploy("Value: one", "Value: two")
+		w.deploy("Value: two", "Value: three")
+		w.wantIn(w.object(typ), "billing", "three")
+		w.wantKept("Files", "Tags[Key=owner].Value", "Tags[Key=stage]")
+	})
+}
+
+func TestAValueThatARequestHasNotAppliedIsNeverKept(t *testing.T) {
+	const typ = "AWS::ECS::Service"
+	const service = `
+  Cluster: {Type: AWS::ECS::Cluster}
+  Task: {Type: AWS::ECS::TaskDefinition, Properties: {ContainerDefinitions: [{Name: web, Image: web, Memory: 128}]}}
+  Web:
+    Type: AWS::ECS::Service
+    Properties:
+      Cluster: !Ref Cluster
+      TaskDefinition: !Ref Task
+      DeploymentConfiguration: {MaximumPercent: 200, MinimumHealthyPercent: 50}`
+	for _, c := range []struct {
+		name   string
+		fault  awssim.FaultKind
+		noWait bool
+		exit   int
+	}{
+		{"failed", awssim.HandlerFails, false, deploy.ExitError},
+		{"acknowledged and not applied", awssim.RolledBack, false, deploy.ExitDone},
+		{"reverted after --no-wait", awssim.RolledBack, true, deploy.ExitDone},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			in(t, keep, service, func(w *world) {
+				w.patch(typ, "/DeploymentConfiguration/MaximumPercent", 300)
+				w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: typ, Kind: c.fault, Delay: time.Minute, Times: -1})
+				w.edit("Percent: 50", "Percent: 75")
+				release := w.plan()
+				consent := rig.Approved(release)
+				consent.NoWait = c.noWait
+				w.runWith(release, consent, c.exit)
+				w.Cloud.ClearFaults()
+				w.wantIn(w.object(typ), `"MinimumHealthyPercent":50`)
+				w.deploy()
+				w.wantIn(w.object(typ), `"MaximumPercent":300`, `"MinimumHealthyPercent":75`)
+				w.wantKept("Web", "DeploymentConfiguration.MaximumPercent")
+			})
+		})
+	}
+	t.Run("kept once a deploy has confirmed it", func(t *testing.T) {
+		in(t, keep, service, func(w *world) {
+			w.edit("Percent: 50", "Percent: 75")
+			release := w.plan()
+			consent := rig.Approved(release)
+			consent.NoWait = true
+			w.runWith(release, consent, deploy.ExitDone)
+			w.deploy()
+			w.patch(typ, "/DeploymentConfiguration/MinimumHealthyPercent", 50)
+			w.wantKept("Web", "DeploymentConfiguration.MinimumHealthyPercent")
+		})
+	})
+	t.Run("a kept value clears no failure", func(t *testing.T) {
+		in(t, keep, service+"\n      DeploymentController: {Type: EXTERNAL}", func(w *world) {
+			w.patch(typ, "/DeploymentConfiguration/MaximumPercent", 300)
+			w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: typ, Kind: awssim.NotStabilized})
+			w.edit("Percent: 50", "Percent: 75")
+			w.run(w.plan(), deploy.ExitError)
+			w.run(w.plan(), deploy.ExitBlocked)
+		})
+	})
+}
+
+func TestAReferenceToASecretIsResolvedAgain(t *testing.T) {
+	resources := strings.Replace(function, "MODE: live", `MODE: live, KEY: !Sub "{{resolve:secretsmanager:${Key}}}"`, 1) + `
+  Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: from-the-vault}}`
+	in(t, keep, resources, func(w *world) {
+		w.configure("Environment", members{"Variables": members{"MODE": "paused", "BUILD": "one", "KEY": "typed-by-hand"}})
+		p := w.deploy("BUILD: one", "BUILD: two")
+		w.wantWhy(p, "Api", words.SecretNotKept, "Environment.Variables.KEY")
+		w.want("the plan has the secret", strings.Contains(w.json(p), "typed-by-hand"), "false")
+		w.wantIn(w.Cloud.State().Functions, `{"BUILD":"two","KEY":"from-the-vault","MODE":"paused"}`)
+	})
+}
+
+func TestALaunchTemplatesOutsideVersionIsUndone(t *testing.T) {
+	const typ = "AWS::EC2::LaunchTemplate"
+	in(t, keep, `
+  Launch: {Type: AWS::EC2::LaunchTemplate, Properties: {LaunchTemplateData: {InstanceType: t3.micro}}}`, func(w *world) {
+		w.patch(typ, "/LaunchTemplateData", members{"InstanceType": "t3.large"})
+		w.want("announced", w.deploy().HasNote(words.DriftIsUndone), "true")
+		w.wantLive(typ, "LaunchTemplateData", "map[InstanceType:t3.micro]")
+	})
+}
+
+func TestADefinitionThatOnlyItsWitnessShowsIsKept(t *testing.T) {
+	const typ = "AWS::StepFunctions::StateMachine"
+	const designed = `{"StartAt":"Designed","States":{"Designed":{"Type":"Succeed"}}}`
+	in(t, keep, role+`
+  Flow:
+    Type: AWS::StepFunctions::StateMachine
+    Properties:
+      RoleArn: !GetAtt Role.Arn
+      TracingConfiguration: {Enabled: false}
+      Definition: {StartAt: First, States: {First: {Type: Succeed}}}`, func(w *world) {
+		w.patch(typ, "/DefinitionString", designed)
+		w.want("kept", w.deploy("Enabled: false", "Enabled: true").Item("Flow", 0).KeptPaths(), "[DefinitionString]")
+		w.wantLive(typ, "DefinitionString", designed)
+		w.want("drift", w.drift("Flow"), "[Definition]")
+		w.want("announced", w.deploy("First", "Second").HasNote(words.DriftIsUndone), "true")
+		w.wantKept("Flow")
+	})
+}
+
+func TestAValueThatIsNotKnownYetIsListed(t *testing.T) {
+	const typ = "AWS::SSM::Parameter"
+	in(t, keep, function+`
+  Lookup: {Type: Custom::Lookup, Properties: {ServiceToken: !GetAtt Api.Arn, Round: first}}
+  Address: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Lookup}}`, func(w *world) {
+		w.patch(typ, "/Value", "standby")
+		w.edit("Round: first", "Round: second")
+		c := w.plan()
+		w.wantIn(c.Plan.Item("Address", 0).KeptDrift(), string(words.FieldMayBeKept))
+		w.patch(typ, "/Value", "second standby")
+		w.wantIn(w.run(c, deploy.ExitDone).Notes, "Address.Value")
+		w.wantLive(typ, "Value", "second standby")
+	})
+}
+
+func TestAKeptValueThatOpensAccessIsFlagged(t *testing.T) {
+	in(t, keep, role, func(w *world) {
+		w.outside("UpdateAssumeRolePolicy", members{"RoleName": "worker",
+			"PolicyDocument": `{"Statement":[{"Effect":"Allow","Principal":{"AWS":"*"},"Action":"sts:AssumeRole"}]}`})
+		w.wantWhy(w.plan().Plan, "Role", words.KeptOpensAccess, "AssumeRolePolicyDocument")
+	})
+}

@@ -1,0 +1,97 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/names"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// driftFlags are --keep-drift and --undo-drift, matched against a template.
+type driftFlags struct {
+	// typed has the flags with one spelling for each resource's name, so that a later choice can replace its opposite.
+	typed command.DriftFlags
+	modes map[string]command.DriftMode // by logical ID
+	idle  words.Messages               // about the patterns that match nothing
+}
+
+// precision says how exactly a flag's value identifies a resource. If both flags match, the more exact value wins.
+type precision int
+
+const (
+	unmatched precision = iota
+	byPattern
+	byConstruct
+	byName
+)
+
+func matchDriftFlags(g *template.Graph, given command.DriftFlags) (driftFlags, error) {
+	if !given.ChoosesDrift() {
+		return driftFlags{}, nil
+	}
+	keep, err := matchDriftFlag(g, command.DriftKeep, given.KeepDrift)
+	if err != nil {
+		return driftFlags{}, err
+	}
+	undo, err := matchDriftFlag(g, command.DriftUndo, given.UndoDrift)
+	if err != nil {
+		return driftFlags{}, err
+	}
+	modes := map[string]command.DriftMode{}
+	for _, id := range idsOf(g) {
+		switch {
+		case keep.precision[id] > undo.precision[id]:
+			modes[id] = command.DriftKeep
+		case undo.precision[id] > keep.precision[id]:
+			modes[id] = command.DriftUndo
+		case keep.precision[id] != unmatched:
+			return driftFlags{}, words.DriftFlagsOverlap.With(plan.TemplateNames(g).Typed(id))
+		}
+	}
+	typed := command.DriftFlags{KeepDrift: keep.typed, UndoDrift: undo.typed}
+	return driftFlags{typed: typed, modes: modes, idle: slices.Concat(keep.idle, undo.idle)}, nil
+}
+
+// driftFlag is one of the two flags, matched against a template.
+type driftFlag struct {
+	typed     []string
+	precision map[string]precision // by logical ID
+	idle      words.Messages
+}
+
+func matchDriftFlag(g *template.Graph, mode command.DriftMode, values []string) (driftFlag, error) {
+	table := plan.TemplateNames(g)
+	flag := driftFlag{precision: map[string]precision{}}
+	for _, word := range values {
+		ids, how := resourcesMeant(g, table, word)
+		switch {
+		case len(ids) == 0 && how == byPattern:
+			flag.idle = append(flag.idle, words.DriftFlagIdle.With(mode.Flag(), word))
+		case len(ids) == 0:
+			return flag, words.DriftFlagUnknown.With(mode.Flag(), word, template.DidYouMean(word, table.All()))
+		case how == byName:
+			word = table.Typed(ids[0])
+		}
+		flag.typed = append(flag.typed, word)
+		for _, id := range ids {
+			flag.precision[id] = max(flag.precision[id], how)
+		}
+	}
+	return flag, nil
+}
+
+// resourcesMeant returns the logical IDs that a name, a construct, a type or a pattern stands for.
+func resourcesMeant(g *template.Graph, table *names.Table, word string) ([]string, precision) {
+	named := table.Lookup(word)
+	switch {
+	case len(named) == 1:
+		return named, byName
+	case !names.IsPattern(word):
+		return slices.Concat(named, table.Under(word)), byConstruct
+	}
+	matches := table.Matcher(word)
+	return slices.DeleteFunc(idsOf(g), func(id string) bool { return !matches(id, g.Resource(id).Type) }), byPattern
+}

@@ -1,0 +1,43 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+)
+
+// unconfirmedInputs returns the paths at which an imported object differs from a value that comes from SSM or from a
+// NoEcho parameter. CloudFormation may have deployed another value there, so the difference is not drift to keep.
+func (im *importer) unconfirmedInputs(r *template.Resource, in diff.Input) (paths []value.Path) {
+	for _, f := range diff.Compare(in).Fields {
+		if f.Verdict != diff.Differs || r.IsLiteral(f.Path) {
+			continue
+		}
+		declared := value.OfMap(in.Desired).At(f.Path)
+		isSecret := declared.HasSensitive() || (declared.IsNil() && f.Desired.HasSensitive())
+		if isSecret || im.lacksSSMValue(f) {
+			paths = append(paths, f.Path)
+		}
+	}
+	return paths
+}
+
+// lacksSSMValue reports whether a field's difference may come from an SSM parameter, or from one item of it. A list or
+// document that still has the parameter's value differs for another reason.
+func (im *importer) lacksSSMValue(f diff.Field) bool {
+	desired := state.Scalars(f.Desired)
+	live := state.Scalars(f.Observed)
+	isLacking := func(part string) bool {
+		return slices.ContainsFunc(desired, func(text string) bool { return strings.Contains(text, part) && !slices.Contains(live, text) })
+	}
+	return slices.ContainsFunc(im.Graph.Answers, func(a resource.Answered) bool {
+		parts := strings.FieldsFunc(strings.Join(state.Scalars(a.Value), ","), func(c rune) bool { return c == ',' })
+		isWholeList := len(parts) > 0 && slices.Equal(parts, desired)
+		return a.Kind == resource.LookupParameter && (isWholeList || slices.ContainsFunc(parts, isLacking))
+	})
+}

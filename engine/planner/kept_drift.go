@@ -1,0 +1,162 @@
+package planner
+
+import (
+	"slices"
+	"strings"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file adds to a plan what follows from the outside changes that its items keep (S66).
+
+// explainKeptDrift says which of an item's kept values a replacement loses, and which open access.
+func explainKeptDrift(it *plan.Item, s *decide.Subject) {
+	paths := it.KeptPaths()
+	switch {
+	case len(paths) == 0:
+		return
+	case it.Action == action.Replace:
+		it.Also(words.KeptIsLost.With(plan.JoinPaths(paths)))
+		for _, f := range lists.Where(it.Fields, (*diff.Field).MayBeKept) {
+			f.LoseWithOld()
+		}
+		return
+	case it.CanRun() && it.MayBeReplaced():
+		it.Also(words.KeptMayBeLost.With(plan.JoinPaths(paths)))
+	}
+	if opening := openedByKeptDrift(it, s); len(opening) > 0 {
+		it.Also(words.KeptOpensAccess.With(plan.JoinPaths(opening)))
+	}
+}
+
+// openedByKeptDrift returns the paths of the kept values that open access or drop a protection.
+func openedByKeptDrift(it *plan.Item, s *decide.Subject) (paths []value.Path) {
+	deployed := s.Record.Params
+	for _, f := range it.KeptDrift() {
+		live := diff.WithKeptDrift(deployed, []diff.Field{f})
+		if f.Kept == nil {
+			live = withObserved(value.OfMap(deployed), "", &f).Fields()
+		}
+		changes := exposure.Compare(s.Provider.Schema().Exposure, exposure.Resource{ID: it.ID, Old: deployed, New: live})
+		if slices.ContainsFunc(changes, exposure.Change.Opens) {
+			paths = append(paths, f.Path)
+		}
+	}
+	return paths
+}
+
+// notePublishedDrift lists the outside changes that a new snapshot, such as a function's version, copies.
+func (m *maker) notePublishedDrift(snapshot *plan.Item) {
+	if !createsObject(snapshot) {
+		return
+	}
+	copies := m.schemaOf(snapshot.Type).Copies
+	for _, id := range m.decisions.CopiedBy(snapshot.ID) {
+		source := m.items[id]
+		var paths []value.Path
+		for _, f := range source.Fields {
+			if (f.MayBeKept() || f.Outside) && copies.Includes(f.Path) {
+				paths = append(paths, f.Path)
+			}
+		}
+		if source.KeepsDrift() && len(paths) > 0 {
+			snapshot.Also(words.KeptIsPublished.With(id, plan.JoinPaths(paths)))
+		}
+	}
+}
+
+// blockDeletesOfKeptTargets blocks the delete of each object that a kept value refers to. No record has that
+// dependency, because the template never had it.
+func (m *maker) blockDeletesOfKeptTargets(items []plan.Item) {
+	holders := lists.Where(items, func(it *plan.Item) bool { return len(it.KeptDrift()) > 0 })
+	if len(holders) == 0 {
+		return
+	}
+	for i := range items {
+		it := &items[i]
+		deleted := m.deletedBy(it)
+		if deleted == nil {
+			continue
+		}
+		for _, holder := range holders {
+			if path := m.keptReferenceTo(deleted, holder); path != "" {
+				undo := command.Shell(command.DriftUndo.Flag(), holder.ID)
+				it.Block(verdict.StillUsed, words.KeptRefersToDeleted.With(holder.ID, path, undo))
+			}
+		}
+	}
+}
+
+// deletedBy returns the record of the object that an item deletes, or nil. It ignores an object whose replacement gets
+// the same name.
+func (m *maker) deletedBy(it *plan.Item) *record.Record {
+	if it.DeletesObject() {
+		return m.state.Generation(it.Ref())
+	}
+	old := m.state.Peek(it.ID)
+	if it.Action != action.Replace || old == nil || old.Physical == it.Physical {
+		return nil
+	}
+	if state.Keeps(old.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace) {
+		return nil
+	}
+	return old
+}
+
+// keptReferenceTo returns the path of a kept value with which somebody has pointed a resource at an object, or "".
+func (m *maker) keptReferenceTo(target *record.Record, holder *plan.Item) value.Path {
+	isNumber := func(id string) bool { return strings.Trim(id, "0123456789") == "" }
+	for _, f := range holder.KeptDrift() {
+		if m.schemaOf(holder.Type).Derived[f.Path.Top()] != nil { // A version has the hash of its function's code too.
+			continue
+		}
+		live := f.Observed
+		if f.Kept != nil { // Observed has only the hashes of variables that somebody added.
+			live = f.Kept.Live
+		}
+		ids := state.IdentifiersOf(target)
+		// The number 3 means a version only in a property for versions, of a resource that belongs to the same function.
+		isSibling := slices.ContainsFunc(target.DependsOn, func(ref record.Ref) bool { return slices.Contains(holder.DependsOn, ref.ID) })
+		if !isSibling || !strings.Contains(string(f.Path), "Version") {
+			ids = slices.DeleteFunc(ids, isNumber)
+		}
+		if ids.In(live) && !ids.In(f.Desired) {
+			return f.Path
+		}
+	}
+	return ""
+}
+
+// noteDrift stores the user's choices in a plan, and names the resources whose outside changes a deploy undoes.
+func (m *maker) noteDrift(p *plan.Plan) {
+	p.Drift = plan.DriftChoices{Setting: m.env.Drift, DriftFlags: m.driftFlags.typed}
+	if len(m.opts.Others) == 0 { // Every stack of an app gets every pattern.
+		p.Note(m.driftFlags.idle...)
+	}
+	if m.back != nil || m.opts.importing {
+		return
+	}
+	undoing := lists.Where(p.Items, func(it *plan.Item) bool { return it.UndoesDrift() && !m.schemaOf(it.Type).Local })
+	if len(p.Selected) > 0 {
+		selected, _ := p.WithDependencies(p.Selected) // The caller reports unknown names.
+		undoing = lists.Filter(undoing, func(it *plan.Item) bool { return selected[it.ID] })
+	}
+	if len(undoing) == 0 {
+		return
+	}
+	p.Note(words.DriftIsUndone.With(plan.ListDrift(lists.Map(undoing, func(it *plan.Item) string { return it.ID }))))
+	if p.SuggestsKeepingDrift() {
+		p.Note(words.HowToKeepDrift.With())
+	}
+}

@@ -1,0 +1,50 @@
+package words
+
+// Why a field's outside change is kept or lost.
+var (
+	FieldKept      = define("field.kept", "changed outside Reclaim, and kept because of %1")
+	FieldMayBeKept = define("field.may-be-kept",
+		"changed outside Reclaim, and kept unless the deploy resolves this property to a new value; a rollback could "+
+			"not restore it")
+	FieldOverwrites  = define("field.overwrites", "somebody changed it since the last deploy")
+	FieldLostWithOld = define("field.lost-with-old", "changed outside Reclaim; the replacement gets the template's value")
+	FieldUnconfirmed = define("field.unconfirmed", "not kept, because AWS may never have applied the template's value")
+	KeptForCustom    = define("keep.for-custom", "the custom resource %1")
+)
+
+// What kept drift means for a plan's item.
+var (
+	KeptOpensAccess = define("keep.opens-access", "The outside change of %1 opens access or drops a protection, and stays.")
+	KeptIsLost      = define("keep.lost", "The replacement gets the template's values, so the outside changes of %1 are lost.")
+	KeptMayBeLost   = define("keep.may-be-lost", "If the resource is replaced, the outside changes of %1 are lost.")
+	KeptIsPublished = defineRow("keep.published", "copies drift: %2",
+		"This revision copies values of %1 that were changed outside Reclaim: %2.")
+	SecretNotKept = define("keep.not-secrets",
+		"The update resolves the secret in %1 again, so an outside change of that value is not kept.")
+	KeptRefersToDeleted = defineRow("keep.refers-to-deleted", "drift of %1 refers to it",
+		"%2 of %1 was changed outside Reclaim, and now refers to this resource. Change that value, or pass %3.")
+	DeleteIsKept = defineRow("keep.deleted", "deleted outside Reclaim",
+		"The resource was deleted outside Reclaim, and this deploy keeps outside changes. To create the resource "+
+			"again, pass %1. Otherwise remove it from the template.")
+	RunLosesKept = define("keep.run-would-lose",
+		"The deploy would lose the outside change of %1, which the plan did not announce. Plan again.")
+	RunPublishesOther = define("keep.run-would-publish",
+		"%1 has changed since the plan, and a new revision would copy that value. Plan again.")
+)
+
+// Notes and errors about the choice between keeping and undoing drift.
+var (
+	DriftStays     = define("keep.stays", "These outside changes stay, and differ from the template: %1.")
+	DriftIsUndone  = define("keep.undoes", "This deploy undoes outside changes of %1. A rollback cannot restore them.")
+	DriftWasUndone = define("keep.has-undone", "The deploy has undone outside changes of %1.")
+	HowToKeepDrift = define("keep.how",
+		"To make deploys send only what the template changed, add this to reclaim.yaml: drift: keep")
+	ImportUndoesDrift = define("keep.after-import",
+		"CloudFormation kept outside changes of unedited resources, but Reclaim's deploys will undo them. To keep "+
+			"them, add this to reclaim.yaml: drift: keep")
+	DriftNowKept      = define("keep.now-set", "it undoes an outside change of %1, and reclaim.yaml now has drift: keep")
+	DriftFlagUnknown  = define("keep.unknown-resource", "%1 %2: the template has no such resource%3")
+	DriftFlagIdle     = define("keep.idle-pattern", "%1 %2 matches no resource.")
+	DriftFlagsOverlap = define("keep.flags-overlap",
+		"--keep-drift and --undo-drift both match %1. Pass its exact name to only one of them")
+)

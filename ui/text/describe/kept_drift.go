@@ -1,0 +1,65 @@
+package describe
+
+import (
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// KeptDrift is the row of a resource under DRIFT THAT STAYS. It is no change, so a review's sections and counts leave
+// it out. A resource that is also edited has another row for that.
+type KeptDrift struct {
+	Of      *Entry
+	Summary string // "memory 128 → 512"
+	Warning string // says which of the values open access, or is ""
+
+	changes []Change
+}
+
+// KeptDrift returns the resources whose outside changes stay. Those that open access come first.
+func (r *Review) KeptDrift() []KeptDrift {
+	all := lists.Map(r.Resources(func(it *plan.Item) bool { return len(it.KeptDrift()) > 0 }), KeptDriftOf)
+	opensAccess := func(k KeptDrift) bool { return k.Warning != "" }
+	opening := lists.Filter(all, opensAccess)
+	return append(opening, slices.DeleteFunc(all, opensAccess)...)
+}
+
+// KeptDriftOf describes the kept values of one resource.
+func KeptDriftOf(e *Entry) KeptDrift {
+	it := e.Item()
+	k := KeptDrift{Of: e, changes: lists.Map(it.KeptDrift(), keptChange)}
+	for i := range k.changes {
+		c := &k.changes[i]
+		if isRepeated := i+1 < len(k.changes) && k.changes[i+1].Why == c.Why; isRepeated {
+			c.Why = ""
+		}
+		c.Why = e.Stack.Names.In(c.Why)
+	}
+	k.Summary = someWithin(lists.Map(k.changes, func(c Change) string { return c.Row }), rowLength)
+	for _, why := range it.Why {
+		if why.Code == words.KeptOpensAccess {
+			k.Warning = why.String()
+			k.Summary = "opens access: " + k.Summary
+		}
+	}
+	return k
+}
+
+// Lines is the diff from the deployed values to the live values.
+func (k KeptDrift) Lines(all bool) []Line { return Lines(k.changes, all) }
+
+// keptChange describes a kept field as the change that somebody has made.
+func keptChange(f diff.Field) Change {
+	c := DriftChange(f.Path, f.Recorded, shownRead(&f))
+	c.Why = f.Reason
+	switch {
+	case isChecksum(f.Path):
+		c.Row = "other code"
+	case f.By == diff.ByCloud: // It is derived from the template's value, so there is nothing to compare it with.
+		c.Row = c.Label + " changed"
+	}
+	return c
+}
