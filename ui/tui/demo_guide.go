@@ -20,11 +20,12 @@ In three steps, you recover that deploy, review the next release, and clear an o
 
 The line marked "demo", at the bottom, always names the next key.`
 
-// The demo's stacks, and the resource that its story asks to replace. The simulator's sandbox sets them up.
+// The demo's stacks, and the resources that its story asks to replace and to keep. The simulator's sandbox sets them up.
 const (
 	demoStack        = "checkout"
 	demoPreviewStack = "preview"
 	demoSpoiled      = "CheckoutApiLogs"
+	demoDrifted      = "Receipts"
 )
 
 type demoStep int
@@ -161,7 +162,15 @@ func (g *demoGuide) onPlan(s *planScreen) string {
 		return ""
 	}
 	unticked := st.itemsWhere(func(it *plan.Item) bool { return it.Action == action.Replace && !st.ticked[it] })
+	// K comes first, because a new plan needs a new tick for the replacement.
+	undecided := st.itemsWhere(func(it *plan.Item) bool {
+		return it.ID == demoDrifted && it.UndoesDrift() && !st.plan.Drift.ChoosesDrift()
+	})
 	switch {
+	case slices.Contains(undecided, st.item()):
+		return "An operator raised this timeout. Press `K` to keep that change."
+	case len(undecided) > 0:
+		return s.adviceToSelect(demoDrifted)
 	case slices.Contains(unticked, st.item()):
 		return "A replacement needs your approval. Press `space` to tick it."
 	case len(unticked) > 0:

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -70,6 +71,7 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 		t.Run(detour, func(t *testing.T) {
 			inWorld(t, func(w *world) {
 				w.openDemo().press(keys).followHints()
+				w.must(os.WriteFile("reclaim.yaml", []byte("drift: keep"), 0o600)) // The tour keeps one outside change.
 				if p := w.plan(w.as("ops"), "checkout.yaml").Plan; p.HasChanges() || p.CountBlocked() > 0 {
 					w.Errorf("the release is not complete:\n%s", w.open("checkout.yaml").screen())
 				}

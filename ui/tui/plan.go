@@ -45,8 +45,9 @@ type planScreen struct {
 	rowOf     map[*describe.Entry]*planRow // made on first use
 	units     units
 	confirmed renameAnswer
-	revision  int    // of the ticks
-	tally     *tally // of that revision; made on first use
+	switched  []*describe.Entry // the resources on which K was pressed, until the new plans are shown
+	revision  int               // of the ticks
+	tally     *tally            // of that revision; made on first use
 }
 
 // stackPlan is one stack of a planScreen. It has all that concerns a row.
@@ -69,6 +70,9 @@ func (s *planScreen) focused() *stackPlan {
 	}
 	if row := current[*planRow](&s.view); row != nil {
 		return s.stackOf[row.first().Stack]
+	}
+	if kept := current[*describe.KeptDrift](&s.view); kept != nil {
+		return s.stackOf[kept.Of.Stack]
 	}
 	return s.stacks[0]
 }
@@ -127,7 +131,8 @@ func (s *planScreen) arrange() {
 }
 
 func (s *planScreen) listRows() {
-	s.listing.unchanged = s.showsAll() || (len(s.whole.Sections) == 0 && !s.whole.Several())
+	hasNoRows := len(s.whole.Sections) == 0 && len(s.whole.KeptDrift()) == 0
+	s.listing.unchanged = s.showsAll() || (hasNoRows && !s.whole.Several())
 	s.list.Refresh = refreshPlanRow
 	s.list.Set(s.rows())
 }
@@ -251,6 +256,9 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	r := current[*planRow](&s.view)
 	if current[*restRow](&s.view) != nil {
 		return s.restDetail()
+	}
+	if kept := current[*describe.KeptDrift](&s.view); kept != nil {
+		return s.keptDetail(kept)
 	}
 	if r == nil {
 		note := current[string](&s.view)
@@ -381,6 +389,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		widget.Key{Names: "A", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.OffIf(s.ticked[it], "It is ticked."),
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},
+		s.driftKey(),
 	}, s.treeKeys(foldWord), widget.Keys{
 		s.accessKey(),
 		s.refreshKey(s.refresh),
@@ -408,7 +417,10 @@ func (s *stackPlan) goTo(it *plan.Item) {
 }
 
 func (s *stackPlan) enter() {
+	kept := current[*describe.KeptDrift](&s.view)
 	switch r := current[*planRow](&s.view); {
+	case kept != nil:
+		s.openItem(kept.Of.Item())
 	case r == nil:
 		s.zoom()
 	case r.Kind == describe.OneResource:

@@ -87,6 +87,7 @@ func (s *stackPlan) itemDetail(e *describe.Entry) widget.Detail {
 		d.Body.Section("", uncomparedText(it))
 		d.Body.Section("", explanation)
 		d.Body.Section("", driftText(it, false))
+		d.Body.Section(describe.DriftStays.Title(), s.keptText(it, false))
 		d.Body.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
 		d.Body.Section("LEFT ALONE", leftAlone(it))
 	}
@@ -235,6 +236,7 @@ func (s *stackPlan) itemText(it *plan.Item, all bool) widget.Text {
 	out.Section("", diffText(describe.Lines(describe.Changes(it), all), s.canvas.Width))
 	out.Section("", s.explanation(it))
 	out.Section("", driftText(it, all))
+	out.Section(describe.DriftStays.Title(), s.keptText(it, all))
 	out.Section("BLOCKED", reasons(describe.BlockedFields(it.Fields)))
 	out.Section("UNVERIFIED", reasons(describe.Unverified(it.Fields)))
 	out.Section("SET BY OTHERS", settings(it.Fields, setByOthers, true))

@@ -75,7 +75,8 @@ func (s *planScreen) rows() []widget.Row {
 	news := s.whole.NotesOf(describe.News)
 	warnings := lists.Map(lists.Filter(news, func(n describe.Note) bool { return n.Warns }), s.noteRow)
 	notes := lists.Map(lists.Filter(news, func(n describe.Note) bool { return !n.Warns }), s.noteRow)
-	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.unreadRows(), notes, s.restRows(), s.caveatRows())
+	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.keptRows(), s.unreadRows(),
+		notes, s.restRows(), s.caveatRows())
 	return s.withoutLoneHeading(rows)
 }
 

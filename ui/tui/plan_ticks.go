@@ -218,7 +218,7 @@ func (s *stackPlan) carryTicks(old *review, moved bool) {
 			s.byRename[it] = true
 			delete(s.declined, it)
 		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited: // it is new to the user, and starts like any row
-		case moved && !sameChange(before, it): // the user has asked for this other change
+		case (moved || s.wasSwitched(it)) && !sameChange(before, it): // the user has asked for this other change
 		case !sameChange(before, it):
 			s.ticked[it] = false
 			lost = append(lost, it)

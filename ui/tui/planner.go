@@ -175,6 +175,7 @@ func (s *planScreen) show(plans reviewed) {
 		}
 	}
 	s.confirmed = renameAnswer{}
+	s.followSwitch()
 	s.home.refresh()
 }
 

@@ -142,6 +142,9 @@ func (r *runScreen) editsDetail(e *editRow) widget.Detail {
 	d.Lead = append(d.Lead, r.remnantText()...)
 	for _, run := range r.siblings() {
 		d.Lead.Labelled("saved in", run.outcome.Emergency)
+		for _, note := range run.outcome.Notes {
+			d.Body.Labelled("note", run.stack.Name+": "+note)
+		}
 	}
 	if len(r.causes()) > 0 { // The causes have taken the banner.
 		d.Body.Section("OUTPUTS", outputText(r.shownOutputs()))

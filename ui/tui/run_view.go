@@ -388,6 +388,9 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 	}
 	d.Lead = append(d.Lead, r.remnantText()...)
 	d.Body.Labelled("saved in", r.outcome.Emergency)
+	for _, note := range r.outcome.Notes {
+		d.Body.Labelled("note", note)
+	}
 	d.Body.Section("", r.foldedText())
 	if t != nil {
 		d.Body.Section("", r.changedText(t))

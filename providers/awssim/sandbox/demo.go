@@ -3,6 +3,7 @@ package sandbox
 import (
 	"cmp"
 	_ "embed"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -52,6 +53,7 @@ func StageDemo(cloud *awssim.Server, dir string, deploy Deployer) (story []strin
 		{d.abandonPreview, "a deploy of preview.yaml got no response to CreateApi, and was forgotten"},
 		{d.killSecondRelease, "the next deploy of checkout.yaml made two edits, sent CreateApi and CreateLogGroup, and was killed with SIGKILL"},
 		{d.meddle, "someone copied the new API with its tags, and a load test changed the new log group"},
+		{d.raiseQueueTimeout, "an operator raised the queue's visibility timeout"},
 		{d.prepareNextRelease, "checkout.yaml was edited for the next release"},
 	} {
 		err := step.do()
@@ -124,6 +126,19 @@ func (d demo) meddle() error {
 			Params: map[string]any{"logGroupName": d.cloud.State().LogGroups[0].Name, "retentionInDays": 1},
 		}),
 	)
+}
+
+// raiseQueueTimeout gives the review an outside change to keep or undo.
+func (d demo) raiseQueueTimeout() error {
+	resources := d.cloud.State().Resources
+	queue := slices.IndexFunc(resources, func(r *awssim.Resource) bool { return r.Type == "AWS::SQS::Queue" })
+	if queue < 0 {
+		return errors.New("the first release has created no queue")
+	}
+	return d.cloud.Do(awssim.Action{
+		Op:     "SetQueueAttributes",
+		Params: map[string]any{"QueueUrl": resources[queue].ID, "Attributes": map[string]any{"VisibilityTimeout": "300"}},
+	})
 }
 
 // prepareNextRelease edits the template, and denies one read so that the review has a blocked property.

@@ -26,7 +26,10 @@ func TestStoryTheDemoLeadsThroughRecoveryReviewAndOrphans(t *testing.T) {
 	s.confirms()
 	s.shows("recovered: 2 of 2", "demo 2/3", "Press D")
 
-	s.key("D", "Plan: ", "Press space")
+	s.key("D", "Plan: ", "Press ↓")
+	s.key("Down", "Press K")
+	s.key("K", "DRIFT THAT STAYS")
+	s.key("Home", "Press space")
 	s.approves("Space")
 	s.shows("128 → 512", "BLOCKED", "UNVERIFIED", "Press D")
 	s.confirms()
@@ -39,6 +42,6 @@ func TestStoryTheDemoLeadsThroughRecoveryReviewAndOrphans(t *testing.T) {
 	s.key("C-c", "To return to the demo")
 	s.restored(0)
 
-	s.command("cd reclaim-demo && reclaim sim --state cloud.json -- reclaim plan checkout.yaml --detailed-exitcode; echo plan=$?=")
+	s.command("cd reclaim-demo && reclaim sim --state cloud.json -- reclaim plan checkout.yaml --keep-drift Receipts --detailed-exitcode; echo plan=$?=")
 	s.shows("plan=0=")
 }

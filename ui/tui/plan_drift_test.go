@@ -1,0 +1,49 @@
+package tui
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"reclaim/engine/support/command"
+)
+
+const auditLogs = "Audit: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: audit, RetentionInDays: 7}}"
+
+func (w *world) shortenAuditLogs() {
+	w.byHand("PutRetentionPolicy", map[string]any{"logGroupName": "audit", "retentionInDays": 1}, nil)
+	time.Sleep(time.Hour)
+}
+
+func TestKSwitchesBetweenKeepingAndUndoingDrift(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", auditLogs, logs("Other", 7))
+		w.shortenAuditLogs()
+		w.write("shop.yaml", auditLogs, logs("Other", 30))
+		u := w.open("shop.yaml").size(200, 30).on("Other").refused("K")
+		u.on("Audit").sees("UNDOES WHAT SOMEBODY CHANGED", "K keep drift")
+		u.press("K").sees("DRIFT THAT STAYS", "for this deploy only", "K undo drift").seesNo("UNDOES WHAT")
+		u.press("K").sees("UNDOES WHAT").press("r").sees("--undo-drift Audit").seesNo("--keep-drift")
+		u.press("K r").sees("--keep-drift Audit").seesNo("--undo-drift")
+		u.press("D Y").sent("PutRetentionPolicy").sees("Audit.RetentionInDays")
+	})
+}
+
+func TestKUndoesDriftWithoutRunningTheAppAgain(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("src/api.yaml", auditLogs)
+		manifest := `{"artifacts": {"Api": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "api.yaml"}}}}`
+		w.must(os.WriteFile("src/manifest.json", []byte(manifest), 0o600))
+		w.must(os.WriteFile("cdk.json", []byte(`{"app": "cp src/* $CDK_OUTDIR"}`), 0o600))
+		w.must(os.WriteFile("reclaim.yaml", []byte("drift: keep"), 0o600))
+		ops := w.as("ops")
+		r, err := ops.Planner.Open(w.Context(), command.PlanOf(".", ""))
+		w.must(err)
+		w.apply(w.Context(), ops, r.Steps[0].Change)()
+		w.shortenAuditLogs()
+
+		u := w.open(".").sees("Nothing to change", "DRIFT THAT STAYS")
+		w.must(os.RemoveAll("src")) // The app would fail now.
+		u.press("K K K").sees("UNDOES WHAT").press("D Y").sent("PutRetentionPolicy")
+	})
+}
