@@ -172,12 +172,12 @@ func TestAVPCThatStaysInUseFailsSoonAndNamesItsDependents(t *testing.T) {
 		if err := w.sim.Do(awssim.Action{Op: "CreateSecurityGroup", Params: group}); err != nil {
 			t.Fatal(err)
 		}
-		began := time.Now()
+		began := w.clock.Now()
 		reason := w.destroy().Items[0].Reason
-		if took := time.Since(began); took < 5*time.Minute || took > 6*time.Minute {
+		if took := w.clock.Now().Sub(began); took < 5*time.Minute || took > 6*time.Minute {
 			t.Errorf("the delete was retried for %s", took)
 		}
-		if strings.Count(reason, "sg-") != 1 || strings.Contains(reason, "rtb-") || strings.Contains(reason, "acl-") {
+		if strings.Count(reason, "security group sg-") != 1 || strings.Contains(reason, "rtb-") || strings.Contains(reason, "acl-") {
 			t.Errorf("the reason does not name exactly the other security group: %s", reason)
 		}
 	})
