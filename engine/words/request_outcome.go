@@ -50,7 +50,7 @@ var (
 	EarlierDeleteFailed  = define("outcome.delete-failed", "An earlier delete failed: %1.")
 	DeleteOutcomeUnknown = define("outcome.delete-unknown",
 		"The result of an earlier delete is unknown, because its request ID was not stored or has expired. AWS may "+
-			"still be deleting the resource, so check it again with reclaim drift.")
+			"still be deleting the resource, so check later that the resource exists.")
 	RequestAccepted  = define("outcome.update-accepted", "AWS accepted request %1")
 	RequestSucceeded = define("outcome.update-done", "request %1 succeeded")
 	HowToCancel      = define("outcome.how-to-cancel",
