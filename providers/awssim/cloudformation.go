@@ -75,6 +75,9 @@ func (s *Server) getTemplateSummary(_ *call, r *Resource) (any, *failure) {
 func stackParameters(c *call, previous map[string]any) map[string]any {
 	out := map[string]any{}
 	for _, item := range several(c.params, "Parameters") {
+		if item == "" { // The AWS CLI sends an empty list as "Parameters=".
+			continue
+		}
 		p := asObject(item)
 		key := models.Text(p, "ParameterKey")
 		out[key] = p["ParameterValue"]

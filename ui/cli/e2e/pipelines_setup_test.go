@@ -180,6 +180,7 @@ func (p *teamProject) deploySetup(template pipeline.File) {
 	params := map[string]any{
 		"StackName": p.generated.SetupStack, "ChangeSetName": "setup", "Capabilities": []string{"CAPABILITY_NAMED_IAM"},
 		"TemplateBody": p.read(filepath.Join(p.repository, template.Path)),
+		"Parameters":   "", // an empty list, as the AWS CLI sends it
 	}
 	switch template.Status {
 	case pipeline.Created:
