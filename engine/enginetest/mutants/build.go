@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -100,9 +101,31 @@ func (b build) listTests(ctx context.Context, folder, pattern string) ([]test, e
 // passes runs one test of the compiled suite without the dropped conditions.
 func (b build) passes(ctx context.Context, t test, dropped []condition) (bool, error) {
 	ids := lists.Map(dropped, func(c condition) string { return strconv.Itoa(c.id) })
+	return b.runTest(ctx, t, strings.Join(ids, " "))
+}
+
+// trace runs one test without a mutant. It returns those of the conditions that were ever decisive in that run.
+func (b build) trace(ctx context.Context, t test, conditions []condition) (decisive []condition, passed bool, _ error) {
+	file, err := os.CreateTemp(b.dir, "trace-")
+	if err != nil {
+		return nil, false, err
+	}
+	defer file.Close()
+	passed, err = b.runTest(ctx, t, ":"+file.Name())
+	if err != nil {
+		return nil, false, err
+	}
+	text, err := io.ReadAll(file)
+	ids := strings.Fields(string(text))
+	isDecisive := func(c condition) bool { return slices.Contains(ids, strconv.Itoa(c.id)) }
+	return lists.Filter(conditions, isDecisive), passed, err
+}
+
+// runTest reports whether a test passes with a setting of the switch. See switchSource.
+func (b build) runTest(ctx context.Context, t test, setting string) (bool, error) {
 	pattern := "^" + strings.ReplaceAll(t.name, "/", "$/^") + "$"
 	cmd := b.command(ctx, t.folder, "-test.run", pattern, "-test.skip", b.skip, "-test.failfast", "-test.timeout=3m")
-	cmd.Env = append(cmd.Env, testtool.MutantsVariable+"="+strings.Join(ids, " "))
+	cmd.Env = append(cmd.Env, testtool.MutantsVariable+"="+setting)
 	// A test that panics leaves its child processes running, so end the whole process group.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if err := cmd.Start(); err != nil {

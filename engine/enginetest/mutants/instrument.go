@@ -22,17 +22,22 @@ type condition struct {
 
 func (c condition) String() string { return fmt.Sprintf("%s  %s", c.position, c.text) }
 
-// switchSource is the file that each mutated package gains. It reads the IDs of the dropped conditions.
-const switchSource = `package %s
+// switchSource is the file that each mutated package gains. Its environment variable has the form IDS:TRACE. IDS are
+// the dropped conditions. If TRACE names a file, the program appends the ID of each condition that is ever decisive:
+// false as an operand of &&, or true as an operand of ||.
+const switchSource = `package %[1]s
 
 import (
 	"os"
 	"strconv"
 	"strings"
+	"sync"
 )
 
-var droppedConditions = func() (dropped [%d]bool) {
-	for _, field := range strings.Fields(os.Getenv(%q)) {
+var droppedIDs, conditionTrace, _ = strings.Cut(os.Getenv(%[3]q), ":")
+
+var droppedConditions = func() (dropped [%[2]d]bool) {
+	for _, field := range strings.Fields(droppedIDs) {
 		id, err := strconv.Atoi(field)
 		if err != nil {
 			panic(err)
@@ -41,6 +46,25 @@ var droppedConditions = func() (dropped [%d]bool) {
 	}
 	return dropped
 }()
+
+var tracedConditions [%[2]d]sync.Once
+
+func traceCondition(id int) bool {
+	if conditionTrace == "" {
+		return true
+	}
+	tracedConditions[id].Do(func() {
+		file, err := os.OpenFile(conditionTrace, os.O_WRONLY|os.O_APPEND, 0)
+		if err != nil {
+			panic(err)
+		}
+		defer file.Close()
+		if _, err := file.WriteString(strconv.Itoa(id) + " "); err != nil {
+			panic(err)
+		}
+	})
+	return true
+}
 `
 
 // instrument puts each condition of a file behind a switch, and numbers the conditions from firstID. A dropped
@@ -59,8 +83,10 @@ func instrument(name string, source []byte, firstID int) ([]byte, []condition, e
 			continue
 		}
 		prefix := "(droppedConditions[%d] || "
+		suffix := " || !traceCondition(%d))"
 		if parent.Op == token.LOR {
 			prefix = "(!droppedConditions[%d] && "
+			suffix = " && traceCondition(%d))"
 		}
 		for _, operand := range []ast.Expr{parent.X, parent.Y} {
 			if isLogical(operand) {
@@ -70,7 +96,7 @@ func instrument(name string, source []byte, firstID int) ([]byte, []condition, e
 			start := files.Position(operand.Pos())
 			end := files.Position(operand.End())
 			insertions[start.Offset] += fmt.Sprintf(prefix, id)
-			insertions[end.Offset] += ")"
+			insertions[end.Offset] += fmt.Sprintf(suffix, id)
 			text := strings.Join(strings.Fields(string(source[start.Offset:end.Offset])), " ")
 			found = append(found, condition{id: id, position: start, text: text})
 		}

@@ -75,7 +75,7 @@ func run(o options) error {
 	sample := draw(eligible, o.seed, o.count)
 	fmt.Printf("Seed %d draws %d of %d conditions.\n", o.seed, len(sample), len(eligible))
 
-	search := newSearch(build.passes, os.Stdout)
+	search := newSearch(build, os.Stdout)
 	for _, suite := range o.suites {
 		if len(search.survivors(sample)) == 0 {
 			break

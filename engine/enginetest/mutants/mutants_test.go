@@ -13,16 +13,16 @@ func TestEachConditionGetsASwitch(t *testing.T) {
 	const head = "package p\nvar v = "
 	for source, want := range map[string]string{
 		"a == b":        "a == b",
-		"a && !b":       "(D[7] || a) && (D[8] || !b)",
-		"a ||\nb > 1":   "(!D[7] && a) ||\n(!D[8] && b > 1)",
-		"a && (b || c)": "(D[7] || a) && ((!D[8] && b) || (!D[9] && c))",
-		"a&&f(b&&c)":    "(D[7] || a)&&(D[8] || f((D[9] || b)&&(D[10] || c)))",
+		"a && !b":       "(D[7] || a || !T(7)) && (D[8] || !b || !T(8))",
+		"a ||\nb > 1":   "(!D[7] && a && T(7)) ||\n(!D[8] && b > 1 && T(8))",
+		"a && (b || c)": "(D[7] || a || !T(7)) && ((!D[8] && b && T(8)) || (!D[9] && c && T(9)))",
+		"a&&f(b&&c)":    "(D[7] || a || !T(7))&&(D[8] || f((D[9] || b || !T(9))&&(D[10] || c || !T(10))) || !T(8))",
 	} {
 		out, found, err := instrument("p.go", []byte(head+source), 7)
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := strings.ReplaceAll(string(out), "droppedConditions", "D")
+		got := strings.NewReplacer("droppedConditions", "D", "traceCondition", "T").Replace(string(out))
 		if got != head+want || len(found) != strings.Count(want, "D") {
 			t.Errorf("%s has the conditions %v, and became:\n%s", source, found, got)
 		}
@@ -61,18 +61,27 @@ func TestTheSeedDeterminesTheSample(t *testing.T) {
 	}
 }
 
+// fakeTests has three tests, in which every condition is decisive.
+type fakeTests struct{}
+
+func (fakeTests) passes(_ context.Context, t test, dropped []condition) (bool, error) {
+	isKept := func(id int) bool { return !slices.Contains(dropped, condition{id: id}) }
+	return map[string]bool{
+		"NeedsBoth":   isKept(0) && isKept(5),
+		"NeedsEither": isKept(1) || isKept(2),
+		"Broken":      false,
+	}[t.name], nil
+}
+
+func (f fakeTests) trace(ctx context.Context, t test, conditions []condition) ([]condition, bool, error) {
+	passed, err := f.passes(ctx, t, nil)
+	return conditions, passed, err
+}
+
 func TestAMutantIsCaughtOnlyIfItAloneFailsAWorkingTest(t *testing.T) {
 	all := conditions(6)
-	passes := func(_ context.Context, t test, dropped []condition) (bool, error) {
-		isKept := func(id int) bool { return !slices.Contains(dropped, all[id]) }
-		return map[string]bool{
-			"NeedsBoth":   isKept(0) && isKept(5),
-			"NeedsEither": isKept(1) || isKept(2),
-			"Broken":      false,
-		}[t.name], nil
-	}
 	var log strings.Builder
-	search := newSearch(passes, &log)
+	search := newSearch(fakeTests{}, &log)
 	err := search.run(t.Context(), []test{{"p", "Broken"}, {"p", "NeedsEither"}, {"p", "NeedsBoth"}}, all)
 	if err != nil {
 		t.Fatal(err)

@@ -12,19 +12,22 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// A runner reports whether a test passes without the dropped conditions.
-type runner func(ctx context.Context, t test, dropped []condition) (bool, error)
+// A runner runs single tests. See build.
+type runner interface {
+	passes(ctx context.Context, t test, dropped []condition) (bool, error)
+	trace(ctx context.Context, t test, conditions []condition) (decisive []condition, passed bool, _ error)
+}
 
 // A search finds the mutants that some test catches.
 type search struct {
-	passes runner
+	runner runner
 	mu     sync.Mutex // guards log and caught
 	log    io.Writer
 	caught map[condition]bool
 }
 
-func newSearch(passes runner, log io.Writer) *search {
-	return &search{passes: passes, log: log, caught: map[condition]bool{}}
+func newSearch(r runner, log io.Writer) *search {
+	return &search{runner: r, log: log, caught: map[condition]bool{}}
 }
 
 // survivors returns those of the mutants that no test has caught so far.
@@ -43,25 +46,42 @@ func (s *search) run(ctx context.Context, tests []test, mutants []condition) err
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallel)
 	for _, t := range tests {
-		isReliable := sync.OnceValues(func() (bool, error) { return s.passesUnchanged(ctx, t) })
-		group.Go(func() error { return s.bisect(ctx, t, mutants, isReliable) })
+		group.Go(func() error { return s.try(ctx, t, mutants) })
 	}
 	return group.Wait()
 }
 
-// bisect runs a test with all the mutants at once, and with each half of them if the test fails. A mutant is caught
-// only if it fails the test alone.
-func (s *search) bisect(ctx context.Context, t test, mutants []condition, isReliable func() (bool, error)) error {
+// try runs a test with all the mutants at once. If the test fails, try looks for the causes among the conditions that
+// are decisive in an ordinary run of the test, because dropping any other condition leaves the run unchanged.
+func (s *search) try(ctx context.Context, t test, mutants []condition) error {
 	mutants = s.survivors(mutants)
 	if len(mutants) == 0 {
 		return nil
 	}
-	passed, err := s.passes(ctx, t, mutants)
+	passed, err := s.runner.passes(ctx, t, mutants)
 	if err != nil || passed {
 		return err
 	}
-	reliable, err := isReliable()
-	if err != nil || !reliable {
+	suspects, passed, err := s.runner.trace(ctx, t, mutants)
+	if err != nil {
+		return err
+	}
+	if !passed {
+		s.ignore(t)
+		return nil
+	}
+	return s.bisect(ctx, t, suspects)
+}
+
+// bisect runs a test with some mutants, and with each half of them if the test fails. A mutant is caught only if it
+// fails the test alone.
+func (s *search) bisect(ctx context.Context, t test, mutants []condition) error {
+	mutants = s.survivors(mutants)
+	if len(mutants) == 0 {
+		return nil
+	}
+	passed, err := s.runner.passes(ctx, t, mutants)
+	if err != nil || passed {
 		return err
 	}
 	if len(mutants) == 1 {
@@ -69,21 +89,17 @@ func (s *search) bisect(ctx context.Context, t test, mutants []condition, isReli
 		return nil
 	}
 	half := len(mutants) / 2
-	if err := s.bisect(ctx, t, mutants[:half], isReliable); err != nil {
+	if err := s.bisect(ctx, t, mutants[:half]); err != nil {
 		return err
 	}
-	return s.bisect(ctx, t, mutants[half:], isReliable)
+	return s.bisect(ctx, t, mutants[half:])
 }
 
-// passesUnchanged runs a test without a mutant. A test that always fails would otherwise catch every mutant.
-func (s *search) passesUnchanged(ctx context.Context, t test) (bool, error) {
-	passed, err := s.passes(ctx, t, nil)
-	if err == nil && !passed {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		fmt.Fprintf(s.log, "ignored   %s, which also fails without a mutant\n", t)
-	}
-	return passed, err
+// ignore reports a test that always fails, and would therefore catch every mutant.
+func (s *search) ignore(t test) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	fmt.Fprintf(s.log, "ignored   %s, which also fails without a mutant\n", t)
 }
 
 func (s *search) markCaught(mutant condition, by test) {
