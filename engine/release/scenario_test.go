@@ -1,0 +1,220 @@
+package release_test
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/invariant"
+	"reclaim/engine/support/lists"
+)
+
+// The stacks of the app in these tests.
+var (
+	db        = record.StackID{Name: "db"}
+	web       = record.StackID{Name: "web"}
+	appStacks = []string{"db", "web"}
+)
+
+// A store has the history of the app. It always begins with release 1, which has deployed both stacks.
+type store struct {
+	record.View
+	runs    []record.Execution
+	records []record.Record
+	steps   []record.Step
+	plans   map[string]*plan.Plan // by run ID
+}
+
+// An entry adds something to the history. An option changes the run that is being added.
+type (
+	entry  func(*store)
+	option func(*record.Execution)
+)
+
+// rule returns a function that checks the answer to one question for some histories, which all start with common.
+func rule[T comparable](t *testing.T, ask func(*store) T, common ...entry) func(string, T, ...entry) {
+	return func(name string, want T, entries ...entry) {
+		t.Helper()
+		s := &store{plans: map[string]*plan.Plan{}}
+		for _, add := range slices.Concat([]entry{deploy("db1"), deploy("web1")}, common, entries) {
+			add(s)
+		}
+		if got := ask(s); got != want {
+			t.Errorf("when %s: got %v, want %v", name, got, want)
+		}
+	}
+}
+
+// deploy adds a run. Its ID has its stack and its release, such as web2. The command selects both stacks.
+func deploy(id string, options ...option) entry {
+	return func(s *store) {
+		digit := strings.IndexAny(id, "0123456789")
+		began := time.Unix(int64(10*len(s.runs)+10), 0)
+		run := record.Execution{
+			ID: id, Stack: record.StackID{Name: id[:digit]}, Verb: record.VerbDeploy, Plan: id,
+			Began: began, Ended: began.Add(time.Second), Counts: map[string]int{"done": 1},
+			Request: &command.Invocation{Verb: command.Deploy, Targets: []string{"cdk.out"}},
+			Release: &record.Release{ID: id[digit : digit+1],
+				Stacks: []record.Member{{Path: "db", Stack: db}, {Path: "web", Stack: web}}},
+			Basis: record.Basis{AppStacks: appStacks, Source: id},
+		}
+		for _, apply := range options {
+			apply(&run)
+		}
+		s.runs = append(s.runs, run)
+	}
+}
+
+// rollback adds a run that undoes a deploy and returns to a target, and the plan of that run.
+func rollback(id, undone, target string, options ...option) entry {
+	return func(s *store) {
+		deploy(id, verb(record.VerbRollback), source(target))(s)
+		run := s.last()
+		run.Of = undone
+		run.Basis.AsOf = target
+		for _, apply := range options {
+			apply(run)
+		}
+		s.plans[id] = &plan.Plan{Stack: run.Stack, RolledBackRun: undone}
+	}
+}
+
+func recovery(id string) entry {
+	return deploy(id, verb(record.VerbRecover), noPlan, noRequest, noRelease)
+}
+
+// withoutFirstDeploy removes a stack from release 1.
+func withoutFirstDeploy(stack record.StackID) entry {
+	return func(s *store) {
+		s.runs = lists.Filter(s.runs, func(e record.Execution) bool { return e.ID != stack.Name+"1" })
+	}
+}
+
+// changing applies options to an earlier run.
+func changing(id string, options ...option) entry {
+	return func(s *store) {
+		for _, apply := range options {
+			apply(s.run(id))
+		}
+	}
+}
+
+func recorded(r record.Record) entry { return func(s *store) { s.records = append(s.records, r) } }
+
+// called journals a call of the last run. phase is "before" or "rejected".
+func called(id, phase string) entry {
+	return func(s *store) {
+		s.steps = append(s.steps, record.Step{Execution: s.last().ID, ID: id, Name: record.StepCall(id, "Update", phase)})
+	}
+}
+
+func verb(name string) option {
+	return func(e *record.Execution) {
+		e.Verb = name
+		e.Request.Verb = name
+	}
+}
+
+func source(digest string) option { return func(e *record.Execution) { e.Basis.Source = digest } }
+
+func failed(e *record.Execution) {
+	e.Exit = 1
+	e.ChangesLeft = true
+	e.Counts["failed"] = 1
+}
+
+func cleanUpFailed(e *record.Execution) {
+	failed(e)
+	e.ChangesLeft = false
+	e.CleanUpLeft = true
+}
+
+func refused(e *record.Execution) {
+	e.Exit = 4
+	e.Refused = true
+	e.Counts = nil
+}
+
+func nothingDone(e *record.Execution) { delete(e.Counts, "done") }
+
+func noPlan(e *record.Execution) { e.Plan = "" }
+
+func noRequest(e *record.Execution) { e.Request = nil }
+
+func noRelease(e *record.Execution) { e.Release = nil }
+
+// alone makes the command select only the run's stack.
+func alone(e *record.Execution) {
+	e.Request.Targets = nil
+	e.Release.Stacks = []record.Member{{Path: e.Stack.Name, Stack: e.Stack}}
+}
+
+func webPending(e *record.Execution) { e.Release.Stacks[1].Pending = true }
+
+func rollsBackOnFailure(e *record.Execution) { e.Request.OnFailure = command.Rollback }
+
+var tableExport = resource.Lookup{Kind: resource.LookupExport, Name: "table"}
+
+func exports(name string) option {
+	return func(e *record.Execution) {
+		e.Outputs = []record.Output{{Name: "Table", Export: tableExport.Name, Value: value.Of(name)}}
+	}
+}
+
+func answer(q resource.Lookup, from, text string) resource.Answered {
+	return resource.Answered{Lookup: q, Answer: resource.Answer{From: from, Value: value.Of(text)}}
+}
+
+func reads(a resource.Answered) option {
+	return func(e *record.Execution) { e.Basis.Answers = []resource.Answered{a} }
+}
+
+func imports(name string) option { return reads(answer(tableExport, db.Name, name)) }
+
+func (s *store) last() *record.Execution { return &s.runs[len(s.runs)-1] }
+
+func (s *store) run(id string) *record.Execution {
+	return &s.runs[slices.IndexFunc(s.runs, func(e record.Execution) bool { return e.ID == id })]
+}
+
+func (s *store) of(stack record.StackID) []record.Execution {
+	return lists.Filter(s.runs, func(e record.Execution) bool { return e.Stack == stack })
+}
+
+func (s *store) Executions(stack record.StackID) ([]record.Execution, error) { return s.of(stack), nil }
+
+func (s *store) Records(stack record.StackID) ([]record.Record, []record.BadRecord, error) {
+	return lists.Filter(s.records, func(r record.Record) bool { return r.Stack == stack }), nil, nil
+}
+
+func (s *store) Steps(record.StackID, uint64, int) ([]record.Step, error) { return s.steps, nil }
+
+func (s *store) Stacks() ([]record.StackID, error) {
+	return lists.Unique(append(lists.Map(s.records, func(r record.Record) record.StackID { return r.Stack }), db, web)), nil
+}
+
+func (*store) Tombstones(record.StackID) ([]record.Tombstone, error) { return nil, nil }
+
+func (*store) Lock(record.StackID) (record.Lock, bool, error) { return record.Lock{}, false, nil }
+
+func (*store) Source(_ record.StackID, digest string) ([]byte, error) { return []byte(digest), nil }
+
+func (s *store) Plan(run string) ([]byte, bool, error) {
+	p := s.plans[run]
+	if p == nil {
+		return nil, false, nil
+	}
+	p.Schema = plan.FormatVersion
+	p.Fingerprint = invariant.Must(plan.Fingerprint(p))
+	encoded, err := plan.Encode(p)
+	return encoded, true, err
+}
+
+func idOf(run *record.Execution) string { return cmp.Or(run, &record.Execution{}).ID }
