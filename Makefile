@@ -73,8 +73,13 @@ COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./prov
 folders = $(patsubst $(shell $(GO) list -m)%,.%,$(shell $(GO) list $(1)))
 CHEAP_PACKAGES = $(filter-out $(call folders,$(COSTLY) ./ui/cli/e2e),$(call folders,./...)) ./engine/enginetest/requests
 
-# Of the costly packages, every run includes the tests in these files: the safety rules, and the recovery screen.
-CORE_FILES := engine/deploy/safety_*_test.go ui/tui/recovery*_test.go
+# Of the costly packages, every run includes the tests in these files: the safety rules, the recovery screen, and the
+# other files of engine/deploy that check the most conditions for their time.
+DEPLOY_TOPICS := approval_effect approvals call confirm conflict custom delete_again delete_obstacles delete_outcomes \
+	deploy edits exports forget instance_profile named_resources other_checkout rebuild recover_let_go \
+	refused_delete regression replace restore_policy secret_status shared_successor successor token tombstone_restore \
+	unfinished upsert used_account wait
+CORE_FILES := engine/deploy/safety_*_test.go $(DEPLOY_TOPICS:%=engine/deploy/%_test.go) ui/tui/recovery*_test.go
 CORE_TESTS = $(shell grep -ohE '^func Test[A-Za-z0-9_]+' $(CORE_FILES) | cut -c6- | paste -sd '|' -)
 
 # Every script, and the tests of the other packages. With -short, ui/cli/e2e skips its tests in Go, and rapid draws a fifth of its cases.

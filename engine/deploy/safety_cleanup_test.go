@@ -1,0 +1,261 @@
+package deploy
+
+import (
+	"testing"
+
+	"reclaim/engine/enginetest/fakes"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+)
+
+// S60
+func TestDeletesWaitForEveryChangeThatMayReplaceTheirObjects(t *testing.T) {
+	unapproved := needing(plan.GrantChange)
+	when := safetyRule(t, func(s *situation) bool { return s.deployment.deletesWaitFor() != "" },
+		ifAlsoPlanned("Old", action.Delete))
+	when("an update is done", false, ifEnded("Orders", event.Done))
+	when("an update was needless", false, ifEnded("Orders", event.Unchanged))
+	when("an update is stale", true, ifEnded("Orders", event.Stale))
+	when("an update was skipped", false, ifEnded("Orders", event.Skipped))
+	when("an update is not approved", false, ifPlanned(action.Update, unapproved))
+	when("an update is blocked", false, ifPlanned(action.Blocked, func(it *plan.Item) { it.Status = record.Created }))
+	when("a create is not approved", true, ifPlanned(action.Create, unapproved))
+	when("the user has picked the items", false, ifPlanned(action.Create, unapproved),
+		func(s *situation) { s.request.Picked = true })
+	when("the user has selected them", false, ifPlanned(action.Create, unapproved),
+		func(s *situation) { s.request.Selected = []string{"Orders", "Old"} })
+}
+
+// S60, S62
+func TestADeleteWaitsForTheOtherStacks(t *testing.T) {
+	behind := ifSoFar(func(s *situation) { s.deployment.others.behind = "web" })
+	imported := ifSoFar(func(s *situation) { s.deployment.others.kept = map[record.Ref]state.Use{s.planned.Ref(): {}} })
+	ofRelease := func(s *situation) { s.request.Release = &record.Release{Undoes: "run-1"} }
+	when := safetyRule(t, func(s *situation) event.Result { return s.deployment.whyNotStart(s.task).result },
+		ifPlanned(action.Delete), ifRecorded("Orders"))
+	when("no stack uses the object", goesOn)
+	when("another stack uses the object", event.Blocked, imported)
+	when("another stack may roll back", event.Skipped, behind)
+	when("the resource only moves", goesOn, behind,
+		ifPlanned(action.Retain, func(it *plan.Item) { it.MovesTo.ID = "Sales" }))
+	when("the app is destroyed", goesOn, behind, ifVerb(plan.VerbDestroy))
+	when("a release is rolled back", goesOn, ifVerb(plan.VerbRollback), ofRelease)
+	when("another stack of it is not", event.Skipped, behind, ifVerb(plan.VerbRollback), ofRelease)
+
+	leaves := safetyRule(t, func(s *situation) int { return len(s.deployment.leaving()) }, ifRecorded("Orders"))
+	leaves("an object is deleted", 1, ifPlanned(action.Delete))
+	leaves("an object is updated", 0)
+	leaves("the delete is not approved", 0, ifPlanned(action.Delete, needing(plan.GrantDelete)))
+	leaves("the delete is blocked", 0, ifPlanned(action.Blocked, func(it *plan.Item) { it.Removal = true }))
+	leaves("the resource moves", 0, ifPlanned(action.Retain, func(it *plan.Item) { it.MovesTo.ID = "Sales" }))
+}
+
+// S22
+func TestAReplacementDeletesOnlyTheObjectThatItsPlanNamed(t *testing.T) {
+	old := func(name string) itemOption { return func(it *plan.Item) { it.Old = name } }
+	when := safetyRule(t, func(s *situation) bool { return s.deployment.replacedBy(s.planned) != nil },
+		ifRecorded("Orders", asReplaced), ifRecorded("Orders"))
+	when("an earlier run of the plan has replaced it", true, ifPlanned(action.Replace, old("orders")))
+	when("the replacement is not approved", false, ifPlanned(action.Replace, old("orders"), needing(plan.GrantReplace)))
+	when("the replacement is blocked", false, ifPlanned(action.Blocked, old("orders")))
+	when("the plan names another object", false, ifPlanned(action.Replace, old("other")))
+	when("the object has its own item", false, ifPlanned(action.Replace, old("orders")),
+		ifAlsoPlanned("Orders", action.Delete, func(it *plan.Item) { it.Gen = 1 }))
+
+	removes := safetyRule(t, func(s *situation) event.Result {
+		s.deployment.removeReplaced(s.ctx, s.planned, &s.stored[0])
+		return s.deployment.items[0].Result
+	}, ifRecorded("Orders", asReplaced))
+	removes("the new object is unfinished", event.Skipped, ifRecorded("Orders", inStatus(record.Acknowledged)))
+
+	deletesFirst := safetyRule(t, func(s *situation) bool { return s.deployment.deleteEarly(s.ctx, s.planned.Ref()) })
+	first := ifPlanned(action.Replace, func(it *plan.Item) { it.Order = plan.DeleteFirst })
+	deletesFirst("the plan creates first", false, ifPlanned(action.Replace), ifRecorded("Orders"))
+	deletesFirst("the record is newer than the plan", false, first,
+		ifRecorded("Orders", func(r *record.Record) { r.Rev = 9 }))
+	deletesFirst("the record is gone", false, first)
+}
+
+// S22: a service may respond to a create with the old object.
+func TestAnOldGenerationIsNotDeletedIfItIsTheNewObject(t *testing.T) {
+	has := func(claim string, identity resource.Identity) recordOption {
+		return func(r *record.Record) {
+			r.Claim = claim
+			r.Identity = identity
+		}
+	}
+	id := resource.Identity{UniqueID: "U1"}
+	second := resource.Identity{CreatedAt: fakes.Now}
+	var none resource.Identity
+	for name, c := range map[string]struct {
+		old, next recordOption
+		shared    bool
+	}{
+		"two names have one ID":       {has("a", id), has("b", id), true},
+		"two names are equally old":   {has("a", second), has("b", second), false},
+		"one name is equally old":     {has("a", second), has("a", second), true},
+		"only the old name is known":  {has("a", second), has("", second), true},
+		"only the new name is known":  {has("", second), has("a", second), true},
+		"only the name is the same":   {has("a", none), has("a", none), true},
+		"nothing is known of the old": {has("", none), has("a", none), false},
+		"nothing is known of either":  {has("", none), has("", none), false},
+	} {
+		when := safetyRule(t, func(s *situation) bool { return s.sharesObject(&s.stored[0]) })
+		when(name, c.shared, ifRecorded("Orders", asReplaced, c.old), ifRecorded("Orders", c.next))
+	}
+}
+
+// S22
+func TestARefusedReplacementBlamesOnlyItsPredecessor(t *testing.T) {
+	successor := func(in record.Intent) premise {
+		in.Params = fakes.Params()
+		return ifRecorded("Orders", func(r *record.Record) { r.Intent = &in })
+	}
+	when := safetyRule(t, func(s *situation) bool {
+		return s.conflictingOld(s.record(), &resource.Error{Kind: resource.AlreadyExists}) != nil
+	})
+	replaces := successor(record.Intent{Replaces: 1})
+	when("both have one name", true, replaces, ifRecorded("Orders", asReplaced))
+	when("the names differ", false, replaces,
+		ifRecorded("Orders", asReplaced, func(r *record.Record) { r.Params["Name"] = value.Of("old") }))
+	when("the types differ", false, replaces,
+		ifRecorded("Orders", asReplaced, func(r *record.Record) { r.Type = otherType }))
+	when("the old object is being deleted", false, replaces, ifRecorded("Orders", asReplaced, inStatus(record.Deleting)))
+	when("the old object is deleted", false, replaces)
+	when("the run deletes first", false, successor(record.Intent{Replaces: 1, DeleteFirst: true}),
+		ifRecorded("Orders", asReplaced))
+	when("a recovery has no template", false, replaces, ifRecorded("Orders", asReplaced), ifRecovering)
+}
+
+// S48
+func TestAnOldDefaultIDIsDeletedOnlyThroughItsOwnHandler(t *testing.T) {
+	handler := value.Map{resource.ServiceToken: value.Of("handler")}
+	tombstone := &record.Tombstone{ID: "Orders", Type: ordersType, Gen: 1,
+		Key: resource.Key{resource.PhysicalID: "old"}, Params: handler}
+	custom := func(r *record.Record) {
+		r.Custom = &record.Custom{}
+		r.Params = handler
+	}
+	when := safetyRule(t, func(s *situation) event.Result {
+		_, end := s.restoreDefaultID(tombstone)
+		return end.result
+	})
+	when("the resource has a new ID", goesOn, ifRecorded("Orders", custom))
+	when("the resource is gone", event.Blocked)
+	when("it has the old ID again", event.Blocked,
+		ifRecorded("Orders", custom, func(r *record.Record) { r.Physical = "old" }))
+	when("it has another handler", event.Blocked, ifRecorded("Orders", custom, func(r *record.Record) { r.Params = nil }))
+	when("it has another type", event.Blocked, ifRecorded("Orders", custom, func(r *record.Record) { r.Type = otherType }))
+	when("it is no successor", event.Blocked, ifRecorded("Orders", custom, func(r *record.Record) { r.Gen = 1 }))
+}
+
+// S24
+func TestOnlyAFailedReleaseRollsItselfBack(t *testing.T) {
+	undoesUpdates := func(s *situation) { s.request.OnFailure.UndoUpdates = true }
+	created := ifRecorded("Orders", func(r *record.Record) { r.Intent.Execution = currentRun })
+	hasTarget := ifSoFar(func(s *situation) { s.canGoBack = true })
+	after := func(result event.Result) func(*situation) bool {
+		return func(s *situation) bool {
+			s.deployment.addResult(s.planned, ItemResult{Result: result})
+			return s.deployment.needsRollback(s.ctx, &Outcome{Items: s.deployment.items})
+		}
+	}
+	onFailure := func(s *situation) { s.request.OnFailure = &OnFailure{} }
+	when := safetyRule(t, after(event.Failed), onFailure)
+	when("the run has created something", true, created)
+	when("the run has updated something", true, ifWritten, hasTarget, undoesUpdates)
+	when("updates are to stay", false, ifWritten, hasTarget)
+	when("there is no earlier deploy", false, ifWritten, undoesUpdates)
+	when("the run has written nothing", false, hasTarget, undoesUpdates)
+	when("an earlier attempt has", true, undoesUpdates,
+		ifSoFar(func(s *situation) { s.earlier.Updated = []string{"Orders"} }))
+	when("only the clean-up has failed", false, created, ifLive)
+	when("the user has interrupted the run", false, created, ifDraining(whyInterrupted))
+	when("the user has stopped it", false, created, ifCancelled)
+	when("the lock is lost after the failure", false, created, ifDraining(whyFailed), ifLockLost)
+
+	when = safetyRule(t, after(event.Blocked), onFailure, created)
+	when("the run has blocked an approved change", true)
+	when("the change was not approved", false, ifPlanned(action.Update, needing(plan.GrantChange)))
+	when("the plan has blocked it", false, ifPlanned(action.Blocked))
+	when("the run has blocked a delete", false, ifPlanned(action.Delete))
+	safetyRule(t, after(event.Done), onFailure, created)("nothing has failed", false)
+}
+
+// S24
+func TestAnAutomaticRollbackLeavesANewObjectThatIsInUse(t *testing.T) {
+	restoring := func(it *plan.Item) { it.Restores = 1 }
+	user := func(kind action.Kind, options ...itemOption) premise {
+		return ifAlsoPlanned("User", kind, append(options, runningAfter("Orders"))...)
+	}
+	revision := func(s *resource.Schema) { s.Revision = true }
+	leaves := func(s *situation) bool { return movesBack(s.env.Cloud, s.plan, s.planned) }
+	when := safetyRule(t, leaves, ifPlanned(action.Update, restoring))
+	when("a dependent has switched to it", true, user(action.Update))
+	when("the dependent has not switched", false, user(action.Noop))
+	when("the dependent is new", false, user(action.Delete))
+	when("the dependent is restored too", false, user(action.Update, restoring))
+	when("an unrelated resource is updated", false, ifAlsoPlanned("User", action.Update))
+	when("the object is a revision", false, user(action.Update), ifType(ordersType, revision))
+
+	holdsData := ifType(otherType, func(s *resource.Schema) { s.DataBearing = true })
+	standIn := ifAlsoPlanned("New", action.Delete, runningAfter("User"))
+	when = safetyRule(t, leaves, ifPlanned(action.Reclaim, func(it *plan.Item) { it.ReclaimsRetained = true }),
+		user(action.Update))
+	when("a retained object's stand-in has data", true, standIn, holdsData)
+	when("the stand-in has none", false, standIn)
+	when("the stand-in is a revision", false, standIn, holdsData, ifType(otherType, revision))
+	when("the new object is unrelated", false, ifAlsoPlanned("New", action.Delete), holdsData)
+	when("the other object stays", false, ifAlsoPlanned("New", action.Noop, runningAfter("User")), holdsData)
+	when("nothing is reclaimed", false, standIn, holdsData, ifPlanned(action.Update))
+}
+
+// S69, S88
+func TestAnUnchangedResourceIsReadAgainIfThePlanMayBeWrong(t *testing.T) {
+	newer := func(r *record.Record) { r.Rev = 9 }
+	hasFailed := func(r *record.Record) { r.Incomplete = "it did not stabilize" }
+	when := safetyRule(t, func(s *situation) bool { return s.deployment.awaitsSuccess(s.planned) })
+	when("a request has failed since the plan", true, ifRecorded("Orders", newer, hasFailed))
+	when("a delete has begun since the plan", true, ifRecorded("Orders", newer, inStatus(record.Deleting)))
+	when("a request has succeeded since the plan", false, ifRecorded("Orders", newer))
+	when("the record is gone", false)
+
+	hasCode := ifType(ordersType, func(s *resource.Schema) { s.Witness.Name = "Hash" })
+	copiesCode := ifType(otherType, func(s *resource.Schema) { s.Captures = true })
+	version := func(kind action.Kind) premise { return ifAlsoPlanned("Version", kind, runningAfter("Orders")) }
+	when = safetyRule(t, func(s *situation) bool { return s.deployment.isAboutToBePublished(s.planned) })
+	when("a version is created", true, hasCode, copiesCode, version(action.Create))
+	when("a version is replaced", true, hasCode, copiesCode, version(action.Replace))
+	when("the version stays", false, hasCode, copiesCode, version(action.Noop))
+	when("the version is of something else", false, hasCode, copiesCode, ifAlsoPlanned("Version", action.Create))
+	when("the dependent is no version", false, hasCode, version(action.Create))
+	when("no read shows the code", false, copiesCode, version(action.Create))
+}
+
+// S8, S9, S45
+func TestOnlyAConclusiveResponseSavesTheReadAfterACreate(t *testing.T) {
+	attempts := func(token string, count int) premise {
+		return ifRecorded("Orders", func(r *record.Record) {
+			r.Intent = &record.Intent{Token: token, Attempts: make([]record.Attempt, count)}
+		})
+	}
+	when := safetyRule(t, func(s *situation) bool { return conclusive(s.provider.Schema(), s.record()) })
+	when("the first attempt succeeds", true, attempts("token", 1))
+	when("a retry succeeds", true, attempts("", 2))
+	when("a token repeats an old response", false, attempts("token", 2))
+	when("the object is half made", false, ifRecorded("Orders", func(r *record.Record) { r.Incomplete = "failed" }))
+	when("the create may overwrite", false, attempts("", 1),
+		ifType(ordersType, func(s *resource.Schema) { s.Identity = resource.Upsert }))
+	when("the service keeps working", false, attempts("", 1),
+		ifType(ordersType, func(s *resource.Schema) { s.Settles = true }))
+
+	when = safetyRule(t, func(s *situation) bool { return s.attachHalfMade(s.ctx, s.record()) }, ifRecorded("Orders"))
+	when("a read shows the half-made object", true)
+	when("a read shows another object", false, ifReads(showing(otherUniqueIDShown)))
+	when("a read shows nothing", false, ifReads(reading{fails: resource.NotFound}))
+}

@@ -1,0 +1,300 @@
+package deploy
+
+import (
+	"testing"
+	"time"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/enginetest/fakes"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// S22, S45
+func TestNoWaitStillWaitsForWhatOthersCountOn(t *testing.T) {
+	waits := func(s *situation) bool {
+		object, _ := s.nextRead(nil)
+		return !withoutWaiting(s.deployment.withWaitOptions(s.ctx, s.planned), object)
+	}
+	typesWait := func(how resource.Wait) premise {
+		return func(s *situation) { s.request.Waits = func(string) resource.Wait { return how } }
+	}
+	skippable := func(typ string) premise {
+		return func(s *situation) { s.request.NoWait = func(other string) bool { return other == typ } }
+	}
+	declares := func(attributes, sections string) premise {
+		return func(s *situation) {
+			s.template = "Resources: {Orders: {Type: " + ordersType + attributes + "}}\n" + sections
+		}
+	}
+	changes := func(v diff.Verdict) premise {
+		return ifPlanned(action.Update, havingField(diff.Field{Path: "Note", Verdict: v}))
+	}
+	creates := ifPlanned(action.Create)
+	when := safetyRule(t, waits, skippable(ordersType), typesWait(resource.Wait{}))
+	when("an object is created", false, creates)
+	when("a readable value is updated", false, changes(diff.Differs))
+	when("the type is always awaited", true, skippable(otherType))
+	when("the object has failed", true, ifReads(showing(func(o *resource.Observation) { o.Failed = true })))
+	when("an object is replaced", true, ifPlanned(action.Replace))
+	when("an object may be replaced", true, ifPlanned(action.Update, possiblyReplacing))
+	when("a rollout follows", true,
+		ifPlanned(action.Update, func(it *plan.Item) { it.Then = words.Messages{words.ThenShifts.With()} }))
+	when("a write-only value is updated", true, changes(diff.Changed))
+	when("a value is removed", true, changes(diff.Removed))
+	when("a value is not known yet", true, changes(diff.Unknown))
+	when("a later read shows the outcome", false, changes(diff.Changed),
+		ifType(ordersType, func(s *resource.Schema) { s.Settles = true }))
+	when("an output changes", true, ifPlanned(action.Update, sizeEdited))
+
+	signals := declares(", CreationPolicy: {ResourceSignal: {Count: 1}}", "")
+	when("the create stands in for signals", true, creates, signals)
+	when("that object is updated", false, signals)
+
+	usesHash := declares("", "Outputs: {Hash: {Value: !GetAtt Orders.Hash}}")
+	unstable := ifType(ordersType, func(s *resource.Schema) { s.Output("Hash").Unstable = true })
+	hash := func(v value.Value) premise {
+		return ifReads(showing(func(o *resource.Observation) { o.Output["Hash"] = v }))
+	}
+	when("an unused state changes", false, changes(diff.Differs), unstable)
+	when("a used state changes", true, changes(diff.Differs), unstable, usesHash)
+	when("a used output is known", false, usesHash)
+	when("a used output is missing", true, usesHash, hash(value.Value{}))
+	when("a used output is blank", true, usesHash, hash(value.Of("")))
+	when("a used output is a list", false, usesHash, hash(value.ListOf()))
+	when("a param is used", false, declares("", "Outputs: {Size: {Value: !GetAtt Orders.Size}}"))
+	when("an output is exported", true, declares("", "Outputs: {Hash: {Value: !GetAtt Orders.Hash, Export: {Name: hash}}}"))
+	when("another output is exported", false, declares("", "Outputs: {Stage: {Value: test, Export: {Name: stage}}}"))
+
+	when("a create may succeed a deleted object", true, creates, ifAlsoPlanned("Old", action.Delete))
+	when("a create may succeed a replaced object", true, creates, ifAlsoPlanned("Old", action.Replace))
+	when("only a record is dropped", false, creates, ifAlsoPlanned("Old", action.Delete, sendingNothing))
+	when("another object is updated", false, creates,
+		ifAlsoPlanned("Old", action.Update, func(it *plan.Item) { it.Calls = []string{"Put"} }))
+	when("an unrelated object is deleted", false, ifAlsoPlanned("Old", action.Delete))
+	when("an unrelated object is replaced", false, ifAlsoPlanned("Old", action.Replace))
+	when("a former dependency is deleted", true, ifAlsoPlanned("Old", action.Delete, runningAfter("Orders")))
+	follows := ifPlanned(action.Update, runningAfter("Old"))
+	when("a dependency is updated", false, follows, ifAlsoPlanned("Old", action.Update))
+	when("a dependency is replaced", true, follows, ifAlsoPlanned("Old", action.Replace))
+	when("a dependency may be replaced", true, follows, ifAlsoPlanned("Old", action.Update, possiblyReplacing))
+
+	user := func(kind action.Kind) premise { return ifAlsoPlanned("User", kind, runningAfter("Orders")) }
+	when("a dependent only awaits it", true, user(action.Noop))
+	when = safetyRule(t, waits, skippable(ordersType), typesWait(resource.Wait{}), func(s *situation) {
+		s.template = `Resources:
+  Orders: {Type: Test::Shop::Orders}
+  User: {Type: Test::Shop::Other, Properties: {Note: !Ref Orders}}
+  Next: {Type: Test::Shop::Other, Properties: {Note: !Ref User}}`
+	})
+	when("a dependent is unchanged", false, user(action.Noop))
+	when("a dependent is switched to it", true, user(action.Update))
+	when("that dependent is not selected", false, user(action.Update),
+		func(s *situation) { s.request.Selected = []string{"Orders"} })
+	when("a new dependent needs it usable", true, user(action.Create))
+	when("it is usable early", false, user(action.Create), typesWait(resource.Wait{UsableEarly: true}))
+	when("the dependent needs only its name", false, user(action.Create), typesWait(resource.Wait{Relies: resource.OnName}))
+	when("the dependent is indirect", false, user(action.Noop), ifAlsoPlanned("Next", action.Create, runningAfter("User")))
+}
+
+func noUniqueIDShown(o *resource.Observation) { o.Identity = resource.Identity{} }
+
+func otherUniqueIDShown(o *resource.Observation) { o.Identity.UniqueID = "other" }
+
+func tagShown(name, text string) func(*resource.Observation) {
+	return func(o *resource.Observation) { o.Owner[name] = text }
+}
+
+// S14, S40
+func TestOnlyARefusalThatMayPassIsRetried(t *testing.T) {
+	retries := func(refusal resource.Error) func(*situation) bool {
+		return func(s *situation) bool {
+			return (&retrier{t: s.task, rec: s.record(), changed: s.record().TouchedAt}).shouldRetry(&refusal)
+		}
+	}
+	onRole := func(r *record.Record) { r.DependsOn = []record.Ref{{ID: "Role", Gen: 2}} }
+	newRole := ifRecorded("Role", justTouched)
+	for _, kind := range []resource.Kind{resource.Rejected, resource.AccessDenied, resource.InUse, resource.NotFound} {
+		when := safetyRule(t, retries(resource.Error{Kind: kind, Code: "Invalid"}), ifRecorded("Orders", onRole))
+		when(string(kind)+" follows a new role", true, newRole)
+		when(string(kind)+" follows an old role", false, ifRecorded("Role"))
+		when(string(kind)+" follows a deleted role", false)
+		when(string(kind)+" comes in a run that stops", false, newRole, ifDraining(whyFailed))
+	}
+	for name, refusal := range map[string]resource.Error{
+		"the refusal is final":       {Kind: resource.Rejected, Code: "Invalid", Final: true},
+		"Reclaim itself has refused": {Kind: resource.Rejected},
+		"the name is taken":          {Kind: resource.AlreadyExists, Code: "Exists"},
+	} {
+		safetyRule(t, retries(refusal))(name, false, ifRecorded("Orders", onRole), newRole,
+			ifType(ordersType, func(s *resource.Schema) { s.FreedLate = true }))
+	}
+
+	usedAgo := func(age time.Duration) premise {
+		return ifSoFar(func(s *situation) { s.used.Store(s.planned.Ref(), fakes.Now.Add(-age)) })
+	}
+	when := safetyRule(t, retries(resource.Error{Kind: resource.InUse, Code: "InUse"}))
+	when("a delete needs no role", false, ifRecorded("Orders", onRole, inStatus(record.Deleting)), newRole)
+	when("the object has just changed", true, ifRecorded("Orders", justTouched))
+	when("a dependent has just changed", true, ifRecorded("Orders"), usedAgo(time.Second))
+	when("a dependent changed long ago", false, ifRecorded("Orders"), usedAgo(time.Hour))
+}
+
+// S4, S40
+func TestACallIsRepeatedOnlyOnOurObject(t *testing.T) {
+	repeats := func(s *situation) event.Result {
+		return (&retrier{t: s.task, rec: s.record(), changed: fakes.Now}).
+			await(s.ctx, &resource.Error{Kind: resource.NotFound}).result
+	}
+	noTags := func(o *resource.Observation) { o.Owner = resource.Tags{} }
+	otherNonce := tagShown(resource.TagNonce, "other")
+	otherStore := ifReads(showing(tagShown(resource.TagStore, "store-9")))
+	when := safetyRule(t, repeats, ifRecorded("Orders"))
+	when("its ID is the same", goesOn, ifReads(showing(noTags)))
+	when("its nonce is the same", goesOn, ifReads(showing(noUniqueIDShown)))
+	when("its tags appear later", goesOn, ifReads(showing(noUniqueIDShown, noTags), showing()))
+	when("its tags are unreadable", goesOn,
+		ifReads(showing(noUniqueIDShown, func(o *resource.Observation) { o.Owner = nil })))
+	when("the type has no tags", goesOn, ifReads(showing(noUniqueIDShown, noTags)),
+		ifType(ordersType, func(s *resource.Schema) { s.Tags = resource.NoTags }))
+	when("a copy has another ID", event.Failed, ifReads(showing(otherUniqueIDShown)))
+	when("an untagged object has another ID", event.Failed, ifReads(showing(otherUniqueIDShown, noTags), showing()))
+	when("it has another nonce", event.Failed, ifReads(showing(noUniqueIDShown, otherNonce), showing()))
+	when("another store has tagged it", event.Blocked, otherStore)
+	takesOver := ifSoFar(func(s *situation) { s.decidedOwner = "store-9" })
+	when("we are taking it over from that store", goesOn, otherStore, takesOver)
+	when("that store's tag is gone", goesOn, ifReads(showing(noTags)), takesOver)
+	when("the run is stopped", event.Failed, ifCancelled)
+}
+
+// S21
+func TestADeleteIsConfirmedOnlyByAConclusiveRead(t *testing.T) {
+	notFound := reading{fails: resource.NotFound}
+	unreadable := reading{fails: resource.Busy}
+	confirms := func(visibleIn time.Duration) func(*situation) event.Result {
+		return func(s *situation) event.Result {
+			return s.confirmGone(s.ctx, &decide.Subject{Record: s.record()}, &sentDelete{}, fakes.Now.Add(visibleIn)).result
+		}
+	}
+	when := safetyRule(t, confirms(0), ifRecorded("Orders"))
+	when("the object goes", goesOn, ifReads(showing(), notFound))
+	when("the object stays", event.Failed)
+	when("another object has its name", goesOn, ifReads(showing(otherUniqueIDShown)))
+	when("one read fails", goesOn, ifReads(unreadable, notFound))
+	when("every read fails", event.Failed, ifReads(unreadable))
+	safetyRule(t, confirms(fakes.Window), ifRecorded("Orders"))("an early read misses it", event.Failed,
+		ifReads(notFound, showing()))
+}
+
+// S33, S46
+func TestARunWaitsOutTheCallOfAnEarlierRun(t *testing.T) {
+	const earlierRun = "run-1"
+	sentAt := fakes.Now.Add(-45 * time.Second)
+	call := func(run, request string) premise {
+		return ifRecorded("Orders", func(r *record.Record) {
+			r.InFlight = &record.InFlight{Execution: run, SentAt: sentAt, Deadline: time.Minute, Request: request}
+		})
+	}
+	create := func(a record.Attempt) premise {
+		a.SentAt = sentAt
+		return ifRecorded("Orders", func(r *record.Record) { r.Intent.Attempts = []record.Attempt{a} })
+	}
+	ranOn := func(owner record.Owner) premise {
+		return ifSoFar(func(s *situation) { s.hosts = map[string]record.Owner{earlierRun: owner} })
+	}
+	tookLock := func(host string, alive resource.Tri) premise {
+		return ifSoFar(func(s *situation) {
+			s.lock.Taken = &record.Lock{Owner: record.Owner{Host: host}}
+			s.env.Alive = func(record.Owner) resource.Tri { return alive }
+		})
+	}
+	here := record.Owner{Host: "laptop"}
+	local := ifType(ordersType, func(s *resource.Schema) { s.Local = true })
+	const rest = 15 * time.Second
+	when := safetyRule(t, func(s *situation) time.Duration {
+		s.lock.Owner = here
+		s.awaitEarlierCall(s.ctx)
+		return s.now().Sub(fakes.Now)
+	})
+	when("a call got no response", rest, call(earlierRun, ""))
+	when("AWS has accepted it", 0, call(earlierRun, "request-1"))
+	when("it is this run's call", 0, call(currentRun, ""))
+	when("another machine sent it", time.Minute, call(earlierRun, ""), ranOn(record.Owner{Host: "runner"}))
+	when("that machine has our name", time.Minute, call(earlierRun, ""),
+		ranOn(record.Owner{Host: here.Host, BootID: "other"}))
+	when("another machine had the lock", time.Minute, call(earlierRun, ""), tookLock("runner", resource.No))
+	when("our machine sent it before that", rest, call(earlierRun, ""), ranOn(here), tookLock("runner", resource.No))
+	when("a dead process wrote a file", 0, call(earlierRun, ""), local, tookLock(here.Host, resource.No))
+	when("that process may be alive", rest, call(earlierRun, ""), local, tookLock(here.Host, resource.Perhaps))
+	when("that process is unknown", rest, call(earlierRun, ""), local)
+	when("a create got no response", rest, create(record.Attempt{Execution: earlierRun, Outcome: verdict.Sent}))
+	when("it is this run's create", 0, create(record.Attempt{Execution: currentRun, Outcome: verdict.Sent}))
+	when("AWS has refused the create", 0, create(record.Attempt{Execution: earlierRun, Outcome: verdict.Rejected}))
+	when("AWS has accepted the create", 0,
+		create(record.Attempt{Execution: earlierRun, Outcome: verdict.Sent, Request: "request-1"}))
+}
+
+// S80
+func TestAnAlarmStopsADeployUnlessTheUserPassesIt(t *testing.T) {
+	const arn = "arn:aws:cloudwatch:eu-west-1:123456789012:alarm:errors"
+	watches := func(a plan.Alarm) premise {
+		return func(s *situation) { s.request.Plan.Watch.Alarms = []plan.Alarm{a} }
+	}
+	exists := func(a resource.Alarm) premise { return func(s *situation) { s.alarms = []resource.Alarm{a} } }
+	quiet := exists(resource.Alarm{Name: "errors", ARN: arn})
+	firing := exists(resource.Alarm{Name: "errors", Firing: true})
+	lifted := watches(plan.Alarm{Name: "errors", Lifted: true})
+	passed := func(s *situation) { s.request.PassedAlarms = []string{"errors"} }
+	denied := ifReads(reading{fails: resource.AccessDenied}, reading{})
+	describe := func(stop *AlarmStop) string {
+		switch {
+		case stop == nil:
+			return "starts"
+		case len(stop.Passable) > 0:
+			return "asks"
+		}
+		return "stops"
+	}
+	inPlan := safetyRule(t, func(s *situation) string {
+		stop, _ := ForeseeAlarmStop(s.ctx, s.env.Cloud, s.plan, s.request.PassedAlarms, nil)
+		return describe(stop)
+	}, watches(plan.Alarm{Name: "errors"}))
+	inRun := safetyRule(t, func(s *situation) string {
+		(&alarmWatch{deployment: s.deployment, alarms: s.plan.Watch.Alarms}).begin(s.ctx)
+		return describe(s.alarmStop)
+	}, watches(plan.Alarm{Name: "errors"}))
+	for _, when := range []func(string, string, ...premise){inPlan, inRun} {
+		when("the alarm is quiet", "starts", quiet)
+		when("the alarm fires", "asks", firing)
+		when("the user passes it", "starts", firing, passed)
+		when("the alarm is missing", "stops", passed, exists(resource.Alarm{Name: "other"}))
+		when("the alarm is unreadable", "stops", quiet, denied)
+		when("its ARN is watched", "starts", watches(plan.Alarm{Name: arn}), quiet)
+		when("that ARN is another account's", "stops", watches(plan.Alarm{Name: arn}),
+			exists(resource.Alarm{Name: "errors"}))
+		when("a removed alarm is missing", "starts", lifted)
+		when("a removed alarm is unreadable", "asks", lifted, denied)
+		when("the user passes that alarm", "starts", lifted, denied, passed)
+	}
+	throttled := reading{fails: resource.Throttled}
+	inRun("one read is throttled", "starts", quiet, ifReads(throttled, reading{}))
+	inRun("many reads are throttled", "stops", quiet, ifReads(throttled, throttled, throttled, throttled, reading{}))
+	inRun("the credentials have expired", "stops", quiet, ifReads(reading{fails: resource.Expired}, reading{}))
+
+	own := watches(plan.Alarm{Name: "Orders", ID: "Orders"})
+	creates := ifPlanned(action.Create)
+	inRun("the run will create the alarm", "starts", own, creates)
+	inRun("the run will create it again", "starts", own, creates, ifRecorded("Orders"))
+	inRun("the new alarm may still appear", "starts", own, creates, ifEnded("Orders", event.Done),
+		ifRecorded("Orders", justTouched))
+	inRun("the new alarm never appears", "stops", own, creates, ifEnded("Orders", event.Done), ifRecorded("Orders"))
+	inRun("an updated alarm is missing", "stops", own, ifRecorded("Orders", justTouched))
+	inRun("the run has deleted the alarm", "starts", own, ifPlanned(action.Delete))
+}
