@@ -34,7 +34,7 @@ var storedCodes = []struct {
 		"deleted", "deleted as decided", "left to expire", "not ours any more", "retained", "abandoned", "not chosen",
 		"left in another checkout", "deleted, to be confirmed", "lost with its store", "newer than its store",
 		"not found when given up", "moving between stacks", "handed to CloudFormation", "left by an export",
-		"old default ID", "an unanswered request",
+		"old default ID", "clean-up failed", "an unanswered request",
 	}},
 	{"model/event", "Result", []string{"done", "unchanged", "failed", "uncertain", "blocked", "stale", "skipped", "kept"}},
 	{"plan", "Grant", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite", "unguarded"}},
