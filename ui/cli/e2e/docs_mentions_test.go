@@ -77,7 +77,7 @@ var runElsewhere = regexp.MustCompile(`^(` +
 	`make (references|screens)|` + // make golden runs them
 	`make hosts|` + // TestEveryServiceHasTheHostsOfMinistacksBotocore
 	`make stacks CLOUD=aws \S+|` + // TestTheWayToARealAccountOnThisMachine
-	`make (dist|test-dist|explore|fuzz|mutants)` + // too slow for CI
+	`make (dist|test-dist|explore|fuzz|mutants|cdk-handlers)` + // too slow for CI
 	`)$`)
 
 // checkRunsInCI accepts `make check`, its parts, and the commands of .ci/commands.
