@@ -35,6 +35,12 @@ func (about subject) drawKeeping(t *rapid.T) story {
 	return s
 }
 
+func (pl *player) writeSetting() {
+	if pl.setting != "" {
+		pl.write("reclaim.yaml", pl.setting)
+	}
+}
+
 // An outsideChange is one that no deploy may lose without saying so.
 type outsideChange struct {
 	object

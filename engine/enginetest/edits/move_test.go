@@ -87,7 +87,7 @@ func (pl *player) changeStack(m mishap) {
 	}
 	pl.name = map[string]string{firstStack: secondStack, secondStack: firstStack}[source.Name]
 	pl.note("move to %s", pl.name)
-	pl.write("reclaim.yaml", "stacks: {shop: {template: shop.yaml}, store: {template: store.yaml}}")
+	pl.write("reclaim.yaml", pl.setting+"stacks: {shop: {template: shop.yaml}, store: {template: store.yaml}}")
 	pl.write(source.Name+".yaml", "Resources: {NeverDeployed: {Type: AWS::SNS::Topic}}")
 	pl.moves = lists.Map(t, func(r resource) string { return source.Name + ":" + r.id + "=" + pl.name + ":" + r.id })
 	before := pl.records(source)
@@ -106,6 +106,7 @@ func (pl *player) changeStack(m mishap) {
 		fail("a move between stacks did not keep the objects", "%v became %v", lists.Map(before, physical), lists.Map(after, physical))
 	}
 	check(os.Remove(filepath.Join(pl.dir, "reclaim.yaml")))
+	pl.writeSetting()
 
 	p := pl.start()
 	defer p.end()

@@ -32,6 +32,8 @@ type player struct {
 	rollsBack bool
 	// hotfixed has the objects that may have a hotfix which a deploy has to undo. A rollback may leave it, as it leaves other drift.
 	hotfixed []object
+	// setting is the line of reclaim.yaml that holds throughout the story, or "".
+	setting string
 	// outside is the outside change that deploys must keep, or nil.
 	outside *outsideChange
 	// released has the snapshots of the last finished release. They may lag behind what they have copied.
@@ -66,8 +68,9 @@ func (pl *player) play(s story) {
 		pl.useTeamStore()
 	}
 	if s[0].keepsDrift {
-		pl.write("reclaim.yaml", "drift: keep\n")
+		pl.setting = "drift: keep\n"
 	}
+	pl.writeSetting()
 	pl.rollsBack = slices.ContainsFunc(s, func(st step) bool { return st.rollback != nil })
 	for i, step := range s {
 		pl.note("step %d", i+1)
