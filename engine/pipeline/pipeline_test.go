@@ -121,7 +121,7 @@ func TestWhomTheRolesTrust(t *testing.T) {
 }
 
 func TestEveryWorkflowIsYAMLWithValuesOutsideItsScripts(t *testing.T) {
-	const odd = `odd"';#:` + "`"
+	const odd = `odd"'; #:` + "`"
 	apps := []App{
 		{FromCDK, NPMBuild, odd, ""}, {FromCDK, CustomBuild, odd, ""}, {FromSAM, SAMBuild, odd, "python3.13"},
 		{FromTemplates, SAMBuild, odd, ""}, {FromTemplates, NoBuild, "", ""},
