@@ -1,16 +1,17 @@
 package record
 
-// CFNExport is what the runs of one export to CloudFormation share (S82).
+// CFNExport is the state that all runs of one export to CloudFormation share (S82).
 type CFNExport struct {
-	// Name is used once. It begins the names of the export's change sets, and so proves that CloudFormation's stack is its own.
+	// Name is unique to the export, and is the prefix of its change sets' names. The prefix proves that this export
+	// created the CloudFormation stack.
 	Name string `json:"name"`
 	Of   string `json:"of"` // the deploy whose source is exported
-	// Gaps and Recreates have the logical IDs that the user has given consent for.
+	// Gaps and Recreates list the logical IDs for which the user has approved a gap or a re-creation.
 	Gaps      []string `json:"gaps,omitempty"`
 	Recreates []string `json:"recreates,omitempty"`
-	// Secrets names the parameters that each run must be given again.
+	// Secrets lists the secret parameters, which the user must pass again to each run.
 	Secrets []string `json:"secrets,omitempty"`
-	// Then has the stacks that the same command was to export after this one.
+	// Then lists the stacks that the same command exports after this stack.
 	Then []string `json:"then,omitempty"`
 	// ThenSecrets names the Secrets of those stacks, as STACK:NAME.
 	ThenSecrets []string `json:"thenSecrets,omitempty"`
@@ -21,11 +22,11 @@ func (e *Execution) bringsRecords() bool {
 	return writesRecords && !e.Refused
 }
 
-// HandsOver reports whether a run has finished an export.
+// HandsOver reports whether the run completed an export to CloudFormation.
 func (e *Execution) HandsOver() bool { return e.completed(VerbExport) }
 
 // DeploysAll reports whether a run has finished a deploy of every resource.
 func (e *Execution) DeploysAll() bool { return e.completed(VerbDeploy) }
 
-// endsStack reports whether the stack counts as never deployed after a run.
+// endsStack reports whether the run destroyed or exported the whole stack, so that earlier runs no longer apply.
 func (e *Execution) endsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }

@@ -3,22 +3,22 @@ package record
 // Holder says who manages a stack.
 type Holder int
 
-// A stack that was never deployed, or was destroyed, is Ours too.
+// The holders of a stack. Ours means Reclaim, and includes a stack that was never deployed or was destroyed.
 const (
 	Ours       Holder = iota
-	OnTrial           // an import has begun, and CloudFormation has not let go yet
+	OnTrial           // an import has begun, and the CloudFormation stack still exists
 	TrialEnded        // a destroy has left the stack to CloudFormation
 	Exporting         // an export is neither finished nor cancelled
 	HandedOver        // an export has finished
 )
 
-// Custody is who has a stack, by its runs.
+// Custody says whether Reclaim, CloudFormation or both manage a stack.
 type Custody struct {
 	Holder Holder
 	run    *Execution // see Trial and Export
 }
 
-// CustodyOf goes through a stack's runs once.
+// CustodyOf computes a stack's custody from its runs, which must be ordered oldest first.
 func CustodyOf(runs []Execution) (c Custody) {
 	for i := range runs {
 		c = c.after(&runs[i])
@@ -29,7 +29,7 @@ func CustodyOf(runs []Execution) (c Custody) {
 // IsOnTrial reports whether both Reclaim and CloudFormation have the stack.
 func (c Custody) IsOnTrial() bool { return c.Holder == OnTrial }
 
-// IsLeftToCloudFormation reports whether an export or the end of a trial has made the stack CloudFormation's alone.
+// IsLeftToCloudFormation reports whether only CloudFormation manages the stack, after an export or an ended trial.
 func (c Custody) IsLeftToCloudFormation() bool {
 	return c.Holder == HandedOver || c.Holder == TrialEnded
 }
@@ -50,9 +50,9 @@ func (c Custody) runOf(h Holder) *Execution {
 func (c Custody) after(e *Execution) Custody {
 	isOfExport := e.Basis.CFNExport != nil && !e.Refused
 	switch {
-	case e.Refused && c.IsLeftToCloudFormation(): // Not even an import has recorded anything then.
+	case e.Refused && c.IsLeftToCloudFormation(): // A refused run has recorded nothing, even if it is an import.
 		return c
-	case c.Holder == Exporting && !isOfExport: // CloudFormation may have a part, and only the export or its cancelling settles that.
+	case c.Holder == Exporting && !isOfExport: // Only finishing or cancelling the export decides who has each resource.
 		return c
 	case e.BeginsTrial():
 		return Custody{OnTrial, e}

@@ -7,17 +7,17 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Custom is what a record keeps of a custom resource beside its params and output.
+// Custom is the additional state in the record of a custom resource.
 type Custom struct {
 	StackID string `json:"stackId,omitempty"`
-	// Secrets is where the values behind the record's keyed hashes are kept (S49).
+	// Secrets is the location of the encrypted secret properties. The record has only their keyed hashes (S49).
 	Secrets string `json:"secrets,omitempty"`
-	// Absent has the targets (resource.Target) that a read found missing just before the handler was asked to work on them.
-	// Only a throwaway stack reads them.
+	// Absent lists the targets (resource.Target) that did not exist just before the handler's request. Only the deploy of
+	// a throwaway stack checks this.
 	Absent []string `json:"absent,omitempty"`
 	// DefaultID is set if the last response said that the physical ID is the name of the handler's log stream.
 	DefaultID bool `json:"defaultId,omitempty"`
-	// Request is open: it may have been sent, and no answer is recorded (S47).
+	// Request is the open request: it may have been sent, and no response is recorded (S47).
 	Request Request `json:"request,omitzero"`
 }
 
@@ -27,8 +27,8 @@ type Request struct {
 	Type       resource.RequestType `json:"type"`
 	Execution  string               `json:"execution"`
 	Properties value.Map            `json:"properties,omitempty"` // sealed
-	Old        value.Map            `json:"old,omitempty"`        // of an Update; sealed
-	Bucket     string               `json:"bucket,omitempty"`     // of the answer, whose key follows from ID
+	Old        value.Map            `json:"old,omitempty"`        // the previous properties, for an Update; sealed
+	Bucket     string               `json:"bucket,omitempty"`     // receives the response, under a key derived from ID
 	SentAt     time.Time            `json:"sentAt"`
 	Deadline   time.Time            `json:"deadline"`
 	URLExpires time.Time            `json:"urlExpires,omitzero"`
@@ -48,7 +48,7 @@ func (r *Record) OpenRequest() *Request {
 	return &r.Custom.Request
 }
 
-// SetRequest opens a request, or closes it with the zero Request. Copies of the record keep what they had.
+// SetRequest stores an open request, or clears it if q is zero. Copies of the record are not affected.
 func (r *Record) SetRequest(q Request) {
 	custom := *r.Custom
 	custom.Request = q

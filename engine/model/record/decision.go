@@ -8,7 +8,8 @@ import (
 	"reclaim/engine/model/verdict"
 )
 
-// Decision is the user's answer for one uncertain record. It is valid only for this revision and this input hash (S17).
+// Decision is the user's answer for one uncertain record. The decision expires when the record's revision or the
+// evidence changes, because the user has not seen the new state (S17).
 type Decision struct {
 	Stack     StackID      `json:"stack"`
 	ID        string       `json:"id"`
@@ -17,13 +18,13 @@ type Decision struct {
 	InputHash string       `json:"facts"` // hash of Finding.InputHash
 	Verdict   verdict.Kind `json:"verdict"`
 	Choice    action.Kind  `json:"choice"`
-	Physical  string       `json:"physical,omitempty"` // which candidate
+	Physical  string       `json:"physical,omitempty"` // the physical ID of the chosen candidate
 	Entered   string       `json:"entered,omitempty"`  // an ID that the user typed
 	Note      string       `json:"note,omitempty"`
 	Who       string       `json:"who"`
 	At        time.Time    `json:"at"`
 	Looks     []Look       `json:"looks"`
-	Execution string       `json:"execution,omitempty"` // that carried it out
+	Execution string       `json:"execution,omitempty"` // the run that applied the decision
 	Outcome   string       `json:"outcome,omitempty"`
 }
 
@@ -34,7 +35,8 @@ type Look struct {
 	Result string    `json:"result"`
 }
 
-// Evidence is an acknowledgement that a run could not commit (S34, S36). Recovery reads it; it never changes a record by itself.
+// Evidence identifies an object whose create AWS acknowledged after the run had lost its lock or its store (S34, S36).
+// Only a recovery applies evidence to a record.
 type Evidence struct {
 	Seq       uint64            `json:"seq"`
 	At        time.Time         `json:"at"`

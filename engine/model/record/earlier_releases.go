@@ -13,14 +13,16 @@ func (b *Basis) Wanted() Guards {
 	return b.Guards
 }
 
-// HasOnlyEarlierGuard reports whether those releases would obey all that a run stores, once it has CDK.Protected. Only the protection
-// of a CDK app's stack lasts there, since a deploy of anything else lifts it. A destroy or a rollback only repeats what is stored.
+// HasOnlyEarlierGuard reports whether CDK.Protected can express all of the run's guards, so that releases up to 70d41be6
+// would obey them. Those releases keep the protection only for a CDK stack. A destroy or a rollback also qualifies,
+// because it only repeats the stored guards.
 func (h *Lock) HasOnlyEarlierGuard() bool {
 	isOnlyProtected := !h.NeedsUpgrade && slices.Equal(h.Basis.Guards, Guards{Protection})
 	return isOnlyProtected && (h.Basis.CDK.Stack != "" || h.Verb == VerbDestroy || h.Verb == VerbRollback)
 }
 
-// protectedByEarlierRelease goes by the rule of those releases: any deploy that was not refused could lift the protection.
+// protectedByEarlierRelease reports whether runs of releases up to 70d41be6 left termination protection on. In those
+// releases, any deploy that was not refused could turn the protection off.
 func protectedByEarlierRelease(runs []Execution) bool {
 	last := lastInEffect(runs, func(e *Execution) bool {
 		if e.Basis.CDK.Protected {

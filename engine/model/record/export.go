@@ -14,14 +14,15 @@ import (
 // history.
 const ExportFormat = 7
 
-// Export is a store's content without its plans. The same state always gives the same value. Secrets are keyed hashes.
+// Export is a portable copy of a store, without its plans. Equal stores produce equal exports. Secrets appear only as
+// keyed hashes.
 type Export struct {
 	Format    int      `json:"reclaimExport"`
 	Store     string   `json:"store"`     // ID of the store it was taken from
-	Ancestors []string `json:"ancestors"` // of that store
+	Ancestors []string `json:"ancestors"` // the IDs of that store's ancestors
 	// LeftOut names what the export omits.
 	LeftOut []string `json:"leftOut"`
-	// JournalSeq and EvidenceSeq are the last numbers issued.
+	// JournalSeq and EvidenceSeq are the highest sequence numbers that the store has issued.
 	JournalSeq  uint64        `json:"journalSeq"`
 	EvidenceSeq uint64        `json:"evidenceSeq"`
 	Stacks      []StackExport `json:"stacks"` // in the order of the store
@@ -32,9 +33,9 @@ type Export struct {
 // StackExport is one stack of an Export.
 type StackExport struct {
 	Stack      StackID     `json:"stack"`
-	Epoch      uint64      `json:"epoch"` // the last one issued; it must never decrease (S33)
+	Epoch      uint64      `json:"epoch"` // the newest lock's number, which must never decrease (S33)
 	Lock       *Lock       `json:"hold,omitempty"`
-	KeyID      string      `json:"keyId,omitempty"` // of its hash key, unless that is the store's first
+	KeyID      string      `json:"keyId,omitempty"` // identifies the stack's hash key; "" for the store's first key
 	Records    []Record    `json:"records"`
 	Tombstones []Tombstone `json:"tombstones"`
 	Journal    []Step      `json:"journal"`
@@ -96,7 +97,7 @@ func withPosition(b []byte, err error) error {
 	return err
 }
 
-// lineOf says where a byte offset is.
+// lineOf formats a byte offset as a line and a column.
 func lineOf(b []byte, offset int64) string {
 	before := b[:min(max(offset, 0), int64(len(b)))]
 	return fmt.Sprintf("line %d, column %d", 1+bytes.Count(before, []byte("\n")), 1+len(before)-(1+bytes.LastIndexByte(before, '\n')))
@@ -157,7 +158,7 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 	return nil
 }
 
-// lockFits reports whether the stack's lock is its own, names a run, and has an epoch that was issued.
+// lockFits reports whether the lock belongs to this stack, names a run, and has an epoch that the store has issued.
 func (s *StackExport) lockFits() bool {
 	return s.Lock.Stack == s.Stack && s.Lock.Execution != "" && s.Lock.Epoch <= s.Epoch
 }
@@ -189,7 +190,7 @@ func (c *exportCheck) records(at string, s *StackExport) error {
 	return nil
 }
 
-// history checks what is numbered. Numbers are unique within a stack.
+// history validates the stack's tombstones, journal and evidence, including their sequence numbers.
 func (c *exportCheck) history(at string, s *StackExport) error {
 	steps := map[uint64]bool{}
 	evidence := map[uint64]bool{}

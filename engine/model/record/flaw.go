@@ -35,7 +35,7 @@ type Flaw struct {
 	Where  string   `json:"where,omitempty"` // key in the store, or path of a file
 	Text   string   `json:"text"`            // what is wrong, one sentence
 	Remedy string   `json:"remedy"`          // the next step
-	// Fixes are commands that fix it, without the program's name and the flags for store and cloud.
+	// Fixes has the arguments of each command that fixes the flaw, without the flags for the store and the cloud.
 	Fixes [][]string `json:"-"`
-	Next  []string   `json:"next,omitempty"` // Ways as whole command lines; the caller fills it in
+	Next  []string   `json:"next,omitempty"` // Fixes as complete command lines; set by the caller
 }

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// GuardKey is the key of reclaim.yaml under which a guard stands. Stores and plans keep these values.
+// GuardKey is the key that declares a guard in reclaim.yaml. The values are stored, so they must not change.
 type GuardKey string
 
 // The keys of a stack's guards.
@@ -27,7 +27,8 @@ func GuardKeys() []GuardKey {
 	return []GuardKey{GuardProtect, NeverUpdate, NeverReplace, NeverDelete, GuardAlarms, GuardAlarmTime}
 }
 
-// A Guard is one thing that a stack forbids or watches.
+// A Guard is one restriction on a stack's deploys, such as a resource that must never be replaced, or an alarm that must
+// not fire.
 type Guard struct {
 	Key   GuardKey `json:"key"`
 	Value string   `json:"value,omitempty"` // a pattern, an alarm or a duration; "" for GuardProtect
@@ -36,10 +37,10 @@ type Guard struct {
 // Protection is termination protection.
 var Protection = Guard{Key: GuardProtect}
 
-// Guards is a set. More of them never allow more, so a run obeys two sets together by obeying their union.
+// Guards is a set of guards. Adding a guard never permits anything, so obeying a union obeys both sets.
 type Guards []Guard
 
-// And returns the union, in a fixed order. It is nil if that is empty.
+// And returns the sorted union of g and more, or nil if both are empty.
 func (g Guards) And(more ...Guard) Guards {
 	all := slices.SortedFunc(slices.Values(slices.Concat(g, more)), func(a, b Guard) int {
 		return cmp.Or(cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
@@ -47,7 +48,7 @@ func (g Guards) And(more ...Guard) Guards {
 	return slices.Compact(all)
 }
 
-// Without returns those that others lack.
+// Without returns the guards of g that are not in others.
 func (g Guards) Without(others Guards) Guards {
 	dropped := make(map[Guard]bool, len(others))
 	for _, guard := range others {
@@ -56,12 +57,12 @@ func (g Guards) Without(others Guards) Guards {
 	return lists.Filter(g, func(guard Guard) bool { return !dropped[guard] })
 }
 
-// Under returns those that have one of the keys.
+// Under returns the guards that have one of the keys.
 func (g Guards) Under(keys ...GuardKey) Guards {
 	return lists.Filter(g, func(guard Guard) bool { return slices.Contains(keys, guard.Key) })
 }
 
-// Values returns what stands under a key.
+// Values returns the values of the guards that have a key.
 func (g Guards) Values(key GuardKey) (values []string) {
 	for _, guard := range g.Under(key) {
 		values = append(values, guard.Value)
@@ -69,10 +70,10 @@ func (g Guards) Values(key GuardKey) (values []string) {
 	return values
 }
 
-// Protect reports whether they include termination protection.
+// Protect reports whether the guards include termination protection.
 func (g Guards) Protect() bool { return slices.Contains(g, Protection) }
 
-// AlarmTime is how long the alarms are watched after the last change. Of several times the longest counts.
+// AlarmTime returns how long a deploy monitors the alarms after its last change. The longest setting applies.
 func (g Guards) AlarmTime() (longest time.Duration) {
 	for _, text := range g.Values(GuardAlarmTime) {
 		if d, err := time.ParseDuration(text); err == nil { // Only valid times are stored.
@@ -82,7 +83,7 @@ func (g Guards) AlarmTime() (longest time.Duration) {
 	return longest
 }
 
-// Fitting returns a function that finds the guards whose patterns fit a resource, by its name in any of the tables.
+// Fitting returns a function that lists the guards whose patterns match a resource's name in any of the tables.
 func (g Guards) Fitting(tables ...*names.Table) func(id, typ string) Guards {
 	var tests []func(id, typ string) bool
 	for _, guard := range g {
@@ -100,19 +101,19 @@ func (g Guards) Fitting(tables ...*names.Table) func(id, typ string) Guards {
 	}
 }
 
-// GivenGuards are what reclaim.yaml and a CDK app say about a stack's guards. The zero value says nothing.
+// GivenGuards are the guard settings in reclaim.yaml and in a CDK app. The zero value changes no stored guard.
 type GivenGuards struct {
-	Keys   []GuardKey // those that are present, even as false or as an empty list
+	Keys   []GuardKey // the keys that are present, even if false or empty
 	Guards Guards
 }
 
-// With adds a key and what stands under it.
+// With returns g with a key and its values added.
 func (g GivenGuards) With(key GuardKey, values ...string) GivenGuards {
 	guards := lists.Map(values, func(value string) Guard { return Guard{key, value} })
 	return GivenGuards{Keys: append(slices.Clip(g.Keys), key), Guards: g.Guards.And(guards...)}
 }
 
-// WithProtection adds a setting of termination protection. Of two settings, the one that protects wins.
+// WithProtection returns g with a setting for termination protection. If two settings disagree, protection is on.
 func (g GivenGuards) WithProtection(on bool) GivenGuards {
 	if on {
 		return g.With(GuardProtect, Protection.Value)
@@ -128,14 +129,15 @@ func (g GivenGuards) WithAlarmTime(d time.Duration) GivenGuards {
 	return g.With(GuardAlarmTime, d.String())
 }
 
-// Apply returns the guards that a stack is to have, and the stored ones that it is to lose. An absent key keeps its stored value.
+// Apply returns the stack's new guards, and the stored guards that the settings remove. A key that is absent from the
+// settings keeps its stored value.
 func (g GivenGuards) Apply(stored Guards) (wanted, lifted Guards) {
 	lifted = stored.Under(g.Keys...).Without(g.Guards)
 	return stored.Without(lifted).And(g.Guards...), lifted
 }
 
-// StoredGuards returns the guards that a stack has by its runs. Any run adds its own, however it ends. Only a whole deploy of the
-// user's files that ends well lifts any (S80).
+// StoredGuards computes a stack's current guards from its runs. Every run adds its guards, even if the run fails. Only a
+// successful deploy of the whole stack, without --as-of, removes individual guards (S80).
 func StoredGuards(runs []Execution) (stored Guards) {
 	first := slices.IndexFunc(runs, func(e Execution) bool { return len(e.Basis.Guards)+len(e.Basis.Lifts) > 0 })
 	if first < 0 {
@@ -163,7 +165,7 @@ func StoredGuards(runs []Execution) (stored Guards) {
 // Obeyed returns all guards that a run with this basis obeys.
 func (b *Basis) Obeyed() Guards { return b.Wanted().And(b.Lifts...) }
 
-// Unwatched returns the newest deploy that has changed the stack without a passed watch of its alarms, or nil.
+// Unwatched returns the newest deploy whose changes are live but have not passed alarm monitoring, or nil.
 func Unwatched(runs []Execution) *Execution {
 	for i := range slices.Backward(runs) {
 		switch e := &runs[i]; {

@@ -12,7 +12,7 @@ import (
 // ImportedStack is a CloudFormation stack whose resources an import records.
 type ImportedStack struct {
 	ID     string `json:"id"`
-	Digest string `json:"digest"` // of its resources' IDs
+	Digest string `json:"digest"` // a digest of the IDs of the stack's resources
 }
 
 // ImportedObject is a resource of CloudFormation's stack at the time of an import.
@@ -20,14 +20,15 @@ type ImportedObject struct {
 	ID       string `json:"id"`
 	Type     string `json:"type"`
 	Physical string `json:"physical"`
-	// Listed is CloudFormation's own physical ID, which for some types is another. Earlier releases stored none.
+	// Listed is the physical ID that CloudFormation lists, which differs from Physical for some types. Earlier releases
+	// did not store it.
 	Listed string `json:"listed,omitempty"`
-	// Drifted is set if the object was not as CloudFormation's template says.
+	// Drifted is set if the object differed from CloudFormation's template.
 	Drifted bool `json:"drifted,omitempty"`
 }
 
-// Imported returns the stacks of the last import, parents first. It is nil if that import did not end well,
-// or if records may have been dropped since: CloudFormation must not give up a resource that no record has.
+// Imported returns the CloudFormation stacks of the last import, parents first. It returns nil if that import failed or
+// records may have been dropped since, because CloudFormation must not release a resource that has no record.
 func Imported(runs []Execution) []ImportedStack {
 	for _, e := range slices.Backward(runs) {
 		if e.completed(VerbImport) {
@@ -42,7 +43,7 @@ func Imported(runs []Execution) []ImportedStack {
 	return nil
 }
 
-// TrialOutputs returns the outputs that CloudFormation's stack had at the import, as long as it has not let go.
+// TrialOutputs returns the CloudFormation stack's outputs at the time of the import, or nil once the trial has ended.
 func TrialOutputs(runs []Execution) []Output {
 	for _, e := range slices.Backward(runs) {
 		if e.EndsImport() {
@@ -58,12 +59,12 @@ func TrialOutputs(runs []Execution) []Output {
 // CallDeleteStack is the journal's name for the call that deletes CloudFormation's stack.
 const CallDeleteStack = "DeleteStack"
 
-// StepStackGone notes that CloudFormation's stack is gone, whoever has deleted it.
+// StepStackGone names the step that records that the CloudFormation stack no longer exists.
 func StepStackGone(name string) string { return "import:" + name + ":gone" }
 
-// LettingGo reports whether an unfinished import may have deleted CloudFormation's stack, or has found it deleted. The stack of an importer
-// counts too, since its trial would have to end first. Only finishing the import is then sure to work.
-// It skips damaged entries.
+// LettingGo reports whether an unfinished import may already have deleted the CloudFormation stack, or found it deleted.
+// If so, the user must finish the import instead of ending the trial. The stack's TrialImporters are checked too,
+// because their trials would have to end first. Damaged entries are skipped.
 func LettingGo(v View, id StackID) (bool, error) {
 	importers, err := TrialImporters(v, id)
 	if err != nil {
@@ -100,8 +101,8 @@ func stackMayBeGone(v View, id StackID) (bool, error) {
 	return slices.ContainsFunc(steps, isSign), SkipDamaged(err)
 }
 
-// LastTrialWithDeploy returns the first run and the last deploy of the newest ended trial that had one.
-// Both are nil if there is none, or if the stack has been exported or deleted since.
+// LastTrialWithDeploy finds the newest ended trial that included a deploy, and returns the trial's first run and last
+// deploy. Both are nil if there is no such trial, or if the stack was exported or destroyed since.
 func LastTrialWithDeploy(runs []Execution) (began, deployed *Execution) {
 	for i, e := range slices.Backward(runs) {
 		if !e.endsStack() {
@@ -117,7 +118,7 @@ func LastTrialWithDeploy(runs []Execution) (began, deployed *Execution) {
 	return nil, nil
 }
 
-// ImportedSince reports whether an import was finished after a time, and the stack is still Reclaim's alone.
+// ImportedSince reports whether an import finished after a time, and only Reclaim has managed the stack since.
 func ImportedSince(runs []Execution, at time.Time) bool {
 	for _, e := range slices.Backward(runs) {
 		if e.HandsOver() || e.BeginsTrial() {
@@ -130,7 +131,8 @@ func ImportedSince(runs []Execution, at time.Time) bool {
 	return false
 }
 
-// LeftSince reports whether an export or a trial has ended with the stack in CloudFormation after a time, even if it has come back.
+// LeftSince reports whether an export or an ended trial left the stack to CloudFormation after a time, even if the stack
+// was imported again later.
 func LeftSince(runs []Execution, at time.Time) bool {
 	for i, e := range runs {
 		leaves := e.HandsOver() || e.givesUpTrial(runs[:i])
@@ -151,12 +153,14 @@ func EndsTrial(runs []Execution, run string) bool {
 	return i >= 0 && runs[i].Verb == VerbDestroy && CustodyOf(runs[:i]).IsOnTrial()
 }
 
-// BeginsTrial reports whether a run records objects that CloudFormation's stack has too: an import, or a rebuild that has found such.
+// BeginsTrial reports whether the run records objects that a CloudFormation stack also manages. An import does that, and
+// so does a rebuild that finds such objects.
 func (e *Execution) BeginsTrial() bool {
 	return e.Verb == VerbImport || (e.Verb == VerbRebuild && len(e.Basis.Imported) > 0)
 }
 
-// TrialRebuilt reports whether a stack is on trial with records from a rebuild. Those lack what tags cannot find, so the trial can only end.
+// TrialRebuilt reports whether the records of a stack on trial come from a rebuild. A rebuild misses objects that tags
+// cannot find, so the user can end such a trial but cannot finish the import.
 func TrialRebuilt(runs []Execution) bool {
 	for _, e := range slices.Backward(runs) {
 		if e.BeginsTrial() || e.EndsImport() {
@@ -166,12 +170,12 @@ func TrialRebuilt(runs []Execution) bool {
 	return false
 }
 
-// EndsImport reports whether a run leaves the stack to one side alone: CloudFormation has let go, or Reclaim has dropped its records.
+// EndsImport reports whether the run ended a trial, either by finishing the import or by dropping the records.
 func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
 
-// TrialImporters names the stacks that import a stack's exports or read its outputs, however indirectly, and that are on trial too.
-// Each comes before those that it imports from. Their imports must finish first, and their trials may use what only its own has added.
-// No resource is lost if one is missing, so it skips damaged entries.
+// TrialImporters returns the other stacks on trial that use a stack's outputs, directly or indirectly, with consumers
+// before their producers. Their imports must finish first, and they may use outputs that only this stack's trial has
+// added. Damaged entries are skipped, because a missing stack loses no resource.
 func TrialImporters(v View, id StackID) ([]string, error) {
 	importers := map[string][]string{} // by exporter
 	ids, err := v.Stacks()
@@ -197,7 +201,7 @@ func TrialImporters(v View, id StackID) ([]string, error) {
 	return order[:len(order)-1], nil
 }
 
-// ImportArgs are the arguments that import a stack or finish its import, together with those of the stacks that import from it.
+// ImportArgs returns the arguments of the command that imports a stack and its TrialImporters from CloudFormation.
 func ImportArgs(stack string, importers ...string) []string {
 	return slices.Concat([]string{"import", "--from-cloudformation"}, importers, []string{stack})
 }

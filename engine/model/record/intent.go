@@ -9,36 +9,37 @@ import (
 	"reclaim/engine/model/verdict"
 )
 
-// Intent is a create, written before it is sent. Only Attempts changes afterwards.
+// Intent describes a create request. A run commits the intent before it sends the request, so that a recovery can find
+// the object after a crash. Only Attempts changes afterwards.
 type Intent struct {
 	Nonce     string        `json:"nonce"`
 	Token     string        `json:"token,omitempty"`
-	Body      string        `json:"body,omitempty"` // keyed hash of the request body, if the type can give it
+	Body      string        `json:"body,omitempty"` // keyed hash of the request body, for a resource.Bodied provider
 	Execution string        `json:"execution"`
 	At        time.Time     `json:"at"`
 	Offset    time.Duration `json:"offset"` // service's clock minus ours, at the preflight
 	Name      string        `json:"name,omitempty"`
-	Key       resource.Key  `json:"key,omitempty"` // pinned; empty for Assigned
-	Params    value.Map     `json:"params"`        // being sent; sealed
+	Key       resource.Key  `json:"key,omitempty"` // the new object's key; empty if the service assigns it
+	Params    value.Map     `json:"params"`        // the params of the request; sealed
 	Preflight Preflight     `json:"preflight"`
 	Attempts  []Attempt     `json:"attempts"`
-	// DeleteFirst is set when this generation replaces one that was deleted for it.
+	// DeleteFirst is set if the previous generation was deleted to make room for this generation.
 	DeleteFirst bool `json:"deleteFirst,omitempty"`
-	// Replaces is the generation that this one was made to replace; 0 for none. A rollback makes it current again (S23).
+	// Replaces is the generation that this create replaces, or 0. A rollback restores that generation (S23).
 	Replaces int `json:"replaces,omitempty"`
 }
 
-// Preflight is the result of the read before a create (S5).
-// After a search that may have missed objects, At and Absent are not set: it shows only what was there, not what was not.
+// Preflight is the result of the read before a create (S5). An incomplete search cannot prove that an object is absent,
+// so it sets neither At nor Absent.
 type Preflight struct {
 	At       time.Time          `json:"at,omitzero"`        // the service's time of the read; zero for an empty list
-	Absent   bool               `json:"absent"`             // nothing at the key
+	Absent   bool               `json:"absent"`             // no object existed at the key
 	Existing []string           `json:"existing,omitempty"` // Assigned: IDs of the objects that were already there
-	Identity *resource.Identity `json:"identity,omitempty"` // what was at the key
-	Source   string             `json:"source"`             // "GetRole"
+	Identity *resource.Identity `json:"identity,omitempty"` // the object that existed at the key
+	Source   string             `json:"source"`             // the read's operation, such as "GetRole"
 }
 
-// Attempt is one try of a create.
+// Attempt is one sending of a create request.
 type Attempt struct {
 	N         int             `json:"n"`
 	Execution string          `json:"execution"`
@@ -49,17 +50,17 @@ type Attempt struct {
 	Message   string          `json:"message,omitempty"`
 	// Request is the service's ID of an asynchronous request, once it is known.
 	Request string `json:"request,omitempty"`
-	// Spent is set once the request has ended: the token will always give the same answer.
+	// Spent is set once the request has ended. Repeating its client token would only return the same result.
 	Spent bool `json:"spent,omitempty"`
 }
 
-// MaybeExecuted reports whether the attempt can have made something.
+// MaybeExecuted reports whether the attempt may have created an object.
 func (a Attempt) MaybeExecuted() bool {
 	return a.Outcome != verdict.Rejected && a.Outcome != verdict.Exists
 }
 
-// Settled returns the intent of a finished create without its key and params, which the record has,
-// and without the IDs of older objects, which may be thousands.
+// Settled returns a smaller copy of a finished create's intent. The copy omits the key and params, which the record now
+// has, and Preflight.Existing, which can list thousands of IDs.
 func (i *Intent) Settled() *Intent {
 	if i == nil {
 		return nil
@@ -92,8 +93,8 @@ func (i *Intent) Last() *Attempt {
 	return &i.Attempts[len(i.Attempts)-1]
 }
 
-// Maker returns the run that created the object: the acknowledged one, or else the only one whose attempts may have been executed. It is
-// the intent's own run if none may have been, and "" if several.
+// Maker returns the ID of the run that created the object: the run whose attempt was acknowledged, or else the only run
+// whose attempts may have been executed. It returns "" if several runs qualify, and the intent's run if none does.
 func (i *Intent) Maker() string {
 	maker := ""
 	for _, a := range i.Attempts {
@@ -118,10 +119,10 @@ func (i *Intent) Confirmed() bool {
 	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome == verdict.Acknowledged })
 }
 
-// MaybeExecuted reports whether any attempt can have made something.
+// MaybeExecuted reports whether any attempt may have created an object.
 func (i *Intent) MaybeExecuted() bool { return slices.ContainsFunc(i.Attempts, Attempt.MaybeExecuted) }
 
-// Unanswered reports whether an attempt got no answer, so that it may still run.
+// Unanswered reports whether an attempt got no response, so that AWS may still execute it.
 func (i Intent) Unanswered() bool {
 	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.MaybeExecuted() && a.Outcome != verdict.Acknowledged })
 }

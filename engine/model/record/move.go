@@ -7,14 +7,14 @@ import (
 
 // Address is where a resource is recorded, within one scope.
 type Address struct {
-	Stack string `json:"stack"` // its name
+	Stack string `json:"stack"` // the stack's name
 	ID    string `json:"id"`
 }
 
-// String is the written form, STACK:ID.
+// String formats the address as STACK:ID.
 func (a Address) String() string { return a.Stack + ":" + a.ID }
 
-// In is the address as a user of one stack writes it: without the stack if that is the same.
+// In formats the address for a message about a stack. It omits the stack's name if the address is in that stack.
 func (a Address) In(stack string) string {
 	if a.Stack == stack {
 		return a.ID
@@ -22,16 +22,16 @@ func (a Address) In(stack string) string {
 	return a.String()
 }
 
-// Move gives all records of a resource another address. The objects stay as they are.
+// Move gives all records of a resource a new address, without changing the objects in AWS.
 type Move struct {
 	From Address `json:"from"`
 	To   Address `json:"to"`
-	// Gen and Physical are those of the current version, so that a plan moves only the object that it has shown.
+	// Gen and Physical identify the current generation, so that a run moves only the object that its plan showed.
 	Gen      int    `json:"gen,omitempty"`
 	Physical string `json:"physical,omitempty"`
-	// Back is set if a rollback or --as-of makes the move, in order to reverse earlier ones.
+	// Back is set if a rollback or --as-of makes this move to reverse earlier moves.
 	Back bool `json:"back,omitempty"`
-	// Implied is set if nobody has asked for the move. The plan makes it because the service would refuse to create a new revision.
+	// Implied is set if the plan added the move itself, because the service would refuse to create an equal revision.
 	Implied bool `json:"implied,omitempty"`
 }
 
@@ -43,8 +43,8 @@ func (m Move) String() string {
 	return m.From.ID + "=" + m.To.ID
 }
 
-// NamesStacks reports whether the written form needs the stacks. Without them, the part of a construct's name before a colon,
-// as in Fn/SqsEventSource:Jobs, would be read as one.
+// NamesStacks reports whether String must include the stacks' names. A move within one stack needs them if an ID has a
+// colon, as in Fn/SqsEventSource:Jobs, because the text before the colon would be parsed as a stack.
 func (m Move) NamesStacks() bool {
 	return m.BetweenStacks() || strings.Contains(m.From.ID+m.To.ID, ":")
 }
@@ -58,13 +58,14 @@ func (m Move) Involves(stack string) bool { return m.From.Stack == stack || m.To
 // Departure says that a resource has left an address.
 type Departure struct {
 	From      Address `json:"from"`
-	Gen       int     `json:"gen"` // the newest version that moved; later ones were created at the new address
+	Gen       int     `json:"gen"` // the newest generation that moved; later ones began at the new address
 	Execution string  `json:"execution"`
 	Construct string  `json:"construct,omitempty"` // its path in a CDK app at that time
 	Back      bool    `json:"back,omitempty"`      // as in Move
 }
 
-// BeforeImport returns the departure as an imported record has it. An import counts versions anew, so none of them has moved.
+// BeforeImport returns the departure for a newly imported record. An import restarts the generation numbers, so Gen
+// becomes 0.
 func (d Departure) BeforeImport() Departure {
 	d.Gen = 0
 	return d
@@ -78,7 +79,7 @@ func (r *Record) IDAtImport() string {
 	return r.ID
 }
 
-// MovesSinceImport leaves out the moves that the object made before it was handed to CloudFormation.
+// MovesSinceImport returns the resource's moves, except those before its last import from CloudFormation.
 func (r *Record) MovesSinceImport() []Departure {
 	return slices.DeleteFunc(slices.Clone(r.MovedFrom), func(d Departure) bool { return d.Gen == 0 })
 }
@@ -86,7 +87,7 @@ func (r *Record) MovesSinceImport() []Departure {
 // Transit describes an unfinished move between stacks, as stored in one stack's tombstone.
 type Transit struct {
 	Move Move `json:"move"`
-	// Record is set in the source, which has given it up. It has its new address already.
+	// Record is the moving record, already with its new address. Only the source stack's tombstone has it.
 	Record *Record `json:"record,omitempty"`
 }
 
@@ -143,5 +144,5 @@ func (r *Record) MovedIn() bool {
 	return slices.ContainsFunc(r.MovedFrom, func(d Departure) bool { return d.From.Stack != r.Stack.Name && r.Gen <= d.Gen })
 }
 
-// StepMove is the step that takes a record or tombstone from its address, or puts it at the new one.
+// StepMove names the step that removes a record or tombstone from its old address, or adds it at the new address.
 func StepMove(id string) string { return "state:move:" + id }

@@ -12,10 +12,10 @@ type Output struct {
 	Name        string      `json:"name"`
 	Value       value.Value `json:"value"`
 	Description string      `json:"description,omitempty"`
-	Export      string      `json:"export,omitempty"` // the name by which other stacks find it
+	Export      string      `json:"export,omitempty"` // the export name, or ""
 }
 
-// LastOutputs returns the outputs of a stack's last deploy, without those that a later run has ended.
+// LastOutputs returns a stack's newest stored outputs, except those that a later run has invalidated.
 func LastOutputs(runs []Execution) []Output {
 	var stale []string
 	for _, e := range slices.Backward(runs) {
@@ -33,7 +33,8 @@ func HasExports(v View, id StackID) (bool, error) {
 	return slices.ContainsFunc(LastOutputs(runs), func(o Output) bool { return o.Export != "" }), err
 }
 
-// Stands reports whether a stack's outputs and imports are in force: it has records, or it was deployed without any resource.
+// Stands reports whether a stack still exists, so that its outputs and imports apply. A stack exists if it has records,
+// or if it was last deployed from a template without resources.
 func Stands(v View, id StackID, runs []Execution) (bool, error) {
 	records, bad, err := v.Records(id)
 	return len(records)+len(bad) > 0 || DeployedLast(runs), err

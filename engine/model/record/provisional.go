@@ -17,7 +17,7 @@ func UnreleasedRuns(runs []Execution) (ids []string) {
 	return ids
 }
 
-// finishesRelease reports whether a run brought every resource of a template to what that template says. Deletes may be left.
+// finishesRelease reports whether the run completed all creates and updates of the whole stack. Deletes may remain.
 func (e *Execution) finishesRelease() bool {
 	if e.Verb != VerbDeploy {
 		return e.Complete()

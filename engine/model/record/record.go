@@ -1,12 +1,14 @@
-// Package record defines what a store keeps, and the [Store] interface.
+// Package record defines the data that a store keeps, and the [Store] interface.
 //
-// A [Record] is one generation of one resource; a replacement makes the next generation. Before a create is sent, the record gets an
-// [Intent] with a nonce, the one-time tag that later proves ownership. Each change commits with a journal [Step]. A run, or [Execution],
-// must have the stack's lock, a [Lock]. A dropped record whose object may exist leaves a [Tombstone].
+// An object is a physical resource in AWS, and its params are its properties. A [Record] tracks one object, which is one
+// generation of a template's resource; a replacement creates the next generation. Before a create is sent, the record
+// gets an [Intent] with a nonce, the one-time tag that later proves ownership. Each change is committed with a journal
+// [Step], by a run ([Execution]) that holds the stack's [Lock]. A dropped record whose object may still exist leaves a
+// [Tombstone]. A value is sealed if its secrets have been replaced by keyed hashes.
 //
-// The types only describe: nothing here reads a clock, a file or a cloud. Stores keep their JSON names and values, so those must never
-// change. Start with Record in record.go, then Store in store.go. A new member of Record also goes into encode.go and decode.go, which
-// write and read its JSON without reflection.
+// Nothing in this package reads a clock, a file or a cloud. Stores keep these types as JSON, so member names and code
+// values must never change. Functions that take a stack's runs expect the oldest run first. Start with Record in
+// record.go, and then read Store in store.go.
 package record
 
 import (
@@ -19,16 +21,16 @@ import (
 	"reclaim/engine/model/verdict"
 )
 
-// StackID is name and scope (S1).
+// StackID identifies a stack by its name, account and Region (S1).
 type StackID struct {
 	Name  string         `json:"name"`
 	Scope resource.Scope `json:"scope"`
 }
 
-// String is the written form: orders-prod@123456789012/eu-west-1.
+// String formats the ID as NAME@SCOPE, such as orders-prod@123456789012/eu-west-1.
 func (s StackID) String() string { return s.Name + "@" + s.Scope.String() }
 
-// IsZero reports whether s names nothing.
+// IsZero reports whether the ID is empty.
 func (s StackID) IsZero() bool { return s.Name == "" }
 
 // Matches reports whether text, NAME or NAME@SCOPE as typed by a user, can mean s. The scope's endpoint may be left out.
@@ -39,13 +41,13 @@ func (s StackID) Matches(text string) bool {
 	return name == s.Name && scopeFits
 }
 
-// Status of a record.
+// Status is the stage of a record's life cycle.
 type Status string
 
 const (
-	Creating     Status = "creating"     // an intent is written; nothing acknowledged
+	Creating     Status = "creating"     // the intent is stored, and AWS has not acknowledged the create
 	Adopting     Status = "adopting"     // a take-over is in progress; Identity names the object
-	Acknowledged Status = "acknowledged" // the service gave key and ID; not yet synced or proven ours
+	Acknowledged Status = "acknowledged" // AWS returned the object's ID; further calls or checks remain
 	Created      Status = "created"
 	Updating     Status = "updating" // Pending is being written
 	Deleting     Status = "deleting"
@@ -55,17 +57,17 @@ const (
 // Unfinished reports whether a run still has work to do on the record.
 func (s Status) Unfinished() bool { return s != Created && s != Retired }
 
-// Origin says how a record came to have its object.
+// Origin says how the stack came to own a record's object.
 type Origin string
 
 const (
 	ByCreate Origin = "created"
-	ByAdopt  Origin = "adopted"  // never removed by a rollback
-	ByShare  Origin = "shared"   // another resource had the object already, and may still have the claim (S81)
-	Presumed Origin = "presumed" // verdict row 5; destroying or replacing it asks for its own approval
+	ByAdopt  Origin = "adopted"  // taken over or imported, so a rollback never deletes it
+	ByShare  Origin = "shared"   // another resource declared the object first, and may still claim it (S81)
+	Presumed Origin = "presumed" // probably ours, without proof; a delete or replacement needs a separate approval
 )
 
-// InFlight is a changing call that was journaled and whose outcome is not known.
+// InFlight is a mutating call that is in the journal, and whose outcome is not known yet.
 type InFlight struct {
 	Call      string        `json:"call"`
 	Execution string        `json:"execution"`
@@ -79,19 +81,20 @@ type InFlight struct {
 	DeleteRequest string `json:"deleteRequest,omitempty"`
 }
 
-// Lasting is what a rollback of a run leaves changed beside a resource. It is written before the call is sent.
+// Lasting describes a run's side effect on another object that a rollback cannot undo. It is stored before the call is
+// sent.
 type Lasting struct {
 	Run  string `json:"run"`
 	Text string `json:"text"`
 }
 
-// Retag describes an update that wrote only tags. It holds only until the next changing call moves Record.TouchedAt.
+// Retag describes an update that wrote only tags. It applies only while At equals Record.TouchedAt.
 type Retag struct {
 	At       time.Time `json:"at"`                // Record.TouchedAt after that update
 	EditedAt time.Time `json:"editedAt,omitzero"` // Record.EditedAt before that update
 }
 
-// Ref is a dependency.
+// Ref identifies one generation of a resource within a stack.
 type Ref struct {
 	ID  string `json:"id"`
 	Gen int    `json:"gen"`
@@ -110,8 +113,8 @@ type Record struct {
 	Stack  StackID `json:"stack"`
 	ID     string  `json:"id"`
 	Type   string  `json:"type"`
-	Gen    int     `json:"gen"` // from 1
-	Rev    uint64  `json:"rev"` // grows with each write; decisions bind to it
+	Gen    int     `json:"gen"` // the generation, starting at 1
+	Rev    uint64  `json:"rev"` // increases with each write, which expires a Decision
 	Seq    uint64  `json:"seq"` // journal sequence of the last write
 	Status Status  `json:"status"`
 	Origin Origin  `json:"origin,omitempty"`
@@ -122,24 +125,24 @@ type Record struct {
 	Identity resource.Identity `json:"identity,omitzero"`
 	Nonce    string            `json:"nonce,omitempty"` // the nonce on the object
 	Output   value.Map         `json:"output,omitempty"`
-	// Params are those of the last acknowledged write, sealed.
+	// Params are the sealed properties of the last acknowledged write.
 	Params value.Map `json:"params,omitempty"`
-	// Pending are params an unfinished write is sending, sealed.
+	// Pending are the sealed properties that an unfinished write is sending.
 	Pending value.Map `json:"pending,omitempty"`
-	// Filled is what earlier versions kept in place of an echo (diff.Filled).
+	// Filled is what earlier releases stored instead of an Echo; see diff.Filled.
 	Filled []string `json:"filled,omitempty"`
-	// Echo is what a read showed after the last write; nil where none did.
+	// Echo is how AWS returned the object after the last write, or nil if the object was not read.
 	Echo *Echo `json:"echo,omitempty"`
 	// Unconfirmed has the paths whose recorded values AWS may never have applied. A difference at such a path is not an
 	// outside change to keep (S66). It is never changed in place.
 	Unconfirmed []value.Path `json:"unconfirmed,omitempty"`
 	// Accepted are keyed hashes of the values that were set outside the template and that the user has accepted.
 	Accepted []string `json:"accepted,omitempty"`
-	// Resolved has a keyed hash of each param with secret references, as it was last sent; see secrets.go. It is never changed in place.
+	// Resolved has a keyed hash of the last value sent for each param that refers to a secret. The map is immutable.
 	Resolved map[string]string `json:"resolved,omitempty"`
 
-	Intent *Intent `json:"intent,omitempty"` // of the create; kept after it was acknowledged
-	// Former are intents that were given up for a new one and stay searchable (S15).
+	Intent *Intent `json:"intent,omitempty"` // the create request, which is kept after it succeeds
+	// Former are earlier intents. They are kept because AWS may still execute their requests late (S15).
 	Former   []Intent  `json:"former,omitempty"`
 	InFlight *InFlight `json:"inFlight,omitempty"`
 
@@ -147,35 +150,35 @@ type Record struct {
 	DeletionPolicy      string `json:"deletionPolicy,omitempty"`
 	UpdateReplacePolicy string `json:"updateReplacePolicy,omitempty"`
 
-	CreatedBy string    `json:"createdBy,omitempty"` // execution that made or adopted it
+	CreatedBy string    `json:"createdBy,omitempty"` // the run that created or adopted the object
 	AckedAt   time.Time `json:"ackedAt,omitzero"`    // when the create was acknowledged, local clock
-	TouchedAt time.Time `json:"touchedAt,omitzero"`  // last changing call sent or acknowledged
+	TouchedAt time.Time `json:"touchedAt,omitzero"`  // when the last mutating call was sent or acknowledged
 	UpdatedAt time.Time `json:"updatedAt"`
-	// Incomplete is the service's reason, if the object is half made.
+	// Incomplete is the service's error if the create failed but left an object.
 	Incomplete string `json:"incomplete,omitempty"`
 	// FailedUpdate is set if the last accepted update has failed.
 	FailedUpdate *FailedUpdate `json:"failedUpdate,omitempty"`
-	// ConflictsWith is a digest of the params of a replacement that the service refused to create beside this object (S22).
+	// ConflictsWith is a digest of a replacement's params, if AWS refused that create while this object exists (S22).
 	ConflictsWith string `json:"conflictsWith,omitempty"`
 	// RolledBack is set once the previous generation is current again and this one awaits deletion (S23).
 	RolledBack bool `json:"rolledBack,omitempty"`
 	// ToDelete is set if the record was made from a tombstone in order to delete its object.
 	ToDelete bool `json:"toDelete,omitempty"`
-	// DeleteRefused is set while the status is Deleting, if every call of the delete was certainly not run (S10).
+	// DeleteRefused is set if the status is Deleting, but AWS has certainly executed no call of the delete (S10).
 	DeleteRefused bool `json:"deleteRefused,omitempty"`
 	// Throwaway is set if a deploy of a throwaway stack sent the create. Nothing else sets it (S25).
 	Throwaway bool `json:"throwaway,omitempty"`
 	// Note is free text. No run writes it, but an imported store may have it.
 	Note string `json:"note,omitempty"`
-	// Running names a create request that no run has waited for yet (--no-wait).
+	// Running is the ID of a create request that no run has waited for yet, because of --no-wait.
 	Running string `json:"running,omitempty"`
-	// Construct is its path in a CDK app, from which its name comes. Records of earlier versions lack it.
+	// Construct is the resource's path in a CDK app, which provides its display name. Earlier releases stored none.
 	Construct string `json:"construct,omitempty"`
-	// HandsOver are the params that its UpdatePolicy leaves to others, so they are no drift. It is never changed in place.
+	// HandsOver lists the paths that the UpdatePolicy lets AWS change, which are not drift. The list is immutable.
 	HandsOver []value.Path `json:"handsOver,omitempty"`
 	// MovedFrom has the resource's former addresses, oldest first. It is never changed in place.
 	MovedFrom []Departure `json:"movedFrom,omitempty"`
-	// DroppedFrom says where and when the object has lost its record before, and then got it back. It is never changed in place.
+	// DroppedFrom lists each time that the record was dropped before being restored. The list is immutable.
 	DroppedFrom []Departure `json:"droppedFrom,omitempty"`
 	// TagsBehind is set from a move until the next update, which puts the new address into the object's tags.
 	TagsBehind bool `json:"tagsBehind,omitempty"`
@@ -185,9 +188,9 @@ type Record struct {
 	Retag Retag `json:"retag,omitzero"`
 	// Custom is nil unless this is a custom resource.
 	Custom *Custom `json:"custom,omitempty"`
-	// PendingRollout is work that must succeed before the last write counts as deployed, or nil.
+	// PendingRollout is the rollout that must succeed before the last write counts as deployed, or nil.
 	PendingRollout *PendingRollout `json:"follow,omitempty"`
-	// RolledOut is of the latest such work that has begun under an UpdatePolicy, or nil.
+	// RolledOut describes the latest rollout that began under an UpdatePolicy, or is nil.
 	RolledOut *RolledOut `json:"rolledOut,omitempty"`
 }
 
@@ -202,7 +205,7 @@ func (r *Record) EditedAt() time.Time {
 // DeleteBegun reports whether a delete may have been sent, and was not refused.
 func (r *Record) DeleteBegun() bool { return r.Status == Deleting && !r.DeleteRefused }
 
-// Uncertain reports whether a create or adoption has begun and is not acknowledged.
+// Uncertain reports whether a create, an adoption or a custom resource's request has begun without a recorded result.
 func (r *Record) Uncertain() bool {
 	return r.Status == Creating || r.Status == Adopting || r.OpenRequest() != nil
 }
@@ -220,8 +223,8 @@ func (r *Record) Refused() bool {
 	return true
 }
 
-// MadeNothing reports whether each try of the record's creates was refused, be it with "exists". Under a token that answer proves
-// nothing, because the SDK or a handler may have repeated the request and met its own object.
+// MadeNothing reports whether AWS refused every attempt to create the object. "Already exists" counts as a refusal only
+// without a client token. With a token, the SDK or a handler may have retried and found its own object.
 func (r *Record) MadeNothing() bool {
 	mayHaveMade := func(i Intent) bool {
 		toldExists := slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome == verdict.Exists })
@@ -230,7 +233,8 @@ func (r *Record) MadeNothing() bool {
 	return !slices.ContainsFunc(r.Intents(), mayHaveMade)
 }
 
-// Uncompared reports whether the record is Updating only because a rebuild or a take-over found its object, and no deploy has compared it yet.
+// Uncompared reports whether a rebuild or a take-over recorded the object, and no deploy has compared it with a template
+// yet. Such a record is Updating, although nothing was sent.
 func (r *Record) Uncompared() bool {
 	writing := r.Pending != nil || r.InFlight != nil || r.PendingRollout != nil
 	return r.Status == Updating && r.TouchedAt.IsZero() && !writing
@@ -244,7 +248,7 @@ func (r *Record) Restore() {
 	r.RolledBack = false
 	r.DeleteRefused = false
 	switch {
-	case r.isBeingCreated(): // The rest of its create is still to do.
+	case r.isBeingCreated(): // The status stays, because the create is still unfinished.
 	case r.Pending != nil || r.InFlight != nil || r.PendingRollout != nil:
 		r.Status = Updating
 	default:
@@ -252,17 +256,18 @@ func (r *Record) Restore() {
 	}
 }
 
-// RolledBackUnfinished reports whether a rollback has left the version in the middle of its create.
+// RolledBackUnfinished reports whether the generation was rolled back before its create had finished.
 func (r *Record) RolledBackUnfinished() bool { return r.RolledBack && r.isBeingCreated() }
 
 func (r *Record) isBeingCreated() bool { return r.Status == Creating || r.Status == Acknowledged }
 
-// Restorable reports whether a replaced version is surely still whole: no delete was tried, or all of it was refused.
+// Restorable reports whether a replaced generation is certainly intact: its delete was never sent, or was refused.
 func (r *Record) Restorable() bool {
 	return r.Status == Retired || (r.Status == Deleting && r.DeleteRefused)
 }
 
-// RollBack marks a version whose predecessor is current again. A finished one counts as replaced, so a later deploy can return to it.
+// RollBack marks a generation whose predecessor is current again. A fully created generation becomes Retired, so that a
+// later deploy can restore it.
 func (r *Record) RollBack() {
 	r.RolledBack = true
 	if r.Status == Created || r.Status == Updating {

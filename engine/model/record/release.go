@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// Release is the one command that a run was a part of. An automatic rollback has that of its deploy.
-// It is no part of Basis, because a saved plan can run in any command.
+// Release identifies the command that started a run, and so links the runs of an app's stacks. An automatic rollback
+// shares its deploy's Release. It is not part of Basis, because any command can run a saved plan.
 type Release struct {
 	ID     string    `json:"id"`
 	Began  time.Time `json:"began"`
-	Stacks []Member  `json:"stacks"` // all that the command selected, whether or not they were reached
-	// Undoes is the run that "rollback --release" has named, if that is the command.
+	Stacks []Member  `json:"stacks"` // every selected stack, even if it never started
+	// Undoes is the run that was passed to "rollback --release". It is "" for other commands.
 	Undoes string `json:"undoes,omitempty"`
 }
 
@@ -20,7 +20,7 @@ func (r *Release) IsRollback() bool { return r != nil && r.Undoes != "" }
 
 // Member is one stack of a Release.
 type Member struct {
-	Path  string  `json:"path"` // as flags name it
+	Path  string  `json:"path"` // the stack's name on the command line
 	Stack StackID `json:"stack"`
 	// Pending is set if the command meant to run this stack, because the stack had changes or no plan yet. Unchanged stacks get no run,
 	// so only this flag tells them from a stack that the command never reached. It is not set in a release of one stack.

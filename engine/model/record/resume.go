@@ -37,8 +37,8 @@ func (e *Execution) ResumeArgs(stack string) []string {
 	}
 }
 
-// Args returns the arguments that go on with the export, or cancel it. The export keeps its consent, so they have none.
-// further are stacks that have not begun, and so have nothing to cancel.
+// Args returns the arguments that continue or cancel the export. They include no approvals, because the export has
+// stored those. further lists the stacks that have not started, which a cancel omits.
 func (l *CFNExport) Args(stack string, cancel bool, further ...string) []string {
 	inv := command.Invocation{Verb: command.Export, Targets: []string{stack}}
 	inv.ToCloudFormation = true
@@ -53,7 +53,8 @@ func (l *CFNExport) Args(stack string, cancel bool, further ...string) []string 
 	return inv.Args()
 }
 
-// secretsOfAll names the secrets of a stack and of those after it. Each has its stack, since two may share a parameter's name.
+// secretsOfAll returns the secret parameters of this stack and the later stacks. Each has the form STACK:NAME, because
+// two stacks can use the same parameter name.
 func (l *CFNExport) secretsOfAll(stack string) []string {
 	name, _, _ := strings.Cut(stack, "@")
 	own := lists.Map(l.Secrets, func(secret string) string { return name + ":" + secret })

@@ -8,13 +8,13 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// Owner says which process runs an execution.
+// Owner identifies the process of a run, so that another process can check whether the run is still alive.
 type Owner struct {
 	User      string `json:"user"`
 	Host      string `json:"host"`
 	PID       int    `json:"pid"`
-	BootID    string `json:"bootId,omitempty"`    // of the running kernel
-	StartTick string `json:"startTick,omitempty"` // start time of the process, as the kernel says
+	BootID    string `json:"bootId,omitempty"`    // identifies the current boot of the machine
+	StartTick string `json:"startTick,omitempty"` // the process's start time, which reveals a reused PID
 	Space     string `json:"space,omitempty"`     // PID namespace, since each container has its own PIDs
 	Job       string `json:"job,omitempty"`       // link to the CI job
 }
@@ -23,73 +23,76 @@ type Owner struct {
 type Lock struct {
 	Stack     StackID   `json:"stack"`
 	Execution string    `json:"execution"`
-	Epoch     uint64    `json:"epoch"` // raised by every acquisition, a resume too (S33)
+	Epoch     uint64    `json:"epoch"` // increases each time the stack is locked, also by a resume (S33)
 	Verb      string    `json:"verb"`
 	Owner     Owner     `json:"owner"`
 	Since     time.Time `json:"since"`
-	Template  string    `json:"template,omitempty"` // path, to say what to run next
-	Plan      string    `json:"plan,omitempty"`     // fingerprint
-	Of        string    `json:"of,omitempty"`       // of a rollback: the execution that is rolled back
-	Only      []string  `json:"only,omitempty"`     // IDs that the run was limited to, to say what to run next; nil for all
-	Gen       int       `json:"gen,omitempty"`      // of Only[0], if the run removes single generations
+	Template  string    `json:"template,omitempty"` // the template's path, for suggested commands
+	Plan      string    `json:"plan,omitempty"`     // the plan's fingerprint
+	Of        string    `json:"of,omitempty"`       // for a rollback, the run that it undoes
+	Only      []string  `json:"only,omitempty"`     // the logical IDs that the run is limited to; nil for all
+	Gen       int       `json:"gen,omitempty"`      // the generation of Only[0], if the run deletes single generations
 	Basis     Basis     `json:"basis,omitzero"`
-	// Request is what a deploy was asked for, without secrets. It is nil where an older version wrote the run.
+	// Request has the deploy's arguments and flags, without secrets. Earlier releases stored none.
 	Request *command.Invocation `json:"request,omitempty"`
-	// Release is nil for a run without a plan, such as a recovery, and where an older version wrote the run.
+	// Release is nil for a run without a plan, such as a recovery, and for runs that predate this field.
 	Release *Release `json:"release,omitempty"`
-	// Withheld are the resources that a deploy does not remove because they may only have moved, also those of other stacks.
+	// Withheld lists resources, in any stack, that the deploy does not delete because they may only have moved.
 	Withheld []Address `json:"withheld,omitempty"`
-	// Source is the Source.Packed that Basis names. It is only handed to Store.Acquire, which keeps it apart from the lock.
+	// Source is the packed source that Basis refers to. Store.Acquire saves it separately from the lock.
 	Source []byte `json:"-"`
-	// NeedsUpgrade is set if the run stores what a release before store schema 4 would pass over. Like Source, it is only handed over.
+	// NeedsUpgrade tells Store.Acquire that the run stores data which releases before store schema 4 would ignore. The
+	// field itself is not stored.
 	NeedsUpgrade bool `json:"-"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
 	Taken *Lock `json:"taken,omitempty"`
 }
 
-// Begun is the summary of the lock's run while it is unfinished.
+// Begun returns the Execution that is stored when the lock's run starts.
 func (h Lock) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
 		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request,
 		Release: h.Release, Withheld: h.Withheld}
 }
 
-// Fence is what the writes under the lock are checked against.
+// Fence returns the token with which the lock's owner writes to the store.
 func (h Lock) Fence() Fence { return Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch} }
 
-// Execution is the summary of one run. It is written when the lock is taken and when it is released, so a run that died has no end.
+// Execution is the summary of one run. It is stored when the run takes the lock, and again when the run releases the
+// lock. Ended is therefore zero for a run that was killed.
 type Execution struct {
 	ID       string              `json:"id"`
 	Stack    StackID             `json:"stack"`
 	Verb     string              `json:"verb"`
-	Of       string              `json:"of,omitempty"` // of a rollback: the execution that was rolled back
+	Of       string              `json:"of,omitempty"` // for a rollback, the run that it undoes
 	Plan     string              `json:"plan,omitempty"`
 	Template string              `json:"template,omitempty"` // absolute path
 	Owner    Owner               `json:"owner"`
 	Began    time.Time           `json:"began"`
 	Ended    time.Time           `json:"ended,omitzero"`
-	Result   string              `json:"result,omitempty"` // for a person
-	Exit     int                 `json:"exit"`             // once it has ended
-	Only     []string            `json:"only,omitempty"`   // IDs that it was limited to; empty: all
-	Gen      int                 `json:"gen,omitempty"`    // of Only[0], if the run removes single generations
+	Result   string              `json:"result,omitempty"` // a summary for display
+	Exit     int                 `json:"exit"`             // the exit code; valid once Ended is set
+	Only     []string            `json:"only,omitempty"`   // see Lock
+	Gen      int                 `json:"gen,omitempty"`    // see Lock
 	Basis    Basis               `json:"basis,omitzero"`
 	Request  *command.Invocation `json:"request,omitempty"`  // see Lock
 	Release  *Release            `json:"release,omitempty"`  // see Lock
 	Withheld []Address           `json:"withheld,omitempty"` // see Lock
-	// Epoch is that of its lock. It is 0 where an older version wrote the run.
+	// Epoch is the epoch of the run's lock. Earlier releases stored none.
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
 	Refused bool `json:"refused,omitempty"`
-	// CleanUpLeft is set if a deploy has made all its creates and updates, and could not delete all that is obsolete. It counts as complete.
+	// CleanUpLeft is set if a deploy finished its creates and updates, but not its deletes. The deploy is Complete.
 	CleanUpLeft bool `json:"cleanUpLeft,omitempty"`
-	// OutputsFailed is set if a deploy has made all its creates and updates, and could not resolve an output. It counts as complete.
+	// OutputsFailed is set if a deploy finished its creates and updates, but could not resolve an output. The deploy is
+	// Complete.
 	OutputsFailed bool `json:"outputsFailed,omitempty"`
 	// ChangesLeft is set if a deploy ended before all creates and updates were done: its own, or those of a stack that it waited for.
 	// A rollback has it if a resource of the earlier template was not restored.
 	ChangesLeft bool `json:"changesLeft,omitempty"`
-	// WatchPassed is set if the stack's alarms have stayed quiet for as long as the deploy had to watch them.
+	// WatchPassed is set if none of the stack's alarms fired during the deploy's monitoring period.
 	WatchPassed bool `json:"watchPassed,omitempty"`
-	// Counts says how many items had each result, by the result's word.
+	// Counts has the number of items with each result, such as "failed".
 	Counts map[string]int `json:"counts,omitempty"`
 	// LeftOut is how many of the blocked items could have run, but were not approved.
 	LeftOut int `json:"leftOut,omitempty"`
@@ -97,13 +100,14 @@ type Execution struct {
 	Problems []Problem `json:"problems,omitempty"`
 	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
 	Outputs []Output `json:"outputs"`
-	// OutputSources has, by the name of an output, the versions of resources that it is made of. It is nil where an older version wrote Outputs.
+	// OutputSources maps each output to the generations that its value refers to. Earlier releases stored none.
 	OutputSources map[string][]Ref `json:"outputSources,omitzero"`
-	// StaleOutputs names the outputs of an earlier run that this one has ended. Until it finishes, that is all it may end.
+	// StaleOutputs lists the earlier outputs that this run has invalidated. While the run is unfinished, it lists every
+	// output that the run may invalidate.
 	StaleOutputs []string `json:"staleOutputs,omitempty"`
 }
 
-// Clone returns a copy whose lists, maps and request can be changed. What is inside those, and the release, stays shared.
+// Clone returns a copy with its own lists, maps and Request. Their elements, and the Release, are still shared.
 func (e *Execution) Clone() Execution {
 	c := *e
 	c.Only = slices.Clone(e.Only)
@@ -120,14 +124,14 @@ func (e *Execution) Clone() Execution {
 	return c
 }
 
-// Problem is how a run ended for a resource that it began or was refused. The store keeps it, because event files are local and pruned.
+// Problem says why a run did not finish a resource. The store keeps it, because event files are local and get pruned.
 type Problem struct {
 	ID     string    `json:"id"`
 	Gen    int       `json:"gen"`
-	Name   string    `json:"name,omitempty"` // as a person wrote it, if that is not the ID
+	Name   string    `json:"name,omitempty"` // the display name, if it differs from ID
 	Result string    `json:"result"`
 	Reason string    `json:"reason"`
-	Answer string    `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
+	Answer string    `json:"answer,omitempty"` // AWS's error message and code, if AWS refused the request
 	At     time.Time `json:"at"`
 	// SameRevision is set if a create was refused because an earlier revision has the same content.
 	SameRevision bool `json:"sameRevision,omitempty"`
@@ -142,15 +146,15 @@ func (e *Execution) completed(verb string) bool {
 	return e.Verb == verb && succeeded && len(e.Only) == 0
 }
 
-// The verbs of the runs that decide how a stack stands. Stores keep these values.
+// The verbs of the runs that determine a stack's state. The values are stored, so they must not change.
 const (
 	VerbDeploy   = "deploy"
 	VerbDestroy  = "destroy"
 	VerbRollback = "rollback"
-	VerbRecover  = "recover" // settles what an interrupted run has left
+	VerbRecover  = "recover" // resolves the uncertain records of an interrupted run
 	VerbRebuild  = "rebuild" // records a lost stack from its tags (S59)
 	VerbImport   = "import"  // records the resources of a CloudFormation stack
-	VerbLetGo    = "let-go"  // then makes CloudFormation give them up
+	VerbLetGo    = "let-go"  // finishes an import by deleting the CloudFormation stack
 	VerbMove     = "move"    // locks both stacks while records go from one to the other
 	VerbForget   = "forget"  // drops a record, and leaves its object
 	VerbExport   = "export"  // hands the resources to CloudFormation, and drops their records

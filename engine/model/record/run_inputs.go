@@ -8,47 +8,52 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Basis is a run's input other than its template. It is written with the lock, so imports are known before anything uses them.
+// Basis has a run's inputs other than its template. It is stored with the lock, so that other stacks can see which
+// exported outputs the run imports before any resource uses them.
 type Basis struct {
 	StackID string              `json:"stackId,omitempty"` // AWS::StackId, for the life of the stack
-	Answers []resource.Answered `json:"answers,omitempty"` // sealed
-	// Parameters are those that were set rather than left to their defaults, sealed. Nil where an older version wrote it, or the template has none.
+	Answers []resource.Answered `json:"answers,omitempty"` // the results of the template's lookups; sealed
+	// Parameters has the sealed parameter values that were set explicitly. It is nil if the template has no parameters,
+	// or the run predates this field.
 	Parameters value.Map `json:"parameters,omitzero"`
-	// Encrypted has the values of those Parameters that are secret without NoEcho, since they keep their values like all others.
+	// Encrypted has the Parameters that are secret but not NoEcho, because the next deploy reuses their values.
 	Encrypted map[string][]byte `json:"encrypted,omitempty"`
-	// Template is the template's path from the folder that holds the store's folder. Empty where an older version wrote it.
+	// Template is the template's path, relative to the parent of the store's folder. Earlier releases stored none.
 	Template string `json:"template,omitempty"`
 	// Repository is where the template is kept. A plan's fingerprint does not cover it.
 	Repository Repository `json:"repository,omitzero"`
 	CDK        CDK        `json:"cdk,omitzero"`
 	// AppStacks names all stacks that the CDK app had. A plan's fingerprint does not cover it.
 	AppStacks []string `json:"appStacks,omitempty"`
-	// Source is the digest of the run's Source. It is empty where an older version wrote it, or the store has no key.
+	// Source is the digest of the run's Source. It is empty if the store has no key, or the run predates this field.
 	Source string `json:"source,omitempty"`
 	// AsOf is the earlier run whose source this one uses instead of files. For a rollback, that is the deploy that it returns to.
 	AsOf string `json:"asOf,omitempty"`
-	// Git is the commit that the template was deployed from. It is no part of a plan, whose fingerprint must not depend on it.
+	// Git is the deployed commit. Plans omit it, because a fingerprint must not depend on the commit.
 	Git Git `json:"git,omitzero"`
-	// Throwaway is set on the deploys of a stack that its first one has declared throwaway (S25).
+	// Throwaway is set on every deploy of a stack whose first deploy marked it as throwaway (S25).
 	Throwaway bool `json:"throwaway,omitempty"`
-	// Tags are the stack's tags that a deploy keeps unless it is given others: those of --tags and of samconfig.toml.
+	// Tags are the stack tags from --tags and samconfig.toml. Later deploys reuse them unless they pass other tags.
 	Tags map[string]string `json:"tags,omitempty"`
 	// Imported is set by an import, and by a rebuild that finds its objects in CloudFormation's stack.
 	Imported []ImportedStack `json:"imported,omitempty"`
-	// ImportedObjects are those that an import has recorded. Imports of earlier releases lack them.
+	// ImportedObjects lists the objects that an import has recorded. Earlier releases stored none.
 	ImportedObjects []ImportedObject `json:"importedObjects,omitempty"`
-	// QuestionMarks counts the ? in each imported value that no read shows, by ID or ID.PROPERTY. Each may stand for another character.
+	// QuestionMarks counts the question marks in each imported value that cannot be read, by ID or ID.PROPERTY.
+	// CloudFormation may have returned each of them in place of another character.
 	QuestionMarks map[string]int `json:"questionMarks,omitempty"`
 	// ImportedWith names the other stacks of the scope that the same command was to import.
 	ImportedWith []string `json:"importedWith,omitempty"`
-	// ImportFlags are the arguments that the stacks need which were not recorded when this import began. They have no secret parameter's value.
+	// ImportFlags are the flags that a resumed import needs for the stacks that it has not recorded yet. They contain no
+	// secret parameter values.
 	ImportFlags []string `json:"importFlags,omitempty"`
 	// CFNExport is set by an export, and by the run that cancels one.
 	CFNExport *CFNExport `json:"leave,omitempty"`
-	// Guards are those that the stack has from the lock on. Lifts are stored ones that the run still obeys; see StoredGuards.
+	// Guards apply to the stack as soon as the run has the lock. Lifts are the stored guards that the run removes if it
+	// succeeds, and obeys until then; see StoredGuards.
 	Guards Guards `json:"guards,omitempty"`
 	Lifts  Guards `json:"lifts,omitempty"`
-	// NeedsWatch is set on a deploy that has alarms, and may have changed something. It is no part of a plan; see Unwatched.
+	// NeedsWatch is set if the deploy has alarms and may have changed something. Plans omit it; see Unwatched.
 	NeedsWatch bool `json:"needsWatch,omitempty"`
 }
 
@@ -71,27 +76,28 @@ func (b Basis) clone() Basis {
 	return b
 }
 
-// Repository says which project a template is of, in a way that all its checkouts share. It is zero where an older version wrote it.
+// Repository identifies a template independently of where its project is checked out. Earlier releases stored none.
 type Repository struct {
 	Name string `json:"name,omitempty"` // the last part of a git remote's address; "" if it is not known
-	Path string `json:"path"`           // of the template, from the top of the checkout
+	Path string `json:"path"`           // the template's path, relative to the root of the checkout
 }
 
 // Git is the state of a git work tree.
 type Git struct {
 	Commit string `json:"commit"`
-	Dirty  bool   `json:"dirty,omitempty"` // it had changes that were not committed
+	Dirty  bool   `json:"dirty,omitempty"` // the work tree had uncommitted changes
 }
 
-// CDK is what a deploy of a CDK app's stack leaves for later commands.
+// CDK has the facts about a CDK stack's deploy that later commands need.
 type CDK struct {
-	Stack     string `json:"stack,omitempty"`     // the name that the app gave it
+	Stack     string `json:"stack,omitempty"`     // the stack's name in the app
 	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
-	Protected bool   `json:"protected,omitempty"` // set only by earlier releases, and for them; see Basis.Wanted
-	HasAssets bool   `json:"hasAssets,omitempty"` // in a bucket or repository of cdk bootstrap
+	Protected bool   `json:"protected,omitempty"` // termination protection, as earlier releases store and read it; see Basis.Wanted
+	HasAssets bool   `json:"hasAssets,omitempty"` // the stack uses the bucket or repository of cdk bootstrap
 }
 
-// LastDeploy returns the newest deploy that was not rolled back, however it ended; nil where the stack was destroyed since.
+// LastDeploy returns the newest deploy that was not rolled back, even if it failed. It returns nil if the stack was
+// destroyed or exported since.
 func LastDeploy(runs []Execution) *Execution { return lastInEffect(runs, (*Execution).deploys) }
 
 // LastWholeDeploy is LastDeploy without the deploys that were refused, or limited to some resources.
@@ -113,7 +119,7 @@ func LastWithParameters(runs []Execution) *Execution {
 // deploys reports whether a run is a deploy, however it ended, or a complete run that has the same effect.
 func (e *Execution) deploys() bool { return e.Verb == VerbDeploy || e.Complete() }
 
-// lastInEffect returns the newest run that fits, unless a destroy or a rollback has taken its effect away.
+// lastInEffect returns the newest matching run that no destroy, export or rollback has undone, or nil.
 func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
@@ -129,7 +135,7 @@ func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 	return nil
 }
 
-// StackIDOf returns the AWS::StackId of a stack by its runs, "" where it was destroyed since or never had one.
+// StackIDOf returns a stack's AWS::StackId, or "" if the stack was destroyed or never had one.
 func StackIDOf(runs []Execution) string {
 	for _, e := range slices.Backward(runs) {
 		if e.endsStack() || e.Basis.StackID != "" {
@@ -145,8 +151,9 @@ func Used(runs []Execution) []resource.Answered {
 	return slices.Concat(needed, inLeftovers)
 }
 
-// UsedApart returns the answers of a stack's last complete deploy and of all later runs that were not refused. inLeftovers are the
-// earlier answers that a resource may still have: that deploy has left something to delete, or is a rollback, which changes only a part.
+// UsedApart splits the result of Used. needed has the lookups of the last complete deploy, and of later runs that were
+// not refused. inLeftovers has older lookups whose values a resource may still contain, because that deploy left deletes
+// undone or was a rollback, which changes only some resources.
 func UsedApart(runs []Execution) (needed, inLeftovers []resource.Answered) {
 	into := &needed
 	for _, e := range slices.Backward(runs) {

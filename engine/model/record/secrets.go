@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// pendingHash begins an entry of Record.Resolved whose write has not finished. The object may have that secret or the one before it.
-// Such an entry equals no secret's hash, so every release sends the secret again.
+// pendingHash is the prefix of an entry in Record.Resolved whose write has not finished, so that the object may have the
+// old or the new secret. A prefixed entry matches no hash, which makes every Reclaim release send the secret again.
 const pendingHash = "pending "
 
-// AddPendingSecrets notes the hashes of the secrets that a write is about to send, where they are not those that the object has.
+// AddPendingSecrets marks the secrets that a write is about to change as pending. hashes has their new hashes by param.
 func (r *Record) AddPendingSecrets(hashes map[string]string) {
 	resolved := map[string]string{}
 	maps.Copy(resolved, r.Resolved)
@@ -22,7 +22,7 @@ func (r *Record) AddPendingSecrets(hashes map[string]string) {
 	r.Resolved = resolved
 }
 
-// SecretsInDoubt returns the params of which nobody knows which secret the object has.
+// SecretsInDoubt returns the params in which an unfinished write may or may not have changed a secret.
 func (r *Record) SecretsInDoubt() (params []string) {
 	for param, hash := range r.Resolved {
 		if strings.HasPrefix(hash, pendingHash) {

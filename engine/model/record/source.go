@@ -2,13 +2,14 @@ package record
 
 import "slices"
 
-// Source is a deploy's templates, compressed and encrypted. Basis.Source names it, and runs of equal templates share one.
+// Source has a deploy's templates, compressed and encrypted, for a later rollback. Basis.Source refers to it by its
+// digest, so runs with equal templates share one Source.
 type Source struct {
 	Digest string `json:"digest"`
 	Packed []byte `json:"packed"`
 }
 
-// KeptDeploys is how many complete deploys of a stack keep their sources. Those with equal sources count once.
+// KeptDeploys is the number of distinct sources that a stack keeps for rollbacks.
 const KeptDeploys = 5
 
 // KeptSources returns the digests of the sources that a stack keeps: those of its newest rollback targets, and of its last run.

@@ -15,44 +15,44 @@ type Step struct {
 	Stack     StackID   `json:"stack"`
 	ID        string    `json:"id,omitempty"`
 	Gen       int       `json:"gen,omitempty"`
-	Name      string    `json:"name"` // state:persist:<id>:creating:<gen> and the like
+	Name      string    `json:"name"` // such as state:persist:<id>:creating:<gen>
 	Detail    string    `json:"detail,omitempty"`
-	// ARNs are those of the object that the step has deleted, so that a rollback can recognize a reference to it.
+	// ARNs has the ARNs of the object that the step deleted, so that a rollback can recognize references to it.
 	ARNs []string `json:"arns,omitempty"`
 }
 
-// StepCreating is the step that records a create, and each attempt of it.
+// StepCreating names the step that records a create's intent, and each of its attempts.
 func StepCreating(id string, gen int) string {
 	return fmt.Sprintf("state:persist:%s:creating:%d", id, gen)
 }
 
-// StepPersist is the acknowledgement and every later state of the current generation.
+// StepPersist names the step that records a create's acknowledgement, or any later state of the current generation.
 func StepPersist(id string) string { return "state:persist:" + id }
 
-// StepDropped is the step that drops a record.
+// StepDropped names the step that drops a record.
 func StepDropped(id string) string { return StepPersist(id) + ":dropped" }
 
-// StepRetired is the step that retires a generation.
+// StepRetired names the step that marks a generation as replaced.
 func StepRetired(id string, gen int) string {
 	return fmt.Sprintf("state:persist:%s:retired:%d", id, gen)
 }
 
-// StepForget is the step that forgets a generation, or its tombstones; nothing else is left of them (S18).
+// StepForget names the step that forgets a generation or its tombstones. The step is their only remaining trace (S18).
 func StepForget(id string, gen int) string { return fmt.Sprintf("state:forget:%s:%d", id, gen) }
 
-// StepRestore is the step that turns a tombstone back into a record.
+// StepRestore names the step that turns a tombstone back into a record.
 func StepRestore(id string, gen int) string { return fmt.Sprintf("state:restore:%s:%d", id, gen) }
 
-// StepSettle is the n-th wait for readiness.
+// StepSettle names the step of the n-th wait for an object to become ready.
 func StepSettle(id string, n int) string { return fmt.Sprintf("state:persist:%s:settle:%d", id, n) }
 
-// StepCall is a changing call other than a create, before and after.
+// StepCall names the step before or after a mutating call other than a create.
 func StepCall(id, call, when string) string { return fmt.Sprintf("call:%s:%s:%s", id, call, when) }
 
-// StepConfirmed is the step that removes the tombstone of a deleted object.
+// StepConfirmed names the step that removes a tombstone once a read has confirmed the delete.
 func StepConfirmed(id string) string { return StepPersist(id) + ":confirmed" }
 
-// StepExport notes what the later runs of an export must know.
+// StepExport names a step that records the progress of an export to CloudFormation, for a run that resumes it.
 func StepExport(name, what string) string { return "export:" + name + ":" + what }
 
 // IsCreate reports whether the step is a StepCreating.

@@ -6,7 +6,8 @@ import (
 	"fmt"
 )
 
-// Fence identifies a lock. Every write to records, journal and tombstones is checked against it (S33).
+// Fence is the fencing token of a lock. The store checks it on every write to records, the journal and tombstones, so
+// that a run which has lost its lock cannot write (S33).
 type Fence struct {
 	Stack     StackID
 	Execution string
@@ -31,8 +32,8 @@ var (
 	ErrDamaged = errors.New("store is damaged")
 	// ErrLocked means that waiting for another process's file lock timed out.
 	ErrLocked = errors.New("store is locked")
-	// ErrWrite means that the store could not be written (S36). In a team store the whole transaction may still have arrived.
-	// That is safe: the caller sends nothing more, so it leaves what a kill would leave.
+	// ErrWrite means that a write to the store failed (S36). A team store may have committed the transaction anyway. That
+	// is safe, because the caller sends no further calls, exactly as if it had been killed.
 	ErrWrite = errors.New("store could not be written")
 )
 
@@ -48,7 +49,7 @@ func (e *LockedError) Error() string {
 		e.Lock.Verb, e.Lock.Owner.User, e.Lock.Owner.Host, e.Lock.Owner.PID)
 }
 
-// ClaimedError says that another live record has the physical key (S3).
+// ClaimedError means that another live record already owns the object (S3).
 type ClaimedError struct {
 	Claim string
 	By    StackID
@@ -61,7 +62,7 @@ func (e *ClaimedError) Error() string {
 	return fmt.Sprintf("it already belongs to %s of stack %s (generation %d)", e.ID, e.By, e.Gen)
 }
 
-// View is a consistent read of the store. What it returns is copied and stays valid.
+// View is a consistent snapshot of the store. Its methods return copies, which stay valid after the read.
 type View interface {
 	StoreID() string
 	Ancestors() []string // IDs of the stores this one was imported or restored from
@@ -73,7 +74,7 @@ type View interface {
 	// Claimant returns the live record that has the claim.
 	Claimant(claim string) (Record, bool, error)
 	Tombstones(StackID) ([]Tombstone, error)
-	// Steps returns the journal of a stack from sequence number from on, at most limit (0: all).
+	// Steps returns a stack's journal, starting at the sequence number from. A limit of 0 returns all steps.
 	Steps(s StackID, from uint64, limit int) ([]Step, error)
 	Lock(StackID) (Lock, bool, error)
 	Executions(StackID) ([]Execution, error)
@@ -82,13 +83,13 @@ type View interface {
 	// Source returns Source.Packed, or nil if the store does not have it.
 	Source(s StackID, digest string) ([]byte, error)
 	Plan(fingerprint string) ([]byte, bool, error)
-	// Fingerprints returns those of the saved plans that begin with prefix, in order.
+	// Fingerprints returns the sorted fingerprints of saved plans that begin with prefix.
 	Fingerprints(prefix string) ([]string, error)
 	// LastPlan returns the fingerprint of the last plan made of a stack, "" when there is none.
 	LastPlan(StackID) (string, error)
 }
 
-// BadRecord is a record that could not be used: which, and why.
+// BadRecord identifies a stored record that cannot be used, and gives the reason.
 type BadRecord struct {
 	Key    string
 	Reason string
@@ -97,7 +98,7 @@ type BadRecord struct {
 	Gen int    `json:",omitempty"`
 }
 
-// Tx is a transaction under a Fence. All of it is committed, or nothing.
+// Tx is an atomic transaction under a Fence.
 type Tx interface {
 	View
 	// PutRecord writes r and gives it the next revision and the step's number. r.Rev must be the revision that was read, or 0 for a new
@@ -119,16 +120,16 @@ type Tx interface {
 // Store keeps records durably. Package store implements it, and storetest is its conformance suite.
 type Store interface {
 	ID() string
-	// Read runs f on a consistent view. It never waits longer than a bounded time for a writer (ErrLocked).
+	// Read runs f on a consistent view. It returns ErrLocked if a writer blocks it for too long.
 	Read(ctx context.Context, f func(View) error) error
-	// Write runs f in a durable transaction under the fence; ErrStale when the fence no longer holds. Transactions of
-	// concurrent callers may share one commit; f may run more than once and must be free of other effects.
+	// Write runs f in a durable transaction, or returns ErrStale if the fence's run has lost the lock. Concurrent callers
+	// may share one commit, so f may run more than once and must have no other side effects.
 	Write(ctx context.Context, fence Fence, f func(Tx) error) error
 
-	// Acquire locks the stack and returns the lock with its epoch, or *LockedError. The same transaction stores the lock's Source,
-	// and removes the stack's others except its KeptSources.
+	// Acquire locks the stack and returns the lock with its epoch, or a *LockedError. The same transaction stores the
+	// lock's Source, and deletes the stack's other sources except its KeptSources.
 	Acquire(ctx context.Context, h Lock) (Lock, error)
-	// Take replaces the lock of run from with h, and raises the epoch.
+	// Take replaces the lock that the run with the ID from holds with h, and increases the epoch.
 	Take(ctx context.Context, from string, h Lock) (Lock, error)
 	// Release unlocks the stack if the fence still has the lock.
 	Release(ctx context.Context, fence Fence, e Execution) error

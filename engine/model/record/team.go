@@ -12,8 +12,8 @@ var ErrMoved = errors.New("the store has moved")
 // Copy describes this machine's copy of a team store.
 type Copy struct {
 	URL  string    `json:"url"`
-	AsOf time.Time `json:"asOf"` // when it was last refreshed
-	// Problem says why it could not be refreshed since. It is empty while the store answers.
+	AsOf time.Time `json:"asOf"` // when the copy was last refreshed
+	// Problem says why a later refresh failed, or is "".
 	Problem string `json:"problem,omitempty"`
 }
 
@@ -27,8 +27,8 @@ type Transfer struct {
 
 type latestKey struct{}
 
-// Latest marks a Read that must see every commit made before it, or fail. Other reads of a team store may lag behind other machines.
-// In a process that has locked stacks it covers those stacks only.
+// Latest returns a context in which a Read must see every earlier commit, or fail. Other reads of a team store may miss
+// recent commits of other machines. If the process has locked stacks, the guarantee covers only those stacks.
 func Latest(ctx context.Context) context.Context { return context.WithValue(ctx, latestKey{}, true) }
 
 // LatestOfAll is Latest for all stacks, also in a process that has locked some.

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Tombstone remains of a dropped record, so that orphan searches can still find its object (S18).
+// Tombstone replaces a dropped record, so that a search for orphans can still find the record's object (S18).
 type Tombstone struct {
 	Stack    StackID           `json:"stack"`
 	ID       string            `json:"id"`
@@ -19,7 +19,7 @@ type Tombstone struct {
 	Place    resource.Key      `json:"place,omitempty"` // where to search if the service assigns the key: a queue's name, a child's parent
 	Identity resource.Identity `json:"identity,omitzero"`
 	Nonce    string            `json:"nonce,omitempty"`  // the nonce on the object with that identity
-	Output   value.Map         `json:"output,omitempty"` // of WhyOtherCheckout: has the hash of the file, sealed
+	Output   value.Map         `json:"output,omitempty"` // for WhyOtherCheckout, the file's hash; sealed
 	Why      DropReason        `json:"why"`
 	Note     string            `json:"note,omitempty"`
 	Who      string            `json:"who"`
@@ -29,9 +29,9 @@ type Tombstone struct {
 	// Construct is the record's path in a CDK app, so that the tombstone has the same name.
 	Construct string `json:"construct,omitempty"`
 
-	// Params and DependsOn are those of a retained object's last deploy, so that reclaiming it leaves nothing to change.
-	// After a trial, Params tell the next import what the object has where no read shows it.
-	// For WhyOldDefaultID, Params are the properties of the Delete that was not sent.
+	// Params and DependsOn come from a retained object's last deploy, so that reclaiming the object needs no update.
+	// After a trial, Params gives the next import the values that cannot be read. For WhyOldDefaultID, Params has the
+	// properties of the Delete that was not sent.
 	Params    value.Map `json:"params,omitempty"` // sealed
 	DependsOn []Ref     `json:"dependsOn,omitempty"`
 
@@ -81,7 +81,7 @@ const (
 	WhyStoreLost        DropReason = "lost with its store"      // a rebuild cannot tell whether this resource exists (S59)
 	WhyAfterRestore     DropReason = "newer than its store"     // a run after the time of a store restore recorded it (S59)
 	WhyNotFound         DropReason = "not found when given up"  // an uncertain create, which may still run late (S21)
-	WhyMoving           DropReason = "moving between stacks"    // it has a Transit
+	WhyMoving           DropReason = "moving between stacks"    // see Tombstone.Transit
 	WhyHandedOver       DropReason = "handed to CloudFormation" // by an export (S82), or by the end of a trial that has updated or renamed it
 	WhyLeftByExport     DropReason = "left by an export"        // neither CloudFormation's stack nor a record has the object (S82)
 	WhyOldDefaultID     DropReason = "old default ID"           // a handler replaced an ID that was a log stream's name, and got no Delete (S48)
@@ -126,13 +126,14 @@ func (r *Record) Inherit(t *Tombstone) {
 	r.DroppedFrom = t.DroppedFrom
 }
 
-// Unconfirmed reports whether the tombstone only waits for a read that confirms its delete. It is no orphan.
+// Unconfirmed reports whether the tombstone only waits for a read that confirms the delete. It is not an orphan.
 func (t Tombstone) Unconfirmed() bool { return t.Why == WhyUnconfirmed }
 
-// Lost reports whether only another store had the record, so that a create could make a second object.
+// Lost reports whether the record was lost with an earlier store, so that a create could duplicate its object.
 func (t Tombstone) Lost() bool { return t.Why == WhyStoreLost || t.Why == WhyAfterRestore }
 
-// LostAs reports whether the tombstone is Lost and stands for this resource. A handler may ignore a custom resource's type.
+// LostAs reports whether the tombstone is Lost and belongs to this resource. All custom types count as one type, because
+// a handler may ignore the type's name.
 func (t Tombstone) LostAs(id, typ string) bool {
 	bothCustom := resource.IsCustom(t.Type) && resource.IsCustom(typ)
 	sameType := t.Type == typ || bothCustom
@@ -149,7 +150,7 @@ func (t Tombstone) Deleted() bool {
 	return t.Why == WhyDeleted || t.Why == WhyDeletedAsDecided || t.Why == WhyUnconfirmed
 }
 
-// PlaceOf returns a tombstone's Place for a request of the record. in may be nil.
+// PlaceOf returns the Tombstone.Place for one of the record's intents, or for its deployed params if in is nil.
 func (r *Record) PlaceOf(in *Intent, s *resource.Schema) resource.Key {
 	switch {
 	case s.KeyByParams():

@@ -10,21 +10,21 @@ import (
 type Alarm struct {
 	Name, ARN string
 	Firing    bool
-	Reason    string // the service's sentence about the state
+	Reason    string // CloudWatch's explanation of the state
 }
 
-// AlarmReader is a Cloud that has alarms.
+// AlarmReader is a Cloud that can read CloudWatch alarms.
 type AlarmReader interface {
-	// Alarms returns those of the named alarms that exist, of whatever kind.
+	// Alarms returns the state of each named alarm, of any alarm type. It omits alarms that do not exist.
 	Alarms(ctx context.Context, names []string) ([]Alarm, error)
 }
 
-// IsAlarm reports whether the objects of a type are alarms. The physical ID of one is its name.
+// IsAlarm reports whether a resource type is a CloudWatch alarm. An alarm's physical ID is its name.
 func IsAlarm(typ string) bool {
 	return slices.Contains([]string{"AWS::CloudWatch::Alarm", "AWS::CloudWatch::CompositeAlarm", "AWS::CloudWatch::LogAlarm"}, typ)
 }
 
-// AlarmName returns the name in an alarm's ARN, and whether the text is one. Any other text is a name already.
+// AlarmName extracts the name from an alarm's ARN. If text is not such an ARN, it returns text and false.
 func AlarmName(text string) (name string, isARN bool) {
 	parts := strings.SplitN(text, ":", 7)
 	if len(parts) == 7 && parts[0] == "arn" && parts[2] == "cloudwatch" && parts[5] == "alarm" && parts[6] != "" {

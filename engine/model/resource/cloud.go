@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Cloud is a set of providers bound to one verified place.
+// Cloud is the set of providers for one account and Region.
 type Cloud interface {
-	// Provider returns the provider of a type; false when the type is not supported.
+	// Provider returns the provider of a type, or false if the type is not supported.
 	Provider(typ string) (Provider, bool)
 	// Verify returns the account, region and endpoint that calls go to now. It asks the service again after each
 	// refresh of the credentials and is cheap otherwise (S2).
@@ -18,9 +18,9 @@ type Cloud interface {
 
 // Expirer is a Cloud that knows how long its credentials last.
 type Expirer interface {
-	// Expires returns when the current credentials run out, if known. Whether they can be renewed then is not visible here.
+	// Expires returns when the current credentials expire, if known. It cannot tell whether they will be refreshed.
 	Expires(ctx context.Context) (at time.Time, known bool)
-	// Renew says how to renew the credentials, or "" if there are none.
+	// Renew returns instructions for renewing the credentials, or "".
 	Renew() string
 }
 
@@ -30,13 +30,13 @@ type Learner interface {
 	Learn(ctx context.Context, typ string) (bool, error)
 }
 
-// Scope is where a stack lives (S1). A stack of local types only has Partition "local" and the machine's ID as
-// Account.
+// Scope is the account and Region of a stack (S1). A stack with only local types has the Partition "local", and the
+// machine's ID as its Account.
 type Scope struct {
 	Partition string `json:"partition"`          // "aws", "aws-cn", …, "local"
 	Account   string `json:"account"`            // 12 digits, or the machine's ID
 	Region    string `json:"region,omitempty"`   // "eu-west-1"; empty when local
-	Endpoint  string `json:"endpoint,omitempty"` // host:port or a stable ID when it is not AWS's own
+	Endpoint  string `json:"endpoint,omitempty"` // host:port or a stable ID of a custom endpoint; "" for AWS
 }
 
 // LocalPartition is the partition of stacks that need no cloud.
@@ -45,7 +45,7 @@ const LocalPartition = "local"
 // IsLocal reports whether the scope is a machine.
 func (s Scope) IsLocal() bool { return s.Partition == LocalPartition }
 
-// String is the display form: 123456789012/eu-west-1, with +endpoint where it is not AWS's own; local/<machine>.
+// String formats the scope as ACCOUNT/REGION, ACCOUNT/REGION+ENDPOINT or local/MACHINE.
 func (s Scope) String() string {
 	if s.IsLocal() {
 		return "local/" + s.Account

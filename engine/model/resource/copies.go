@@ -12,14 +12,14 @@ type Copies struct {
 	Types []string
 	// Except names the params of those resources that stay outside the snapshot, such as tags.
 	Except []string
-	// Route is the one of Types whose resources are the routes of an API, or "".
+	// Route is the entry of Types that defines an API's routes, or "".
 	Route string
 }
 
-// Includes reports whether a snapshot has the value at a path of a resource that it copies.
+// Includes reports whether a snapshot copies the value at a path.
 func (c Copies) Includes(path value.Path) bool { return !slices.Contains(c.Except, path.Top()) }
 
-// A Successor is the revision that takes the place of one that is deleted.
+// A Successor is the new revision that replaces a revision which is being deleted.
 type Successor struct {
 	Key    Key
 	Params value.Map

@@ -10,13 +10,13 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Kind classifies an error by wire code.
+// Kind is the category of a provider's error, derived from the service's error code.
 type Kind string
 
 const (
 	NotFound      Kind = "not found"
 	AlreadyExists Kind = "already exists"
-	ReadInvalid   Kind = "read invalid" // the answer could not be understood
+	ReadInvalid   Kind = "read invalid" // the response could not be parsed
 	AccessDenied  Kind = "access denied"
 	Expired       Kind = "credentials expired"
 	Throttled     Kind = "throttled"
@@ -28,7 +28,7 @@ const (
 	Uncertain     Kind = "uncertain" // it may or may not have been executed
 	// NeedsReplacement means that the service cannot make the update in place (see MaybeMutable). Nothing was changed.
 	NeedsReplacement Kind = "needs replacement"
-	// Expiring means that the service refuses a delete because nobody has confirmed the object, and will remove it by itself.
+	// Expiring means that an unconfirmed object, such as a subscription, cannot be deleted. The service removes it later.
 	Expiring Kind = "not confirmed"
 	// Replicated means that the service refuses a delete until it has removed its own copies of the object, which takes hours.
 	Replicated Kind = "still replicated"
@@ -36,25 +36,25 @@ const (
 	IdentityMismatch Kind = "another object"
 )
 
-// Error is what providers return.
+// Error is a failed call, classified so that the engine can decide whether a retry is safe.
 type Error struct {
 	Kind      Kind
 	Op        string    // the operation: "CreateRole"
 	Code      string    // the service's code: "EntityAlreadyExists"
-	RequestID string    // as the service gave it
-	Executed  Tri       // was the request carried out
-	Blockers  []string  // for InUse: what is in the way
-	Final     bool      // of a refusal or denial: no new dependency can be the cause, as with a quota (S14)
-	Conflict  Conflict  // of a refused create: how the service says that another object is in the way
-	ServedAt  time.Time // the service's Date of the answer, where there was one
-	Refusal   Refusal   // of a request that was accepted and then failed
+	RequestID string    // the service's ID of the request
+	Executed  Tri       // whether the service executed the request
+	Blockers  []string  // for InUse, what still uses the object
+	Final     bool      // waiting for a new dependency cannot help, as with a quota (S14)
+	Conflict  Conflict  // for a refused create, how an existing object prevents it
+	ServedAt  time.Time // the Date header of the response, if any
+	Refusal   Refusal   // set if the request was accepted and then failed
 	Err       error     // the cause; never match on its text
 
-	// Undeclared are the paths that the service's message mentions, and that the update had only because a read showed them.
+	// Undeclared lists paths that the error message mentions, and that the update copied from a read, not the template.
 	Undeclared []value.Path
 }
 
-// Conflict is the way in which an existing object keeps a new one from being created. It is "" for any other error.
+// Conflict says how an existing object prevents a create. It is "" for any other error.
 type Conflict string
 
 const (
@@ -76,15 +76,15 @@ func ConflictOf(err error) Conflict {
 	return e.Conflict
 }
 
-// Refusal says that the service turned down a create that it had accepted. One create can be several steps, and an earlier one may have
-// left an object. So it counts as not executed only once a search has found nothing (S10).
-// An update can end so too. It is over, but any of its values may have been written (S86).
+// Refusal says at which stage a service failed a request that it had accepted. An earlier step of a create may have left
+// an object, so the create counts as not executed only after a search has found nothing (S10). A refused update has
+// ended, but may have written any of its values (S86).
 type Refusal string
 
 const (
-	// RefusedUpFront is a failed check that comes before the first step. The search need not wait.
+	// RefusedUpFront means that a check before the first step failed, so the search can run immediately.
 	RefusedUpFront Refusal = "up front"
-	// RefusedMidway may have come at any step. The search counts only after the consistency window.
+	// RefusedMidway means that any step may have failed, so the search must wait for the consistency window.
 	RefusedMidway Refusal = "midway"
 )
 
@@ -96,7 +96,7 @@ func RefusalOf(err error) Refusal {
 	return ""
 }
 
-// TraceHint follows an answer that Reclaim did not expect.
+// TraceHint is appended to the error about an unexpected response.
 const TraceHint = "to record AWS's responses, add --trace FILE"
 
 func (e *Error) Error() string {
@@ -124,7 +124,7 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// Answer is the service's own sentence with its code, such as "Rate exceeded (Throttling)". It is "" if the service did not answer.
+// Answer returns the service's message and code, such as "Rate exceeded (Throttling)", or "" without a response.
 func (e *Error) Answer() string {
 	if e.Code == "" || e.Err == nil {
 		return ""
@@ -135,7 +135,7 @@ func (e *Error) Answer() string {
 // Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
-// Recorded is an Error as a record keeps it: the text of the error, or of its cause.
+// Recorded is the stored text of an Error, or of its cause.
 type Recorded string
 
 func (r Recorded) Error() string { return string(r) }
@@ -160,7 +160,7 @@ func KindOf(err error) Kind {
 	return Uncertain
 }
 
-// Unquoted returns err without its texts, which may quote a secret of the request (S32).
+// Unquoted returns err without its messages, because they may quote a secret from the request (S32).
 func Unquoted(err error) error {
 	e, ok := errors.AsType[*Error](err)
 	switch {
@@ -184,7 +184,7 @@ func DefinitelyNotExecuted(err error) bool {
 	return ok && e.Executed == No
 }
 
-// Interrupted reports whether err is the end of our own context.
+// Interrupted reports whether err comes from a cancelled or expired context.
 func Interrupted(err error) bool {
 	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
 }

@@ -7,19 +7,19 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Exclusive is something besides its key that only one object of a type can have at a time,
-// such as a target group's name or a subnet's addresses. A second object cannot be created until the first gives it up.
+// Exclusive is a uniqueness constraint on a param other than the key, such as a target group's name or a subnet's CIDR
+// block. A second object with that value cannot be created until the first object releases it.
 type Exclusive struct {
 	Param string
-	// Within names the params that limit the rule, as a subnet's addresses are exclusive only within its VPC. They may be unset.
+	// Within lists the params that scope the constraint, such as a subnet's VPC. An object need not set them.
 	Within []string `json:",omitempty"`
-	// Clash reports whether two objects exclude each other. Where it is nil, they do if their Param is equal.
+	// Clash reports whether two objects violate the constraint. If Clash is nil, equal values of Param violate it.
 	Clash func(a, b value.Map) bool `json:"-"`
-	// Canonical gives an object's params one spelling, where a value has several, such as a name and an ARN. It may be nil.
+	// Canonical normalizes params that have several forms, such as a name or an ARN. It may be nil.
 	Canonical func(value.Map) value.Map `json:"-"`
 }
 
-// Contested returns the param for which two objects cannot exist side by side, or "". An unknown value equals no other.
+// Contested returns the param that prevents two objects from existing together, or "". Unknown values never conflict.
 func (s *Schema) Contested(a, b value.Map) (param string) {
 	for _, e := range s.exclusives() {
 		if s.contests(e, a, b) {
@@ -29,8 +29,9 @@ func (s *Schema) Contested(a, b value.Map) (param string) {
 	return ""
 }
 
-// UniqueName returns a text that is equal for two sets of params if they name one object, although its key is an ID or an ARN: an alias
-// is its name within its function. It is "" if the type has no such name, or a part of it is not known.
+// UniqueName returns a string that identifies an object by its name, for a type whose key is an ID or an ARN. For
+// example, a Lambda alias is identified by its name and its function. The result is "" if the type has no unique name,
+// or part of the name is unknown.
 func (s *Schema) UniqueName(params value.Map) string {
 	if len(s.Exclusive) == 0 || s.Sharing != nil {
 		return ""
@@ -49,7 +50,7 @@ func (s *Schema) UniqueName(params value.Map) string {
 			parts[name] = params[name]
 		}
 	}
-	lacksParent := len(e.Within) > 0 && len(parts) == 0 // Another param may name it, as DnsConfig does for a Cloud Map service.
+	lacksParent := len(e.Within) > 0 && len(parts) == 0 // Cloud Map, for example, can name the parent in DnsConfig.
 	parts[e.Param] = params[e.Param]
 	if lacksParent || params[e.Param].IsNil() || value.OfMap(parts).HasUnknown() {
 		return ""
@@ -58,7 +59,8 @@ func (s *Schema) UniqueName(params value.Map) string {
 	return s.Type + " " + string(sum[:])
 }
 
-// namesObject reports whether a rule says which object this is. What an update can hand on, such as a rule's priority, does not.
+// namesObject reports whether a constraint identifies an object for life. A value that an update can pass to another
+// object, such as a listener rule's priority, does not.
 func (s *Schema) namesObject(e Exclusive) bool {
 	return e.Clash == nil && s.isCreateOnly(e.Param)
 }
@@ -68,7 +70,7 @@ func (s *Schema) isCreateOnly(name string) bool {
 	return param != nil && (param.Mode == Immutable || param.Mode == KeyParam)
 }
 
-// CreateOnly returns those of some params that no update can change.
+// CreateOnly returns the subset of params that no update can change.
 func (s *Schema) CreateOnly(params value.Map) value.Map {
 	fixed := value.Map{}
 	for name, v := range params {
@@ -79,8 +81,8 @@ func (s *Schema) CreateOnly(params value.Map) value.Map {
 	return fixed
 }
 
-// Footprint returns the create-only params of an object that has an exclusive place for life, as a subnet has its addresses, or nil.
-// Two objects with one footprint cannot exist side by side, and an update turns one into the other.
+// Footprint returns an object's create-only params if they include an Exclusive value, such as a subnet's CIDR block,
+// and otherwise nil. Two objects with equal footprints cannot exist together, and differ only in updatable params.
 func (s *Schema) Footprint(params value.Map) value.Map {
 	fixed := s.CreateOnly(params)
 	isFixed := func(name string) bool { return fixed[name].IsSet() }
@@ -94,7 +96,7 @@ func (s *Schema) Footprint(params value.Map) value.Map {
 	return fixed
 }
 
-// exclusives adds the natural key to Exclusive.
+// exclusives returns the type's uniqueness constraints, including its natural key.
 func (s *Schema) exclusives() []Exclusive {
 	if len(s.Natural) == 0 {
 		return s.Exclusive
@@ -123,7 +125,7 @@ func (s *Schema) contests(e Exclusive, a, b value.Map) bool {
 	return !differs(e.Param)
 }
 
-// IsHeldBy reports whether the service refuses to delete an object while one of another type refers to it.
+// IsHeldBy reports whether the service refuses to delete an object while an object of type typ refers to it.
 func (s *Schema) IsHeldBy(typ string) bool {
 	return slices.ContainsFunc(s.HeldBy, func(holder string) bool { return typ == holder || strings.HasPrefix(typ, holder+"::") })
 }

@@ -9,32 +9,32 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Field describes one param or one nested field of it.
+// Field describes a param, or a member nested inside a param.
 type Field struct {
 	Name      string
 	Doc       string // one sentence for `reclaim types`
 	Type      ValueType
-	Mode      Mode // "" in a nested field: that of its parent
+	Mode      Mode // "" in a nested field that inherits its parent's mode
 	Required  bool
 	Default   value.Value `json:",omitzero"` // the service's default; Absent if there is none or it is unknown
-	Unfilled  bool        // the service never fills it in, so somebody set any value that we did not
+	Unfilled  bool        // the service never sets a value, so an undeclared value is drift
 	Sensitive bool
 	WriteOnly bool // never returned by a read
-	ReadOnly  bool // of a nested field: the service fills it in, and no call may carry it
+	ReadOnly  bool // a nested field that the service sets, and no call may send
 	Stays     bool // no call can unset it, so it stays when the template drops it
 	LocalPath bool // a path on this machine, made absolute against the template's folder
 	Equal     Equivalence
-	// Loose marks a field from the inexact registry, which the service may respell. It is compared by meaning: see Matches and
-	// engine/diff.
+	// Loose marks a field that is known only from the registry's schema, so the service may normalize its value in
+	// unknown ways. Package diff compares such a field tolerantly. See also Matches.
 	Loose bool `json:",omitempty"`
 	// AnyCase marks an object whose members a template may write in any case. They are sent as Fields spells them.
 	AnyCase bool `json:"-"`
-	// NeedsNoCall marks a param whose edit alone changes nothing in the service, such as one that only says how other edits are made.
+	// NeedsNoCall marks a param whose edit needs no API call, such as an option that only controls later updates.
 	NeedsNoCall bool `json:"-"`
 	// OnDemand marks a rarely used param whose read costs a call. A plan reads it only if the template or the record has
 	// it, so only a search for drift shows a value that was set outside Reclaim (S69).
 	OnDemand bool `json:"-"`
-	// Mirror marks a field in which a read may repeat another one. It then says nothing, unless the template sets it.
+	// Mirror marks a field in which a read may repeat another field's value. It is ignored unless the template sets it.
 	Mirror bool `json:"-"`
 
 	// Unordered marks a list whose order does not count according to the registry. The registry is sometimes wrong, so
@@ -45,7 +45,8 @@ type Field struct {
 
 	// Fills names the items that the service adds to a list by itself, unless the template has them.
 	Fills []string `json:"-"`
-	// GivesWay recognizes the items that a new object has in a shared list, and that go when a resource adds the first one of its own.
+	// GivesWay recognizes a default item of a shared list that disappears when the first declared item is added, such as
+	// a security group's default egress rule.
 	GivesWay func(item value.Map) bool `json:"-"`
 	// UniqueSids marks a policy whose service refuses two statements with one Sid.
 	UniqueSids bool `json:"-"`
@@ -53,14 +54,14 @@ type Field struct {
 	Enum     []string // allowed strings
 	Ints     []int64  // allowed integers
 	Min, Max *int64   // bounds of an integer, or of a string's or list's length
-	Pattern  string   // that the string must match: see Matches
+	Pattern  string   // a regular expression for strings; see Matches
 
-	Adds    string  `json:",omitempty"` // a word that the service puts into the text by itself
-	Set     bool    // list order does not count
-	ItemKey string  // items are told apart by this field (Tags: Key)
-	Shared  bool    // a collection others may add members to (S26)
+	Adds    string  `json:",omitempty"` // a word that the service inserts into the string
+	Set     bool    // the order of the list is irrelevant
+	ItemKey string  // the member that identifies an item, such as Key for tags
+	Shared  bool    // other resources or the service may add members (S26)
 	Elem    *Field  // item of a list, value of a map
-	Fields  []Field // of TObject; of TMap, the names whose values are not like Elem
+	Fields  []Field // a TObject's members, or a TMap's entries that differ from Elem
 
 	// Unsupported names the members of an object that are refused, with the reason.
 	Unsupported map[string]string `json:"-"`
@@ -76,7 +77,7 @@ func (f *Field) Lookup(name string) *Field {
 	return nil
 }
 
-// Nested returns the fields of the field's own object, or of the objects that are its items, however deep those are.
+// Nested returns the members of an object field. For a list or a map, it returns the members of the objects inside.
 func (f *Field) Nested() []Field {
 	// A list may contain itself, so the search ends at a depth that no real type exceeds.
 	const maxDepth = 4
@@ -133,14 +134,14 @@ func (f *Field) chosenMember(v value.Value) *Field {
 	return member
 }
 
-// Mode says what may be done with a param after creation.
+// Mode says whether an update can change a param.
 type Mode string
 
 const (
 	Mutable   Mode = "mutable"
 	Immutable Mode = "immutable" // a change means replacement
 	KeyParam  Mode = "key"       // immutable, and part of the address
-	// MemberParam is a part of the key that lists objects. An update adds and removes them (S43).
+	// MemberParam is a list within the key, such as a policy's roles. An update adds and removes its members (S43).
 	MemberParam Mode = "members"
 	// MaybeMutable means that only the service knows whether a change needs a replacement.
 	MaybeMutable Mode = "maybe"
@@ -158,9 +159,9 @@ const (
 	TNumber ValueType = "number" // also with a fraction
 	TBool   ValueType = "boolean"
 	TList   ValueType = "list"
-	TObject ValueType = "object" // fixed fields: Fields
-	TMap    ValueType = "map"    // free names; Elem is the value's field
-	TJSON   ValueType = "json"   // a free document: object, or the same as a string
+	TObject ValueType = "object" // has the members in Field.Fields
+	TMap    ValueType = "map"    // has arbitrary keys, and values like Field.Elem
+	TJSON   ValueType = "json"   // any JSON document, as an object or a string
 	TAny    ValueType = "any"    // undocumented: any value is passed on as it is
 )
 
@@ -188,7 +189,8 @@ type pattern struct {
 
 var patterns sync.Map // pattern to *regexp.Regexp; nil for one that cannot be checked
 
-// Matches reports whether text fits the field's Pattern. A Loose pattern is unanchored ECMA 262, and is skipped if RE2 cannot compile it.
+// Matches reports whether text matches the field's Pattern. A Loose field's pattern is an unanchored ECMA 262
+// expression, and accepts any text if Go cannot compile it.
 func (f *Field) Matches(text string) bool {
 	if f.Pattern == "" {
 		return true
@@ -214,5 +216,5 @@ func (p pattern) compile() *regexp.Regexp {
 	return re
 }
 
-// ecmaEscape is a code point as ECMA 262 writes it.
+// ecmaEscape matches an ECMA 262 escape such as \u00e9.
 var ecmaEscape = regexp.MustCompile(`\\u([0-9a-fA-F]{4})`)

@@ -11,19 +11,19 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Key addresses one object in its API: param or output name to text.
+// Key identifies an object in its service's API. It maps the names of params or outputs to their values.
 type Key map[string]string
 
 // Equal reports whether both address the same object.
 func (k Key) Equal(o Key) bool { return maps.Equal(k, o) }
 
-// Machine is the machine that a local object is on; "" for one in the cloud.
+// Machine returns the ID of the machine that has a local object, or "" for an object in the cloud.
 func (k Key) Machine() string { return k[machinePart] }
 
-// machinePart is the part of a local type's key that no param gives.
+// machinePart is the part of a local type's key that has the machine's ID instead of a param.
 const machinePart = "Machine"
 
-// KeyByParams reports whether params alone give the key.
+// KeyByParams reports whether the params determine the key, so that the key is known before the create.
 func (s *Schema) KeyByParams() bool {
 	for _, k := range s.Key {
 		if k != machinePart && s.Param(k) == nil {
@@ -33,7 +33,7 @@ func (s *Schema) KeyByParams() bool {
 	return true
 }
 
-// KeyOf returns the key that params address. ok is false while a part is unknown, unset, or assigned by the cloud.
+// KeyOf builds a key from params. ok is false if a part is unknown, unset, or assigned by the service.
 func (s *Schema) KeyOf(params value.Map, machine string) (key Key, ok bool) {
 	key = Key{}
 	if !s.fillKey(key, params, machine) {
@@ -110,7 +110,7 @@ func (s *Schema) keyPart(params value.Map, name string) string {
 	return strings.Join(all, " ")
 }
 
-// Place returns the set params among Key, Natural and Parent, for Query.Key.
+// Place returns the params that say where to search for an object: those of Key, Natural and Parent that are set.
 func (s *Schema) Place(params value.Map) Key {
 	place := Key{}
 	for _, name := range slices.Concat(s.Key, s.Natural, s.Parent) {
@@ -121,7 +121,7 @@ func (s *Schema) Place(params value.Map) Key {
 	return place
 }
 
-// HasName reports whether a template can ask for another object by giving it another name. That is not so for a route, say.
+// HasName reports whether the type has a name that a user could change to avoid a conflict. A route has none.
 func (s *Schema) HasName() bool {
 	isName := func(param string) bool { return strings.HasSuffix(param, "Name") }
 	return s.Name != nil || s.Local || slices.ContainsFunc(slices.Concat(s.Key, s.Natural), isName)
@@ -184,7 +184,7 @@ func (s *Schema) parseAnyOf(text string) (Key, error) {
 		}
 		return named
 	})
-	// The other parts fill the key in order. The first of AnyOf has no prefix, so it is there only if a part is to spare.
+	// The remaining parts fill the key in order. AnyOf[0] has no prefix, so it is present only if there is an extra part.
 	required := len(s.Key) - len(s.AnyOf)
 	for _, name := range s.Key {
 		if len(parts) == 0 || key[name] != "" || s.isPrefixed(name) {
@@ -202,12 +202,13 @@ func (s *Schema) parseAnyOf(text string) (Key, error) {
 	return key, nil
 }
 
-// Claim returns the one text under which a physical key is unique in a store (S3).
+// Claim returns the string that identifies an object across a store. Only one live record may have each claim (S3).
 func (s *Schema) Claim(sc Scope, k Key) string {
 	return s.claim(cmp.Or(s.SameAs, s.Type), sc, s.Key, k)
 }
 
-// ClaimNatural is Claim of a natural key, for an object whose ID is not known yet; "" while a part of it is not known.
+// ClaimNatural returns the claim of a natural key, for an object that has no ID yet. It returns "" if a part of the
+// natural key is unknown.
 func (s *Schema) ClaimNatural(sc Scope, place Key) string {
 	if len(s.Natural) == 0 || slices.ContainsFunc(s.Natural, func(name string) bool { return place[name] == "" }) {
 		return ""
@@ -269,19 +270,19 @@ func (s *Schema) SameName(a, b value.Map) bool {
 
 // Exposes reports whether the object's identifier would show a secret in a param's value (S32).
 func (s *Schema) Exposes(f *Field, v value.Value) bool {
-	return !f.Sensitive && v.HasSecret() && s.identifies(f) // a Sensitive param is marked whatever the template gives
+	return !f.Sensitive && v.HasSecret() && s.identifies(f) // A Sensitive param is always marked as secret, so it proves nothing.
 }
 
-// Identity tells one object from another that later has the same key (S20). Empty when the type has none.
+// Identity distinguishes an object from a later object with the same key (S20). It is empty for some types.
 type Identity struct {
-	UniqueID  string    `json:"uniqueId,omitempty"` // RoleId, ApiId
+	UniqueID  string    `json:"uniqueId,omitempty"` // such as RoleId or ApiId
 	CreatedAt time.Time `json:"createdAt,omitzero"` // only if the service reports it exactly
 }
 
 // IsZero reports whether nothing is known.
 func (i Identity) IsZero() bool { return i.UniqueID == "" && i.CreatedAt.IsZero() }
 
-// Same compares what both have. known is false when they have nothing in common to compare.
+// Same compares the unique IDs, or else the creation times. known is false if neither is set in both identities.
 func (i Identity) Same(o Identity) (same, known bool) {
 	if i.UniqueID != "" && o.UniqueID != "" {
 		return i.UniqueID == o.UniqueID, true
@@ -292,13 +293,14 @@ func (i Identity) Same(o Identity) (same, known bool) {
 	return false, false
 }
 
-// Matches reports whether both are known to be one object.
+// Matches reports whether both identities certainly belong to the same object.
 func (i Identity) Matches(o Identity) bool {
 	same, known := i.Same(o)
 	return known && same
 }
 
-// Differs reports whether they are known to be two objects. Without anything to compare, it is false like Matches.
+// Differs reports whether the identities certainly belong to different objects. If they cannot be compared, both Differs
+// and Matches return false.
 func (i Identity) Differs(o Identity) bool {
 	same, known := i.Same(o)
 	return known && !same

@@ -7,18 +7,18 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Lookup is an outside value that a template needs before it can be evaluated.
+// Lookup requests an external value that a template needs, such as an SSM parameter or an exported output.
 type Lookup struct {
 	Kind   LookupKind `json:"kind"`
-	Name   string     `json:"name,omitempty"`   // of the parameter, export, stack or object
-	Output string     `json:"output,omitempty"` // of a stack
-	Region string     `json:"region,omitempty"` // another one than the stack's
-	Role   string     `json:"role,omitempty"`   // to be assumed for it
-	// Secret is the real name if that has a secret. Name is then SecretName, which is all that messages and stores get (S32).
+	Name   string     `json:"name,omitempty"`   // the name of the parameter, export, stack or S3 object
+	Output string     `json:"output,omitempty"` // the output's name, for LookupOutput
+	Region string     `json:"region,omitempty"` // "" for the stack's own Region
+	Role   string     `json:"role,omitempty"`   // a role to assume for the lookup
+	// Secret is the real name, if that name contains a secret. Messages and stores then get SecretName as the Name (S32).
 	Secret string `json:"-"`
 }
 
-// SecretName stands for the name of a lookup that has a secret.
+// SecretName replaces a lookup's name that contains a secret.
 const SecretName = "(sensitive)"
 
 // Hidden returns the lookup with its name kept secret.
@@ -35,16 +35,16 @@ func (l Lookup) RealName() string { return cmp.Or(l.Secret, l.Name) }
 type LookupKind string
 
 const (
-	LookupParameter LookupKind = "ssm-parameter"      // value: its text, as it is stored
-	LookupZones     LookupKind = "availability-zones" // value: a list of names
-	LookupExport    LookupKind = "export"             // value: a text
-	LookupOutput    LookupKind = "stack-output"       // value: a text
-	LookupObject    LookupKind = "s3-object"          // Name is s3://BUCKET/KEY; value: its text
-	// LookupNestedID is never asked: an import answers it for a nested stack such as "Network/". value: its AWS::StackId
+	LookupParameter LookupKind = "ssm-parameter"      // returns the parameter's stored string
+	LookupZones     LookupKind = "availability-zones" // returns a list of names
+	LookupExport    LookupKind = "export"             // returns a string
+	LookupOutput    LookupKind = "stack-output"       // returns a string
+	LookupObject    LookupKind = "s3-object"          // returns the content of s3://BUCKET/KEY
+	// LookupNestedID is the AWS::StackId of a nested stack such as "Network/". An import supplies it without a call.
 	LookupNestedID LookupKind = "nested-stack-id"
 )
 
-// String names what is asked for, for people.
+// String describes the lookup for a message.
 func (l Lookup) String() string {
 	switch l.Kind {
 	case LookupParameter:
@@ -66,14 +66,14 @@ func (l Lookup) Compare(o Lookup) int {
 		cmp.Compare(l.Role, o.Role), cmp.Compare(l.Secret, o.Secret))
 }
 
-// Answer is what a Lookup found. An Absent value says that there is no such thing.
+// Answer is the result of a Lookup. Its Value is Absent if the requested value does not exist.
 type Answer struct {
 	Value   value.Value `json:"value"`
-	Version string      `json:"version,omitempty"` // as the service counts it
+	Version string      `json:"version,omitempty"` // the service's version of the value
 	From    string      `json:"from,omitempty"`    // the stack that exports it, or whose plan writes it
 }
 
-// Found reports whether there is such a thing. A saved plan gives Absent back as Null.
+// Found reports whether the value exists. Null counts as missing, because a saved plan decodes Absent as Null.
 func (a Answer) Found() bool { return !a.Value.IsNil() }
 
 // Answered is a lookup with its answer.
@@ -95,11 +95,11 @@ type Answerer interface {
 
 // Vault is a Cloud that can read secrets just before a call is sent.
 type Vault interface {
-	// Secrets returns what each reference stands for: {{resolve:secretsmanager:…}} and {{resolve:ssm-secure:…}}, as a template has them.
+	// Secrets resolves dynamic references of the forms {{resolve:secretsmanager:…}} and {{resolve:ssm-secure:…}}.
 	Secrets(ctx context.Context, references []string) (map[string]string, error)
 }
 
-// StackFinder is a Cloud that has CloudFormation. stack is a name or an ID.
+// StackFinder is a Cloud that can check whether a CloudFormation stack with a name or an ID exists.
 type StackFinder interface {
 	InCloudFormation(ctx context.Context, stack string) (bool, error)
 }

@@ -4,7 +4,7 @@ import "reclaim/engine/model/value"
 
 // Loss describes an update that destroys data (S25).
 type Loss struct {
-	Param string // top-level
+	Param string // the top-level param whose change loses the data
 	What  string // "log events older than the new retention"
 	// When reports whether this change of Param loses data. A value that is not set arrives as the param's Default.
 	When func(have, want value.Value) bool

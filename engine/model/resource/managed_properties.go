@@ -6,28 +6,30 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Managed is a part of a resource that something else moves. A deploy leaves it alone until the template edits it.
+// Managed is a path of a resource that something other than Reclaim changes, such as an autoscaler. A deploy keeps the
+// live value until the template edits that path.
 type Managed struct {
 	Path value.Path `json:"path"`
-	By   string     `json:"by"` // what moves it, in words that follow "managed by"
+	By   string     `json:"by"` // completes the phrase "managed by"
 	// RecordOnly is set if not even an edit of the path is sent. Only the plan of an automatic rollback sets it, and
 	// that plan runs in the process that made it.
 	RecordOnly bool `json:"-"`
 }
 
-// Manages reports whether something else moves a path, or a part of it.
+// Manages reports whether a path overlaps one of the managed paths.
 func Manages(managed []Managed, path value.Path) bool {
 	return slices.ContainsFunc(managed, func(m Managed) bool { return m.Path.Overlaps(path) })
 }
 
-// ManagedProperties is one way in which a stack lets the service move params of a type, as a scalable target moves a service's count of tasks.
+// ManagedProperties is a rule under which a stack lets AWS change some params of a type. For example, a scalable target
+// changes an ECS service's DesiredCount.
 type ManagedProperties struct {
-	// Through is the type of the resource that asks for it. It is "" where the object's own params do.
+	// Through is the type of the resource that enables the changes, or "" if the object's own params enable them.
 	Through string
-	// To names what moves the params: "auto scaling".
+	// To names what changes the params, such as "auto scaling".
 	To string
-	// Paths returns the params that are handed over, if any. own has the object's params and outputs, and through the params of
-	// one resource of type Through, which may be about another object. Both may have unknown values.
+	// Paths returns the managed paths, if any. own has the object's params and outputs. through has the params of one
+	// resource of type Through, which may refer to a different object. Both may contain unknown values.
 	Paths func(own, through value.Map) []value.Path
 	// RejectsEdits says whether the service rejects an update of these params. It is "" if the service accepts one.
 	RejectsEdits Tri

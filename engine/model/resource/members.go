@@ -10,7 +10,7 @@ import (
 
 // A key part of mode MemberParam lists the objects that one resource consists of: the roles that have a policy, the records of a group.
 
-// Beyond returns key with only those members that other lacks; false where there are none.
+// Beyond returns key with only the members that other lacks, and reports whether there are any.
 func (s *Schema) Beyond(key, other Key) (Key, bool) {
 	some := false
 	out := s.mapMembers(key, func(part string) []string {
@@ -34,7 +34,8 @@ func (s *Schema) Shrinks(key Key, params value.Map) bool {
 	return known && some
 }
 
-// ChangesMembers reports whether params are sure to name other members than key. While a name is unknown, only a list's length can tell.
+// ChangesMembers reports whether params certainly list different members than key. If a member's name is unknown, only
+// the lengths of the lists are compared.
 func (s *Schema) ChangesMembers(key Key, params value.Map) bool {
 	if want, known := s.KeyOf(params, ""); known {
 		_, grows := s.Beyond(want, key)
@@ -75,12 +76,12 @@ func (s *Schema) listsMembers(part string) bool {
 	return s.Param(part) != nil && s.Param(part).Mode == MemberParam
 }
 
-// Joined returns key with the members of added too.
+// Joined returns key with the members of added appended.
 func (s *Schema) Joined(key, added Key) Key {
 	return s.mapMembers(key, func(part string) []string { return strings.Fields(key[part] + " " + added[part]) })
 }
 
-// mapMembers returns key with other members in each part that lists some. A part that is left without any is dropped.
+// mapMembers returns key with each list of members replaced by the result of members. Empty lists are removed.
 func (s *Schema) mapMembers(key Key, members func(part string) []string) Key {
 	out := maps.Clone(key)
 	for _, part := range s.Key {

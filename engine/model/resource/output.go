@@ -10,17 +10,18 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Output is one attribute only the cloud knows. It stays as it is for the life of the object, unless a field here says otherwise.
+// Output is an attribute whose value the service assigns. The value is constant for the life of the object, unless
+// Follows, Unstable or FilledBy is set.
 type Output struct {
 	Name, Doc string
 	// Follows names the params whose update can change the output, as a file's content changes its hash. Dependents wait for such an
 	// update.
 	Follows []value.Path
-	// IsRenewed is set if each such update is certain to give it a new value.
+	// IsRenewed is set if every update of a param in Follows produces a new value.
 	IsRenewed bool `json:"-"`
-	// Unstable is set for a version, a state or a count: any update but one of tags may change it, and so may the service.
+	// Unstable marks a version, a state or a count, which the service or any update except of tags may change.
 	Unstable bool `json:",omitempty"`
-	// FilledBy names the types that change the output of an object that they refer to, as an address block adds itself to its network.
+	// FilledBy lists the types whose objects change this output. For example, a CIDR block adds itself to its VPC.
 	FilledBy []string `json:",omitempty"`
 	// Needs names a param without which the object does not have the output. It may be "".
 	Needs string `json:"-"`
@@ -40,11 +41,11 @@ func (s *Schema) Output(name string) *Output {
 	return &s.Outputs[at]
 }
 
-// Alias is an attribute that follows from another one, which must stay as it is for the life of the object.
+// Alias is an attribute that is computed from another attribute, which must be constant for the life of the object.
 type Alias struct {
 	Name string
 	Of   string // a param or an output, or "" for what Ref gives
-	// Without is an ending that the other attribute has and this one lacks.
+	// Without is a suffix to remove from the other attribute's value.
 	Without string
 }
 
@@ -66,7 +67,7 @@ func (a *Alias) From(other value.Value) value.Value {
 	return other.Rewrite(func(value.Value) value.Value { return value.Of(text) })
 }
 
-// Attributes lists the outputs and the aliases, for a reader.
+// Attributes lists the outputs and the aliases, for display.
 func (s *Schema) Attributes() []Output {
 	all := slices.Clone(s.Outputs)
 	for _, a := range s.Aliases {
@@ -79,7 +80,7 @@ func (s *Schema) Attributes() []Output {
 	return all
 }
 
-// Moves reports whether an update of the param at a path can change an output. One that repeats a param always follows it.
+// Moves reports whether an update at a path can change an output. An output with a param's name changes with the param.
 func (s *Schema) Moves(o Output, updated value.Path) bool {
 	if o.Unstable && updated.Top() != s.TagParam {
 		return true
@@ -92,7 +93,7 @@ func (s *Schema) Moves(o Output, updated value.Path) bool {
 
 func encryptedName(output string) string { return output + " (encrypted)" }
 
-// KeepOnce adds to the outputs of a create the encrypted form of those that no read returns. Without a key it cannot.
+// KeepOnce returns a create's outputs with an encrypted copy of each Once output. It adds none if sealer has no key.
 func (s *Schema) KeepOnce(created value.Map, sealer value.Sealer) value.Map {
 	for _, o := range s.Outputs {
 		if !o.Once || !created[o.Name].IsScalar() {
@@ -105,8 +106,8 @@ func (s *Schema) KeepOnce(created value.Map, sealer value.Sealer) value.Map {
 	return created
 }
 
-// Recall adds to the outputs of a read what KeepOnce put into the same object's record.
-// Under another key it passes on only the encrypted form, so that the record does not lose it.
+// Recall returns a read's outputs with the Once outputs that KeepOnce stored in the object's record. If sealer cannot
+// decrypt one, Recall still copies the encrypted form, so that the record does not lose it.
 func (s *Schema) Recall(read, recorded value.Map, sealer value.Sealer) value.Map {
 	for _, o := range s.Outputs {
 		if !o.Once {

@@ -1,13 +1,15 @@
 // Package resource is the contract between the engine and the providers.
 //
-// A [Schema] describes a type, and a [Provider] reads, creates, updates and deletes its objects. A [Cloud] hands out providers for one
-// verified account and region. Failures are an [*Error], which says whether the request may have been executed. Optional abilities, such
-// as [Finder] and [Expander], are separate interfaces.
+// An object is a physical resource. Its params are its properties, and its outputs are its attributes. A [Schema]
+// describes a resource type, and a [Provider] reads, creates, updates and deletes objects of that type. A [Cloud] has
+// the providers for one account and Region. A failed call returns an [*Error], which says whether the request may have
+// been executed. Optional capabilities, such as [Finder] and [Expander], are separate interfaces.
 //
-// A provider keeps no state, and never merges what it was asked for into what it read. Each Create, Call and Delete makes exactly one
-// changing call, so that the engine can journal it first and decide the order. What a call changes beside its own resource is a [SideEffect].
+// A provider keeps no state, and its reads contain only what the service returned. Each Create, Call and Delete makes
+// exactly one mutating API call, so that the engine can journal the call first and choose the order. A change that a
+// call makes to another object is a [SideEffect].
 //
-// Start with Provider in provider.go, then Schema in schema.go and Error in errors.go.
+// Start with Provider in provider.go, and then read Schema in schema.go and Error in errors.go.
 package resource
 
 import (
@@ -19,50 +21,52 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Create is one create. Params are resolved: nothing unknown. Tags are the ownership tags to set with it.
+// Create is the input of Provider.Create. Params contains no unknown values, and Tags has the ownership tags.
 type Create struct {
 	Key    Key // empty for Assigned types
 	Params value.Map
 	Tags   Tags
 	Token  string
-	// Spare forbids the side effects that have a host or remove an object; see SideEffecter.
+	// Spare suppresses the side effects that change or remove another object; see SideEffecter.
 	Spare bool `json:"-"`
 	// Accepted gets the ID of an asynchronous request before any waiting, so that it can be journaled. It may be nil.
 	Accepted func(request string) `json:"-"`
 }
 
-// Created acknowledges a create. It may come with an error if the service failed half way; Incomplete then says that the object exists.
+// Created is the result of Provider.Create. If the create failed but left an object, the provider returns both an error
+// and a Created with Incomplete set.
 type Created struct {
 	Key      Key
 	Identity Identity
 	Output   value.Map
 	ServedAt time.Time
-	// Unsent names top-level params of the Create that this call could not carry and Sync must add.
+	// Unsent lists the top-level params that the create call could not include, which Sync must add.
 	Unsent []string
-	// Incomplete is the service's reason for giving up half way. The object at Key is ours and occupies its name.
+	// Incomplete is the service's error if the create failed midway. The object at Key exists, and the stack owns it.
 	Incomplete string
-	// Running names the request if it was not waited for (Patience).
+	// Running is the request's ID if the provider did not wait for the request to end; see WaitOptions.
 	Running string
 }
 
-// Change asks Sync for the calls that bring an object from observed to desired.
+// Change is the input of Provider.Sync: an object's observed and desired state.
 type Change struct {
 	Key      Key
 	Desired  value.Map
-	Recorded value.Map    // what we last wrote, or were writing; members of shared collections not in here are not ours
+	Recorded value.Map    // the last params sent; they say which members of a shared list are ours
 	Observed *Observation // never nil
 	// Declared are the template's own params. Desired also has the live values that a write must keep. Declared may have unknown values
 	// and references to secrets. If it is nil, the params that Write names count as declared.
 	Declared value.Map
-	// Omit are undeclared paths, and those of unedited write-only values, to leave out of the calls. Only a Patched type gets any.
+	// Omit lists paths to leave out of the calls: undeclared values, and unedited write-only values. It is set only for a
+	// Patched type.
 	Omit []value.Path
 	// Acknowledged is Recorded without what an unfinished write was changing.
 	Acknowledged value.Map
-	// Write names the top-level params to write, as the diff decided. Sync touches no other.
+	// Write lists the top-level params to write. Sync must not change any other param.
 	Write []string
-	// Overwrites is set if somebody else has changed one of them since the last deploy.
+	// Overwrites is set if a param in Write was changed outside Reclaim since the last deploy.
 	Overwrites bool
-	// Own are ownership tags to add (adoption); nil to leave them.
+	// Own has the ownership tags to add when the stack adopts the object. If it is nil, those tags do not change.
 	Own Tags
 	// Disown names the ownership tags to remove.
 	Disown []string
@@ -74,13 +78,13 @@ type Change struct {
 	Policy Policy
 }
 
-// Call is one changing call, run by the engine after it was shown and journaled.
+// Call is one mutating API call. The plan shows the call, and the engine journals it before it invokes Run.
 type Call struct {
 	Name   string   // the operation: "PutRolePolicy"
 	Detail string   // its subject: "inline policy table"
 	Params []string // top-level params that it sends; a blocked one stops the call (S30)
 	Run    func(context.Context) error
-	// Omitted are the paths of Change.Omit that the call leaves out. Their params count among Params.
+	// Omitted lists the paths of Change.Omit that the call leaves out. Params includes their top-level params.
 	Omitted []value.Path
 	// Excluded are the paths of the read that the call leaves out because the service is known to reject them.
 	Excluded []value.Path
@@ -108,18 +112,19 @@ func OmittedBy(calls []Call) (paths []value.Path) {
 	return paths
 }
 
-// Delete asks for the deletion of exactly the object that Expect names (S20).
+// Delete is the input of Provider.Delete. The provider must not delete an object that differs from Expect (S20).
 type Delete struct {
 	Key      Key
 	Expect   Identity
 	Nonce    string    // our nonce, when the object is known to carry it
 	Recorded value.Map // identifies an object without an identity, and says which members are ours
-	Consent  bool      // data may be destroyed (S25)
+	Consent  bool      // the user has approved the loss of data (S25)
 	Snapshot bool      // complete a snapshot first; needs Schema.Snapshots
 	Spare    bool      `json:"-"` // as in Create
-	// Throwaway says that the object began empty in a throwaway stack, so that content which is in the way goes with it. It needs Consent.
+	// Throwaway is set if a throwaway stack created the object empty. With Consent, the provider then also deletes
+	// content that would block the delete.
 	Throwaway bool
-	// Successor is set if the object is a revision whose place another existing revision takes.
+	// Successor is set if the object is a revision that an existing newer revision replaces.
 	Successor *Successor `json:"-"`
 	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
 	Left func(note string) `json:"-"`
@@ -132,13 +137,14 @@ func (d Delete) Leave(note string) {
 	}
 }
 
-// Query asks a Finder for candidates. Nonce, tags and name each widen the search; Key narrows it to a parent.
+// Query is a Finder's search. An object is a candidate if its nonce, tags or name match. Key limits the search to one
+// parent.
 type Query struct {
 	Nonce    string
-	Stack    string // with Resource: our stack and resource tags
+	Stack    string // Stack and Resource are the values of TagStack and TagResource
 	Resource string
-	// Key is Schema.Place of the params. With a natural key, Find returns the object that has it. For an untaggable Assigned type it
-	// returns all children of the parent, and the engine compares them. Without the parent it finds nothing.
+	// Key is the result of Schema.Place. For a type with a natural key, Find returns the object with that key. For an
+	// Assigned type without tags, Find returns all children of the parent, or nothing if Key lacks the parent.
 	Key Key
 	// Marked asks a NonceOnly type for every child of the parent that has a nonce.
 	Marked bool
@@ -156,22 +162,22 @@ type Candidate struct {
 	Observation
 	ByNonce, ByTags, ByName bool // how it was found
 	ByKey                   bool // has the natural key
-	Unread                  bool // was only listed, so it has nothing but its key and may or may not match
+	Unread                  bool // only the key is known, so the object may or may not match
 }
 
-// Provider manages one type. Errors are *Error.
+// Provider manages the objects of one resource type. Its methods return errors of type *Error.
 type Provider interface {
 	Schema() *Schema
-	// Read returns the object at key. NotFound means that the service said so, after all pages.
+	// Read returns the object at key. It returns NotFound only if the service's complete response shows no object.
 	Read(ctx context.Context, key Key) (*Observation, error)
-	// Create makes exactly one changing call.
+	// Create creates an object with exactly one mutating call.
 	Create(ctx context.Context, c Create) (Created, error)
-	// Sync returns the calls, in order; none when nothing is to do. It calls nothing itself.
+	// Sync returns the ordered calls that apply a change, without sending any. An unchanged object needs no calls.
 	Sync(c Change) ([]Call, error)
-	// Unmake returns the calls that must come before Delete (detaching our own policies), in order; often none.
-	// It returns an error where observed shows that the delete would be refused (S42).
+	// Unmake returns the ordered calls that must precede Delete, such as detaching the stack's own policies. It returns
+	// an error if observed shows that the service would refuse the delete (S42).
 	Unmake(d Delete, observed *Observation) ([]Call, error)
-	// Delete reads the identity again and makes one deleting call. Gone already is NotFound.
+	// Delete checks the object's identity again, and sends one delete call. It returns NotFound if the object is gone.
 	Delete(ctx context.Context, d Delete) error
 }
 
@@ -189,8 +195,8 @@ const (
 type Request struct {
 	State RequestState
 	Key   Key   // the object that it may have created, if the service names one
-	Err   error // why it failed; AlreadyExists: Key is somebody else's
-	// EndedAt is by the service's clock. The consistency window starts then.
+	Err   error // why the request failed; AlreadyExists means that it did not create Key
+	// EndedAt is when the request ended, by the service's clock. The consistency window starts at that time.
 	EndedAt  time.Time
 	ServedAt time.Time
 }
@@ -200,13 +206,13 @@ type Requester interface {
 	Request(ctx context.Context, name string) (Request, error)
 }
 
-// Bodied is a Provider that can give the exact bytes of a create, the same each time. A token is safe only for an identical request, so
-// the engine compares their hash before it repeats one (S11).
+// Bodied is a Provider that can return the exact, reproducible body of a create request. A client token protects only an
+// identical request, so the engine compares the body's hash before it repeats a create (S11).
 type Bodied interface {
 	Body(Create) ([]byte, error)
 }
 
-// Finder is a Provider that can search for objects. It returns all pages, or some with a *PartialSearch, or another error.
+// Finder is a Provider that can search for objects. If the result may be incomplete, Find also returns a *PartialSearch.
 type Finder interface {
 	Find(ctx context.Context, q Query) ([]Candidate, error)
 }
@@ -220,7 +226,8 @@ type Expander interface {
 	Expand(ctx context.Context, params value.Map) (value.Map, error)
 }
 
-// Normalized spells params as records do. It ignores errors: code that is not built yet changes no key.
+// Normalized returns params in the expanded form that records use. If the expansion fails, for example because the code
+// is not built yet, it returns params unchanged; missing code does not affect a key.
 func Normalized(ctx context.Context, cloud Cloud, typ string, params value.Map) value.Map {
 	p, _ := cloud.Provider(typ)
 	if e, ok := p.(Expander); ok {
@@ -231,9 +238,10 @@ func Normalized(ctx context.Context, cloud Cloud, typ string, params value.Map) 
 	return params
 }
 
-// LingeringProvider is a Provider whose objects hold on to something for a while after they are gone. What they depend on must stay until then.
+// LingeringProvider is a Provider whose deleted objects keep using other resources for a while, as a function keeps its
+// network interfaces. The object's dependencies must not be deleted until then.
 type LingeringProvider interface {
-	// Held names what a deleted object with these params still holds, or returns "". It only reads.
+	// Held describes what a deleted object with these params still uses, or returns "". It changes nothing.
 	Held(ctx context.Context, key Key, params value.Map) (string, error)
 }
 
@@ -243,7 +251,7 @@ type DependentFinder interface {
 	Dependents(ctx context.Context, key Key) []string
 }
 
-// Held asks a provider that may be no LingeringProvider.
+// Held calls p.Held if p is a LingeringProvider, and otherwise returns "".
 func Held(ctx context.Context, p Provider, key Key, params value.Map) (string, error) {
 	if r, ok := p.(LingeringProvider); ok {
 		return r.Held(ctx, key, params)

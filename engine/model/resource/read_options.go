@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Need narrows a read. Without one, a read returns every param and no obstacles.
+// Need says which parts of an object the caller wants to read. By default, a read returns all params and no obstacles.
 type Need struct {
 	// Param reports whether the caller uses a top-level param. A provider may skip the calls for the others.
 	Param func(name string) bool
@@ -34,7 +34,7 @@ type Obstacle struct {
 
 // ProtectedError refuses the delete of an object whose deletion protection is on.
 type ProtectedError struct {
-	Property string // that turns the protection on
+	Property string // the property that enables the protection
 	Err      error  // what to tell the user
 }
 
@@ -45,7 +45,7 @@ func (e ProtectedError) Unwrap() error { return e.Err }
 
 type needKey struct{}
 
-// Needing narrows the reads that are made with the result.
+// Needing returns a context whose reads are limited to n.
 func Needing(ctx context.Context, n Need) context.Context {
 	return context.WithValue(ctx, needKey{}, n)
 }
@@ -65,7 +65,7 @@ func Expecting(ctx context.Context, lastOutput value.Map) context.Context {
 	return Needing(ctx, n)
 }
 
-// NeedOf returns what a read must find out.
+// NeedOf returns the context's Need, or the default.
 func NeedOf(ctx context.Context) Need {
 	if n, ok := ctx.Value(needKey{}).(Need); ok {
 		return n

@@ -21,8 +21,8 @@ type Reader struct {
 // ReadResult is the result of one read. Finding nothing is not an error.
 type ReadResult struct {
 	Found []Candidate
-	Call  string    // that answered, or did not
-	At    time.Time // by the service's clock; zero where it does not say
+	Call  string    // the operation that responded or failed
+	At    time.Time // by the service's clock; zero if not returned
 	Err   error
 
 	Unread  []Key          // objects that a search listed and did not read
@@ -36,7 +36,7 @@ func (e *WrongScope) Error() string {
 	return fmt.Sprintf("credentials and endpoint lead to %s, not to %s; use --region, --profile or AWS_ENDPOINT_URL", e.Got, e.Want)
 }
 
-// Verify checks that calls go to the right place. Local types need no cloud.
+// Verify checks that the credentials and the endpoint belong to the reader's scope. It skips local types.
 func (r Reader) Verify(ctx context.Context) error {
 	if r.Provider.Schema().Local {
 		return nil
@@ -51,7 +51,7 @@ func (r Reader) Verify(ctx context.Context) error {
 	return nil
 }
 
-// Read looks at one key.
+// Read reads the object at a key.
 func (r Reader) Read(ctx context.Context, key Key) ReadResult {
 	return r.ask(ctx, "read of "+r.Provider.Schema().Type, func() ([]Candidate, error) {
 		obs, err := r.Provider.Read(ctx, key)
@@ -62,7 +62,7 @@ func (r Reader) Read(ctx context.Context, key Key) ReadResult {
 	})
 }
 
-// Find searches. A type that cannot be searched finds nothing.
+// Find searches for objects. It finds nothing if the provider is not a Finder.
 func (r Reader) Find(ctx context.Context, q Query) ReadResult {
 	finder, ok := r.Provider.(Finder)
 	if !ok {
@@ -83,7 +83,7 @@ func (r Reader) Request(ctx context.Context, name string) (Request, error) {
 	return requester.Request(ctx, name)
 }
 
-// ask runs one read between the checks of the scope.
+// ask verifies the scope and calls look. If look finds nothing, ask verifies the scope again.
 func (r Reader) ask(ctx context.Context, call string, look func() ([]Candidate, error)) ReadResult {
 	a := ReadResult{Call: "Verify"}
 	a.Err = r.Verify(ctx)

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Class says what a second create of the same thing would do.
+// Class says what the service does if it receives the same create twice.
 type Class string
 
 const (
@@ -34,13 +34,13 @@ type NameRule struct {
 	Param string
 	Max   int  // longest name, in bytes
 	Lower bool // lower case only
-	// NoDot asks for plain names: only letters, digits and single hyphens, beginning with a letter. A stack's name may be freer.
+	// NoDot restricts names to letters, digits and single hyphens, starting with a letter, whatever the stack's name is.
 	NoDot    bool
-	Reserved []string          `json:",omitempty"` // what a plain name must not begin with, in lower case
+	Reserved []string          `json:",omitempty"` // forbidden prefixes of a NoDot name, in lower case
 	Under    bool              `json:",omitempty"` // names use "_" instead of "-"
 	Nested   bool              `json:"-"`          // a nested property can give the name too
 	Fixed    string            // a required prefix
-	End      string            `json:",omitempty"` // what every name ends in
+	End      string            `json:",omitempty"` // a required suffix
 	Ends     map[string]string `json:",omitempty"` // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
 }
 
@@ -56,7 +56,7 @@ func (r *NameRule) For(params value.Map) *NameRule {
 	return r
 }
 
-// Schema is everything the engine knows of a type. One Schema serves validation, diff, `reclaim types` and the docs.
+// Schema describes a resource type for validation, comparison, `reclaim types` and the docs.
 type Schema struct {
 	Type     string
 	Doc      string
@@ -65,22 +65,22 @@ type Schema struct {
 	Space    NameSpace
 	// Create and Delete name the service's operations, "CreateRole"; empty for local types.
 	Create, Delete string
-	// Operations takes their place for a type whose params choose them, as a gateway's kind does. It may be nil.
+	// Operations overrides Create and Delete if they depend on the params, such as a gateway's kind. It may be nil.
 	Operations func(params value.Map) (creates, deletes string) `json:"-"`
 	// Unsent names the params that the create call cannot carry and Sync must add (see Created.Unsent). It may be nil.
 	Unsent func(params value.Map) []string `json:"-"`
 	// Check validates combinations of params. It works offline and treats unknown values as set. It may be nil.
 	Check func(params value.Map) []Problem `json:"-"`
-	// RefusesUpdate returns the error for a change that the service refuses, whoever sends it. It works offline, and may be nil.
+	// RefusesUpdate returns an error if the service is known to refuse a change. It works offline, and may be nil.
 	RefusesUpdate func(Change) error `json:"-"`
-	// Key lists the address: names of params (Named, Upsert), or of outputs (Assigned), in display order. "Machine"
-	// is filled in with the ID of the machine for local types.
+	// Key lists the parts of an object's key, in display order: params for Named and Upsert types, and outputs for
+	// Assigned types. For local types, the part "Machine" has the machine's ID.
 	Key []string
-	// AnyOf are parts of Key of which one is enough: an object is on roles, on users, or on both.
+	// AnyOf lists parts of Key of which at least one must be set, such as an IAM policy's roles and users.
 	AnyOf []string `json:",omitempty"`
 	// SameAs names another type that makes the same objects, so that the two share claims. Their keys must be in the same order.
 	SameAs string `json:",omitempty"`
-	// MemberOf names the param of another type that may hold the same objects as members; nil where none does.
+	// MemberOf identifies a list in another type that can also declare this type's objects, or is nil.
 	MemberOf *Member `json:",omitempty"`
 	// Sharing is set if several resources may declare one object. It needs MemberOf.
 	Sharing *Sharing `json:"-"`
@@ -91,39 +91,39 @@ type Schema struct {
 	Natural []string
 	// Locators names params outside Key whose plain values it takes to find or delete the object, such as a route's destination.
 	Locators []string `json:"-"`
-	// Reconnects names the params whose update takes a link apart before it makes the new one, such as the gateway of an attachment.
+	// Reconnects lists the params whose update detaches before it attaches again, such as an attachment's gateway.
 	Reconnects []string `json:"-"`
-	// Exclusive lists what else only one object can have, so that a successor must wait for it to be free.
+	// Exclusive lists the type's other uniqueness constraints. A replacement must wait until such a value is free.
 	Exclusive []Exclusive `json:",omitempty"`
 	// RefusesRepeat is set if the service refuses the same create a second time whatever its params are, because the provider names the
 	// object after the one-time tag.
 	RefusesRepeat bool `json:"-"`
-	// HarmlessDuplicate is set if the create itself sets our tags, a list by tags finds the object, and a second one has no data and serves nobody.
-	// A create that has left no trace is then sent again without a question (S19).
+	// HarmlessDuplicate is set if the create call sets the ownership tags, a search by tags finds the object, and a
+	// duplicate would be empty and unused. A recovery that finds nothing then repeats the create without asking (S19).
 	HarmlessDuplicate bool `json:"-"`
-	// Ends names the params of a link without tags that have the IDs of the objects which it connects.
+	// Ends lists the params with the IDs of the objects that an untagged association or attachment connects.
 	Ends []string `json:"-"`
-	// HeldBy names the types, or whole services, whose objects keep one of this type from being deleted while they refer to it.
+	// HeldBy lists the types or services whose objects block this type's delete while they refer to it.
 	HeldBy []string `json:",omitempty"`
-	// Carries reports whether the service refuses to take a link apart while another object exists, although that need not refer to it.
-	// paramsOf gives the params of the stack's object with an ID, or nil. Carries may be nil.
+	// Carries reports whether another object blocks the removal of an attachment, even without referring to it. paramsOf
+	// returns the params of the stack's object with an ID, or nil. Carries may be nil.
 	Carries func(link value.Map, typ string, other *Observation, paramsOf func(id string) value.Map) bool `json:"-"`
 	// Unlisted is set if the service cannot list the objects, so that a search finds none.
 	Unlisted bool `json:"-"`
 	// FoldKey is set if the service ignores case in keys.
 	FoldKey bool
-	// Ref names the param or output that Ref gives.
+	// Ref names the param or output that the Ref function returns.
 	Ref     string
 	Params  []Field
 	Outputs []Output
-	// Aliases are further attributes that follow from others. No record has them.
+	// Aliases are attributes that are computed from other attributes. Records do not store them.
 	Aliases []Alias `json:"-"`
 	Name    *NameRule
 	// Unsupported names properties of the CloudFormation type that are refused, with the reason.
 	Unsupported map[string]string
 
 	Tags     TagStyle
-	TagParam string // the param that holds them, "Tags"
+	TagParam string // the param that has the tags, usually "Tags"
 
 	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
 	Settles bool
@@ -131,7 +131,7 @@ type Schema struct {
 	// Deployments is set if a create or an update starts a deployment. It needs a RequestTracker.
 	Deployments *Deployments `json:"-"`
 
-	// Patched is set if an update changes a read and sends the result back whole, including values that the template does not declare.
+	// Patched is set if an update applies a patch to the live object, and so also sends values that are not declared.
 	Patched bool `json:"-"`
 
 	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
@@ -140,14 +140,14 @@ type Schema struct {
 	// Derived maps computed outputs and params to their source params, whose sensitivity they inherit (S32, see Conceal). An Expander
 	// fills in such a param; a template cannot set it.
 	Derived map[string][]string
-	// Witness shows what has become of params that no read returns. Most types have none.
+	// Witness is the readable value that reveals changes to unreadable params. Most types have none.
 	Witness Witness `json:"-"`
-	// Released names the param that says which code the object runs. Other tools release by changing it. It may be "".
+	// Released is the param that selects the object's code, which other deployment tools may change. It may be "".
 	Released string `json:"-"`
 
 	DataBearing bool   // deleting it destroys user data (S25)
-	Data        string // what that is: "log events"
-	Address     string `json:",omitempty"` // what a replacement cannot get back: "its URL"
+	Data        string // describes that data, such as "log events"
+	Address     string `json:",omitempty"` // the address that a replacement loses, such as "its URL"
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
 	// SnapshotByDefault reports whether an object without a DeletionPolicy gets a snapshot. It may be nil.
 	SnapshotByDefault func(params value.Map) bool `json:"-"`
@@ -160,16 +160,18 @@ type Schema struct {
 
 	// Revision is set if the object is an immutable version of something else, which every release supersedes (S25).
 	Revision bool `json:",omitempty"`
-	// RevisionOf names the param that says of what. It may be empty.
+	// RevisionOf is the param that identifies what the object is a revision of. It may be "".
 	RevisionOf string `json:",omitempty"`
-	// Captures is set if the create of a revision publishes what its dependencies have at that moment, which its params do not say.
+	// Captures is set if a revision copies the live state of its dependencies when it is created, as a Lambda version
+	// does.
 	Captures bool `json:"-"`
 	// Copies says which of those dependencies such a revision copies.
 	Copies Copies `json:"-"`
 	// OnePerEdit is set if the service answers "exists" to a second revision of something that has not changed.
 	OnePerEdit bool `json:"-"`
 
-	// Auxiliary is set if the object only serves others, like a key. Construct libraries rename those in ordinary releases (S74).
+	// Auxiliary is set if the object only supports other objects, as a key does. Construct libraries rename such
+	// resources in ordinary releases (S74).
 	Auxiliary bool `json:"-"`
 	// LogsTo has the params that say where the object writes its logs, with dots between the levels.
 	LogsTo []string `json:"-"`
@@ -180,7 +182,7 @@ type Schema struct {
 
 	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
 	Undeletable bool `json:",omitempty"`
-	// Normalize is the part of an Expander's work that needs nothing but the params, so that it can be done to a record. It may be nil.
+	// Normalize is the part of Expand that depends only on the params, so it also applies to records. It may be nil.
 	Normalize func(params value.Map) value.Map `json:"-"`
 	// DeriveKey adds the parts of Key that follow from other params. It may be nil.
 	DeriveKey func(params value.Map) value.Map `json:"-"`
@@ -188,13 +190,13 @@ type Schema struct {
 	Replaces func(have, want value.Map) []value.Path `json:"-"`
 	// Detaches names the shared lists that must be empty before the object can be deleted (S42).
 	Detaches []string `json:",omitempty"`
-	// Obstacles is set if a read can name more that would make the delete fail (Need).
+	// Obstacles is set if a read can report Observation.Obstacles.
 	Obstacles bool `json:",omitempty"`
 	// RefOf computes Ref where no single param or output gives it; nil otherwise. output may be nil.
 	RefOf func(params, output value.Map) (v value.Value, known bool) `json:"-"`
 	// Losses lists the updates that destroy data.
 	Losses []Loss `json:"-"`
-	// ManagedProperties are the ways in which a stack lets the service move params.
+	// ManagedProperties are the rules under which AWS may change the type's params.
 	ManagedProperties []ManagedProperties `json:"-"`
 	// UpdatePolicySupport says what CreationPolicy and UpdatePolicy can ask of the type.
 	UpdatePolicySupport UpdatePolicySupport `json:"-"`
@@ -202,15 +204,15 @@ type Schema struct {
 	Exposure []exposure.Rule `json:"-"`
 	// PolicyType names the type of the object's access policy, if that is a resource of its own whose key is this object's ID.
 	PolicyType string `json:"-"`
-	// PermissionDelay is how long a change of the object takes to reach everything that acts under its permissions. It is mostly zero.
+	// PermissionDelay is how long a change of the object's permissions takes to propagate. It is zero for most types.
 	PermissionDelay time.Duration `json:"-"`
-	// Serial is set where the service takes one change at a time.
+	// Serial is set if the service accepts only one change at a time.
 	Serial Serial `json:"-"`
 
-	// Parent names the params that identify the parent. Only children of one parent can be confused (S13).
+	// Parent lists the params that identify the parent. A recovery considers only children of the same parent (S13).
 	Parent []string
 
-	Window    time.Duration // consistency window W (S12)
+	Window    time.Duration // the consistency window: how long reads may miss a write (S12)
 	TokenLife time.Duration // how long a create's token is safe to use again, from its first use; 0 without tokens
 	// DeleteFirst is set if a replacement must delete the old object before it creates the new one.
 	DeleteFirst bool `json:",omitempty"`
@@ -221,40 +223,40 @@ type Schema struct {
 type Member struct {
 	Type, Param string
 	Owner       string   // this object's param that has the physical ID of the list's owner
-	By          []string // its params that tell members apart; a member has fields of these names, or is the value of the only one
+	By          []string // the params that identify a member; a scalar member equals the only such param
 }
 
 // Sharing describes an object that exists once, however often it is declared, such as a rule of a security group (S81).
 type Sharing struct {
-	// Same reports whether the params of two resources or members of one owner mean one object. It is false while it cannot tell.
+	// Same reports whether two declarations with one owner describe the same object. If unsure, it returns false.
 	Same func(a, b value.Map) bool
-	// Yields reports whether an object that nobody declares is in nobody's way, because the create of an equal one removes it.
+	// Yields reports whether creating an equal object removes this undeclared object, so that the two do not conflict.
 	Yields func(params value.Map) bool
-	// Remarks names the params in which those who share an object may differ, such as a description.
+	// Remarks lists the params that may differ between declarations of one object, such as a description.
 	Remarks []string
 }
 
-// Problem is what Schema.Check found.
+// Problem is a validation error or warning from Schema.Check.
 type Problem struct {
-	Param string // where it is shown; "" for the resource
+	Param string // the param to report it at, or "" for the whole resource
 	Text  string // what is wrong
 	Hint  string // the next step, if any
-	// Warning is set if the service accepts it, so that the deploy can go on.
+	// Warning is set if the problem does not stop a deploy.
 	Warning bool
-	Unsure  bool // of a warning: the service may refuse it, but only the service knows
-	// IfOwnStack limits the problem to the case that this value, or an item of it, is the name or ID of the resource's stack.
+	Unsure  bool // for a warning: the service may still refuse the value
+	// IfOwnStack makes the problem apply only if this value, or one of its items, is the stack's own name or ID.
 	IfOwnStack value.Value
-	// IsOwnRule is set if only Reclaim is known to refuse it, so that a deploy of CloudFormation's may get through.
+	// IsOwnRule is set if only Reclaim is known to refuse the value, so that CloudFormation may accept it.
 	IsOwnRule bool
 }
 
-// Deadlines bound what the engine waits for, at full scale (see crash.Scale).
+// Deadlines are the engine's timeouts for a type. Crash tests shorten them with crash.Scale.
 type Deadlines struct {
 	Call time.Duration // one API call with its retries; for an asynchronous create, until Create.Accepted
-	// Settle is from the last changing call until the read says Ready, and from Create.Accepted until the create is answered.
+	// Settle limits the wait until the object is Ready after the last mutating call, and the wait for an accepted create.
 	Settle time.Duration
 	Delete time.Duration // from the delete call until the object is gone
-	// Follow bounds the wait for work after a write. Only the user sets it; 0 means no bound.
+	// Follow limits the wait for a rollout. Only the user sets it, and 0 means no limit.
 	Follow time.Duration `json:"-"`
 }
 
@@ -283,16 +285,17 @@ func (s *Schema) IsWriteOnly(path value.Path) bool {
 	return false
 }
 
-// NeedsCall reports whether a new value of a param is deployed only if a call carries it (S85). A derived one goes with its sources.
+// NeedsCall reports whether an edit of a param counts as deployed only after a call has sent it (S85). A Derived param
+// needs no call, because its sources are sent instead.
 func (s *Schema) NeedsCall(param string) bool {
 	f := s.Param(param)
 	return f != nil && !f.NeedsNoCall && s.Derived[param] == nil
 }
 
-// HasOutput reports whether GetAtt can name it.
+// HasOutput reports whether the type has an output with this name.
 func (s *Schema) HasOutput(name string) bool { return s.Output(name) != nil }
 
-// Gives reports whether GetAtt can name an attribute: an output, a param, or a member of one ("Endpoint.Port").
+// Gives reports whether Fn::GetAtt accepts an attribute: an output, a param, or a member such as "Endpoint.Port".
 func (s *Schema) Gives(attr string) bool {
 	// Only a handler knows its attributes, so a custom resource may have any.
 	hasHandler := IsCustom(s.Type) && s.Param(ServiceToken) != nil
@@ -311,7 +314,8 @@ func (s *Schema) Gives(attr string) bool {
 	return rest == "" || f.Type == TMap || f.Type == TAny
 }
 
-// Conceal marks Derived values as sensitive if their source is sensitive in any of the known params. A read alone cannot know that.
+// Conceal marks the values of a read as sensitive if they repeat, or are Derived from, a secret in the known params. The
+// provider cannot do that, because it does not know which params came from secrets.
 func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
 	if !slices.ContainsFunc(known, func(m value.Map) bool { return value.OfMap(m).HasSecret() }) {
 		return read
@@ -354,7 +358,7 @@ func (s *Schema) CreateCall(params value.Map) string {
 	return creates
 }
 
-// DeleteCall names the call that deletes one.
+// DeleteCall names the call that deletes an object with these params.
 func (s *Schema) DeleteCall(params value.Map) string {
 	_, deletes := s.operations(params)
 	return deletes

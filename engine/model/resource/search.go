@@ -5,20 +5,18 @@ import (
 	"sync"
 )
 
-// Memo is what the searches of one plan or run have learned of an account, so that each list is fetched once.
-// The zero value is ready to use.
+// Memo caches the lists that the searches of one plan or run have fetched. The zero value is ready to use.
 type Memo struct {
 	answers sync.Map // question → *answer[T]
 }
 
 type answer[T any] struct {
-	known chan struct{} // no sync.Once, because a simulated clock stands still while a goroutine waits for one
+	known chan struct{} // unlike sync.Once, a channel lets a simulated clock advance during the wait
 	value T
 	err   error
 }
 
-// Recall returns the answer to a question, and calls ask only if the memo has none. A failure is not kept.
-// A nil memo keeps nothing.
+// Recall returns the cached result for question, or else calls ask. Errors are not cached, and m may be nil.
 func Recall[T any](m *Memo, question string, ask func() (T, error)) (T, error) {
 	if m == nil {
 		return ask()
@@ -36,8 +34,8 @@ func Recall[T any](m *Memo, question string, ask func() (T, error)) (T, error) {
 	return a.value, a.err
 }
 
-// PartialSearch is the error of a search that may have missed objects. It comes with those that were found.
-// Such a search proves no absence, but does not stand in the way of a create (S5).
+// PartialSearch is the error that accompanies the results of a search that may have missed objects. Such a search cannot
+// prove that an object is absent, but does not block a create (S5).
 type PartialSearch struct {
 	Cause error // nil if no call failed: the type has no list, or the list is not fresh
 }
@@ -57,13 +55,14 @@ func (e *PartialSearch) Unwrap() error {
 	return e.Cause
 }
 
-// Listed is an object that may be a stack's. Lists lag, so only a read shows that it exists and whose it is.
+// Listed is an object that may belong to a stack. Lists can be stale, so only a read proves existence and ownership.
 type Listed struct {
 	ARN      string
-	Resource string // its TagResource; "" where the list has no tags
+	Resource string // the value of TagResource, or "" if the list has no tags
 }
 
-// Inventory returns a list that has a stack's objects of one type, among others. It asks each service once, and is safe for concurrent use.
+// Inventory lists a stack's objects of one type, and may include objects of other stacks. It calls each service once,
+// and is safe for concurrent use.
 type Inventory func(typ string) ([]Listed, error)
 
 // Lister is a Cloud that can list a stack's objects without records.

@@ -6,13 +6,14 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Serial names the object on which a service takes one change at a time (S39). The zero value names none.
+// Serial identifies a shared object that accepts only one change at a time, so that the engine serializes the calls to
+// it (S39). The zero value serializes nothing.
 type Serial struct {
 	// Of is the kind of the shared object. Types that change the same object use the same text: "AWS::SQS::Queue".
 	Of string
-	// By lists the params or key parts that name it. A list param names one object per item.
+	// By lists the params or key parts that identify the shared object. Each item of a list identifies one object.
 	By []string
-	// ReadBack is set where the service may acknowledge a create and drop it, so that only a read finishes the create.
+	// ReadBack is set if the service can acknowledge a create and then lose it, so that a read must confirm the create.
 	ReadBack bool
 }
 

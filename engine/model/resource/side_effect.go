@@ -6,15 +6,15 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// A SideEffecter is a Provider whose calls may change something beside their own resource, as a group's first outbound rule
-// takes the place of its default rule. Every such call must be named here, because only then does a plan show it.
+// A SideEffecter is a Provider whose calls may also change other objects. For example, a security group's first egress
+// rule replaces the default rule. A provider must report every such effect, or plans will not show it.
 type SideEffecter interface {
 	// SideEffects returns what a create, an update and a delete would also change. It only reads.
 	// If a read fails, it returns the effects that the read could have ruled out.
 	SideEffects(ctx context.Context, w Work) []SideEffect
 }
 
-// Work is a resource whose side effects are sought.
+// Work is the input of SideEffects: a resource's desired, recorded and live state.
 type Work struct {
 	Desired  value.Map    // nil if the resource is to be removed; parts may be unknown
 	Recorded value.Map    // nil if nothing is recorded
@@ -23,7 +23,7 @@ type Work struct {
 	Successor *Successor
 }
 
-// Occasion says with which of a resource's changes a side effect comes.
+// Occasion says whether a create, an update or a delete causes a side effect.
 type Occasion int
 
 const (
@@ -32,31 +32,31 @@ const (
 	WithDelete
 )
 
-// SideEffect is one change beside a resource's own.
+// SideEffect is a change that a resource's call makes in addition to the declared change.
 type SideEffect struct {
 	With  Occasion
 	Param string // an update has the effect only if it writes this param; "" for any update
 	Does  string // "revokes the default outbound rule of sg-1"
-	// Stays is the sentence for what a rollback leaves of the effect. It is "" if a rollback undoes it.
+	// Stays describes what remains of the effect after a rollback. It is "" if a rollback undoes the effect.
 	Stays string
-	// Routine is set if the effect is what the type is for, so that a plan lists it only with the calls.
+	// Routine is set if the effect is the purpose of the type. A plan then lists the effect only among the calls.
 	Routine bool
-	// AsDeclared are the params by which the resource itself would declare what the effect takes away. They may be nil.
+	// AsDeclared has the params with which the resource could itself declare what the effect removes. It may be nil.
 	AsDeclared value.Map
 
-	// The engine withholds an effect by the next two: see Create.Spare.
+	// The engine uses On and Removes to decide whether to suppress the effect; see Create.Spare.
 
 	On      *Host    // the object that it changes, if that is not the resource's own
-	Removes []Object // what it takes away, where a template could declare that as a resource
+	Removes []Object // the removed objects that a template could declare as resources
 }
 
-// Host is another object that a side effect changes. The effect is withheld unless a record of the store has that object.
+// Host is another object that a side effect changes. The effect is suppressed unless the store has a record of the host.
 type Host struct {
 	Object
-	Within *Object // the object that it is a built-in part of, as a default group is of its VPC; whoever has that has the host
-	// Unless names a param of the host. If its template sets that, it says itself what the host has, and the effect is withheld.
+	Within *Object // the host's container, such as a default group's VPC; its owner also owns the host
+	// Unless is a param of the host. If the host's template sets that param, the effect is suppressed.
 	Unless string
-	// Otherwise takes the place of Does if the host is somebody else's, and says what that leaves: "leaves the default rule of sg-1".
+	// Otherwise replaces SideEffect.Does if the store does not own the host, as in "leaves the default rule of sg-1".
 	Otherwise string
 }
 
@@ -64,5 +64,5 @@ type Host struct {
 type Object struct {
 	Type string
 	Key  Key         // nil while it is not known
-	Name value.Value // the param that names it, which says what an unknown key waits for
+	Name value.Value // the value that refers to the object; it shows what an unknown key depends on
 }

@@ -16,7 +16,7 @@ const (
 // TagCloudFormation is the tag in which CloudFormation names an object's stack.
 const TagCloudFormation = "aws:cloudformation:stack-id"
 
-// Tags are ownership and foreign marks found on an object, apart from its params: every reclaim:* and aws:* tag.
+// Tags are an object's reclaim:* and aws:* tags, which show who owns the object. They are not part of its params.
 type Tags map[string]string
 
 // IsMark reports whether a tag name is an ownership or system tag, which never takes part in a diff.
@@ -38,7 +38,7 @@ func SplitTags(all map[string]string) (own map[string]string, marks Tags) {
 	return own, marks
 }
 
-// Foreign returns the marks of other tools (aws:cloudformation:* and the like), sorted as name=value.
+// Foreign returns the aws:* tags, such as CloudFormation's, as sorted name=value strings.
 func (t Tags) Foreign() []string {
 	var out []string
 	for k, v := range t {
@@ -57,7 +57,8 @@ const (
 	NoTags  TagStyle = ""
 	TagList TagStyle = "list" // [{Key, Value}]
 	TagMap  TagStyle = "map"  // {name: value}
-	// NonceOnly types have no tags but carry the nonce in their ID. Observation.Owner has only the nonce, and an adoption leaves no mark.
+	// NonceOnly types have no tags, but their ID contains the nonce. Observation.Owner then has only the nonce, and
+	// adopting such an object cannot mark it.
 	NonceOnly TagStyle = "nonce"
 )
 

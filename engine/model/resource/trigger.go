@@ -6,10 +6,11 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// A Trigger describes a type that passes events or requests on to a target, such as a schedule or a subscription.
-// It is only shown: no decision rests on it.
+// A Trigger describes a type that passes events or requests to a target, such as a schedule or a subscription. It is
+// used only for display.
 type Trigger struct {
-	// Source names the param that says where the events come from, or when. It is "" if the object is the source itself, as a route is.
+	// Source is the param with the event source or the schedule. It is "" if the object is itself the source, like a
+	// route.
 	Source string
 	// Verb says what the source does to the target: "invokes".
 	Verb string

@@ -9,32 +9,34 @@ import (
 // Wait says what a deploy waits for after it has created or updated a resource of some type.
 type Wait struct {
 	Until     string `json:"until"`
-	Skippable bool   `json:"skippable"`      // by --no-wait
+	Skippable bool   `json:"skippable"`      // --no-wait skips the wait
 	Full      string `json:"full,omitempty"` // what --full-wait adds to the visibility delay
 
 	// UsableEarly means that AWS accepts a new resource's ID in other requests before the resource is ready.
 	UsableEarly bool `json:"-"`
-	// Relies says what the type needs of a resource that it refers to and that is not waited for.
+	// Relies says how ready a dependency must be before a resource of this type can be created.
 	Relies Reliance `json:"-"`
 }
 
-// Reliance is what a resource needs of another one that it refers to.
+// Reliance is how ready a resource needs its dependencies to be. It decides which waits --no-wait can skip.
 type Reliance int
 
 const (
 	// OnUsable is the usual need: the other resource must be ready, or UsableEarly.
 	OnUsable Reliance = iota
-	// OnName is for a type that is complete once it names the other resource, as a policy is.
+	// OnName is for a type that only needs the dependency's name, such as a policy.
 	OnName
-	// OnNameForNow is for a type that is created with the name alone, but uses the other resource once it runs, as a function does.
+	// OnNameForNow is for a type whose create needs only the name, but that uses the dependency later, such as a
+	// function.
 	OnNameForNow
-	// OnReady is for a type that runs its user's code when it is created, which may use anything that it is built on.
+	// OnReady is for a type whose create runs the user's code, which may use any direct or indirect dependency.
 	OnReady
 )
 
 // WaitOptions tells a provider how long to wait in one resource's calls. The zero value is the default.
 type WaitOptions struct {
-	// Enough, if set, lets a create return once it accepts the new object's output (Created.Running), and an update once it has begun.
+	// Enough, if set, ends waits early. An update returns once it has begun. A create returns, with Created.Running set,
+	// once Enough accepts the new object's outputs.
 	Enough func(output value.Map) bool
 	// Full asks for Wait.Full.
 	Full bool
@@ -42,7 +44,7 @@ type WaitOptions struct {
 
 type waitOptionsKey struct{}
 
-// WithWaitOptions sets the patience of the calls that are made with the result.
+// WithWaitOptions returns a context whose calls wait as p says.
 func WithWaitOptions(ctx context.Context, p WaitOptions) context.Context {
 	return context.WithValue(ctx, waitOptionsKey{}, p)
 }
@@ -55,12 +57,12 @@ func WaitOptionsOf(ctx context.Context) WaitOptions {
 
 type listenerKey struct{}
 
-// WithListener lets listen hear what services say about the requests that are waited for with the result.
+// WithListener returns a context whose calls pass the status messages of running requests to listen.
 func WithListener(ctx context.Context, listen func(status string)) context.Context {
 	return context.WithValue(ctx, listenerKey{}, listen)
 }
 
-// TellStatus passes on a service's own words about a request that is still running. They may quote a secret of the request.
+// TellStatus passes a running request's status message to the context's listener. The message may quote a secret.
 func TellStatus(ctx context.Context, status string) {
 	if listen, ok := ctx.Value(listenerKey{}).(func(string)); ok && status != "" {
 		listen(status)

@@ -6,11 +6,12 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Witness is a value that the service derives from params which no read shows as they were sent, such as the hash of a function's code.
-// It belongs to those params: it moves when we write them, and if it moves otherwise, they have drifted (S84).
-// The zero Witness is that of a type without one.
+// Witness is a readable value that the service derives from unreadable params, such as the hash of a function's code. If
+// the witness changes although Reclaim did not write those params, they have drifted (S84). The zero value means that
+// the type has no witness.
 type Witness struct {
-	// Name is a param or an output. A template may set such a param in place of the first sources, as with a state machine's definition.
+	// Name is the param or output that is the witness. A template may set such a param instead of its first sources, as
+	// with a state machine's definition.
 	Name string
 	// Sources are the params that it is derived from, the main ones first.
 	Sources []string
@@ -43,7 +44,7 @@ func (w Witness) Covers(path value.Path) bool {
 // HasSource reports whether a path lies in one of the sources.
 func (w Witness) HasSource(path value.Path) bool { return slices.Contains(w.Sources, path.Top()) }
 
-// In returns what a read shows of the witness. obs may be nil.
+// In returns the witness's value in a read. obs may be nil.
 func (w Witness) In(obs *Observation) value.Value {
 	switch {
 	case obs == nil:
@@ -54,8 +55,8 @@ func (w Witness) In(obs *Observation) value.Value {
 	return obs.Output[w.Name]
 }
 
-// Spread returns managed with the witness and all its sources, if it has any part of them. They are one setting, and cannot be
-// left alone separately.
+// Spread adds the witness and all its sources to managed, if managed includes any part of them. They represent one
+// value, so a deploy cannot keep one of them and write another.
 func (w Witness) Spread(managed []Managed) []Managed {
 	i := slices.IndexFunc(managed, func(m Managed) bool { return w.Covers(m.Path) })
 	if i < 0 {
