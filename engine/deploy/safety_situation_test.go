@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/enginetest/fakes"
 	"reclaim/engine/input/template"
@@ -82,6 +83,7 @@ func newSituation(t *testing.T, premises []premise) *situation {
 	records := state.New(s.stored, nil)
 	records.Stores = []string{fakes.Store, fakes.Ancestor}
 	run := newActiveRun(env, record.Lock{Stack: fakes.Stack, Execution: currentRun, Since: fakes.Now}, records, 1)
+	run.decisions = decide.NewShared(env.forPlan(), run.records, run.atStart, s.request.Graph)
 	run.plan = s.request.Plan
 	run.names = run.plan.Names()
 	d := newDeployment(run, s.request)
