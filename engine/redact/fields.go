@@ -23,6 +23,9 @@ func placeOf(path value.Path) (at place) {
 func (h *hider) field(f diff.Field) diff.Field {
 	at := placeOf(f.Path)
 	hide := func(v value.Value) value.Value { return h.value(at, v) }
+	if strings.HasSuffix(string(f.Path), "].Name") && f.Observed.IsScalar() { // as in Environment[0].Name
+		hide = h.shown
+	}
 	f.Normalized = hide(f.Normalized)
 	f.Observed = hide(f.Observed)
 	f.Desired = hide(f.Desired)

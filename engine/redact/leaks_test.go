@@ -90,7 +90,7 @@ type pipeline struct {
 
 // S32
 func TestNoMarkedValueReachesACommentOrALog(t *testing.T) {
-	for seed := range uint64(8) {
+	for _, seed := range []uint64{0b000, 0b011, 0b101, 0b110} { // Each pair of choices occurs; see play.
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) { newPipeline(t, seed).play(seed) })
@@ -98,9 +98,14 @@ func TestNoMarkedValueReachesACommentOrALog(t *testing.T) {
 	}
 }
 
-// play deploys, fails, reruns and rolls back. The seed's lowest bits choose the variant, so that each combination occurs.
+// play deploys, fails, reruns and rolls back. The seed's lowest bits choose the variant.
 func (p *pipeline) play(seed uint64) {
-	failsInHandler, usesSavedPlan := seed&1 != 0, seed&2 != 0
+	failsInHandler, usesSavedPlan, keepsDrift := seed&1 != 0, seed&2 != 0, seed&4 != 0
+	driftHeading := "UNDOES WHAT SOMEBODY CHANGED"
+	if keepsDrift {
+		p.write("reclaim.yaml", "drift: keep\n")
+		driftHeading = "DRIFT THAT STAYS"
+	}
 	p.release("one")
 	p.wants(p.change(deploy.ExitDone, "deploy", "shop.yaml"), ":function:login")
 
@@ -108,6 +113,7 @@ func (p *pipeline) play(seed uint64) {
 	p.wants(p.run(deploy.ExitDone, "drift", "shop"), "LDAP", "(hidden)")
 	p.release("two")
 	p.wants(p.review(), "Smtp", "GATEWAY", "one → two", "(hidden)", "values are hidden")
+	p.wants(p.run(deploy.ExitDone, "plan", "shop.yaml"), driftHeading, "values are hidden")
 	p.wantsInPrivate(typed)
 
 	p.failWith(failsInHandler)
@@ -122,7 +128,7 @@ func (p *pipeline) play(seed uint64) {
 	p.cloud.ClearFaults()
 	p.handlerError.Store(nil)
 	p.release("three")
-	p.review()
+	p.run(deploy.ExitDone, "plan", "shop.yaml", "--markdown")
 	run := runID.FindStringSubmatch(p.change(deploy.ExitDone, "deploy", "shop.yaml"))[1]
 	p.run(deploy.ExitDone, "history", "shop", run)
 
@@ -170,6 +176,20 @@ func TestAStackInCloudFormationShowsNoMarkedValue(t *testing.T) {
 		p.wants(p.run(deploy.ExitDone, "review", "next.json", "--stack", "mail", "--markdown"), "one → two", "(hidden)")
 		p.wants(p.run(deploy.ExitDone, "inspect", "mail"), "(hidden)")
 		p.wants(p.run(deploy.ExitBlocked, "import", "--from-cloudformation", "mail", "--dry-run", "--out", p.dir), "(hidden)")
+	})
+}
+
+func TestAnImportedValueShowsIfItIsPublicInItsOwnStack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPipeline(t, 0)
+		p.release("one")
+		p.write("shop.yaml", shop+`
+  Team: {Value: payments, Export: {Name: team}}
+  Token: {Value: !GetAtt Client.Secret, Export: {Name: token}}`)
+		p.change(deploy.ExitDone, "deploy", "shop.yaml")
+		p.write("web.yaml", `Resources:
+  Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Description: !ImportValue team, Value: !ImportValue token}}`)
+		p.wants(p.change(deploy.ExitDone, "deploy", "web.yaml"), "payments", "1 value is hidden")
 	})
 }
 

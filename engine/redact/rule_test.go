@@ -58,6 +58,7 @@ func TestWhichValuesShow(t *testing.T) {
 		{"CodeSha256", `"n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg="`, ""},
 		{"Environment.Variables.Sha256", `"n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg="`, hidden},
 		{"Environment", `[{"Name":"TOKEN","Value":"swordfish"}]`, `[{"Name":"TOKEN","Value":"(hidden)"}]`},
+		{"Environment[0].Name", `"TOKEN"`, ""},
 		{"Policy", `{"Statement":[{"Action":"iam:*","Effect":"Allow","Principal":{"AWS":"210987654321"}}]}`, ""},
 		{"Policy.Statement[0].Condition", `{"StringLike":{"aws:Referer":"swordfish"}}`, `{"StringLike":{"aws:Referer":"(hidden)"}}`},
 	} {
@@ -133,5 +134,13 @@ func TestMessagesAndCommands(t *testing.T) {
 	got := m.Command(`deploy prod.yaml --parameters App:Stage=prod Count=10 Team=payments`)
 	if want := `deploy prod.yaml --parameters 'App:Stage=…' Count=10 Team=payments`; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestAValueThatAMacroCopiedIntoATemplateStaysPrivate(t *testing.T) {
+	m := New(nil)
+	m.addingWithout([]string{"swordfish"})("login swordfish")
+	if !m.public.shows("login") || m.public.shows("swordfish") {
+		t.Errorf("the public words are %v", m.public.words)
 	}
 }

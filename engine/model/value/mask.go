@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"strconv"
 	"unicode"
 )
 
@@ -91,21 +92,38 @@ func (s Sealer) Recognize(v Value, text string) (secrets []string) {
 	if len(hashes) == 0 {
 		return nil
 	}
-	mac := hmac.New(sha256.New, s.key)
 	for _, decoded := range decodings(text) {
-		edges := wordEdges(decoded)
-		span := max(edgesPerSecret, hashesPerText/len(edges))
-		for i, start := range edges {
-			for _, end := range edges[i+1 : min(i+1+span, len(edges))] {
-				mac.Reset()
-				mac.Write(appendCanonical(nil, Of(decoded[start:end]), true))
-				if hashes[hex.EncodeToString(mac.Sum(nil))] {
-					secrets = append(secrets, decoded[start:end])
-				}
+		secrets = append(secrets, s.findHashed(hashes, decoded)...)
+	}
+	return secrets
+}
+
+// findHashed returns the runs of words that have one of the hashes. It computes what Sealer.hash does, but quotes each
+// word only once, which is several times faster.
+func (s Sealer) findHashed(hashes map[string]bool, text string) (found []string) {
+	edges := wordEdges(text)
+	escaped := make([]string, len(edges)) // the text between the previous edge and this one
+	for i := 1; i < len(edges); i++ {
+		quoted := strconv.Quote(text[edges[i-1]:edges[i]])
+		escaped[i] = quoted[1 : len(quoted)-1]
+	}
+	span := max(edgesPerSecret, hashesPerText/len(edges))
+	mac := hmac.New(sha256.New, s.key)
+	var canonical, sum, digits []byte
+	for first := range edges {
+		canonical = append(canonical[:0], '"')
+		for last := first + 1; last <= first+span && last < len(edges); last++ {
+			canonical = append(canonical, escaped[last]...)
+			mac.Reset()
+			mac.Write(append(canonical, '"'))
+			sum = mac.Sum(sum[:0])
+			digits = hex.AppendEncode(digits[:0], sum)
+			if hashes[string(digits)] {
+				found = append(found, text[edges[first]:edges[last]])
 			}
 		}
 	}
-	return secrets
+	return found
 }
 
 var (
