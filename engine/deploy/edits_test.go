@@ -59,6 +59,27 @@ func TestAnUpdateSendsARotatedSecret(t *testing.T) {
 	}
 }
 
+// S25
+func TestARotatedReferenceDoesNotReplaceAGeneratedPassword(t *testing.T) {
+	const login = `  Login:
+    Type: AWS::SecretsManager::Secret
+    Properties:
+      Description: before
+      GenerateSecretString: {GenerateStringKey: password, SecretStringTemplate: '{"user": "{{resolve:secretsmanager:user}}"}'}
+`
+	w := newWorld(t, quickCloud)
+	w.stranger("CreateSecret", map[string]any{"Name": "user", "SecretString": "first-user"})
+	user := w.sim.State().Resources[0].ID
+	wantDone(t, w.deploy(stack(login)))
+	w.stranger("UpdateResource", map[string]any{"TypeName": "AWS::SecretsManager::Secret", "Identifier": user,
+		"PatchDocument": `[{"op": "add", "path": "/SecretString", "value": "second-user"}]`})
+	w.elapse()
+	wantDone(t, w.deploy(stack(strings.Replace(login, "before", "after", 1))))
+	if sent := w.lastSent("UpdateResource"); !strings.Contains(sent, "after") || strings.Contains(sent, "GenerateSecretString") {
+		t.Errorf("the update sent %s", sent)
+	}
+}
+
 // S31
 func TestARefusedWriteHasDeployedNothing(t *testing.T) {
 	const plain = "  Api: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop}}\n"

@@ -52,13 +52,17 @@ func hideSecretName(err error, params value.Map) error {
 }
 
 // rotatedSecrets returns the params whose secret references now resolve to other values than were last sent. An update
-// sends those params too, as CloudFormation does. It skips params that may need a replacement.
+// sends those params too, as CloudFormation does. It skips params that may need a replacement, and those whose every
+// write loses data, because no plan has asked for that approval.
 func (t *task) rotatedSecrets(s *decide.Subject, resolved value.Map) (params []string) {
 	schema := t.provider.Schema()
 	for _, name := range s.Desired.Keys() {
 		f := schema.Param(name)
 		updatable := f != nil && f.Mode == resource.Mutable
 		if !updatable || !s.Desired[name].HasReference() || !t.env.Sealer.HasKey() {
+			continue
+		}
+		if len(decide.UpdateLosses(schema, name, s.Desired[name], s.Desired[name])) > 0 {
 			continue
 		}
 		sent, known := s.Record.Resolved[name]
