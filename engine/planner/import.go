@@ -314,6 +314,7 @@ func (im *Import) Check(p *plan.Plan) error {
 
 // Prove verifies an import after its records are written: it plans again from the store, and calls Check on that plan.
 func (im *Import) Prove(ctx context.Context, env decide.Env) error {
+	env.Drift = im.Plan.Drift.Setting
 	p, err := im.planWith(ctx, env, im.Plan.Stack, nil)
 	if err != nil {
 		return err

@@ -51,6 +51,17 @@ type outsideChange struct {
 	mayBeLost         bool // a plan has announced that, or the template has adopted the change
 }
 
+// hasRemoved reports whether the change explains why the cloud lacks a line of a template's picture. The change may be nil.
+func (c *outsideChange) hasRemoved(line string, t template) bool {
+	if c == nil || t.numbered(c.number) == nil {
+		return false
+	}
+	return slices.ContainsFunc(c.removed, func(removed string) bool {
+		path, _, _ := strings.Cut(removed, " ")
+		return strings.HasPrefix(line, t.numbered(c.number).id+path+" ")
+	})
+}
+
 // A variant is another value for one property of a resource. The value "" removes the property.
 type variant struct {
 	resource

@@ -107,15 +107,17 @@ func (pl *player) checkStopped(change *prepare.Change, t template, before []obje
 			continue
 		}
 		if !change.Plan.Any(deletesFirst) {
-			checkDeleteCameLast(o, after, t)
+			pl.checkDeleteCameLast(o, after, t)
 		}
 		pl.checkNotExported(p, o)
 	}
 }
 
 // checkDeleteCameLast checks that the cloud has all that the template asks for, since an object was deleted.
-func checkDeleteCameLast(deleted object, after []object, t template) {
-	if missing := freshPicture(t).settings.minus(pictureOf(after, nil, t).settings); len(missing) > 0 {
+func (pl *player) checkDeleteCameLast(deleted object, after []object, t template) {
+	missing := freshPicture(t).settings.minus(pictureOf(after, nil, t).settings)
+	missing = slices.DeleteFunc(missing, func(line string) bool { return pl.outside.hasRemoved(line, t) })
+	if len(missing) > 0 {
 		fail("a delete did not come last", "%s of %s is gone, and the cloud still lacks:\n%s",
 			deleted.id, deleted.owner, strings.Join(missing, "\n"))
 	}
