@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
+	"reclaim/engine/enginetest/fakes"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -308,4 +309,18 @@ func TestAnItemStartsOnlyWithItsOwnApproval(t *testing.T) {
 	when("its dependency has failed", event.Skipped, after, ifEnded("Role", event.Failed))
 	when("a rollback leaves its dependency in place", goesOn, after, ifEnded("Role", event.Skipped),
 		func(s *situation) { s.request.skips.inPlace = map[string]bool{"Role": true} })
+}
+
+func TestARunRefusesApprovalsAndTemplatesOfAnotherPlan(t *testing.T) {
+	approving := func(id string, gen int) premise {
+		return func(s *situation) { s.request.Approvals = []plan.Approval{{ID: id, Gen: gen}} }
+	}
+	refuses := safetyRule(t, func(s *situation) bool { return checkRequest(s.env, s.request) != nil },
+		func(s *situation) { s.request.Plan.StoreID = fakes.Store })
+	refuses("the approval names the planned generation", false, approving("Orders", 2))
+	refuses("it names no generation", false, approving("Orders", 0))
+	refuses("it names another generation", true, approving("Orders", 1))
+	refuses("it names another resource", true, approving("Sales", 0))
+	refuses("the template is missing", true, ifSoFar(func(s *situation) { s.request.Graph = nil }))
+	refuses("the template lacks a resource", true, ifSoFar(func(s *situation) { s.planned.ID = "Sales" }))
 }

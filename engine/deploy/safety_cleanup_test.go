@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 )
@@ -258,4 +259,61 @@ func TestOnlyAConclusiveResponseSavesTheReadAfterACreate(t *testing.T) {
 	when("a read shows the half-made object", true)
 	when("a read shows another object", false, ifReads(showing(otherUniqueIDShown)))
 	when("a read shows nothing", false, ifReads(reading{fails: resource.NotFound}))
+}
+
+// S24. The plan is the automatic rollback of run-1.
+func TestAnAutomaticRollbackUndoesOnlyTheFailedRun(t *testing.T) {
+	failedRunOf := func(s *situation, changedEarlier ...string) *failedRun {
+		s.plan.RolledBackRun = "run-1"
+		f := &failedRun{back: s.plan, records: s.records, changedEarlier: map[string]bool{}}
+		for _, id := range changedEarlier {
+			f.changedEarlier[id] = true
+		}
+		return f
+	}
+	madeBy := func(run string) premise {
+		return ifRecorded("Orders", func(r *record.Record) { r.Intent.Execution = run })
+	}
+	deletes := func(changedEarlier ...string) func(string, bool, ...premise) {
+		return safetyRule(t, func(s *situation) bool { return !failedRunOf(s, changedEarlier...).skips().has("Orders") },
+			ifPlanned(action.Delete))
+	}
+	movedBack := func(s *situation) {
+		s.request.Plan.Moves = []record.Move{{From: record.Address{ID: "Sales"}, To: record.Address{ID: "Orders"}}}
+		s.stored[0].ID = "Sales"
+	}
+	when := deletes()
+	when("the run has created the object", true, madeBy("run-1"))
+	when("an earlier run has", false, madeBy("run-0"))
+	when("the object was taken over", false, ifRecorded("Orders", func(r *record.Record) { r.Origin = record.ByAdopt }))
+	when("its record is gone", false)
+	when("the run's plan showed no new object", false, madeBy("run-1"), ifPlanned(action.Delete, needing(plan.GrantDelete)))
+
+	afterEarlierChange := deletes("Orders")
+	afterEarlierChange("the object has replaced nothing", true, madeBy("run-1"))
+	afterEarlierChange("its predecessor stays replaced", false, madeBy("run-1"), ifRecorded("Orders", asReplaced))
+	afterEarlierChange("it stays renamed", false, madeBy("run-1"), movedBack)
+
+	dependentsRun := safetyRule(t, func(s *situation) bool { return failedRunOf(s, "Orders").skips().inPlace["Orders"] },
+		madeBy("run-0"))
+	dependentsRun("an update is skipped", true)
+	dependentsRun("a replacement is skipped", false, ifPlanned(action.Replace))
+	dependentsRun("the return to an old object is skipped", false,
+		ifPlanned(action.Update, func(it *plan.Item) { it.Restores = 1 }))
+	dependentsRun("a rename is skipped", false, movedBack)
+	dependentsRun("a part of a group is skipped", false, ifPlanned(action.Update, func(it *plan.Item) { it.Group = "api" }))
+}
+
+// S23
+func TestARollbackIgnoresOnlyASuccessorThatWasNeverCreated(t *testing.T) {
+	when := safetyRule(t, func(s *situation) bool { return s.deployment.createdNothing(&s.stored[0]) },
+		ifPlanned(action.Delete, sendingNothing), ifRecorded("Orders", inStatus(record.Creating), func(r *record.Record) {
+			r.Intent.Attempts = []record.Attempt{{Outcome: verdict.Rejected}}
+		}))
+	when("its create was refused", true)
+	when("its create got no answer", false, func(s *situation) { s.stored[0].Intent.Attempts[0].Outcome = verdict.Sent })
+	when("the plan has found an object", false, ifPlanned(action.Delete))
+	when("the plan retains an object", false, ifPlanned(action.Retain))
+	when("its record has changed since the plan", false, func(s *situation) { s.stored[0].Rev++ })
+	when("the plan lacks it", false, func(s *situation) { s.stored[0].ID = "Sales" })
 }

@@ -24,7 +24,7 @@ import (
 )
 
 // A situation is one moment of the task of the resource Orders. Tests use it for the checks that a whole run reaches
-// only in a race, such as a change between the plan and the run. Nothing is committed or sent.
+// only in a race, such as a change between the plan and the run. Commits change only the run's own records.
 type situation struct {
 	*task
 	ctx      context.Context
@@ -38,6 +38,12 @@ type situation struct {
 	alarms   []resource.Alarm
 	clock    *steppingClock
 	started  []func(*situation)
+
+	service   func(fakes.Provider) resource.Provider // gives the providers more abilities
+	sent      []string                               // the changing calls that such a service has received
+	warnings  []string
+	history   []record.Execution
+	interrupt chan struct{}
 }
 
 type reading struct {
@@ -78,8 +84,8 @@ func newSituation(t *testing.T, premises []premise) *situation {
 	}
 	s.request.Plan.Items = s.items
 	s.request.Graph = s.bind()
-	env := Env{Cloud: situationCloud{s: s}, Clock: s.clock, Sealer: fakes.Sealer(),
-		Sink: event.SinkFunc(func(event.Envelope) {})}
+	env := Env{Store: situationStore{}, Cloud: situationCloud{s: s}, Clock: s.clock, Sealer: fakes.Sealer(),
+		Sink: event.SinkFunc(s.keepWarning), Drain: s.interrupt}
 	records := state.New(s.stored, nil)
 	records.Stores = []string{fakes.Store, fakes.Ancestor}
 	run := newActiveRun(env, record.Lock{Stack: fakes.Stack, Execution: currentRun, Since: fakes.Now}, records, 1)
@@ -92,6 +98,12 @@ func newSituation(t *testing.T, premises []premise) *situation {
 		apply(s)
 	}
 	return s
+}
+
+func (s *situation) keepWarning(e event.Envelope) {
+	if warning, ok := e.Event.(event.Warning); ok {
+		s.warnings = append(s.warnings, warning.Text)
+	}
 }
 
 // bind returns the template of the situation. By default, it declares each item without properties.
@@ -123,7 +135,11 @@ func (c situationCloud) Provider(typ string) (resource.Provider, bool) {
 	if !ok {
 		return nil, false
 	}
-	return fakes.Provider{Type: schema, OnRead: c.s.nextRead}, true
+	provider := fakes.Provider{Type: schema, OnRead: c.s.nextRead}
+	if c.s.service != nil {
+		return c.s.service(provider), true
+	}
+	return provider, true
 }
 
 func (c situationCloud) Alarms(context.Context, []string) ([]resource.Alarm, error) {
@@ -135,14 +151,54 @@ func (s *situation) nextRead(resource.Key) (*resource.Observation, error) {
 	if len(s.reads) == 0 {
 		return fakes.Observation(), nil
 	}
-	next := s.reads[0]
-	if len(s.reads) > 1 {
-		s.reads = s.reads[1:]
-	}
+	next := nextOf(&s.reads)
 	if next.fails != "" {
 		return nil, &resource.Error{Kind: next.fails}
 	}
 	return next.object, nil
+}
+
+// nextOf takes the first of some answers. The last one repeats.
+func nextOf[T any](answers *[]T) T {
+	next := (*answers)[0]
+	if len(*answers) > 1 {
+		*answers = (*answers)[1:]
+	}
+	return next
+}
+
+// refusedAs returns the error of a call that the service has not executed, or nil if kind is empty.
+func refusedAs(kind resource.Kind) error {
+	if kind == "" {
+		return nil
+	}
+	return &resource.Error{Kind: kind, Executed: resource.No}
+}
+
+// situationStore accepts every write.
+type situationStore struct {
+	record.Store
+}
+
+func (situationStore) ID() string { return fakes.Store }
+
+func (situationStore) Write(context.Context, record.Fence, func(record.Tx) error) error { return nil }
+
+// story returns the calls that were sent, followed by the task's result.
+func (s *situation) story(end ending) string {
+	result := string(end.result)
+	switch end {
+	case proceed:
+		result = "goes on"
+	case replan:
+		result = "decides again"
+	}
+	return strings.Join(append(s.sent, result), ", ")
+}
+
+func ifInterrupted(s *situation) {
+	s.interrupt = make(chan struct{})
+	close(s.interrupt)
 }
 
 func ifReads(results ...reading) premise { return func(s *situation) { s.reads = results } }
