@@ -31,7 +31,8 @@ type journal struct {
 }
 
 func newJournal(env Env, fence record.Fence, records *state.Stack, h *halt) *journal {
-	return &journal{st: env.Store, fence: fence, records: records, clock: env.Clock, mask: env.Mask, halt: h, retired: map[string]int{}}
+	return &journal{st: env.Store, fence: fence, records: records, clock: env.Clock, mask: env.Mask, halt: h,
+		retired: map[string]int{}}
 }
 
 // retiredHere returns the generation that this run retired, or nil. Older ones are plan items and need their own approval.

@@ -287,7 +287,7 @@ func (r review) showsAll() string {
 	if r.IsForecast() {
 		return "--all"
 	}
-	return "show --all"
+	return "show --all, or run the command outside CI"
 }
 
 // plannedOutputs lists of several stacks only what changes.
