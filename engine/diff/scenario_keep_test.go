@@ -1,0 +1,71 @@
+package diff_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/value"
+)
+
+// keeping leaves outside changes alone, except at some paths.
+func (s scenario) keeping(except ...value.Path) scenario {
+	s.in.Keep = &diff.Keep{By: "drift: keep", Except: except, GetsNewValue: func(diff.Field) bool { return false }}
+	return s
+}
+
+// leaves checks the params that the object has after an update.
+func (s scenario) leaves(params string) scenario {
+	s.t.Helper()
+	left := diff.WithKeptDrift(s.in.Desired, s.fields())
+	return s.equal(fmt.Sprint(value.OfMap(left).Plain()), fmt.Sprint(parse("{"+params+"}").Plain()))
+}
+
+// S66
+func TestADifferenceIsKeptOnlyIfSomebodyElseHasCausedIt(t *testing.T) {
+	s := deployed(t, "Plain: a").reads("Plain: x").keeping()
+	s.when("the template is unchanged").leaves("Plain: x")
+	s.when("the plan has shown the write").keeping("Plain").leaves("Plain: a")
+	s.when("our create has stored another value").with(justCreated).leaves("Plain: a")
+	s.when("nothing was deployed yet").with(func(in *diff.Input) { in.Deployed = false }).leaves("Plain: a")
+	s.when("our write is unfinished").sending("Plain: x").leaves("Plain: a")
+	s.when("no read has confirmed our write").with(func(in *diff.Input) { in.Unconfirmed = []value.Path{"Plain"} }).
+		leaves("Plain: a")
+
+	s = s.when("the value is not known yet").declares("Plain: later")
+	s.equal(s.fields()[0].MayBeKept(), true)
+}
+
+func TestAnUpdateSendsKeptValuesInAValidForm(t *testing.T) {
+	s := deployed(t, "Settings: {Name: a, Port: 1}").reads("Settings: null").keeping()
+	s.when("an object was removed").leaves("")
+	s.when("one of its members is edited").declares("Settings: {Name: a, Port: 2}").leaves("Settings: {Name: a, Port: 2}")
+
+	s = deployed(t, "Variables: {A: a, B: b}").reads("Variables: null").keeping()
+	s.when("one entry of a removed map is edited").declares("Variables: {A: a, B: c}").leaves("Variables: {B: c}")
+
+	s = deployed(t, "Engine: a").echoed().reads("Engine: x").keeping()
+	s.when("no update can send the value").leaves("Engine: a")
+
+	s = deployed(t, "Indexes: [{Name: a, Port: 1}, {Name: b, Port: 1}], Plain: a, Number: 1").keeping().
+		reads("Indexes: [{Name: b, Port: 2}], Plain: null").when("one item was removed, and one was changed")
+	s.leaves("Indexes: [{Name: b, Port: 2}], Number: 1")
+	recorded := diff.WithoutRemovedItems(s.in.Recorded, s.fields())
+	s.equal(value.Equal(value.OfMap(recorded), parse("{Indexes: [{Name: b, Port: 1}], Plain: a, Number: 1}")), true)
+}
+
+func TestAPlanSaysWhenAnEditOverwritesAnOutsideChange(t *testing.T) {
+	says := func(s scenario, want bool) {
+		t.Helper()
+		s.equal(slices.ContainsFunc(s.fields(), diff.Field.OverwritesByEdit), want)
+	}
+	s := deployed(t, "Plain: a").declares("Plain: b")
+	says(s.when("the live value is the deployed one"), false)
+	s = s.reads("Plain: x")
+	says(s.when("it is another"), true)
+	says(s.when("it may be a default").recorded("Plain: null"), false)
+	says(s.when("it may be our unfinished write").sending("Plain: x"), false)
+	says(s.when("our create has stored it").with(justCreated), false)
+	says(s.when("nothing was deployed yet").with(func(in *diff.Input) { in.Deployed = false }), false)
+}
