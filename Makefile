@@ -71,7 +71,8 @@ EMULATED := $(PYTHON)|MinIO
 # engine/app again, and the others deploy thousands of times.
 COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./providers/... ./engine/inspect ./engine/forecast
 folders = $(patsubst $(shell $(GO) list -m)%,.%,$(shell $(GO) list $(1)))
-CHEAP_PACKAGES = $(filter-out $(call folders,$(COSTLY) ./ui/cli/e2e),$(call folders,./...)) ./engine/enginetest/requests ./engine/enginetest/keptdrift
+CHEAP_PACKAGES = $(filter-out $(call folders,$(COSTLY) ./ui/cli/e2e),$(call folders,./...)) \
+	$(addprefix ./engine/enginetest/,cfnexports keptdrift requests rollbacks)
 
 # Of the costly packages, every run includes the tests in these files: the safety rules, the recovery screen, and the
 # other files of engine/deploy that check the most conditions for their time.
