@@ -276,7 +276,8 @@ func (r *stackRun) reference(name string) any {
 	id, attribute, _ := strings.Cut(name, ".")
 	made := r.resource(id)
 	if attribute == "" {
-		return made["Ref"]
+		// A change set has yet to create its new resources. A nil would drop the reference, as AWS::NoValue does.
+		return cmp.Or(made["Ref"], any("{{changeSet:KNOWN_AFTER_APPLY}}"))
 	}
 	if v := asObject(made["Attributes"])[attribute]; v != nil {
 		return v
