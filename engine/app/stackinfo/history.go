@@ -92,6 +92,9 @@ func eachStep(v record.View, id record.StackID, visit func(*record.Step)) error 
 
 // FindRun returns the stack that a run belongs to.
 func (si *Reader) FindRun(ctx context.Context, run string) (record.StackID, error) {
+	if run == "" {
+		return record.StackID{}, words.EmptyRun.With(si.Line("history", "STACK"))
+	}
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (none record.StackID, _ error) {
 		ids, err := v.Stacks()
 		if err != nil {
