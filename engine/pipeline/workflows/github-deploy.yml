@@ -145,16 +145,19 @@ jobs:
           PULL_REQUEST: ${{ github.event.pull_request.number }}
         run: |
           printf '## Reclaim: %s\n\n' "$ENVIRONMENT" >comment.md
-          if [ -f permissions.txt ]; then
+          if [ -s permissions.txt ]; then
             cat permissions.txt
             {
-              printf '**The check of permissions failed.** The log of the job has its whole output.\n\n'
+              printf '**The roles lack permissions.** The log of the job has the whole list.\n\n'
               sed 's/^/    /' permissions.txt | awk '(size += length() + 1) < 4000' # leave room for the plan
               echo
             } >>comment.md
           fi
           [ -s plan.md ] || echo "There is no plan. See the log of the job." >plan.md
           cat plan.md >>comment.md
+          if [ -f permissions.txt ] && [ ! -s permissions.txt ]; then
+            printf '\nThe permissions were not checked, because of an error. See the log of the job.\n' >>comment.md
+          fi
           cat comment.md >>"$GITHUB_STEP_SUMMARY"
           [ -n "$PULL_REQUEST" ] || exit 0
           # The heading identifies this environment's earlier comment.

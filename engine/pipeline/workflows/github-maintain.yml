@@ -68,14 +68,17 @@ jobs:
           flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
           case "$ACTION" in
             roll-back-release | roll-back)
+              : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
               if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
               exec reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
                 ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
                 ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
             take-lock)
+              : "${STACK:?this action needs the name of a stack}"
               for value in $DECIDE; do flags+=(--decide="$value"); done
               exec reclaim recover "${flags[@]}" ${RUN:+--take-lock="$RUN"} -- "$STACK" ;;
             destroy)
+              : "${STACK:?this action needs the name of a stack}"
               reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
               exec reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
             *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;

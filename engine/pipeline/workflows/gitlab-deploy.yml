@@ -34,6 +34,9 @@
       tar -xzf "$tools/reclaim.tar.gz" -C "$tools" reclaim
       export PATH="$tools:$PATH"
     - |
+      # Keys or a profile in the project's variables would take the place of the role.
+      unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN AWS_ACCESS_KEY AWS_SECRET_KEY
+      unset AWS_PROFILE AWS_DEFAULT_PROFILE
       printf %s "$AWS_ID_TOKEN" >"$tools/token"
       export AWS_WEB_IDENTITY_TOKEN_FILE="$tools/token" AWS_ROLE_ARN="$ROLE"
 
@@ -107,16 +110,19 @@ reclaim-plan-__ENV__:
   after_script: # it also runs if the plan is blocked
     - |
       printf '## Reclaim: %s\n\n' "$ENVIRONMENT" >comment.md
-      if [ -f permissions.txt ]; then
+      if [ -s permissions.txt ]; then
         cat permissions.txt
         {
-          printf '**The check of permissions failed.** The log of the job has its whole output.\n\n'
+          printf '**The roles lack permissions.** The log of the job has the whole list.\n\n'
           sed 's/^/    /' permissions.txt | awk '(size += length() + 1) < 4000' # leave room for the plan
           echo
         } >>comment.md
       fi
       [ -s plan.md ] || echo "There is no plan. See the log of the job." >plan.md
       cat plan.md >>comment.md
+      if [ -f permissions.txt ] && [ ! -s permissions.txt ]; then
+        printf '\nThe permissions were not checked, because of an error. See the log of the job.\n' >>comment.md
+      fi
       cat plan.md
       if [ -n "$CI_MERGE_REQUEST_IID" ]; then
         curl --fail --silent --show-error --output /dev/null \
@@ -173,14 +179,17 @@ reclaim-maintain-__ENV__:
       flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
       case "$ACTION" in
         roll-back-release | roll-back)
+          : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
           if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
           reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
             ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
         take-lock)
+          : "${STACK:?this action needs the name of a stack}"
           for value in $DECIDE; do flags+=(--decide="$value"); done
           reclaim recover "${flags[@]}" ${RUN:+--take-lock="$RUN"} -- "$STACK" ;;
         destroy)
+          : "${STACK:?this action needs the name of a stack}"
           reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
           reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
         *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;

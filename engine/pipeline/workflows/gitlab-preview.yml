@@ -23,6 +23,9 @@
       tar -xzf "$tools/reclaim.tar.gz" -C "$tools" reclaim
       export PATH="$tools:$PATH"
     - |
+      # Keys or a profile in the project's variables would take the place of the role.
+      unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN AWS_ACCESS_KEY AWS_SECRET_KEY
+      unset AWS_PROFILE AWS_DEFAULT_PROFILE
       printf %s "$AWS_ID_TOKEN" >"$tools/token"
       export AWS_WEB_IDENTITY_TOKEN_FILE="$tools/token" AWS_ROLE_ARN="$ROLE"
 

@@ -72,6 +72,8 @@ func (g *gitLab) run(name string, on trigger) (int, string) {
 	maps.Copy(r.variables, map[string]string{
 		"CI_API_V4_URL": g.api, "CI_MERGE_REQUEST_PROJECT_ID": "42", "CI_MERGE_REQUEST_IID": on.request,
 		"RECLAIM_URL": g.releaseURL, "RECLAIM_SHA256": g.release, "COMMENT_TOKEN": "secret",
+		// The project has these variables for its other jobs. Reclaim's jobs must use their roles instead.
+		"AWS_ACCESS_KEY_ID": "other", "AWS_SECRET_ACCESS_KEY": "other", "AWS_PROFILE": "other",
 	})
 	for input, value := range on.inputs {
 		r.variables[strings.ToUpper(strings.ReplaceAll(input, "-", "_"))] = value

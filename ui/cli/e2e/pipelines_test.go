@@ -107,9 +107,7 @@ func (p *teamProject) reviewAndDeploy() {
 
 	write(p.t, p.repository, "app.sh", "exit 1")
 	p.job(1, "plan", trigger{request: "7"})
-	if comment := p.ci.comments(); !strings.Contains(comment, "There is no plan") {
-		p.t.Errorf("the comment does not say that the plan failed:\n%s", comment)
-	}
+	p.commentHas("## Reclaim: production\n\nThere is no plan", "The permissions were not checked")
 }
 
 // stagedApp has the stack Data, a stack in us-east-1, and a stack in an account that the pipeline cannot reach.
