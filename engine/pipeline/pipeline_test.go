@@ -214,3 +214,15 @@ func TestARegeneratedRoleKeepsItsBoundary(t *testing.T) {
 		t.Errorf("the template is:\n%s", text)
 	}
 }
+
+func TestTheRemedyBuildsOnlyASAMApp(t *testing.T) {
+	needed := Policies{Deployer: {access.Allow("A", []string{"sqs:CreateQueue"}, "*")}}
+	for _, runsSAMBuild := range []bool{false, true} {
+		s := exampleSpec(GitHub, Production)
+		s.RunsSAMBuild = runsSAMBuild
+		commands := generate(t, s, nil, Setup{}).Compare(needed).Remedy[0].Lines
+		if (commands[0] == "sam build") != runsSAMBuild {
+			t.Errorf("with RunsSAMBuild %t, the remedy is %q", runsSAMBuild, commands)
+		}
+	}
+}

@@ -46,6 +46,8 @@ type Spec struct {
 	ConfigEnv  string   `json:",omitempty"`
 	Store      string   // an s3:// URL
 	OwnsBucket bool     // the setup stack contains the store's bucket
+	// RunsSAMBuild is set if the jobs plan the output of sam build.
+	RunsSAMBuild bool `json:",omitempty"`
 	// Usage is everything that the app has used so far, because deletes and rollbacks need the removed types too.
 	Usage access.Usage
 }

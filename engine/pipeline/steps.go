@@ -1,6 +1,7 @@
 package pipeline
 
 import (
+	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
@@ -21,6 +22,8 @@ type Result struct {
 
 	RepositorySteps []Step `json:"repositorySteps"`
 	AccountSteps    []Step `json:"accountSteps"`
+	// UpdateSteps replace both lists for somebody who has followed them before.
+	UpdateSteps []Step `json:"updateSteps,omitempty"`
 }
 
 // A Step is an instruction or an explanation, with the commands or the lines of a file that it is about.
@@ -85,6 +88,17 @@ func (s Setup) AccountSteps(app App, localStore string) []Step {
 	return append(steps, NewStep(words.InitMerge.With()))
 }
 
+// UpdateSteps returns what brings a pipeline that was set up from former up to date. It returns nil if the first-time
+// steps differ from former's, for example because another branch needs protection.
+func (s Setup) UpdateSteps(former Setup) []Step {
+	hasSameSteps := s.Repository == former.Repository && s.Branch == former.Branch && s.Store == former.Store &&
+		slices.Equal(s.Regions, former.Regions)
+	if !hasSameSteps {
+		return nil
+	}
+	return []Step{NewStep(words.InitReviewUpdate.With(s.SetupPath(), s.Account)), s.deployStep()}
+}
+
 func (s Setup) deployStep() Step {
 	deploy := command.Shell("aws", "cloudformation", "deploy", "--stack-name", s.Name, "--template-file", s.SetupPath(),
 		"--capabilities", "CAPABILITY_NAMED_IAM", "--region", s.Home().Region)
@@ -123,11 +137,22 @@ type Check struct {
 func (s Setup) Compare(needed Policies) Check {
 	check := Check{SetupStack: s.Name, Missing: needed.Beyond(s.Granted())}
 	if len(check.Missing) > 0 {
-		regenerate := command.Shell("reclaim", "init", string(s.System), "--environment", s.Environment)
 		check.Remedy = []Step{
-			NewStep(words.PolicyCheckRegenerate.With(s.SetupPath()), regenerate),
+			NewStep(words.PolicyCheckRegenerate.With(s.SetupPath()), s.regenerateCommands()...),
 			NewStep(words.PolicyCheckRedeploy.With()),
 		}
 	}
 	return check
+}
+
+// regenerateCommands starts with the jobs' sam build, because init reads the built template.
+func (s Spec) regenerateCommands() []string {
+	regenerate := command.Shell("reclaim", "init", string(s.System), "--environment", s.Environment)
+	switch {
+	case s.ConfigEnv != "":
+		return []string{command.Shell("sam", "build", "--config-env", s.ConfigEnv), regenerate}
+	case s.RunsSAMBuild:
+		return []string{"sam build", regenerate}
+	}
+	return []string{regenerate}
 }

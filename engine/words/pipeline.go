@@ -78,6 +78,9 @@ var (
 	InitOutputOutside = define("init.output-outside",
 		"the CDK app writes to %1, but the jobs can only pass on a folder inside the repository. Change output in "+
 			"cdk.json")
+	InitNeedsParameters = define("init.needs-parameters",
+		"init cannot expand the template of %1 without a value for each parameter. Set %2 in the environment, here "+
+			"and in the jobs. A value that is not secret can go in reclaim.yaml or samconfig.toml instead")
 	InitOtherOrigin = define("init.other-origin",
 		"%1 trusts the branch %2 of %3, but origin is the branch %4 of %5. If the repository or its default branch "+
 			"was renamed, confirm that with --repository %6. If this repository is a copy, delete the files that init "+
@@ -134,6 +137,17 @@ var (
 	InitNoPreviewStacks = define("init.no-preview-stacks",
 		"The preview jobs fail until the app starts its stack names with the context value preview, as in "+
 			"pr-7-Shop.")
+	InitGitHubParameters = define("init.github-parameters",
+		"The repository lacks values for parameters of %1, so the jobs need %2. Set each under env: at the top of the "+
+			"workflows, from a repository secret. Anyone who can push can read those values. A value that is not "+
+			"secret can go in reclaim.yaml or samconfig.toml instead.")
+	InitGitLabParameters = define("init.gitlab-parameters",
+		"The repository lacks values for parameters of %1, so the jobs need %2. Set each as a CI/CD variable that is "+
+			"masked but not protected. Anyone who can push can read those values. A value that is not secret can go "+
+			"in reclaim.yaml or samconfig.toml instead.")
+	PolicyOfOldBuild = define("policy.old-build",
+		"%1 is older than %2, so the permissions may not cover your latest edit. Run sam build, and then repeat this "+
+			"command.")
 	InitTrustChanges = define("init.trust-changes",
 		"The trust policy of the %1 role changes. It trusted %2 from %3. It now trusts %4 from %5.")
 	InitManyPolicies = define("init.many-policies",
@@ -148,7 +162,8 @@ var (
 var (
 	InitInclude = define("init.include",
 		"Add these lines to %1. If that file lists stages, the list must contain deploy. If it has workflow rules, "+
-			"they must allow merge request pipelines.")
+			"they must allow merge request pipelines. If it has none, merge request pipelines omit your jobs that have "+
+			"no rules, such as tests, so add rules to those jobs.")
 	InitProtectGitHub = define("init.protect-github",
 		"In the repository's settings, create the environment %1, restrict it to the branch %2, and add required "+
 			"reviewers. Do this first, because GitHub creates a missing environment unprotected. Without reviewers, "+
@@ -185,15 +200,18 @@ var (
 	InitProvider = define("init.provider",
 		"Register the OIDC provider, unless the account already has it:")
 	InitDeploySetup = define("init.deploy-setup",
-		"Deploy the setup template. When the template changes later, repeat only this command:")
+		"Deploy the setup template:")
 	InitDeployLargeSetup = define("init.deploy-large-setup",
 		"Deploy the setup template. It is larger than 51,200 bytes, so replace BUCKET with an existing bucket for "+
-			"the upload. When the template changes later, repeat only this command:")
+			"the upload:")
 	InitCreateStore = define("init.create-store",
 		"Create the team store. An existing store stays as it is:")
 	InitMoveStore = define("init.move-store",
-		"On this machine, move the local store's stacks to the team store. Until then, other commands need --store "+
-			"%1:")
+		"Move the local store's stacks to the team store before you merge. Do this in the clone where init ran, "+
+			"because other clones lack the local store. Until then, other commands need --store %1:")
+	InitReviewUpdate = define("init.review-update",
+		"Commit %1, and have an administrator of the account %2 review it. Wait until no job is deploying, because "+
+			"an update can interrupt a role's permissions.")
 	InitMerge = define("init.merge",
 		"Commit the files, and merge them. If CloudFormation deploys the app today, merge only after you have "+
 			"imported its stacks.")

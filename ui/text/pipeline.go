@@ -11,8 +11,37 @@ import (
 
 // Pipeline lists what "reclaim init" wrote, and the two steps that remain.
 func (pg Page) Pipeline(r *pipeline.Result) string {
+	if len(r.UpdateSteps) > 0 {
+		return pg.pipelineUpdate(r)
+	}
 	w := pg.open()
 	w.para(0, bold, "1. The pipeline's files")
+	w.pipelineChanges(r)
+	w.section(bold, "2. Prepare the repository, before the roles exist")
+	w.pipelineSteps(r.RepositorySteps)
+	w.section(bold, "3. Have an administrator set up the account")
+	w.pipelineSteps(r.AccountSteps)
+	w.section(plain, "Reclaim's workflows have been tested only in a simulation, and have not run on GitHub, GitLab or AWS.")
+	return w.String()
+}
+
+// pipelineUpdate ends with the changes and their one command, so that a terminal leaves them in view. The first-time
+// steps stay, because init cannot tell whether anybody has followed them.
+func (pg Page) pipelineUpdate(r *pipeline.Result) string {
+	w := pg.open()
+	w.para(0, plain, "If this pipeline is already set up, skip to the last two sections.")
+	w.section(bold, "First time only: prepare the repository, before the roles exist")
+	w.pipelineSteps(r.RepositorySteps)
+	w.section(bold, "First time only: have an administrator set up the account")
+	w.pipelineSteps(r.AccountSteps)
+	w.section(bold, "The pipeline's files")
+	w.pipelineChanges(r)
+	w.section(bold, "If the first-time steps above are done, only update the roles")
+	w.pipelineSteps(r.UpdateSteps)
+	return w.String()
+}
+
+func (w *page) pipelineChanges(r *pipeline.Result) {
 	for _, file := range r.Files {
 		w.labelledLines(2, 11).commands(string(file.Status), file.Path)
 	}
@@ -26,12 +55,6 @@ func (pg Page) Pipeline(r *pipeline.Result) string {
 		w.blank()
 		w.labelledLines(0, 9).toned(warn, "warning:", warning.String())
 	}
-	w.section(bold, "2. Prepare the repository, before the roles exist")
-	w.pipelineSteps(r.RepositorySteps)
-	w.section(bold, "3. Have an administrator set up the account")
-	w.pipelineSteps(r.AccountSteps)
-	w.section(plain, "Reclaim's workflows have been tested only in a simulation, and have not run on GitHub, GitLab or AWS.")
-	return w.String()
 }
 
 // PolicyCheck lists the permissions that a pipeline's roles lack. The remedy and the warning come first, because a

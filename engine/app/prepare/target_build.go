@@ -91,7 +91,7 @@ func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Messages {
 	case built == "":
 		return nil
 	case file == built:
-		return sl.warnOfOldBuild(built)
+		return sl.WarnOfOldBuild(t, words.BuildOutdated)
 	case file != samconfig.Unbuilt(dir):
 		return nil
 	}
@@ -106,9 +106,14 @@ func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Messages {
 	return words.Messages{words.BuildPassedOver.With(fileutil.Relative(file), fileutil.Relative(built), sl.Command(switching))}
 }
 
-// warnOfOldBuild warns if a source file has changed since sam build ran. It also tells the watcher about the sources,
-// so that editing one during "reclaim watch" triggers this warning.
-func (sl *Selector) warnOfOldBuild(built string) words.Messages {
+// WarnOfOldBuild returns the warning if the target is the output of sam build, and a source file has changed since.
+// The warning's arguments are those two files. It also tells the watcher about the sources, so that editing one during
+// "reclaim watch" triggers the warning.
+func (sl *Selector) WarnOfOldBuild(t *Target, warning words.Code) words.Messages {
+	built := fileutil.Absolute(t.File)
+	if !samconfig.IsBuilt(built) {
+		return nil
+	}
 	info, err := os.Stat(built)
 	if err != nil { // Another build has just begun.
 		return nil
@@ -119,7 +124,7 @@ func (sl *Selector) warnOfOldBuild(built string) words.Messages {
 	}
 	for _, source := range sources {
 		if edited := editedAfter(source, info.ModTime()); edited != "" {
-			return words.Messages{words.BuildOutdated.With(fileutil.Relative(built), fileutil.Relative(edited))}
+			return words.Messages{warning.With(fileutil.Relative(built), fileutil.Relative(edited))}
 		}
 	}
 	return nil

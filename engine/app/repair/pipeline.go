@@ -113,6 +113,9 @@ func (in *initializer) generateSetup() error {
 	in.result.Store = setup.Store
 	in.result.RepositorySteps = setup.RepositorySteps()
 	in.result.AccountSteps = setup.AccountSteps(in.app, in.localStore)
+	if in.localStore == "" {
+		in.result.UpdateSteps = setup.UpdateSteps(in.former)
+	}
 	if in.former.Exists() {
 		in.result.Added = setup.Granted().Beyond(in.former.Granted())
 		in.result.Removed = in.former.Granted().Beyond(setup.Granted())

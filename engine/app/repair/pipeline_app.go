@@ -80,14 +80,17 @@ func (in *initializer) readApp(ctx context.Context) error {
 		}
 		err = rp.addUsage(ctx, &in.spec.Usage, t)
 		if err != nil {
-			return err
+			return explainMissingParameters(t, err)
 		}
+		in.warnOfParameters(t)
+		in.warn(rp.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild)...)
 		err = cmp.Or(in.findBuild(t), in.warnOfOwnCredentials(t))
 		if err != nil {
 			return err
 		}
 	}
 	in.spec.Usage = in.spec.Usage.Compact()
+	in.spec.RunsSAMBuild = in.app.Build == pipeline.SAMBuild
 	return nil
 }
 

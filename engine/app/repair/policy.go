@@ -38,14 +38,19 @@ func (rp *Repair) usageAndStore(ctx context.Context, stacks []*prepare.Member) (
 		if err != nil {
 			return usage, "", err
 		}
+		for _, warning := range rp.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild) {
+			rp.TellOnce(warning)
+		}
 	}
 	store, _, err = rp.StoreLocation()
 	return usage, store, err
 }
 
+// policyFor puts the store's statements first, so that Policy.Split never moves them to another part as an app grows.
+// IAM updates the parts one by one, and a deploy that is running meanwhile must still be able to record its changes.
 func (rp *Repair) policyFor(usage access.Usage, store string) (access.Policy, error) {
 	forStore, err := rp.storeAdmin().Permissions(store, usage.PlanOnly)
-	return access.NewPolicy(slices.Concat(rp.Types.Permissions(usage), forStore)), err
+	return access.NewPolicy(slices.Concat(forStore, rp.Types.Permissions(usage))), err
 }
 
 // storeAdmin is for the operations that send no request, and so also work with --offline.

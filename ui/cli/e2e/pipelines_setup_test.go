@@ -86,7 +86,7 @@ func (p *teamProject) deploySAM() {
 	write(p.t, p.repository, "template.yaml", strings.Replace(source, "Resources:", "Resources:\n  Events: {Type: AWS::SNS::Topic}", 1))
 	p.file("expanded", strings.Replace(expanded, `"Resources": {`, `"Resources": {"Events": {"Type": "AWS::SNS::Topic"},`, 1))
 	p.job(4, "plan", trigger{request: "7"})
-	p.commentHas("sns:CreateTopic")
+	p.commentHas("lack permissions.**", "sns:CreateTopic", "sam build --config-env live")
 	p.onLaptop("sam build --config-env=live")
 	p.setUp()
 	p.planAndDeploy(0, nil)
@@ -124,6 +124,12 @@ func (p *teamProject) failUntilSetUp() {
 	p.setUp()
 	if log := p.job(1, "plan", trigger{}); !strings.Contains(log, "Edit this step") {
 		p.t.Errorf("the build step does not ask to be edited:\n%s", log)
+	}
+	for action, input := range map[string]string{"roll-back": "RUN", "take-lock": "STACK", "destroy": "STACK"} {
+		log := p.job(1, "maintain", trigger{inputs: inputs{"action": action}})
+		if !strings.Contains(log, input+": this action needs") {
+			p.t.Errorf("%s does not ask for %s:\n%s", action, input, log)
+		}
 	}
 	p.release = ""
 	if exit, log := p.ci.run("reclaim-maintain-production", trigger{}); exit == 0 || !strings.Contains(log, "RECLAIM_SHA256: set") {
