@@ -35,7 +35,7 @@ func NeedsRun(v record.View, runs []record.Execution, cloud resource.Cloud, p *p
 		return true, nil
 	}
 	if p.Verb == plan.VerbRollback {
-		return endsRollback(runs, p), nil
+		return EndsRollback(runs, p), nil
 	}
 	tombstones, err := v.Tombstones(p.Stack)
 	if err != nil || slices.ContainsFunc(tombstones, func(t record.Tombstone) bool { return Confirmable(cloud, &t, now) }) {
@@ -68,7 +68,7 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 	if last < 0 {
 		return len(p.Items) > 0, nil
 	}
-	if !runs[last].Complete() { // The deploy supersedes an unfinished rollback.
+	if SupersedesRollback(runs, p) {
 		return true, nil
 	}
 	packed, err := v.Source(p.Stack, runs[last].Basis.Source)
@@ -78,6 +78,12 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 	stored, err := template.Unpack(packed, sealer)
 	isUnusable := err != nil || stored == nil
 	return isUnusable || !stored.EqualFunc(g.Source(sealer), cfn.SameTemplate), nil
+}
+
+// SupersedesRollback reports whether a deploy without changes must run to take the place of an unfinished rollback.
+func SupersedesRollback(runs []record.Execution, p *plan.Plan) bool {
+	last := record.CompleteBefore(runs, len(runs))
+	return p.IsComplete() && last >= 0 && !runs[last].Complete()
 }
 
 // hasNewSource reports whether the template's repository or path has changed since the last deploy. Unless the change
@@ -104,8 +110,8 @@ func wantsDropped(v record.View, runs []record.Execution, p *plan.Plan) (bool, e
 	return p.Any(func(it *plan.Item) bool { return dropped[it.ID] && !it.Removal }), nil
 }
 
-// endsRollback reports whether a rollback without changes must still store its target's outputs and parameters.
-func endsRollback(runs []record.Execution, p *plan.Plan) bool {
+// EndsRollback reports whether a rollback without changes must still store its target's outputs and parameters.
+func EndsRollback(runs []record.Execution, p *plan.Plan) bool {
 	if !p.HasTemplate() {
 		return false
 	}

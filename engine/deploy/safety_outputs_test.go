@@ -126,7 +126,7 @@ func TestAPlanWithoutChangesRunsOnlyToStoreSomethingNew(t *testing.T) {
 	source("nothing was deployed", false, func(s *situation) { s.history = nil })
 
 	lastRun := func(change func(*record.Execution)) premise { return func(s *situation) { change(&s.history[0]) } }
-	rollback := safetyRule(t, func(s *situation) bool { return endsRollback(s.history, s.plan) },
+	rollback := safetyRule(t, func(s *situation) bool { return EndsRollback(s.history, s.plan) },
 		ifVerb(plan.VerbRollback), func(s *situation) {
 			s.request.Plan.Basis.AsOf = "run-0"
 			s.history = []record.Execution{{Verb: record.VerbRollback, Of: "run-1", Ended: fakes.Now,

@@ -2,11 +2,13 @@ package tui
 
 import (
 	"cmp"
+	"path/filepath"
 	"slices"
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
@@ -22,9 +24,19 @@ type appRow struct {
 func (s *stacksScreen) apps() []*appRow {
 	return lists.Map(project.Apps(s.templates), func(app project.App) *appRow {
 		return &appRow{App: app, stacks: lists.Filter(s.stacks, func(st *stack) bool {
-			return slices.ContainsFunc(s.templates, func(t project.Template) bool { return t.App() == app && t.Stack == st.ID.Name })
+			return slices.ContainsFunc(s.templates, func(t project.Template) bool { return t.App() == app && s.declares(t, st) })
 		})}
 	})
+}
+
+// declares reports whether a stack comes from a template of an app in this folder. A CDK app that has not run here, as
+// in a fresh clone, names no stacks, so the source in the store decides.
+func (s *stacksScreen) declares(t project.Template, st *stack) bool {
+	if !t.IsApp() {
+		return t.Stack == st.ID.Name
+	}
+	isPlannedFromFolder := st.Replan != nil && slices.Contains(st.Replan.Targets, s.folder)
+	return isPlannedFromFolder || fileutil.IsInside(filepath.Join(s.folder, project.CDKOutput), st.Template)
 }
 
 func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {

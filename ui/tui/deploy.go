@@ -169,5 +169,5 @@ func (s *stackPlan) prepareRun() *runScreen {
 	return r
 }
 
-// onlyCompletes reports whether a deploy has nothing to do but to store an unfinished deploy as complete.
+// onlyCompletes reports whether a run has nothing to do but to store a deploy, rollback or destroy as complete.
 func (r *review) onlyCompletes() bool { return r.completesEarlier && !r.onlyOutputs }

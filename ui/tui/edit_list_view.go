@@ -51,12 +51,21 @@ func (e *editRow) row(stage describe.Stage, state string) widget.Row {
 		Mark:   stageMark(stage.Mark(), e.sign),
 		Place:  e.place,
 		Name:   e.name,
-		Text:   e.text,
+		Text:   e.textAt(stage),
 		Aside:  widget.Aside{Role: stateRole(stage), Full: state, Short: state},
 		Urgent: stage < describe.StageRunning,
 		Values: e.searchText,
 		Data:   e,
 	}
+}
+
+// textAt returns the review's text, unless that text only announces a wait that is over.
+func (e *editRow) textAt(stage describe.Stage) string {
+	hasWaited := stage == describe.StageDone && e.entry != nil && e.entry.Item().Action == action.Wait
+	if hasWaited && len(describe.Changes(e.entry.Item())) == 0 {
+		return "finished after waiting for AWS"
+	}
+	return e.text
 }
 
 func stageMark(mark, sign string) string { return mark + " " + (sign + "  ")[:2] }

@@ -206,7 +206,7 @@ func (s *planScreen) title() string {
 	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).savesGuards):
 		return "Only guards need a deploy"
 	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).onlyCompletes):
-		return "Nothing to change: D marks the " + first.verb() + " as complete"
+		return "Nothing to change: D marks the " + string(first.plan.Verb) + " as complete"
 	case size.Resources == 0 && len(s.sending()) > 0:
 		return onlyOutputsTitle
 	case size.Resources == 0 && s.whole.Unread.Any():

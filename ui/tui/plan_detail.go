@@ -80,6 +80,11 @@ func (s *stackPlan) itemDetail(e *describe.Entry) widget.Detail {
 	if s.replacesRevision(it) {
 		explanation, followers = s.revisionSteps(e), nil
 	}
+	if strings.HasPrefix(e.Change, describe.StillToDo) { // The item's own reason would seem to describe its followers.
+		others := describe.Reasons(it, words.FinishesOnly, words.AsTemplateSays)
+		explanation = paragraphs(s.names.In(strings.Join(others, "\n")))
+		explanation.Say(theme.Plain, "The "+e.Noun+" itself needs no change. These changes remain:")
+	}
 	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Body: s.changeText(it)}
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
 		d.Body = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)

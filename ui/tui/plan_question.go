@@ -56,7 +56,7 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 		return "Deploy the guards of " + subject + "?"
 	}
 	if s.whole.Size.Runnable() == 0 && slices.ContainsFunc(sending, (*stackPlan).onlyCompletes) {
-		return "Mark the " + sending[0].verb() + " of " + subject + " as complete?"
+		return "Mark the " + string(sending[0].plan.Verb) + " of " + subject + " as complete?"
 	}
 	if s.whole.Size.Runnable() == 0 {
 		return "Save the outputs and parameters of " + subject + "?"

@@ -8,7 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 	"reclaim/ui/text/describe"
 )
@@ -66,6 +71,7 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 			"IN FLIGHT >? ~ api CheckoutFn", "no response", "web the whole stack", "LIVE ✓ ~ data BackupRole",
 			updateFunction+" sent", "function version is still 1", "P continue…")
 		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
+		u.on("CheckoutFn").sees("The function itself needs no change").seesNo("Nothing needs to be sent")
 		u.press("D Y").finish().sees("shop deployed: 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
 	})
 }
@@ -167,5 +173,82 @@ func TestASuccessfulWaitEndsTheRecovery(t *testing.T) {
 			w.kill("shop.yaml")
 			w.open("").press("enter D").sees("wait Service").wait(reading).press("Y").sent().sees("recovered: 1 of 1")
 		})
+	}
+}
+
+// killRollback deploys two releases, and kills the rollback in its first stack. It returns a run of the second release.
+func (w *world) killRollback() *record.Execution {
+	for n := range 2 {
+		w.writeRelease(n + 1)
+		w.commitAll()
+		w.deployWithYes()
+		time.Sleep(time.Hour)
+	}
+	bad := current[*stack](&w.open("").on("web").m.home.view).Live
+	rollback := command.ReleaseRollback(bad.ID)
+	w.killRun(func(ctx context.Context) func() { return w.beginCommand(ctx, rollback) }, "UpdateRole")
+	return bad
+}
+
+func TestAKilledRollbackIsNotLive(t *testing.T) {
+	inWorld(t, func(w *world) {
+		bad := w.killRollback()
+		u := w.open("").sees("1 needs you", "web "+describe.Commit(bad).Row+"+", "ci 2 rollback not started")
+		u.on("data").press("enter").sees("rollback died", "P continue the rollback…").press("P Y").finish()
+		u.on("AuditLogs").press("space").enters("/shop/audit").press("D Y").finish()
+		u.press("esc").sees("Stacks").seesNo("needs you", "not started", describe.Commit(bad).Row)
+	})
+}
+
+func TestADeployWithoutChangesSupersedesAKilledRollback(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 30))
+		w.deploy("shop.yaml", logs("PayLogs", 7))
+		ci := w.as("ci")
+		back, err := ci.Planner.OpenRollback(w.Context(), w.open("").m.home.stacks[0].Live.ID)
+		w.must(err)
+		time.Sleep(time.Minute)
+		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, ci, back.Steps[0].Change) }, "DescribeLogGroups")
+		u := w.open("").press("enter D Y").finish().press("esc P").sees("D marks the deploy as complete")
+		u.press("D Y").sent().press("esc").sees("Stacks").seesNo("needs you", "+")
+	})
+}
+
+func TestADeployThatSentNothingCanBeRolledBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7))
+		w.write("shop.yaml", logs("PayLogs", 30))
+		ci := w.as("ci")
+		change := w.plan(ci, "shop.yaml")
+		time.Sleep(time.Hour)
+		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, ci, change) }, "DescribeLogGroups")
+		u := w.open("").press("enter Z Y").finish().sees("D marks the rollback as complete")
+		u.press("D Y").sent().press("esc").sees("Stacks").seesNo("needs you", "+")
+	})
+}
+
+func TestAKilledDeployAddsNoOrphanAndHidesNone(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7), logs("Unused", 7), logs("Serving", 7))
+		w.write("shop.yaml", logs("PayLogs", 14), logs("Serving", 7))
+		w.open("shop.yaml").press("D Y").finish().wait(time.Minute)
+		w.write("shop.yaml", logs("PayLogs", 30))
+		w.kill("shop.yaml", retention)
+		w.open("").sees("orphans 1;").press("o").sees("Unused").seesNo("Serving")
+	})
+}
+
+func TestAFinishedRowAnnouncesNoWait(t *testing.T) {
+	queue := plan.Item{ID: "Jobs", Type: "AWS::SQS::Queue"}
+	queue.Act(action.Wait, plan.GrantChange, words.ReadIsLate.With("VisibilityTimeout"))
+	review := describe.NewReview(describe.Alone(&plan.Plan{Verb: plan.VerbRollback, Items: []plan.Item{queue}}))
+	edit := newEditList(review, func(*describe.Entry) bool { return false }).edits[0]
+	for stage, want := range map[describe.Stage]string{
+		describe.StageRunning: queue.Detail,
+		describe.StageDone:    "finished after waiting for AWS",
+	} {
+		if got := edit.row(stage, "").Text; got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
 	}
 }

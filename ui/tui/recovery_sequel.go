@@ -62,7 +62,7 @@ func (s *recoveryScreen) restWord() string {
 	return "continue"
 }
 
-// whyNoCheckout shows the command that continues a deploy whose templates this machine lacks, or is "".
+// whyNoCheckout shows the command that continues a deploy whose templates this checkout lacks, or is "".
 func (s *recoveryScreen) whyNoCheckout() string {
 	if !s.deploysCheckout() || s.release.Checkout != nil {
 		return ""

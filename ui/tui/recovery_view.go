@@ -69,7 +69,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 
 // releaseName is the name of the app in this folder if the release is of that app, and otherwise names the stacks.
 func (s *recoveryScreen) releaseName() string {
-	isInApp := func(t project.Template) bool { return t.Stack == s.stack.Name }
+	isInApp := func(t project.Template) bool { return s.home.declares(t, s.home.lookup(s.stack)) }
 	if s.release.hasSeveralStacks() && slices.ContainsFunc(s.home.templates, isInApp) {
 		return filepath.Base(s.folder)
 	}

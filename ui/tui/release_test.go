@@ -22,8 +22,12 @@ func (w *world) killApp() {
 
 // beginApp starts a deploy of reclaim.yaml that is to be killed.
 func (w *world) beginApp(ctx context.Context) (wait func()) {
+	return w.beginCommand(ctx, command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}})
+}
+
+// beginCommand starts a command with --yes that is to be killed.
+func (w *world) beginCommand(ctx context.Context, inv command.Invocation) (wait func()) {
 	a := w.as("ci")
-	inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
 	inv.Yes = true
 	r, err := a.Planner.Open(ctx, inv)
 	w.must(err)

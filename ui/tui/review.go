@@ -43,7 +43,7 @@ type review struct {
 
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
 	changesAccess bool
-	// completesEarlier is set if no resource changes, but a deploy would store an unfinished deploy as complete.
+	// completesEarlier is set if no resource changes, but a run would store a deploy, rollback or destroy as complete.
 	completesEarlier bool
 
 	acceptsFailure map[*plan.Item]bool // see failureChoices

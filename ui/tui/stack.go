@@ -96,18 +96,15 @@ func (s *stack) howLive() string {
 	return " may be partly live"
 }
 
-// wasNotReached reports whether a release was interrupted before it started this stack.
-func (s *stack) wasNotReached() bool { return s.Interrupted != nil && s.IsPending() }
-
 // needsUser reports whether the first line counts the stack. If a release stopped between two stacks, no other stack
 // stands for it, so those that it has not started need the user.
 func (s *stack) needsUser() bool {
-	return s.state() < elsewhere || (s.wasNotReached() && !s.Interrupted.HasStoppedShort())
+	return s.state() < elsewhere || (s.NotReached && !s.Interrupted.HasStoppedShort())
 }
 
 // hasWorkLeft reports whether the last plan has changes that were not made, or the last run stopped short and no plan has followed it.
 func (s *stack) hasWorkLeft() bool {
-	if s.Last == nil || s.Resume != nil || s.HalfImported || s.wasNotReached() {
+	if s.Last == nil || s.Resume != nil || s.HalfImported || s.NotReached {
 		return true
 	}
 	stoppedShort := (s.StoppedShort || s.IsRolledBack() || s.IsPending()) && !s.plannedLast()
@@ -244,7 +241,9 @@ func (m *model) pendingWork(s *stack) string {
 		return "import unfinished"
 	case s.Exporting:
 		return "export unfinished"
-	case s.wasNotReached():
+	case s.NotReached && s.Interrupted.Release.IsRollback():
+		return "rollback not started"
+	case s.NotReached:
 		return cmp.Or(describe.Commit(s.Interrupted).Row, s.Interrupted.Verb) + " not started"
 	case s.plannedLast():
 		parts := []string{words.Count(c.Changes+c.Blocked, "resource") + " to change"}

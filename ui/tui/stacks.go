@@ -244,7 +244,7 @@ func (s *stacksScreen) enterStack(st *stack) {
 		s.watch(st)
 	case state == damaged:
 		s.zoom()
-	case state == uncertain, state == elsewhere, st.wasCutOff(), st.wasNotReached():
+	case state == uncertain, state == elsewhere, st.wasCutOff(), st.NotReached:
 		s.openRecovery(st.ID, "")
 	case st.lastRunFailed():
 		s.openPast(st.Last, asList)

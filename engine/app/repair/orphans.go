@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -173,10 +174,12 @@ func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []reco
 	if deployed == nil {
 		return nil, err
 	}
-	run := deployed.Run
+	run, dropped, err := droppedBy(v, runs, deployed)
+	if err != nil {
+		return nil, err
+	}
 	source := words.OrphanByDeploy.With(run.ID, filepath.Base(run.Template), words.Age(rp.Now(), run.Began))
 	named := rp.namedByItems(id.Scope, deployed.Items, source.String())
-	dropped := deployed.Dropped()
 	for i := range records {
 		// Treat every record as wanted unless that deploy dropped the resource. The record may be newer than the
 		// deploy, for example after a move from another stack.
@@ -185,6 +188,22 @@ func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []reco
 		}
 	}
 	return named, nil
+}
+
+// droppedBy returns the logical IDs that the stack no longer wants, and the deploy that dropped them. A resource that
+// only an interrupted deploy has dropped may still be in service, and a rollback keeps it, so it is omitted.
+func droppedBy(v record.View, runs []record.Execution, last *plan.Deployed) (*record.Execution, map[string]bool, error) {
+	dropped := last.Dropped()
+	if !stackinfo.IsCutOff(*last.Run) {
+		return last.Run, dropped, nil
+	}
+	earlier, err := plan.LastDeployed(v, slices.DeleteFunc(slices.Clone(runs), stackinfo.IsCutOff))
+	if earlier == nil {
+		return last.Run, nil, err
+	}
+	droppedEarlier := earlier.Dropped()
+	maps.DeleteFunc(dropped, func(id string, _ bool) bool { return !droppedEarlier[id] })
+	return earlier.Run, dropped, nil
 }
 
 // namedByItems returns the logical IDs and physical resources that a plan's items still use, and that are therefore not

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -23,7 +24,7 @@ type Interruption struct {
 	NeverStarted []record.Member
 	// Overtaken is set if a later run may have changed one of its stacks.
 	Overtaken bool
-	// Checkout is the commit that a deploy would use now. It is nil if this machine lacks the templates, and empty without git.
+	// Checkout is the commit that a deploy would use now. It is nil if this checkout lacks the templates, and empty without git.
 	Checkout *record.Git
 	// Destroy repeats the command if that was the destroy of an app. Otherwise it is nil.
 	Destroy *command.Invocation
@@ -56,7 +57,7 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 		return nil, err
 	}
 	isAutomaticRollback := run.Of != "" && !run.Release.IsRollback() // The pending stacks are those of its deploy.
-	template := run.Template
+	source := &plan.Plan{Basis: run.Basis, Template: plan.TemplateRef{Path: run.Template}}
 	for _, m := range members {
 		if m.run == nil {
 			if m.Pending && !isAutomaticRollback {
@@ -71,10 +72,12 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 		in.Stacks = append(in.Stacks, stack)
 		in.addHistory(m)
 		if m.Stack == run.Stack && stack.Plan != nil {
-			template = sourceFile(si.InThisCheckout(stack.Plan))
+			source = withItsApp(si.InThisCheckout(stack.Plan))
 		}
 	}
-	in.Checkout = checkoutOf(ctx, template)
+	if !si.isOfOtherCheckout(source) {
+		in.Checkout = checkoutOf(ctx, sourceFile(source))
+	}
 	return in, nil
 }
 
@@ -84,7 +87,7 @@ func (in *Interruption) addHistory(m member) {
 		in.Run = m.run
 	}
 	in.Overtaken = in.Overtaken || slices.ContainsFunc(m.runs[m.at+1:], mayHaveChangedStack)
-	at := record.CompleteBefore(m.runs, m.at)
+	at := liveBefore(m.runs, m.at)
 	if at >= 0 && (in.Before == nil || m.runs[at].Began.After(in.Before.Began)) {
 		in.Before = &m.runs[at]
 	}
@@ -92,7 +95,7 @@ func (in *Interruption) addHistory(m member) {
 
 // sourceFile returns a file that a new plan of p's stack needs. A CDK app writes its templates again.
 func sourceFile(p *plan.Plan) string {
-	if app := AppOf(p); app != nil && p.Basis.CDK.Rerun {
+	if app := AppOf(p); app != nil && assembly.IsApp(app.Dir) {
 		return filepath.Join(app.Dir, project.CDKFile)
 	}
 	return p.Template.Path

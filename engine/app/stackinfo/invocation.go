@@ -124,7 +124,7 @@ func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.
 	asked := run.Stack.Scope
 	asked.Region = inv.Region // Use the command's Region, because this stack's Region may not apply to the others.
 	inv.Region = si.RegionToName(asked)
-	p := deployPlanOf(v, run)
+	p := si.deployPlanOf(v, run)
 	lacksSource := len(inv.Targets) == 0 && inv.AsOf == "" && inv.Verb == command.Deploy
 	switch {
 	case lacksSource && p == nil:
@@ -138,14 +138,14 @@ func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.
 		file := optional.Value(si.Project())
 		inv.Targets = slices.Concat([]string{fileutil.Relative(cmp.Or(file.Path, inv.Targets[0]))}, inv.Targets[1:])
 	case p != nil && AppOf(p) != nil:
-		inv.Targets = slices.Concat([]string{fileutil.Relative(AppOf(si.InThisCheckout(p)).Dir)}, inv.Targets[1:])
+		inv.Targets = slices.Concat([]string{fileutil.Relative(AppOf(p).Dir)}, inv.Targets[1:])
 	}
 	return inv
 }
 
 // deployPlanOf returns the plan of run if run is a deploy, and otherwise the plan of the stack's last deploy. It returns
-// nil if the store no longer has that plan.
-func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
+// nil if the store no longer has that plan. The plan has this checkout's paths.
+func (si *Reader) deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 	if run.Verb != command.Deploy {
 		runs := optional.Value(v.Executions(run.Stack))
 		run = cmp.Or(record.LastDeploy(runs), run)
@@ -154,7 +154,7 @@ func deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
 	if p == nil {
 		return nil
 	}
-	return withItsApp(p)
+	return withItsApp(si.InThisCheckout(p))
 }
 
 // TakeOverValues formats a map from logical IDs to physical IDs as values of --take-over.

@@ -36,8 +36,9 @@ type Status struct {
 	// Interrupted is a run of the release that was killed or stopped, in this stack or in another stack of the release.
 	// It is nil once a later deploy, rollback or destroy has finished, and while the release is known to be running.
 	Interrupted *record.Execution
-	// Live is the run that the next rollback would return to, or nil. LiveIsMixed is set if the stack has only a part
-	// of that run, or also a part of a later run.
+	NotReached  bool // Interrupted was to change this stack, and never started it
+	// Live is the last complete run, or a later rollback that ran to its end, or nil. LiveIsMixed is set if the stack
+	// has only a part of that run, or also a part of a later run.
 	Live        *record.Execution
 	LiveIsMixed bool
 

@@ -18,13 +18,28 @@ import (
 
 // addLive sets s.Live and s.LiveIsMixed.
 func (s *Status) addLive(runs []record.Execution) {
-	at := record.CompleteBefore(runs, len(runs))
+	at := liveBefore(runs, len(runs))
 	if at < 0 {
 		return
 	}
 	s.Live = &runs[at]
-	leftUpdates := !s.Live.Complete() && (s.Live.Ended.IsZero() || s.Live.ChangesLeft)
+	leftUpdates := !s.Live.Complete() && s.Live.ChangesLeft
 	s.LiveIsMixed = leftUpdates || slices.ContainsFunc(runs[at+1:], mayHaveChangedStack)
+}
+
+// liveBefore returns the index of the run that was live before runs[at], or -1. It skips a rollback that was cut off,
+// which is the next rollback's target but may have restored nothing.
+func liveBefore(runs []record.Execution, at int) int {
+	at = record.CompleteBefore(runs, at)
+	for at >= 0 && IsCutOff(runs[at]) {
+		at = record.CompleteBefore(runs, at)
+	}
+	return at
+}
+
+// IsCutOff reports whether a run of a plan has no end, or was stopped by a signal.
+func IsCutOff(run record.Execution) bool {
+	return run.Plan != "" && (run.Ended.IsZero() || run.Exit == deploy.ExitInterrupted)
 }
 
 // mayHaveChangedStack reports whether a run has applied some of a plan, other than the removal of orphans.
@@ -36,10 +51,14 @@ func isCleanUp(run *record.Execution) bool {
 	return run.Verb == record.VerbDestroy && len(run.Only) > 0
 }
 
-// addInterrupted sets s.Interrupted. stopped is a run of the app's unfinished request, or nil.
+// addInterrupted sets s.Interrupted and s.NotReached. stopped is a run of the app's unfinished request, or nil.
 func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) error {
 	own := s.ownInterruptedRun(runs)
-	known := cmp.Or(own, stopped)
+	rollback, err := rollbackCutOffBefore(v, s.ID, runs)
+	if err != nil {
+		return err
+	}
+	known := cmp.Or(own, rollback, stopped)
 	if known == nil {
 		return nil
 	}
@@ -69,7 +88,39 @@ func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Executi
 	if s.Interrupted != nil && isRecovered && wasRolledBackWithout(members, s.Interrupted.Stack) {
 		s.Interrupted = nil
 	}
+	s.NotReached = s.Interrupted != nil && (s.IsPending() || known == rollback)
 	return nil
+}
+
+// rollbackCutOffBefore returns the run in which a rollback of the stack's last release was cut off before it reached
+// the stack, or nil.
+func rollbackCutOffBefore(v record.View, stack record.StackID, runs []record.Execution) (*record.Execution, error) {
+	deployed := record.LastDeploy(runs)
+	if deployed == nil {
+		return nil, nil
+	}
+	deployed = release.OriginOf(deployed, runs)
+	if deployed.Release == nil {
+		return nil, nil
+	}
+	for _, other := range deployed.Release.Stacks {
+		theirs, err := v.Executions(other.Stack)
+		if err := record.SkipDamaged(err); err != nil {
+			return nil, err
+		}
+		cutOff := lastCutOff(theirs)
+		if cutOff == nil || !cutOff.Release.IsRollback() {
+			continue
+		}
+		pending, err := release.StillPending(v, cutOff)
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(pending, stack) {
+			return cutOff, nil
+		}
+	}
+	return nil, nil
 }
 
 // wasRolledBackWithout reports whether the whole release was rolled back, and that rollback had nothing to do in one
@@ -96,16 +147,15 @@ func (s *Status) ownInterruptedRun(runs []record.Execution) *record.Execution {
 	return nil
 }
 
-// lastCutOff returns the newest run of a plan that has no end or was stopped by a signal. It returns nil if a later run
-// has finished the stack. A clean-up is no release, so it counts only until its recovery.
+// lastCutOff returns the newest run that was cut off. It returns nil if a later run has finished the stack.
+// A clean-up is no release, so it counts only until its recovery.
 func lastCutOff(runs []record.Execution) *record.Execution {
 	for i, run := range slices.Backward(runs) {
-		isCutOff := run.Plan != "" && (run.Ended.IsZero() || run.Exit == deploy.ExitInterrupted)
 		isEarlierCleanUp := isCleanUp(&run) && i < len(runs)-1
 		switch {
 		case finishesStack(&run):
 			return nil
-		case isCutOff && !isEarlierCleanUp:
+		case IsCutOff(run) && !isEarlierCleanUp:
 			return &runs[i]
 		}
 	}
@@ -172,7 +222,7 @@ func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, erro
 }
 
 // CompletesEarlierRequest reports whether a plan without changes must run, so that an unfinished deploy or destroy is
-// stored as complete.
+// stored as complete, or a rollback is stored or superseded.
 func (si *Reader) CompletesEarlierRequest(ctx context.Context, p *plan.Plan) (bool, error) {
 	if p.HasChanges() {
 		return false, nil
@@ -181,6 +231,10 @@ func (si *Reader) CompletesEarlierRequest(ctx context.Context, p *plan.Plan) (bo
 		runs, err := v.Executions(p.Stack)
 		if err != nil {
 			return false, err
+		}
+		endsRollback := p.Verb == plan.VerbRollback && p.IsLive() && deploy.EndsRollback(runs, p)
+		if endsRollback || deploy.SupersedesRollback(runs, p) {
+			return true, nil
 		}
 		return release.CompletesEarlierRequest(v, runs, p)
 	})

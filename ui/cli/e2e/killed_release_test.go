@@ -130,3 +130,47 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 		})
 	}
 }
+
+func TestStoryAKilledCDKReleaseIsContinuedFromAFreshClone(t *testing.T) {
+	t.Parallel()
+	w := newSlowWorld(t)
+	w.env = append(w.env, "XDG_CACHE_HOME=")
+	w.file("reclaim.yaml", "store: {url: 'file://"+t.TempDir()+"'}\n")
+	w.file("cdk.json", `{"app": "cp manifest.json data.yaml api.yaml $CDK_OUTDIR"}`)
+	w.file("manifest.json", `{"artifacts": {
+		"data": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "data.yaml"}},
+		"api": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "api.yaml"}, "dependencies": ["data"]}}}`)
+	w.file(".gitignore", "cdk.out\n")
+	w.shell("git init -q && git remote add origin https://example.com/acme/shop.git && git add *.json .gitignore")
+	w.exits(0, "store", "init", "--yes")
+	w.commitRelease(1)
+	w.exits(0, "deploy", "--yes", "--scope", scope)
+	commit := w.commitRelease(2)
+	w.exits(0, "plan", "--context", "stage=prod", "--out", "release.plan")
+	respond := w.stall("UpdateRole")
+	killed := w.start("deploy", "--plan", "release.plan", "--yes", "--scope", scope)
+	w.until("the role's update has arrived", func() bool { return w.sent("UpdateRole") == 1 })
+	killed.kill()
+	respond()
+
+	clone := func() *world {
+		dir := t.TempDir()
+		w.shell("git clone -q . '" + dir + "'")
+		return &world{t: t, dir: dir, cloud: w.cloud, env: w.env}
+	}
+	otherProject := clone()
+	otherProject.shell("git remote set-url origin https://example.com/acme/blog.git")
+	s := otherProject.terminal(80, 24)
+	s.command("reclaim")
+	s.shows(">* cdk.json", "1 needs you")
+	s.key("Down", ">? api")
+	s.key("Enter", "run this in a checkout of "+commit)
+
+	s = clone().terminal(80, 24)
+	w.commitRelease(3) // The first checkout still exists, and must not be planned.
+	s.command("reclaim")
+	s.shows(">! cdk.json", "deploy of "+commit)
+	s.key("Enter", "P continue…")
+	s.confirmsAfter("P")
+	s.shows("Route-1 → Route-2")
+}
