@@ -99,6 +99,10 @@ func (s *Subject) outdatedBy() string {
 	if !s.shared.atStart.IsProvisional(s.Record) && !s.shared.MadeByUndone(s.Record) {
 		return ""
 	}
+	// The snapshot of an unfinished rollback is provisional, but has exactly what a return to that rollback restores.
+	if !s.shared.MadeByUndone(s.Record) && s.shared.atStart.WasRecreatedFor(s.Record, s.shared.target) {
+		return ""
+	}
 	return s.changedSource(s.Record)
 }
 

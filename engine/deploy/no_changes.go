@@ -129,6 +129,9 @@ func NoChanges(p *plan.Plan) Outcome {
 	if p.Verb == plan.VerbRollback && p.HasTemplate() {
 		o.Summary = "Nothing to roll back: the stack is as " + p.Basis.AsOf + " left it."
 	}
+	if p.HasNote(words.RollbackUpdateStays) {
+		o.Summary = "Nothing can be rolled back."
+	}
 	table := p.Names()
 	for i := range p.Items {
 		it := &p.Items[i]
@@ -148,6 +151,7 @@ func NoChanges(p *plan.Plan) Outcome {
 		o.Outputs = nil // Those of the plan may name what a blocked item would have made.
 	}
 	o.noteKeptDrift(p)
+	o.noteKeptUpdates(p)
 	slices.Sort(o.Exits)
 	o.Exits = slices.Compact(o.Exits)
 	o.Exit = FirstExit(o.Exits)

@@ -109,6 +109,14 @@ func (o *Outcome) failOutputs(names []string) {
 	}
 }
 
+// noteKeptUpdates repeats the plan's note about updates that a rollback cannot undo, so that the result does not imply
+// that all of the release is undone.
+func (o *Outcome) noteKeptUpdates(p *plan.Plan) {
+	if i := slices.Index(p.NoteCodes, words.RollbackUpdateStays); i >= 0 {
+		o.Notes = append(o.Notes, p.Notes[i])
+	}
+}
+
 // HasLooseEnds reports whether a release is live, but has left a resource to delete or an output unresolved.
 func (o *Outcome) HasLooseEnds() bool { return len(o.LeftToDelete)+len(o.FailedOutputs) > 0 }
 
@@ -205,6 +213,7 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	outputsFailed := len(o.FailedOutputs) > 0 && o.Exit == ExitError
 	onlyReplicasLeft := s.live && (o.Exit == ExitDone || outputsFailed) && leftToReplicas(o.Items) > 0
 	e.CleanUpLeft = len(o.LeftToDelete) > 0 || onlyReplicasLeft
+	e.DeletesBlocked = s.live && !s.changesLeft && o.Exit == ExitBlocked
 	e.OutputsFailed = outputsFailed
 	e.ChangesLeft = s.changesLeft
 	e.Outputs = s.keptOutputs(o.Outputs)

@@ -186,7 +186,7 @@ type Outcome struct {
 	LeftToDelete []string `json:"leftToDelete,omitempty"`
 	// FailedOutputs is set if the release is live, and names the outputs that could not be resolved.
 	FailedOutputs []string `json:"failedOutputs,omitempty"`
-	// Notes say which outside changes the run has kept or undone.
+	// Notes say which outside changes the run has kept or undone, and which updates a rollback has left.
 	Notes []string `json:"notes,omitempty"`
 	command.Advice
 	Emergency string   `json:"emergency,omitempty"` // file of S36

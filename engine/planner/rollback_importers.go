@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner/movecheck"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -179,7 +180,10 @@ func RunThatBeganToUse(runs []record.Execution, used resource.Lookup) string {
 // switched to that value, or to "" if the stack only added the import and gave up no older one.
 func followersOf(v record.View, stack record.StackID, run string) (map[record.StackID]string, error) {
 	runs, err := v.Executions(stack)
-	target := record.CompleteBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run }))
+	if err != nil {
+		return nil, err
+	}
+	target, err := release.TargetOf(v, runs, run)
 	if err != nil || target < 0 {
 		return nil, err
 	}

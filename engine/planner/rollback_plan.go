@@ -25,7 +25,7 @@ import (
 type RollbackTarget struct {
 	Run    string
 	Runs   []record.Execution // all runs of the stack
-	Target *record.Execution  // the last complete deploy or rollback in effect before Run, or nil
+	Target *record.Execution  // the run to return to, or nil; see release.TargetOf
 	Undone []record.Execution // all runs after Target
 	// Requested is set if the user asked for the rollback, and is false for an automatic rollback. Only a requested
 	// rollback recreates revisions (S24).
@@ -41,8 +41,13 @@ type RollbackTarget struct {
 // back.
 func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackID, execution string) (RollbackTarget, error) {
 	var all []record.Execution
+	var at int
 	err := env.Store.Read(ctx, func(v record.View) (err error) {
 		all, err = v.Executions(stack)
+		if err != nil {
+			return err
+		}
+		at, err = release.TargetOf(v, all, execution)
 		return err
 	})
 	if err != nil {
@@ -64,7 +69,7 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 		return RollbackTarget{}, err
 	}
 	target := RollbackTarget{Run: execution, Runs: all, run: &all[i], since: runIDs(all[i:])}
-	if at := record.CompleteBefore(all, i); at >= 0 {
+	if at >= 0 {
 		target.Target = &all[at]
 		target.Undone = all[at+1:]
 	}
@@ -164,6 +169,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	p.RolledBackRun = target.Run
 	p.Undone = undone
 	m.noteRollbackTarget(p)
+	m.noteKeptUpdates(p, steps)
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
 	}
@@ -324,7 +330,7 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 		}
 	}
 	shown := m.back.Target
-	if !shown.Complete() { // An unfinished rollback stands for the deploy that it was returning to.
+	if !shown.WentLive() { // An unfinished rollback stands for the deploy that it was returning to.
 		shown = release.OriginOf(shown, m.back.Runs)
 	}
 	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Ended)))
@@ -356,6 +362,22 @@ func (m *maker) noteKeptRecords(p *plan.Plan) {
 	}
 	if len(replaced) > 0 {
 		p.Note(words.RollbackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
+	}
+}
+
+// noteKeptUpdates adds a plan note about the resources that the undone runs updated, and that the rollback neither removes
+// nor restores because the target's template lacks them. steps is the journal of those runs.
+func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
+	wasSent := release.ChangedBy(lists.Filter(steps, record.Step.IsCall))
+	var updated []string
+	for _, r := range m.state.Records() {
+		isKept := !m.inTemplate(r.ID) && !m.undo.made[r.Ref()] && !m.staysMoved(r.ID)
+		if isKept && wasSent[r.ID] && m.state.IsCurrent(r.Ref()) && !r.DeleteBegun() {
+			updated = append(updated, r.ID)
+		}
+	}
+	if len(updated) > 0 {
+		p.Note(words.RollbackUpdateStays.With(strings.Join(updated, ", ")))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 )
@@ -101,6 +102,7 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		isRetry := next.repeats(a)
 		switch {
 		case onlyDeletesLeft: // A delete can fail for weeks, and each new release then runs the same template again.
+			isRetry = isRetry && !readsOtherValues(own, run)
 		case hasSource(own):
 			isRetry = haveSameInputs(own, run)
 		case !haveSameCommit(a.runs[0], run): // The stack never started, so nothing shows which template it was to get.
@@ -146,6 +148,14 @@ func hasSource(run *record.Execution) bool { return run != nil && run.Basis.Sour
 
 func haveSameInputs(x, y *record.Execution) bool {
 	return x.Basis.Source == y.Basis.Source && maps.EqualFunc(x.Basis.Parameters, y.Basis.Parameters, value.Equal)
+}
+
+// readsOtherValues reports whether a lookup, such as an SSM parameter, had different results in two runs.
+func readsOtherValues(x, y *record.Execution) bool {
+	return slices.ContainsFunc(x.Basis.Answers, func(a resource.Answered) bool {
+		differs := func(b resource.Answered) bool { return a.Lookup == b.Lookup && !value.Equal(a.Value, b.Value) }
+		return slices.ContainsFunc(y.Basis.Answers, differs)
+	})
 }
 
 func haveSameCommit(x, y *record.Execution) bool {

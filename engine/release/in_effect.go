@@ -129,7 +129,7 @@ func isAllCreatedBy(v record.View, run *record.Execution) bool {
 	return len(records) > 0 && !slices.ContainsFunc(records, cameOtherwise)
 }
 
-// firstInEffect returns the index of a release's first run after the last complete run of any other release, or -1.
+// firstInEffect returns the index of a release's first run after any other release last went live, or -1.
 // Rolling back further would also undo a hotfix between two attempts. Refused runs are skipped, because they changed
 // nothing.
 func firstInEffect(runs []record.Execution, isOfRelease func(record.Execution) bool) int {
@@ -137,7 +137,7 @@ func firstInEffect(runs []record.Execution, isOfRelease func(record.Execution) b
 	for i, e := range slices.Backward(runs) {
 		if isOfRelease(e) && !e.Refused {
 			first = i
-		} else if e.Complete() {
+		} else if e.WentLive() {
 			break
 		}
 	}

@@ -72,9 +72,10 @@ func LastChange(v record.View, stacks []record.StackID) (*record.Execution, erro
 	return nil, err
 }
 
-// mayHaveChanged is false for a complete run that has changed no resource, such as one that has only confirmed earlier deletes.
+// mayHaveChanged is false for a run that went live without changing a resource, such as one that has only confirmed
+// earlier deletes.
 func mayHaveChanged(run *record.Execution) bool {
-	return !run.Complete() || run.Counts[string(event.Done)]+run.Counts[string(event.Kept)] > 0
+	return !run.WentLive() || run.Counts[string(event.Done)]+run.Counts[string(event.Kept)] > 0
 }
 
 // StaysInSomeStack reports whether the command has deployed a stack that it has not rolled back.

@@ -92,7 +92,7 @@ func (s *StackRollback) hasWorkLeft() bool {
 
 // wasChanged is false if all runs since the target stopped before their first step.
 func (s *StackRollback) wasChanged(v record.View) bool {
-	if len(lists.Where(s.since, (*record.Execution).Complete)) > 0 {
+	if len(lists.Where(s.since, (*record.Execution).WentLive)) > 0 {
 		return true
 	}
 	steps := optional.Value(v.Steps(s.Stack, 0, 0))
@@ -125,7 +125,7 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 		if isTargetUndone && !l.isInEffect(attempts, stack) {
 			continue
 		}
-		if slices.ContainsFunc(l.deploysAfter(attempts, stack), (*record.Execution).Complete) {
+		if slices.ContainsFunc(l.deploysAfter(attempts, stack), (*record.Execution).WentLive) {
 			rollback.Hotfixed = append(rollback.Hotfixed, stack.Name)
 			continue
 		}

@@ -29,7 +29,7 @@ func MissedRollback(v record.View, runs []record.Execution) *record.Execution {
 		return nil
 	}
 	last := &runs[len(runs)-1]
-	hasFailed := last.Verb == record.VerbDeploy && !last.Complete() && last.Counts[string(event.Failed)] > 0
+	hasFailed := last.Verb == record.VerbDeploy && !last.WentLive() && last.Counts[string(event.Failed)] > 0
 	if !hasFailed || !IsOfDeploy(last) || !last.Request.RollsBack() {
 		return nil
 	}

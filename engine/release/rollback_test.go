@@ -127,3 +127,39 @@ func TestAStackStaysInItsAppAfterARollback(t *testing.T) {
 		t.Errorf("got %v, want %v", got, appStacks)
 	}
 }
+
+// S24
+func TestADeployWithBlockedDeletesIsUndoneOnlyWithItsRerun(t *testing.T) {
+	type runs = []record.Execution
+	keepsTable := func(e *record.Execution) {
+		e.DeletesBlocked = true
+		e.Counts = map[string]int{"done": 1, "blocked": 1}
+	}
+	reads := func(image string) func(*record.Execution) {
+		return func(e *record.Execution) {
+			e.Basis.Answers = []resource.Answered{{Answer: resource.Answer{Value: value.Of(image)}}}
+		}
+	}
+	earlier := runs{deployed("db0", dbStack, 0, ofApp("r0")), deployed("web0", webStack, 0, ofApp("r0")),
+		deployed("db1", dbStack, 4, ofApp("r1"), keepsTable, reads("old")), deployed("web1", webStack, 0, ofApp("r1"))}
+	rerun := deployed("db2", dbStack, 0, ofApp("r2"), withSource("db1"))
+	web := deployed("web2", webStack, 0, ofApp("r2"))
+	for name, c := range map[string]struct {
+		runs            runs
+		target, release string
+	}{
+		"a rerun":                  {runs{rerun}, "db0", "web1 db1"},
+		"a new release":            {runs{deployed("db2", dbStack, 4, ofApp("r2"), keepsTable), web}, "db1", "web2 db2"},
+		"an edit in another stack": {runs{rerun, web}, "db1", "web2 db2"},
+		"another lookup result":    {runs{deployed("db2", dbStack, 0, ofApp("r2"), withSource("db1"), reads("new"))}, "db1", "db2"},
+	} {
+		h := inOrder(slices.Concat(earlier, c.runs)...)
+		at, err := TargetOf(h, h.of(dbStack), "db2")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if target, release := h.of(dbStack)[at].ID, h.rolledBackFrom("db2"); target != c.target || release != c.release {
+			t.Errorf("%s: the target is %s, and --release undoes %q", name, target, release)
+		}
+	}
+}

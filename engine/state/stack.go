@@ -317,6 +317,13 @@ func (s *Stack) IsProvisional(r *record.Record) bool {
 	return sent != nil && slices.Contains(s.unreleased, sent.Execution)
 }
 
+// WasRecreatedFor reports whether a record's object was created by the rollback with the given ID, or by another rollback
+// to the same deploy.
+func (s *Stack) WasRecreatedFor(r *record.Record, rollback string) bool {
+	sent := r.FirstSend()
+	return sent != nil && record.RestoreSameDeploy(s.runs, sent.Execution, rollback)
+}
+
 // OverridesPolicy reports whether r is to be deleted despite its Retain policy. This happens when the user asks to
 // delete a retained object, whose tombstone is turned back into a record for that purpose (S23).
 func (s *Stack) OverridesPolicy(r *record.Record) bool {

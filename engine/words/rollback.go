@@ -55,6 +55,9 @@ var (
 	RollbackReplacedStays = define("back.replaced-stays",
 		"%1: the old resource from a replacement is kept, because nothing shows that the runs being undone created "+
 			"it. The next deploy removes it")
+	RollbackUpdateStays = define("back.update-stays",
+		"%1: the update is NOT rolled back, because the earlier template does not have this resource. To undo the "+
+			"update, deploy a template with the previous values")
 	RollbackNoSource = define("back.no-source",
 		"the stack cannot be rolled back to %1, because %2. This rollback only deletes what %3 created")
 	RollbackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")

@@ -1,6 +1,9 @@
 package record
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Releases up to 70d41be6 had termination protection as their only guard, in CDK.Protected. Their plans must keep their fingerprints,
 // so that member is read and never converted.
@@ -31,4 +34,16 @@ func protectedByEarlierRelease(runs []Execution) bool {
 		return e.deploys() && !e.Refused
 	})
 	return last != nil && last.Basis.CDK.Protected
+}
+
+// earlierUnapprovedDelete starts the reason that releases up to 11847877 stored for a delete without an approval.
+const earlierUnapprovedDelete = "It was not approved; it needs --allow-delete "
+
+// listsOnlyUnapprovedDeletes reports whether a run's problems prove that it left nothing but unapproved deletes. It
+// substitutes for DeletesBlocked, which releases up to 11847877 did not store. An unset ChangesLeft is no proof, because
+// releases up to f8d782f8 did not store that either.
+func (e *Execution) listsOnlyUnapprovedDeletes() bool {
+	listsAll := len(e.Problems) > 0 && len(e.Problems) == e.Counts["blocked"] && e.Counts["skipped"] == 0
+	isOther := func(p Problem) bool { return !strings.HasPrefix(p.Reason, earlierUnapprovedDelete) }
+	return listsAll && !e.ChangesLeft && !slices.ContainsFunc(e.Problems, isOther)
 }

@@ -1,6 +1,9 @@
 package record
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // UnreleasedRuns returns the IDs of the runs since a stack's last finished release. The revisions that these runs created are
 // provisional: CloudFormation would have discarded them in a rollback. A deploy with --only that made all its changes is left out.
@@ -33,7 +36,18 @@ func (e *Execution) madeAllChanges() bool {
 		return false
 	}
 	wasOnlyBlocked := e.Counts["blocked"] > 0 && e.Counts["failed"]+e.Counts["uncertain"] == 0
-	return e.Exit == 0 || e.Complete() || e.CleanUpLeft || wasOnlyBlocked
+	return e.Exit == 0 || e.Complete() || e.CleanUpLeft || e.DeletesBlocked || wasOnlyBlocked
+}
+
+// RestoreSameDeploy reports whether the runs x and y are both rollbacks to one deploy, directly or through other rollbacks.
+func RestoreSameDeploy(runs []Execution, x, y string) bool {
+	restored := map[string]string{}
+	for i := range runs {
+		if e := &runs[i]; e.Verb == VerbRollback {
+			restored[e.ID] = cmp.Or(restored[e.Basis.AsOf], e.Basis.AsOf)
+		}
+	}
+	return restored[x] != "" && restored[x] == restored[y]
 }
 
 // FirstSend returns the earliest attempt that may have created the record's object. It is nil if Reclaim has sent none.

@@ -84,6 +84,8 @@ type Execution struct {
 	Refused bool `json:"refused,omitempty"`
 	// CleanUpLeft is set if a deploy finished its creates and updates, but not its deletes. The deploy is Complete.
 	CleanUpLeft bool `json:"cleanUpLeft,omitempty"`
+	// DeletesBlocked is set if a deploy finished its creates and updates, but a delete was blocked or not approved.
+	DeletesBlocked bool `json:"deletesBlocked,omitempty"`
 	// OutputsFailed is set if a deploy finished its creates and updates, but could not resolve an output. The deploy is
 	// Complete.
 	OutputsFailed bool `json:"outputsFailed,omitempty"`

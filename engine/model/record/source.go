@@ -34,13 +34,14 @@ func KeptSources(runs []Execution) []string {
 	return digests
 }
 
-// CompleteBefore returns the index of the run that a rollback of runs[at] returns to: the last complete run or rollback
-// in effect before runs[at]. It is -1 if there is none, or if the stack was destroyed since.
+// CompleteBefore returns the index of the run that a rollback of runs[at] returns to: the last run before it that went
+// live or is a rollback in effect. It is -1 if there is none, or if the stack was destroyed since.
 func CompleteBefore(runs []Execution, at int) int {
 	return lastBefore(runs, at, (*Execution).isRollbackTarget)
 }
 
-// LastComplete returns the index of the last complete run, or -1. Unlike CompleteBefore, it skips unfinished rollbacks.
+// LastComplete returns the index of the last complete run, or -1. Unlike CompleteBefore, it skips unfinished rollbacks
+// and deploys with blocked deletes.
 func LastComplete(runs []Execution) int { return lastBefore(runs, len(runs), (*Execution).Complete) }
 
 // lastBefore returns the index of the last matching run before runs[at] that was not rolled back by then, or -1.
@@ -65,6 +66,13 @@ func (e *Execution) Complete() bool {
 	return e.completed(VerbDeploy) || e.completed(VerbImport) || e.wentBack()
 }
 
+// WentLive reports whether a run put its template into service in the whole stack. Unlike Complete, it includes a deploy
+// whose deletes are blocked or not approved, because a team may keep an old table through many releases (S24).
+func (e *Execution) WentLive() bool {
+	isWholeDeploy := e.Verb == VerbDeploy && len(e.Only) == 0 && !e.Refused
+	return e.Complete() || (isWholeDeploy && (e.DeletesBlocked || e.listsOnlyUnapprovedDeletes()))
+}
+
 // wentBack reports whether a run is a rollback that reached an earlier deploy. One without a source only removes what a run created.
 func (e *Execution) wentBack() bool { return e.completed(VerbRollback) && e.Basis.AsOf != "" }
 
@@ -74,7 +82,7 @@ func (e *Execution) IsRollbackInEffect() bool {
 	return e.Verb == VerbRollback && e.Basis.AsOf != "" && len(e.Only) == 0 && !e.Refused
 }
 
-func (e *Execution) isRollbackTarget() bool { return e.Complete() || e.IsRollbackInEffect() }
+func (e *Execution) isRollbackTarget() bool { return e.WentLive() || e.IsRollbackInEffect() }
 
 // PartlyUndone returns the IDs of the runs whose updates may still be in service after the run target, because target
 // is a rollback that did not restore every resource. The result includes target, and is nil for any other run.

@@ -1,0 +1,96 @@
+package rollbacks
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// applyWithout runs a plan without the approvals of one resource, and returns the run.
+func (w world) applyWithout(change *prepare.Change, id string) string {
+	w.Helper()
+	options := rig.Approved(change)
+	options.Approvals = slices.DeleteFunc(options.Approvals, func(a plan.Approval) bool { return a.ID == id })
+	return w.Apply(change, options, deploy.ExitBlocked).Execution
+}
+
+// S24
+func TestADeployWithAnUnapprovedDeleteIsATarget(t *testing.T) {
+	for name, undoNextRelease := range map[string]func(world){
+		"requested": func(w world) { w.rollBack(w.applyWithout(w.plan(withLevel, "Level=next"), "Inbox")) },
+		"automatic": func(w world) {
+			w.failAndRollBack(w.plan(withLevel+failsAfter("Setting"), "Level=next"), deploy.ExitError)
+		},
+		"of a rerun that approves the delete": func(w world) {
+			w.applyWithout(w.plan(withLevel, "Level=next"), "Inbox")
+			w.rollBack(w.deploy(withLevel, "Level=next"))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.deploy(withLevel+newQueue, "Level=bad")
+				w.applyWithout(w.plan(withLevel, "Level=reverted"), "Inbox")
+				undoNextRelease(w)
+				w.wantLevel("reverted")
+			})
+		})
+	}
+}
+
+// published returns a template whose alias serves one release of a function.
+func published(release int) string {
+	return fmt.Sprintf(`Resources:
+  Runner:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument:
+        Statement: [{Effect: Allow, Action: sts:AssumeRole, Principal: {Service: lambda.amazonaws.com}}]
+  Api:
+    Type: AWS::Lambda::Function
+    Properties: {Runtime: python3.13, Handler: index.run, Role: !GetAtt Runner.Arn, Code: {ZipFile: release = %[1]d}}
+  Version%[1]d: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Api}}
+  Alias:
+    Type: AWS::Lambda::Alias
+    Properties: {Name: prod, FunctionName: !Ref Api, FunctionVersion: !GetAtt Version%[1]d.Version}`, release)
+}
+
+// S24
+func TestARollbackReturnsToTheVersionOfAnUnfinishedRollback(t *testing.T) {
+	inWorld(t, func(w world) {
+		served := func() any { return w.objects("AWS::Lambda::Alias")[0].Model["FunctionVersion"] }
+		w.deploy(published(1))
+		w.applyWithout(w.planRollback(w.deploy(published(2)+newQueue)), "Inbox")
+		want := served()
+
+		w.applyWithout(w.planRollback(w.fail(published(3)+newTopic+failsAfter("Alias, News"))), "News")
+		if got := served(); got != want {
+			w.Errorf("after a requested rollback, the alias serves version %v, want %v", got, want)
+		}
+		w.failAndRollBack(w.plan(published(4)+failsAfter("Alias")), deploy.ExitError)
+		if got := served(); got != want {
+			w.Errorf("after an automatic rollback, the alias serves version %v, want %v", got, want)
+		}
+	})
+}
+
+// S24
+func TestARollbackReportsTheUpdateOfAResourceThatItsTargetLacks(t *testing.T) {
+	const delayedQueue = "\n  Inbox: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 5}}"
+	inWorld(t, func(w world) {
+		w.deploy(withLevel, "Level=good")
+		w.applyWithout(w.planRollback(w.deploy(withLevel+newQueue, "Level=bad")), "Inbox")
+		for _, inbox := range []string{newQueue, delayedQueue} {
+			back := w.planRollback(w.deploy(withLevel+inbox, "Level=next"))
+			result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
+			if says(result.Notes, words.RollbackUpdateStays.With("Inbox")) != (inbox == delayedQueue) {
+				w.Errorf("the notes are %q after a release with%s", result.Notes, inbox)
+			}
+		}
+	})
+}
