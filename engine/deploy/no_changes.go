@@ -81,6 +81,7 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 }
 
 // SupersedesRollback reports whether a deploy without changes must run to take the place of an unfinished rollback.
+// It also must after a deploy with blocked deletes, because an export needs a complete deploy.
 func SupersedesRollback(runs []record.Execution, p *plan.Plan) bool {
 	last := record.CompleteBefore(runs, len(runs))
 	return p.IsComplete() && last >= 0 && !runs[last].Complete()
