@@ -74,7 +74,8 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	case len(s.Uncertain) > 0, len(s.Moving) > 0:
 		advice.Add(command.Words("recover", name))
 	case s.Resume != nil:
-		if s.IsRolledBack() { // Suggest the plan first, because finishing the automatic rollback may lose data.
+		awaitsLaterRelease := s.HasStoppedDeploy() && s.IsPending()
+		if s.IsRolledBack() || awaitsLaterRelease { // Suggest the plan first, because finishing the rollback may lose data.
 			advice.Add(s.Retry.As(command.Plan).Suggest())
 		}
 		advice.Add(*s.Resume)
