@@ -162,6 +162,10 @@ func TestAStoredSourceAsksForASecretOnlyIfACallNeedsIt(t *testing.T) {
 	s = given(t, fromStore, declares("Steps: [a, {Ref: Password}]"))
 	s.when("a list has the secret", had("Steps: [a, hunter2]")).plans("noop")
 	s.when("the list has lost the secret", had("Steps: [a]")).says(words.SecretAgain)
+
+	s = given(t, fromStore, declares("Steps: [{Fn::GetAtt: Role.Hash}, {Ref: Password}]"), had("Steps: [h1, hunter2]"))
+	s.when("an unknown value beside the secret may stay", with("Role", resized)).plans("update")
+	s.when("that value comes from a new object", with("Role", brandNew)).says(words.SecretAgain)
 }
 
 // S38

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
@@ -95,8 +96,10 @@ func (s *Subject) sendsHash(it *plan.Item) bool {
 		return false
 	case it.Action == action.Blocked: // A provider may have refused to build the call because of the hash.
 		return it.Reason == verdict.Unsupported && len(ClassifyChanges(it.Fields).Write) > 0
-	case len(it.Calls) == 0 && len(it.MayFollow) == 0:
-		return false
+	case len(it.Calls) == 0:
+		// A plan lists no call for a value that is not known yet. If that value may stay the same, the run decides.
+		editsHashed := func(f diff.Field) bool { return hashed(f.Path.Top()) && s.certainEdit(f) }
+		return slices.ContainsFunc(it.Fields, editsHashed)
 	case !inPlace || value.OfMap(s.Desired).HasUnknown():
 		return true
 	}
