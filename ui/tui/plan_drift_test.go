@@ -47,3 +47,10 @@ func TestKUndoesDriftWithoutRunningTheAppAgain(t *testing.T) {
 		u.press("K K K").sees("UNDOES WHAT").press("D Y").sent("PutRetentionPolicy")
 	})
 }
+
+func TestTheResultOfSeveralStacksOffersNoCommandOfOneStack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.twoStacks()
+		w.openApp().size(300, 30).press("D").settle().press("Y").finish().sees("shop deployed").seesNo("same as:")
+	})
+}

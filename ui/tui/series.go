@@ -58,6 +58,9 @@ func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	ctx, shared := s.newControl()
 	for _, st := range sending {
 		screen := st.prepareRun()
+		if len(s.stacks) > 1 { // The screen shows all stacks, and one stack's command lacks the choices for the others.
+			screen.command = ""
+		}
 		screen.series = all
 		screen.edits = edits
 		screen.enlist(shared)
