@@ -207,9 +207,24 @@ func (s *Subject) notShowing(params value.Map) (paths []value.Path) {
 	for _, f := range diff.Compare(in).Fields {
 		setOutside := f.Outside && in.Echo != nil && f.Added == nil
 		setSince := setOutside && !params[f.Path.Top()].IsSet()
-		if f.Changes() || setSince {
+		switch {
+		case f.Changes():
 			paths = append(paths, f.Path)
+		case setSince:
+			paths = append(paths, memberPaths(f.Path, f.Observed)...)
 		}
+	}
+	return paths
+}
+
+// memberPaths returns the paths of an object's innermost members, or path itself for any other value. Somebody who sets
+// one variable of an undeclared Environment has not changed the other variables.
+func memberPaths(path value.Path, v value.Value) (paths []value.Path) {
+	if len(v.Fields()) == 0 {
+		return []value.Path{path}
+	}
+	for _, name := range v.Fields().Keys() {
+		paths = append(paths, memberPaths(path.Child(name), v.Get(name))...)
 	}
 	return paths
 }
