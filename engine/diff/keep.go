@@ -10,7 +10,7 @@ import (
 )
 
 // This file decides whether a deploy keeps or overwrites an outside change of a value that the template sets (S66).
-// Saved plans store the decision as the field's reason, so that their format stays the same.
+// Saved plans store the decision as the field's reason.
 
 // Keep tells a comparison to leave outside changes alone, unless the template has edited the value.
 type Keep struct {

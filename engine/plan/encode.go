@@ -14,6 +14,7 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -46,10 +47,22 @@ func Encode(p *Plan) ([]byte, error) {
 	return bytes.Join(parts, []byte(",")), nil
 }
 
+// RequiredFormat returns the format version for a finished plan. Release 11847877 must refuse a plan that keeps drift or
+// awaits an accepted delete, because that release could overwrite the drift, or report a resource as deployed while AWS
+// deletes it. Other plans keep their format, so that the older release can still use them for history and rollbacks.
+func (p *Plan) RequiredFormat() int {
+	asksToKeep := p.Drift.Setting == command.DriftKeep || len(p.Drift.KeepDrift) > 0
+	wouldBeMisread := func(it *Item) bool { return len(it.KeptDrift()) > 0 || it.Why.Has(words.AwaitsDelete) }
+	if asksToKeep || p.Any(wouldBeMisread) {
+		return newestFormat
+	}
+	return FormatVersion
+}
+
 // noItems is how nil items are encoded.
 const noItems = `"items":null`
 
-// Decode parses the output of Encode. It refuses a format version outside the range from oldestFormat to FormatVersion,
+// Decode parses the output of Encode. It refuses a format version outside the range from oldestFormat to newestFormat,
 // and content that does not match the fingerprint.
 func Decode(b []byte) (*Plan, error) {
 	b = template.AsUTF8(b)
@@ -60,8 +73,8 @@ func Decode(b []byte) (*Plan, error) {
 	if err := json.Unmarshal(b, &head); err != nil || head.Fingerprint == "" {
 		return nil, words.NotAPlan.With()
 	}
-	if head.Schema < oldestFormat || head.Schema > FormatVersion {
-		return nil, words.PlanVersion.With(head.Schema, FormatVersion)
+	if head.Schema < oldestFormat || head.Schema > newestFormat {
+		return nil, words.PlanVersion.With(head.Schema, newestFormat)
 	}
 	var p Plan
 	if err := json.Unmarshal(b, &p); err != nil {

@@ -26,7 +26,7 @@ const (
 
 // Plan describes what a run will do to one stack. A finished plan is immutable, and is identified by its Fingerprint.
 type Plan struct {
-	Schema        int            `json:"schema"` // the FormatVersion of the program that made it
+	Schema        int            `json:"schema"` // the format version; see RequiredFormat
 	Fingerprint   string         `json:"fingerprint"`
 	Stack         record.StackID `json:"stack"`
 	StoreID       string         `json:"storeId"`
@@ -76,9 +76,12 @@ type Plan struct {
 	TrialParameters []string `json:"-"`
 }
 
-// FormatVersion is the Plan.Schema that this program writes. Each new format only adds members that an older Reclaim
-// version must not ignore, such as the order of deletes.
+// FormatVersion is the Plan.Schema that this program usually writes. Each new format only adds content that an older
+// Reclaim version must not ignore, such as the order of deletes.
 const FormatVersion = 4
+
+// newestFormat is the highest version that this program reads and writes; see RequiredFormat.
+const newestFormat = 5
 
 // oldestFormat is the first version that was released.
 const oldestFormat = 2

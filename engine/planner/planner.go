@@ -283,6 +283,10 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		p.Note(words.NoRefresh.With())
 	}
 	noteCodeThatStays(p)
+	err = m.noteDriftInSnapshots(ctx, p)
+	if err != nil {
+		return nil, err
+	}
 	m.noteDrift(p)
 	if o.Uploads != nil {
 		hashes, notes := o.Uploads(p)
@@ -447,6 +451,7 @@ func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway(
 func (m *maker) finish(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
 	m.showVersionsOfDeleted(p)
 	p.Disclosure = m.disclosure(ctx, p)
+	p.Schema = p.RequiredFormat()
 	var err error
 	p.Fingerprint, err = plan.Fingerprint(p)
 	return p, err

@@ -123,9 +123,10 @@ func TestMessagesAndCommands(t *testing.T) {
 	m.addPlan(shopPlan())
 	m.Suspect("swordfish-and-chips", "x1", "login")
 	for in, want := range map[string]string{
-		`bad "swordfish-an…`:                    `bad "(hidden)…`,
-		`x1 was "x1" at login`:                  `x1 was "(hidden)" at login`,
-		"prod failed: reclaim status shop-prod": "‹Stage› failed: reclaim status shop-prod",
+		`bad "swordfish-an…`:                     `bad "(hidden)…`,
+		`x1 was "x1" at login`:                   `x1 was "(hidden)" at login`,
+		`Key was "x1", is "swordfish-and-chips"`: "Key (hidden) now has a different value",
+		"prod failed: reclaim status shop-prod":  "‹Stage› failed: reclaim status shop-prod",
 	} {
 		if got := m.Text(in); got != want {
 			t.Errorf("got %q, want %q", got, want)

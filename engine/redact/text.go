@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 )
 
 // Nothing says which parts of a text came from a private value, so the mask searches for the values. These lengths keep
@@ -103,8 +104,14 @@ func (m *Mask) Text(text string) string {
 			matches = slices.DeleteFunc(matches, func(m match) bool { return name.start <= m.start && m.end <= name.end })
 		}
 	}
-	return replaced(text, matches)
+	return bothHidden.Replace(replaced(text, matches))
 }
+
+// bothHidden rewords the report of a change between two hidden values, which would otherwise look like no change.
+var bothHidden = strings.NewReplacer(
+	words.Moved.With("", quotedHidden, quotedHidden).String(), words.HiddenMoved.With("").String())
+
+const quotedHidden = `"` + Hidden + `"`
 
 // Suspect makes Text mask some values, unless their words turn out to be public.
 func (m *Mask) Suspect(texts ...string) { m.suspect(shortestMasked, texts) }
@@ -122,7 +129,7 @@ func (m *Mask) suspect(shortest int, texts []string) {
 		switch {
 		case text == "", known != nil && known.text == text:
 		case len(text) < shortest:
-			m.suspects[text] = newNeedle(`"`+text+`"`, `"`+Hidden+`"`)
+			m.suspects[text] = newNeedle(`"`+text+`"`, quotedHidden)
 		default:
 			m.suspects[text] = newNeedle(text, Hidden)
 		}

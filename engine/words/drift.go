@@ -28,6 +28,7 @@ var (
 		"CloudFormation also has a stack named %1, so the resources may be duplicated. Stop whatever deploys that "+
 			"CloudFormation stack, such as a pipeline. To see its resources: %2")
 	Moved       = define("drift.moved", "%1 was %2, is %3")
+	HiddenMoved = define("drift.hidden-moved", "%1 (hidden) now has a different value")
 	SecretMoved = define("drift.secret-moved", "%1 (sensitive) now has a different value")
 )
 

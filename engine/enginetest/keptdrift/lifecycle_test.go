@@ -135,3 +135,53 @@ func TestASavedPlanDependsOnlyOnWhatItWritesOrPublishes(t *testing.T) {
 		})
 	}
 }
+
+func TestARollbackRestoresAVariableBesideOneThatWasSetOutside(t *testing.T) {
+	for _, setting := range []string{keep, undo} {
+		t.Run(setting, func(t *testing.T) {
+			in(t, setting, function, func(w *world) {
+				w.configure("Environment", members{"Variables": members{"MODE": "live", "BUILD": "one", "KEY": "theirs"}})
+				w.edit("Environment: {Variables: {MODE: live, BUILD: one}}", "")
+				run := w.run(w.plan(), deploy.ExitDone).Execution
+
+				w.configure("Environment", members{"Variables": members{"MODE": "fixed", "KEY": "theirs"}})
+				back, err := rig.PlanRollback(w.Context(), w.App, run, true)
+				w.Must(err)
+				w.wantWhy(back.Plan, "Api", words.RollbackThirdValue, "MODE")
+
+				w.configure("Environment", members{"Variables": members{"KEY": "theirs"}})
+				back, err = rig.PlanRollback(w.Context(), w.App, run, true)
+				w.Must(err)
+				w.want("it overwrites", slices.Contains(back.Plan.Item("Api", 0).Needs, plan.GrantOverwrite), "false")
+				w.runWith(back, rig.Approved(back), deploy.ExitDone)
+				w.wantIn(w.Cloud.State().Functions, `"MODE":"live"`, `"KEY":"theirs"`)
+			})
+		})
+	}
+}
+
+func TestUndoingDriftWarnsOfAVersionThatCopiedIt(t *testing.T) {
+	in(t, keep, published, func(w *world) {
+		warns := func(flags rig.Request) bool { return w.planWith(flags).Plan.HasNote(words.RevisionKeepsDrift) }
+		w.configure("MemorySize", 512)
+		w.want("a warning of a version from before the drift", warns(undoing("Api")), "false")
+
+		w.deploy("BUILD: one", "BUILD: two", "VersionOne", "VersionTwo")
+		w.want("a warning while the drift stays", warns(rig.Request{}), "false")
+		w.configure("Handler", "later.handler")
+		w.wantIn(w.planWith(undoing("Api")).Plan.Notes, words.RevisionKeepsDrift.With("VersionTwo", "Api", "MemorySize").String())
+
+		w.edit("VersionTwo", "VersionThree")
+		w.want("a warning although a new version is published", warns(undoing("Api")), "false")
+	})
+}
+
+func TestOnlyAPlanThatKeepsDriftGetsTheNewerFormat(t *testing.T) {
+	in(t, noSetting, queue, func(w *world) {
+		w.want("with the flag", w.planWith(rig.Request{KeepDrift: []string{"Jobs"}}).Plan.Schema, "5")
+		w.patch(queueType, "/VisibilityTimeout", 120)
+		w.want("by default", w.plan().Plan.Schema, "4")
+		w.WriteFile("reclaim.yaml", keep)
+		w.want("with the setting", w.plan().Plan.Schema, "5")
+	})
+}

@@ -85,7 +85,7 @@ func unguardedRow(it *plan.Item) string {
 // ownRow is what a row says of the resource itself.
 func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	name := cmp.Or(it.Physical, it.Name)
-	why := names.In(it.Why.Row())
+	why := names.In(it.Why.Without(words.KeptIsPublished).Row())
 	otherwise := names.In(it.Detail)
 	if it.Action == action.Blocked { // the reason stands beside the row
 		why = ""
@@ -113,7 +113,8 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 			why = names.In(words.Join("; ", it.Why.Without(words.MaybeRenamedTo).Row(), renamed[0].Row()))
 		}
 	case action.Replace:
-		return words.Join(": ", cmp.Or(loss, "replaced"), cmp.Or(edits, why, words.Settings(it.Cause)))
+		cause := cmp.Or(edits, why, words.Settings(it.Cause))
+		return words.Join(": ", cmp.Or(loss, "replaced"), words.Join(", ", cause, copiedDriftRow(it)))
 	}
 	if it.Why.Has(words.NotedOnly) && slices.ContainsFunc(it.Access, endsRetain) { // The edits name the policy already.
 		why = words.RetainEnds.With("").Row()
@@ -121,7 +122,14 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	if len(it.MaybeReplace) > 0 {
 		why = cmp.Or(why, "may be replaced")
 	}
+	why = words.Join(", ", why, copiedDriftRow(it))
 	return cmp.Or(words.Join(": ", cmp.Or(loss, why), edits), otherwise)
+}
+
+// copiedDriftRow lists the outside changes that a new revision copies, or is "".
+func copiedDriftRow(it *plan.Item) string {
+	copied := lists.Filter(it.Why, func(m words.Message) bool { return m.Code == words.KeptIsPublished })
+	return words.Messages(copied).Row()
 }
 
 func endsRetain(c exposure.Change) bool {
@@ -132,7 +140,8 @@ func endsRetain(c exposure.Change) bool {
 func createRow(it *plan.Item, opens string, names *names.Table) string {
 	var why string
 	if it.Action != action.Blocked {
-		why = names.In(it.Why.Without(words.AssignedIDOf).Row())
+		why = names.In(it.Why.Without(words.AssignedIDOf, words.KeptIsPublished).Row())
+		why = words.Join(", ", why, copiedDriftRow(it))
 	}
 	if it.Why.Has(words.DataStaysInRetained) {
 		why = words.Join(", ", why, words.DataStaysInRetained.With("").Row())

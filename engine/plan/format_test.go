@@ -1,0 +1,25 @@
+package plan
+
+import (
+	"testing"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/words"
+)
+
+func TestAnItemThatAnOlderReleaseWouldMisreadRaisesTheFormat(t *testing.T) {
+	for name, c := range map[string]struct {
+		item Item
+		want int
+	}{
+		"undone drift":           {Item{Fields: []diff.Field{{Verdict: diff.Differs}}}, 4},
+		"kept drift":             {Item{Fields: []diff.Field{{Code: words.FieldKept}}}, 5},
+		"drift that may be kept": {Item{Fields: []diff.Field{{Code: words.FieldMayBeKept}}}, 5},
+		"an accepted delete":     {Item{Why: words.Messages{words.AwaitsDelete.With("token")}}, 5},
+	} {
+		p := &Plan{Items: []Item{c.item}}
+		if got := p.RequiredFormat(); got != c.want {
+			t.Errorf("%s: got format %d, want %d", name, got, c.want)
+		}
+	}
+}
