@@ -68,7 +68,7 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 	if last < 0 {
 		return len(p.Items) > 0, nil
 	}
-	if SupersedesRollback(runs, p) {
+	if SupersedesUnfinished(runs, p) {
 		return true, nil
 	}
 	packed, err := v.Source(p.Stack, runs[last].Basis.Source)
@@ -80,9 +80,9 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 	return isUnusable || !stored.EqualFunc(g.Source(sealer), cfn.SameTemplate), nil
 }
 
-// SupersedesRollback reports whether a deploy without changes must run to take the place of an unfinished rollback.
+// SupersedesUnfinished reports whether a deploy without changes must run to take the place of an unfinished rollback.
 // It also must after a deploy with blocked deletes, because an export needs a complete deploy.
-func SupersedesRollback(runs []record.Execution, p *plan.Plan) bool {
+func SupersedesUnfinished(runs []record.Execution, p *plan.Plan) bool {
 	last := record.CompleteBefore(runs, len(runs))
 	return p.IsComplete() && last >= 0 && !runs[last].Complete()
 }

@@ -162,13 +162,13 @@ func lastCutOff(runs []record.Execution) *record.Execution {
 	return nil
 }
 
-// finishesStack reports whether a run has brought the whole stack into the state that the user asked for. A rollback or
-// a destroy may have left resources whose deletes were not approved.
+// finishesStack reports whether a run has brought the whole stack into the state that the user asked for. The run
+// may have left resources whose deletes were not approved.
 func finishesStack(run *record.Execution) bool {
 	removes := run.Verb == record.VerbRollback || run.Verb == record.VerbDestroy
 	ranToItsEnd := !run.Ended.IsZero() && (run.Exit == deploy.ExitDone || run.Exit == deploy.ExitBlocked)
 	hasRemoved := removes && ranToItsEnd && !run.Refused && len(run.Only) == 0
-	return run.Complete() || run.HandsOver() || hasRemoved
+	return run.WentLive() || run.HandsOver() || hasRemoved
 }
 
 // IsSameRelease reports whether two runs belong to one command. Either may be nil.
@@ -233,7 +233,7 @@ func (si *Reader) CompletesEarlierRequest(ctx context.Context, p *plan.Plan) (bo
 			return false, err
 		}
 		endsRollback := p.Verb == plan.VerbRollback && p.IsLive() && deploy.EndsRollback(runs, p)
-		if endsRollback || deploy.SupersedesRollback(runs, p) {
+		if endsRollback || deploy.SupersedesUnfinished(runs, p) {
 			return true, nil
 		}
 		return release.CompletesEarlierRequest(v, runs, p)
