@@ -38,7 +38,7 @@ type Deployments struct {
 type RequestHooks struct {
 	// Accepted gets the ID of an update or a delete before the call waits for that request.
 	Accepted func(id string)
-	// LeftRunning is called if the call returns no error although the update has not ended (Patience).
+	// LeftRunning is called if the call succeeds without waiting for the update to end; see WaitOptions.
 	LeftRunning func()
 }
 
