@@ -143,3 +143,19 @@ func TestAReplacementNamesTheRuleThatItLoses(t *testing.T) {
 		t.Errorf("a replacement says %q", it.Detail)
 	}
 }
+
+func TestATagSetByHandIsDriftEvenIfADependentHasThatTag(t *testing.T) {
+	w := newWorld(t, quickCloud)
+	wantDone(t, w.deploy(stack(
+		"  Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16, Tags: [{Key: team, Value: shop}]}}\n",
+		"  Subnet: {Type: AWS::EC2::Subnet, Properties: {VpcId: !Ref Vpc, CidrBlock: 10.0.1.0/24,\n"+
+			"    Tags: [{Key: stage, Value: test}]}}\n")))
+	must(t, w.sim.Do(awssim.Action{Service: "ec2", Op: "CreateTags", Region: "eu-west-1", Params: map[string]any{
+		"ResourceId": []any{w.records()["Vpc"].Physical}, "Tag": []any{map[string]any{"Key": "stage", "Value": "test"}}}}))
+	w.elapse()
+	d, err := planner.FindDrift(t.Context(), w.planEnv(), w.stack)
+	must(t, err)
+	if !d.Drifted() {
+		t.Error("the added tag is not reported")
+	}
+}

@@ -163,7 +163,8 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 	adders := func(members ...value.Value) (ids []string) {
 		for _, member := range members {
 			i := slices.IndexFunc(neighbours, func(by *record.Record) bool {
-				return state.AddsMember(by, holder, member) || declaresItem(by, holder, param, member) || s.sharesItem(by, holder, param, member)
+				return state.AddsMember(s.withoutOwnTags(by), holder, member) ||
+					declaresItem(by, holder, param, member) || s.sharesItem(by, holder, param, member)
 			})
 			if i < 0 {
 				return nil
@@ -179,6 +180,18 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 		}
 	}
 	return adders(f.Added...)
+}
+
+// withoutOwnTags returns a record without its tags, because those declare nothing on another object. An instance's tag
+// would otherwise hide the same tag that somebody added to its security group.
+func (s Siblings) withoutOwnTags(r *record.Record) *record.Record {
+	p, known := s.Cloud.Provider(r.Type)
+	if !known || !r.Params[p.Schema().TagParam].IsSet() {
+		return r
+	}
+	untagged := *r
+	untagged.Params = r.Params.With(p.Schema().TagParam, value.Value{})
+	return &untagged
 }
 
 // sharesItem reports whether a record (by) declares the given item of the holder's list, even in a different but
