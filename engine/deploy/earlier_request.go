@@ -60,7 +60,7 @@ func (t *task) resolveEarlierUpdate(ctx context.Context, s *decide.Subject, it *
 		}
 	}
 	if status.State == resource.RequestRunning {
-		sendsNothing := it.Action == action.Update && len(it.Calls) == 0
+		sendsNothing := len(it.Calls) == 0
 		if sendsNothing && rec.Failure() == "" && withoutWaiting(ctx, s.Look.Obs) {
 			return proceed
 		}
