@@ -453,7 +453,7 @@ func (r *runScreen) stepsFrom(shown *runScreen) (keys widget.Keys, offers widget
 	}
 	add("D", again, "plans the remaining changes, and asks before applying them", r.planAgain)
 	if run := r.runToRollBack(); run != "" {
-		effect := "plans a rollback to the last complete deploy"
+		effect := "plans a rollback to the previous release"
 		if r.series.hasSeveralStacks() {
 			effect = "plans the rollback of the whole release"
 		}
