@@ -194,7 +194,10 @@ func TestTheResultOfAnAppBeginsWithWhatFailed(t *testing.T) {
 		w.independentStacks()
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.AnsweredLate, Delay: 5 * time.Second})
 		w.fault(awssim.Denied, "CreateTopic", 1)
-		w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", ">x + data Events", "✓ + api Queue", "try again").picture("app-failed")
+		u := w.openApp().size(120, 35).press("D").settle()
+		// The delay lets the log group finish before the topic's failure stops their stack.
+		w.cloud.AddFault(awssim.Fault{Operation: "GetTopicAttributes", Kind: awssim.AnsweredLate, Delay: time.Second})
+		u.press("Y").finish().sees("Cause", ">x + data Events", "✓ + api Queue", "try again").picture("app-failed")
 	})
 }
 

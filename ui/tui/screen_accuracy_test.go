@@ -94,7 +94,12 @@ func TestTheScreenAfterEachAnswerOfARecoveryAgreesWithStatusAndTheCloud(t *testi
 		for _, id := range status.Uncertain {
 			want[id] = "?"
 		}
-		if got := u.rowsOfRun(); fmt.Sprint(got) != fmt.Sprint(want) {
+		got := u.rowsOfRun()
+		if got["warning"] != "" { // The only expected warning is about a kept resource that differs from its template.
+			u.sees("The resource is kept")
+			want["warning"] = "!"
+		}
+		if fmt.Sprint(got) != fmt.Sprint(want) {
 			u.Errorf("rows %v, want %v", got, want)
 		}
 		u.sees(fmt.Sprintf("recovered: 1 done, %d left for later", len(status.Uncertain)))
