@@ -109,11 +109,13 @@ func (o *Outcome) failOutputs(names []string) {
 	}
 }
 
-// noteKeptUpdates repeats the plan's note about updates that a rollback cannot undo, so that the result does not imply
-// that all of the release is undone.
-func (o *Outcome) noteKeptUpdates(p *plan.Plan) {
-	if i := slices.Index(p.NoteCodes, words.RollbackUpdateStays); i >= 0 {
-		o.Notes = append(o.Notes, p.Notes[i])
+// noteRollbackLimits repeats the plan's notes about updates that a rollback cannot undo and about a rejected target,
+// so that the result does not imply that a good release is live.
+func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
+	for i, code := range p.NoteCodes {
+		if code == words.RollbackUpdateStays || code == words.RollbackToRejected {
+			o.Notes = append(o.Notes, p.Notes[i])
+		}
 	}
 }
 

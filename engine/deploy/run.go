@@ -80,7 +80,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	}
 	o := d.run(ctx)
 	o.noteKeptDrift(r.Plan)
-	o.noteKeptUpdates(r.Plan)
+	o.noteRollbackLimits(r.Plan)
 	d.noteUndoneDrift(&o)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
 		o.addRollback(rollBack(ctx, env, r, o.Execution, d.earlier))

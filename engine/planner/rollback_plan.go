@@ -170,6 +170,10 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	p.Undone = undone
 	m.noteRollbackTarget(p)
 	m.noteKeptUpdates(p, steps)
+	err = m.noteRejectedTarget(ctx, p)
+	if err != nil {
+		return nil, err
+	}
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
 	}
@@ -338,6 +342,17 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 		p.Note(words.RollbackUndoesMore.With(strings.Join(others, ", ")))
 	}
 	m.noteKeptRecords(p)
+}
+
+// noteRejectedTarget adds a plan note if the rollback returns to a deploy that the user has tried to roll back.
+func (m *maker) noteRejectedTarget(ctx context.Context, p *plan.Plan) error {
+	return m.env.Store.Read(ctx, func(v record.View) error {
+		back, found := release.UnappliedRollback(v, m.back.Runs, m.back.Target.ID)
+		if found {
+			noteOnce(p, words.RollbackToRejected.With(back.Targets[0], m.env.Flags.Line(back.Args()...)))
+		}
+		return nil
+	})
 }
 
 // noteKeptRecords adds plan notes about the records that the rollback keeps, although a deploy of the same template

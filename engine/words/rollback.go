@@ -58,6 +58,9 @@ var (
 	RollbackUpdateStays = define("back.update-stays",
 		"%1: the update is NOT rolled back, because the earlier template does not have this resource. To undo the "+
 			"update, deploy a template with the previous values")
+	RollbackToRejected = define("back.to-rejected",
+		"this rollback returns to a REJECTED release: somebody tried to roll back %1, but that changed nothing in "+
+			"this stack. To return to the release before it, run this command afterwards: %2")
 	RollbackNoSource = define("back.no-source",
 		"the stack cannot be rolled back to %1, because %2. This rollback only deletes what %3 created")
 	RollbackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")

@@ -58,6 +58,31 @@ func TestTheNextRollbackRestoresWhatItsTargetCouldNot(t *testing.T) {
 	})
 }
 
+// S24
+func TestARollbackWarnsIfTheRollbackOfItsTargetWasRefused(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.deploy(withLevel, "Level=good")
+		bad := w.deploy(withLevel, "Level=bad")
+		refused := w.planRollback(bad)
+		w.Cloud.AddFault(awssim.Fault{Operation: "GetParameter", Kind: awssim.Denied, Times: -1})
+		w.apply(refused, deploy.ExitBlocked)
+		w.Cloud.ClearFaults()
+
+		back := w.planRollback(w.deploy(withLevel, "Level=next"))
+		result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
+		warning := words.RollbackToRejected.With(bad, "reclaim rollback "+bad+" --undo-updates")
+		if !says(back.Plan.Notes, warning) || !says(result.Notes, warning) {
+			w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
+		}
+
+		w.rollBack(bad)
+		w.wantLevel("good")
+		if w.planRollback(w.deploy(withLevel, "Level=next")).Plan.HasNote(words.RollbackToRejected) {
+			w.Error("a rollback to the good release has the warning")
+		}
+	})
+}
+
 const newFunction = `
   Export:
     Type: AWS::Lambda::Function

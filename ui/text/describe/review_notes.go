@@ -70,7 +70,8 @@ var quietNotes = []struct {
 // The codes of the notes that are Minor, and of those that warn.
 var (
 	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
-	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed}
+	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed,
+		words.RollbackToRejected}
 )
 
 func (r *Review) newNote(s *Stack, text string, code words.Code) Note {

@@ -1,0 +1,53 @@
+package release
+
+import (
+	"cmp"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+)
+
+// UnappliedRollback reports whether the user has tried to roll back the deploy that another rollback's target stands
+// for, and returns the command that repeats the attempt. Such a deploy is still a target if its rollback was refused,
+// or stopped before it reached this stack (S24). runs are all runs of the target's stack.
+func UnappliedRollback(v record.View, runs []record.Execution, target string) (back command.Invocation, found bool) {
+	at := indexOf(runs, target)
+	for at >= 0 && runs[at].Of != "" {
+		at = indexOf(runs[:at], runs[at].Basis.AsOf)
+	}
+	hasEarlierRelease := at >= 0 && record.CompleteBefore(runs, at) >= 0
+	if !hasEarlierRelease {
+		return back, false
+	}
+	deployed := &runs[at]
+	isRefusedRollback := func(e record.Execution) bool { return e.Of == deployed.ID && e.Refused && len(e.Only) == 0 }
+	back = command.ReleaseRollback(deployed.ID)
+	back.Release = hasReleaseRollback(v, deployed)
+	return back, back.Release || slices.ContainsFunc(runs, isRefusedRollback)
+}
+
+// hasReleaseRollback reports whether a rollback of a deploy's whole release has since run in any stack. The result is
+// false if another stack's history is unreadable, because a missing warning must not prevent a rollback.
+func hasReleaseRollback(v record.View, deployed *record.Execution) bool {
+	if !isDeployOfRelease(deployed) || !mayHaveChanged(deployed) {
+		return false
+	}
+	l, err := readDeployLog(v, deployed.Stack)
+	if err != nil {
+		return false
+	}
+	undoesRelease := func(e record.Execution) bool {
+		if !e.Release.IsRollback() || e.Began.Before(deployed.Began) {
+			return false
+		}
+		undone := cmp.Or(l.attemptOf[e.Release.Undoes], l.attemptOf[e.Of])
+		return undone != nil && slices.Contains(l.releaseOf(undone), l.attemptOf[deployed.ID])
+	}
+	for _, runs := range l.runs {
+		if slices.ContainsFunc(runs, undoesRelease) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,42 @@
+package release
+
+import (
+	"slices"
+	"testing"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// S24
+func TestAReleaseRollbackThatMissedAStackIsFound(t *testing.T) {
+	type runs = []record.Execution
+	changes := func(e *record.Execution) { e.Counts = map[string]int{string(event.Done): 1} }
+	bad := ofApp("r1", dbStack, webStack)
+	released := runs{deployed("db0", dbStack, 0, ofApp("r0")), deployed("web0", webStack, 0, ofApp("r0")),
+		deployed("db1", dbStack, 0, bad, changes), deployed("web1", webStack, 0, bad, changes)}
+	ofStack := returning("b", webStack, "web1", "web0")
+	ofRelease := ofStack
+	ofRelease.Release = &record.Release{ID: "back", Undoes: "web1"}
+	next := deployed("db2", dbStack, 0, ofApp("r2"), changes)
+	for _, c := range []struct {
+		name   string
+		runs   runs
+		target string
+		want   bool
+	}{
+		{"the stack was not reached", runs{ofRelease}, "db1", true},
+		{"a rollback has returned to the release", runs{ofRelease, next, returning("c", dbStack, "db2", "db1")}, "c", true},
+		{"the stack was reached", runs{ofRelease, returning("c", dbStack, "db1", "db0")}, "c", false},
+		{"only the other stack was meant", runs{ofStack}, "db1", false},
+		{"a later release", runs{ofRelease, next}, "db2", false},
+	} {
+		h := inOrder(slices.Concat(released, c.runs)...)
+		own := lists.Filter(h.runs, func(e record.Execution) bool { return e.Stack.Name == dbStack })
+		back, found := UnappliedRollback(h, own, c.target)
+		if found != c.want || back.Release != c.want {
+			t.Errorf("%s: got %v, %v", c.name, back.Args(), found)
+		}
+	}
+}
