@@ -36,6 +36,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteEarlierRequest(&it)
 	s.noteKept(&it)
 	s.noteSecretsNotKept(&it)
+	s.noteUnreadableNotKept(&it)
 	s.noteSharing(&it)
 	s.noteRetainedUser(&it)
 	s.noteReconnect(&it)

@@ -135,3 +135,42 @@ func (s *Subject) noteSecretsNotKept(it *plan.Item) {
 		it.Also(words.SecretNotKept.With(plan.JoinPaths(paths)))
 	}
 }
+
+// noteUnreadableNotKept warns about the write-only members of a property with kept drift, such as the client secret of
+// a listener action that somebody added. Cloud Control applies each update to a read, which lacks those members.
+func (s *Subject) noteUnreadableNotKept(it *plan.Item) {
+	sendsUpdate := it.Action == action.Update && len(it.Calls) > 0
+	if !sendsUpdate || !it.KeepsDrift() || !s.Provider.Schema().Patched {
+		return
+	}
+	schema := s.Provider.Schema()
+	var paths []value.Path
+	for i := range schema.Params {
+		param := &schema.Params[i]
+		isKept := func(f diff.Field) bool { return f.IsKept() && f.Path.Top() == param.Name }
+		if slices.ContainsFunc(it.Fields, isKept) {
+			paths = append(paths, writeOnlyMembers(param, s.Look.Obs.Params[param.Name], value.Path(param.Name))...)
+		}
+	}
+	if len(paths) > 0 {
+		it.Also(words.UnreadableNotKept.With(plan.JoinPaths(paths)))
+	}
+}
+
+// writeOnlyMembers returns the paths of the write-only members that the objects in a live value may have.
+func writeOnlyMembers(f *resource.Field, live value.Value, at value.Path) (paths []value.Path) {
+	if f == nil || live.IsNil() {
+		return nil
+	}
+	for i, item := range live.Items() {
+		paths = append(paths, writeOnlyMembers(f.Elem, item, at.At(i))...)
+	}
+	for _, member := range f.Fields {
+		if member.WriteOnly {
+			paths = append(paths, at.Child(member.Name))
+		} else {
+			paths = append(paths, writeOnlyMembers(&member, live.Get(member.Name), at.Child(member.Name))...)
+		}
+	}
+	return paths
+}

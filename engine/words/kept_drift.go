@@ -24,6 +24,9 @@ var (
 			"deployment cannot change. To give its callers the template's values, publish a new one.")
 	SecretNotKept = define("keep.not-secrets",
 		"The update resolves the secret in %1 again, so an outside change of that value is not kept.")
+	UnreadableNotKept = define("keep.not-write-only",
+		"AWS does not return %1, so this update cannot keep a value that was set there outside Reclaim. To keep such "+
+			"a value, add it to the template.")
 	KeptRefersToDeleted = defineRow("keep.refers-to-deleted", "drift of %1 refers to it",
 		"%2 of %1 was changed outside Reclaim, and now refers to this resource. Change that value, or pass %3.")
 	DeleteIsKept = defineRow("keep.deleted", "deleted outside Reclaim",

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // drawKeeping draws a story for a project with drift: keep. Its outside changes replace the hotfixes and meddlings,
@@ -236,7 +237,7 @@ func (pl *player) checkOutsideChangeStays(planned *plan.Plan, t template) {
 	}
 	// An edit may make the outside change the template's own, by setting the same value or by dropping a removed one.
 	isAdopted := isEdited && len(it.KeptDrift()) < len(c.paths)
-	if isAnnounced || !exists {
+	if isAnnounced || it.Why.Has(words.UnreadableNotKept) || !exists {
 		c.mayBeLost = true
 		return
 	}

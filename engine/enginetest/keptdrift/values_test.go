@@ -202,3 +202,21 @@ func TestAKeptValueThatOpensAccessIsFlagged(t *testing.T) {
 		w.wantWhy(w.plan().Plan, "Role", words.KeptOpensAccess, "AssumeRolePolicyDocument")
 	})
 }
+
+func TestAnUpdateWarnsThatItCannotKeepAWriteOnlyMember(t *testing.T) {
+	const typ = "AWS::ElasticLoadBalancingV2::Listener"
+	in(t, keep, `
+  Front:
+    Type: `+typ+`
+    Properties:
+      LoadBalancerArn: balancer
+      Port: 443
+      DefaultActions: [{Type: fixed-response, FixedResponseConfig: {StatusCode: "404"}}]`, func(w *world) {
+		w.patch(typ, "/DefaultActions", []members{{"Type": "authenticate-oidc", "AuthenticateOidcConfig": members{
+			"ClientId": "shop", "ClientSecret": "typed-by-hand", "Issuer": "a",
+			"AuthorizationEndpoint": "b", "TokenEndpoint": "c", "UserInfoEndpoint": "d",
+		}}})
+		w.edit("Port: 443", "Port: 8443")
+		w.wantWhy(w.plan().Plan, "Front", words.UnreadableNotKept, "DefaultActions[0].AuthenticateOidcConfig.ClientSecret")
+	})
+}
