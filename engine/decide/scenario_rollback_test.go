@@ -71,6 +71,12 @@ func TestARollbackDeletesOnlyWhatTheUndoneRunCreated(t *testing.T) {
 	s.when("the old object has no record", generation(1, "old", declared, brandNew)).plans(notRolledBack)
 	s.when("the target has neither object", generation(1, "old", gone)).plans(deletes).reads("orders")
 
+	s = s.and(generation(1, "old", declared, unanswered, gone), onRequest)
+	s.when("the plan finishes the create of the old revision", revision).plans(deletes)
+	s.when("the run has not finished that create", revision, running(decide.RunState{Publishes: true})).
+		plans(notRolledBack)
+	s.when("the unfinished create is not of a revision").plans(notRolledBack)
+
 	s = given(t, destroying, createdBy(lastRun), func(w *world) { w.undo = &decide.Rollback{Execution: lastRun} })
 	restores := func(o outcome) any { return o.item.OldFate != "" }
 	s.when("a first deploy is undone").plans(deletes).has(restores, false)

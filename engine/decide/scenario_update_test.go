@@ -29,6 +29,8 @@ func TestAnUpdateThatDestroysDataNeedsApproval(t *testing.T) {
 	s.when("the raised value stays", live("Size: 9"), ignoring("Size"), declares("Note: a")).plans("update")
 	s.when("the object is reclaimed", live("Size: 9"), unrecorded).plans("reclaim needs reclaim, data-loss")
 	s.when("the object was imported", live("Size: 9"), noIntent).plans(losesData)
+	s.when("a value that the create lacked returns to a smaller default", declares("Size: null"),
+		func(w *world) { w.schema.Param("Size").Default = value.Of(1) }).plans(losesData)
 	s = s.and(acknowledged, had("Size: null"))
 	s.when("the call completes a create").plans("update")
 	s.when("the create asked for more", declares("Size: 1")).plans(losesData)

@@ -100,6 +100,22 @@ func TestARunTakesOnlyTheActionThatItsPlanShowed(t *testing.T) {
 	when("an object is at the new key", event.Stale, ifPlanned(action.Create, wasRefused), ifDecided(action.Reclaim))
 }
 
+// S25
+func TestAnApprovalOfAnotherLossAsksForANewPlanIfThatPlanWouldShowTheLoss(t *testing.T) {
+	losing := func(data string) itemOption {
+		return func(it *plan.Item) {
+			it.Needs = []plan.Grant{plan.GrantDataLoss}
+			it.Lose(words.LosesByUpdate.With(data))
+		}
+	}
+	when := safetyRule(t, func(s *situation) event.Result { return s.permitEffect(&s.decided).result },
+		ifPlanned(action.Update, losing("old events")), ifGranted(plan.GrantDataLoss))
+	when("the loss is the planned one", goesOn, ifDecided(action.Update, losing("old events")))
+	when("a replacement loses other data", event.Stale, ifDecided(action.Replace, losing("backups")))
+	when("a refused update causes it", event.Blocked, ifDecided(action.Replace, losing("backups")), ifRefusedInPlace)
+	when("an update follows that refusal", event.Stale, ifDecided(action.Update, losing("backups")), ifRefusedInPlace)
+}
+
 // S17, S88
 func TestASavedPlanMayFinishItsOwnUpdate(t *testing.T) {
 	stillRuns := ifRecorded("Orders", func(r *record.Record) { r.InFlight = &record.InFlight{Request: "request-1"} })

@@ -3,6 +3,7 @@ package deploy
 import (
 	"testing"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/enginetest/fakes"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -316,4 +317,19 @@ func TestARollbackIgnoresOnlyASuccessorThatWasNeverCreated(t *testing.T) {
 	when("the plan retains an object", false, ifPlanned(action.Retain))
 	when("its record has changed since the plan", false, func(s *situation) { s.stored[0].Rev++ })
 	when("the plan lacks it", false, func(s *situation) { s.stored[0].ID = "Sales" })
+}
+
+func TestAnObjectThatGoesWithItsParentLeavesNoTombstone(t *testing.T) {
+	when := safetyRule(t, func(s *situation) int {
+		subject := &decide.Subject{}
+		subject.Record = &s.stored[0]
+		subject.Look.Obs = fakes.Observation()
+		end := s.delete(s.ctx, subject, s.planned)
+		if end.result != event.Done {
+			t.Errorf("the delete ended as %s: %v", end.result, end.why)
+		}
+		return len(s.records.Tombstones())
+	}, ifRecorded("Orders"), ifPlanned(action.Delete, sendingNothing))
+	when("the object is no longer ours", 1)
+	when("its type has no delete", 0, ifType(ordersType, func(schema *resource.Schema) { schema.Undeletable = true }))
 }

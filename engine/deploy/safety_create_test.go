@@ -434,11 +434,11 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 			t.Errorf("exit %d, %d made: %+v", o.Exit, w.executed("CreateApi"), o.Items)
 		}
 	})
-	t.Run("what was sent appears in the last moment", func(t *testing.T) {
-		w := uncertain(t)
+	wantNoRetryBeside := func(t *testing.T, w *world, nonce string) {
+		t.Helper()
 		f := w.findings()["Api"]
 		tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(),
-			"reclaim:resource": "Api", "reclaim:nonce": w.state().Records()[1].Intent.Nonce}
+			"reclaim:resource": "Api", "reclaim:nonce": nonce}
 		before, appeared := len(w.sim.Log()), false
 		w.hook().verify = func() (resource.Scope, error) { // asked after the search for the verdict, and before the next one
 			if searched := len(w.sim.Log()) > before; searched && !appeared {
@@ -452,6 +452,15 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 		if sent := w.changing(before); len(sent) != 0 {
 			t.Errorf("sent %v", sent)
 		}
+	}
+	t.Run("an object of an unknown request appears in the last moment", func(t *testing.T) {
+		w := uncertain(t)
+		w.elapse()
+		wantNoRetryBeside(t, w, "unknown")
+	})
+	t.Run("what was sent appears in the last moment", func(t *testing.T) {
+		w := uncertain(t)
+		wantNoRetryBeside(t, w, w.state().Records()[1].Intent.Nonce)
 		if f := w.findings()["Api"]; f.Row != "2" {
 			t.Errorf("row %s: %s", f.Row, f.Summary)
 		}

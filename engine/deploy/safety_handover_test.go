@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"reclaim/engine/enginetest/fakes"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // A stackMoment is what one read of a CloudFormation stack shows. The stack is gone if the moment is zero.
@@ -152,4 +154,42 @@ func TestAnImportTagsOnlyTheObjectThatItHasRecorded(t *testing.T) {
 	when("it is gone", false, ifReads(reading{fails: resource.NotFound}))
 	when("another object has its name", false, ifReads(showing(untagged, otherUniqueIDShown)))
 	when("another store has taken it", false, ifReads(showing(tagShown(resource.TagStore, "store-9"))))
+}
+
+// exportingStore has one stack, which exports the value "orders".
+type exportingStore struct{ situationStore }
+
+type exportingView struct{ record.View }
+
+func (exportingStore) Read(_ context.Context, read func(record.View) error) error {
+	return read(exportingView{})
+}
+
+func (exportingView) Executions(record.StackID) ([]record.Execution, error) {
+	return []record.Execution{{Outputs: []record.Output{{Name: "Table", Export: "table", Value: value.Of("orders")}}}}, nil
+}
+
+// slowExports lists one export, and answers only after the time that an export may take to appear.
+type slowExports struct {
+	situationCloud
+	listed value.Value
+}
+
+func (c slowExports) Answer(ctx context.Context, asked []resource.Lookup) (map[resource.Lookup]resource.Answer, error) {
+	err := c.s.clock.Sleep(ctx, stackLag+time.Second)
+	return map[resource.Lookup]resource.Answer{asked[0]: {Value: c.listed}}, err
+}
+
+func TestALateListOfExportsFailsAnExportOnlyIfItLacksAValue(t *testing.T) {
+	listing := func(listed value.Value) premise {
+		return ifSoFar(func(s *situation) { s.env.Cloud = slowExports{situationCloud{s: s}, listed} })
+	}
+	fails := safetyRule(t, func(s *situation) bool {
+		s.env.Store = exportingStore{}
+		x := &exporter{handover: newHandover(s.activeRun, nil)}
+		return x.awaitExports(s.ctx, &cfn.Stack{}) != nil
+	})
+	fails("the export is listed", false, listing(value.Of("orders")))
+	fails("it has another value", true, listing(value.Of("sales")))
+	fails("it is missing", true, listing(value.Value{}))
 }

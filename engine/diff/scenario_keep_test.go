@@ -48,6 +48,10 @@ func TestAnUpdateSendsKeptValuesInAValidForm(t *testing.T) {
 	s = deployed(t, "Engine: a").echoed().reads("Engine: x").keeping()
 	s.when("no update can send the value").leaves("Engine: a")
 
+	const withSecret = "Command: [a, " + reference + "]"
+	s = deployed(t, withSecret).reads("Command: null").keeping()
+	s.when("a removed list refers to a secret").leaves("").sends(withSecret)
+
 	s = deployed(t, "Indexes: [{Name: a, Port: 1}, {Name: b, Port: 1}], Plain: a, Number: 1").keeping().
 		reads("Indexes: [{Name: b, Port: 2}], Plain: null").when("one item was removed, and one was changed")
 	s.leaves("Indexes: [{Name: b, Port: 2}], Number: 1")

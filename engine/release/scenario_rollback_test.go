@@ -74,6 +74,28 @@ func TestAStackThatNeverStartedJoinsTheReleaseOnlyWithItsRetry(t *testing.T) {
 		deploy("web3", alone, commit("a", true)))
 }
 
+// S24
+func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
+	deletesBlocked := func(e *record.Execution) {
+		e.Exit = 4
+		e.DeletesBlocked = true
+	}
+	when := rule(t, func(s *store) string {
+		runs := s.of(db)
+		target := invariant.Must(release.TargetOf(s, runs, "db4"))
+		if target < 0 {
+			return ""
+		}
+		return runs[target].ID
+	})
+	blocked := deploy("db3", deletesBlocked)
+	repeat := deploy("db4", source("db3"))
+	when("the run only finishes the deletes", "db1", blocked, repeat)
+	when("it repeats the first deploy", "", withoutFirstDeploy(db), blocked, repeat)
+	when("an earlier attempt was complete in this stack", "db2", deploy("db2"), deploy("web2", failed),
+		blocked, deploy("web3"), repeat)
+}
+
 // S62
 func TestAProducerIsRolledBackFirstOnlyIfAReaderNeedsItsOldValue(t *testing.T) {
 	when := rule(t, rollbackOf("db2"), changing("db1", exports("v1")), deploy("db2", exports("v2")), deploy("web2"))
