@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/invariant"
@@ -46,6 +47,18 @@ func TestAPlanWithoutChangesIsStoredOnlyIfItFinishesARequest(t *testing.T) {
 	when("it has rolled itself back", true, deploy("web2", failed, rollsBackOnFailure),
 		rollback("web2back", "web2", "web1"))
 	when("the user has rolled it back", false, deploy("web2", failed), rollback("web3", "web2", "web1", noRequest))
+	refusedFor := func(it plan.Item) entry {
+		return func(s *store) {
+			rollback("web3", "web2", "web1", noRequest, failed, func(e *record.Execution) {
+				e.Refused = true
+				e.Release = &record.Release{ID: "back", Undoes: "web2"}
+			})(s)
+			s.plans["web3"] = &plan.Plan{Items: []plan.Item{it}}
+		}
+	}
+	when("its release's rollback can never start", true, deploy("web2"),
+		refusedFor(plan.Item{Action: action.Blocked, Reason: verdict.NotRolledBack}))
+	when("that rollback only lacks an approval", false, deploy("web2"), refusedFor(plan.Item{Action: action.Delete}))
 	when("a destroy has failed", false, deploy("web2", verb(record.VerbDestroy), failed))
 	when("the stack is pending", true, deploy("db2", webPending))
 	rule(t, isStored(db, unchanged))("another stack is pending", false, deploy("db2", webPending))

@@ -5,9 +5,11 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // This file finds the unfinished deploy or destroy that a status suggests repeating.
@@ -49,7 +51,7 @@ func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Pla
 	if !p.IsComplete() {
 		return false, nil
 	}
-	if completesDeploy(p, last) {
+	if completesDeploy(p, last) || isImpossibleRollback(v, last) {
 		return true, nil
 	}
 	return endsPending(v, p, runs)
@@ -63,6 +65,18 @@ func completesDeploy(p *plan.Plan, last *record.Execution) bool {
 	}
 	getsNoFurther := last.Complete() && !p.Unchanged() // The same clean-up is left.
 	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0)
+}
+
+// isImpossibleRollback reports whether a run is a release's rollback that was refused, and that no approval can finish.
+// Status asks for a deploy until one is stored, even if the fix changes only other stacks. run may be nil.
+func isImpossibleRollback(v record.View, run *record.Execution) bool {
+	if run == nil || !run.Refused || !run.Release.IsRollback() {
+		return false
+	}
+	p := optional.Value(plan.Load(v, run.Plan)) // The store keeps only the newest plans.
+	return p != nil && p.Any(func(it *plan.Item) bool {
+		return it.Reason == verdict.NotRolledBack || it.Reason == verdict.ClaimedTwice
+	})
 }
 
 // outdatedImports returns a stack's imports of values that are no longer exported. It skips damaged entries.
