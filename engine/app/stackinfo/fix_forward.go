@@ -14,8 +14,9 @@ import (
 
 // This file suggests a deploy when repeating a rollback would get no further.
 
-// OnlyKeepsNewResources reports whether the rest of a rollback consists of blocked removals, and a new resource with a
-// Retain policy keeps it from ever finishing. An example is a retained table with a new encryption key.
+// OnlyKeepsNewResources reports whether the rest of a rollback consists of blocked removals, and can never finish.
+// The cause is a new resource with a Retain policy, such as a table with a new encryption key, or an update that the
+// rollback cannot undo and that uses a new resource.
 func OnlyKeepsNewResources(rest plan.Bundle) bool {
 	isRetained := func(it *plan.Item) bool { return it.Why.Has(words.RollbackKeepsRetained) }
 	isOtherWork := func(it *plan.Item) bool {
@@ -23,7 +24,11 @@ func OnlyKeepsNewResources(rest plan.Bundle) bool {
 		return it.Action != action.Noop && !isBlockedRemoval
 	}
 	hasOtherWork := func(e plan.Entry) bool { return e.Plan.LeavesUpdates || e.Plan.Any(isOtherWork) }
-	return !slices.ContainsFunc(rest, hasOtherWork) && rest.Merged().Any(isRetained)
+	isStillUsed := func(it *plan.Item) bool { return it.Why.Has(words.StillUsed) }
+	neverFinishes := func(e plan.Entry) bool {
+		return e.Plan.Any(isRetained) || (e.Plan.HasNote(words.RollbackUpdateStays) && e.Plan.Any(isStillUsed))
+	}
+	return !slices.ContainsFunc(rest, hasOtherWork) && slices.ContainsFunc(rest, neverFinishes)
 }
 
 // IsReleaseStuck reports whether the rest of a release's rollback can send nothing, because the next stack's updates are

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 func TestAReleaseIsStuckOnlyIfItsNextUpdatesAreBlockedForGood(t *testing.T) {
@@ -27,5 +28,18 @@ func TestAReleaseIsStuckOnlyIfItsNextUpdatesAreBlockedForGood(t *testing.T) {
 		if got := IsReleaseStuck(c.rest); got != c.want {
 			t.Errorf("%s: stuck is %t", name, got)
 		}
+	}
+}
+
+func TestAnUpdateThatStaysKeepsANewResourceForGood(t *testing.T) {
+	table := plan.Item{ID: "Table", Removal: true}
+	table.Block(verdict.StillUsed, words.StillUsed.With("Topic"))
+	p := &plan.Plan{Items: []plan.Item{table}}
+	if OnlyKeepsNewResources(plan.Bundle{{Plan: p}}) {
+		t.Error("the rollback is given up, although no update stays")
+	}
+	p.Note(words.RollbackUpdateStays.With("Topic"))
+	if !OnlyKeepsNewResources(plan.Bundle{{Plan: p}}) {
+		t.Error("the rollback is expected to finish, although the topic keeps using the table")
 	}
 }

@@ -198,7 +198,23 @@ func (op *operator) needsPerson(c *course) bool {
 	readsDeleted := c.isRollback() && slices.ContainsFunc(op.read(c.preview()).problems(), needsDeleted)
 	hasNoWayBack := isBlockedBack || readsDeleted || op.mustRevertRelease(c) || (c.isRollback() && op.deletedByHand)
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
-	return mustEdit || seemsMoved || hasNoWayBack || needsOthers || c.run.has("--only")
+	return mustEdit || seemsMoved || hasNoWayBack || op.keepsReplacementInUse(c) || needsOthers || c.run.has("--only")
+}
+
+// keepsReplacementInUse reports whether a rollback asks for a commit, and has nothing left but replacements that are
+// used by resources which its template lacks. An earlier rollback left those users, and only a deploy can update them.
+func (op *operator) keepsReplacementInUse(c *course) bool {
+	if !c.isRollback() || !slices.ContainsFunc(c.last.advice().Next, asksForCommit) {
+		return false
+	}
+	items := planIn(op.read(c.preview())).items
+	planned := lists.Map(items, item.address)
+	isLeftOver := func(user resource) bool { return !slices.Contains(planned, user.address()) }
+	isOtherWork := func(it item) bool {
+		return !it.says(words.StillUsed) || !slices.ContainsFunc(op.repo.head().usersOf(numberIn(it.ID)), isLeftOver)
+	}
+	left := lists.Filter(items, func(it item) bool { return it.Action != "noop" })
+	return len(left) > 0 && !slices.ContainsFunc(left, isOtherWork)
 }
 
 // hasOutdatedEntry reports whether the entries under moved: end at an address that a later edit has given up.
