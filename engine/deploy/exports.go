@@ -195,7 +195,9 @@ func (d *deployment) checkNotImported(ctx context.Context, outputs []plan.Output
 		return nil
 	}
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
-	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return planner.GivesBack(d.req.Plan, u) })
+	uses = slices.DeleteFunc(uses, func(u state.Use) bool {
+		return planner.GivesBack(d.req.Plan, u) || planner.EndsExportAgain(d.req.Plan, u)
+	})
 	for _, o := range outputs {
 		for _, importer := range uses.Importers(d.stack, o) {
 			if !d.isInDeploy(importer) {

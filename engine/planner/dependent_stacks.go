@@ -107,11 +107,21 @@ func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts 
 				i.DeletedFor = p.Names().Typed(successor.ID)
 			}
 		}
+		if EndsExportAgain(p, u) && !i.Removes {
+			continue
+		}
 		if i.Changes || i.Removes || i.Repairs {
 			impacts = append(impacts, i)
 		}
 	}
 	return impacts
+}
+
+// EndsExportAgain reports whether a plan removes an export by returning to a rollback that had already removed it, and
+// after which the importer kept the value. The importer then keeps that value again, and needs no update (S62).
+func EndsExportAgain(p *plan.Plan, u state.Use) bool {
+	_, stays := u.In(p.Outputs)
+	return !stays && slices.Contains(u.OutlastedRollbacks, p.Basis.AsOf)
 }
 
 // A leavingVersion is a record that an item removes or replaces.

@@ -31,6 +31,9 @@ type Use struct {
 	// MovedOut is set if the value refers to an object that no longer belongs to the stack Of, because the object has
 	// moved to the stack that UsesOf was called for.
 	MovedOut bool
+	// OutlastedRollbacks has the IDs of the rollbacks of the stack Of after which the stack By kept the imported value,
+	// for example because nobody approved the delete of the importing resource.
+	OutlastedRollbacks []string
 
 	origins []origin // more than one if Of read the value from yet another stack
 }
@@ -380,10 +383,31 @@ func (l *runReader) usesBy(stack record.StackID, runs []record.Execution) (all U
 	for _, a := range slices.Concat(needed, l.stillInRecords(stack, inLeftovers)) {
 		u, ok := l.trace(stack, a, 0)
 		if ok && !slices.ContainsFunc(all, u.Same) {
+			u.OutlastedRollbacks = u.rollbacksOutlasted(l.runsOf(u.Of), runs)
 			all = append(all, u)
 		}
 	}
 	return all
+}
+
+// rollbacksOutlasted computes OutlastedRollbacks from the runs of both stacks. A rollback counts if the importer still
+// needed the value when the exporter's next run began, or if the rollback returned to another one that counts.
+func (u *Use) rollbacksOutlasted(exporter, importer []record.Execution) (ids []string) {
+	if u.IsWeak() {
+		return nil
+	}
+	for next := 1; next < len(exporter); next++ {
+		rollback := &exporter[next-1]
+		if !rollback.IsRollbackInEffect() {
+			continue
+		}
+		isEarlier := func(e record.Execution) bool { return e.Began.Before(exporter[next].Began) }
+		needed, _ := record.UsedApart(lists.Filter(importer, isEarlier))
+		if u.IsAmong(needed) || slices.Contains(ids, rollback.Basis.AsOf) {
+			ids = append(ids, rollback.ID)
+		}
+	}
+	return ids
 }
 
 // isInForce reports whether a stack is deployed or locked. The lock matters because a first deploy may be using an
