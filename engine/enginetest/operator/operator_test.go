@@ -84,9 +84,19 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 	losing := slices.Concat(o.losses, lists.Filter(p.items, leavesUnasked))
 	c.checkKeepsFlags(s)
 	checkAnnounces(s, losing)
-	losesByMistake := slices.ContainsFunc(losing, func(it item) bool { return !it.isMeant(o.source) })
+	losesByMistake := slices.ContainsFunc(losing, func(it item) bool { return !it.isMeant(op.sourceFor(o, it.stack)) })
 	movesByMistake := slices.ContainsFunc(o.moves, func(m move) bool { return numberIn(m.from.id) != numberIn(m.to.id) })
 	return o, !losesByMistake && !movesByMistake
+}
+
+// sourceFor returns the commit that an order gives to one stack. The rollback of a release returns each stack to its
+// own previous run. Those runs can have different commits, because a deploy skips an unchanged stack.
+func (op *operator) sourceFor(o order, stack string) commit {
+	target := o.shown.asOf[stack]
+	if !o.args.has("--release") || target == "" {
+		return o.source
+	}
+	return op.releaseOf(stack, target).source
 }
 
 // read runs a command that prints a plan. The same command is not run twice in a row.
