@@ -252,7 +252,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	o.NoRefresh = pl.Asked.NoRefresh
 	pl.addCloudFormationOptions(&o, w)
 	pl.selector.addThrowawayOptions(&o, w.ID)
-	c := &Change{Stack: w, params: s.Params.Values, takeOver: takeOver}
+	c := &Change{Stack: w, stored: s, params: s.Params.Values, takeOver: takeOver}
 	if err := pl.makePlan(ctx, c, &s.Target, r.Moves, o); err != nil {
 		return nil, pl.withRollbackAdvice(ctx, w.ID, err)
 	}
