@@ -51,6 +51,9 @@ func (r *PlanSet) planInTurn(ctx context.Context, planOne func(context.Context, 
 		if err != nil {
 			return err
 		}
+		if err := checkOutputsReturn(r.Steps[:i], step); err != nil {
+			return err
+		}
 	}
 	r.adopt()
 	r.checkImporters()

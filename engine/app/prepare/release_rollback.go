@@ -4,14 +4,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -77,6 +83,50 @@ func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, ta
 	}
 	c.storedOutputs = record.LastOutputs(target.Runs)
 	return c, nil
+}
+
+// checkOutputsReturn refuses the rollback of a release if reader would switch to an output whose resource cannot be
+// restored. The producer's plan predicts a name for such a resource, but nothing in AWS will have that name (S60).
+func checkOutputsReturn(producers []*Step, reader *Step) error {
+	if reader.Request.ofRelease == nil {
+		return nil
+	}
+	for _, producer := range producers {
+		c := producer.Change
+		for _, o := range c.NewOutputs(c.Plan.Outputs) {
+			isRead := slices.ContainsFunc(reader.Change.Plan.Basis.Answers, func(a resource.Answered) bool {
+				return a.Kind == resource.LookupOutput && a.From == producer.ID.Name && a.Output == o.Name
+			})
+			if !isRead {
+				continue
+			}
+			if gone := c.unrestorableSourceOf(o); gone != nil {
+				name := plan.Qualified(producer.Path, c.Plan.Names().Typed(gone.ID))
+				return words.ExportStaysGone.With(name, gone.Why[0]).AsRefusal()
+			}
+		}
+	}
+	return nil
+}
+
+// unrestorableSourceOf returns a resource that an output refers to and that the rollback cannot create again, or nil.
+func (c *Change) unrestorableSourceOf(o plan.Output) *plan.Item {
+	if c.stored == nil {
+		return nil
+	}
+	var sources []string
+	for _, unresolved := range optional.Value(c.Stack.Graph.ResolveOutputs(nil)) {
+		if unresolved.Name == o.Name {
+			sources = plan.Awaited(unresolved.Value)
+		}
+	}
+	for _, it := range lists.Where(c.Plan.Items, IsBlockedChange) {
+		needsNewObject := it.Intended() == action.Create || it.Intended() == action.Replace
+		if slices.Contains(sources, it.ID) && needsNewObject && it.Reason == verdict.NotRolledBack {
+			return it
+		}
+	}
+	return nil
 }
 
 // RollsBackRelease reports whether the change is one stack's part of the rollback of a whole release.
