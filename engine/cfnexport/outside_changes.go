@@ -53,7 +53,8 @@ func (r *Route) setOutside(res *Resource, fields []diff.Field, ignored decide.Ig
 	for _, f := range fields {
 		isIgnored := f.ManagedBy != "" && resource.Manages(ignoredPaths, f.Path)
 		differs := f.Observed.IsSet() && !value.Equal(f.Observed, f.Desired)
-		if f.Outside || f.Accepted || f.IsKept() || (isIgnored && differs) {
+		isDrift := f.Outside || f.Accepted || f.IsKept()
+		if isDrift || (isIgnored && differs) {
 			paths = append(paths, string(f.Path))
 		}
 	}

@@ -95,7 +95,11 @@ func (s *Subject) blockIfDeleteIsKept(it *plan.Item) {
 	by := resource.DriftKeptBy(s.managed)
 	isAskedFor := s.IsDeploy() && (by == keptBySetting || by == keptByFlag)
 	isGone := it.Action == action.Create && s.Record != nil && s.Finding == nil
-	if !isAskedFor || !isGone || s.runState().Creates || s.recordedSchema().Revision || s.mayBeGoneByUs() {
+	if !isAskedFor || !isGone {
+		return
+	}
+	isRecreatedAnyway := s.runState().Creates || s.recordedSchema().Revision
+	if isRecreatedAnyway || s.mayBeGoneByUs() {
 		return
 	}
 	*it = s.newItem()

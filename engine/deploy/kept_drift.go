@@ -54,7 +54,8 @@ func (d *deployment) publishesKeptDrift(it *plan.Item) bool {
 // permitDrift ends a task that would lose or publish an outside change without its plan having said so.
 func (t *task) permitDrift(it *plan.Item) ending {
 	wasCompared := len(it.Fields) > 0 && it.Action != action.Blocked && it.Action != action.Wait
-	if t.unplanned() || t.acted || !t.planned.KeepsDrift() || !wasCompared {
+	isFirstPlannedStep := !t.unplanned() && !t.acted
+	if !isFirstPlannedStep || !t.planned.KeepsDrift() || !wasCompared {
 		return proceed
 	}
 	if path := plan.UnannouncedLoss(t.planned, it); path != "" {
@@ -110,7 +111,8 @@ func needsConfirming(v record.View, p *plan.Plan) (bool, error) {
 	find := p.Finder()
 	return slices.ContainsFunc(records, func(r record.Record) bool {
 		it := find(r.ID, r.Gen)
-		return len(r.Unconfirmed) > 0 && it != nil && it.KeepsDrift() && confirms(it, &r)
+		keepsDrift := it != nil && it.KeepsDrift()
+		return keepsDrift && len(r.Unconfirmed) > 0 && confirms(it, &r)
 	}), err
 }
 
@@ -139,7 +141,8 @@ func (o *Outcome) noteKeptDrift(p *plan.Plan) {
 func (d *deployment) noteUndoneDrift(o *Outcome) {
 	undone := lists.Where(d.part.Items, func(it *plan.Item) bool {
 		p, known := d.env.Cloud.Provider(it.Type)
-		return known && !p.Schema().Local && d.results[it.ID] == event.Done && it.UndoesDrift()
+		isInCloud := known && !p.Schema().Local
+		return isInCloud && d.results[it.ID] == event.Done && it.UndoesDrift()
 	})
 	if len(undone) == 0 || !d.part.SuggestsKeepingDrift() {
 		return

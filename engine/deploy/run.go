@@ -240,7 +240,8 @@ func (d *deployment) emitBegan() {
 // runItem runs one item and keeps its result. release may be nil.
 func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func()) {
 	follows := d.followsMove(it)
-	if it.Action == action.Noop && !follows && !d.awaitsSuccess(it) && !d.isAboutToBePublished(it) && !d.publishesKeptDrift(it) {
+	isUnchanged := it.Action == action.Noop && !follows
+	if isUnchanged && !d.mustReadAgain(it) {
 		d.confirmAsPlanned(ctx, it)
 		d.addResult(it, ItemResult{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Result: event.Unchanged, Physical: it.Physical,
 			KeptDrift: it.KeptPaths()})
@@ -276,11 +277,17 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	d.addResult(it, result)
 }
 
+// mustReadAgain reports whether the run must read a resource although the plan found it unchanged.
+func (d *deployment) mustReadAgain(it *plan.Item) bool {
+	return d.awaitsSuccess(it) || d.isAboutToBePublished(it) || d.publishesKeptDrift(it)
+}
+
 // awaitsSuccess reports whether the item's record has a failed or unfinished request. A saved plan may be older than
 // that request, and must not report the resource as unchanged (S88).
 func (d *deployment) awaitsSuccess(it *plan.Item) bool {
 	rec := d.records.Peek(it.ID)
-	return rec != nil && rec.Rev != it.Rev && (rec.AwaitsSuccess() || rec.DeleteBegun())
+	changedSincePlan := rec != nil && rec.Rev != it.Rev
+	return changedSincePlan && (rec.AwaitsSuccess() || rec.DeleteBegun())
 }
 
 // isAboutToBePublished reports whether the run will publish a version of a resource's code. The resource is then read

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -30,9 +31,8 @@ func (s *recoveryScreen) sequelKeys() widget.Keys {
 		Off: cmp.Or(s.whyNotNow(), s.whyNoCheckout()), Do: func() { s.recoverThen(s.rest()) }}
 	rollBack := widget.Key{Names: "Z", Word: "roll back…", Help: "recover, then roll back", Effect: widget.Acts,
 		Off: s.whyNotNow(), Do: func() { s.recoverThen(back) }}
-	isCleanUp := r.Run.Verb == record.VerbDestroy && len(r.Run.Only) > 0
 	return widget.Keys{
-		rest.OffIf(isCleanUp, "Press D to recover, and then o to continue the clean-up."),
+		rest.OffIf(stackinfo.IsCleanUp(r.Run), "Press D to recover, and then o to continue the clean-up."),
 		rollBack.OffIf(r.Run.Verb != record.VerbDeploy, "Only a deploy can be rolled back."),
 	}
 }

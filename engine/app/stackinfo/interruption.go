@@ -41,7 +41,8 @@ type InterruptedStack struct {
 // IsCheckedOut reports whether a deploy would certainly use the same source as the release did.
 func (in *Interruption) IsCheckedOut() bool {
 	git := in.Run.Basis.Git
-	return in.Checkout != nil && git.Commit != "" && !git.Dirty && *in.Checkout == git
+	wasCleanCommit := git.Commit != "" && !git.Dirty
+	return wasCleanCommit && in.Checkout != nil && *in.Checkout == git
 }
 
 // Interruption describes the release of a run, such as Status.Interrupted. It reads the store and the checkout.

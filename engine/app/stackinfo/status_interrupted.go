@@ -44,10 +44,11 @@ func IsCutOff(run record.Execution) bool {
 
 // mayHaveChangedStack reports whether a run has applied some of a plan, other than the removal of orphans.
 func mayHaveChangedStack(run record.Execution) bool {
-	return run.Plan != "" && !run.Refused && !isCleanUp(&run)
+	return run.Plan != "" && !run.Refused && !IsCleanUp(&run)
 }
 
-func isCleanUp(run *record.Execution) bool {
+// IsCleanUp reports whether a run deletes only selected resources, such as orphans.
+func IsCleanUp(run *record.Execution) bool {
 	return run.Verb == record.VerbDestroy && len(run.Only) > 0
 }
 
@@ -151,7 +152,7 @@ func (s *Status) ownInterruptedRun(runs []record.Execution) *record.Execution {
 // A clean-up is no release, so it counts only until its recovery.
 func lastCutOff(runs []record.Execution) *record.Execution {
 	for i, run := range slices.Backward(runs) {
-		isEarlierCleanUp := isCleanUp(&run) && i < len(runs)-1
+		isEarlierCleanUp := IsCleanUp(&run) && i < len(runs)-1
 		switch {
 		case finishesStack(&run):
 			return nil
