@@ -297,6 +297,18 @@ func (i *Item) SkippedSafeguards() string {
 // CanRun reports whether the item does anything once it is approved.
 func (i *Item) CanRun() bool { return i.Action != action.Blocked && i.Action != action.Noop }
 
+// HasConflictingClaim reports whether the item is blocked with verdict.ClaimedTwice. Typically another resource or
+// generation, in this stack or in another, has the physical resource or the name that the item needs.
+func (i *Item) HasConflictingClaim() bool {
+	return i.Action == action.Blocked && i.Reason == verdict.ClaimedTwice
+}
+
+// IsBlockedForGood reports whether an item of a rollback is treated as permanently blocked, so that neither an approval
+// nor another attempt is expected to help.
+func (i *Item) IsBlockedForGood() bool {
+	return i.HasConflictingClaim() || (i.Action == action.Blocked && i.Reason == verdict.NotRolledBack)
+}
+
 // BlockClaimedBy blocks an item whose object belongs to another record.
 func (i *Item) BlockClaimedBy(schema *resource.Schema, by *record.Record, stack record.StackID) {
 	i.Block(verdict.ClaimedTwice, InStack(schema, cmp.Or(i.Physical, by.Physical), by.ID, by.Stack.Name))

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -74,9 +73,7 @@ func isImpossibleRollback(v record.View, run *record.Execution) bool {
 		return false
 	}
 	p := optional.Value(plan.Load(v, run.Plan)) // The store keeps only the newest plans.
-	return p != nil && p.Any(func(it *plan.Item) bool {
-		return it.Reason == verdict.NotRolledBack || it.Reason == verdict.ClaimedTwice
-	})
+	return p != nil && p.Any((*plan.Item).IsBlockedForGood)
 }
 
 // outdatedImports returns a stack's imports of values that are no longer exported. It skips damaged entries.

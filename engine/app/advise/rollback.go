@@ -59,7 +59,7 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 		return nil
 	case err != nil: // The suggested command will report what is missing.
 		return command.Suggestions{back.Suggest()}
-	case len(p.Items) == 0, p.Any(stackinfo.HasConflictingClaim):
+	case len(p.Items) == 0, p.Any((*plan.Item).HasConflictingClaim):
 		return nil
 	case a.isFullyBlocked(back, p):
 		return a.onRecreating(ctx, p)
@@ -86,7 +86,7 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 			advice.Add(a.suggestWithApprovals(stackinfo.Undoing(run), r.Selected().Merged()))
 		}
 	}
-	canFinish := !p.Any(stackinfo.IsBlockedForGood)
+	canFinish := !p.Any((*plan.Item).IsBlockedForGood)
 	if len(*advice) > before && canFinish {
 		advice.Add(rollback.Suggest())
 	}
@@ -95,7 +95,7 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 // addFixForward suggests deploying a revert or a fix, if no approval or retry can unblock the rest of a rollback.
 func (a *Adviser) addFixForward(ctx context.Context, advice *command.Suggestions, p prospect) {
 	isOfRelease := slices.ContainsFunc(p.changes, (*prepare.Change).RollsBackRelease)
-	releaseIsBlocked := isOfRelease && p.parts.Merged().Any(stackinfo.IsBlockedForGood)
+	releaseIsBlocked := isOfRelease && p.parts.Merged().Any((*plan.Item).IsBlockedForGood)
 	if !releaseIsBlocked && !stackinfo.OnlyKeepsNewResources(p.parts) {
 		return
 	}

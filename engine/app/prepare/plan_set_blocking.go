@@ -3,7 +3,6 @@ package prepare
 import (
 	"slices"
 
-	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -26,7 +25,7 @@ func (c *Change) IsHeldUpBy(it *plan.Item) bool {
 // cannot recreate. An update that needs such a resource is blocked too, and does stop later stacks.
 func (c *Change) mayBeLeft(it *plan.Item) bool {
 	if c.RollsBackRelease() {
-		staysDeleted := stackinfo.IsBlockedForGood(it) && it.Rev == 0
+		staysDeleted := it.IsBlockedForGood() && it.Rev == 0
 		return it.Removal || staysDeleted
 	}
 	return c.Plan.Verb == plan.VerbDeploy && it.IsCleanUp()

@@ -8,7 +8,6 @@ import (
 
 	"reclaim/engine/app/advise"
 	"reclaim/engine/app/prepare"
-	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -210,7 +209,7 @@ func (r *StackRun) holdUp() error {
 	if r.Part == nil || r.Step.OnlyPlanned {
 		return nil
 	}
-	blocksRelease := r.Part.Change.RollsBackRelease() && r.Part.Plan.Any(stackinfo.IsBlockedForGood)
+	blocksRelease := r.Part.Change.RollsBackRelease() && r.Part.Plan.Any((*plan.Item).IsBlockedForGood)
 	concernsStatus := r.Part.Plan.Verb != plan.VerbRollback || blocksRelease
 	_, isStale := errors.AsType[planner.StaleImportError](r.Err)
 	switch {

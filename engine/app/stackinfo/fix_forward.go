@@ -37,11 +37,11 @@ func IsReleaseStuck(rest plan.Bundle) bool {
 	isUpdate := func(it *plan.Item) bool { return !it.Removal && it.Action != action.Noop }
 	canUpdate := func(it *plan.Item) bool { return isUpdate(it) && it.Action != action.Blocked }
 	holdsUp := func(it *plan.Item) bool {
-		staysDeleted := IsBlockedForGood(it) && it.Rev == 0
+		staysDeleted := it.IsBlockedForGood() && it.Rev == 0
 		return isUpdate(it) && !staysDeleted
 	}
 	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(holdsUp) })
-	return next >= 0 && rest[next].Plan.Any(IsBlockedForGood) && !rest[next].Plan.Any(canUpdate)
+	return next >= 0 && rest[next].Plan.Any((*plan.Item).IsBlockedForGood) && !rest[next].Plan.Any(canUpdate)
 }
 
 // FixForward suggests planning a reverted or corrected app. rest is the remaining work of a rollback that cannot finish.
