@@ -177,7 +177,7 @@ func (r *interruptedRelease) stateOf(e *editRow) (describe.Stage, string) {
 		return describe.StageDone, "clean-up left"
 	case e.isDoneInPart():
 		return min(worst.stage, describe.StageStopped), e.partsDone() + " " + r.word(describe.StageDone)
-	case call != nil && call.Request == "":
+	case call.Unanswered():
 		return worst.stage, "no response"
 	case call != nil:
 		return worst.stage, "accepted"
@@ -217,7 +217,7 @@ func (r *interruptedRelease) sumUp(counts map[describe.Stage]int, uncertain int)
 // partState says how the release has left one resource. clock formats a time.
 func (r *interruptedRelease) partState(p *editPart, clock func(time.Time) string) string {
 	switch call := r.callOf(p); {
-	case call != nil && call.Request != "":
+	case call.Accepted(), call.DeleteAccepted():
 		return call.Call + " sent " + clock(call.SentAt) + "; AWS accepted it, and may have finished"
 	case call != nil:
 		return call.Call + " sent " + clock(call.SentAt) + "; AWS may have applied it"

@@ -41,3 +41,12 @@ func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
 		w.open("").press("enter").sees("IN FLIGHT >? ~ PayLogs log group no response")
 	})
 }
+
+func TestADeleteThatAWSAcceptedIsNotShownAsUnanswered(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7), "Cluster: {Type: AWS::ECS::Cluster}")
+		w.write("shop.yaml", logs("PayLogs", 7))
+		w.kill("shop.yaml", "GetResourceRequestStatus")
+		w.open("").press("enter").sees("Cluster", "AWS accepted it").seesNo("no response")
+	})
+}
