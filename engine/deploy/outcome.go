@@ -109,11 +109,13 @@ func (o *Outcome) failOutputs(names []string) {
 	}
 }
 
-// noteRollbackLimits repeats the plan's notes about updates that a rollback cannot undo and about a rejected target,
-// so that the result does not imply that a good release is live.
+// rollbackLimits are the codes of the notes which say that a bad value may be live after a rollback.
+var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRejected, words.RollbackLosesManualFix}
+
+// noteRollbackLimits repeats the plan's rollbackLimits, so that the result does not imply that a good release is live.
 func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
 	for i, code := range p.NoteCodes {
-		if code == words.RollbackUpdateStays || code == words.RollbackToRejected {
+		if slices.Contains(rollbackLimits, code) {
 			o.Notes = append(o.Notes, p.Notes[i])
 		}
 	}

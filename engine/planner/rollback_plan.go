@@ -170,8 +170,10 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	p.Undone = undone
 	m.noteRollbackTarget(p)
 	m.noteKeptUpdates(p, steps)
-	err = m.noteRejectedTarget(ctx, p)
-	if err != nil {
+	if err := m.noteRejectedTarget(ctx, p); err != nil {
+		return nil, err
+	}
+	if err := m.noteLostManualFixes(ctx, p); err != nil {
 		return nil, err
 	}
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {

@@ -61,6 +61,9 @@ var (
 	RollbackToRejected = define("back.to-rejected",
 		"this rollback returns to a REJECTED release: somebody tried to roll back %1, but that changed nothing in "+
 			"this stack. To return to the release before it, run this command afterwards: %2")
+	RollbackLosesManualFix = define("back.loses-manual-fix",
+		"%1: the rollback restores the earlier template's %2, which was NOT live before this release, because "+
+			"somebody had changed it outside Reclaim. If that change was a fix, deploy a template that has the fix")
 	RollbackNoSource = define("back.no-source",
 		"the stack cannot be rolled back to %1, because %2. This rollback only deletes what %3 created")
 	RollbackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")

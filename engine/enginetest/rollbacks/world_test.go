@@ -106,13 +106,15 @@ func (w world) objects(typ string) (found []*awssim.Resource) {
 	return found
 }
 
-// setOutside changes a property of the only object of a type, as a stranger does.
+// setOutside changes a property of the last object of a type, as a stranger does. The first SSM parameter belongs to
+// the CDK's bootstrap stack.
 func (w world) setOutside(typ, property string, to any) {
 	w.Helper()
 	patch, err := json.Marshal([]any{map[string]any{"op": "add", "path": "/" + property, "value": to}})
 	w.Must(err)
+	objects := w.objects(typ)
 	w.Must(w.Cloud.Do(awssim.Action{Op: "UpdateResource",
-		Params: map[string]any{"TypeName": typ, "Identifier": w.objects(typ)[0].ID, "PatchDocument": string(patch)}}))
+		Params: map[string]any{"TypeName": typ, "Identifier": objects[len(objects)-1].ID, "PatchDocument": string(patch)}}))
 	time.Sleep(time.Hour)
 }
 

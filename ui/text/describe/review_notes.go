@@ -71,7 +71,7 @@ var quietNotes = []struct {
 var (
 	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
 	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed,
-		words.RollbackToRejected}
+		words.RollbackToRejected, words.RollbackLosesManualFix}
 )
 
 func (r *Review) newNote(s *Stack, text string, code words.Code) Note {

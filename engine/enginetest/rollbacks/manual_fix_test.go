@@ -1,0 +1,90 @@
+package rollbacks
+
+import (
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/words"
+)
+
+const parameterType = "AWS::SSM::Parameter"
+
+// S24
+func TestARollbackWarnsIfItRestoresAValueThatWasFixedByHand(t *testing.T) {
+	warning := words.RollbackLosesManualFix.With("Setting", "Value")
+	for _, next := range []string{"fixed", "another"} {
+		t.Run("the next release has "+next, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.deploy(withLevel, "Level=bad")
+				w.setOutside(parameterType, "Value", "fixed")
+
+				back := w.planRollback(w.deploy(withLevel, "Level="+next))
+				result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
+				w.wantLevel("bad")
+				if !says(back.Plan.Notes, warning) || !says(result.Notes, warning) {
+					w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
+				}
+			})
+		})
+	}
+}
+
+// S24
+func TestARollbackToTheValueThatWasLiveWarnsOfNoManualFix(t *testing.T) {
+	for name, release := range map[string]func(w world) (run string){
+		"an ordinary release": func(w world) string { return w.deploy(withLevel, "Level=bad") },
+		"another property had drifted": func(w world) string {
+			w.setOutside(parameterType, "Description", "by hand")
+			return w.deploy(withLevel, "Level=bad")
+		},
+		"the fix came after the first undone release": func(w world) string {
+			bad := w.deploy(withLevel, "Level=bad")
+			w.setOutside(parameterType, "Value", "fixed")
+			w.deploy(withLevel, "Level=fixed")
+			return bad
+		},
+		"the fix was a release of its own": func(w world) string {
+			w.setOutside(parameterType, "Value", "fixed")
+			w.deploy(withLevel, "Level=fixed")
+			return w.deploy(withLevel, "Level=bad")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.deploy(withLevel, "Level=good")
+				back := w.planRollback(release(w))
+				if !back.Plan.HasChanges() || back.Plan.HasNote(words.RollbackLosesManualFix) {
+					w.Errorf("the plan has no changes, or a wrong note: %q", back.Plan.Notes)
+				}
+			})
+		})
+	}
+}
+
+// S17, S24
+func TestARollbackDoesNotOverwriteAFixThatCameAfterItsPlan(t *testing.T) {
+	const withDependency = `Parameters: {Level: {Type: String}}
+Resources:
+  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Level, Description: !Ref Source}}
+  Source: `
+	const taskDefinition = `
+    Type: AWS::ECS::TaskDefinition
+    Properties: {Family: web, ContainerDefinitions: [{Name: web, Memory: 128, Image: !Ref Level}]}`
+	for name, template := range map[string]string{
+		"alone":                       withLevel,
+		"its dependency is updated":   withDependency + "{Type: AWS::SNS::Topic, Properties: {DisplayName: !Ref Level}}",
+		"its dependency is recreated": withDependency + taskDefinition,
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.deploy(template, "Level=good")
+				back := w.planRollback(w.deploy(template, "Level=bad"))
+				w.setOutside(parameterType, "Value", "fixed")
+
+				w.apply(back, deploy.ExitBlocked)
+				w.wantLevel("fixed")
+			})
+		})
+	}
+}

@@ -1,0 +1,79 @@
+package planner
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// noteLostManualFixes warns of each value that the rollback restores although somebody had replaced that value in AWS
+// before the undone runs. The earlier template's value may be the very fault that the manual change fixed (S24).
+func (m *maker) noteLostManualFixes(ctx context.Context, p *plan.Plan) error {
+	edits, err := readPlannedEdits(ctx, m.env.Store, m.back.Undone)
+	if err != nil {
+		return err
+	}
+	for _, it := range lists.Where(p.Items, isUpdate) {
+		var lost []value.Path
+		for _, restored := range lists.Filter(it.Fields, diff.Field.Changes) {
+			if losesManualFix(restored, edits[objectOf(it)]) {
+				lost = append(lost, restored.Path)
+			}
+		}
+		if len(lost) > 0 {
+			p.Note(words.RollbackLosesManualFix.With(it.ID, plan.JoinPaths(lost)))
+		}
+	}
+	return nil
+}
+
+// losesManualFix reports whether the first edit of a restored field found a manual change in AWS. Later edits show
+// nothing, because the live value may by then be the work of an undone run.
+func losesManualFix(restored diff.Field, edits []diff.Field) bool {
+	i := slices.IndexFunc(edits, func(edit diff.Field) bool { return edit.Path == restored.Path })
+	if i < 0 {
+		return false
+	}
+	first := edits[i]
+	// Without a recorded value, the edit may only have spelled out the service's default.
+	copiedFix := first.Verdict == diff.Match && !first.Recorded.IsNil()
+	return (copiedFix || first.OverwritesByEdit()) && value.Equal(first.Recorded, restored.Desired)
+}
+
+// A plannedObject identifies an item's object across plans. The logical ID does not, because a move changes it.
+type plannedObject struct{ resourceType, physical string }
+
+func objectOf(it *plan.Item) plannedObject { return plannedObject{it.Type, it.Physical} }
+
+func isUpdate(it *plan.Item) bool { return it.Action == action.Update }
+
+// readPlannedEdits returns the fields to which the runs' plans gave a new value, oldest first. It stops at a plan that
+// is pruned or damaged, because that plan's run may have sent anything.
+func readPlannedEdits(
+	ctx context.Context, st record.Store, runs []record.Execution,
+) (map[plannedObject][]diff.Field, error) {
+	ranPlan := func(run record.Execution) bool { return run.Plan != "" && !run.Refused }
+	isEdit := func(f diff.Field) bool { return f.By == diff.ByConfig && !value.Equal(f.Desired, f.Recorded) }
+	edits := map[plannedObject][]diff.Field{}
+	err := st.Read(ctx, func(v record.View) error {
+		for _, run := range lists.Filter(runs, ranPlan) {
+			p, err := plan.LoadUsable(v, run.Plan)
+			if p == nil {
+				return err
+			}
+			for _, it := range lists.Where(p.Items, isUpdate) {
+				object := objectOf(it)
+				edits[object] = append(edits[object], lists.Filter(it.Fields, isEdit)...)
+			}
+		}
+		return nil
+	})
+	return edits, err
+}
