@@ -42,8 +42,8 @@
 //
 // Every second story begins or ends with a release of several edits, which the operator rolls back with --release.
 //
-// Every second story also has an incident: a bad release whose rollback leaves a new table behind, and then up to three
-// further releases that succeed, fail or are rolled back too.
+// Every second story also has an incident: a bad release whose rollback or revert leaves a new table behind, and then up
+// to three further releases that succeed, fail or are rolled back too.
 //
 // Some stories export the app to CloudFormation, import it again as a trial, try a release during the trial, and finish
 // the import. Neither the export nor the import may create or delete an object, or leave different records. The later

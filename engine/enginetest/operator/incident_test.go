@@ -17,6 +17,9 @@ type liveRelease struct {
 	served string // see world.served
 }
 
+// incidentActions undo their own release, so they do not change which release should be live.
+var incidentActions = []action{releaseAndUndo, failAndUndo, releaseAndRevert}
+
 // incident draws a bad release that adds a table, and one to three further releases.
 func (d dice) incident(hasService bool) []step {
 	draw := func(a action) step {
@@ -29,7 +32,7 @@ func (d dice) incident(hasService bool) []step {
 		}
 		return s
 	}
-	steps := []step{draw(releaseAndUndo)}
+	steps := []step{draw(choose([]action{releaseAndUndo, releaseAndUndo, releaseAndRevert}, d.Int()))}
 	steps[0].edits = append(steps[0].edits, d.edit(addTable))
 	for range 1 + d.IntN(3) {
 		steps = append(steps, draw(choose([]action{releaseAndUndo, releaseAndUndo, failAndUndo, failAndUndo, deployApp}, d.Int())))
@@ -57,7 +60,25 @@ func (op *operator) releaseAndUndo(s step) {
 	op.checkLive("a rollback does not restore the release that was live", stacks...)
 }
 
-// approvingReplacements adds to a rollback the approvals that it needs to return to a retained layer.
+// releaseAndRevert deploys the head, and then the commit that was live. It does nothing unless the story knows that
+// commit.
+func (op *operator) releaseAndRevert(s step) {
+	if op.live == nil {
+		return
+	}
+	if !op.deployApp(s) {
+		fail("a release does not get through", "")
+	}
+	op.settled = false
+	op.note("  commit %d: revert the release", len(op.repo.commits))
+	op.repo.commits = append(op.repo.commits, op.live.commit)
+	op.commit(nil)
+	reverting := op.deploying("", manner{hasty: true, quits: true}, "--allow-revisions", "--allow-delete", "*")
+	op.pursue(op.approvingReplacements(reverting))
+	op.checkLive("a revert does not restore the release that was live", stacks...)
+}
+
+// approvingReplacements adds to a command the approvals that it needs to return to a retained layer.
 func (op *operator) approvingReplacements(w wish) wish {
 	for _, it := range planIn(op.read(w.run.preview())).items {
 		if it.needs("replace") {

@@ -55,7 +55,7 @@ func (op *operator) begin() {
 
 func (op *operator) take(s step) {
 	switch {
-	case s.action != releaseAndUndo && s.action != failAndUndo:
+	case !slices.Contains(incidentActions, s.action):
 		op.live = nil
 	case op.settled:
 		op.live = &liveRelease{op.repo.head(), op.served()}
@@ -88,6 +88,8 @@ func (op *operator) take(s step) {
 		op.rollBackRelease(s, before)
 	case releaseAndUndo, failAndUndo:
 		op.releaseAndUndo(s)
+	case releaseAndRevert:
+		op.releaseAndRevert(s)
 	case savePlan:
 		op.saved = op.savePlan(op.deploying("", s.manner))
 	case deploySaved:

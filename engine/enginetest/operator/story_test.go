@@ -36,14 +36,15 @@ const (
 	moveTooLate // gives --move for a table that has started empty
 	deleteByHand
 	preview
-	deployNamesake  // the second app gets a stack with the name of one of ours
-	wantStrangers   // a new table gets the name of a stranger's
-	roundTrip       // to CloudFormation and back, with a release on trial
-	runJobTwice     // a pipeline deploys the app, and is simply run again
-	deployBadOutput // an output of a new topic cannot be resolved
-	rollBackRelease // the app is deployed, and rolled back with --release
-	releaseAndUndo  // likewise, but the operator approves no loss of data
-	failAndUndo     // likewise, after a deploy that fails and rolls back automatically
+	deployNamesake   // the second app gets a stack with the name of one of ours
+	wantStrangers    // a new table gets the name of a stranger's
+	roundTrip        // to CloudFormation and back, with a release on trial
+	runJobTwice      // a pipeline deploys the app, and is simply run again
+	deployBadOutput  // an output of a new topic cannot be resolved
+	rollBackRelease  // the app is deployed, and rolled back with --release
+	releaseAndUndo   // likewise, but the operator approves no loss of data
+	failAndUndo      // likewise, after a deploy that fails and rolls back automatically
+	releaseAndRevert // the app is deployed, and then the previous commit, without an approval to lose data
 )
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
