@@ -72,7 +72,7 @@ EMULATED := $(PYTHON)|MinIO
 COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./providers/... ./engine/inspect ./engine/forecast
 folders = $(patsubst $(shell $(GO) list -m)%,.%,$(shell $(GO) list $(1)))
 CHEAP_PACKAGES = $(filter-out $(call folders,$(COSTLY) ./ui/cli/e2e),$(call folders,./...)) \
-	$(addprefix ./engine/enginetest/,cfnexports keptdrift requests rollbacks)
+	$(addprefix ./engine/enginetest/,cfnexports keptdrift leaks requests rollbacks)
 
 # Of the costly packages, every run includes the tests in these files: the safety rules, the recovery screen, and the
 # other files of engine/deploy that check the most conditions for their time.
@@ -83,7 +83,8 @@ DEPLOY_TOPICS := approval_effect approvals call confirm conflict custom delete_a
 CORE_FILES := engine/deploy/safety_*_test.go $(DEPLOY_TOPICS:%=engine/deploy/%_test.go) ui/tui/recovery*_test.go
 CORE_TESTS = $(shell grep -ohE '^func Test[A-Za-z0-9_]+' $(CORE_FILES) | cut -c6- | paste -sd '|' -)
 
-# Every script, and the tests of the other packages. With -short, ui/cli/e2e skips its tests in Go, and rapid draws a fifth of its cases.
+# The everyday scripts, and the tests of the other packages. With -short, ui/cli/e2e skips its tests in Go and
+# testdata/scripts/full, and rapid draws a fifth of its cases.
 # The slowest packages go first, so that no core idles at the end.
 test: ## Run the everyday tests
 	$(TEST) -short -skip '$(EMULATED)' ./ui/cli/e2e $(CHEAP_PACKAGES)

@@ -3,7 +3,6 @@ package e2e
 import (
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -15,12 +14,8 @@ import (
 
 // Some script must reach every exit code in the help.
 func TestEveryExitCodeIsReached(t *testing.T) {
-	scripts, err := filepath.Glob("../../../testdata/scripts/*.txtar")
-	if err != nil || len(scripts) == 0 {
-		t.Fatalf("no scripts: %v", err)
-	}
 	var all strings.Builder
-	for _, f := range scripts {
+	for _, f := range scriptsIn(t, everydayScripts, fullScripts) {
 		b, err := os.ReadFile(f)
 		must(t, err)
 		all.Write(b)

@@ -18,6 +18,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/store"
 )
@@ -32,9 +33,46 @@ var slowScripts = []string{
 	"secret-elsewhere", "throwaway-custom",
 }
 
+// The folders of the scripts. docs/dev/contributing.md says which scripts belong in fullScripts.
+const (
+	everydayScripts = "../../../testdata/scripts"
+	fullScripts     = everydayScripts + "/full"
+)
+
 // TestScripts runs testdata/scripts. rebuild.txtar tests S59.
-// The other tests wait for its end: beside so many scripts, an emulator or the aws CLI could take minutes to start.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScripts(t, everydayScripts) }
+
+func TestScriptsOfTheFullSuite(t *testing.T) {
+	if testing.Short() {
+		t.Skip("make test-full runs these scripts")
+	}
+	runScripts(t, fullScripts)
+}
+
+func TestEverySlowScriptExists(t *testing.T) {
+	files := lists.Map(scriptsIn(t, everydayScripts, fullScripts), filepath.Base)
+	for _, name := range slowScripts {
+		if !slices.Contains(files, name+".txtar") {
+			t.Errorf("slowScripts names %s, which does not exist", name)
+		}
+	}
+}
+
+func scriptsIn(t *testing.T, folders ...string) (scripts []string) {
+	t.Helper()
+	for _, folder := range folders {
+		files, err := filepath.Glob(filepath.Join(folder, "*.txtar"))
+		if err != nil || len(files) == 0 {
+			t.Fatalf("no scripts in %s: %v", folder, err)
+		}
+		scripts = append(scripts, files...)
+	}
+	return scripts
+}
+
+// runScripts runs the scripts of one folder. The other tests wait for its end, because an emulator or the aws CLI could
+// take minutes to start beside so many scripts.
+func runScripts(t *testing.T, folder string) {
 	releases, err := filepath.Abs("../../../testdata/library/out")
 	if err != nil {
 		t.Fatal(err)
@@ -43,17 +81,8 @@ func TestScripts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	scripts, err := filepath.Glob("../../../testdata/scripts/*.txtar")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range slowScripts {
-		if !slices.Contains(scripts, "../../../testdata/scripts/"+name+".txtar") {
-			t.Errorf("slowScripts names %s, which does not exist", name)
-		}
-	}
 	testscript.Run(t, testscript.Params{
-		Files:               scripts,
+		Files:               scriptsIn(t, folder),
 		RequireExplicitExec: true,
 		ContinueOnError:     true,
 		RequireUniqueNames:  true,
