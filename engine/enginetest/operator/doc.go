@@ -74,7 +74,7 @@
 //
 // plans_test.go compares each plan with what has really happened:
 //
-//   - No existing object is reported as deleted.
+//   - No existing object is reported as deleted, and no value that a deploy wrote is reported as a manual fix.
 //   - A requested move is not dropped, and returning to an earlier deploy reverses a rename.
 //
 // advice_test.go checks the suggested commands:

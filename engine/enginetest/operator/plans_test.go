@@ -22,6 +22,9 @@ func (op *operator) checkMovesHold(p plan, given []move, source commit, records 
 
 // checkWayBack checks a plan that returns to an earlier release.
 func (op *operator) checkWayBack(p plan, earlier release, records []record) {
+	if slices.Contains(p.notes, words.RollbackLosesManualFix) {
+		fail("a rollback warns of a manual fix that nobody has made", "")
+	}
 	for _, it := range p.items {
 		id := earlier.objects[it.address()]
 		if !op.witness.now.keeps(earlier.after, id) {

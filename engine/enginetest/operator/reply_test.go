@@ -151,6 +151,7 @@ func stackName(stack string) string {
 // A plan is what a command would do, in all its stacks.
 type plan struct {
 	items []item
+	notes []words.Code
 	asOf  map[string]string // by stack: the run to which it goes back
 }
 
@@ -158,11 +159,13 @@ func planIn(r reply) (p plan) {
 	p.asOf = map[string]string{}
 	for _, one := range r.byStack() {
 		result := resultOf[struct {
-			Items   []item
-			Allowed map[string][]string
-			Basis   struct{ AsOf string }
+			Items     []item
+			NoteCodes []words.Code
+			Allowed   map[string][]string
+			Basis     struct{ AsOf string }
 		}](one)
 		p.asOf[stackName(one.Stack)] = result.Basis.AsOf
+		p.notes = append(p.notes, result.NoteCodes...)
 		for _, it := range result.Items {
 			it.stack = stackName(one.Stack)
 			it.Needs = slices.DeleteFunc(it.Needs, func(need string) bool { return slices.Contains(result.Allowed[it.ID], need) })
