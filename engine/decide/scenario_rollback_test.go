@@ -1,6 +1,7 @@
 package decide_test
 
 import (
+	"errors"
 	"testing"
 
 	"reclaim/engine/decide"
@@ -145,6 +146,13 @@ func TestARollbackNamesTheOutsideValuesThatItOverwrites(t *testing.T) {
 	s.when("somebody has set a dropped value", live("Note: theirs")).has(overwrites, "Note")
 }
 
+// resendingProvider sends every param with each change, so it refuses a param that has only a secret's hash.
+type resendingProvider struct{ provider }
+
+func (resendingProvider) Sync(resource.Change) ([]resource.Call, error) {
+	return nil, errors.New("a secret is not available")
+}
+
 // S32
 func TestAStoredSourceAsksForASecretOnlyIfACallNeedsIt(t *testing.T) {
 	fromStore := func(w *world) { w.usesStoredSource = true }
@@ -160,6 +168,8 @@ func TestAStoredSourceAsksForASecretOnlyIfACallNeedsIt(t *testing.T) {
 	s.when("the calls are not known yet", resized, with("Role", resized), declares("Code: {Fn::GetAtt: Role.Hash}")).
 		says(words.SecretAgain)
 	s.when("the provider refuses the update", declares("Code: refused")).says(words.SecretAgain)
+	s.when("the provider refuses the tags of a rename", movedFrom("Sales"), tagsBehind, tag(resource.TagResource, "Sales"),
+		extended(func(p provider) resource.Provider { return resendingProvider{p} })).says(words.SecretAgain)
 	s.when("the update is denied", resized, deployed("Label: a"), declares("Label: b"), paramDenied("Label")).
 		plans("blocked: access denied")
 	s.when("the replacement is blocked", reshaped, replacePolicy("Retain")).omits(words.SecretAgain)

@@ -95,7 +95,8 @@ func (s *Subject) sendsHash(it *plan.Item) bool {
 	case !slices.ContainsFunc(s.Desired.Keys(), hashed):
 		return false
 	case it.Action == action.Blocked: // A provider may have refused to build the call because of the hash.
-		return it.Reason == verdict.Unsupported && len(ClassifyChanges(it.Fields).Write) > 0
+		needsCall := len(ClassifyChanges(it.Fields).Write) > 0 || s.justMoved()
+		return it.Reason == verdict.Unsupported && needsCall
 	case len(it.Calls) == 0:
 		// A plan lists no call for a value that is not known yet. If that value may stay the same, the run decides.
 		editsHashed := func(f diff.Field) bool { return hashed(f.Path.Top()) && s.certainEdit(f) }
