@@ -82,7 +82,7 @@ func (s *Subject) noteReconnect(it *plan.Item) {
 // Reconnects reports whether an update of the item's fields takes a link apart before it makes the new one.
 func (s *Subject) Reconnects(it *plan.Item) bool {
 	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
-		return slices.Contains(s.Provider.Schema().Reconnects, f.Path.Top()) && (f.Changes() || f.Verdict == diff.Unknown)
+		return slices.Contains(s.Provider.Schema().Reconnects, f.Path.Top()) && f.Changes()
 	})
 }
 
