@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
+	"reclaim/engine/enginetest/fakes"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -99,6 +101,16 @@ func TestALeftoverWithADefaultIDGetsNoDelete(t *testing.T) {
 		plans("retain")
 	s.when("the resource is removed too", generation(3, "new")).plans(deletes)
 	s.when("its delete has begun", stays, status(record.Deleting)).plans(deletes)
+}
+
+// S23
+func TestAReplacedCustomResourceIsRetainedAlthoughItsRequestIsOpen(t *testing.T) {
+	openRequest := func(w *world) {
+		w.record.Custom.Request = record.Request{ID: "q-1", Type: resource.UpdateRequest, Deadline: fakes.Now.Add(time.Hour)}
+	}
+	s := given(t, custom, removed, status(record.Retired), generation(3, "new"), openRequest)
+	s.when("UpdateReplacePolicy retains it", replacePolicy("Retain")).plans("retain")
+	s.when("only DeletionPolicy does", deletionPolicy("Retain")).plans(deletes)
 }
 
 // S25

@@ -159,6 +159,8 @@ func TestAReplacingUpdateNeverCausesAnOutage(t *testing.T) {
 
 	s = s.and(func(w *world) { w.record.PendingRollout = &record.PendingRollout{New: true} })
 	s.when("a successor's health is owed", replacementOfLastRun).says(words.ThenAwaitsHealth)
+	s.when("an earlier successor owes only an update", replacementOfLastRun,
+		func(w *world) { w.record.PendingRollout.New = false }).omits(words.ThenAwaitsHealth)
 	s.when("the object is no successor").omits(words.ThenAwaitsHealth)
 	s.when("the object was imported", noIntent).omits(words.ThenAwaitsHealth)
 }

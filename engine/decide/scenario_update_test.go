@@ -247,6 +247,7 @@ func TestTheRecordFollowsChangesThatNeedNoCall(t *testing.T) {
 		with("User", declares("Note: {Fn::GetAtt: Orders.Hash}"))).plans("update")
 	s.when("other resources fill that output", liveOutput("Hash: h2"),
 		func(w *world) { w.schema.Output("Hash").FilledBy = []string{"Test::Shop::Key"} }).plans("noop")
+	s.when("that output shows kept drift", liveOutput("Hash: h2"), live("Size: 9"), keepingDrift).plans("noop")
 	s.when("an unused output is new", recordedOutput("Hash: null")).plans("noop")
 	s.when("an unused output is missing", liveOutput("Hash: null")).plans("noop")
 	s.when("values are still pending", updating(""), status(record.Created)).plans("update")

@@ -1,10 +1,12 @@
 package deploy_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -40,5 +42,34 @@ func TestADeployLeavesAloneTheAPIsThatWereLetGo(t *testing.T) {
 		if !slices.Equal(orphans, letGo) {
 			t.Errorf("the orphans are %q, want %q", orphans, letGo)
 		}
+	}
+}
+
+// S18
+func TestACandidateThatWasNotChosenBecomesAnOrphan(t *testing.T) {
+	for name, changed := range map[string]map[string]string{
+		"both have the nonce of the create": nil,
+		"both are of another attempt":       {resource.TagNonce: "other"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.killed(stack(api), sending("Api"))
+			original := w.sim.State().Apis[0]
+			w.stranger("DeleteApi", map[string]any{"apiId": original.ID})
+			tags := maps.Clone(original.Tags)
+			maps.Copy(tags, changed)
+			for range 2 {
+				must(t, w.sim.Do(awssim.Action{Op: "CreateApi", Tags: tags,
+					Params: map[string]any{"name": "copy", "protocolType": "HTTP"}}))
+			}
+			w.elapse()
+			candidates := w.liveAPIs()
+
+			wantDone(t, w.decideAs("Api", action.Reclaim, candidates[0]))
+			orphans := w.state().Tombstones()
+			if len(orphans) != 1 || w.sight(orphans[0]).Physical != candidates[1] {
+				t.Errorf("the orphans are %v, want only %s", orphans, candidates[1])
+			}
+		})
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/invariant"
 )
 
 // S60
@@ -156,6 +157,30 @@ func TestAnOldDefaultIDIsDeletedOnlyThroughItsOwnHandler(t *testing.T) {
 	when("it is no successor", event.Blocked, ifRecorded("Orders", custom, func(r *record.Record) { r.Gen = 1 }))
 }
 
+// S60
+func TestOnlyALiveReleaseIsReportedAsLackingJustItsCleanUp(t *testing.T) {
+	after := func(other event.Result) func(string, bool, ...premise) {
+		items := []ItemResult{{ID: "Orders", Result: event.Failed}, {ID: "Other", Result: other}}
+		return safetyRule(t, func(s *situation) bool { return len(s.leftToDelete(items)) > 0 })
+	}
+	after(event.Done)("only a delete has failed", true, ifLive)
+	after(event.Done)("an update has failed", false)
+	after(event.Done)("the user has stopped the run", false, ifLive, ifDraining(whyInterrupted))
+	after(event.Kept)("another resource is retained", true, ifLive)
+	after(event.Blocked)("another delete is not approved", false, ifLive)
+}
+
+func TestAReplicatedRevisionMayStayOnlyIfItsSuccessorDoesNotNeedItsPlace(t *testing.T) {
+	revision := ifType(ordersType, func(s *resource.Schema) { s.Revision = true })
+	mayStay := safetyRule(t, func(s *situation) bool {
+		return s.mayLeaveRevision(invariant.Must(s.observe(s.ctx)))
+	}, ifRecorded("Orders"), ifPlanned(action.Delete))
+	mayStay("a new revision is live", true, revision)
+	mayStay("the new revision waits for the delete", false, revision,
+		ifSoFar(func(s *situation) { s.deletesFirst = true }))
+	mayStay("the object is no revision", false)
+}
+
 // S24
 func TestOnlyAFailedReleaseRollsItselfBack(t *testing.T) {
 	undoesUpdates := func(s *situation) { s.request.OnFailure.UndoUpdates = true }
@@ -221,7 +246,7 @@ func TestAnAutomaticRollbackLeavesANewObjectThatIsInUse(t *testing.T) {
 func TestAnUnchangedResourceIsReadAgainIfThePlanMayBeWrong(t *testing.T) {
 	newer := func(r *record.Record) { r.Rev = 9 }
 	hasFailed := func(r *record.Record) { r.Incomplete = "it did not stabilize" }
-	when := safetyRule(t, func(s *situation) bool { return s.deployment.awaitsSuccess(s.planned) })
+	when := safetyRule(t, func(s *situation) bool { return s.deployment.mustReadAgain(s.planned) })
 	when("a request has failed since the plan", true, ifRecorded("Orders", newer, hasFailed))
 	when("a delete has begun since the plan", true, ifRecorded("Orders", newer, inStatus(record.Deleting)))
 	when("a request has succeeded since the plan", false, ifRecorded("Orders", newer))

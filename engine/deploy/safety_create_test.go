@@ -466,3 +466,19 @@ func TestARetryStopsOnlyForWhatAppeared(t *testing.T) {
 		}
 	})
 }
+
+// S35: a store from an old backup may lack the run that has finished the create.
+func TestARecoveryThatOnlyAppliesDecisionsCreatesNothingAfterAWait(t *testing.T) {
+	for onlyDecided, want := range map[bool]int{false: 1, true: 0} {
+		w := newWorld(t)
+		w.killed(stack(logs), sending("Logs"))
+		w.stranger("DeleteLogGroup", map[string]any{"logGroupName": w.sim.State().LogGroups[0].Name})
+		wait := decision(w.findings()["Logs"], action.Wait, "")
+		wait.Verdict = verdict.NotVisible // The user decided while the object could still appear.
+
+		o := w.recover(deploy.RecoverRequest{Decide: []record.Decision{wait}, OnlyDecided: onlyDecided})
+		if got := len(w.sim.State().LogGroups); got != want {
+			t.Errorf("with OnlyDecided %t, there are %d log groups, want %d: %+v", onlyDecided, got, want, o.Items)
+		}
+	}
+}

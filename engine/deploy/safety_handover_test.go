@@ -156,17 +156,23 @@ func TestAnImportTagsOnlyTheObjectThatItHasRecorded(t *testing.T) {
 	when("another store has taken it", false, ifReads(showing(tagShown(resource.TagStore, "store-9"))))
 }
 
-// exportingStore has one stack, which exports the value "orders".
-type exportingStore struct{ situationStore }
-
-type exportingView struct{ record.View }
-
-func (exportingStore) Read(_ context.Context, read func(record.View) error) error {
-	return read(exportingView{})
+// exportingStore has one stack, which exports a value.
+type exportingStore struct {
+	situationStore
+	exported value.Value
 }
 
-func (exportingView) Executions(record.StackID) ([]record.Execution, error) {
-	return []record.Execution{{Outputs: []record.Output{{Name: "Table", Export: "table", Value: value.Of("orders")}}}}, nil
+type exportingView struct {
+	record.View
+	exported value.Value
+}
+
+func (s exportingStore) Read(_ context.Context, read func(record.View) error) error {
+	return read(exportingView{exported: s.exported})
+}
+
+func (v exportingView) Executions(record.StackID) ([]record.Execution, error) {
+	return []record.Execution{{Outputs: []record.Output{{Name: "Table", Export: "table", Value: v.exported}}}}, nil
 }
 
 // slowExports lists one export, and answers only after the time that an export may take to appear.
@@ -184,12 +190,32 @@ func TestALateListOfExportsFailsAnExportOnlyIfItLacksAValue(t *testing.T) {
 	listing := func(listed value.Value) premise {
 		return ifSoFar(func(s *situation) { s.env.Cloud = slowExports{situationCloud{s: s}, listed} })
 	}
+	exporting := func(exported value.Value) premise {
+		return ifSoFar(func(s *situation) { s.env.Store = exportingStore{exported: exported} })
+	}
 	fails := safetyRule(t, func(s *situation) bool {
-		s.env.Store = exportingStore{}
 		x := &exporter{handover: newHandover(s.activeRun, nil)}
 		return x.awaitExports(s.ctx, &cfn.Stack{}) != nil
-	})
+	}, exporting(value.Of("orders")))
 	fails("the export is listed", false, listing(value.Of("orders")))
 	fails("it has another value", true, listing(value.Of("sales")))
 	fails("it is missing", true, listing(value.Value{}))
+
+	secret := exporting(fakes.Sealer().Seal(value.Of("orders").AsSensitive()))
+	fails("a secret is listed", false, secret, listing(value.Of("orders")))
+	fails("a secret is missing", true, secret, listing(value.Value{}))
+}
+
+type unreadableChangeSets struct{ cfn.Service }
+
+func (unreadableChangeSets) FindChangeSet(context.Context, string, string) (*cfn.ChangeSet, error) {
+	return nil, refusedAs(resource.AccessDenied)
+}
+
+func TestAnExportDoesNotDisownItsStackIfTheChangeSetIsUnreadable(t *testing.T) {
+	journal := &exportJournal{changeSets: []string{"import"}}
+	made, err := journal.hasMade(t.Context(), unreadableChangeSets{}, &cfn.Stack{ID: "orders"})
+	if made || !resource.Is(err, resource.AccessDenied) {
+		t.Errorf("got %t and %v, want the error of the read", made, err)
+	}
 }

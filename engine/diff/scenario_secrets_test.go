@@ -30,6 +30,8 @@ func TestNoPlanOrEchoStoresAPossibleSecret(t *testing.T) {
 		"Indexes: [{Name: b, Source: hunter2}]")
 	moved("another position has it", "Steps: [{Value: 'secret:hunter2'}, {Value: a}]",
 		"Steps: [{Value: a}, {Value: hunter2}]")
+	deployed(t, "Steps: [{Value: 'secret:hunter2'}, {Env: {a: x}}]").when("another position has it as a key").
+		reads("Steps: [{Value: a}, {Env: {a: x, hunter2: x}}]").hides(secret)
 	moved("another member resembles it", "Members: ['secret:hunter2']", "Members: [hunter22]")
 
 	const pin = "73519046"

@@ -44,6 +44,9 @@ func TestAWriteIsLostOnlyIfTheReadHadToChange(t *testing.T) {
 
 // S29
 func TestAWriteNeverHidesAnOutsideChange(t *testing.T) {
+	deployed(t, "Words: [a]").when("a dropped list has an outside item").echoed().reads("Words: [a, theirs]").
+		declares("Words: null").writes("Words: [theirs]").wants("outside Words")
+
 	s := deployed(t, "Count: 1").echoed().reads("Text: theirs").declares("Count: 2")
 	s.when("another param is written").writes("Count: 2").wants("outside Text")
 	s.when("the run does not wait").writes("Count: 2", notAwaited).wants("outside Text")
@@ -148,6 +151,12 @@ func TestAChangedWitnessShowsDriftOfUnreadableCode(t *testing.T) {
 	s.when("ignored code is edited").declares("Code: v2").wants("overwrite Code").sends("Code: v2, Count: 1")
 	s.when("every update needs the code").withSchema(func(s *resource.Schema) { s.Param("Code").Required = true }).
 		sends("Code: v1, Count: 1")
+}
+
+func TestOnlyAnEditOfAWitnessMayLeaveItsValueUnchanged(t *testing.T) {
+	s := withWitness(t, "Plain").declares("Plain: a").recorded("Plain: a").reads("Plain: a").echoed()
+	s.when("an edit has the same result").declares("Plain: b").writes("").loses()
+	s.when("the write was to undo drift").reads("Plain: theirs").writes("").loses("Plain")
 }
 
 func versions(recorded, live string) func(*diff.Input) {

@@ -55,6 +55,27 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 }
 
 // S24
+func TestARefusedRetryDoesNotPutAReleaseBackOverItsHotfix(t *testing.T) {
+	staysHotfixed := rule(t, func(s *store) bool {
+		return len(invariant.Must(release.FindRollback(s, nil, db, "db2")).Hotfixed) > 0
+	}, deploy("db2"), deploy("web2", failed), deploy("web3", alone), deploy("db4", source("db2")))
+	staysHotfixed("the retry has run", false, deploy("web4", source("web2")))
+	staysHotfixed("the retry was refused", true, deploy("web4", source("web2"), refused))
+}
+
+// S24
+func TestOnlyTheRefusedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
+	when := rule(t, func(s *store) bool {
+		_, found := release.UnappliedRollback(s, s.of(db), "db2")
+		return found
+	}, deploy("db2"))
+	when("its rollback was refused", true, rollback("db3", "db2", "db1", refused))
+	when("that rollback had --only", false,
+		rollback("db3", "db2", "db1", refused, func(e *record.Execution) { e.Only = []string{"Table"} }))
+	when("the next deploy was refused", false, deploy("db3", refused))
+}
+
+// S24
 func TestAStackThatNeverStartedJoinsTheReleaseOnlyWithItsRetry(t *testing.T) {
 	commit := func(id string, dirty bool) option {
 		return func(e *record.Execution) { e.Basis.Git = record.Git{Commit: id, Dirty: dirty} }
@@ -64,6 +85,8 @@ func TestAStackThatNeverStartedJoinsTheReleaseOnlyWithItsRetry(t *testing.T) {
 	when("the job runs again", "web3 db2", deploy("db2", webPending), deploy("web3"))
 	when("the stack is deployed alone", superseded, deploy("db2", webPending), deploy("web3", alone))
 	when("a hotfix came between", superseded, deploy("db2", webPending), deploy("web3", alone), deploy("web4"))
+	when("a failed hotfix followed that one", superseded, deploy("db2", webPending), deploy("web3", alone),
+		deploy("web4", alone, failed), deploy("web5"))
 	when("a new release follows the retry", superseded, deploy("db2", webPending), deploy("web3"), deploy("web4"))
 	when("the first retry fails", "web3 db2", deploy("db2", webPending), deploy("web3", failed), deploy("web4"))
 	when("the same commit follows", "web3 db2", deploy("db2", webPending, commit("a", false)),
