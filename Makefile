@@ -186,7 +186,7 @@ crash: ## Kill the program at every crash point
 # The packages' folder starts with an underscore, so that Go ignores the Go files in it.
 CDK_TEST     := engine/enginetest/cdkhandlers
 CDK_PACKAGES := bin/_cdk-handlers
-cdk-handlers: $(CDK_PACKAGES)/installed
+cdk-handlers: $(CDK_PACKAGES)/installed ## Run the CDK's custom resource handlers against the simulated cloud
 	NODE_PATH='$(CURDIR)/$(CDK_PACKAGES)/node_modules' PYTHONPATH='$(CURDIR)/$(CDK_PACKAGES)/python' \
 		$(TEST) -tags cdkhandlers -count=1 ./$(CDK_TEST)
 
