@@ -274,9 +274,11 @@ commands: ## Run the manual's build commands
 	.ci/commands
 
 # Two targets run at a time, so that one computes while the other waits or ends. What both need is compiled once, before them.
-# The linters get the time that the tests leave.
+# The linters get the time that the tests leave. race runs after the other tests, because the detector slows the program so
+# much that it misses its deadlines beside them.
 check: LINTERS := lint vet-darwin vulnerabilities
-check: TESTS := test-full commands crash race
+check: TESTS := test-full commands crash
+check: LAST := race
 check: ## Run everything that CI runs
 	$(GO) build ./...
-	@nice -n 19 $(MAKE) $(LINTERS) & linters=$$!; $(MAKE) -j2 $(TESTS); tests=$$?; wait $$linters && exit $$tests
+	@nice -n 19 $(MAKE) $(LINTERS) & linters=$$!; $(MAKE) -j2 $(TESTS) && $(MAKE) $(LAST); tests=$$?; wait $$linters && exit $$tests
