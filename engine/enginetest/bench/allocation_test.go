@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"testing"
 
 	"reclaim/engine/app/prepare"
@@ -12,7 +13,7 @@ import (
 )
 
 // planBudget is how many bytes an unchanged file may add to a plan. It is a tenth above what one needs.
-const planBudget = 31_000
+const planBudget = 34_000
 
 // The time of a large plan follows what it allocates. Unlike the time, that can be checked on a busy machine.
 func TestAnUnchangedResourceAllocatesWithinItsBudget(t *testing.T) {
@@ -35,12 +36,27 @@ func allocatedByPlan(t *testing.T, n int) uint64 {
 
 	a := rig.NewApp(dir, nil)
 	defer a.Close()
+	restore := makePoolsPredictable()
+	defer restore()
 	before := allocatedSoFar()
 	change, err := rig.Plan(t.Context(), a, request)
 	if err != nil || change.Plan.HasChanges() {
 		t.Fatalf("want a plan without changes: %v", err)
 	}
 	return allocatedSoFar() - before
+}
+
+// makePoolsPredictable empties every sync.Pool, stops the garbage collector, and limits the process to one processor.
+// Otherwise the reuse of a large pooled buffer depends on when a collection runs, and on which processor asks for it.
+func makePoolsPredictable() (restore func()) {
+	processors := runtime.GOMAXPROCS(1)
+	percent := debug.SetGCPercent(-1)
+	runtime.GC()
+	runtime.GC() // A pool keeps its items for one collection.
+	return func() {
+		debug.SetGCPercent(percent)
+		runtime.GOMAXPROCS(processors)
+	}
 }
 
 func deployAll(t *testing.T, dir string, request rig.Request) {
