@@ -1,12 +1,10 @@
 package planner
 
 import (
-	"context"
 	"slices"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -15,11 +13,8 @@ import (
 
 // noteLostManualFixes warns of each value that the rollback restores although somebody had replaced that value in AWS
 // before the undone runs. The earlier template's value may be the very fault that the manual change fixed (S24).
-func (m *maker) noteLostManualFixes(ctx context.Context, p *plan.Plan) error {
-	edits, err := readPlannedEdits(ctx, m.env.Store, m.back.Undone)
-	if err != nil {
-		return err
-	}
+func (m *maker) noteLostManualFixes(p *plan.Plan) {
+	edits := m.back.plans.edits()
 	for _, it := range lists.Where(p.Items, isUpdate) {
 		var lost []value.Path
 		for _, restored := range lists.Filter(it.Fields, diff.Field.Changes) {
@@ -31,7 +26,6 @@ func (m *maker) noteLostManualFixes(ctx context.Context, p *plan.Plan) error {
 			p.Note(words.RollbackLosesManualFix.With(it.ID, plan.JoinPaths(lost)))
 		}
 	}
-	return nil
 }
 
 // losesManualFix reports whether the first edit of a restored field found a manual change in AWS. Later edits show
@@ -54,26 +48,22 @@ func objectOf(it *plan.Item) plannedObject { return plannedObject{it.Type, it.Ph
 
 func isUpdate(it *plan.Item) bool { return it.Action == action.Update }
 
-// readPlannedEdits returns the fields to which the runs' plans gave a new value, oldest first. It stops at a plan that
-// is pruned or damaged, because that plan's run may have sent anything.
-func readPlannedEdits(
-	ctx context.Context, st record.Store, runs []record.Execution,
-) (map[plannedObject][]diff.Field, error) {
-	ranPlan := func(run record.Execution) bool { return run.Plan != "" && !run.Refused }
+// edits returns the fields to which the plans gave a new value, oldest first. It stops at a plan that is pruned or
+// damaged, because that plan's run may have sent anything.
+func (plans undonePlans) edits() map[plannedObject][]diff.Field {
 	isEdit := func(f diff.Field) bool { return f.By == diff.ByConfig && !value.Equal(f.Desired, f.Recorded) }
 	edits := map[plannedObject][]diff.Field{}
-	err := st.Read(ctx, func(v record.View) error {
-		for _, run := range lists.Filter(runs, ranPlan) {
-			p, err := plan.LoadUsable(v, run.Plan)
-			if p == nil {
-				return err
-			}
-			for _, it := range lists.Where(p.Items, isUpdate) {
-				object := objectOf(it)
-				edits[object] = append(edits[object], lists.Filter(it.Fields, isEdit)...)
-			}
+	for _, u := range plans {
+		if u.run.Refused {
+			continue
 		}
-		return nil
-	})
-	return edits, err
+		if u.isLost() {
+			break
+		}
+		for _, it := range lists.Where(u.plan.Items, isUpdate) {
+			object := objectOf(it)
+			edits[object] = append(edits[object], lists.Filter(it.Fields, isEdit)...)
+		}
+	}
+	return edits
 }

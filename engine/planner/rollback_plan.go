@@ -99,7 +99,8 @@ type rollbackPlanner struct {
 	RollbackTarget
 	touched  map[string]bool // the IDs in the journal of the undone runs, and of those that Target only partly undid
 	restores map[string]int  // by ID: the replaced generation that becomes current again
-	started  startedItems    // only for an automatic rollback
+	plans    undonePlans
+	started  startedItems // only for an automatic rollback
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
@@ -125,11 +126,12 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err != nil {
 		return nil, err
 	}
+	b.plans, err = readUndonePlans(ctx, env.Store, target.Undone)
+	if err != nil {
+		return nil, err
+	}
 	if !target.Requested {
-		b.started, err = readStartedItems(ctx, env.Store, target.Undone, steps)
-		if err != nil {
-			return nil, err
-		}
+		b.started = b.plans.startedItems(steps)
 	}
 	leftSteps, err := stepsOf(ctx, env.Store, stack, record.PartlyUndone(target.Runs, target.Target.ID)...)
 	if err != nil {
@@ -173,9 +175,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := m.noteRejectedTarget(ctx, p); err != nil {
 		return nil, err
 	}
-	if err := m.noteLostManualFixes(ctx, p); err != nil {
-		return nil, err
-	}
+	m.noteLostManualFixes(p)
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
 	}
@@ -236,7 +236,7 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 	}
 	if it.Action == action.Update {
 		m.noteSkippedReader(ctx, it, s)
-		m.guardRepairs(ctx, it, s)
+		m.guardRepairs(it, s)
 	}
 	if isPublished && slices.Contains(it.Needs, plan.GrantOverwrite) {
 		it.Also(words.RollbackOverwritesToPublish.With())
@@ -272,12 +272,12 @@ func outsideChangeMessage(f diff.Field, schema *resource.Schema) words.Message {
 }
 
 // guardRepairs requires approval by name before a rollback overwrites a value that the undone runs did not write.
-func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subject) {
+func (m *maker) guardRepairs(it *plan.Item, s *decide.Subject) {
 	for _, f := range s.ChangedSince(it) {
 		// Check the earlier plans, because a record keeps only its last unfinished write, and several runs may have
 		// failed.
 		isExplained := func(p *plan.Plan, earlier *plan.Item) bool { return explains(p, earlier, f) }
-		if !m.plannedEarlier(ctx, it.ID, isExplained) {
+		if !m.back.plans.haveItem(it.ID, isExplained) {
 			it.Need(plan.GrantOverwrite)
 			it.Also(outsideChangeMessage(f, s.Provider.Schema()))
 		}
@@ -289,28 +289,10 @@ func (m *maker) guardRepairs(ctx context.Context, it *plan.Item, s *decide.Subje
 	}
 	m.guardQuestionMarks(it)
 	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Why.Has(words.TakesIn) }
-	if len(it.Leaves) > 0 && m.plannedEarlier(ctx, it.ID, tookIn) {
+	if len(it.Leaves) > 0 && m.back.plans.haveItem(it.ID, tookIn) {
 		it.Need(plan.GrantOverwrite)
 		it.Also(words.RollbackRevokesTakenIn.With())
 	}
-}
-
-// plannedEarlier reports whether the plan of an undone run has a matching item for a resource.
-func (m *maker) plannedEarlier(ctx context.Context, id string, match func(*plan.Plan, *plan.Item) bool) (found bool) {
-	m.fail(m.env.Store.Read(ctx, func(v record.View) error {
-		for _, run := range m.back.Undone {
-			p, err := plan.LoadUsable(v, run.Plan)
-			if err != nil {
-				return err
-			}
-			if p == nil { // A plan that is pruned or damaged explains nothing.
-				continue
-			}
-			found = found || p.Any(func(it *plan.Item) bool { return it.ID == id && match(p, it) })
-		}
-		return nil
-	}))
-	return found
 }
 
 // explains reports whether an item of the earlier plan p shows that Reclaim wrote a field's live value. Either the item

@@ -1,8 +1,6 @@
 package planner
 
 import (
-	"context"
-	"fmt"
 	"slices"
 
 	"reclaim/engine/diff"
@@ -25,25 +23,17 @@ type startedItem struct {
 // startedItems are the items that the undone runs have worked on, by physical ID, since a move changes the logical ID.
 type startedItems map[string][]startedItem
 
-// readStartedItems loads the items that the runs started. It returns none if a plan is pruned or damaged, because that
-// plan's run may have sent anything.
-func readStartedItems(ctx context.Context, st record.Store, runs []record.Execution, steps []record.Step) (startedItems, error) {
-	started := startedItems{}
-	err := st.Read(ctx, func(v record.View) error {
-		for _, run := range lists.Filter(runs, func(e record.Execution) bool { return e.Plan != "" }) {
-			p, err := plan.LoadUsable(v, run.Plan)
-			if p == nil {
-				clear(started)
-				return err
-			}
-			started.add(p, lists.Filter(steps, func(s record.Step) bool { return s.Execution == run.ID }))
-		}
+// startedItems returns the items that the runs started, according to their journal. It returns none if a plan is pruned
+// or damaged, because that plan's run may have sent anything.
+func (plans undonePlans) startedItems(steps []record.Step) startedItems {
+	if slices.ContainsFunc(plans, undonePlan.isLost) {
 		return nil
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read the plans of the runs to undo: %w", err)
 	}
-	return started, nil
+	started := startedItems{}
+	for _, u := range plans {
+		started.add(u.plan, lists.Filter(steps, func(s record.Step) bool { return s.Execution == u.run.ID }))
+	}
+	return started
 }
 
 func (started startedItems) add(p *plan.Plan, steps []record.Step) {
