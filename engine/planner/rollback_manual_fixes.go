@@ -38,7 +38,9 @@ func losesManualFix(restored diff.Field, edits []diff.Field) bool {
 	first := edits[i]
 	// Without a recorded value, the edit may only have spelled out the service's default.
 	copiedFix := first.Verdict == diff.Match && !first.Recorded.IsNil()
-	return (copiedFix || first.OverwritesByEdit()) && value.Equal(first.Recorded, restored.Desired)
+	// An unknown value refers to a revision that the rollback recreates, such as the earlier task definition.
+	restoresReplaced := restored.Verdict == diff.Unknown || value.Equal(first.Recorded, restored.Desired)
+	return (copiedFix || first.OverwritesByEdit()) && restoresReplaced
 }
 
 // A plannedObject identifies an item's object across plans. The logical ID does not, because a move changes it.

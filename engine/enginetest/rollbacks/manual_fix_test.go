@@ -2,13 +2,18 @@ package rollbacks
 
 import (
 	"testing"
+	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/words"
+	"reclaim/providers/awssim"
 )
 
-const parameterType = "AWS::SSM::Parameter"
+const (
+	parameterType      = "AWS::SSM::Parameter"
+	taskDefinitionType = "AWS::ECS::TaskDefinition"
+)
 
 // S24
 func TestARollbackWarnsIfItRestoresAValueThatWasFixedByHand(t *testing.T) {
@@ -23,6 +28,39 @@ func TestARollbackWarnsIfItRestoresAValueThatWasFixedByHand(t *testing.T) {
 				result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
 				w.wantLevel("bad")
 				if !says(back.Plan.Notes, warning) || !says(result.Notes, warning) {
+					w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
+				}
+			})
+		})
+	}
+}
+
+// S24. The rollback recreates the task definition, so its plan does not know the value that the service returns to.
+func TestARollbackWarnsIfItRecreatesARevisionThatWasReplacedByHand(t *testing.T) {
+	const template = `Parameters: {Image: {Type: String}}
+Resources:
+  Cluster: {Type: AWS::ECS::Cluster}
+  Task:
+    Type: AWS::ECS::TaskDefinition
+    Properties: {Family: web, ContainerDefinitions: [{Name: web, Memory: 128, Image: !Ref Image}]}
+  Service: {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref Task}}`
+	warning := words.RollbackLosesManualFix.With("Service", "TaskDefinition")
+	for name, isFixedByHand := range map[string]bool{"after a hotfix": true, "without a hotfix": false} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.deploy(template, "Image=bad")
+				if isFixedByHand {
+					w.Must(w.Cloud.Do(awssim.Action{Op: "CreateResource", Params: map[string]any{
+						"TypeName":     taskDefinitionType,
+						"DesiredState": `{"Family": "web", "ContainerDefinitions": [{"Name": "web", "Image": "hotfix"}]}`,
+					}}))
+					time.Sleep(time.Hour)
+					w.setOutside("AWS::ECS::Service", "TaskDefinition", w.objects(taskDefinitionType)[1].ID)
+				}
+
+				back := w.planRollback(w.deploy(template, "Image=next"))
+				result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
+				if says(back.Plan.Notes, warning) != isFixedByHand || says(result.Notes, warning) != isFixedByHand {
 					w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
 				}
 			})
