@@ -15,6 +15,8 @@ func TestOnlyWhatAReadShowsTellsSiblingsApart(t *testing.T) {
 		{Name: "Protocol", Type: resource.TString, Equal: resource.FoldCase, Default: value.Of("tcp")},
 		{Name: "Note", Type: resource.TString},
 		{Name: "Serial", Type: resource.TInt, WriteOnly: true},
+		{Name: "Pin", Type: resource.TString, Sensitive: true},
+		{Name: "Document", Type: resource.TJSON},
 		{Name: "Logins", Type: resource.TList, Elem: &resource.Field{Type: resource.TObject, Fields: []resource.Field{
 			{Name: "Password", Type: resource.TString, WriteOnly: true},
 		}}},
@@ -34,6 +36,9 @@ func TestOnlyWhatAReadShowsTellsSiblingsApart(t *testing.T) {
 		{"write-only", "Serial", value.Of(1), value.Of(2), true},
 		{"write-only inside", "Logins", login("one"), login("two"), true},
 		{"a secret", "Note", value.Of("one").AsSensitive(), value.Of("two"), true},
+		{"a masked property", "Pin", value.Of("one"), value.Of("two"), true},
+		{"another document", "Document", login("one"), login("two"), false},
+		{"set on one side only", "Note", value.Value{}, value.Of("one"), true},
 	} {
 		a, b := value.Map{}.With(c.param, c.a), value.Map{}.With(c.param, c.b)
 		if Confusable(schema, a, b, fakes.Sealer()) != c.confusable || Confusable(schema, b, a, fakes.Sealer()) != c.confusable {

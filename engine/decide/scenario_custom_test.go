@@ -101,6 +101,10 @@ func TestALeftoverWithADefaultIDGetsNoDelete(t *testing.T) {
 		plans("retain")
 	s.when("the resource is removed too", generation(3, "new")).plans(deletes)
 	s.when("its delete has begun", stays, status(record.Deleting)).plans(deletes)
+	isLeftover := func(o outcome) any { return o.IsLeftoverDefaultID() }
+	s.when("a deploy finds it", stays).has(isLeftover, true)
+	s.when("its policy retains it anyway", stays, replacePolicy("Retain")).has(isLeftover, false)
+	s.when("a rollback removes it", stays, createdBy(lastRun), rollingBack).has(isLeftover, false)
 }
 
 // S23

@@ -152,6 +152,9 @@ func TestAnEarlierDeployReclaimsOnlyTheVeryObjectThatWasRetained(t *testing.T) {
 
 	s = given(t, assignedID, asOfFirstRun, generation(1, "old", retained))
 	s.when("its successor fits").plans("noop")
+	s.when("its successor is gone, and a predecessor is left", gone, declares("Name: old"),
+		generation(0, "older", status(record.Retired))).
+		omits(words.ReclaimsRetained)
 	s.when("its successor does not fit", had("Shape: square")).plans(replaces).has(physical, "id-old")
 	s.when("a rollback undoes its successor", createdBy(lastRun), rollingBack).plans(replaces).has(physical, "id-old")
 	s.when("its successor is not ours", had("Shape: square"), recreatedOutside).plans("blocked: foreign").reads("id-orders")

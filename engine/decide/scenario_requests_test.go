@@ -51,6 +51,8 @@ func TestOnlyARealRetryClearsAFailedRequest(t *testing.T) {
 	s.when("the read matches the template").plans("update").has(remedy, decide.NoRemedy).says(words.UpdateFailed)
 	s.when("a value is edited", declares("Size: 5")).has(remedy, decide.Resend).omits(words.HalfMadeAgain)
 	s.when("the edit needs no call", declares("Note: a"), needsNoCall("Note")).has(remedy, decide.NoRemedy)
+	s.when("a rollout is owed", rollouts, updatePolicy("Roll: true"), owesRollout, failedUpdate("Size: 4")).
+		has(remedy, decide.Resend)
 	s.when("only a tag is edited", declares("Tags: {commit: b}")).has(remedy, decide.NoRemedy).sends()
 	s.when("the resource has only moved", movedFrom("Sales"), tagsBehind).has(remedy, decide.NoRemedy)
 	s.when("a create-only value may change", dependsOn("Role"), with("Role", resized),
@@ -92,6 +94,11 @@ func TestAnAcceptedFailureNamesTheValuesThatNoReadConfirms(t *testing.T) {
 	s.when("that value is edited again", declares("Code: v3")).has(unconfirmed, "")
 	s.when("a readable value is missing", live("Size: 3")).has(unconfirmed, "")
 	s.when("our tags are missing", movedFrom("Sales"), tagsBehind).has(unconfirmed, "")
+	s.when("a create-only value may change", dependsOn("Role"), with("Role", resized),
+		declares("Shape: {Fn::GetAtt: Role.Hash}")).
+		has(unconfirmed, "Code")
+	given(t, tracked, recorded("Code: v1"), failedUpdate("Code: null")).when("a write-only value was being removed").
+		has(unconfirmed, "Code")
 }
 
 // S88

@@ -3,6 +3,7 @@ package decide_test
 import (
 	"errors"
 	"testing"
+	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
@@ -44,6 +45,9 @@ func TestARollbackCreatesNothingButRevisions(t *testing.T) {
 	s = s.and(revision, assignedID)
 	s.when("a revision is gone", brandNew).plans("create").says(words.RollbackRecreates)
 	s.when("a revision has moved", brandNew, sibling("Sales", removed, movedFrom("Orders"))).says(words.RollbackMovedOn)
+	s.when("a revision has moved to a stack that CloudFormation now manages", brandNew,
+		sibling("Sales", inOtherStack, movedFrom("Orders"), dropped(record.WhyHandedOver, time.Minute))).
+		plans(notRolledBack)
 	s.when("a retained revision is unproven", retained, untagged).plans("create")
 	s.when("another resource has that revision", retained, sibling("Sales", recordedOutput("Id: id-orders"))).
 		plans("blocked: claimed twice")
@@ -104,6 +108,12 @@ func TestARollbackLeavesUnrelatedDrift(t *testing.T) {
 	s.when("no update is unfinished", assignedID).plans("noop")
 	given(t, rollingBack, witnessed).when("others would adopt an outside version", liveOutput("Hash: h2")).sends("PutCode")
 	given(t, live("Size: 9")).when("the command is a deploy").sends("PutSize")
+
+	recreating := func(copies resource.Copies) setup {
+		return afterStart(func(w *world) { w.shared.SetRequested(map[string]resource.Copies{"Orders": copies}) })
+	}
+	s.when("a recreated version would publish the value", recreating(resource.Copies{})).sends("PutSize")
+	s.when("that version does not copy the value", recreating(resource.Copies{Except: []string{"Size"}})).plans("noop")
 
 	unsent := func(path value.Path) setup {
 		return afterStart(func(w *world) {

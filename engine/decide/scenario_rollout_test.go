@@ -176,6 +176,8 @@ func TestAnUnsupportedSafeguardNeedsApprovalWhereItWouldApply(t *testing.T) {
 	s.when("an object is updated", resized).plans("update").has(guardsSize, false).has(guardsShape, true)
 	s.when("a predecessor is used again", predecessor(), declares("Name: old")).plans(replaces)
 	given(t).when("there is no safeguard").has(guardsShape, false)
+	given(t, rollouts, updatePolicy("Swap: true")).when("an edit swaps the object").
+		has(guards(diff.Field{Path: "Size", Immutable: true}), true).has(guardsShape, false)
 
 	s = given(t, updatePolicy("Unknown: true"))
 	s.when("a policy guards a replacement", retyped).plans("replace needs replace, unguarded")

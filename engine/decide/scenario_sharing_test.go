@@ -62,6 +62,9 @@ func TestARuleIsSharedOnlyWithItsDeclaredOwners(t *testing.T) {
 	s.when("an open create has made the rule", twin(unanswered), tag(resource.TagNonce, "nonce-twin")).
 		says(words.SharesWith)
 	s.when("an open create has not made it", twin(unanswered)).plans("blocked: foreign")
+	s.when("another stack's Orders was creating it", twin(inOtherStack, logicalID("Orders"), unanswered),
+		tag(resource.TagNonce, "nonce-twin")).
+		says(words.SharesWith)
 	ourStore := tag(resource.TagStore, fakes.Store)
 	ourStack := tag(resource.TagStack, fakes.Stack.String())
 	s.when("our stack has tagged the rule", ourStore, ourStack).plans("reclaim needs reclaim")
@@ -108,6 +111,10 @@ func TestOnlyOneOwnerWritesTheDescriptionOfASharedRule(t *testing.T) {
 	s.when("we created the rule", twin()).sends("PutNote")
 	s.when("another resource created it", twin(), joinedLater).plans("noop")
 	s.when("we edit that description", twin(), joinedLater, declares("Note: new")).sends()
+	s.when("our description is not known yet", twin(), joinedLater, with("Role", brandNew, assignedID),
+		declares("Note: {Ref: Role}")).
+		has(func(o outcome) any { return o.Look.Obs.Params.Text("Note") }, "theirs")
+	s.when("our description was a secret", joinedLater, recorded("Note: "+password), declares("Note: theirs")).sends()
 	s.when("the creator has left", joinedLater).plans("noop")
 	s.when("we then edit the description", joinedLater, declares("Note: new")).sends("PutNote")
 	s.when("the group lists the rule", with("Group", had(roundRule))).plans("noop")
@@ -122,6 +129,8 @@ func TestARollbackDropsAShareWithoutClosingAPort(t *testing.T) {
 	s.when("the run has made the rule", listedAgain).plans(deletes)
 	s = s.and(untagged)
 	s.when("the earlier template lacks the rule").plans(deletes)
+	s.when("the plan expects the group to list the rule again", listedAgain, func(w *world) { w.run = nil }).
+		plans(deletes)
 	s.when("the group should list the rule", listedAgain).plans(notRolledBack)
 	s.when("the share has no nonce", listedAgain, noNonce).plans(notRolledBack)
 	s.when("another group should list it", listedAgain, with("Group", had("Name: other"))).plans(deletes)

@@ -73,3 +73,11 @@ func TestAPlanSaysWhenAnEditOverwritesAnOutsideChange(t *testing.T) {
 	says(s.when("our create has stored it").with(justCreated), false)
 	says(s.when("nothing was deployed yet").with(func(in *diff.Input) { in.Deployed = false }), false)
 }
+
+// S66
+func TestAnUpdateRepeatsAnIgnoredValueOnlyIfItCan(t *testing.T) {
+	deployed(t, "Plain: a").ignoring("Plain").reads("Plain: x").when("the value is ordinary").sends("Plain: x")
+	deployed(t, "Engine: a").ignoring("Engine").reads("Engine: x").when("the value is create-only").sends("Engine: a")
+	deployed(t, "Plain: "+reference).ignoring("Plain").reads("Plain: masked").when("the read hides a secret").
+		sends("Plain: " + reference)
+}

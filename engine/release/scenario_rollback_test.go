@@ -64,7 +64,7 @@ func TestARefusedRetryDoesNotPutAReleaseBackOverItsHotfix(t *testing.T) {
 }
 
 // S24
-func TestOnlyTheRefusedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
+func TestOnlyAnUnappliedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
 	when := rule(t, func(s *store) bool {
 		_, found := release.UnappliedRollback(s, s.of(db), "db2")
 		return found
@@ -73,6 +73,17 @@ func TestOnlyTheRefusedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
 	when("that rollback had --only", false,
 		rollback("db3", "db2", "db1", refused, func(e *record.Execution) { e.Only = []string{"Table"} }))
 	when("the next deploy was refused", false, deploy("db3", refused))
+	when("its rollback has run", false, rollback("db3", "db2", "db1", noRelease))
+
+	ofRelease := func(run string) option { return func(e *record.Execution) { e.Release.Undoes = run } }
+	when("its release was rolled back in the other stack", true, deploy("web2"),
+		rollback("web3", "web2", "web1", ofRelease("web2")))
+	when("that release had no change for this stack", false, changing("db2", nothingDone), deploy("web2"),
+		rollback("web3", "web2", "web1", ofRelease("web2")))
+	when("a later release was rolled back there", false, deploy("web2"), deploy("web3"),
+		rollback("web4", "web3", "web2", ofRelease("web3")))
+	when("the rolled-back run had no release", false, deploy("web3", noRelease),
+		rollback("web4", "web3", "web1", ofRelease("web3")))
 }
 
 // S24
@@ -111,10 +122,25 @@ func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
 		}
 		return runs[target].ID
 	})
+	readsImage := func(id string) option {
+		return func(e *record.Execution) {
+			e.Basis.Answers = []resource.Answered{
+				answer(resource.Lookup{Kind: resource.LookupParameter, Name: "/image"}, "", id),
+				answer(resource.Lookup{Kind: resource.LookupParameter, Name: "/size"}, "", "large"),
+			}
+		}
+	}
 	blocked := deploy("db3", deletesBlocked)
 	repeat := deploy("db4", source("db3"))
 	when("the run only finishes the deletes", "db1", blocked, repeat)
 	when("it repeats the first deploy", "", withoutFirstDeploy(db), blocked, repeat)
+	when("the run is of another commit", "db3", blocked,
+		deploy("db4", source("db3"), func(e *record.Execution) { e.Basis.Git.Commit = "b" }))
+	when("the run has failed in an update", "db3", blocked, deploy("db4", source("db3"), failed))
+	when("the run has read another SSM value", "db3", deploy("db3", deletesBlocked, readsImage("ami-1")),
+		deploy("db4", source("db3"), readsImage("ami-2")))
+	when("the run has read the same SSM value", "db1", deploy("db3", deletesBlocked, readsImage("ami-1")),
+		deploy("db4", source("db3"), readsImage("ami-1")))
 	when("an earlier attempt was complete in this stack", "db2", deploy("db2"), deploy("web2", failed),
 		blocked, deploy("web3"), repeat)
 }

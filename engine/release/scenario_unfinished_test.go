@@ -59,6 +59,10 @@ func TestAPlanWithoutChangesIsStoredOnlyIfItFinishesARequest(t *testing.T) {
 	when("its release's rollback can never start", true, deploy("web2"),
 		refusedFor(plan.Item{Action: action.Blocked, Reason: verdict.NotRolledBack}))
 	when("that rollback only lacks an approval", false, deploy("web2"), refusedFor(plan.Item{Action: action.Delete}))
+	when("that rollback's plan is pruned", false, deploy("web2"), refusedFor(plan.Item{}),
+		func(s *store) { clear(s.plans) })
+	when("that rollback was of one stack", false, deploy("web2"),
+		refusedFor(plan.Item{Action: action.Blocked, Reason: verdict.NotRolledBack}), changing("web3", noRelease))
 	when("a destroy has failed", false, deploy("web2", verb(record.VerbDestroy), failed))
 	when("the stack is pending", true, deploy("db2", webPending))
 	rule(t, isStored(db, unchanged))("another stack is pending", false, deploy("db2", webPending))
