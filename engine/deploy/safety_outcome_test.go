@@ -1,0 +1,128 @@
+package deploy
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+)
+
+// summaryStore keeps the summary with which a run releases its lock.
+type summaryStore struct {
+	situationStore
+	summary *record.Execution
+}
+
+func (s summaryStore) Release(_ context.Context, _ record.Fence, e record.Execution) error {
+	*s.summary = e
+	return nil
+}
+
+// summaryAfter ends a run whose items have these results, and returns what the history says of it.
+func (s *situation) summaryAfter(items ...ItemResult) (summary record.Execution) {
+	s.env.Store = summaryStore{summary: &summary}
+	s.lock.Plan = "saved"
+	s.finish(s.ctx, items, nil)
+	return summary
+}
+
+// S60. Rollbacks, exports and guards rely on these marks to tell which deploy is in service.
+func TestTheHistorySaysHowFarADeployGot(t *testing.T) {
+	after := func(items ...ItemResult) func(string, string, ...premise) {
+		return safetyRule(t, func(s *situation) string {
+			e := s.summaryAfter(items...)
+			marks := []string{fmt.Sprint("exit ", e.Exit)}
+			mark := func(isSet bool, name string) {
+				if isSet {
+					marks = append(marks, name)
+				}
+			}
+			mark(e.CleanUpLeft, "clean-up left")
+			mark(e.DeletesBlocked, "deletes blocked")
+			mark(e.OutputsFailed, "outputs failed")
+			mark(e.Refused, "refused")
+			return strings.Join(marks, ", ")
+		}, ifLive)
+	}
+	outputFails := ifSoFar(func(s *situation) { s.failedOutputs = []string{"Arn"} })
+
+	blocked := after(ItemResult{ID: "Old", Result: event.Blocked})
+	blocked("a delete is blocked", "exit 4, deletes blocked", ifWritten)
+	blocked("an output fails too", "exit 4, deletes blocked", ifWritten, outputFails)
+	blocked("another stack is behind", "exit 4", ifWritten, ifSoFar(func(s *situation) { s.changesLeft = true }))
+	blocked("nothing was changed", "exit 4, deletes blocked, refused")
+	blocked("it ran only to store its template", "exit 4, deletes blocked", ifPlanned(action.Noop))
+	blocked("the delete awaits the end of an import", "exit 4, clean-up left, deletes blocked", ifWritten,
+		ifSoFar(func(s *situation) { s.awaitImport = []record.Ref{{ID: "Old"}} }))
+
+	replicated := after(ItemResult{ID: "Old", Result: event.Skipped, Replicated: true})
+	replicated("a revision still has replicas", "exit 0, clean-up left")
+	replicated("an output fails besides", "exit 1, clean-up left, outputs failed", outputFails)
+
+	skipped := after(ItemResult{ID: "Old", Result: event.Skipped})
+	skipped("a delete is skipped", "exit 4, deletes blocked", ifWritten)
+	skipped("it is kept for another stack", "exit 0, clean-up left", ifSoFar(func(s *situation) { s.awaitedOthers = true }))
+}
+
+func TestADeployThatChangedNothingOwesNoAlarmWatch(t *testing.T) {
+	when := safetyRule(t, func(s *situation) bool {
+		s.lock.Basis.NeedsWatch = true
+		return s.summaryAfter().Basis.NeedsWatch
+	})
+	when("it has written something", true, ifWritten)
+	when("it has not", false)
+}
+
+func TestADeployHasChangesLeftWhileAStackThatItAwaitsIsBehind(t *testing.T) {
+	when := safetyRule(t, func(s *situation) bool { return s.deployment.hasChangesLeft() }, ifLive)
+	when("no stack is behind", false)
+	when("one is", true, ifSoFar(func(s *situation) { s.deployment.others.behind = "billing" }))
+}
+
+func TestAReplacementThatChangedNothingIsNotCountedAsDone(t *testing.T) {
+	unchanged := ItemResult{ID: "Orders", Action: action.Replace, Result: event.Unchanged}
+	if got := summary(asPlanned([]ItemResult{unchanged}), ""); got != "1 unchanged" {
+		t.Errorf("alone: got %q", got)
+	}
+	oldDeleted := ItemResult{ID: "Orders", Action: action.Delete, Result: event.Done}
+	if got := summary(asPlanned([]ItemResult{unchanged, oldDeleted}), ""); got != "1 done" {
+		t.Errorf("with the delete of the old object: got %q", got)
+	}
+}
+
+// S62
+func TestAnIncompleteDeployKeepsOnlyTheOutputsThatAreStillTrue(t *testing.T) {
+	with := func(export string, source record.Ref) func(string, string, ...premise) {
+		return safetyRule(t, func(s *situation) string {
+			d := s.deployment
+			d.stored.list = []plan.Output{{Name: "Arn", Export: "shop", Value: value.Of("stored")}}
+			d.stored.sources = map[string][]record.Ref{"Arn": {source}}
+			d.outputSources = map[string][]record.Ref{}
+			resolved := []plan.Output{{Name: "Arn", Export: export, Value: value.Of("resolved")}}
+			unresolved := []template.ResolvedOutput{{Name: "Arn", Value: value.Wait("Orders.Arn")}}
+			return d.partialOutputs(resolved, unresolved, "Logs")[0].Value.Reveal()
+		}, ifRecorded("Orders"))
+	}
+	current := record.Ref{ID: "Orders", Gen: 2}
+	with("shop", current)("its resource is unchanged", "stored")
+	with("shop", record.Ref{ID: "Orders", Gen: 1})("an earlier run has replaced its resource", "resolved")
+	with("sales", current)("its export is renamed", "resolved")
+}
+
+// A summary that the store refuses as too large would leave the stack locked.
+func TestOutputsThatDoNotFitIntoASummaryAreLeftOut(t *testing.T) {
+	with := func(size int) func(string, bool, ...premise) {
+		return safetyRule(t, func(s *situation) bool {
+			return s.keptOutputs([]plan.Output{{Name: "Text", Value: value.Of(strings.Repeat("x", size))}}) != nil
+		})
+	}
+	with(10)("they are small", true)
+	with(maxOutputs)("they are too large", false)
+}
