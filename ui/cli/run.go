@@ -241,12 +241,14 @@ func (r *runReport) reportAdvice(advice command.Advice) {
 		return
 	}
 	r.sel.result.Advice = advice
+	isInOutcome := false // The outcome of a single stack ends with the advice, but a stack that never ran has no outcome.
 	for _, run := range r.ended {
+		isInOutcome = !r.several && run.Result != nil
 		if run.SharesAdvice() { // Its reply has this very result, and is encoded at the command's end.
 			run.Result.SetAdvice(advice)
 		}
 	}
-	if r.several {
+	if !isInOutcome {
 		r.rep.text += r.page().Advice(advice)
 	}
 }
