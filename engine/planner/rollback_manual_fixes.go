@@ -1,10 +1,12 @@
 package planner
 
 import (
+	"context"
 	"slices"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -13,12 +15,19 @@ import (
 
 // noteLostManualFixes warns of each value that the rollback restores although somebody had replaced that value in AWS
 // before the undone runs. The earlier template's value may be the very fault that the manual change fixed (S24).
-func (m *maker) noteLostManualFixes(p *plan.Plan) {
+func (m *maker) noteLostManualFixes(ctx context.Context, p *plan.Plan) error {
+	ids := record.PartlyUndone(m.back.Runs, m.back.Target.ID)
+	partlyUndone := lists.Filter(m.back.Runs, func(run record.Execution) bool { return slices.Contains(ids, run.ID) })
+	earlierPlans, err := readUndonePlans(ctx, m.env.Store, partlyUndone)
+	if err != nil {
+		return err
+	}
+	earlierEdits := earlierPlans.edits()
 	edits := m.back.plans.edits()
 	for _, it := range lists.Where(p.Items, isUpdate) {
 		var lost []value.Path
 		for _, restored := range lists.Filter(it.Fields, diff.Field.Changes) {
-			if losesManualFix(restored, edits[objectOf(it)]) {
+			if losesManualFix(restored, edits[objectOf(it)], earlierEdits[objectOf(it)]) {
 				lost = append(lost, restored.Path)
 			}
 		}
@@ -26,11 +35,15 @@ func (m *maker) noteLostManualFixes(p *plan.Plan) {
 			p.Note(words.RollbackLosesManualFix.With(it.ID, plan.JoinPaths(lost)))
 		}
 	}
+	return nil
 }
 
 // losesManualFix reports whether the first edit of a restored field found a manual change in AWS. Later edits show
 // nothing, because the live value may by then be the work of an undone run.
-func losesManualFix(restored diff.Field, edits []diff.Field) bool {
+//
+// earlier are the edits of the runs that the rollback's target has only partly undone. After a failed edit, a plan cannot
+// tell a manual value from that edit's result. The value is still manual if the failed edit had already found it.
+func losesManualFix(restored diff.Field, edits, earlier []diff.Field) bool {
 	i := slices.IndexFunc(edits, func(edit diff.Field) bool { return edit.Path == restored.Path })
 	if i < 0 {
 		return false
@@ -38,9 +51,14 @@ func losesManualFix(restored diff.Field, edits []diff.Field) bool {
 	first := edits[i]
 	// Without a recorded value, the edit may only have spelled out the service's default.
 	copiedFix := first.Verdict == diff.Match && !first.Recorded.IsNil()
+	foundSameFix := func(edit diff.Field) bool {
+		isSameValue := edit.Path == first.Path && edit.Observed.IsSet() && value.Equal(edit.Observed, first.Observed)
+		return isSameValue && edit.OverwritesByEdit()
+	}
+	foundFix := copiedFix || first.OverwritesByEdit() || slices.ContainsFunc(earlier, foundSameFix)
 	// An unknown value refers to a revision that the rollback recreates, such as the earlier task definition.
 	restoresReplaced := restored.Verdict == diff.Unknown || value.Equal(first.Recorded, restored.Desired)
-	return (copiedFix || first.OverwritesByEdit()) && restoresReplaced
+	return foundFix && restoresReplaced
 }
 
 // A plannedObject identifies an item's object across plans. The logical ID does not, because a move changes it.

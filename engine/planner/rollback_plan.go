@@ -175,7 +175,9 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := m.noteRejectedTarget(ctx, p); err != nil {
 		return nil, err
 	}
-	m.noteLostManualFixes(p)
+	if err := m.noteLostManualFixes(ctx, p); err != nil {
+		return nil, err
+	}
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
 	}

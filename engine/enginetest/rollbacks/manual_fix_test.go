@@ -12,6 +12,7 @@ import (
 
 const (
 	parameterType      = "AWS::SSM::Parameter"
+	serviceType        = "AWS::ECS::Service"
 	taskDefinitionType = "AWS::ECS::TaskDefinition"
 )
 
@@ -44,23 +45,46 @@ Resources:
     Type: AWS::ECS::TaskDefinition
     Properties: {Family: web, ContainerDefinitions: [{Name: web, Memory: 128, Image: !Ref Image}]}
   Service: {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref Task}}`
-	warning := words.RollbackLosesManualFix.With("Service", "TaskDefinition")
-	for name, isFixedByHand := range map[string]bool{"after a hotfix": true, "without a hotfix": false} {
-		t.Run(name, func(t *testing.T) {
+	fixByHand := func(w world) {
+		w.Must(w.Cloud.Do(awssim.Action{Op: "CreateResource", Params: map[string]any{
+			"TypeName":     taskDefinitionType,
+			"DesiredState": `{"Family": "web", "ContainerDefinitions": [{"Name": "web", "Image": "hotfix"}]}`,
+		}}))
+		time.Sleep(time.Hour)
+		w.setOutside(serviceType, "TaskDefinition", w.objects(taskDefinitionType)[1].ID)
+	}
+	// failing deploys a release whose update of the service fails, and whose automatic rollback does not finish.
+	failing := func(kind awssim.FaultKind, times, exit int) func(world) {
+		return func(w world) {
+			w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: serviceType, Kind: kind,
+				Code: "GeneralServiceException", Times: times})
+			w.failAndRollBack(w.plan(template, "Image=failing"), exit)
+			time.Sleep(time.Hour)
+		}
+	}
+	for _, c := range []struct {
+		name   string
+		before []func(world)
+		warns  bool
+	}{
+		{"nothing was fixed", nil, false},
+		{"the service has a hotfix", []func(world){fixByHand}, true},
+		{"the circuit breaker has returned to the hotfix",
+			[]func(world){fixByHand, failing(awssim.RolledBack, 1, deploy.ExitBlocked)}, true},
+		{"a failed release has replaced the hotfix",
+			[]func(world){fixByHand, failing(awssim.NotStabilized, 2, deploy.ExitError)}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
 			inWorld(t, func(w world) {
 				w.deploy(template, "Image=bad")
-				if isFixedByHand {
-					w.Must(w.Cloud.Do(awssim.Action{Op: "CreateResource", Params: map[string]any{
-						"TypeName":     taskDefinitionType,
-						"DesiredState": `{"Family": "web", "ContainerDefinitions": [{"Name": "web", "Image": "hotfix"}]}`,
-					}}))
-					time.Sleep(time.Hour)
-					w.setOutside("AWS::ECS::Service", "TaskDefinition", w.objects(taskDefinitionType)[1].ID)
+				for _, step := range c.before {
+					step(w)
 				}
 
 				back := w.planRollback(w.deploy(template, "Image=next"))
 				result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
-				if says(back.Plan.Notes, warning) != isFixedByHand || says(result.Notes, warning) != isFixedByHand {
+				warning := words.RollbackLosesManualFix.With("Service", "TaskDefinition")
+				if says(back.Plan.Notes, warning) != c.warns || says(result.Notes, warning) != c.warns {
 					w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
 				}
 			})
