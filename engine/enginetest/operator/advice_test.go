@@ -227,10 +227,12 @@ func (c commit) hasOutdatedEntry() bool {
 }
 
 // hasEntryBetweenRecords reports whether both ends of an entry under moved: are deployed. Only a person knows which one to keep.
+// An entry for a rename within a stack names no stack, so it applies to that logical ID in every stack.
 func (op *operator) hasEntryBetweenRecords() bool {
 	deployed := lists.Map(op.records(), record.address)
 	return slices.ContainsFunc(op.repo.head().moved, func(m move) bool {
-		return slices.Contains(deployed, m.from) && slices.Contains(deployed, m.to)
+		isSource := func(a address) bool { return a == m.from || (a.id == m.from.id && !m.crossesStacks()) }
+		return slices.ContainsFunc(deployed, isSource) && slices.Contains(deployed, m.to)
 	})
 }
 
