@@ -77,9 +77,9 @@ CHEAP_PACKAGES = $(filter-out $(call folders,$(COSTLY) ./ui/cli/e2e),$(call fold
 # Of the costly packages, every run includes the tests in these files: the safety rules, the recovery screen, and the
 # other files of engine/deploy that check the most conditions for their time.
 DEPLOY_TOPICS := approval_effect approvals call confirm conflict custom delete_again delete_obstacles delete_outcomes \
-	deploy edits exports forget instance_profile named_resources other_checkout rebuild recover_let_go \
-	refused_delete regression replace restore_policy secret_status shared_successor successor token tombstone_restore \
-	unfinished upsert used_account wait
+	deploy edits exports forget instance_profile named_resources on_demand_reads other_checkout outputs \
+	outside_changes rebuild recover_let_go recover_replace refused_delete regression replace restore_policy \
+	secret_status shared_stacks shared_successor successor token tombstone_restore unfinished upsert used_account wait
 CORE_FILES := engine/deploy/safety_*_test.go $(DEPLOY_TOPICS:%=engine/deploy/%_test.go) ui/tui/recovery*_test.go
 CORE_TESTS = $(shell grep -ohE '^func Test[A-Za-z0-9_]+' $(CORE_FILES) | cut -c6- | paste -sd '|' -)
 
