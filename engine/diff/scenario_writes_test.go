@@ -2,6 +2,7 @@ package diff_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"reclaim/engine/diff"
@@ -220,4 +221,16 @@ func TestAComputedHashProvesItsCode(t *testing.T) {
 	s.when("another value is unreadable").declares("Seed: a").recorded("Seed: a").wants("unverified Seed")
 	s.when("the same code has a new location").declares("Code: v2").wants("write Code")
 	s.when("the hash is ignored").reads("Plain: h9").ignoring("Plain").sends("Plain: h1, Count: 1")
+}
+
+// S29. For example, DynamoDB shows the default recovery period only while point-in-time recovery is on.
+func TestADefaultThatAKilledWriteRevealedIsNoOutsideChange(t *testing.T) {
+	overwrites := func(s scenario) bool {
+		next := s.writes("").declares("Logging: {Enabled: false}")
+		return slices.ContainsFunc(next.fields(), diff.Field.OverwritesByEdit)
+	}
+	const enabled = "Logging: {Enabled: true}"
+	s := deployed(t, "Logging: {Enabled: false}").echoed().declares(enabled).sending(enabled)
+	s.when("a member has its default").equal(overwrites(s.reads("Logging: {Enabled: true, Public: false}")), false)
+	s.when("it has another value").equal(overwrites(s.reads("Logging: {Enabled: true, Public: true}")), true)
 }

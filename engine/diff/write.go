@@ -246,8 +246,11 @@ func (r echoBuilder) wrote(param *resource.Field) bool { return r.anyField(param
 // role would copy a manually attached policy into the echo, and hide that drift. p is the place before the write.
 func (r echoBuilder) merge(p place, after value.Value) value.Value {
 	othersAddItems := p.f.Shared || p.want.IsNil()
+	// The service may show a default only once a feature is on, and a killed write of ours may have switched it on.
+	wasUnset := p.want.IsNil() && p.then.IsNil()
+	showsDefault := wasUnset && p.f.Default.IsSet() && value.Equal(after, p.f.Default)
 	switch {
-	case !p.drifted() || r.before.echo.lacks(p.path):
+	case !p.drifted() || r.before.echo.lacks(p.path) || showsDefault:
 		return after
 	case after.Kind() == value.Object && fits(value.Object, p.then, p.read) && !isDocument(p.f):
 		members := value.Map{}
