@@ -57,7 +57,7 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 		earlier := op.releaseOf(c.stack, p.asOf[c.stack])
 		o.source = earlier.source
 		o.back = earlier.after
-		op.checkWayBack(p, earlier, records)
+		op.checkWayBack(o, earlier, records)
 	} else {
 		op.checkMovesHold(p, c.moves, c.source, records)
 	}

@@ -21,11 +21,23 @@ func (op *operator) checkMovesHold(p plan, given []move, source commit, records 
 }
 
 // checkWayBack checks a plan that returns to an earlier release.
-func (op *operator) checkWayBack(p plan, earlier release, records []record) {
+// named is the release that the named run's stack returns to.
+func (op *operator) checkWayBack(o order, named release, records []record) {
+	p := o.shown
 	if slices.Contains(p.notes, words.RollbackLosesManualFix) {
 		fail("a rollback warns of a manual fix that nobody has made", "")
 	}
+	targets := map[string]release{}
+	for stack, run := range p.asOf {
+		if o.args.has("--release") && run != "" { // Each stack then returns to its own previous run.
+			targets[stack] = op.releaseOf(stack, run)
+		}
+	}
 	for _, it := range p.items {
+		earlier, hasOwnTarget := targets[it.stack]
+		if !hasOwnTarget {
+			earlier = named
+		}
 		id := earlier.objects[it.address()]
 		if !op.witness.now.keeps(earlier.after, id) {
 			continue
