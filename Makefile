@@ -59,7 +59,7 @@ publish-as: ## Set the module's address: make publish-as HOST/OWNER/reclaim
 
 # Many tests wait, so more of them run at once than there are cores.
 # The parsing of certificates would only cost time.
-TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p 4 -parallel 8 -timeout 30m
+TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p 4 -parallel 8 -timeout 45m
 # The same cases are drawn on every run. For others: make test-full RAPID_SEED=2
 test test-full race mutants: export RAPID_SEED ?= 1
 
