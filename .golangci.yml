@@ -21,6 +21,7 @@ linters:
     - depguard
     - durationcheck
     - errorlint
+    - forbidigo
     - gocheckcompilerdirectives
     - makezero
     - misspell
@@ -40,8 +41,21 @@ linters:
       - {linters: [errcheck], source: '\b_(, [^=]+)? :?= ', path: '^engine/(enginetest/|.*_test\.go$)'}
       # The first result of errors.AsType is the error that was passed in. exclude-functions cannot name a generic function.
       - {linters: [errcheck], source: '= errors\.AsType\['}
+      # Message codes may be read outside the engine, which only displays them, and by the predicates beside each type.
+      - {linters: [forbidigo], path-except: ^engine/}
+      - {linters: [forbidigo], path: '^engine/(words|enginetest)/|(_test|_codes|/earlier_releases)\.go$'}
+      # Copying a code decides nothing.
+      - {linters: [forbidigo], source: '\bCode: +[\w.]+\.Code\b|\.(Code|NoteCodes) = '}
 
   settings:
+    forbidigo:
+      analyze-types: true
+      forbid:
+        - pattern: '^(words\.Messages\.Has|words\.CodeOfOldNote|plan\.Plan\.(HasNote|NoteCodes))$'
+          msg: &codes messages must not decide behaviour; use a typed field, or a predicate in the type's *_codes.go
+        - pattern: '^(words\.Message|diff\.Field|template\.(Problem|Notice)|cfnexport\.Obstacle|inspect\.Remark|recovery\.Line)\.Code$'
+          msg: *codes
+
     errcheck:
       check-blank: true
       exclude-functions:

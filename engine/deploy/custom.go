@@ -44,7 +44,7 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		return c.orphanDefaultID(ctx)
 	case it.Action == action.Retain:
 		tomb := t.tombstone(c.rec, record.WhyRetained, it.Detail)
-		tomb.Disowned = it.Why.Has(words.Disowned)
+		tomb.Disowned = slices.Contains(t.atStart.Disowned, it.Ref())
 		return c.drop(ctx, tomb, ends(event.Kept, it.Why))
 	case it.DropsOnlyRecord():
 		return c.drop(ctx, nil, ends(event.Done, it.Why))

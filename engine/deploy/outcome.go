@@ -114,11 +114,7 @@ var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRej
 
 // noteRollbackLimits repeats the plan's rollbackLimits, so that the result does not imply that a good release is live.
 func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
-	for i, code := range p.NoteCodes {
-		if slices.Contains(rollbackLimits, code) {
-			o.Notes = append(o.Notes, p.Notes[i])
-		}
-	}
+	o.Notes = append(o.Notes, p.NotesOf(rollbackLimits...)...)
 }
 
 // HasLooseEnds reports whether a release is live, but has left a resource to delete or an output unresolved.

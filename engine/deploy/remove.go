@@ -110,7 +110,7 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	tombstone := t.stayingTombstone(s, record.WhyRetained, it.Detail)
-	tombstone.Disowned = it.Why.Has(words.Disowned)
+	tombstone.Disowned = slices.Contains(t.atStart.Disowned, it.Ref())
 	if s.NoLongerOurs {
 		tombstone = t.tombstone(s.Record, record.WhyNoLongerOurs, it.Detail)
 	}

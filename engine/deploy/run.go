@@ -345,7 +345,7 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return ends(event.Skipped, words.RunStillUsed.With(d.userOf(it.Ref())))
 	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
 		return ends(event.Uncertain, errors.New(it.Detail))
-	case it.Action == action.Blocked && it.Why.Has(words.MoveIfRenamed): // This run may have created the move's target.
+	case it.Action == action.Blocked && it.SuggestsMoveIfRenamed(): // This run may have created the move's target.
 		return ends(event.Blocked, it.Why.Without(words.MoveIfRenamed))
 	case it.Action == action.Blocked:
 		return ends(event.Blocked, errors.New(it.Detail))

@@ -75,6 +75,5 @@ func leftToReplicas(items []ItemResult) int {
 // snapshotWarnings returns the plan's warnings that an alias or stage keeps serving what an item changes or deletes.
 // The run repeats them once the item is done.
 func snapshotWarnings(it *plan.Item) words.Messages {
-	codes := []words.Code{words.RouteStaysServed, words.RevisionStaysBehind, words.StageStaysBehind}
-	return lists.Filter(it.Why, func(m words.Message) bool { return slices.Contains(codes, m.Code) })
+	return it.Why.Only(words.RouteStaysServed, words.RevisionStaysBehind, words.StageStaysBehind)
 }

@@ -24,18 +24,6 @@ type Keep struct {
 	exceptSecrets bool // see keepsSecretBesideChange
 }
 
-// IsKept reports whether the field has an outside change that the deploy leaves alone.
-func (f Field) IsKept() bool { return f.Code == words.FieldKept }
-
-// MayBeKept is like IsKept, but also true if the answer depends on a value that is not known yet.
-func (f Field) MayBeKept() bool { return f.IsKept() || f.Code == words.FieldMayBeKept }
-
-// IsLostWithOld reports whether an update would keep the field's outside change, but a replacement loses it.
-func (f Field) IsLostWithOld() bool { return f.Code == words.FieldLostWithOld }
-
-// OverwritesByEdit reports whether the template has edited a value that was also changed outside Reclaim.
-func (f Field) OverwritesByEdit() bool { return f.Code == words.FieldOverwrites }
-
 // RestoresUnedited reports whether a deploy writes the field only because the live value has left the deployed value.
 func (f Field) RestoresUnedited() bool {
 	return f.Verdict == Differs && value.Equal(f.Recorded, f.Desired) && !f.MayBeKept()

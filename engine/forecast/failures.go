@@ -21,7 +21,7 @@ func (r *row) fail(why words.Message) { r.Outlook.Fails = append(r.Outlook.Fails
 
 // LacksValue reports whether a forecast fails for want of something outside the stack, such as an export.
 func LacksValue(p *plan.Plan) bool {
-	return slices.ContainsFunc(slices.Concat(p.Forecast.Obstacles, p.Items), func(it plan.Item) bool { return it.Outlook.Fails.Has(words.FailsLacksValue) })
+	return slices.ContainsFunc(slices.Concat(p.Forecast.Obstacles, p.Items), func(it plan.Item) bool { return it.Outlook.LacksValue() })
 }
 
 // findFailures gives each change the reasons for which CloudFormation would refuse it.

@@ -120,8 +120,7 @@ func (f *forecaster) noteFreed(rows []*row) {
 			continue
 		}
 		isRenamed := r.Action == action.Replace && !r.keepsName() && !state.Keeps(r.PolicyReplace)
-		isLeftBehind := r.Why.Has(words.ForecastLeftBehind)
-		if isDeleted := r.Action == action.Delete || isRenamed; isDeleted && !isLeftBehind {
+		if isDeleted := r.Action == action.Delete || isRenamed; isDeleted && !r.WouldBeLeftBehind() {
 			f.after.freed[f.object(r, r.schema.Physical(live.Object.Key))] = true
 		}
 	}

@@ -116,12 +116,12 @@ func (f *forecaster) findOpenRules() {
 	}
 	keepsParameters := f.old != nil && value.Equal(value.OfMap(f.old.Parameters), value.OfMap(f.next.Parameters))
 	for _, n := range f.next.Notices {
-		isSame := func(old template.Notice) bool { return old.Code == n.Code && slices.Equal(old.Args, n.Args) }
+		isSame := func(old template.Notice) bool { return old.Equal(n.Message) }
 		switch {
 		case keepsParameters && slices.ContainsFunc(f.old.Notices, isSame):
-		case n.Code == words.RuleNotChecked:
+		case n.IsUncheckedRule():
 			f.addOwnRow(uncheckedRow("Rules."+n.Args[0], templateType, words.ForecastRuleOpen.With()))
-		case n.Code == words.NoBootstrap:
+		case n.IsMissingBootstrap():
 			missing := resource.Lookup{Kind: resource.LookupParameter, Name: f.next.Parameters.Text("BootstrapVersion")}
 			f.addOwnRow(obstacle("BootstrapVersion", parameterType, words.FailsLacksValue.With(words.NothingThere.With(missing))))
 		}

@@ -283,7 +283,7 @@ func (r *row) riskLoss(why words.Message) {
 func (r *row) namesLoss(loss words.Message) bool { return hasMessage(r.Lost, loss) }
 
 func hasMessage(messages words.Messages, wanted words.Message) bool {
-	return slices.ContainsFunc(messages, func(f words.Message) bool { return f.Code == wanted.Code && slices.Equal(f.Args, wanted.Args) })
+	return slices.ContainsFunc(messages, wanted.Equal)
 }
 
 // addUpdateLosses notes what an update destroys, as a shorter retention does, and what a replacement would if it came to that.

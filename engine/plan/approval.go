@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/support/command"
-	"reclaim/engine/words"
 )
 
 // Grant is one kind of approval. An item runs only when it has every grant that it needs. Grant is a separate type from
@@ -118,17 +117,3 @@ func (i *Item) MayUse(g Grant) bool {
 	}
 	return false
 }
-
-// MayAcceptFailure reports whether the item's explanation says that an earlier request failed or may have failed. The
-// user can then accept the resource as it is, with GrantReclaim. That use of the grant is optional and is not listed in
-// Needs, so the grant is never given by default (S88).
-func (i *Item) MayAcceptFailure() bool {
-	keepsObject := i.Action == action.Update || i.Action == action.Reclaim
-	notices := []words.Code{words.UpdateFailed, words.HalfMade, words.HalfMadeKept, words.ForcesDeployment,
-		words.MayForceDeployment, words.MayResend}
-	return keepsObject && slices.ContainsFunc(notices, i.Why.Has)
-}
-
-// CannotRetry reports whether the item's explanation warns that the deploy will end as blocked, unless the user accepts
-// the earlier failure; see MayAcceptFailure.
-func (i *Item) CannotRetry() bool { return i.Why.Has(words.WillBeBlocked) }

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"reclaim/engine/model/action"
-	"reclaim/engine/words"
 )
 
 // Clean-up is the removal of old resources at the end of a deploy. A release does not wait for clean-up, because a
@@ -19,7 +18,7 @@ func (it *Item) IsCleanUp() bool {
 // No approval unblocks it, so a release is complete without it. Otherwise, an imported Lambda version would make every
 // release of its function incomplete until the import is finished.
 func (it *Item) AwaitsImport() bool {
-	return it.Removal && it.Why.Has(words.StillInCloudFormation) && !it.IsSuspectedMove()
+	return it.Removal && it.IsHeldByCloudFormation() && !it.IsSuspectedMove()
 }
 
 // IsLive reports whether the plan has nothing to do, except for clean-up removals that are blocked.

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"slices"
-	"strconv"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/support/command"
@@ -53,36 +52,6 @@ func (i *Item) showsLossOf(later *Item) bool {
 		return true
 	}
 	return !slices.ContainsFunc(later.Lost, func(lost words.Message) bool { return !i.shows(lost) })
-}
-
-// shows reports whether the losses that the item lists include lost, either exactly or as part of a larger loss.
-func (i *Item) shows(lost words.Message) bool {
-	return lost.Code == words.LosesAddress || slices.ContainsFunc(i.Lost, func(shown words.Message) bool {
-		switch {
-		case isWholeData(shown) && isWholeData(lost): // Ignore AWS's count, which may have changed.
-			return shown.Args[0] == lost.Args[0]
-		case isWholeData(shown): // A replacement's loss covers an update's, unless it reuses an earlier generation.
-			return lost.Code == words.LosesByUpdate && i.Action == action.Replace && i.ReturnsTo == 0
-		case shown.Code == words.LosesInside && lost.Code == words.LosesInside: // Only the counts are stable enough to compare.
-			return childrenLost(lost) <= childrenLost(shown)
-		}
-		return shown.Code == lost.Code && slices.Equal(shown.Args, lost.Args)
-	})
-}
-
-func isWholeData(lost words.Message) bool {
-	return (lost.Code == words.LosesData || lost.Code == words.LosesCountedData) && len(lost.Args) > 0
-}
-
-func childrenLost(inside words.Message) int {
-	if len(inside.Args) < 2 {
-		return 0
-	}
-	n, err := strconv.Atoi(inside.Args[1])
-	if err != nil { // Treat an invalid count as no children.
-		return 0
-	}
-	return n
 }
 
 // AskedForOther reports whether an approval given for p would mean something else for newer, an item of a later plan.

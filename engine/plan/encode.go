@@ -52,7 +52,7 @@ func Encode(p *Plan) ([]byte, error) {
 // deletes it. Other plans keep their format, so that the older release can still use them for history and rollbacks.
 func (p *Plan) RequiredFormat() int {
 	asksToKeep := p.Drift.Setting == command.DriftKeep || len(p.Drift.KeepDrift) > 0
-	wouldBeMisread := func(it *Item) bool { return len(it.KeptDrift()) > 0 || it.Why.Has(words.AwaitsDelete) }
+	wouldBeMisread := func(it *Item) bool { return len(it.KeptDrift()) > 0 || it.awaitsAcceptedDelete() }
 	if asksToKeep || p.Any(wouldBeMisread) {
 		return newestFormat
 	}

@@ -210,16 +210,6 @@ func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(
 // DeletesObject reports whether the item deletes an object that exists.
 func (i *Item) DeletesObject() bool { return i.Action == action.Delete && len(i.Calls) > 0 }
 
-// IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its
-// parent.
-func (i *Item) IsRetainedUntilParentGoes() bool {
-	retains := func(policy string) bool {
-		return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
-	}
-	isRetained := retains(i.PolicyDelete) || retains(i.PolicyReplace)
-	return isRetained && i.Why.Has(words.GoesWithParent)
-}
-
 // ExpectedCalls returns the calls that a run will make, assuming that a shared object is still shared by then.
 func (i *Item) ExpectedCalls() []string {
 	if i.CallsIfShared != nil {

@@ -157,17 +157,6 @@ func (p *Plan) Counts() map[action.Kind]int {
 	return c
 }
 
-// Note adds warnings that belong to no item.
-func (p *Plan) Note(messages ...words.Message) {
-	for _, message := range messages {
-		p.Notes = append(p.Notes, message.String())
-		p.NoteCodes = append(p.NoteCodes, message.Code)
-	}
-}
-
-// HasNote reports whether one of the plan's notes has the code.
-func (p *Plan) HasNote(code words.Code) bool { return slices.Contains(p.NoteCodes, code) }
-
 // Secrets filters entries, which is Template.Given or Template.Listed, for the parameters that must be supplied again
 // at deploy time: secrets that the plan has no encrypted copy of, and parameter files that may contain them.
 func (p *Plan) Secrets(entries []string) []string {

@@ -53,9 +53,6 @@ func (p *Plan) HasChanges() bool { return p.Any((*Item).CanRun) }
 // DestroysStack reports whether the plan is a destroy of the stack, rather than of some of its orphans.
 func (p *Plan) DestroysStack() bool { return p.Verb == VerbDestroy && len(p.Removes) == 0 }
 
-// EndsTrial reports whether the plan only drops the records of a stack that CloudFormation still has.
-func (p *Plan) EndsTrial() bool { return p.HasNote(words.TrialEnds) }
-
 // Unchanged reports whether no item can run and none is blocked.
 func (p *Plan) Unchanged() bool {
 	return !p.Any(func(it *Item) bool { return it.Action != action.Noop })

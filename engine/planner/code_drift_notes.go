@@ -19,10 +19,9 @@ func noteCodeThatStays(p *plan.Plan) {
 		for _, note := range acceptedEarlier(it.ID, it.Fields) {
 			p.Note(note)
 		}
-		for _, why := range it.Why { // Copy the warning to the plan, because unchanged items are not displayed.
-			if why.Code == words.RevisionKeepsCode {
-				p.Note(why)
-			}
+		// Copy the warning to the plan, because unchanged items are not displayed.
+		for _, why := range it.Why.Only(words.RevisionKeepsCode) {
+			p.Note(why)
 		}
 	}
 }
@@ -45,7 +44,7 @@ func (m *maker) noteUndoneCode(version *plan.Item, s *decide.Subject) {
 	}
 	for _, id := range version.DependsOn {
 		function := m.items[id]
-		if function == nil || !function.Why.Has(words.UndoesRelease) {
+		if function == nil || !function.UndoesOutsideCode() {
 			continue
 		}
 		witness := m.graph.Resource(id).Schema.Witness

@@ -37,9 +37,7 @@ func (m *maker) foreseeNewValue(it *plan.Item, s *decide.Subject) {
 		it.Need(g)
 	}
 	for _, why := range replacement.Unguarded {
-		if !it.Unguarded.Has(why.Code) {
-			it.Unguarded = append(it.Unguarded, why)
-		}
+		it.AddUnguarded(why)
 	}
 	if len(replacement.Lost) > 0 {
 		it.Lose(slices.Concat(it.Lost, replacement.Lost)...)

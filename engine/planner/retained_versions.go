@@ -26,7 +26,7 @@ func (m *maker) showVersionsOfDeleted(p *plan.Plan) {
 		if !isKnown || !provider.Schema().Revision {
 			continue
 		}
-		retainsIt := it.Action == action.Retain && it.Finding == nil && it.Why.Has(words.Retained)
+		retainsIt := it.IsRetainedByPolicy() && it.Finding == nil
 		retainsOld := it.Action == action.Replace && !m.deletesObject(it)
 		switch {
 		case retainsIt && losesParent(m.state.Generation(it.Ref())):

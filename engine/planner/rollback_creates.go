@@ -213,9 +213,7 @@ func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []recor
 		sentences[lastingUpdate] = words.StaysWithoutFlag
 		// Remove the advice to forget a record, because --undo-updates is the better option.
 		for i := range p.Items {
-			if it := &p.Items[i]; it.Why.Has(words.RollbackByForgetting) {
-				it.Explain(it.Why.Without(words.RollbackByForgetting)...)
-			}
+			p.Items[i].DropAdvice(words.RollbackByForgetting)
 		}
 	}
 	if withdrawn := withdrawnOutputs(p, target); len(withdrawn) > 0 {

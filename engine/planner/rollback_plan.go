@@ -290,7 +290,7 @@ func (m *maker) guardRepairs(it *plan.Item, s *decide.Subject) {
 		it.Also(words.RollbackToDriftedImport.With())
 	}
 	m.guardQuestionMarks(it)
-	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Why.Has(words.TakesIn) }
+	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.TakesInExisting() }
 	if len(it.Leaves) > 0 && m.back.plans.haveItem(it.ID, tookIn) {
 		it.Need(plan.GrantOverwrite)
 		it.Also(words.RollbackRevokesTakenIn.With())

@@ -38,7 +38,7 @@ func (m *maker) noteDriftInSnapshots(ctx context.Context, p *plan.Plan) error {
 func (m *maker) undoneDriftIn(ctx context.Context, snapshot, source *plan.Item) ([]value.Path, error) {
 	var undone []value.Path
 	for _, f := range lists.Filter(source.Fields, source.Undoes) {
-		hasOwnNote := source.Why.Has(words.UndoesRelease) && m.schemaOf(source.Type).Witness.Covers(f.Path) // see noteUndoneCode
+		hasOwnNote := source.UndoesOutsideCode() && m.schemaOf(source.Type).Witness.Covers(f.Path) // see noteUndoneCode
 		if !hasOwnNote && m.schemaOf(snapshot.Type).Copies.Includes(f.Path) {
 			undone = append(undone, f.Path)
 		}

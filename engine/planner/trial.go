@@ -28,11 +28,6 @@ func UnfinishedImport(flags command.Flags, stack record.StackID, importers []str
 	return words.ImportUnfinished.With(finish, endTrialCommand(flags, stack, importers))
 }
 
-// IsOfTrial reports whether a plan was made during a trial, by looking for the note from UnfinishedImport.
-func IsOfTrial(p *plan.Plan) bool {
-	return p.HasNote(words.ImportUnfinished) || p.HasNote(words.TrialUnfinishedHeld) || p.HasNote(words.ImportLettingGo)
-}
-
 // endTrialCommand returns the shell command that ends the trials of a stack's importers, and then the stack's own
 // trial.
 func endTrialCommand(flags command.Flags, stack record.StackID, importers []string) string {

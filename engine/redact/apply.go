@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
-	"reclaim/engine/words"
 )
 
 // Apply returns a copy of some data that is fit for public text. The data is masked before a page formats it, because a
@@ -173,7 +172,7 @@ func (c copier) visitField(f *diff.Field) {
 	*f = h.field(*f)
 	f.Path = c.path(f.Path)
 	f.Reason = c.text(f.Reason)
-	isFilledIn := f.Folded && f.Code != words.FieldAccepted
+	isFilledIn := f.Folded && !f.IsAccepted()
 	isListed := !f.Folded && f.Verdict != diff.Match
 	switch {
 	case c.isLearning && isFilledIn:

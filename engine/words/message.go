@@ -221,3 +221,14 @@ func (list Messages) Has(c Code) bool {
 func (list Messages) Without(codes ...Code) Messages {
 	return slices.DeleteFunc(slices.Clone(list), func(m Message) bool { return slices.Contains(codes, m.Code) })
 }
+
+// Only returns the messages that have one of the codes.
+func (list Messages) Only(codes ...Code) Messages {
+	var found Messages
+	for _, m := range list {
+		if slices.Contains(codes, m.Code) {
+			found = append(found, m)
+		}
+	}
+	return found
+}

@@ -168,7 +168,7 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 func retainedBehindMoves(unmoved, moved plan.Bundle) string {
 	var losses []string
 	for i, e := range unmoved {
-		for _, it := range lists.Where(e.Plan.Items, func(it *plan.Item) bool { return it.Lost.Has(words.EmptyBeside) }) {
+		for _, it := range lists.Where(e.Plan.Items, (*plan.Item).StartsEmptyBesideRetained) {
 			after := moved[i].Plan.Item(it.ID, 0)
 			keepsAnother := after != nil && after.MovedFrom.ID != "" && after.Action != action.Replace && after.Physical != it.Retained
 			if keepsAnother {

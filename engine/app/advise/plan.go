@@ -182,7 +182,8 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if getsFurther {
 		a.addReaders(ctx, &advice, p)
 	}
-	if getsFurther || merged.Any(isBlockedByTrial) { // A trial allows moves, and a move may unblock the new resource.
+	// A trial allows moves, and a move may unblock the new resource.
+	if getsFurther || merged.Any((*plan.Item).IsBlockedByTrial) {
 		a.addHintedMoves(&advice, p)
 	}
 	switch {
@@ -378,7 +379,7 @@ func (a *Adviser) addRetainedTakeOvers(ctx context.Context, advice *command.Sugg
 	}
 	rest := p.parts.Merged().Filter(func(it *plan.Item) bool { return !it.BesideRetained || it.Action == action.Replace })
 	for i := range rest.Items {
-		dropRetainedWarnings(&rest.Items[i], taken)
+		rest.Items[i].DropRetainedLosses(taken)
 	}
 	if !a.isFullyBlocked(p.inv, rest) {
 		advice.Add(a.suggestReplan(p.inv, rest))
@@ -401,15 +402,6 @@ func (p *prospect) takeOverMoreRetained() (added []string) {
 		p.retainedTakeOvers[p.changes[i]] = objects
 	}
 	return added
-}
-
-// dropRetainedWarnings removes an item's warnings about abandoning the retained resources in taken. The warnings are still
-// present if replanning was impossible, as for a saved plan.
-func dropRetainedWarnings(it *plan.Item, taken []string) {
-	it.Lost = lists.Filter(it.Lost, func(f words.Message) bool {
-		return f.Code != words.LeavesRetained || !slices.Contains(taken, f.Args[0])
-	})
-	it.LeavesData = it.LeavesData && len(it.Lost) > 0
 }
 
 // suggestReplan returns the command to suggest when the current plan cannot be reused. If the user asked for a plan file, the

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -19,7 +18,7 @@ import (
 func (a *Adviser) addFinishingTrials(ctx context.Context, advice *command.Suggestions, p prospect) {
 	var finished []record.StackID
 	for _, part := range p.plans() {
-		if !part.Any(isBlockedByTrial) || slices.Contains(finished, part.Stack) {
+		if !part.Any((*plan.Item).IsBlockedByTrial) || slices.Contains(finished, part.Stack) {
 			continue
 		}
 		if !optional.Value(a.stackInfo.HalfImported(ctx, part.Stack)) { // The plan was saved, and the import has been finished since.
@@ -45,8 +44,6 @@ func (a *Adviser) addTrialParameters(advice *command.Suggestions, p prospect) {
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.TrialKeepsParameters))
 	}
 }
-
-func isBlockedByTrial(it *plan.Item) bool { return slices.ContainsFunc(it.Why, prepare.IsTrialsBlock) }
 
 // addEndingTrials handles a destroy in which only some of the stacks are on trial. It suggests destroying only those,
 // which ends their trials, because the full destroy would also delete the other stacks' resources.

@@ -92,7 +92,7 @@ func (v *exportSurvey) make(ctx context.Context) (err error) {
 	if v.emptyPlan != nil && !v.Resumes { // A resumed export passed this check when it began.
 		v.CheckOutside(v.emptyPlan, w.Ignores.For, v.overwrites)
 	}
-	if slices.ContainsFunc(v.Obstacles, func(o cfnexport.Obstacle) bool { return o.Code == words.CFNExportGone }) {
+	if slices.ContainsFunc(v.Obstacles, cfnexport.Obstacle.IsMissingResource) {
 		v.needsDeploy = true // A resumed export may have no plan that would have found the missing resource.
 	}
 	deployIsEnough := v.undeployed == len(lists.Filter(v.Obstacles, hasNoFlag))

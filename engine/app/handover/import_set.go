@@ -134,14 +134,13 @@ func (ho *Handover) openImports(ctx context.Context, set *ImportSet) error {
 		}
 		im := &Import{Path: m.Path, member: m, FlagPrefix: set.Selection.FlagPrefix(m)}
 		im.Err = ho.openImport(ctx, im, cmp.Or(m.Request.Target, m.Name), set.request.Folder)
-		why, _ := errors.AsType[words.Message](im.Err)
-		isAbsent := why.Code == words.ImportNoStack
+		isAbsent := cfn.IsNoStack(im.Err)
 		if isAbsent && set.namesApp {
 			absent = append(absent, im)
 			continue
 		}
 		if isAbsent && assembly.IsApp(m.Name) {
-			im.Err = words.ImportMeansFolder.With(why, m.Name)
+			im.Err = words.ImportMeansFolder.With(im.Err, m.Name)
 		}
 		set.Stacks = append(set.Stacks, im)
 	}

@@ -219,11 +219,8 @@ func whyLeftOut(p *plan.Plan, it *plan.Item) words.Message {
 	if it.Reason == verdict.NotRolledBack {
 		return words.ImporterStuck.With(name)
 	}
-	for _, why := range it.Why {
-		if IsTrialsBlock(why) && len(it.LooksMoved) == 0 {
-			finishImport := why.Args[0]
-			return words.ImporterOnTrial.With(name, finishImport)
-		}
+	if it.IsBlockedByTrial() && len(it.LooksMoved) == 0 {
+		return words.ImporterOnTrial.With(name, it.FinishImportCommand())
 	}
 	return words.ImporterUnapproved.With(name)
 }

@@ -29,8 +29,3 @@ func (pl *Planner) stacksOfTrial(ctx context.Context, id record.StackID) ([]*cfn
 	}
 	return stacks, nil
 }
-
-// IsTrialsBlock reports whether why is a block that ends once the import from CloudFormation is finished.
-func IsTrialsBlock(why words.Message) bool {
-	return why.Code == words.StillInCloudFormation || why.Code == words.OtherMembersOnTrial
-}

@@ -13,7 +13,6 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
@@ -141,7 +140,7 @@ func (rn *Runner) needless(p *plan.Plan, given plan.Grants, inv command.Invocati
 			case grant == plan.GrantChange, used.Has(id, grant), grant == plan.GrantAdopt && takesBack:
 			case grantEffects[grant] != "" && p.Any(isBlocked):
 				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
-			case grant == plan.GrantAdopt && hasAnother && planner.IsOfTrial(p):
+			case grant == plan.GrantAdopt && hasAnother && p.IsOfTrial():
 				notes = append(notes, words.TrialTakeOver.With(id, cmp.Or(it.Old, it.Physical)))
 			case grant == plan.GrantAdopt && hasAnother:
 				notes = append(notes, words.NeedlessTakeOver.With(id, cmp.Or(it.Old, it.Physical), rn.Line("state", "forget", p.Stack.Name, id)))

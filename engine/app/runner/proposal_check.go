@@ -12,7 +12,6 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -137,7 +136,7 @@ func (p *Part) seemsToMoveOutOfTrial() bool {
 	movesOut := func(it *plan.Item) bool {
 		return it.Removal && slices.ContainsFunc(it.LooksMoved, plan.Suggestion.BetweenStacks)
 	}
-	return planner.IsOfTrial(p.Plan) && p.Plan.Any(movesOut)
+	return p.Plan.IsOfTrial() && p.Plan.Any(movesOut)
 }
 
 // HowToAllow returns the flags that would let the unapproved changes run, with any hints. It returns "" if no flag

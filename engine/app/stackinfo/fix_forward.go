@@ -18,15 +18,14 @@ import (
 // The cause is a new resource with a Retain policy, such as a table with a new encryption key, or an update that the
 // rollback cannot undo and that uses a new resource.
 func OnlyKeepsNewResources(rest plan.Bundle) bool {
-	isRetained := func(it *plan.Item) bool { return it.Why.Has(words.RollbackKeepsRetained) }
 	isOtherWork := func(it *plan.Item) bool {
 		isBlockedRemoval := it.Removal && it.Action == action.Blocked
 		return it.Action != action.Noop && !isBlockedRemoval
 	}
 	hasOtherWork := func(e plan.Entry) bool { return e.Plan.LeavesUpdates || e.Plan.Any(isOtherWork) }
-	isStillUsed := func(it *plan.Item) bool { return it.Why.Has(words.StillUsed) }
 	neverFinishes := func(e plan.Entry) bool {
-		return e.Plan.Any(isRetained) || (e.Plan.HasNote(words.RollbackUpdateStays) && e.Plan.Any(isStillUsed))
+		isHeldByUpdate := e.Plan.HasIrreversibleUpdate() && e.Plan.Any((*plan.Item).IsUsedAfterRollback)
+		return isHeldByUpdate || e.Plan.Any((*plan.Item).IsKeptByRollback)
 	}
 	return !slices.ContainsFunc(rest, hasOtherWork) && slices.ContainsFunc(rest, neverFinishes)
 }

@@ -52,22 +52,13 @@ func LostData(p *plan.Plan) string {
 	return strings.Join(lists.Unique(losses), ", ") // A shortened list could hide a table behind ten log groups.
 }
 
-// lossOfOther lists the warnings in which a dependent resource reports data left behind in another resource. Each maps to
-// a message that names only that other resource, so that duplicates can be merged.
-var lossOfOther = map[words.Code]words.Code{
-	words.LeavesFormerStack: words.OfFormerStack,
-	words.LeavesReplaced:    words.LeftByUsers,
-	words.LeavesRetained:    words.LeftByUsers,
-	words.ReturnsToReplaced: words.LeftForEarlier,
-}
-
 // lossesOf describes the data that one item loses. It skips other resources whose physical IDs are in deleted, because
 // their own items report the loss.
 func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losses []string) {
-	ofOthers := lists.Filter(it.Lost, func(lost words.Message) bool { return lossOfOther[lost.Code] != "" })
+	ofOthers := it.LossesElsewhere()
 	for _, lost := range ofOthers {
-		if !deleted[lost.Args[0]] {
-			losses = append(losses, lossOfOther[lost.Code].With(path.Base(lost.Args[0])).String())
+		if !deleted[lost.Physical] {
+			losses = append(losses, lost.Wording.With(path.Base(lost.Physical)).String())
 		}
 	}
 	if len(ofOthers) > 0 && len(ofOthers) == len(it.Lost) {

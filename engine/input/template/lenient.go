@@ -5,27 +5,9 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
-	"reclaim/engine/words"
 )
 
 // A template that CloudFormation deploys may have what Reclaim refuses. A lenient binding keeps the rest of it usable.
-
-// refusedByAll are the problems for which CloudFormation refuses the whole template too.
-var refusedByAll = []words.Code{
-	words.ResourcesInCircle, words.ConditionsInCircle,
-	words.UnknownRef, words.UnknownResource, words.UnknownDependency, words.UnknownCondition,
-}
-
-// failsAnyDeploy are the problems that no limit of Reclaim's causes.
-var failsAnyDeploy = []words.Code{
-	words.RuleBroken, words.NoSuchMapping, words.UnknownMapping, words.NoSuchItem, words.LeftOutByCondition, words.ExportTwice,
-	words.UnknownParameter, words.NoValue, words.BadValue, words.NestedNoOutput, words.NoResources, words.TextTooLong,
-}
-
-// StopsCloudFormation reports whether a deploy of CloudFormation's surely fails for the problem too.
-func (p Problem) StopsCloudFormation() bool {
-	return p.Kind == MissingOutsideValue || slices.Contains(failsAnyDeploy, p.Code)
-}
 
 // gravity is the higher, the surer a deploy of CloudFormation's fails for the problem.
 func (p Problem) gravity() int {
@@ -49,7 +31,7 @@ func (b *binder) setAside() {
 		ofParameter := len(steps) > 0 && steps[0].Name == "Parameters" && b.parent == nil
 		isDeployed := b.Deployed != nil
 		isBadInput := ofParameter && p.Kind != MissingOutsideValue
-		if isBadInput || (!isDeployed && slices.Contains(refusedByAll, p.Code)) {
+		if isBadInput || (!isDeployed && p.isRefusedByAll()) {
 			return false
 		}
 		id := strings.TrimSuffix(b.prefix, "/")

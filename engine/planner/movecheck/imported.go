@@ -55,8 +55,7 @@ func (in *Input) addressOnLastTrial(r *record.Record) (_ record.Address, found b
 // resources, such as two consumers of a queue, would run until the import is finished, and the move would no longer be
 // possible.
 func (in *Input) blockDuplicateOnTrial(own ends, match move.Match) {
-	staysForTrial := func(it *plan.Item) bool { return it.Why.Has(words.StillInCloudFormation) }
-	if !slices.ContainsFunc(own.among(match.Old...), staysForTrial) {
+	if !slices.ContainsFunc(own.among(match.Old...), (*plan.Item).IsHeldByCloudFormation) {
 		return
 	}
 	for _, it := range own.among(match.New...) {

@@ -111,7 +111,7 @@ func (in *Input) suggestTo(it *plan.Item, match move.Match, olds, news []record.
 	}
 	to, from := suggestionWords(match.Evidence)
 	switch {
-	case it.Why.Has(words.KeepByMoving):
+	case it.SuggestsMoveToKeep():
 		// The explanation already suggests this move.
 	case !match.Certain():
 		it.Also(words.SeveralFitMove.With(strings.Join(flags, " or ")))
