@@ -10,7 +10,7 @@ import (
 	"reclaim/providers/providertest"
 )
 
-// ownProperties are those that Reclaim adds on purpose. docs/reference/types.md describes them.
+// ownProperties are those that Reclaim adds on purpose. "reclaim types TYPE" lists them.
 var ownProperties = map[string][]string{"AWS::Config::ConfigurationRecorder": {"Recording", "Tags"}, "AWS::Glue::Connection": {"Name"}}
 
 // This fails when the registry's facts gain a member, until somebody has decided about it.

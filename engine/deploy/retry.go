@@ -26,6 +26,14 @@ const (
 )
 
 // retrier decides whether one refused call is sent again, and when (S40).
+//
+// Every service takes time to see the new objects of other services, and reports that with the same error code as any
+// invalid value. So while a dependency is new, a call that certainly did not run is retried whatever its code (S14).
+// The cost is that a mistake in the template can take about a minute to fail, which is why pause shows the service's
+// reason from the first attempt. A provider marks an error as Final if no dependency can cause it, such as an exceeded
+// quota or a retired runtime.
+//
+// A create that got no response may have run, so it is recovered instead of retried (S10).
 type retrier struct {
 	t       *task
 	rec     *record.Record

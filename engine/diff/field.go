@@ -7,6 +7,11 @@
 // [Compare] distinguishes two kinds of difference. An edit is a difference between the template and what was deployed,
 // and is detected strictly (edit.go). Drift is a difference between the read and the echo (echo.go). If there is no
 // echo, as in a recovery or an import, the template is compared with the read, tolerating the service's normalization.
+// One comparison could not do both jobs: a lenient one would miss real edits, and a strict one would report the
+// service's spelling as drift (S27).
+//
+// Drift excludes the list members that another resource declares, such as a standalone rule of a security group. It
+// excludes only those members, because merely using a group must not hide a port that somebody has opened.
 //
 // The template, record, read and echo are never merged, and nothing here has side effects. Each [Field] gets a
 // [Verdict]; a value that cannot be compared is unverified. [Write] checks a write against the read after it, and

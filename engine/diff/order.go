@@ -10,6 +10,9 @@ import (
 
 // ignoresReordering reports whether the template can reorder a list without causing an update. mayReplace is set if
 // changing the list or an enclosing field can cause a replacement.
+//
+// Some of AWS's schemas wrongly call a list unordered, so a new order is normally sent. The schema is trusted only for
+// known sets such as subnets and tags, and where sending the new order could replace the resource.
 func ignoresReordering(list *resource.Field, mayReplace bool) bool {
 	return list.IgnoresReordering() || (list.Unordered && mayReplace)
 }
