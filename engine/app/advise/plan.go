@@ -200,8 +200,8 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if len(advice) == 0 {
 		a.addDependentStacks(ctx, &advice, p)
 	}
-	if len(p.parts) == 1 { // --as-of deploys one stack, so it cannot replace a rollback of several.
-		advice.Add(a.onRecreating(ctx, p.parts[0].Plan)...)
+	if blocked := stackinfo.LeftForDeployAsOf(p.parts); blocked != nil {
+		advice.Add(a.onRecreating(ctx, blocked)...)
 	}
 	if len(advice) == 0 {
 		a.addFinishingTrials(ctx, &advice, p)

@@ -2,9 +2,11 @@ package stackinfo
 
 import (
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 )
 
@@ -15,6 +17,22 @@ func NeedsDeployAsOf(p *plan.Plan) bool {
 	needsNewOne := func(it *plan.Item) bool { return !it.Removal && it.IsBlockedForGood() }
 	return hasTarget && p.Any(needsNewOne) && !p.Any((*plan.Item).HasConflictingClaim)
 }
+
+// LeftForDeployAsOf returns the plan of the only stack that a rollback has not restored, if that stack needs
+// "deploy --as-of". Otherwise it returns nil. rest has the unfinished items of each stack.
+//
+// That command deploys a single stack, which could import the bad release's values from a stack that is not restored
+// yet. The removals of other stacks are ignored, because they may be waiting for this stack.
+func LeftForDeployAsOf(rest plan.Bundle) *plan.Plan {
+	unrestored := lists.Filter(rest, func(e plan.Entry) bool { return e.Plan.Any(needsRestoring) })
+	if len(unrestored) != 1 || !NeedsDeployAsOf(unrestored[0].Plan) {
+		return nil
+	}
+	return unrestored[0].Plan
+}
+
+// needsRestoring reports whether a rollback's item is for a resource that differs from the earlier template.
+func needsRestoring(it *plan.Item) bool { return !it.Removal && it.Action != action.Noop }
 
 // DeployAsOf returns the "deploy --as-of" command that deploys a rollback's target.
 func DeployAsOf(rollback *plan.Plan) command.Invocation {

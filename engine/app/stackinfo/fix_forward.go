@@ -33,11 +33,10 @@ func OnlyKeepsNewResources(rest plan.Bundle) bool {
 // IsReleaseStuck reports whether the rest of a release's rollback can send nothing, because the next stack's updates are
 // blocked for good. The later stacks and the removals wait for those updates.
 func IsReleaseStuck(rest plan.Bundle) bool {
-	isUpdate := func(it *plan.Item) bool { return !it.Removal && it.Action != action.Noop }
-	canUpdate := func(it *plan.Item) bool { return isUpdate(it) && it.Action != action.Blocked }
+	canUpdate := func(it *plan.Item) bool { return needsRestoring(it) && it.Action != action.Blocked }
 	holdsUp := func(it *plan.Item) bool {
 		staysDeleted := it.IsBlockedForGood() && it.Rev == 0
-		return isUpdate(it) && !staysDeleted
+		return needsRestoring(it) && !staysDeleted
 	}
 	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(holdsUp) })
 	return next >= 0 && rest[next].Plan.Any((*plan.Item).IsBlockedForGood) && !rest[next].Plan.Any(canUpdate)
