@@ -19,6 +19,10 @@ import (
 	"reclaim/engine/words"
 )
 
+// MaxFileSize is the size of the largest plan file that Reclaim reads. It leaves 10 KiB for each resource of the largest
+// template that the parser accepts.
+const MaxFileSize = 1 << 30
+
 // Encode returns a plan as JSON. The result equals that of json.Marshal plus a newline, but the items are encoded in
 // parallel. Sensitive values appear as keyed hashes.
 func Encode(p *Plan) ([]byte, error) {

@@ -46,7 +46,7 @@ func (pl *Planner) KeptAppPlan(ctx context.Context, id string) string {
 	entries := optional.Value(os.ReadDir(folder)) // No app may have been planned here.
 	for _, entry := range entries {
 		file := filepath.Join(folder, entry.Name())
-		text, readErr := os.ReadFile(file)
+		text, readErr := fileutil.ReadAtMost(file, plan.MaxFileSize)
 		b, decodeErr := plan.DecodeBundle(text)
 		if readErr != nil || decodeErr != nil || !strings.HasPrefix(b.Fingerprint(), id) {
 			continue

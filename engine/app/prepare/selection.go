@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -21,6 +20,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -318,7 +318,7 @@ func (sl *Selector) lastExporters(ctx context.Context, listed project.Stack) (st
 
 // savedMembers reads the stacks of a plan file that holds several.
 func savedMembers(file string) ([]*Member, error) {
-	text, err := os.ReadFile(file)
+	text, err := fileutil.ReadAtMost(file, plan.MaxFileSize)
 	if err != nil {
 		return nil, fmt.Errorf("read plan: %w", err)
 	}

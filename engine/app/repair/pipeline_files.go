@@ -11,16 +11,20 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"reclaim/engine/pipeline"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
 // ciFiles matches the files from which GitHub and GitLab usually read jobs.
 const ciFiles = "{*.gitlab-ci,{.github,.gitlab,.gitlab-ci,.ci,ci}/**/*}.{yml,yaml}"
 
+// maxPipelineFileSize is the size of the largest workflow or setup template that init reads.
+const maxPipelineFileSize = 64 << 20
+
 // eachFile visits the repository's files that match a pattern.
 func (in *initializer) eachFile(pattern string, visit func(name string, text []byte) error) error {
 	return doublestar.GlobWalk(in.root.FS(), pattern, func(name string, _ fs.DirEntry) error {
-		text, err := in.root.ReadFile(name)
+		text, err := fileutil.ReadInRoot(in.root, name, maxPipelineFileSize)
 		if err != nil {
 			return err
 		}
@@ -68,7 +72,7 @@ func (in *initializer) refuseOtherPipeline() error {
 // addFile adds a file to the result, without writing it. The file's status is ifDifferent if the repository has
 // another version.
 func (in *initializer) addFile(file pipeline.File, ifDifferent pipeline.FileStatus) (pipeline.FileStatus, error) {
-	existing, err := in.root.ReadFile(file.Path)
+	existing, err := fileutil.ReadInRoot(in.root, file.Path, maxPipelineFileSize)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		file.Status = pipeline.Created
@@ -86,7 +90,7 @@ func (in *initializer) addFile(file pipeline.File, ifDifferent pipeline.FileStat
 // includeInGitLab adds .gitlab-ci.yml to the result or, if that file exists, a step with the lines to add.
 func (in *initializer) includeInGitLab(workflow pipeline.File) error {
 	lines := pipeline.GitLabInclude(workflow)
-	existing, err := in.root.ReadFile(pipeline.GitLabFile)
+	existing, err := fileutil.ReadInRoot(in.root, pipeline.GitLabFile, maxPipelineFileSize)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		file := pipeline.File{Path: pipeline.GitLabFile, Status: pipeline.Created, Content: strings.Join(lines, "\n") + "\n"}

@@ -20,7 +20,7 @@ var FingerprintPrefix = lazy.Regexp(`^[0-9a-f]{4,}$`)
 
 // LoadPlan reads a plan from a file, or from the store by the start of its fingerprint.
 func (si *Reader) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
-	b, err := os.ReadFile(name)
+	b, err := fileutil.ReadAtMost(name, plan.MaxFileSize)
 	if errors.Is(err, fs.ErrNotExist) && FingerprintPrefix().MatchString(name) {
 		return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Find(v, name) })
 	}

@@ -45,8 +45,15 @@ func writeAndClose(f *os.File, b []byte) error {
 
 // ReadAtMost reads a file, unless it is larger than limit, which is a whole number of MiB. A regular file that is too large is
 // refused without reading it.
-func ReadAtMost(path string, limit int64) ([]byte, error) {
-	f, err := os.Open(path)
+func ReadAtMost(path string, limit int64) ([]byte, error) { return readAtMost(os.Open, path, limit) }
+
+// ReadInRoot is like ReadAtMost, for a file inside root.
+func ReadInRoot(root *os.Root, path string, limit int64) ([]byte, error) {
+	return readAtMost(root.Open, path, limit)
+}
+
+func readAtMost(open func(string) (*os.File, error), path string, limit int64) ([]byte, error) {
+	f, err := open(path)
 	if err != nil {
 		return nil, err
 	}
