@@ -33,7 +33,7 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	in.Output = r.Output
 	in.SecretsInDoubt = r.SecretsInDoubt()
 	in.Unconfirmed = r.UnconfirmedPaths()
-	in.Keep = s.driftToKeep()
+	in.Keep = s.driftToKeep(resource.DriftKeptBy(s.managed))
 	in.Filled = r.Filled
 	in.Accepted = r.Accepted
 	in.Recent = s.inWindow()

@@ -35,6 +35,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteMayFollow(&it)
 	s.noteEarlierRequest(&it)
 	s.noteKept(&it)
+	s.markKeepable(&it)
 	s.noteSecretsNotKept(&it)
 	s.noteUnreadableNotKept(&it)
 	s.noteSharing(&it)

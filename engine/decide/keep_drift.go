@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -22,10 +23,15 @@ const (
 	keptByFlag    = "--keep-drift"
 )
 
+// canKeepDrift reports whether the subject is a deployed resource of the template that Reclaim can read from AWS.
+func (s *Subject) canKeepDrift() bool {
+	isDeployed := s.Wanted && s.Record != nil && s.shared.graph != nil
+	return isDeployed && !s.IsCustom() && !s.Provider.Schema().Local
+}
+
 // whyDriftIsKept returns why a deploy leaves the subject's outside changes alone, or "" if it undoes them (S66).
 func (s *Subject) whyDriftIsKept() string {
-	isDeployed := s.Wanted && s.Record != nil && s.shared.graph != nil
-	if !isDeployed || s.IsCustom() || s.Provider.Schema().Local {
+	if !s.canKeepDrift() {
 		return ""
 	}
 	switch setting := s.shared.env.Drift; {
@@ -63,9 +69,8 @@ func (sh *Shared) findCustomWriters() map[string][]string {
 }
 
 // driftToKeep returns how a comparison keeps outside changes, or nil if it keeps none. Nothing is kept of an object that
-// Reclaim's own create has not finished, or that its own delete may have stripped.
-func (s *Subject) driftToKeep() *diff.Keep {
-	by := resource.DriftKeptBy(s.managed)
+// Reclaim's own create has not finished, or that its own delete may have stripped. by says why drift is kept, or is "".
+func (s *Subject) driftToKeep(by string) *diff.Keep {
 	if by == "" || s.Record.Running != "" || s.Record.DeleteBegun() {
 		return nil
 	}
@@ -76,6 +81,30 @@ func (s *Subject) driftToKeep() *diff.Keep {
 		return isEdit || (len(renewed) > 0 && renewed.InDependent(f.Desired))
 	}
 	return &diff.Keep{By: by, Except: s.runState().Overwrites, GetsNewValue: getsNewValue}
+}
+
+// markKeepable marks the planned fields whose outside changes --keep-drift would keep. It repeats the comparison as that
+// flag would make it, because only the comparison knows which values an unfinished update may have written (S66).
+func (s *Subject) markKeepable(it *plan.Item) {
+	changesObject := it.Action == action.Update || it.Action == action.Replace
+	if s.run != nil || !changesObject || !s.canKeepDrift() || it.KeepsDrift() {
+		return
+	}
+	overwritten := lists.Where(it.Fields, func(f *diff.Field) bool { return f.RestoresUnedited() || f.OverwritesByEdit() })
+	if len(overwritten) == 0 || s.Look.Obs == nil {
+		return
+	}
+	in := s.Comparison(s.Look.Obs)
+	in.Keep = s.driftToKeep(keptByFlag)
+	keeping := diff.Compare(in).Fields
+	isReplacedAnyway := slices.ContainsFunc(keeping, diff.Field.Replaces)
+	if isReplacedAnyway || !slices.ContainsFunc(keeping, diff.Field.MayBeKept) {
+		return
+	}
+	stillSent := lists.Filter(keeping, func(f diff.Field) bool { return f.Changes() && !f.MayBeKept() })
+	for _, f := range overwritten {
+		f.Keepable = !slices.ContainsFunc(stillSent, func(sent diff.Field) bool { return sent.Path.Overlaps(f.Path) })
+	}
 }
 
 // renewedDependencies identifies the dependencies that have got another object since the subject's last deploy. Even if

@@ -75,6 +75,8 @@ type Field struct {
 	Outside bool `json:"outside,omitempty"`
 	// Edited is set if the template's value differs from what the last deploy sent, or may have sent.
 	Edited bool `json:"edited,omitempty"`
+	// Keepable is set if the deploy overwrites an outside change that --keep-drift would keep. Only a plan sets it.
+	Keepable bool `json:"keepable,omitempty"`
 	// Follows lists the resources whose changes are the only cause of this field's change. Only the planner sets it.
 	Follows []string `json:"follows,omitempty"`
 	// ManagedBy names the system that manages the value, such as auto scaling, if a deploy skips the field for that

@@ -162,6 +162,10 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		for j := range it.LooksMoved {
 			it.LooksMoved[j].ParentStays = false
 		}
+		it.Fields = slices.Clone(it.Fields)
+		for j := range it.Fields {
+			it.Fields[j].Keepable = false
+		}
 		if err := enc.Encode(&it); err != nil {
 			return sum, err
 		}

@@ -35,9 +35,9 @@ func (i *Item) KeptPaths() []value.Path {
 
 // Undoes reports whether writing one of the item's fields undoes an outside change.
 func (i *Item) Undoes(f diff.Field) bool {
-	// After an interrupted write, a difference from the record may be Reclaim's own.
+	// After an interrupted write, a difference from the record may be Reclaim's own, unless it is Keepable.
 	ownWritesEnded := i.Status == record.Created && i.Action != action.Adopt
-	return f.OverwritesByEdit() || f.IsLostWithOld() || (ownWritesEnded && f.RestoresUnedited())
+	return f.Keepable || f.OverwritesByEdit() || f.IsLostWithOld() || (ownWritesEnded && f.RestoresUnedited())
 }
 
 // RecreatesDeleted reports whether the item creates a resource again that was deleted outside Reclaim.

@@ -91,6 +91,7 @@ func (s *stackPlan) itemDetail(e *describe.Entry) widget.Detail {
 	} else {
 		d.Body.Section("", uncomparedText(it))
 		d.Body.Section("", explanation)
+		d.Body.Section("", s.undoneDriftText(e))
 		d.Body.Section("", driftText(it, false))
 		d.Body.Section(describe.DriftStays.Title(), s.keptText(it, false))
 		d.Body.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))
@@ -240,6 +241,7 @@ func (s *stackPlan) itemText(it *plan.Item, all bool) widget.Text {
 	out.Section("", choiceText(s.waysOut(it)))
 	out.Section("", diffText(describe.Lines(describe.Changes(it), all), s.canvas.Width))
 	out.Section("", s.explanation(it))
+	out.Section("", s.undoneDriftText(s.outline.Entry(it)))
 	out.Section("", driftText(it, all))
 	out.Section(describe.DriftStays.Title(), s.keptText(it, all))
 	out.Section("BLOCKED", reasons(describe.BlockedFields(it.Fields)))

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -40,6 +41,22 @@ func (s *stackPlan) keptDetail(k *describe.KeptDrift) widget.Detail {
 // keptText is the diff of the outside changes that an item keeps.
 func (s *stackPlan) keptText(it *plan.Item, all bool) widget.Text {
 	return diffText(describe.KeptDriftOf(s.outline.Entry(it)).Lines(all), 0)
+}
+
+// undoneDriftText has the plan's notes about undone drift, for the pane of a row that undoes any.
+func (s *planScreen) undoneDriftText(row *describe.Entry) (out widget.Text) {
+	undoing := lists.Filter(row.All(), func(e *describe.Entry) bool {
+		return e.Item().UndoesDrift() && e.Stack.Plan.HasNote(words.DriftIsUndone)
+	})
+	if len(undoing) == 0 {
+		return nil
+	}
+	names := some(lists.Map(undoing, func(e *describe.Entry) string { return s.whole.Qualified(e.Stack, e.Name) }))
+	out.Say(theme.Plain, words.DriftIsUndone.With(names).String())
+	if undoing[0].Stack.Plan.SuggestsKeepingDrift() {
+		out.Say(theme.Dim, words.HowToKeepDrift.With().String())
+	}
+	return out
 }
 
 // otherDriftMode returns the mode to which K switches an item, or "" if both modes would do the same.

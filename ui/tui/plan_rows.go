@@ -72,7 +72,7 @@ func roleOf(c describe.Class) theme.Role { return classStyles[c].role }
 
 // rows returns the list of the whole app. refreshPlanRow keeps them up to date with the ticks.
 func (s *planScreen) rows() []widget.Row {
-	news := s.whole.NotesOf(describe.News)
+	news := slices.DeleteFunc(s.whole.NotesOf(describe.News), describe.Note.IsAboutUndoneDrift) // See undoneDriftText.
 	warnings := lists.Map(lists.Filter(news, func(n describe.Note) bool { return n.Warns }), s.noteRow)
 	notes := lists.Map(lists.Filter(news, func(n describe.Note) bool { return !n.Warns }), s.noteRow)
 	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.keptRows(), s.unreadRows(),
@@ -382,6 +382,7 @@ func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
 		d.Lead.Say(roleOf(e.Class), words.Join("; ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change))
 		d.Body = resourceText(e.Stack, resources)
 	}
+	d.Body.Section("", s.undoneDriftText(e))
 	d.Body.Section("", followerText(e))
 	return d
 }

@@ -1,9 +1,11 @@
 package describe
 
 import (
+	"fmt"
 	"slices"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -13,7 +15,7 @@ import (
 // it out. A resource that is also edited has another row for that.
 type KeptDrift struct {
 	Of      *Entry
-	Summary string // "memory 128 → 512"
+	Summary string // "memory stays 512 (template: 128)"
 	Warning string // says which of the values open access, or is ""
 
 	changes []Change
@@ -60,6 +62,18 @@ func keptChange(f diff.Field) Change {
 		c.Row = "other code"
 	case f.By == diff.ByCloud: // It is derived from the template's value, so there is nothing to compare it with.
 		c.Row = c.Label + " changed"
+	case c.hasPlainSides():
+		c.Row = fmt.Sprintf("%s stays %s%s (template: %s)", rowLabel(c.steps), c.New, units[f.Path], c.Old)
 	}
 	return c
+}
+
+// hasPlainSides reports whether the old and the new value are both short scalars, and neither is secret.
+func (c Change) hasPlainSides() bool {
+	isPlain := func(v value.Value) bool {
+		text, isScalar := v.Str()
+		return isScalar && !v.Sensitive() && isShort(text)
+	}
+	old, new := sides(c.Field)
+	return isPlain(old) && isPlain(new)
 }
