@@ -95,7 +95,10 @@ func (s *Subject) CheckUnreadDependencies(ctx context.Context, it *plan.Item) {
 	}
 	var unread []*record.Record
 	for _, id := range s.DependsOn {
-		if r := s.shared.records.Current(id); r != nil && s.planned(id).Unread {
+		if !s.planned(id).Unread {
+			continue
+		}
+		if r := s.shared.records.Current(id); r != nil {
 			unread = append(unread, r)
 		}
 	}

@@ -137,6 +137,14 @@ func (o *Outcome) noteKeptDrift(p *plan.Plan) {
 	o.Notes = append(o.Notes, words.DriftStays.With(plan.ListDrift(values)).String())
 }
 
+// noteDeniedReads adds a note that names the resources which the plan left alone without being allowed to read them.
+func (o *Outcome) noteDeniedReads(p *plan.Plan) {
+	ids := lists.Map(lists.Where(p.Items, (*plan.Item).IsUnreadByDenial), func(it *plan.Item) string { return it.ID })
+	if len(ids) > 0 {
+		o.Notes = append(o.Notes, words.DeniedNotCompared.With(plan.ListDrift(p.Names().OfEach(ids))).String())
+	}
+}
+
 // noteUndoneDrift adds a note that names the resources whose drift the run has undone, unless the stack has a setting.
 func (d *deployment) noteUndoneDrift(o *Outcome) {
 	undone := lists.Where(d.part.Items, func(it *plan.Item) bool {

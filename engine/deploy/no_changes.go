@@ -152,6 +152,7 @@ func NoChanges(p *plan.Plan) Outcome {
 		o.Outputs = nil // Those of the plan may name what a blocked item would have made.
 	}
 	o.noteKeptDrift(p)
+	o.noteDeniedReads(p)
 	o.noteRollbackLimits(p)
 	slices.Sort(o.Exits)
 	o.Exits = slices.Compact(o.Exits)

@@ -80,6 +80,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	}
 	o := d.run(ctx)
 	o.noteKeptDrift(r.Plan)
+	o.noteDeniedReads(r.Plan)
 	o.noteRollbackLimits(r.Plan)
 	d.noteUndoneDrift(&o)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {

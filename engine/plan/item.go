@@ -41,7 +41,7 @@ type Item struct {
 	Type     string         `json:"type"`
 	Gen      int            `json:"gen"` // for a replacement, the new generation
 	Action   action.Kind    `json:"action"`
-	Reason   verdict.Kind   `json:"reason,omitempty"` // when blocked
+	Reason   verdict.Kind   `json:"reason,omitempty"` // when blocked, or if IsUnreadByDenial
 	Detail   string         `json:"detail"`           // why, in one line, and what to do next
 	Why      words.Messages `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
 	Physical string         `json:"physical,omitempty"`

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -24,6 +25,10 @@ func (p *Plan) SuggestsKeepingDrift() bool { return p.Verb == VerbDeploy && p.Dr
 
 // KeepsDrift reports whether the item leaves outside changes of unedited values alone, whether or not it has any.
 func (i *Item) KeepsDrift() bool { return resource.DriftKeptBy(i.Managed) != "" }
+
+// IsUnreadByDenial reports whether the item is assumed to match its record, because its read was denied and its drift
+// would be kept anyway.
+func (i *Item) IsUnreadByDenial() bool { return i.Unread && i.Reason == verdict.Denied }
 
 // KeptDrift returns the fields whose outside changes stay, or may stay once their values are known.
 func (i *Item) KeptDrift() []diff.Field { return lists.Filter(i.Fields, diff.Field.MayBeKept) }

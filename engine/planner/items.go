@@ -37,7 +37,7 @@ func (m *maker) templateItems(ctx context.Context, planOne func(context.Context,
 		it, err := planOne(ctx, g.Resource(id))
 		m.fail(err)
 		*m.items[id] = it
-		m.reading.note(g.Resource(id), &it)
+		m.noteChange(g.Resource(id), &it)
 		writesFile := g.Resource(id).Schema.Local && it.Action != action.Noop
 		if writesFile || len(m.writers(it.DependsOn)) > 0 {
 			m.mu.Lock()
@@ -54,12 +54,15 @@ func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.It
 	if err != nil {
 		return plan.Item{}, err
 	}
-	if m.skipsRead(r, in) {
+	if m.skipsRead(m.reading, r, in) {
 		return m.unreadItem(in), nil
 	}
 	s, err := m.observeInput(ctx, in)
 	if err != nil {
 		return plan.Item{}, err
+	}
+	if m.toleratesFailedRead(r, in, s.Look.Err) {
+		return m.deniedItem(in, s.Look.Err), nil
 	}
 	return m.makeItem(ctx, s)
 }
@@ -132,9 +135,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
 	m.orderAfterSiblings(&it, s.Provider.Schema())
 	m.inheritBlock(&it)
-	if m.reading != nil {
-		s.CheckUnreadDependencies(ctx, &it)
-	}
+	s.CheckUnreadDependencies(ctx, &it)
 	m.foreseeReplacement(&it, s)
 	mayReplace := it.Action == action.Replace || it.MayBeReplaced() || slices.Contains(it.Needs, plan.GrantReplace)
 	it.Superseded = mayReplace && s.Superseded()

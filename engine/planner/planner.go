@@ -112,6 +112,7 @@ type maker struct {
 	driftFlags driftFlags
 
 	reading    *reading                      // nil if every resource is read
+	changing   sync.Map                      // IDs of the planned items that change, or depend on one that does
 	prefetched map[string]*decide.Prefetched // by ID
 	items      map[string]*plan.Item         // by ID; each is complete before its dependents are planned
 	runs       []record.Execution            // of the stack; only a deploy reads them

@@ -1,17 +1,19 @@
 package planner
 
 import (
+	"cmp"
 	"context"
 	"slices"
-	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
 
 // reading chooses the objects that a plan with --no-refresh or --only reads (S69). A plan without either flag has a nil
@@ -26,8 +28,6 @@ type reading struct {
 	noRefresh  bool
 	selected   map[string]bool // the selected IDs and their dependencies; nil without --only
 	othersWait bool            // edits outside the selection are not read
-
-	changing sync.Map // IDs of the planned items that change, or depend on one that does
 }
 
 // newReading returns nil for a plan that reads everything.
@@ -97,8 +97,7 @@ func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
 
 // mustRead reports whether a resource needs a read. follows is set if one of its direct or indirect dependencies
 // changes.
-func (m *maker) mustRead(r *template.Resource, in decide.Input, follows bool) bool {
-	choice := m.reading
+func (m *maker) mustRead(choice *reading, r *template.Resource, in decide.Input, follows bool) bool {
 	selected := choice.selected[r.ID]
 	switch {
 	case !in.Settled(), selected && !choice.noRefresh:
@@ -127,24 +126,43 @@ func (m *maker) isAboutToBePublished(r *template.Resource) bool {
 // costsNoCall reports whether planning a resource needs no AWS call, so that skipping its read would save nothing.
 func costsNoCall(r *template.Resource) bool { return r.Schema.Local || resource.IsCustom(r.Type) }
 
-// skipsRead reports whether a resource is planned from its record, without reading AWS.
-func (m *maker) skipsRead(r *template.Resource, in decide.Input) bool {
+// skipsRead reports whether a reading plans a resource from its record, without reading AWS. choice may be nil.
+func (m *maker) skipsRead(choice *reading, r *template.Resource, in decide.Input) bool {
 	undoesDrift := m.driftFlags.modes[r.ID] == command.DriftUndo
-	return m.reading != nil && !undoesDrift && !costsNoCall(r) && !m.mustRead(r, in, m.reading.follows(r))
+	return choice != nil && !undoesDrift && !costsNoCall(r) && !m.mustRead(choice, r, in, m.followsChange(r))
 }
 
-func (r *reading) follows(dependent *template.Resource) bool {
+// followsChange reports whether a direct or indirect dependency of a resource changes.
+func (m *maker) followsChange(dependent *template.Resource) bool {
 	return slices.ContainsFunc(dependent.DependsOn, func(id string) bool {
-		_, changes := r.changing.Load(id)
+		_, changes := m.changing.Load(id)
 		return changes
 	})
 }
 
-// note remembers that a resource or one of its dependencies changes, so that its dependents are read.
-func (r *reading) note(planned *template.Resource, it *plan.Item) {
-	if r != nil && (it.Action != action.Noop || r.follows(planned)) {
-		r.changing.Store(planned.ID, true)
+// noteChange remembers that a resource or one of its dependencies changes, so that its dependents are read.
+func (m *maker) noteChange(planned *template.Resource, it *plan.Item) {
+	if it.Action != action.Noop || m.followsChange(planned) {
+		m.changing.Store(planned.ID, true)
 	}
+}
+
+// toleratesFailedRead reports whether a resource is planned from its record although its read has failed. That requires
+// a denied read which --no-refresh would have skipped, in a deploy that keeps the resource's drift. Such a deploy would
+// send nothing to the resource, whatever the read had shown (S69).
+func (m *maker) toleratesFailedRead(r *template.Resource, in decide.Input, readErr error) bool {
+	isDenied := readErr != nil && verdict.OfError(readErr) == verdict.Denied
+	isDeploy := m.back == nil && !m.opts.importing && !m.opts.Exporting
+	keepsDrift := cmp.Or(m.driftFlags.modes[r.ID], m.env.Drift) == command.DriftKeep
+	return isDenied && isDeploy && keepsDrift && m.skipsRead(&reading{noRefresh: true}, r, in)
+}
+
+// deniedItem plans a resource whose denied read is tolerated.
+func (m *maker) deniedItem(in decide.Input, readErr error) plan.Item {
+	it := m.unreadItem(in)
+	it.Reason = verdict.Denied
+	it.Explain(words.DeniedButUnedited.With(readErr))
+	return it
 }
 
 // unreadItem plans a resource without a read.
@@ -175,7 +193,7 @@ func (m *maker) likelyReads(ctx context.Context) (likely []*template.Resource) {
 			continue
 		}
 		changing[r.ID] = follows || !in.Settled() || in.Edited()
-		if m.mustRead(r, in, follows) {
+		if m.mustRead(m.reading, r, in, follows) {
 			likely = append(likely, r)
 		}
 	}

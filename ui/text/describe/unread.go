@@ -54,7 +54,7 @@ func (r *Review) unread() (u Unread) {
 
 // HasUnread reports whether a read of a plan's item failed, as a whole or in part.
 func HasUnread(it *plan.Item) bool {
-	return slices.ContainsFunc(it.Fields, isUnread) || slices.ContainsFunc(it.Why, isFailedRead)
+	return it.IsUnreadByDenial() || slices.ContainsFunc(it.Fields, isUnread) || slices.ContainsFunc(it.Why, isFailedRead)
 }
 
 // HasUnreadDrift is HasUnread for a check for drift.
