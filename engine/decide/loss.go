@@ -74,9 +74,19 @@ func orDefault(v value.Value, f *resource.Field) value.Value {
 // Loss describes the user data that is destroyed with the object, including children that should stay, or returns "".
 func (s *Subject) Loss() string { return plan.LossText(s.lost()) }
 
+// deleteLosesData reports whether deleting the recorded object destroys its data. A property that keeps the data must be
+// set both in the record and in AWS, because somebody may have changed the property since the last deploy.
+func (s *Subject) deleteLosesData() bool {
+	schema := s.recordedSchema()
+	if s.Record == nil || s.Look.Obs == nil {
+		return schema.DataBearing
+	}
+	return schema.DeleteLosesData(s.Record.Params) || schema.DeleteLosesData(s.Look.Obs.Params)
+}
+
 func (s *Subject) lost() (out words.Messages) {
-	if schema := s.recordedSchema(); schema.DataBearing && !s.Superseded() {
-		out = append(out, DataLoss(schema, s.Look.Obs))
+	if s.deleteLosesData() && !s.Superseded() {
+		out = append(out, DataLoss(s.recordedSchema(), s.Look.Obs))
 	}
 	if len(s.keptChildren) > 0 {
 		out = append(out, words.LosesInside.With(strings.Join(s.keptChildren, "; "), len(s.keptChildren)))

@@ -183,6 +183,7 @@ func (r *row) holdsAppData() bool { return r.holdsData() && !r.schema.Auxiliary 
 // destroy notes what is lost with the object.
 func (f *forecaster) destroy(r *row) {
 	live := f.live[r.ID]
+	wasRead := live != nil && live.Object != nil
 	blocker := f.blockerOf(r)
 	if blocker != "" && r.Order == plan.DeleteFirst {
 		r.fail(words.FailsBlocked.With(blocker))
@@ -194,6 +195,7 @@ func (f *forecaster) destroy(r *row) {
 		return
 	case resource.IsCustom(r.Type) && r.Removal && r.old != nil:
 		f.askHandlerForLoss(r)
+	case r.holdsData() && wasRead && !r.schema.DeleteLosesData(live.Object.Params):
 	case r.holdsData() && live != nil:
 		r.lose(decide.DataLoss(r.schema, live.Object))
 	case r.holdsData():

@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
@@ -26,7 +27,7 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
 		case it.Order == plan.DeleteFirst || len(it.DeletesFirst) > 0:
 			kept = append(kept, it.ID+" (the original is deleted first, so the replacement and its dependencies stay)")
-		case !known || !schema.DataBearing || slices.Contains(mayLose, it.ID):
+		case !known || !schema.DeleteLosesData(desiredParams(it)) || slices.Contains(mayLose, it.ID):
 			deleted = append(deleted, it.ID)
 		case resource.IsCustom(it.Type) || (schema.Revision && undoesUpdates): // only the rollback's own plan can tell
 			deleted = append(deleted, it.ID+" (unless that loses data)")
@@ -98,4 +99,15 @@ func (pg Page) HowRollbacksWork(undoesUpdates bool) string {
 	w.para(2, plain, "A rollback deletes what this run has created, newest first. "+
 		"It returns to a replaced resource if no dependent has switched to the replacement yet. "+updates)
 	return w.String()
+}
+
+// desiredParams returns the template's values for an item's new object. The item of a replacement has them only in its fields.
+func desiredParams(it *plan.Item) value.Map {
+	params := it.Desired
+	for _, f := range it.Fields {
+		if name := f.Path.Top(); name == string(f.Path) {
+			params = params.With(name, f.Desired)
+		}
+	}
+	return params
 }

@@ -149,6 +149,8 @@ type Schema struct {
 	Data        string // describes that data, such as "log events"
 	Address     string `json:",omitempty"` // the address that a replacement loses, such as "its URL"
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
+	// KeepsData reports whether a delete leaves the data of an object with these params in place. It may be nil.
+	KeepsData func(params value.Map) bool `json:"-"`
 	// SnapshotByDefault reports whether an object without a DeletionPolicy gets a snapshot. It may be nil.
 	SnapshotByDefault func(params value.Map) bool `json:"-"`
 	// FreedLate is set if the service considers an object in use long after its dependent resources are deleted. The
@@ -373,3 +375,8 @@ func (s *Schema) operations(params value.Map) (creates, deletes string) {
 
 // IdentifiedOnlyByParams reports whether only params tell the type's objects apart: the service assigns the ID, and there are no tags.
 func (s *Schema) IdentifiedOnlyByParams() bool { return s.Identity == Assigned && !s.Taggable() }
+
+// DeleteLosesData reports whether deleting an object with these params destroys user data (S25).
+func (s *Schema) DeleteLosesData(params value.Map) bool {
+	return s.DataBearing && (s.KeepsData == nil || !s.KeepsData(params))
+}

@@ -237,7 +237,7 @@ func (in *Input) holdRetained(it *plan.Item) {
 // deletesData reports whether removing a resource of this stack or another would delete data.
 func (in *Input) deletesData(at record.Address) bool {
 	r := in.recordAt(at)
-	return r != nil && in.schemaOf(r.Type).DataBearing && !state.Keeps(r.DeletionPolicy)
+	return r != nil && in.schemaOf(r.Type).DeleteLosesData(r.Params) && !state.Keeps(r.DeletionPolicy)
 }
 
 // deletesAddress reports whether removing a resource would release an address that a new resource cannot get back, such

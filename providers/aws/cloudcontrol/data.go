@@ -3,6 +3,8 @@ package cloudcontrol
 import (
 	"slices"
 	"strings"
+
+	"reclaim/engine/model/value"
 )
 
 // dataOf names the data that a delete destroys, or "". Unless harmless lists a type, it is assumed to have data.
@@ -22,6 +24,7 @@ var data = map[string]string{
 	"AWS::ACMPCA::CertificateAuthority":     "its key, without which no certificate can be issued",
 	"AWS::AmazonMQ::Broker":                 "messages",
 	"AWS::Backup::BackupVault":              "backups",
+	"AWS::Bedrock::DataSource":              "ingested documents",
 	"AWS::CloudTrail::EventDataStore":       "events",
 	"AWS::CodeArtifact::Repository":         "packages",
 	"AWS::Cognito::IdentityPool":            "identities",
@@ -71,6 +74,13 @@ var data = map[string]string{
 	"AWS::Timestream::Table":                "rows",
 }
 
+// keepsData has the types whose delete can be configured to leave their data in place.
+var keepsData = map[string]func(params value.Map) bool{
+	"AWS::Bedrock::DataSource": func(params value.Map) bool {
+		return value.Equal(params["DataDeletionPolicy"], value.Of("RETAIN"))
+	},
+}
+
 // harmless lists, by service, the types that a template can fully recreate apart from names and addresses.
 // It may be incomplete, but must never be wrong.
 var harmless = map[string]string{
@@ -96,7 +106,7 @@ var harmless = map[string]string{
 	"AutoScaling":            "AutoScalingGroup LaunchConfiguration LifecycleHook ScalingPolicy ScheduledAction WarmPool",
 	"Backup":                 "BackupPlan BackupSelection Framework ReportPlan RestoreTestingPlan RestoreTestingSelection",
 	"Batch":                  "ComputeEnvironment JobDefinition JobQueue SchedulingPolicy ServiceEnvironment",
-	"Bedrock": "Agent AgentAlias ApplicationInferenceProfile DataSource Flow FlowAlias FlowVersion Guardrail " +
+	"Bedrock": "Agent AgentAlias ApplicationInferenceProfile Flow FlowAlias FlowVersion Guardrail " +
 		"GuardrailVersion KnowledgeBasePolicy Prompt PromptVersion ResourcePolicy",
 	"Budgets":            "Budget BudgetsAction",
 	"CE":                 "AnomalyMonitor AnomalySubscription CostCategory",

@@ -118,6 +118,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Losses = lossy.Of(t.Name)
 	s.Address = addresses[t.Name]
 	s.DataBearing = s.Data != ""
+	s.KeepsData = keepsData[t.Name]
 	s.AwaitsPerson = awaitsPerson[t.Name]
 	s.Deployments = deployments[t.Name]
 	s.RefOf = q.refOf
