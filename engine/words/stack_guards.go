@@ -35,14 +35,12 @@ var (
 	GuardIsNew          = define("guard.is-new", "after this plan was made, a protection setting (%2) was added to stack %1")
 	PlanAgainForGuard   = define("guard.plan-again", "%1. Nothing was changed; plan again")
 	GuardFilePassedOver = define("guard.file-passed-over",
-		"%1 has protection settings for stack %2, but Reclaim does not use that file when you run it from this "+
-			"folder. Run Reclaim in that file's folder")
+		"%1 has protection settings for stack %2 that are not applied. %3")
 	GuardFileUnreadable = define("guard.file-unreadable",
 		"warning: %1 has errors and was not used, but may have protection settings for stack %2. To see the errors, "+
 			"run Reclaim in that file's folder")
 	GuardFileUnused = define("guard.file-unused",
-		"warning: %1 has protection settings for stack %2, but was not used. To apply them, run Reclaim in that "+
-			"file's folder")
+		"warning: %1 has protection settings for stack %2 that are not applied. %3")
 	GuardFitsNothing = define("guard.fits-nothing", "%1: %2 in reclaim.yaml matches no resource, so it protects nothing")
 	MoveNeedsLift    = define("guard.move-needs-lift",
 		"The never.delete list in reclaim.yaml also forbids a rename or a move, so you must first remove the entry "+

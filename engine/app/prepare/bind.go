@@ -67,7 +67,7 @@ func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *te
 		sl.checkMovedTargets(t)
 		sl.warnOfStrayGuardsOffline(ctx, t)
 		sl.warnOfIdleTypes(t, g)
-		sl.warnOfUnusedGuards(t)
+		sl.warnOfSettingsNearTemplate(t.Name, t.File)
 		err = sl.checkListedPatterns(t)
 	}
 	problems, _ := errors.AsType[template.Problems](err)
@@ -238,6 +238,7 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 	if len(t.runs) == 0 {
 		sl.warnOfSameName(ctx, w.ID)
 	}
+	sl.warnOfSettingsNearTemplate(w.ID.Name, t.File)
 	sl.warnOfSameFile(ctx, w.ID, t)
 	last, err := sl.KeepParameters(ctx, w.ID, t.runs, t)
 	if err := cmp.Or(err, t.Params.CheckSecrets(t.Template.Parameters(), last, w.Sealer)); err != nil {

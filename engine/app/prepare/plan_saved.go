@@ -198,12 +198,13 @@ func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 	return nil
 }
 
-// checkDriftSetting rejects a saved plan that undoes drift, if the stack's setting has become keep since.
+// checkDriftSetting rejects a saved plan that undoes drift, if the stack's setting has become keep since, or if
+// unread settings would keep that drift.
 func (pl *Planner) checkDriftSetting(p *plan.Plan, w *workspace.Stack) error {
 	hasBecomeKeep := p.Drift.Setting != command.DriftKeep && w.Project.Drift(w.ID.Name) == command.DriftKeep
 	undoing := slices.IndexFunc(p.Items, func(it plan.Item) bool { return it.UndoesDrift() })
 	if !hasBecomeKeep || undoing < 0 {
-		return nil
+		return pl.selector.checkUnreadDriftSetting(p, w)
 	}
 	return pl.stackInfo.StalePlan(p, words.DriftNowKept.With(p.Names().Of(p.Items[undoing].ID)))
 }

@@ -134,6 +134,7 @@ func Paths(members []*Member) []string {
 
 // Select finds the stacks that an invocation names, and runs their CDK app if they have one.
 func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use) (*Selection, error) {
+	sl.warnOfUnreadSettings()
 	file, err := sl.projectFor(inv)
 	if err != nil {
 		return nil, err

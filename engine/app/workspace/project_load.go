@@ -16,6 +16,7 @@ import (
 type projectFiles struct {
 	mu     sync.Mutex
 	inUse  *loadedFile            // nil until first used
+	unread []project.Unread       // loaded together with inUse
 	others map[string]*loadedFile // by path; see OtherProject
 }
 
@@ -33,18 +34,29 @@ func (ws *Workspace) Project() (project.File, error) {
 	files.mu.Lock()
 	defer files.mu.Unlock()
 	if files.inUse == nil {
-		file, err := ws.findProject()
-		files.inUse = &loadedFile{file, err}
+		files.inUse, files.unread = ws.findProject()
 	}
 	return files.inUse.File, files.inUse.err
 }
 
-func (ws *Workspace) findProject() (project.File, error) {
+// UnreadSettings returns the settings that the search for Project has passed over.
+func (ws *Workspace) UnreadSettings() []project.Unread {
+	files := &ws.projects
+	files.mu.Lock()
+	defer files.mu.Unlock()
+	if files.inUse == nil {
+		files.inUse, files.unread = ws.findProject()
+	}
+	return files.unread
+}
+
+func (ws *Workspace) findProject() (*loadedFile, []project.Unread) {
 	wd, err := ws.Getwd()
 	if err != nil {
-		return project.File{}, err
+		return &loadedFile{err: err}, nil
 	}
-	return project.Find(wd)
+	file, err := project.Find(wd)
+	return &loadedFile{file, err}, project.FindUnread(wd, file)
 }
 
 // ProjectForRemoval is like Project, for a destroy or a repair, which work from the store and need no template. If

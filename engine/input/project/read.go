@@ -45,10 +45,15 @@ func (r *reader) place(n *yaml.Node, where string) template.Problem {
 	return template.Problem{File: r.path, Line: max(n.Line, 1), Col: max(n.Column, 1), Where: where}
 }
 
+func emptyFile(path string) File {
+	return File{Path: path, Stacks: map[string]Stack{}, AppStacks: map[string]Stack{}}
+}
+
 // parse reads a reclaim.yaml. With problems, it returns a File that has only the path and the source.
 func parse(path string, src []byte) (File, error) {
 	r := &reader{path: path}
-	f := File{Path: path, Stacks: map[string]Stack{}, AppStacks: map[string]Stack{}, source: src}
+	f := emptyFile(path)
+	f.source = src
 	var doc yaml.Node
 	text := template.AsUTF8(src)
 	if len(src) > maxBytes {

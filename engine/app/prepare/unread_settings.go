@@ -1,0 +1,119 @@
+package prepare
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// Reclaim chooses reclaim.yaml by the current folder alone, and applies no other settings, because they could switch the
+// store or the account. But a user may rely on settings in a reclaim.yaml closer to the template, in a second YAML
+// document or in a reclaim.yml. This file warns about such settings, and refuses a command that would bypass their guards
+// or overwrite drift that they would keep.
+
+// unreadSettings returns all settings that may be meant for a stack, but are not applied. templateFile may be "".
+func (sl *Selector) unreadSettings(stack, templateFile string) []project.Unread {
+	return slices.Concat(sl.UnreadSettings(), sl.settingsNearTemplate(stack, templateFile))
+}
+
+// settingsNearTemplate returns the reclaim.yaml closest to the template, unless that is the file in use or has errors.
+func (sl *Selector) settingsNearTemplate(stack, templateFile string) []project.Unread {
+	if templateFile == "" {
+		return nil
+	}
+	used := optional.Value(sl.Project())
+	nearest, err := sl.OtherProject(filepath.Dir(fileutil.Absolute(templateFile)), used)
+	if nearest.Path == "" {
+		return nil
+	}
+	path := fileutil.Relative(nearest.Path)
+	if err != nil {
+		sl.TellOnce(words.GuardFileUnreadable.With(path, stack))
+		return nil
+	}
+	return []project.Unread{{File: nearest, Remedy: words.SettingsInOtherFolder.With(filepath.Dir(path))}}
+}
+
+// unusedGuards returns a stack's guards in unread settings, without those that the file in use also has.
+func (sl *Selector) unusedGuards(unread project.Unread, stack string) record.Guards {
+	used := optional.Value(sl.Project()) // If this file has errors, all guards of the other file are reported.
+	return unread.Entry(stack).Guards.Guards.Without(used.Entry(stack).Guards.Guards)
+}
+
+// warnOfUnreadSettings warns about the unread settings that do not depend on a template. They may explain why the
+// command fails before it finds a template, as when only a reclaim.yml lists the stack.
+func (sl *Selector) warnOfUnreadSettings() {
+	for _, unread := range sl.UnreadSettings() {
+		sl.TellOnce(words.SettingsUnread.With(fileutil.Relative(unread.Path), unread.Remedy))
+	}
+}
+
+// warnOfSettingsNearTemplate warns about an unused reclaim.yaml near a template. A guard in that file is not an error
+// here, because the store may already have the guard.
+func (sl *Selector) warnOfSettingsNearTemplate(stack, templateFile string) {
+	for _, unread := range sl.settingsNearTemplate(stack, templateFile) {
+		path := fileutil.Relative(unread.Path)
+		if len(sl.unusedGuards(unread, stack)) > 0 {
+			sl.TellOnce(words.GuardFileUnused.With(path, stack, unread.Remedy))
+		} else {
+			sl.TellOnce(words.SettingsUnread.With(path, unread.Remedy))
+		}
+	}
+}
+
+// checkPlanLacksNoGuard rejects a deploy if unread settings have a guard that the stack would lack afterwards.
+// Checking the currently stored guards is not enough, because a CDK app's own setting can remove termination
+// protection. A rollback removes no guards, and is not checked.
+func (sl *Selector) checkPlanLacksNoGuard(p *plan.Plan) error {
+	if p.Verb != plan.VerbDeploy {
+		return nil
+	}
+	return sl.checkNoGuardUnused(p.Stack, p.Template.Path, p.Basis.Wanted(), record.GuardKeys()...)
+}
+
+// checkNoGuardUnused returns an error if unread settings have a guard that the stack lacks.
+// holding has the guards that apply to the stack. Only the kinds of guard in keys are compared.
+func (sl *Selector) checkNoGuardUnused(id record.StackID, templateFile string, holding record.Guards, keys ...record.GuardKey) error {
+	for _, unread := range sl.unreadSettings(id.Name, templateFile) {
+		lacking := sl.unusedGuards(unread, id.Name).Under(keys...).Without(holding)
+		isSameStack := unread.Entry(id.Name).CheckScope(id.Scope) == nil
+		if isSameStack && len(lacking) > 0 {
+			return words.GuardFilePassedOver.With(fileutil.Relative(unread.Path), id.Name, unread.Remedy).AsRefusal()
+		}
+	}
+	return nil
+}
+
+// checkUnreadDriftSetting rejects a deploy that would overwrite drift which unread settings would keep. --undo-drift
+// overrides those settings, and so does any drift setting in the file in use.
+func (sl *Selector) checkUnreadDriftSetting(p *plan.Plan, w *workspace.Stack) error {
+	if p.Verb != plan.VerbDeploy || w.Project.Drift(w.ID.Name) != "" {
+		return nil
+	}
+	keeping := lists.Filter(sl.unreadSettings(w.ID.Name, p.Template.Path), func(unread project.Unread) bool {
+		isSameStack := unread.Entry(w.ID.Name).CheckScope(w.ID.Scope) == nil
+		return isSameStack && unread.Drift(w.ID.Name) == command.DriftKeep
+	})
+	if len(keeping) == 0 {
+		return nil
+	}
+	ids, err := planner.DriftUndoneByDefault(p, w.Graph)
+	if err != nil || len(ids) == 0 {
+		return err
+	}
+	names := lists.Map(ids, p.Names().Typed)
+	flag := command.Shell(command.DriftUndo.Flag(), strings.Join(names, ","))
+	path := fileutil.Relative(keeping[0].Path)
+	return words.UnreadKeepsDrift.With(path, workspace.ShortList(names), keeping[0].Remedy, flag).AsRefusal()
+}
