@@ -81,7 +81,7 @@ func (s *session) askConsent(ctx context.Context, p proposal) error {
 	if err != nil || s.opt.Yes {
 		return err
 	}
-	s.rep.text += s.page().WorstChange(p.review)
+	s.rep.text += s.page().WorstChange(p.review) + s.page().Reminders(p.review.Reminders)
 	return s.askGrants(ctx, p)
 }
 

@@ -136,6 +136,7 @@ func (s *session) reportRefusal(ctx context.Context, sel *selection, r *prepare.
 	isAdvised := p != nil && (s.isRefusal(why) || lacksScope)
 	if isAdvised {
 		sel.result.Advice = s.app.Adviser.OnRefusal(ctx, p.Parts[0].Change, p.Parts[0].Plan)
+		s.rep.text += s.page().Reminders(p.Parts[0].Change.Reminders())
 		s.rememberRefusal(ctx, r, why)
 	}
 	advice := sel.result.Advice

@@ -61,7 +61,7 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	if len(next.Next) > 0 && proposesNames { // a deploy shows its own plan without next
 		w.para(0, faint, words.NamesProposed.With(r.fingerprint()).String())
 	}
-	w.advice(next)
+	w.adviceWithReminders(next, of.Reminders)
 	return pg.planHead(of) + w.String()
 }
 

@@ -47,7 +47,7 @@ func (pg Page) briefPlan(of *describe.Review, next command.Advice) string {
 	if total := r.total(); !pg.Preview || total != r.Size.String()+"." { // The question and the result count the rest.
 		w.para(0, plain, words.Join(" ", total, also))
 	}
-	w.advice(next)
+	w.adviceWithReminders(next, of.Reminders)
 	return w.String()
 }
 

@@ -246,6 +246,9 @@ func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
 	for _, note := range slices.DeleteFunc(s.whole.NotesOf(describe.News, describe.Explains), describe.Note.IsAboutUploads) {
 		out.Labelled("note", s.noteText(note))
 	}
+	for _, reminder := range s.whole.Reminders {
+		out.Say(theme.Warn, reminder.String())
+	}
 	out.Labelled("not compared", s.whole.Unread.What())
 	out.Labelled("also", s.whole.Rest(s.whole.NotesOf(describe.Repeats)))
 	return out

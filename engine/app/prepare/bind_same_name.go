@@ -42,6 +42,7 @@ func howToReach(wanted, current resource.Scope) words.Message {
 // warnOfSameFile warns if a new stack would be named after its template file, although reclaim.yaml or the store
 // already has other stacks for that file.
 func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t *Target) {
+	t.sameFile = nil
 	if !t.namedByFile {
 		return
 	}
@@ -60,6 +61,17 @@ func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t 
 		return
 	}
 	if state := optional.Value(sl.Records(ctx, stack)); len(state.Records) == 0 {
-		sl.Tell(words.NewOfSameFile.With(stack.Name, workspace.ShortList(names)))
+		warning := words.NewOfSameFile.With(stack.Name, workspace.ShortList(names))
+		t.sameFile = words.Messages{warning}
+		sl.Tell(warning)
 	}
+}
+
+// Reminders returns the warnings to repeat directly above the question or the suggested command, because a long plan
+// scrolls them out of view.
+func (c *Change) Reminders() words.Messages {
+	if c.Target == nil {
+		return nil
+	}
+	return c.Target.sameFile
 }

@@ -21,6 +21,7 @@ type PlanSet struct {
 	Failed      []string        // stacks that could not be planned
 	Errors      []string        // why each of those could not
 	Dropped     []words.Message // see prepare.PlanSet
+	Reminders   []words.Message // see prepare.Change.Reminders
 	Refused     bool            // no stack would start, as when an importer cannot follow
 	Refusals    []string        // the reasons for that, apart from Errors, and from blocked resources, which have rows
 	Followers   []string        // stacks without all of whose changes none would start
@@ -72,6 +73,7 @@ func (r *PlanSet) addChange(path string, c *prepare.Change) {
 	if c.OnlyOutputs {
 		r.OnlyOutputs[path] = true
 	}
+	r.Reminders = append(r.Reminders, c.Reminders()...)
 	r.addRefusal(c.Refusal())
 }
 
