@@ -2,6 +2,7 @@ package text
 
 import (
 	"fmt"
+	"slices"
 
 	"reclaim/engine/app/repair"
 	"reclaim/engine/model/record"
@@ -24,8 +25,13 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 		w.para(0, plain, "No orphans.")
 	}
 	f := w.labelledLines(2, 7)
-	for _, o := range list {
-		w.line(bold, o.Label(), fmt.Sprintf("  generation %d  %s  %s  %s", o.Gen, describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
+	for _, same := range orphanRows(list) {
+		o := slices.MaxFunc(same, func(a, b repair.Orphan) int { return a.Gen - b.Gen })
+		which := fmt.Sprint("generation ", o.Gen)
+		if len(same) > 1 {
+			which = fmt.Sprintf("%d generations, latest %d", len(same), o.Gen)
+		}
+		w.line(bold, o.Label(), fmt.Sprintf("  %s  %s  %s  %s", which, describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
 		f.add("why", o.Names.In(o.Why))
 		f.add("since", words.Age(w.Now, o.Since))
 		f.add("name", o.Physical)
@@ -46,6 +52,28 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 	}
 	w.next(next)
 	return w.String()
+}
+
+// orphanRows groups the orphans that share a row. Those are the old default IDs of one custom resource, which gets another
+// with every update. After a check, each orphan has its own commands, and therefore its own row.
+func orphanRows(list []repair.Orphan) (rows [][]repair.Orphan) {
+	type resource struct {
+		stack record.StackID
+		id    string
+	}
+	rowOf := map[resource]int{}
+	for _, o := range list {
+		if o.IsOldDefaultID() && o.Seen == nil {
+			key := resource{o.Stack, o.ID}
+			if i, hasRow := rowOf[key]; hasRow {
+				rows[i] = append(rows[i], o)
+				continue
+			}
+			rowOf[key] = len(rows)
+		}
+		rows = append(rows, []repair.Orphan{o})
+	}
+	return rows
 }
 
 // FoldedOrphans counts orphans that need no decision, with a line for each type. listing returns the command that lists

@@ -299,7 +299,8 @@ func (s *sheet) chooseAlike() {
 	for _, row := range s.list.Rows() {
 		same, _ := row.Data.([]*topic)
 		for _, t := range same {
-			open := t.chosen == nil && t.kind == like.kind && s.whyLocked(t) == ""
+			isLeftByDefault := t.orphan != nil && !t.byHand
+			open := (t.chosen == nil || isLeftByDefault) && t.kind == like.kind && s.whyLocked(t) == ""
 			if a := t.answerTo(to, ""); open && a != nil && a.typed == "" {
 				t.choose(a)
 				answered++

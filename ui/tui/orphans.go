@@ -162,8 +162,20 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	case state == verdict.OrphanAbsent || state == verdict.OrphanClaimed:
 		t.group = gone
 	}
+	t.chosen = preselectedAnswer(t)
 	t.kind = string(o.Kind) + t.Row
 	return t
+}
+
+// preselectedAnswer returns "leave it" for an object that was found, and that a policy has retained or a person has let go.
+// Somebody has already decided that such an object stays. For any other orphan, it returns nil.
+func preselectedAnswer(t *topic) *answer {
+	tombstone := cmp.Or(t.orphan.Tombstone, &record.Tombstone{})
+	staysOnPurpose := tombstone.Why == record.WhyRetained || tombstone.Why == record.WhyLetGo
+	if t.group != leftOver || !staysOnPurpose {
+		return nil
+	}
+	return t.answerTo(action.Noop, "")
 }
 
 // routineOrphans is the data of the row that stands for the orphans which need no decision.
