@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
@@ -69,11 +70,14 @@ func (s *stacksScreen) newsOf(a *appRow) string {
 		return some(lists.Map(stacks, stackName))
 	}
 	ahead := lists.Filter(a.stacks, (*stack).KeepsUndoneRelease)
+	rollingBack := lists.Filter(a.in(running), func(st *stack) bool { return st.Lock.Verb == string(plan.VerbRollback) })
 	switch st := a.toRecover(); {
 	case st != nil && st.Interrupted != nil:
 		return s.howItStopped(st.Interrupted, describe.Commit(st.Interrupted).Row)
 	case st != nil:
 		return st.ID.Name + ": " + s.summary(st)
+	case len(rollingBack) > 0:
+		return "rolling back " + names(rollingBack)
 	case len(ahead) > 0:
 		return "rolled back in part: the release is still in " + names(ahead)
 	case len(a.in(failed)) > 0:

@@ -84,7 +84,7 @@ func (g *demoGuide) hint(top screen) widget.Line {
 	return out
 }
 
-// advice says what to do on a screen, with each key between backquotes.
+// advice says what to do on a screen, with each key between backquotes. It uses the footer's words for each key.
 func (g *demoGuide) advice(top screen) string {
 	if f := top.base().field; f != nil && f.mustType {
 		return "Type the name, and press `enter`."
@@ -111,7 +111,7 @@ func (g *demoGuide) advice(top screen) string {
 
 // adviceFromAnywhere has the steps whose key works on every screen.
 var adviceFromAnywhere = map[demoStep]string{
-	demoOrphan: "Last, press `o` to see the resources that no stack manages.",
+	demoOrphan: "Last, press `o` to list the orphans, which no stack manages.",
 	demoEnd:    "That was the tour. Look around, or press `ctrl+c` to quit.",
 }
 
@@ -124,9 +124,9 @@ func (g *demoGuide) onStacks(s *stacksScreen) string {
 	case s.subject().Name != demoStack:
 		return s.adviceToSelect(demoStack)
 	case g.step == demoRecovery:
-		return "Press `enter` to see what the killed deploy left in the cloud."
+		return "Press `enter` to open the stack whose deploy was killed."
 	}
-	return "Press `P` to review the next release."
+	return "Press `P` to plan the next release."
 }
 
 func adviceOnRecovery(s *recoveryScreen) string {
@@ -135,7 +135,7 @@ func adviceOnRecovery(s *recoveryScreen) string {
 	case len(s.topics) == 0:
 		return ""
 	case next < 0:
-		return "Press `D` to review your answers."
+		return "Press `D` to recover. You see a summary before anything changes."
 	case t != s.topics[next]:
 		return s.adviceToSelect(s.topics[next].name)
 	case t.id == demoSpoiled && t.answerTo(action.Replace, "") != nil:
@@ -168,7 +168,7 @@ func (g *demoGuide) onPlan(s *planScreen) string {
 	})
 	switch {
 	case slices.Contains(undecided, st.item()):
-		return "An operator raised this timeout. Press `K` to keep that change."
+		return "An operator raised this timeout. Press `K` to keep drift."
 	case len(undecided) > 0:
 		return s.adviceToSelect(demoDrifted)
 	case slices.Contains(unticked, st.item()):
@@ -189,7 +189,7 @@ func (g *demoGuide) onOrphans(s *orphansScreen) string {
 	case g.step != demoOrphan || next < 0:
 		return ""
 	case s.topics[next].decided():
-		return "Press `D` to review your answers."
+		return "Press `D` to clean up. You see a summary before anything changes."
 	case t != s.topics[next]:
 		return s.adviceToSelect(s.topics[next].name)
 	case t.answerTo(action.Delete, "") != nil:
@@ -203,7 +203,7 @@ func (g *demoGuide) onRun(r *runScreen) string {
 	case r.anyLive():
 		return "Wait for the run to end."
 	case g.step == demoRelease && r.verb == verbRecover && r.stack.Name == demoStack && r.control != nil:
-		return "Recovered. Press `D` to review the next release."
+		return "Recovered. Press `D` to plan the rest, with the next release."
 	}
 	return adviceFromAnywhere[g.step]
 }

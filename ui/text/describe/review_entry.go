@@ -87,15 +87,36 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		e.Label = route
 		e.Noun = routeNoun
 	}
-	if s.find(it.ID, 0) != it && it.Outlook == nil {
-		e.Name += " (old)"
-		e.Label += " (old)"
-	}
+	suffix := s.generationSuffix(it)
+	e.Name += suffix
+	e.Label += suffix
 	if it.Action == action.Blocked {
 		e.Blocked = s.Names.In(whyBlocked(it))
 	}
 	s.entries[it] = e
 	return e
+}
+
+// generationSuffix tells apart the rows of one resource's generations. A generation that a rollback restores gets no suffix.
+func (s *Stack) generationSuffix(it *plan.Item) string {
+	switch {
+	case it.Outlook != nil, !it.Removal && s.Plan.HasTemplate():
+		return ""
+	case s.find(it.ID, 0) != it:
+		return " (old)"
+	case s.Plan.Verb == plan.VerbRollback && s.hasEarlierGeneration(it):
+		return " (new)"
+	}
+	return ""
+}
+
+func (s *Stack) hasEarlierGeneration(it *plan.Item) bool {
+	for gen := it.Gen - 1; gen > 0; gen-- {
+		if s.find(it.ID, gen) != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // Item is the item of a resource, or the first one of a fold.

@@ -70,7 +70,10 @@ func (c Change) editSummary(e edit) string {
 	isCode := delta.IsCode(e.Old, e.New)
 	needsNoValue := e.hasMembers() || isCode || strings.HasSuffix(label, " "+text) // it is too long, or the label has it
 	isNameless := e.last().Field == "" && (isField || e.last().Bracketed)          // so its label does not tell what it does
+	retagged := c.retagged(e)
 	switch {
+	case retagged != "":
+		return label + " " + retagged
 	case e.IsMoved():
 		return words.Join(": ", label, c.gaps.movedItem(e)) + " moved"
 	case e.isStatement():
@@ -94,6 +97,21 @@ func (c Change) editSummary(e edit) string {
 		return Line{Op: e.Op}.Sign() + " " + label
 	}
 	return "+ " + label + "=" + withoutMiddle(withShortHashes(text), shortValue)
+}
+
+var taggedImage = lazy.Regexp(`^([^@\s]+):(\w[\w.-]*)$`)
+
+// retagged returns "1.41.3 → 1.42.0" for an edit that changes only the tag of a container image, and otherwise "".
+func (c Change) retagged(e edit) string {
+	if e.Op != delta.Changed || !strings.HasPrefix(e.last().Name, "Image") {
+		return ""
+	}
+	old := taggedImage().FindStringSubmatch(c.gaps.brief(e.Old))
+	new := taggedImage().FindStringSubmatch(c.gaps.brief(e.New))
+	if old == nil || new == nil || old[1] != new[1] {
+		return ""
+	}
+	return c.gaps.movement(delta.Node{Op: delta.Changed, Old: value.Of(old[2]), New: value.Of(new[2])})
 }
 
 // mostContents is how many values something new may have for its row to name them.

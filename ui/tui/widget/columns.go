@@ -134,18 +134,32 @@ func (c columns) draw(r *Row, fold string, width, height int) Text {
 		text := min(room-note-columnGap, c.text)
 		return Text{head.With(Cell(r.Role, r.Text, text), T(theme.Plain, spaces(columnGap)+Cut(r.Note, note)))}
 	}
-	first, rest := beside(r, fold, room, height > 1 && !r.OneLine)
-	lines := Text{head.With(first.Spans...)}
+	lines, isCut := c.wrap(r, head, fold, width, height)
+	isWarning := r.Role == theme.Warn || r.Role == theme.Bad
+	if isCut && isWarning { // The rest of a warning matters more than the remarks beside it.
+		bare := *r
+		bare.Aside = Aside{}
+		lines, _ = c.wrap(&bare, head, fold, width, height)
+	}
+	return lines
+}
+
+// wrap lays out a row's text after its head, and reports whether the end of the text is cut off.
+func (c columns) wrap(r *Row, head Line, fold string, width, height int) (lines Text, isCut bool) {
+	room := width - 1 - head.Width()
+	first, rest, isCut := beside(r, fold, room, height > 1 && !r.OneLine)
+	lines = Text{head.With(first.Spans...)}
 	hang := head.Width()
 	if room < shortText { // The text's own column is too narrow to read.
 		hang = min(c.mark+2, width)
 	}
 	for rest != "" {
+		isCut = Width(rest) > width-1-hang
 		var part string
 		part, rest = breakAt(rest, width-1-hang, len(lines)+1 < height)
 		lines = append(lines, L(T(theme.Plain, spaces(hang)), T(r.Role, part)))
 	}
-	return lines
+	return lines, isCut
 }
 
 // head lays out the columns before a row's text.
@@ -174,7 +188,7 @@ func (c columns) head(r *Row) Line {
 const leastText = 4
 
 // beside lays out a row's text, with its aside and the sign of its fold at the right edge. rest is for further lines.
-func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest string) {
+func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest string, isCut bool) {
 	left := func(aside string) int { return room - padded(Width(aside)) - padded(Width(fold)) }
 	aside := r.Aside.Full
 	cutAnyway := left(r.Aside.Short) < Width(r.Text) && left(aside) >= usefulText
@@ -196,7 +210,7 @@ func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest strin
 	if fold != "" {
 		line = line.With(T(theme.Dim, spaces(columnGap)+fold))
 	}
-	return line, rest
+	return line, rest, rest == "" && Width(r.Text) > width
 }
 
 // breakAt returns the words of a text that fit in a width, and the others. Unless it may break, it cuts the text instead.
