@@ -2,7 +2,7 @@ package tui
 
 import (
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/support/command"
+	"reclaim/engine/plan"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -14,32 +14,36 @@ const (
 	asOfEffect = "plans a deploy of the earlier templates, which recreates deleted resources without their data"
 )
 
-// deployAsOf returns the deploy that gets further than a blocked rollback, if there is one. There is none for stacks
-// that are rolled back together, because --as-of deploys a single stack.
-func deployAsOf(review *describe.Review) (inv command.Invocation, isNeeded bool) {
-	if len(review.Stacks) != 1 || !stackinfo.NeedsDeployAsOf(review.Stacks[0].Plan) {
-		return command.Invocation{}, false
+// rollbackNeedingAsOf returns the blocked plan of the only stack that a rollback has not restored, or nil.
+func rollbackNeedingAsOf(review *describe.Review) *plan.Plan {
+	if len(review.Deferred)+len(review.Failed) > 0 { // A stack without a plan may have work left too.
+		return nil
 	}
-	return stackinfo.DeployAsOf(review.Stacks[0].Plan), true
+	return stackinfo.LeftForDeployAsOf(review.Unfinished())
 }
 
-// deployAsOf is for the result of a rollback. The series is nil for a run that the user only watches.
-func (s *series) deployAsOf() (inv command.Invocation, isNeeded bool) {
+// rollbackNeedingAsOf is for the result of a rollback. The series is nil for a run that the user only watches.
+func (s *series) rollbackNeedingAsOf() *plan.Plan {
 	if s == nil {
-		return command.Invocation{}, false
+		return nil
 	}
-	return deployAsOf(s.review)
+	return rollbackNeedingAsOf(s.review)
+}
+
+// openAsOf opens the plan of the deploy that gets further than a blocked rollback.
+func (m *model) openAsOf(blocked *plan.Plan) {
+	m.openNamed(blocked.Stack, stackinfo.DeployAsOf(blocked))
 }
 
 // asOfKeys has the key for that deploy if the screen shows a rollback that needs one.
 func (s *planScreen) asOfKeys() widget.Keys {
-	inv, isNeeded := deployAsOf(s.whole)
-	if !isNeeded {
+	blocked := rollbackNeedingAsOf(s.whole)
+	if blocked == nil {
 		return nil
 	}
 	return widget.Keys{{Names: asOfKey, Word: asOfWord + "…", Help: "deploy the earlier templates", Effect: widget.Acts, Off: s.waiting(),
 		Do: func() {
 			s.close(s)
-			s.openNamed(s.focused().stack, inv)
+			s.openAsOf(blocked)
 		}}}
 }

@@ -119,7 +119,7 @@ func TestABlockedRollbackSaysWhatStays(t *testing.T) {
 		w.openApp().on("apiTwo").press("space").enters("/shop/apitwo").press("D Y").finish()
 		time.Sleep(time.Hour)
 		u := w.open("").press("Z").sees("apiTwo").press("D Y").finish()
-		u.sees("rolled back in part", "Not rolled back in api: apiTwo.", "revert the commit").seesNo("you left out")
+		u.sees("rolled back in part", "Not rolled back in api: apiTwo.", asOfWord).seesNo("you left out")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}

@@ -70,8 +70,8 @@ func (r *runScreen) remnantText() (text widget.Text) {
 		}
 		text.Say(theme.Warn, lead+": "+some(rest.names)+".")
 	}
-	stacks := r.series.review.Stacks
-	if len(stacks) > 1 && slices.ContainsFunc(stacks, func(st *describe.Stack) bool { return stackinfo.NeedsDeployAsOf(st.Plan) }) {
+	lacksResource := func(e plan.Entry) bool { return stackinfo.NeedsDeployAsOf(e.Plan) }
+	if slices.ContainsFunc(r.series.review.Plans, lacksResource) && r.series.rollbackNeedingAsOf() == nil {
 		text.Say(theme.Plain, "To create a deleted resource again, revert the commit and deploy the app.")
 	}
 	if ahead := r.stacksAhead(); len(ahead) > 0 {

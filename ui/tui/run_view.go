@@ -431,8 +431,8 @@ func (r *runScreen) stepsFrom(shown *runScreen) (keys widget.Keys, offers widget
 			open()
 		}})
 	}
-	if inv, isNeeded := r.series.deployAsOf(); isNeeded {
-		add(asOfKey, asOfWord, asOfEffect, func() { r.openNamed(r.stack, inv) })
+	if blocked := r.series.rollbackNeedingAsOf(); blocked != nil {
+		add(asOfKey, asOfWord, asOfEffect, func() { r.openAsOf(blocked) })
 	}
 	if finished {
 		return keys, offers
