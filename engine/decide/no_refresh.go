@@ -95,11 +95,8 @@ func (s *Subject) CheckUnreadDependencies(ctx context.Context, it *plan.Item) {
 	}
 	var unread []*record.Record
 	for _, id := range s.DependsOn {
-		if !s.planned(id).Unread {
-			continue
-		}
-		if r := s.shared.records.Current(id); r != nil {
-			unread = append(unread, r)
+		if s.shared.records.Peek(id) != nil && s.planned(id).Unread {
+			unread = append(unread, s.shared.records.Current(id))
 		}
 	}
 	looks := make([]Look, len(unread))

@@ -46,11 +46,24 @@ func (u *user) followHints() *user {
 		case key[1] == "ctrl+c":
 			return u
 		default:
+			u.wantFooterWords(hintLine.FindString(screen), key[1])
 			u.press(arrowNames.Replace(key[1]))
 		}
 	}
 	u.Fatalf("the hints lead in a circle:\n%s", u.screen())
 	return u
+}
+
+// wantFooterWords checks that a hint names a key's action as the footer does. A numbered answer has its words in the pane.
+func (u *user) wantFooterWords(hint, key string) {
+	u.Helper()
+	lines := strings.Split(strings.TrimSpace(u.screen()), "\n")
+	for entry := range strings.SplitSeq(strings.TrimSpace(lines[len(lines)-1]), "   ") {
+		action, isOfKey := strings.CutPrefix(strings.TrimSuffix(entry, "…"), key+" ")
+		if isOfKey && !strings.HasSuffix(action, "choose") && !strings.Contains(hint, action) {
+			u.Errorf("the footer says %q, but the hint is %q", entry, hint)
+		}
+	}
 }
 
 func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {

@@ -20,15 +20,25 @@ func TestARetainedResourceIsDeletedByName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("auth.yaml", with(retain, table("A", "id")), with(retain, table("B", "id")))
 		w.deploy("auth.yaml", role("Auth", ""))
-		u := w.open("").press("o 3 enter").sees("2 need you").enters("shop-a").press("B").sees("1 needs you")
-		u.press("D").sees("ALL ITEMS").sent().press("Y").sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees("1 needs you", "shop-b")
+		u := w.open("").press("o 3 enter").enters("shop-a").press("B").sees("0 more answered")
+		u.press("D").sees("ALL ITEMS").sent().press("Y").sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees("shop-b")
+	})
+}
+
+func TestARetainedResourceNeedsNoAnswerWhileItExists(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("auth.yaml", with(retain, logs("Audit", 7)))
+		w.deploy("auth.yaml", role("Auth", ""))
+		u := w.open("").press("o").sees("kept by its policy leave it").seesNo("needs you").refused("D")
+		w.byHand("DeleteLogGroup", named("/shop/audit"), nil)
+		u.wait(time.Minute).press("r").sees("1 needs you")
 	})
 }
 
 func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		w.open("").press("o").on("LoginLogs").press("3 2 X K").sees("8 need you").press("1 D Y").sent()
+		w.open("").press("o").on("LoginLogs").press("3 2 X K").sees("7 need you").press("1 D Y").sent()
 	})
 }
 
@@ -36,9 +46,9 @@ func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 func TestAnAnswerForAnOrphanIsBoundToItsEvidence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		u := w.open("").press("o G 1 esc o").sees("3 need you")
+		u := w.open("").press("o G 1 esc o").sees("2 need you")
 		w.byHand("CreateLogGroup", named("/shop/job03"), nil)
-		u.press("r").sees("4 need you", "again: Job03").on("OldApi").press("3 D")
+		u.press("r").sees("3 need you", "again: Job03").on("OldApi").press("3 D")
 		w.deploy("api.yaml", api("OldApi", origin), role("Api", "")) // it is wanted again
 		u.wait(time.Second).press("Y").sent().sees("! - OldApi")
 	})

@@ -273,12 +273,8 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		r.detail = nil
 		r.detailFor = s.canvas.Height
 	}
-	if r.detail == nil && r.Kind == describe.OneResource {
-		r.detail = new(s.itemDetail(r.Entry))
-	} else if r.detail == nil && r.Kind == describe.OneEdit {
-		r.detail = new(s.editDetail(r.Entry))
-	} else if r.detail == nil {
-		r.detail = new(s.foldDetail(r.Entry))
+	if r.detail == nil {
+		r.detail = new(s.entryDetail(r.Entry))
 	}
 	d = *r.detail
 	if r.Kind != describe.OneResource || s.whole.IsForecast() {

@@ -73,6 +73,20 @@ func (s *stackPlan) explanation(it *plan.Item) widget.Text {
 	return paragraphs(s.names.In(describe.WithShortID(it, strings.Join(below, "\n"))))
 }
 
+// entryDetail describes a row of the plan, apart from what depends on the ticks.
+func (s *stackPlan) entryDetail(e *describe.Entry) (d widget.Detail) {
+	switch e.Kind {
+	case describe.OneResource:
+		d = s.itemDetail(e)
+	case describe.OneEdit:
+		d = s.editDetail(e)
+	default:
+		d = s.foldDetail(e)
+	}
+	d.Body.Section("", s.undoneDriftText(e))
+	return d
+}
+
 // itemDetail describes a resource of the plan.
 func (s *stackPlan) itemDetail(e *describe.Entry) widget.Detail {
 	it := e.Item()
@@ -91,7 +105,6 @@ func (s *stackPlan) itemDetail(e *describe.Entry) widget.Detail {
 	} else {
 		d.Body.Section("", uncomparedText(it))
 		d.Body.Section("", explanation)
-		d.Body.Section("", s.undoneDriftText(e))
 		d.Body.Section("", driftText(it, false))
 		d.Body.Section(describe.DriftStays.Title(), s.keptText(it, false))
 		d.Body.Section("SET BY OTHERS", settings(it.Fields, setByOthers, false))

@@ -1,11 +1,14 @@
 package tui
 
 import (
+	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
 	"reclaim/engine/support/command"
+	"reclaim/providers/awssim"
 )
 
 const auditLogs = "Audit: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: audit, RetentionInDays: 7}}"
@@ -52,5 +55,39 @@ func TestTheResultOfSeveralStacksOffersNoCommandOfOneStack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.openApp().size(300, 30).press("D").settle().press("Y").finish().sees("shop deployed").seesNo("same as:")
+	})
+}
+
+func TestKKeepsAnOutsideChangeAfterAFailedUpdate(t *testing.T) {
+	service := func(task string) string {
+		return "Web: {Type: AWS::ECS::Service, Properties: {Cluster: shop, DesiredCount: 2, TaskDefinition: " + task + "}}"
+	}
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", service("web:1"))
+		w.fault(awssim.RolledBack, "UpdateResource", 1)
+		w.deploy("shop.yaml", service("web:2"))
+		w.byHand("UpdateResource", map[string]any{"TypeName": "AWS::ECS::Service", "Identifier": w.cloud.State().Resources[0].ID,
+			"PatchDocument": `[{"op": "replace", "path": "/DesiredCount", "value": 8}]`}, nil)
+		time.Sleep(time.Hour)
+		w.write("shop.yaml", service("web:3"))
+
+		u := w.open("shop.yaml").picture("plan-drift-undone").size(200, 40)
+		u.sees("UNDOES WHAT SOMEBODY CHANGED", "A rollback cannot restore", "drift: keep").seesNo("i note")
+		u.press("K").sees("desired count stays 8 (template: 2)").picture("plan-drift-kept").press("D Y").finish()
+		live := w.cloud.State().Resources[0].Model
+		if fmt.Sprint(live["DesiredCount"]) != "8" || !strings.HasSuffix(fmt.Sprint(live["TaskDefinition"]), "web:3") {
+			w.Errorf("the service is %v, want 8 tasks of web:3", live)
+		}
+	})
+}
+
+func TestWhatAKilledUpdateWroteIsNoDrift(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("Audit", 7))
+		w.write("shop.yaml", logs("Audit", 30))
+		w.kill("shop.yaml", "PutRetentionPolicy")
+		time.Sleep(time.Hour)
+		w.write("shop.yaml", logs("Audit", 7))
+		w.open("shop.yaml").size(200, 40).on("Audit").sees("30 → 7").seesNo("somebody changed").refused("K")
 	})
 }

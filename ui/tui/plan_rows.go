@@ -382,7 +382,6 @@ func (s *planScreen) foldDetail(e *describe.Entry) widget.Detail {
 		d.Lead.Say(roleOf(e.Class), words.Join("; ", "To "+e.Action()+" "+words.Count(len(e.Items), "resource"), e.Change))
 		d.Body = resourceText(e.Stack, resources)
 	}
-	d.Body.Section("", s.undoneDriftText(e))
 	d.Body.Section("", followerText(e))
 	return d
 }

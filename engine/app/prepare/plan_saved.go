@@ -133,7 +133,7 @@ func (pl *Planner) targetOfPlan(ctx context.Context, p *plan.Plan, inherited val
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
 func (pl *Planner) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace.Stack, t *Target) error {
 	return cmp.Or(pl.checkPlanFits(p, w, t), pl.checkIgnored(p, w), pl.checkDriftSetting(p, w), pl.checkDeclared(p),
-		pl.CheckUnlocked(ctx, w.ID),
+		pl.selector.checkUnreadDriftSetting(p, w), pl.CheckUnlocked(ctx, w.ID),
 		pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(p, t.lastDeploy()), pl.checkPolicyOrder(p, w.Graph))
 }
 
@@ -198,13 +198,12 @@ func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 	return nil
 }
 
-// checkDriftSetting rejects a saved plan that undoes drift, if the stack's setting has become keep since, or if
-// unread settings would keep that drift.
+// checkDriftSetting rejects a saved plan that undoes drift, if the stack's setting has become keep since.
 func (pl *Planner) checkDriftSetting(p *plan.Plan, w *workspace.Stack) error {
 	hasBecomeKeep := p.Drift.Setting != command.DriftKeep && w.Project.Drift(w.ID.Name) == command.DriftKeep
 	undoing := slices.IndexFunc(p.Items, func(it plan.Item) bool { return it.UndoesDrift() })
 	if !hasBecomeKeep || undoing < 0 {
-		return pl.selector.checkUnreadDriftSetting(p, w)
+		return nil
 	}
 	return pl.stackInfo.StalePlan(p, words.DriftNowKept.With(p.Names().Of(p.Items[undoing].ID)))
 }
