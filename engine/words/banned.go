@@ -13,11 +13,12 @@ var (
 			`mend(s|ed|ing)?|strangers?|rights|way back|\d+ differ|row \d+[a-z])\b`)
 	})
 	typedNames = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`--[a-z][a-z-]*|reclaim:[a-z]+|=[a-z-]+`)
+		return regexp.MustCompile(`--[a-z][a-z-]*|reclaim:[a-z]+|=[a-z-]+|desired count`)
 	})
 )
 
-// Banned returns the engine's internal terms in a text for users. Names of flags and tags, and values after "=", do not count.
+// Banned returns the engine's internal terms in a text for users. Names of flags and tags, values after "=", and ECS's
+// "desired count" do not count.
 func Banned(text string) []string {
 	return banned().FindAllString(typedNames().ReplaceAllString(text, " "), -1)
 }

@@ -27,7 +27,8 @@ const usualEffectColumn, widestEffectColumn = 18, 24
 
 // offer adds a key, what it is called and what it does.
 func offer(to *widget.Text, name, word string, effect widget.Span) {
-	*to = append(*to, offerLine(name, word, effect, usualEffectColumn))
+	column := max(usualEffectColumn, widget.Width(name+" "+word+"  "))
+	*to = append(*to, offerLine(name, word, effect, column))
 }
 
 func offerLine(name, word string, effect widget.Span, column int) widget.Line {

@@ -135,7 +135,7 @@ func adviceOnRecovery(s *recoveryScreen) string {
 	case len(s.topics) == 0:
 		return ""
 	case next < 0:
-		return "Press `D` to recover. You see a summary before anything changes."
+		return adviceToApply(s)
 	case t != s.topics[next]:
 		return s.adviceToSelect(s.topics[next].name)
 	case t.id == demoSpoiled && t.answerTo(action.Replace, "") != nil:
@@ -144,6 +144,12 @@ func adviceOnRecovery(s *recoveryScreen) string {
 		return "The first API matches the request. Press `1` to reclaim it."
 	}
 	return "Press the number of an answer."
+}
+
+// adviceToApply names the key that applies a sheet's answers. Its words in the footer depend on the sheet's other keys.
+func adviceToApply(s screen) string {
+	apply, _ := s.keys().Find("D")
+	return "Press `D` to " + strings.TrimSuffix(apply.Word, "…") + ". You see a summary first."
 }
 
 // adviceToSelect names the arrow key that leads to a row.
@@ -189,7 +195,7 @@ func (g *demoGuide) onOrphans(s *orphansScreen) string {
 	case g.step != demoOrphan || next < 0:
 		return ""
 	case s.topics[next].decided():
-		return "Press `D` to clean up. You see a summary before anything changes."
+		return adviceToApply(s)
 	case t != s.topics[next]:
 		return s.adviceToSelect(s.topics[next].name)
 	case t.answerTo(action.Delete, "") != nil:

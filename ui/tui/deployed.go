@@ -160,7 +160,7 @@ func ownResource(node resourceNode) *stackinfo.Resource {
 
 func uncheckedAside(resources ...*stackinfo.Resource) widget.Aside {
 	counts := describe.Unchecked(resources...)
-	aside := widget.Aside{Role: theme.Dim, Full: counts.Full, Short: counts.Row}
+	aside := widget.Aside{Role: theme.Dim, Full: counts.Full, Short: counts.Row, Optional: true}
 	if slices.ContainsFunc(resources, hasBlockedFields) {
 		aside.Role = theme.Warn
 	}

@@ -190,9 +190,9 @@ func TestRetainedVersionsAreFoldedUnlessTheyCannotBeRead(t *testing.T) {
 			w.deploy("shop.yaml", role("Pay", ""), function("Pay", 128*n, "pass"), with(retain, version))
 		}
 		u := w.open("").sees("orphans 1;").press("o").picture("orphans-folded")
-		u.sees("1 needs you", "Coupons", "nothing to do: 2 retained versions").seesNo("Version1")
-		u.press("x").sees("1 needs you", "Version1", "Version2").press("x")
+		u.sees("all answered", "Coupons", "nothing to do: 2 retained versions").seesNo("Version1")
+		u.press("x").sees("all answered", "Version1", "Version2").press("x")
 		w.fault(awssim.Denied, "GetResource", -1)
-		u.press("r").sees("3 need you", "Version1").seesNo("nothing to do")
+		u.press("r").sees("2 need you", "Version1").seesNo("nothing to do")
 	})
 }

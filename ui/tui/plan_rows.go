@@ -361,7 +361,8 @@ func (s *planScreen) aside(e *describe.Entry) widget.Aside {
 	if hasUrgentText && e.Unreadable == 0 {
 		marks = describe.Text{} // That text needs the whole line, and the detail pane lists the unverified properties.
 	}
-	aside := widget.Aside{Role: theme.Dim, Full: words.Join(", ", remark.Full, marks.Full), Short: cmp.Or(remark.Row, marks.Row)}
+	aside := widget.Aside{Role: theme.Dim, Optional: true,
+		Full: words.Join(", ", remark.Full, marks.Full), Short: cmp.Or(remark.Row, marks.Row)}
 	if e.Blocked != "" || e.Unreadable > 0 {
 		aside.Role = theme.Warn
 	}

@@ -99,7 +99,9 @@ func (c Change) editSummary(e edit) string {
 	return "+ " + label + "=" + withoutMiddle(withShortHashes(text), shortValue)
 }
 
-var taggedImage = lazy.Regexp(`^([^@\s]+):(\w[\w.-]*)$`)
+// taggedImage matches an image's repository and tag. It skips a tag that is only a number, because "image 2 → 3" would
+// read like a count.
+var taggedImage = lazy.Regexp(`^([^@\s]+):(\d*[A-Za-z_.-][\w.-]*)$`)
 
 // retagged returns "1.41.3 → 1.42.0" for an edit that changes only the tag of a container image, and otherwise "".
 func (c Change) retagged(e edit) string {

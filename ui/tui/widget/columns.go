@@ -136,7 +136,7 @@ func (c columns) draw(r *Row, fold string, width, height int) Text {
 	}
 	lines, isCut := c.wrap(r, head, fold, width, height)
 	isWarning := r.Role == theme.Warn || r.Role == theme.Bad
-	if isCut && isWarning { // The rest of a warning matters more than the remarks beside it.
+	if isCut && isWarning && r.Aside.Optional {
 		bare := *r
 		bare.Aside = Aside{}
 		lines, _ = c.wrap(&bare, head, fold, width, height)

@@ -21,7 +21,7 @@ func TestANarrowRowDropsItsRemarkBeforeItCutsAWarning(t *testing.T) {
 		{theme.Plain, 54, 1, false, true},
 	} {
 		row := Row{Key: "Carts", Role: c.role, Mark: "-", Name: "Carts", Text: warning,
-			Aside: Aside{Full: "2 unverified", Short: "2 unverified"}}
+			Aside: Aside{Full: "2 unverified", Short: "2 unverified", Optional: true}}
 		var layout columns
 		layout.include(&row, 0)
 		var drawn strings.Builder

@@ -43,6 +43,8 @@ type Row struct {
 type Aside struct {
 	Role        theme.Role
 	Full, Short string
+	// Optional lets a narrow row drop the aside instead of cutting a warning. An answer or a state is not optional.
+	Optional bool
 }
 
 // Heading makes a row that titles the rows after it.
