@@ -2,7 +2,7 @@
 version: "2"
 
 run:
-  build-tags: [cdkhandlers, crash, powercut, release]
+  build-tags: [cdkhandlers, crash, long, powercut, release]
   relative-path-mode: cfg
 
 issues:
@@ -238,13 +238,25 @@ linters:
           list-mode: lax
           allow: [reclaim/engine/model/, reclaim/engine/support/, reclaim/engine/words$, reclaim/providers/aws/session$, reclaim/store]
           deny: [{pkg: reclaim/, desc: "a store keeps records, and knows nothing of plans"}]
+        program:
+          files: ["${base-path}/ui/program/**"]
+          list-mode: lax
+          allow:
+            - reclaim/engine/app/workspace$
+            - reclaim/engine/deploy$
+            - reclaim/engine/support/
+            - reclaim/providers$
+            - reclaim/store$
+            - reclaim/store/locate$
+          deny: [{pkg: reclaim/, desc: "program only connects the engine to the stores and the providers"}]
         ui:
-          files: ["${base-path}/ui/**", "!$test"]
+          files: ["${base-path}/ui/**", "!${base-path}/ui/program/**", "!$test"]
           deny:
             - {pkg: reclaim/engine/decide, desc: "the UI only shows plans; it asks engine/app for them"}
             - {pkg: reclaim/engine/planner, desc: "the UI only shows plans; it asks engine/app for them"}
             - {pkg: reclaim/providers, desc: "the UI gets its providers from main"}
             - {pkg: reclaim/store, desc: "the UI gets its store from main"}
+            - {pkg: reclaim/ui/program, desc: "the UI gets its wiring from main"}
         below-the-commands:
           files: ["${base-path}/ui/{text,tui}/**", "!$test"]
           deny: [{pkg: reclaim/ui/cli, desc: "commands call pages and screens, not the other way round"}]

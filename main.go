@@ -1,11 +1,10 @@
 // Command reclaim deploys CloudFormation templates, and recovers deploys that were killed.
 //
-// This package only connects the commands to the store, the providers and the process.
+// This package only connects the commands to the process. Package ui/program supplies the stores and the providers.
 package main
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"os/signal"
 	"runtime"
@@ -14,16 +13,11 @@ import (
 
 	"golang.org/x/term"
 
-	"reclaim/engine/app/workspace"
-	"reclaim/engine/deploy"
 	_ "reclaim/engine/support/crash/armed" // empty without the build tag "crash"
-	"reclaim/engine/support/trace"
-	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/sandbox"
-	"reclaim/store"
-	"reclaim/store/locate"
 	"reclaim/ui/cli"
+	"reclaim/ui/program"
 )
 
 // Set by the linker: -X main.version=1.2.3.
@@ -37,7 +31,7 @@ func main() {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 	}
-	os.Exit(program().Run(context.Background(), os.Args[1:]))
+	os.Exit(newApp().Run(context.Background(), os.Args[1:]))
 }
 
 // abortOnCrash makes a panic, or a lack of memory, end the process with SIGABRT.
@@ -52,7 +46,7 @@ func abortOnCrash() {
 	debug.SetTraceback("crash")
 }
 
-func program() *cli.App {
+func newApp() *cli.App {
 	// A closed pipe must not kill a run halfway.
 	signal.Ignore(syscall.SIGPIPE)
 	return &cli.App{
@@ -63,32 +57,7 @@ func program() *cli.App {
 		Terminal: terminal(),
 		Signals:  signals,
 		Sim:      newSim,
-		Env:      environment(),
-	}
-}
-
-func environment() workspace.Env {
-	return workspace.Env{
-		Getenv:        os.Getenv,
-		Getwd:         os.Getwd,
-		Clock:         deploy.WallClock(),
-		OpenStore:     openStore,
-		NewStoreAdmin: func(o workspace.StoreOptions) workspace.StoreAdmin { return storeAdmin(o) },
-		Discover:      store.Discover,
-		Types: workspace.Types{
-			Lookup:      providers.Lookup,
-			Names:       providers.Names,
-			Native:      providers.Native,
-			Slow:        providers.Slow,
-			Wait:        providers.Wait,
-			Refused:     providers.Refused,
-			Actions:     providers.Actions,
-			Permissions: providers.Permissions,
-		},
-		OpenCloud: openCloud,
-		MachineID: store.MachineID,
-		Owner:     store.Owner,
-		Alive:     store.Alive,
+		Env:      program.Env(nil),
 	}
 }
 
@@ -138,49 +107,6 @@ func signals() (<-chan os.Signal, func()) {
 		}
 	}
 	return ch, func() { signal.Stop(ch) }
-}
-
-func openStore(location string, o workspace.StoreOptions) (workspace.Store, error) {
-	admin := storeAdmin(o)
-	place, err := admin.Place(trace.With(context.Background(), o.Tracer), location)
-	if err != nil {
-		return nil, err
-	}
-	if place.Team != nil {
-		place.Team.Offline = o.Offline
-		place.Team.Background = o.Background
-	}
-	s, err := store.Open(place.Dir, store.Options{
-		Team:     place.Team,
-		Log:      admin.Log,
-		Create:   o.Create,
-		Import:   o.Import,
-		ReadOnly: o.ReadOnly,
-		AsItIs:   o.AsItIs,
-	})
-	if err != nil {
-		return nil, err
-	}
-	return s, nil
-}
-
-func storeAdmin(o workspace.StoreOptions) locate.Admin {
-	return locate.Admin{
-		Defaults: locate.Defaults{Region: o.Region, Profile: o.Profile},
-		Log:      func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) },
-	}
-}
-
-func openCloud(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
-	return providers.Open(ctx, providers.Config{
-		Region:    c.Region,
-		Profile:   c.Profile,
-		Role:      c.Role,
-		Machine:   c.Machine,
-		MinWindow: c.MinWindow,
-		Timeouts:  c.Timeouts,
-		Pace:      c.Pace,
-	}, types)
 }
 
 func newSim(o cli.SimOptions) (cli.Sim, error) {

@@ -9,12 +9,10 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
-	"reclaim/engine/deploy"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
-	"reclaim/providers"
 	"reclaim/providers/awssim"
-	"reclaim/store"
+	"reclaim/ui/program"
 )
 
 // A world is an App with a real store and the simulated cloud, in a folder of its own.
@@ -33,16 +31,7 @@ func newWorld(t *testing.T) *world {
 		"HOME": t.TempDir(), "AWS_EC2_METADATA_DISABLED": "true"} {
 		t.Setenv(name, v)
 	}
-	w.App = New(&workspace.Workspace{Options: workspace.Options{StorePath: ".reclaim"}, Env: workspace.Env{
-		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
-		Types: workspace.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
-		OpenStore: func(dir string, o workspace.StoreOptions) (workspace.Store, error) {
-			return store.Open(dir, store.Options{Create: o.Create, Import: o.Import})
-		},
-		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
-			return providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud}, types)
-		},
-	}})
+	w.App = New(&workspace.Workspace{Options: workspace.Options{StorePath: ".reclaim"}, Env: program.Env(w.cloud)})
 	t.Cleanup(func() { w.check(errors.Join(w.Close(), w.cloud.Close())) })
 	return w
 }

@@ -24,6 +24,7 @@ import (
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
+	"reclaim/ui/program"
 )
 
 // world is the real application, store and providers with the simulated cloud. It runs on synctest's clock, so waits cost nothing.
@@ -85,29 +86,30 @@ func (e expiring) Expires(context.Context) (time.Time, bool) { return e.at, !e.a
 
 // as returns the application of one user.
 func (w *world) as(user string) *app.App {
-	names := func() []string { return shownTypes }
-	return app.New(&workspace.Workspace{Options: workspace.Options{StaysOpen: true}, Env: workspace.Env{
-		Getenv: func(name string) string { return map[string]string{"AWS_REGION": "eu-west-1"}[name] }, Getwd: os.Getwd, Clock: utc{deploy.WallClock()},
-		Discover:  func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true },
-		OpenStore: w.openStore,
-		Types:     workspace.Types{Lookup: providers.Lookup, Names: names, Native: names, Refused: providers.Refused, Actions: providers.Actions},
-		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
-			cloud, err := providers.Open(ctx, providers.Config{Region: c.Region, Machine: c.Machine, Transport: w.cloud,
-				MinWindow: c.MinWindow}, types)
-			return expiring{cloud, w.expires}, err
-		},
-		MachineID: func() string { return "51ab70c2d9e84f16" },
-		Owner: func() record.Owner {
-			if user == "ci" {
-				return record.Owner{User: user, Host: "runner-7", PID: 4821, Job: w.job}
-			}
-			return record.Owner{User: user, Host: "laptop", PID: 4821}
-		},
-		Alive: func(o record.Owner) resource.Tri {
-			alive, _ := w.alive.LoadOrStore(o.User, resource.Yes)
-			return alive.(resource.Tri)
-		},
-	}})
+	env := program.Env(w.cloud)
+	env.Getenv = func(name string) string { return map[string]string{"AWS_REGION": "eu-west-1"}[name] }
+	env.Clock = utc{env.Clock}
+	env.Discover = func(string) (string, bool) { return filepath.Join(w.dir, ".reclaim"), true }
+	env.OpenStore = w.openStore
+	env.Types.Names = func() []string { return shownTypes }
+	env.Types.Native = env.Types.Names
+	openCloud := env.OpenCloud
+	env.OpenCloud = func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
+		cloud, err := openCloud(ctx, c, types)
+		return expiring{cloud.(*providers.Cloud), w.expires}, err
+	}
+	env.MachineID = func() string { return "51ab70c2d9e84f16" }
+	env.Owner = func() record.Owner {
+		if user == "ci" {
+			return record.Owner{User: user, Host: "runner-7", PID: 4821, Job: w.job}
+		}
+		return record.Owner{User: user, Host: "laptop", PID: 4821}
+	}
+	env.Alive = func(o record.Owner) resource.Tri {
+		alive, _ := w.alive.LoadOrStore(o.User, resource.Yes)
+		return alive.(resource.Tri)
+	}
+	return app.New(&workspace.Workspace{Options: workspace.Options{StaysOpen: true}, Env: env})
 }
 
 // openStore gives all users one handle: waiting for another's file lock would stop synctest's clock. ui/cli/e2e has real processes.

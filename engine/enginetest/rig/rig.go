@@ -3,7 +3,6 @@
 package rig
 
 import (
-	"context"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -11,12 +10,10 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/app/workspace"
-	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/providers"
-	"reclaim/store"
+	"reclaim/ui/program"
 )
 
 // Main runs a package's tests without the user's AWS settings.
@@ -40,37 +37,11 @@ func Main(m *testing.M) {
 // NewApp returns the application as one run of the program in dir has it. Its store is dir/store, and its calls go to cloud.
 // It takes every other process for dead. The caller closes it.
 func NewApp(dir string, cloud http.RoundTripper) *app.App {
-	return app.New(&workspace.Workspace{
-		Options: workspace.Options{StorePath: filepath.Join(dir, "store")},
-		Env: workspace.Env{
-			Getenv: func(string) string { return "" },
-			Getwd:  func() (string, error) { return dir, nil },
-			Clock:  deploy.WallClock(),
-			OpenStore: func(location string, o workspace.StoreOptions) (workspace.Store, error) {
-				return store.Open(location, store.Options{Create: o.Create})
-			},
-			Discover: store.Discover,
-			Types: workspace.Types{
-				Lookup:  providers.Lookup,
-				Names:   providers.Names,
-				Native:  providers.Native,
-				Slow:    providers.Slow,
-				Wait:    providers.Wait,
-				Refused: providers.Refused,
-				Actions: providers.Actions,
-			},
-			OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
-				return providers.Open(ctx, providers.Config{
-					Region:    c.Region,
-					Machine:   c.Machine,
-					Pace:      c.Pace,
-					Timeouts:  c.Timeouts,
-					Transport: cloud,
-				}, types)
-			},
-			MachineID: func() string { return "51ab70c2d9e84f16" },
-			Owner:     func() record.Owner { return record.Owner{User: "ann", Host: "laptop", PID: 4821} },
-			Alive:     func(record.Owner) resource.Tri { return resource.No },
-		},
-	})
+	env := program.Env(cloud)
+	env.Getenv = func(string) string { return "" }
+	env.Getwd = func() (string, error) { return dir, nil }
+	env.MachineID = func() string { return "51ab70c2d9e84f16" }
+	env.Owner = func() record.Owner { return record.Owner{User: "ann", Host: "laptop", PID: 4821} }
+	env.Alive = func(record.Owner) resource.Tri { return resource.No }
+	return app.New(&workspace.Workspace{Options: workspace.Options{StorePath: filepath.Join(dir, "store")}, Env: env})
 }

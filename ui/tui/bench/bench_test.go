@@ -2,7 +2,6 @@
 package bench
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -18,10 +17,8 @@ import (
 
 	"reclaim/engine/app"
 	"reclaim/engine/app/workspace"
-	"reclaim/engine/deploy"
 	"reclaim/engine/support/command"
-	"reclaim/providers"
-	"reclaim/store"
+	"reclaim/ui/program"
 	"reclaim/ui/tui"
 )
 
@@ -59,16 +56,8 @@ func constructs(b *testing.B, n int) (path string) {
 
 // openPlan returns the UI on the plan of a template, with an empty store.
 func openPlan(b *testing.B, path string) tea.Model {
-	a := app.New(&workspace.Workspace{Options: workspace.Options{StorePath: filepath.Join(b.TempDir(), "store")}, Env: workspace.Env{
-		Getenv: os.Getenv, Getwd: os.Getwd, Clock: deploy.WallClock(), MachineID: store.MachineID, Owner: store.Owner, Alive: store.Alive,
-		Types: workspace.Types{Lookup: providers.Lookup, Names: providers.Names, Native: providers.Native, Refused: providers.Refused},
-		OpenStore: func(dir string, o workspace.StoreOptions) (workspace.Store, error) {
-			return store.Open(dir, store.Options{Create: o.Create})
-		},
-		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
-			return providers.Open(ctx, providers.Config{Machine: c.Machine}, types)
-		},
-	}})
+	options := workspace.Options{StorePath: filepath.Join(b.TempDir(), "store")}
+	a := app.New(&workspace.Workspace{Options: options, Env: program.Env(nil)})
 	b.Cleanup(func() { a.Close() })
 	m, err := tui.New(b.Context(), a, tui.Options{Plan: new(command.PlanOf(path, "")), Theme: "dark"})
 	must(b, err)
