@@ -72,7 +72,7 @@ EMULATED := $(PYTHON)|MinIO
 COSTLY := ./engine/enginetest/... ./engine/deploy ./ui/tui ./ui/tui/bench ./providers/... ./engine/inspect ./engine/forecast
 folders = $(patsubst $(shell $(GO) list -m)%,.%,$(shell $(GO) list $(1)))
 CHEAP_PACKAGES = $(filter-out $(call folders,$(COSTLY) ./ui/cli/e2e),$(call folders,./...)) \
-	$(addprefix ./engine/enginetest/,cfnexports keptdrift leaks requests rollbacks)
+	./engine/enginetest/scenarios
 
 # Of the costly packages, every run includes the tests in these files: the safety rules, the recovery screen, and the
 # other files of engine/deploy that check the most conditions for their time.

@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"context"
@@ -28,29 +28,29 @@ func titled(title string) string {
 }
 
 // guard gives the stack web its keys in reclaim.yaml.
-func (w world) guard(keys string) { w.WriteFile("reclaim.yaml", "stacks: {web: {"+keys+"}}") }
+func (w rollbackWorld) guard(keys string) { w.WriteFile("reclaim.yaml", "stacks: {web: {"+keys+"}}") }
 
 // watched deploys a first release, and returns the plan of a second one that updates a topic and deletes another.
-func (w world) watched() *prepare.Change {
+func (w rollbackWorld) watched() *prepare.Change {
 	w.Must(w.Cloud.Do(awssim.Action{Op: "PutMetricAlarm", Params: map[string]any{"AlarmName": "errors"}}))
 	w.deploy(titled("a") + oldTopic)
 	w.guard("alarms: [errors], alarm-time: 10m")
 	return w.plan(titled("b"))
 }
 
-func (w world) fireAfter(d time.Duration) {
+func (w rollbackWorld) fireAfter(d time.Duration) {
 	time.AfterFunc(d, func() {
 		w.Must(w.Cloud.Do(awssim.Action{Op: "SetAlarmState", Params: map[string]any{"AlarmName": "errors", "StateValue": "ALARM", "StateReason": "x"}}))
 	})
 }
 
-func (w world) timesOf(operation string) []time.Time {
+func (w rollbackWorld) timesOf(operation string) []time.Time {
 	requests := lists.Filter(w.Cloud.Log(), func(r awssim.Request) bool { return r.Operation == operation })
 	return lists.Map(requests, func(r awssim.Request) time.Time { return r.At })
 }
 
 func TestAlarmsAreReadFromBeforeTheFirstWriteUntilTheDeletes(t *testing.T) { // S80
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		change := w.watched()
 		w.Cloud.AddFault(awssim.Fault{Operation: "DescribeAlarms", Kind: awssim.Throttled, Skip: 3})
 		w.apply(change, deploy.ExitDone)
@@ -63,7 +63,7 @@ func TestAlarmsAreReadFromBeforeTheFirstWriteUntilTheDeletes(t *testing.T) { // 
 }
 
 func TestAnAlarmDuringASlowChangeKeepsTheNextFromStarting(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.watched()
 		change := w.plan(titled("b") + oldTopic + "\n  Later: {Type: AWS::SQS::Queue, DependsOn: News}")
 		w.Cloud.AddFault(awssim.Fault{Operation: "SetTopicAttributes", Kind: awssim.AnsweredLate, Delay: 20 * time.Second})
@@ -76,7 +76,7 @@ func TestAnAlarmDuringASlowChangeKeepsTheNextFromStarting(t *testing.T) {
 }
 
 func TestALateAlarmRollsTheReleaseBack(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		change := w.watched()
 		w.fireAfter(9 * time.Minute)
 		consent := rig.Approved(change)
@@ -90,7 +90,7 @@ func TestALateAlarmRollsTheReleaseBack(t *testing.T) {
 }
 
 func TestAlarmsThatStayUnreadableFailTheDeploy(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		change := w.watched()
 		w.Cloud.AddFault(awssim.Fault{Operation: "DescribeAlarms", Kind: awssim.Refused, Skip: 2, Times: -1})
 		result := w.Apply(change, rig.Approved(change), deploy.ExitError)
@@ -101,7 +101,7 @@ func TestAlarmsThatStayUnreadableFailTheDeploy(t *testing.T) {
 }
 
 func TestAWatchThatIsCutShortIsOwed(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		change := w.watched()
 		ctx, cancel := context.WithTimeout(w.Context(), 5*time.Minute)
 		defer cancel()
@@ -117,7 +117,7 @@ func TestAWatchThatIsCutShortIsOwed(t *testing.T) {
 }
 
 func TestAnUpdateThatTurnsIntoAReplacementMeetsItsGuard(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		secret := func(n int) string {
 			return fmt.Sprintf("Resources:\n  Key: {Type: AWS::SecretsManager::Secret, Properties: {Description: d%d}}", n)
 		}
@@ -138,7 +138,7 @@ func TestAnUpdateThatTurnsIntoAReplacementMeetsItsGuard(t *testing.T) {
 }
 
 func TestAPlanInHandDoesNotPassAGuardThatAnotherRunHasStored(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(titled("a"))
 		early := w.plan(titled("b"))
 		w.guard("never: {update: [News]}")
@@ -151,7 +151,7 @@ func TestAPlanInHandDoesNotPassAGuardThatAnotherRunHasStored(t *testing.T) {
 }
 
 func TestRepairsObeyNeverUntilTheFileLiftsIt(t *testing.T) { // S80
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.guard("never: {delete: [News]}")
 		w.deploy(titled("a"))
 		stack := w.plan(titled("a")).Plan.Stack

@@ -1,4 +1,4 @@
-package requests
+package scenarios
 
 import (
 	"os"
@@ -14,7 +14,7 @@ import (
 )
 
 // deployLibrary deploys the CDK app with another version of its service's image. edits are pairs of old and new text.
-func (w *world) deployLibrary(version string, exit int, edits ...string) report {
+func (w *requestWorld) deployLibrary(version string, exit int, edits ...string) report {
 	w.Helper()
 	assembly := library.Checkout(w, w.Dir, library.First)
 	name := filepath.Join(library.Assembly, library.Stack+".template.json")
@@ -25,7 +25,7 @@ func (w *world) deployLibrary(version string, exit int, edits ...string) report 
 }
 
 func TestTheLifeOfAFargateService(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.Log("The first deploy fails, and so does its rerun until the cause is gone.")
 		w.failNext("CreateResource", time.Minute)
 		w.wantText(w.deployLibrary("v1", deploy.ExitError).reasons(), breaker)
@@ -51,9 +51,9 @@ func TestTheLifeOfAFargateService(t *testing.T) {
 
 		w.Log("A fix in the task's role makes the same release work.")
 		fix := []string{`"s3:List*"`, `"s3:List*", "s3:PutObject"`}
-		policies := w.sent("PutRolePolicy")
+		policies := len(w.sent("PutRolePolicy"))
 		w.deployLibrary("v2", deploy.ExitDone, fix...)
-		if w.sent("PutRolePolicy") == policies {
+		if len(w.sent("PutRolePolicy")) == policies {
 			w.Error("the fix was not sent")
 		}
 		w.wantServes("search:v2")

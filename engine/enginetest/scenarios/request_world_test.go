@@ -1,4 +1,4 @@
-package requests
+package scenarios
 
 import (
 	"cmp"
@@ -16,9 +16,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
-	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
-	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -28,12 +26,9 @@ import (
 	"reclaim/providers/awssim"
 )
 
-func TestMain(m *testing.M) { rig.Main(m) }
-
 const (
-	serviceType = "AWS::ECS::Service"
-	taskType    = "AWS::ECS::TaskDefinition"
-	breaker     = "the circuit breaker was triggered"
+	taskType = "AWS::ECS::TaskDefinition"
+	breaker  = "the circuit breaker was triggered"
 )
 
 // service returns a template whose service, Web, runs an image. edits are pairs of old and new text.
@@ -49,9 +44,9 @@ func service(image string, edits ...string) string {
 `)
 }
 
-// world runs commands on one stack, each in a process of its own.
-type world struct {
-	*library.World
+// requestWorld runs commands on one stack, each in a process of its own.
+type requestWorld struct {
+	world
 	stack record.StackID
 	// killAfter is the operation whose response the next command does not live to see, or "".
 	killAfter string
@@ -61,8 +56,8 @@ type world struct {
 	timeout time.Duration // for the service; 0 for the default
 }
 
-func in(t *testing.T, test func(*world)) {
-	library.In(t, func(w *library.World) { test(&world{World: w}) })
+func inRequestWorld(t *testing.T, test func(*requestWorld)) {
+	inWorld(t, func(w world) { test(&requestWorld{world: w}) })
 }
 
 // report is what a command has shown.
@@ -90,7 +85,7 @@ const killed = -1
 
 // process passes one command's calls to the cloud.
 type process struct {
-	*world
+	*requestWorld
 	life    *rig.Life
 	mu      sync.Mutex
 	changed bool // it has sent a change of the service
@@ -114,11 +109,11 @@ func (p *process) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // run plans and runs a command with --yes and the approvals that its plan asks for, and wants an exit code.
-func (w *world) run(inv command.Invocation, exit int) report {
+func (w *requestWorld) run(inv command.Invocation, exit int) report {
 	w.Helper()
 	life, ctx := rig.NewLife(func() bool { return false })
 	defer life.End()
-	a := rig.NewApp(w.Dir, &process{world: w, life: life})
+	a := rig.NewApp(w.Dir, &process{requestWorld: w, life: life})
 	life.Bind(&a.Env)
 	inv.Yes = true
 	inv.NoWait = w.noWait
@@ -144,17 +139,17 @@ func (w *world) run(inv command.Invocation, exit int) report {
 	return r
 }
 
-func (w *world) execute(ctx context.Context, a *app.App, inv command.Invocation) (r report, _ error) {
+func (w *requestWorld) execute(ctx context.Context, a *app.App, inv command.Invocation) (r report, _ error) {
 	w.Helper()
 	selection, err := a.Selector.Select(ctx, inv, prepare.Use{OneTemplate: true})
 	w.Must(err)
-	polls := w.sent("GetResourceRequestStatus")
+	polls := len(w.sent("GetResourceRequestStatus"))
 	plans, err := a.Planner.Plan(ctx, selection)
 	w.Must(err)
 	r.plan = plans.Steps[0].Change.Plan
 	r.afterPlan = a.Adviser.OnPlan(ctx, plans.Steps[0].Change, "").Next
 	w.stack = r.plan.Stack
-	if !r.plan.Any(func(it *plan.Item) bool { return it.Finding != nil }) && w.sent("GetResourceRequestStatus") > polls {
+	if !r.plan.Any(func(it *plan.Item) bool { return it.Finding != nil }) && len(w.sent("GetResourceRequestStatus")) > polls {
 		w.Error("the plan asked for the outcome of a request")
 	}
 	proposal, err := a.Runner.Propose(ctx, plans)
@@ -173,7 +168,7 @@ func (w *world) execute(ctx context.Context, a *app.App, inv command.Invocation)
 }
 
 // recover takes the lock of a killed command, as --resume does.
-func (w *world) recover(sink event.Sink) error {
+func (w *requestWorld) recover(sink event.Sink) error {
 	status, err := w.App.StackInfo.Status(w.Context(), w.stack)
 	if err != nil {
 		return err
@@ -198,7 +193,7 @@ func asWorkflow(inv *command.Invocation) {
 	inv.UndoUpdates = true
 }
 
-func (w *world) deploy(template string, exit int, flags ...flag) report {
+func (w *requestWorld) deploy(template string, exit int, flags ...flag) report {
 	w.Helper()
 	inv := command.PlanOf(w.WriteFile("shop.yaml", template), "").As(command.Deploy)
 	for _, set := range flags {
@@ -208,52 +203,42 @@ func (w *world) deploy(template string, exit int, flags ...flag) report {
 }
 
 // rollBack returns to the last complete deploy before a run.
-func (w *world) rollBack(run string, exit int) report {
+func (w *requestWorld) rollBack(run string, exit int) report {
 	w.Helper()
 	inv := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
 	inv.UndoUpdates = true
 	return w.run(inv, exit)
 }
 
-func (w *world) destroy() report {
+func (w *requestWorld) destroy() report {
 	w.Helper()
 	return w.run(command.Invocation{Verb: command.Destroy, Targets: []string{w.stack.String()}}, deploy.ExitDone)
 }
 
 // failNext makes the service's next request of an operation apply its values, and fail after a delay.
-func (w *world) failNext(operation string, delay time.Duration) {
+func (w *requestWorld) failNext(operation string, delay time.Duration) {
 	w.Cloud.AddFault(awssim.Fault{Operation: operation, Target: serviceType, Kind: awssim.NotStabilized, Delay: delay, Message: breaker})
 }
 
-func (w *world) sent(operation string) int {
-	return len(lists.Filter(w.Cloud.Log(), func(r awssim.Request) bool { return r.Operation == operation }))
-}
-
-func (w *world) wantSent(operation string, want int) {
-	w.Helper()
-	if got := w.sent(operation); got != want {
-		w.Errorf("%s was sent %d times, want %d", operation, got, want)
-	}
-}
-
-func (w *world) objects(typ string) []*awssim.Resource {
+// allObjects is like objects, but includes the objects whose delete has begun.
+func (w *requestWorld) allObjects(typ string) []*awssim.Resource {
 	return lists.Filter(w.Cloud.State().Resources, func(r *awssim.Resource) bool { return r.Type == typ })
 }
 
-func (w *world) wantObjects(typ string, want int) {
+func (w *requestWorld) wantObjects(typ string, want int) {
 	w.Helper()
-	if got := len(w.objects(typ)); got != want {
+	if got := len(w.allObjects(typ)); got != want {
 		w.Errorf("the cloud has %d of %s, want %d", got, typ, want)
 	}
 }
 
 // wantServes checks that the service's last request has succeeded, and that its task definition is the only one left
 // and has an image.
-func (w *world) wantServes(image string) {
+func (w *requestWorld) wantServes(image string) {
 	w.Helper()
 	w.wantObjects(taskType, 1)
-	task := w.objects(taskType)[0]
-	if w.objects(serviceType)[0].Model["TaskDefinition"] != task.ID || !strings.Contains(fmt.Sprint(task.Model), image) {
+	task := w.allObjects(taskType)[0]
+	if w.allObjects(serviceType)[0].Model["TaskDefinition"] != task.ID || !strings.Contains(fmt.Sprint(task.Model), image) {
 		w.Errorf("the service does not run %s: %v", image, task.Model)
 	}
 	requests := lists.Filter(w.Cloud.State().Requests, func(r *awssim.ResourceRequest) bool { return r.Type == serviceType })
@@ -263,29 +248,29 @@ func (w *world) wantServes(image string) {
 }
 
 // wantParameter checks the value of the stack's only SSM parameter.
-func (w *world) wantParameter(want string) {
+func (w *requestWorld) wantParameter(want string) {
 	w.Helper()
-	parameters := w.objects("AWS::SSM::Parameter")
+	parameters := w.allObjects("AWS::SSM::Parameter")
 	if got := parameters[len(parameters)-1].Model["Value"]; got != want {
 		w.Errorf("the parameter is %v, want %s", got, want)
 	}
 }
 
-func (w *world) wantNoChanges(template string) {
+func (w *requestWorld) wantNoChanges(template string) {
 	w.Helper()
 	if r := w.deploy(template, deploy.ExitDone); r.plan.HasChanges() {
 		w.Errorf("the plan has changes: %s", r.planned())
 	}
 }
 
-func (w *world) records() []record.Record {
+func (w *requestWorld) records() []record.Record {
 	w.Helper()
 	found, err := w.App.Records(w.Context(), w.stack)
 	w.Must(err)
 	return found.Records
 }
 
-func (w *world) driftOf(id string) plan.DriftItem {
+func (w *requestWorld) driftOf(id string) plan.DriftItem {
 	w.Helper()
 	drift, _, err := w.App.Repair.Drift(w.Context(), w.stack)
 	w.Must(err)
@@ -300,20 +285,4 @@ func (r report) planned() string {
 
 func (r report) reasons() string {
 	return words.Join("\n", lists.Map(r.Items, func(it deploy.ItemResult) string { return it.Reason })...)
-}
-
-func (w *world) wantSays(text string, codes ...words.Code) {
-	w.Helper()
-	for _, code := range codes {
-		if !testtool.Says(text, code.With()) {
-			w.Errorf("the message %s is missing from:\n%s", code, text)
-		}
-	}
-}
-
-func (w *world) wantText(text, part string) {
-	w.Helper()
-	if !strings.Contains(text, part) {
-		w.Errorf("%q is missing from:\n%s", part, text)
-	}
 }

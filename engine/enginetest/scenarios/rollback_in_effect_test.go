@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"slices"
@@ -20,7 +20,7 @@ Resources:
 	newTopic = "\n  News: {Type: AWS::SNS::Topic}"
 )
 
-func (w world) wantLevel(want string) {
+func (w rollbackWorld) wantLevel(want string) {
 	w.Helper()
 	parameters := w.objects("AWS::SSM::Parameter")
 	if got := parameters[len(parameters)-1].Model["Value"]; got != want {
@@ -30,7 +30,7 @@ func (w world) wantLevel(want string) {
 
 // S24
 func TestARollbackThatLeftAResourceIsTheNextTarget(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withLevel, "Level=good")
 		back := w.planRollback(w.deploy(withLevel+newQueue, "Level=bad"))
 		w.Cloud.AddFault(awssim.Fault{Operation: "DeleteQueue", Kind: awssim.Denied})
@@ -44,7 +44,7 @@ func TestARollbackThatLeftAResourceIsTheNextTarget(t *testing.T) {
 
 // S24
 func TestTheNextRollbackRestoresWhatItsTargetCouldNot(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withLevel+newTopic, "Level=good")
 		edited := withLevel + "\n  News: {Type: AWS::SNS::Topic, Properties: {DisplayName: bad}}"
 		back := w.planRollback(w.deploy(edited, "Level=bad"))
@@ -60,7 +60,7 @@ func TestTheNextRollbackRestoresWhatItsTargetCouldNot(t *testing.T) {
 
 // S24
 func TestARollbackWarnsIfTheRollbackOfItsTargetWasRefused(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withLevel, "Level=good")
 		bad := w.deploy(withLevel, "Level=bad")
 		refused := w.planRollback(bad)
@@ -101,7 +101,7 @@ const newFunction = `
 // S24, S38
 func TestANewFunctionIsRolledBackAndReleasedAgain(t *testing.T) {
 	const before = "Resources:" + newTopic
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		asksForDecision := func(template string, why words.Code) bool {
 			return slices.Contains(w.wantItem(w.plan(template), "ExportLogs", action.Reclaim, why).Needs, plan.GrantReclaim)
 		}

@@ -1,4 +1,4 @@
-package requests
+package scenarios
 
 import (
 	"bytes"
@@ -16,7 +16,7 @@ import (
 const hang = 3 * time.Hour
 
 // leaveHanging deploys v1, and kills the deploy of v2 while its update hangs. It returns the ID of the killed run.
-func (w *world) leaveHanging() string {
+func (w *requestWorld) leaveHanging() string {
 	w.Helper()
 	w.deploy(service("v1"), deploy.ExitDone)
 	w.failNext("UpdateResource", hang)
@@ -25,13 +25,13 @@ func (w *world) leaveHanging() string {
 }
 
 func TestAHangingUpdateIsCancelled(t *testing.T) {
-	for name, next := range map[string]func(w *world, run string) report{
-		"deploy":   func(w *world, _ string) report { return w.deploy(service("v3"), deploy.ExitDone) },
-		"rollback": func(w *world, run string) report { return w.rollBack(run, deploy.ExitDone) },
-		"destroy":  func(w *world, _ string) report { return w.destroy() },
+	for name, next := range map[string]func(w *requestWorld, run string) report{
+		"deploy":   func(w *requestWorld, _ string) report { return w.deploy(service("v3"), deploy.ExitDone) },
+		"rollback": func(w *requestWorld, run string) report { return w.rollBack(run, deploy.ExitDone) },
+		"destroy":  func(w *requestWorld, _ string) report { return w.destroy() },
 	} {
 		t.Run(name, func(t *testing.T) {
-			in(t, func(w *world) {
+			inRequestWorld(t, func(w *requestWorld) {
 				run := w.leaveHanging()
 				began := time.Now()
 				w.wantSays(next(w, run).planned(), words.CancelsUpdate)
@@ -45,7 +45,7 @@ func TestAHangingUpdateIsCancelled(t *testing.T) {
 }
 
 func TestARefusedCancelMeansAWait(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveHanging()
 		w.Cloud.AddFault(awssim.Fault{Operation: "CancelResourceRequest", Kind: awssim.Denied})
 		w.wantSays(w.deploy(service("v3"), deploy.ExitDone).warnings, words.CancelRefused, words.UpdateFailed)
@@ -54,7 +54,7 @@ func TestARefusedCancelMeansAWait(t *testing.T) {
 }
 
 func TestAnUnreadableOutcomeKeepsTheRequest(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveHanging()
 		time.Sleep(hang)
 		w.Cloud.AddFault(awssim.Fault{Operation: "GetResourceRequestStatus", Kind: awssim.Denied})
@@ -71,7 +71,7 @@ func TestAnUnknownOutcomeKeepsTheLastWorkingRelease(t *testing.T) {
 		"the create's token is not stored": {"CreateResource", "CreateResource", service("v1", "ServiceName: web", "ServiceName: shop"), serviceType},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in(t, func(w *world) {
+			inRequestWorld(t, func(w *requestWorld) {
 				w.deploy(service("v1"), deploy.ExitDone)
 				w.failNext(c.operation, 0)
 				w.killAfter = c.killAfter
@@ -88,7 +88,7 @@ func TestAnUnknownOutcomeKeepsTheLastWorkingRelease(t *testing.T) {
 }
 
 func TestAnUnknownOutcomeOtherwiseWarnsOnce(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		scaled := service("v1", "Count: 2", "Count: 3")
 		w.deploy(service("v1"), deploy.ExitDone)
 		w.killAfter = "UpdateResource"
@@ -109,7 +109,7 @@ func domain(size string) string {
 func TestAnUnawaitedChangeIsCheckedLater(t *testing.T) {
 	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: deploy.ExitDone, awssim.NotStabilized: deploy.ExitBlocked} {
 		t.Run(string(kind), func(t *testing.T) {
-			in(t, func(w *world) {
+			inRequestWorld(t, func(w *requestWorld) {
 				w.deploy(domain("10"), deploy.ExitDone)
 				w.Cloud.AddFault(awssim.Fault{Operation: "UpdateDomainConfig", Kind: kind, Delay: 20 * time.Minute})
 				w.noWait = true
@@ -128,7 +128,7 @@ func TestAnUnawaitedChangeIsCheckedLater(t *testing.T) {
 }
 
 func TestARetryIsAwaitedDespiteNoWait(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		scaled := service("v1", "Count: 2", "Count: 3")
 		w.deploy(service("v1"), deploy.ExitDone)
 		w.noWait = true
@@ -151,7 +151,7 @@ func TestABackfillOutlastsItsDeadlineWithAWarning(t *testing.T) {
 	const indexed = table + `      GlobalSecondaryIndexes:
         - {IndexName: keys, KeySchema: [{AttributeName: id, KeyType: HASH}], Projection: {ProjectionType: KEYS_ONLY}}
 `
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.deploy(table, deploy.ExitDone)
 		w.rewrite = func(r *http.Response) {
 			body, err := io.ReadAll(r.Body)
@@ -174,7 +174,7 @@ func TestABackfillOutlastsItsDeadlineWithAWarning(t *testing.T) {
 }
 
 func TestARecoverySaysThatACreateHasFailed(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.failNext("CreateResource", time.Minute)
 		w.killAfter = "GetResourceRequestStatus"
 		warnings := w.deploy(service("v1"), killed).warnings

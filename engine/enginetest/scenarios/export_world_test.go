@@ -1,4 +1,4 @@
-package cfnexports
+package scenarios
 
 import (
 	"errors"
@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/cfnexport"
 	"reclaim/engine/deploy"
-	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
@@ -24,8 +23,6 @@ import (
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
-
-func TestMain(m *testing.M) { rig.Main(m) }
 
 // shop has a resource of each way that needs no consent.
 const shop = `
@@ -56,22 +53,22 @@ Outputs:
   Jobs: {Value: !Ref Jobs, Export: {Name: jobs}}
 `
 
-// with adds resources to shop.
-func with(resources string) string {
+// shopWith adds resources to shop.
+func shopWith(resources string) string {
 	return strings.Replace(shop, "Outputs:", resources+"\nOutputs:", 1)
 }
 
-type world struct{ *library.World }
+type exportWorld struct{ world }
 
-func inWorld(t *testing.T, test func(w world)) {
-	library.In(t, func(w *library.World) { test(world{w}) })
+func inExportWorld(t *testing.T, test func(w exportWorld)) {
+	inWorld(t, func(w world) { test(exportWorld{w}) })
 }
 
-func (w world) plan(stack, template string, parameters ...string) (*prepare.Change, error) {
+func (w exportWorld) plan(stack, template string, parameters ...string) (*prepare.Change, error) {
 	return rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile(stack+".yaml", template), Parameters: parameters})
 }
 
-func (w world) deploy(stack, template string, parameters ...string) (run string) {
+func (w exportWorld) deploy(stack, template string, parameters ...string) (run string) {
 	w.Helper()
 	change, err := w.plan(stack, template, parameters...)
 	w.Must(err)
@@ -89,13 +86,13 @@ func cancelOf(targets ...string) command.Invocation {
 }
 
 // review is a dry run.
-func (w world) review(inv command.Invocation) []*handover.Export {
+func (w exportWorld) review(inv command.Invocation) []*handover.Export {
 	w.Helper()
 	_, exports := w.reviewSelection(inv)
 	return exports
 }
 
-func (w world) reviewSelection(inv command.Invocation) (stacks *prepare.Selection, exports []*handover.Export) {
+func (w exportWorld) reviewSelection(inv command.Invocation) (stacks *prepare.Selection, exports []*handover.Export) {
 	w.Helper()
 	w.App.ReloadProject()
 	stacks, err := w.App.Selector.Select(w.Context(), inv, prepare.Use{})
@@ -110,7 +107,7 @@ func (w world) reviewSelection(inv command.Invocation) (stacks *prepare.Selectio
 }
 
 // run returns the result of the last stack.
-func (w world) run(inv command.Invocation) (result runner.Result) {
+func (w exportWorld) run(inv command.Invocation) (result runner.Result) {
 	w.Helper()
 	for _, e := range w.review(inv) {
 		var err error
@@ -124,7 +121,7 @@ func (w world) run(inv command.Invocation) (result runner.Result) {
 }
 
 // ends wants an exit code, and some texts in the reason of the first item.
-func (w world) ends(result runner.Result, exit int, texts ...string) {
+func (w exportWorld) ends(result runner.Result, exit int, texts ...string) {
 	w.Helper()
 	lacks := func(text string) bool { return !strings.Contains(result.Items[0].Reason, text) }
 	if result.Exit != exit || slices.ContainsFunc(texts, lacks) {
@@ -132,7 +129,7 @@ func (w world) ends(result runner.Result, exit int, texts ...string) {
 	}
 }
 
-func (w world) wantObstacles(inv command.Invocation, want ...string) {
+func (w exportWorld) wantObstacles(inv command.Invocation, want ...string) {
 	w.Helper()
 	got := lists.Map(w.review(inv)[0].Obstacles, func(o cfnexport.Obstacle) string { return strings.TrimSpace(o.ID + " " + string(o.Code)) })
 	if !slices.Equal(got, want) {
@@ -140,21 +137,21 @@ func (w world) wantObstacles(inv command.Invocation, want ...string) {
 	}
 }
 
-func (w world) wantRefusal(err error, code words.Code) {
+func (w exportWorld) wantRefusal(err error, code words.Code) {
 	w.Helper()
 	if f, _ := errors.AsType[words.Message](err); f.Code != code || workspace.ExitCode(err) != deploy.ExitBlocked {
 		w.Errorf("got %v, want the refusal %s", err, code)
 	}
 }
 
-func (w world) id(stack string) record.StackID {
+func (w exportWorld) id(stack string) record.StackID {
 	w.Helper()
 	id, err := w.App.FindStack(w.Context(), stack)
 	w.Must(err)
 	return id
 }
 
-func (w world) records(stack string) []record.Record {
+func (w exportWorld) records(stack string) []record.Record {
 	w.Helper()
 	state, err := w.App.Records(w.Context(), w.id(stack))
 	w.Must(err)
@@ -162,7 +159,7 @@ func (w world) records(stack string) []record.Record {
 }
 
 // stack returns CloudFormation's, or nil.
-func (w world) stack(name string) *cfn.Stack {
+func (w exportWorld) stack(name string) *cfn.Stack {
 	w.Helper()
 	cloud, err := providers.Open(w.Context(), providers.Config{Transport: w.Cloud}, []string{cfn.NestedType})
 	w.Must(err)
@@ -174,9 +171,9 @@ func (w world) stack(name string) *cfn.Stack {
 	return s
 }
 
-func (w world) role() *awssim.Role { return w.Cloud.State().Roles[0] }
+func (w exportWorld) role() *awssim.Role { return w.Cloud.State().Roles[0] }
 
-func (w world) wantOnlyTheOriginalPolicy() {
+func (w exportWorld) wantOnlyTheOriginalPolicy() {
 	w.Helper()
 	if names := slices.Sorted(maps.Keys(w.role().Inline)); !slices.Equal(names, []string{"rights"}) {
 		w.Errorf("the role has the policies %q", names)
@@ -184,7 +181,7 @@ func (w world) wantOnlyTheOriginalPolicy() {
 }
 
 // wantHandedOver checks that CloudFormation has the recorded objects, and that Reclaim has none.
-func (w world) wantHandedOver(stack string, before []record.Record) {
+func (w exportWorld) wantHandedOver(stack string, before []record.Record) {
 	w.Helper()
 	s := w.stack(stack)
 	for _, r := range before {
@@ -199,7 +196,7 @@ func (w world) wantHandedOver(stack string, before []record.Record) {
 }
 
 // wantKept checks that Reclaim has shop as it was.
-func (w world) wantKept() {
+func (w exportWorld) wantKept() {
 	w.Helper()
 	change, err := w.plan("shop", shop)
 	w.Must(err)
@@ -210,10 +207,6 @@ func (w world) wantKept() {
 }
 
 // failsStage makes CloudFormation roll back the change set that follows some others.
-func (w world) failsStage(after int, kind awssim.FaultKind) {
+func (w exportWorld) failsStage(after int, kind awssim.FaultKind) {
 	w.Cloud.AddFault(awssim.Fault{Operation: "ExecuteChangeSet", Skip: after, Kind: kind, Message: "out of luck"})
-}
-
-func (w world) sent(operation string) []awssim.Request {
-	return lists.Filter(w.Cloud.Log(), func(r awssim.Request) bool { return r.Operation == operation })
 }

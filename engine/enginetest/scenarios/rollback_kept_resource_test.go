@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ import (
 )
 
 // applyWithout runs a plan without the approvals of one resource, and returns the run.
-func (w world) applyWithout(change *prepare.Change, id string) string {
+func (w rollbackWorld) applyWithout(change *prepare.Change, id string) string {
 	w.Helper()
 	options := rig.Approved(change)
 	options.Approvals = slices.DeleteFunc(options.Approvals, func(a plan.Approval) bool { return a.ID == id })
@@ -22,18 +22,18 @@ func (w world) applyWithout(change *prepare.Change, id string) string {
 
 // S24
 func TestADeployWithAnUnapprovedDeleteIsATarget(t *testing.T) {
-	for name, undoNextRelease := range map[string]func(world){
-		"requested": func(w world) { w.rollBack(w.applyWithout(w.plan(withLevel, "Level=next"), "Inbox")) },
-		"automatic": func(w world) {
+	for name, undoNextRelease := range map[string]func(rollbackWorld){
+		"requested": func(w rollbackWorld) { w.rollBack(w.applyWithout(w.plan(withLevel, "Level=next"), "Inbox")) },
+		"automatic": func(w rollbackWorld) {
 			w.failAndRollBack(w.plan(withLevel+failsAfter("Setting"), "Level=next"), deploy.ExitError)
 		},
-		"of a rerun that approves the delete": func(w world) {
+		"of a rerun that approves the delete": func(w rollbackWorld) {
 			w.applyWithout(w.plan(withLevel, "Level=next"), "Inbox")
 			w.rollBack(w.deploy(withLevel, "Level=next"))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(withLevel+newQueue, "Level=bad")
 				w.applyWithout(w.plan(withLevel, "Level=reverted"), "Inbox")
 				undoNextRelease(w)
@@ -62,7 +62,7 @@ func published(release int) string {
 
 // S24
 func TestARollbackReturnsToTheVersionOfAnUnfinishedRollback(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		served := func() any { return w.objects("AWS::Lambda::Alias")[0].Model["FunctionVersion"] }
 		w.deploy(published(1))
 		w.applyWithout(w.planRollback(w.deploy(published(2)+newQueue)), "Inbox")
@@ -82,7 +82,7 @@ func TestARollbackReturnsToTheVersionOfAnUnfinishedRollback(t *testing.T) {
 // S24
 func TestARollbackReportsTheUpdateOfAResourceThatItsTargetLacks(t *testing.T) {
 	const delayedQueue = "\n  Inbox: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 5}}"
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withLevel, "Level=good")
 		w.applyWithout(w.planRollback(w.deploy(withLevel+newQueue, "Level=bad")), "Inbox")
 		for _, inbox := range []string{newQueue, delayedQueue} {

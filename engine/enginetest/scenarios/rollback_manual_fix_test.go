@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"testing"
@@ -12,7 +12,6 @@ import (
 
 const (
 	parameterType      = "AWS::SSM::Parameter"
-	serviceType        = "AWS::ECS::Service"
 	taskDefinitionType = "AWS::ECS::TaskDefinition"
 )
 
@@ -21,7 +20,7 @@ func TestARollbackWarnsIfItRestoresAValueThatWasFixedByHand(t *testing.T) {
 	warning := words.RollbackLosesManualFix.With("Setting", "Value")
 	for _, next := range []string{"fixed", "another"} {
 		t.Run("the next release has "+next, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(withLevel, "Level=bad")
 				w.setOutside(parameterType, "Value", "fixed")
 
@@ -45,7 +44,7 @@ Resources:
     Type: AWS::ECS::TaskDefinition
     Properties: {Family: web, ContainerDefinitions: [{Name: web, Memory: 128, Image: !Ref Image}]}
   Service: {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref Task}}`
-	fixByHand := func(w world) {
+	fixByHand := func(w rollbackWorld) {
 		w.Must(w.Cloud.Do(awssim.Action{Op: "CreateResource", Params: map[string]any{
 			"TypeName":     taskDefinitionType,
 			"DesiredState": `{"Family": "web", "ContainerDefinitions": [{"Name": "web", "Image": "hotfix"}]}`,
@@ -54,8 +53,8 @@ Resources:
 		w.setOutside(serviceType, "TaskDefinition", w.objects(taskDefinitionType)[1].ID)
 	}
 	// failing deploys a release whose update of the service fails, and whose automatic rollback does not finish.
-	failing := func(kind awssim.FaultKind, times, exit int) func(world) {
-		return func(w world) {
+	failing := func(kind awssim.FaultKind, times, exit int) func(rollbackWorld) {
+		return func(w rollbackWorld) {
 			w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: serviceType, Kind: kind,
 				Code: "GeneralServiceException", Times: times})
 			w.failAndRollBack(w.plan(template, "Image=failing"), exit)
@@ -64,18 +63,18 @@ Resources:
 	}
 	for _, c := range []struct {
 		name   string
-		before []func(world)
+		before []func(rollbackWorld)
 		warns  bool
 	}{
 		{"nothing was fixed", nil, false},
-		{"the service has a hotfix", []func(world){fixByHand}, true},
+		{"the service has a hotfix", []func(rollbackWorld){fixByHand}, true},
 		{"the circuit breaker has returned to the hotfix",
-			[]func(world){fixByHand, failing(awssim.RolledBack, 1, deploy.ExitBlocked)}, true},
+			[]func(rollbackWorld){fixByHand, failing(awssim.RolledBack, 1, deploy.ExitBlocked)}, true},
 		{"a failed release has replaced the hotfix",
-			[]func(world){fixByHand, failing(awssim.NotStabilized, 2, deploy.ExitError)}, false},
+			[]func(rollbackWorld){fixByHand, failing(awssim.NotStabilized, 2, deploy.ExitError)}, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(template, "Image=bad")
 				for _, step := range c.before {
 					step(w)
@@ -94,26 +93,26 @@ Resources:
 
 // S24
 func TestARollbackToTheValueThatWasLiveWarnsOfNoManualFix(t *testing.T) {
-	for name, release := range map[string]func(w world) (run string){
-		"an ordinary release": func(w world) string { return w.deploy(withLevel, "Level=bad") },
-		"another property had drifted": func(w world) string {
+	for name, release := range map[string]func(w rollbackWorld) (run string){
+		"an ordinary release": func(w rollbackWorld) string { return w.deploy(withLevel, "Level=bad") },
+		"another property had drifted": func(w rollbackWorld) string {
 			w.setOutside(parameterType, "Description", "by hand")
 			return w.deploy(withLevel, "Level=bad")
 		},
-		"the fix came after the first undone release": func(w world) string {
+		"the fix came after the first undone release": func(w rollbackWorld) string {
 			bad := w.deploy(withLevel, "Level=bad")
 			w.setOutside(parameterType, "Value", "fixed")
 			w.deploy(withLevel, "Level=fixed")
 			return bad
 		},
-		"the fix was a release of its own": func(w world) string {
+		"the fix was a release of its own": func(w rollbackWorld) string {
 			w.setOutside(parameterType, "Value", "fixed")
 			w.deploy(withLevel, "Level=fixed")
 			return w.deploy(withLevel, "Level=bad")
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(withLevel, "Level=good")
 				back := w.planRollback(release(w))
 				if !back.Plan.HasChanges() || back.Plan.HasNote(words.RollbackLosesManualFix) {
@@ -139,7 +138,7 @@ Resources:
 		"its dependency is recreated": withDependency + taskDefinition,
 	} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(template, "Level=good")
 				back := w.planRollback(w.deploy(template, "Level=bad"))
 				w.setOutside(parameterType, "Value", "fixed")

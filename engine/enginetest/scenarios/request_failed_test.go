@@ -1,4 +1,4 @@
-package requests
+package scenarios
 
 import (
 	"encoding/json"
@@ -20,7 +20,7 @@ func external(properties string) string {
 }
 
 // failUpdate deploys one template, and lets the update to another template fail.
-func (w *world) failUpdate(from, to string) report {
+func (w *requestWorld) failUpdate(from, to string) report {
 	w.Helper()
 	w.deploy(from, deploy.ExitDone)
 	w.failNext("UpdateResource", 0)
@@ -28,7 +28,7 @@ func (w *world) failUpdate(from, to string) report {
 }
 
 func TestAFailureStaysUntilADeploymentSucceeds(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.failUpdate(service("v1"), service("v2"))
 		w.wantText(w.driftOf("Web").Detail, breaker)
 		if !record.AwaitsSuccessor(w.records(), record.Ref{ID: "Task", Gen: 1}) {
@@ -45,7 +45,7 @@ func TestAFailureStaysUntilADeploymentSucceeds(t *testing.T) {
 }
 
 func TestOnlyADecisionAcceptsAFailure(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		edited := external("DesiredCount: 3")
 		w.failUpdate(external("DesiredCount: 2"), edited)
 		rerun := w.deploy(edited, deploy.ExitBlocked)
@@ -66,7 +66,7 @@ func TestOnlyADecisionAcceptsAFailure(t *testing.T) {
 }
 
 func TestADecisionNamesTheUnconfirmedValues(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		edited := service("v2", "DesiredCount: 2", "DesiredCount: 2, ServiceConnectConfiguration: {Enabled: false}")
 		w.failUpdate(service("v1"), edited)
 		w.wantText(w.deploy(edited, deploy.ExitDone, accept("Web")).reasons(), "ServiceConnectConfiguration")
@@ -79,7 +79,7 @@ func TestAFailedCreateCanBeAcceptedOrReplaced(t *testing.T) {
 	replace := func(inv *command.Invocation) { inv.Replaces = []string{"Web=delete-first"} }
 	for name, way := range map[string]flag{"accepted": accept("Web"), "replaced": replace} {
 		t.Run(name, func(t *testing.T) {
-			in(t, func(w *world) {
+			inRequestWorld(t, func(w *requestWorld) {
 				template := external("DesiredCount: 2")
 				w.failNext("CreateResource", 0)
 				w.deploy(template, deploy.ExitError)
@@ -96,14 +96,14 @@ func TestAFailedCreateCanBeAcceptedOrReplaced(t *testing.T) {
 }
 
 func TestAFixInAnotherResourceIsDeployedAndStays(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		withSetting := func(count, setting string) string {
 			return external("DesiredCount: "+count) + "    DependsOn: Setting\n" +
 				"  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: " + setting + "}}\n"
 		}
 		w.failUpdate(withSetting("2", "wrong"), withSetting("3", "wrong"))
 		fix := w.deploy(withSetting("3", "right"), deploy.ExitBlocked, asWorkflow)
-		parameters := w.objects("AWS::SSM::Parameter")
+		parameters := w.allObjects("AWS::SSM::Parameter")
 		if setting := parameters[len(parameters)-1].Model["Value"]; fix.Rollback != nil || setting != "right" {
 			w.Errorf("the setting is %v, and the rollback is %v", setting, fix.Rollback)
 		}
@@ -115,7 +115,7 @@ func TestOnlyUnwrittenTagsAreARetry(t *testing.T) {
 	tagged := func(count, commit string) string {
 		return external("DesiredCount: " + count + ", Tags: [{Key: commit, Value: " + commit + "}]")
 	}
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.failUpdate(tagged("2", "a"), tagged("3", "b"))
 		w.deploy(tagged("3", "c"), deploy.ExitBlocked)
 		w.deploy(tagged("4", "c"), deploy.ExitDone)
@@ -123,7 +123,7 @@ func TestOnlyUnwrittenTagsAreARetry(t *testing.T) {
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails})
 		w.deploy(tagged("5", "d"), deploy.ExitError)
 		w.Must(w.Cloud.Do(awssim.Action{Op: "UpdateResource", Params: map[string]any{"TypeName": serviceType,
-			"Identifier": w.objects(serviceType)[0].ID, "PatchDocument": `[{"op": "add", "path": "/DesiredCount", "value": 5}]`}}))
+			"Identifier": w.allObjects(serviceType)[0].ID, "PatchDocument": `[{"op": "add", "path": "/DesiredCount", "value": 5}]`}}))
 		time.Sleep(time.Minute)
 		w.wantSays(w.deploy(tagged("5", "e"), deploy.ExitDone).planned(), words.ResendsUpdate)
 	})
@@ -132,7 +132,7 @@ func TestOnlyUnwrittenTagsAreARetry(t *testing.T) {
 func TestACircuitBreakerRollsBackByItself(t *testing.T) {
 	for name, code := range map[string]string{"the request fails": "GeneralServiceException", "the request succeeds": ""} {
 		t.Run(name, func(t *testing.T) {
-			in(t, func(w *world) {
+			inRequestWorld(t, func(w *requestWorld) {
 				w.deploy(service("v1"), deploy.ExitDone)
 				w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack, Code: code, Delay: time.Hour, Times: -1})
 				w.killAfter = "GetResourceRequestStatus"
@@ -150,7 +150,7 @@ func TestACircuitBreakerRollsBackByItself(t *testing.T) {
 }
 
 func TestARepeatedRollbackForcesADeployment(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		failed := w.failUpdate(service("v1"), service("v2"))
 		w.failNext("UpdateResource", 0)
 		w.rollBack(failed.Execution, deploy.ExitError)
@@ -164,7 +164,7 @@ func TestARollbackWithoutARemedyContinuesButIsNotDone(t *testing.T) {
 		return external("DesiredCount: "+count) +
 			"  Count: {Type: AWS::SSM::Parameter, DependsOn: Web, Properties: {Type: String, Value: n" + count + "}}\n"
 	}
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		good := w.deploy(withDependent("2"), deploy.ExitDone)
 		bad := w.deploy(withDependent("3"), deploy.ExitDone)
 		w.failNext("UpdateResource", 0)
@@ -185,7 +185,7 @@ func TestAReturnToARetainedTaskDefinitionIsAFailure(t *testing.T) {
 	retaining := func(image string) string {
 		return service(image, "  Task:\n", "  Task:\n    UpdateReplacePolicy: Retain\n")
 	}
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.deploy(retaining("v1"), deploy.ExitDone)
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack, Times: -1})
 		scaled := strings.Replace(retaining("v1"), "Count: 2", "Count: 3", 1)
@@ -196,7 +196,7 @@ func TestAReturnToARetainedTaskDefinitionIsAFailure(t *testing.T) {
 
 func TestAChangeThatTheRunBlocksIsRolledBack(t *testing.T) {
 	const setting = "Resources:\n  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: %s}}\n"
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.deploy(fmt.Sprintf(setting, "old"), deploy.ExitDone)
 		// Only the run reads a log group with a generated name.
 		w.Cloud.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Denied, Times: -1})
@@ -216,7 +216,7 @@ func TestAStoredReasonHasNoSecret(t *testing.T) {
 		return "Parameters: {Key: {Type: String, NoEcho: true, Default: " + secret + "}}\n" +
 			external("Tags: [{Key: key, Value: !Ref Key}], DesiredCount: "+count)
 	}
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		check := func(r report) {
 			stored, err := json.Marshal(w.records())
 			w.Must(err)
@@ -239,7 +239,7 @@ func TestNoLaterAutomaticRollbackUndoesASkippedHotfix(t *testing.T) {
 		return external("DesiredCount: "+count) + "    DependsOn: Setting\n" +
 			"  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: " + setting + "}}\n"
 	}
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.deploy(release("broken", "2"), deploy.ExitDone)
 		w.deploy(release("hotfix", "2"), deploy.ExitDone, func(inv *command.Invocation) { inv.Only = []string{"Setting"} })
 		for _, setting := range []string{"hotfix", "hotfix", "improved"} {

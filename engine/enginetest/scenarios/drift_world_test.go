@@ -1,7 +1,6 @@
-package keptdrift
+package scenarios
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
-	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -21,8 +19,6 @@ import (
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
-
-func TestMain(m *testing.M) { rig.Main(m) }
 
 // The contents of reclaim.yaml.
 const (
@@ -33,8 +29,7 @@ const (
 
 // The resources of the tests' templates.
 const (
-	queueType = "AWS::SQS::Queue"
-	queue     = `
+	jobsQueue = `
   Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: jobs, VisibilityTimeout: 30, DelaySeconds: 1}}`
 	role = `
   Role:
@@ -43,7 +38,7 @@ const (
       RoleName: worker
       ManagedPolicyArns: [arn:aws:iam::aws:policy/AdministratorAccess]
       AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]}`
-	function = role + `
+	apiFunction = role + `
   Api:
     Type: AWS::Lambda::Function
     Properties:
@@ -54,24 +49,22 @@ const (
       Code: {ZipFile: pass}
       MemorySize: 128
       Environment: {Variables: {MODE: live, BUILD: one}}`
-	published = function + `
+	publishedAPI = apiFunction + `
   VersionOne: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Api}}
   Live: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref Api, FunctionVersion: !GetAtt VersionOne.Version}}`
 )
 
-type members = map[string]any
-
-// world has one deployed stack.
-type world struct {
-	*library.World
+// driftWorld has one deployed stack.
+type driftWorld struct {
+	world
 	resources string
 	stack     record.StackID
 }
 
-// in deploys some resources with a setting, and runs a test.
-func in(t *testing.T, setting, resources string, test func(*world)) {
-	library.In(t, func(lw *library.World) {
-		w := &world{World: lw, resources: resources}
+// inDriftWorld deploys some resources with a setting, and runs a test.
+func inDriftWorld(t *testing.T, setting, resources string, test func(*driftWorld)) {
+	inWorld(t, func(base world) {
+		w := &driftWorld{world: base, resources: resources}
 		w.WriteFile("reclaim.yaml", setting)
 		w.deploy()
 		test(w)
@@ -79,16 +72,16 @@ func in(t *testing.T, setting, resources string, test func(*world)) {
 }
 
 // edit takes pairs of old and new text of the template.
-func (w *world) edit(pairs ...string) {
+func (w *driftWorld) edit(pairs ...string) {
 	w.resources = strings.NewReplacer(pairs...).Replace(w.resources)
 }
 
-func (w *world) tryPlan(flags rig.Request) (*prepare.Change, error) {
+func (w *driftWorld) tryPlan(flags rig.Request) (*prepare.Change, error) {
 	flags.Target = w.WriteFile("shop.yaml", "Resources:"+w.resources)
 	return rig.Plan(w.Context(), w.App, flags)
 }
 
-func (w *world) planWith(flags rig.Request) *prepare.Change {
+func (w *driftWorld) planWith(flags rig.Request) *prepare.Change {
 	w.Helper()
 	c, err := w.tryPlan(flags)
 	w.Must(err)
@@ -96,7 +89,7 @@ func (w *world) planWith(flags rig.Request) *prepare.Change {
 	return c
 }
 
-func (w *world) plan() *prepare.Change {
+func (w *driftWorld) plan() *prepare.Change {
 	w.Helper()
 	return w.planWith(rig.Request{})
 }
@@ -104,7 +97,7 @@ func (w *world) plan() *prepare.Change {
 func undoing(names ...string) rig.Request { return rig.Request{UndoDrift: names} }
 
 // reopen passes a plan through its file format.
-func (w *world) reopen(c *prepare.Change) (*prepare.Change, error) {
+func (w *driftWorld) reopen(c *prepare.Change) (*prepare.Change, error) {
 	w.Helper()
 	encoded, err := plan.Encode(c.Plan)
 	w.Must(err)
@@ -113,7 +106,7 @@ func (w *world) reopen(c *prepare.Change) (*prepare.Change, error) {
 	return rig.Reopen(w.Context(), w.App, saved)
 }
 
-func (w *world) runWith(c *prepare.Change, consent rig.Consent, exit int) runner.Result {
+func (w *driftWorld) runWith(c *prepare.Change, consent rig.Consent, exit int) runner.Result {
 	w.Helper()
 	result, err := rig.Apply(w.Context(), w.App, c, consent, prepare.Control{})
 	w.Must(err)
@@ -125,7 +118,7 @@ func (w *world) runWith(c *prepare.Change, consent rig.Consent, exit int) runner
 }
 
 // run saves a deploy's plan, and runs it with the approvals that it asks for.
-func (w *world) run(c *prepare.Change, exit int) runner.Result {
+func (w *driftWorld) run(c *prepare.Change, exit int) runner.Result {
 	w.Helper()
 	saved, err := w.reopen(c)
 	w.Must(err)
@@ -133,7 +126,7 @@ func (w *world) run(c *prepare.Change, exit int) runner.Result {
 }
 
 // deploy edits the template, deploys it, and returns the plan.
-func (w *world) deploy(edits ...string) *plan.Plan {
+func (w *driftWorld) deploy(edits ...string) *plan.Plan {
 	w.Helper()
 	w.edit(edits...)
 	c := w.plan()
@@ -141,26 +134,19 @@ func (w *world) deploy(edits ...string) *plan.Plan {
 	return c.Plan
 }
 
-// outside makes a call that Reclaim knows nothing of.
-func (w *world) outside(operation string, params members) {
-	w.Helper()
-	w.Must(w.Cloud.Do(awssim.Action{Op: operation, Params: params}))
-	time.Sleep(time.Hour)
-}
-
-func (w *world) configure(member string, v any) {
+func (w *driftWorld) configure(member string, v any) {
 	w.Helper()
 	w.outside("UpdateFunctionConfiguration", members{"FunctionName": "api", member: v})
 }
 
 // patch sets a property of the first object of a type, outside Reclaim.
-func (w *world) patch(typ, path string, v any) {
+func (w *driftWorld) patch(typ, path string, v any) {
 	w.Helper()
 	document := w.json([]members{{"op": "add", "path": path, "value": v}})
 	w.outside("UpdateResource", members{"TypeName": typ, "Identifier": w.object(typ).ID, "PatchDocument": document})
 }
 
-func (w *world) object(typ string) *awssim.Resource {
+func (w *driftWorld) object(typ string) *awssim.Resource {
 	w.Helper()
 	found := lists.Filter(w.Cloud.State().Resources, func(r *awssim.Resource) bool { return r.Type == typ && r.MadeBy != 0 })
 	if len(found) == 0 {
@@ -169,36 +155,12 @@ func (w *world) object(typ string) *awssim.Resource {
 	return found[0]
 }
 
-func (w *world) json(v any) string {
-	w.Helper()
-	text, err := json.Marshal(v)
-	w.Must(err)
-	return string(text)
-}
-
-func (w *world) want(what string, got any, want string) {
-	w.Helper()
-	if fmt.Sprint(got) != want {
-		w.Errorf("%s: got %v, want %s", what, got, want)
-	}
-}
-
-func (w *world) wantLive(typ, property, want string) {
+func (w *driftWorld) wantLive(typ, property, want string) {
 	w.Helper()
 	w.want(property, w.object(typ).Model[property], want)
 }
 
-// wantIn checks that the JSON of a part of the cloud contains some texts.
-func (w *world) wantIn(state any, texts ...string) {
-	w.Helper()
-	for _, text := range texts {
-		if all := w.json(state); !strings.Contains(all, text) {
-			w.Errorf("%s is missing from %s", text, all)
-		}
-	}
-}
-
-func (w *world) wantWhy(p *plan.Plan, id string, code words.Code, texts ...string) {
+func (w *driftWorld) wantWhy(p *plan.Plan, id string, code words.Code, texts ...string) {
 	w.Helper()
 	it := p.Item(id, 0)
 	lacks := func(text string) bool { return !strings.Contains(it.Detail, text) }
@@ -208,7 +170,7 @@ func (w *world) wantWhy(p *plan.Plan, id string, code words.Code, texts ...strin
 }
 
 // wantKept checks that a new plan has no changes and lists exactly these paths, and that drift reports them.
-func (w *world) wantKept(id string, paths ...value.Path) {
+func (w *driftWorld) wantKept(id string, paths ...value.Path) {
 	w.Helper()
 	p := w.plan().Plan
 	w.want("the plan is empty", p.Unchanged(), "true")
@@ -216,7 +178,7 @@ func (w *world) wantKept(id string, paths ...value.Path) {
 	w.want("drift", w.drift(id), fmt.Sprint(paths))
 }
 
-func (w *world) drift(id string) []value.Path {
+func (w *driftWorld) drift(id string) []value.Path {
 	w.Helper()
 	drift, _, err := w.App.Repair.Drift(w.Context(), w.stack)
 	w.Must(err)

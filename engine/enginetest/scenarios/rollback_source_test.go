@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"bytes"
@@ -25,7 +25,7 @@ func withSecret(level, code string) string {
 		function("Code: {ZipFile: "+code+"}, Environment: {Variables: {KEY: !Ref Key, LEVEL: "+level+"}}")
 }
 
-func (w world) wantInCloud(texts ...string) {
+func (w rollbackWorld) wantInCloud(texts ...string) {
 	w.Helper()
 	state, err := json.Marshal(w.Cloud.State().Functions)
 	w.Must(err)
@@ -37,7 +37,7 @@ func (w world) wantInCloud(texts ...string) {
 }
 
 func TestASecretIsNotNeededUnlessACallSendsIt(t *testing.T) { // S32
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withSecret("one", "old"), "Key=swordfish")
 		w.rollBack(w.fail(withSecret("one", "new")+failsAfter("Fn"), "Key=swordfish"))
 		w.wantInCloud(`"KEY":"swordfish"`)
@@ -46,7 +46,7 @@ func TestASecretIsNotNeededUnlessACallSendsIt(t *testing.T) { // S32
 }
 
 func TestAnUnchangedSecretIsNeededIfTheCallSendsItsWholeMap(t *testing.T) { // S32
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withSecret("one", "old"), "Key=swordfish")
 		run := w.fail(withSecret("two", "old")+failsAfter("Fn"), "Key=swordfish")
 		if it := w.wantItem(w.planRollback(run), "Fn", action.Blocked, words.SecretAgain); !strings.Contains(it.Detail, "Key=") {
@@ -58,7 +58,7 @@ func TestAnUnchangedSecretIsNeededIfTheCallSendsItsWholeMap(t *testing.T) { // S
 }
 
 func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		good := w.deploy(withSecret("one", "old"), "Key=swordfish")
 		change := w.plan(withSecret("one", "old")+failsAfter("Fn"), "Key=rotated-key")
 		r := rig.Approved(change)
@@ -78,7 +78,7 @@ func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
 }
 
 func TestARollbackAfterAFailureHasTheRunsSecrets(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withSecret("one", "old"), "Key=swordfish")
 		change := w.plan(withSecret("two", "old")+failsAfter("Fn"), "Key=swordfish")
 		r := rig.Approved(change)
@@ -90,7 +90,7 @@ func TestARollbackAfterAFailureHasTheRunsSecrets(t *testing.T) {
 }
 
 func TestAPasswordInTheTemplateBlocksOnlyACallThatNeedsIt(t *testing.T) { // S32
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		const secret = "Resources:\n  Secret: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: %s}}" +
 			"\n  Queue: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: %d}}"
 		good := fmt.Sprintf(secret, "swordfish", 1)
@@ -104,7 +104,7 @@ func TestAPasswordInTheTemplateBlocksOnlyACallThatNeedsIt(t *testing.T) { // S32
 }
 
 func TestOldCodeGoesBackWhileItsUploadExists(t *testing.T) { // S51
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		template := function("Code: index.py")
 		w.WriteFile("index.py", "old")
 		first := w.plan(template)
@@ -121,7 +121,7 @@ func TestOldCodeGoesBackWhileItsUploadExists(t *testing.T) { // S51
 }
 
 func TestAnAppGoesBackWithoutItsAssembly(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.Deploy(library.First, library.Stack)
 		run := w.apply(w.Plan(library.NewCode, library.Stack), deploy.ExitDone)
 		w.Must(os.RemoveAll(filepath.Join(w.Dir, library.Assembly)))
@@ -131,7 +131,7 @@ func TestAnAppGoesBackWithoutItsAssembly(t *testing.T) {
 }
 
 func TestWithoutItsSourceARollbackOnlyRemoves(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		oldest := w.deploy(queue(0, 10))
 		run := w.deploy(queue(1, 10))
 		for delay := range record.KeptDeploys {

@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"fmt"
@@ -22,7 +22,7 @@ const (
 )
 
 // deployOnly deploys one resource, so that the run is not complete.
-func (w world) deployOnly(change *prepare.Change, id string) {
+func (w rollbackWorld) deployOnly(change *prepare.Change, id string) {
 	w.Helper()
 	r := rig.Approved(change)
 	r.Only = []string{id}
@@ -30,7 +30,7 @@ func (w world) deployOnly(change *prepare.Change, id string) {
 }
 
 // failAndRollBack runs a plan as --on-failure rollback --undo-updates does, with --allow-data-loss for some resources.
-func (w world) failAndRollBack(change *prepare.Change, exit int, losses ...string) runner.Result {
+func (w rollbackWorld) failAndRollBack(change *prepare.Change, exit int, losses ...string) runner.Result {
 	w.Helper()
 	r := rig.Approved(change)
 	r.OnFailure = command.Rollback
@@ -39,7 +39,7 @@ func (w world) failAndRollBack(change *prepare.Change, exit int, losses ...strin
 	return w.Apply(change, r, exit)
 }
 
-func (w world) planMoving(template string, moves ...string) *prepare.Change {
+func (w rollbackWorld) planMoving(template string, moves ...string) *prepare.Change {
 	w.Helper()
 	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Moves: moves})
 	w.Must(err)
@@ -47,7 +47,7 @@ func (w world) planMoving(template string, moves ...string) *prepare.Change {
 }
 
 // wantRecords wants exactly these IDs in the stack that a run belongs to, each as often as it has versions.
-func (w world) wantRecords(run string, want ...string) {
+func (w rollbackWorld) wantRecords(run string, want ...string) {
 	w.Helper()
 	stack, err := w.App.StackInfo.FindRun(w.Context(), run)
 	w.Must(err)
@@ -66,7 +66,7 @@ func (w world) wantRecords(run string, want ...string) {
 func TestAnAutomaticRollbackKeepsWhatAnEarlierRunCreated(t *testing.T) { // S24
 	for name, policy := range map[string]string{"deleted": "Delete", "let go": "Retain"} {
 		t.Run("it is not "+name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				const exported = "Outputs:\n  Events: {Value: !Ref Events, Export: {Name: events}}\n"
 				earlier := exported + queue(1, 10) + "\n  Events: {Type: AWS::SNS::Topic, DeletionPolicy: " + policy + "}"
 				w.deploy(queue(1, 10))
@@ -91,7 +91,7 @@ func TestAnAutomaticRollbackSkipsAnEarlierUpdateAndStillUndoesItsDependents(t *t
 	const user = "\n  Url: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Sub '%s ${Queue}'}}"
 	for name, timeout := range map[string]int{"changed only earlier": 10, "changed by both": 20} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(queue(1, 10) + fmt.Sprintf(user, "old"))
 				w.deployOnly(w.plan(queue(2, 10)+fmt.Sprintf(user, "old")), "Queue")
 				w.failAndRollBack(w.plan(queue(2, timeout)+fmt.Sprintf(user, "new")+failsAfter("Url")), deploy.ExitBlocked)
@@ -103,7 +103,7 @@ func TestAnAutomaticRollbackSkipsAnEarlierUpdateAndStillUndoesItsDependents(t *t
 }
 
 func TestWhatAWSRefusedEarlierDoesNotLimitAnAutomaticRollback(t *testing.T) { // S24
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(queue(1, 10))
 		for _, operation := range []string{"SetQueueAttributes", "CreateTopic"} {
 			w.Cloud.AddFault(awssim.Fault{Operation: operation, Kind: awssim.Denied, Times: -1})
@@ -118,7 +118,7 @@ func TestWhatAWSRefusedEarlierDoesNotLimitAnAutomaticRollback(t *testing.T) { //
 }
 
 func TestAnAutomaticRollbackMovesBackOnlyWhatItsRunMoved(t *testing.T) { // S24, S67
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		topics := func(a, b string) string {
 			return fmt.Sprintf("Resources:\n  %s: {Type: AWS::SNS::Topic, Properties: {DisplayName: a}}"+
 				"\n  %s: {Type: AWS::SNS::Topic, Properties: {DisplayName: b}}"+
@@ -136,7 +136,7 @@ func TestAnAutomaticRollbackMovesBackOnlyWhatItsRunMoved(t *testing.T) { // S24,
 }
 
 func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing.T) { // S24
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		const alarm = "Resources:\n  Alarm: {Type: AWS::CloudWatch::Alarm, Properties: {ComparisonOperator: GreaterThanThreshold, " +
 			"EvaluationPeriods: 1, MetricName: m, Namespace: n, Period: 60, Statistic: Sum, Threshold: %d}}"
 		w.deploy(fmt.Sprintf(alarm, 1))
@@ -152,14 +152,14 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 func TestALossThatTheDeployNeedsDoesNotReachItsRollback(t *testing.T) { // S25
 	const named = "Resources:\n  Queue: {Type: AWS::SQS::Queue, Properties: {QueueName: %s}}"
 	t.Run("the new half of a replacement stays", func(t *testing.T) {
-		inWorld(t, func(w world) {
+		inRollbackWorld(t, func(w rollbackWorld) {
 			w.deploy(fmt.Sprintf(named, "a"))
 			result := w.failAndRollBack(w.plan(fmt.Sprintf(named, "b")+failsAfter("Queue")), deploy.ExitBlocked, "Queue")
 			w.wantRecords(result.Execution, "Queue", "Queue")
 		})
 	})
 	t.Run("one that it does not need deletes what is new", func(t *testing.T) {
-		inWorld(t, func(w world) {
+		inRollbackWorld(t, func(w rollbackWorld) {
 			w.deploy("Resources:" + events)
 			result := w.failAndRollBack(w.plan(fmt.Sprintf(named, "b")+events+failsAfter("Queue")), deploy.ExitError, "Queue")
 			w.wantRecords(result.Execution, "Events")

@@ -1,4 +1,4 @@
-package keptdrift
+package scenarios
 
 import (
 	"testing"
@@ -13,7 +13,7 @@ func TestWhatReclaimsOwnDeleteRemovedIsCreatedAgain(t *testing.T) {
 	const day = 24 * time.Hour // longer than a deploy waits
 	const typ = "AWS::ECS::Cluster"
 	const cluster = "\n  Cluster: {Type: AWS::ECS::Cluster, Properties: {ClusterName: web}}"
-	in(t, keep, role+cluster, func(w *world) {
+	inDriftWorld(t, keep, role+cluster, func(w *driftWorld) {
 		w.Cloud.AddFault(awssim.Fault{Operation: "DeleteResource", Target: typ, Kind: awssim.Slow, Delay: day})
 		w.resources = role
 		removal := w.plan()

@@ -1,4 +1,4 @@
-package requests
+package scenarios
 
 import (
 	"slices"
@@ -14,7 +14,7 @@ import (
 func scaledTo(count string) string { return service("v1", "Count: 2", "Count: "+count) }
 
 // leaveScaling kills a deploy while its update to three tasks runs. A read already shows that count.
-func (w *world) leaveScaling() {
+func (w *requestWorld) leaveScaling() {
 	w.Helper()
 	w.deploy(scaledTo("2"), deploy.ExitDone)
 	w.failNext("UpdateResource", hang)
@@ -22,7 +22,7 @@ func (w *world) leaveScaling() {
 	w.deploy(scaledTo("3"), killed)
 }
 
-func (w *world) wantOpenUpdate() {
+func (w *requestWorld) wantOpenUpdate() {
 	w.Helper()
 	if !slices.ContainsFunc(w.records(), func(r record.Record) bool { return r.InFlight.Accepted() }) {
 		w.Error("no record has the running update")
@@ -30,7 +30,7 @@ func (w *world) wantOpenUpdate() {
 }
 
 func TestARetryFailsAtItsTimeoutWhileTheEarlierUpdateRuns(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveScaling()
 		w.timeout = 2 * time.Minute
 		w.wantSays(w.deploy(scaledTo("3"), deploy.ExitError).reasons(), words.RunStillRunning)
@@ -41,7 +41,7 @@ func TestARetryFailsAtItsTimeoutWhileTheEarlierUpdateRuns(t *testing.T) {
 }
 
 func TestARetryFailsIfItCannotFollowTheEarlierUpdate(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveScaling()
 		w.Cloud.AddFault(awssim.Fault{Operation: "GetResourceRequestStatus", Kind: awssim.Denied, Skip: 2})
 		w.wantSays(w.deploy(scaledTo("3"), deploy.ExitError).reasons(), words.OutcomeUnreadable)
@@ -51,7 +51,7 @@ func TestARetryFailsIfItCannotFollowTheEarlierUpdate(t *testing.T) {
 }
 
 func TestNoWaitLeavesAnEarlierUpdateRunningOnlyIfNothingIsSent(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveScaling()
 		w.noWait = true
 		w.wantSays(w.deploy(scaledTo("3"), deploy.ExitDone).reasons(), words.NotAwaited)
@@ -65,7 +65,7 @@ func TestNoWaitLeavesAnEarlierUpdateRunningOnlyIfNothingIsSent(t *testing.T) {
 }
 
 func TestNoWaitStillAwaitsTheRunningRetryOfAFailedUpdate(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.failUpdate(external("DesiredCount: 2"), external("DesiredCount: 3"))
 		w.failNext("UpdateResource", 5*time.Minute)
 		w.killAfter = "GetResourceRequestStatus"

@@ -1,4 +1,4 @@
-package cfnexports
+package scenarios
 
 import (
 	"encoding/json"
@@ -21,7 +21,7 @@ import (
 )
 
 func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.WriteFile("reclaim.yaml", "stacks: {shop: {template: shop.yaml, protect: true, tags: {team: web}}}")
 		saved, err := w.plan("shop", shop)
 		w.Must(err)
@@ -68,7 +68,7 @@ func TestAnExportKeepsEveryObjectAndEndsTheStack(t *testing.T) {
 }
 
 func TestARoleKeepsItsRightsThroughout(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		w.ends(w.run(exportOf("shop")), deploy.ExitDone)
 		copied := w.sent("PutRolePolicy")[1]
@@ -85,7 +85,7 @@ func TestARoleKeepsItsRightsThroughout(t *testing.T) {
 }
 
 func TestARefusedCopyNeedsConsentToAGap(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		before := w.records("shop")
 		full := awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.Refused, Code: "LimitExceeded", Status: 409}
@@ -118,7 +118,7 @@ func TestARefusedCopyNeedsConsentToAGap(t *testing.T) {
 
 // S83
 func TestAGapDoesNotCoverADeniedCopy(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		w.Cloud.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.Denied, Times: -1})
 		if result := w.run(exportOf("shop")); strings.Contains(fmt.Sprint(result), "--allow-gap") {
@@ -137,7 +137,7 @@ func TestAFailedStageIsRetriedOrCancelled(t *testing.T) {
 	for after, stage := range []string{"import", "complete", "restore"} {
 		for _, cancels := range []bool{false, true} {
 			t.Run(fmt.Sprint(stage, " ", cancels), func(t *testing.T) {
-				inWorld(t, func(w world) {
+				inExportWorld(t, func(w exportWorld) {
 					w.deploy("shop", shop)
 					before := w.records("shop")
 					w.failsStage(after, awssim.HalfMade)
@@ -162,9 +162,9 @@ func TestAFailedStageIsRetriedOrCancelled(t *testing.T) {
 }
 
 func TestNothingElseChangesAStackThatIsLeaving(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		first := w.deploy("shop", shop)
-		edit, err := w.plan("shop", with("  More: {Type: AWS::SQS::Queue}"))
+		edit, err := w.plan("shop", shopWith("  More: {Type: AWS::SQS::Queue}"))
 		w.Must(err)
 		w.failsStage(1, awssim.HandlerFails)
 		w.run(exportOf("shop"))
@@ -181,10 +181,10 @@ func TestNothingElseChangesAStackThatIsLeaving(t *testing.T) {
 }
 
 func TestARunSinceTheReviewRefusesTheExport(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		reviewed := w.review(exportOf("shop"))[0]
-		w.deploy("shop", with("  More: {Type: AWS::SQS::Queue}"))
+		w.deploy("shop", shopWith("  More: {Type: AWS::SQS::Queue}"))
 		_, err := w.App.Handover.Export(w.Context(), reviewed, prepare.Control{})
 		w.wantRefusal(err, words.CFNExportStale)
 		w.deploy("shop", shop)
@@ -192,7 +192,7 @@ func TestARunSinceTheReviewRefusesTheExport(t *testing.T) {
 }
 
 func TestAStrangersStackIsLeftAlone(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		reviewed := w.review(exportOf("shop"))[0]
 		w.Must(w.Cloud.BuildStack("shop", nil, `{"Resources": {"Theirs": {"Type": "AWS::Logs::LogGroup"}}}`))
@@ -211,7 +211,7 @@ func TestAStrangersStackIsLeftAlone(t *testing.T) {
 }
 
 func TestABlockedResourceOfAnUnfinishedExportNeedsACancelling(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("web", "Resources: {Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: web}}}")
 		w.Cloud.AddFault(awssim.Fault{Operation: "CreateChangeSet", Kind: awssim.Denied})
 		w.ends(w.run(exportOf("web")), deploy.ExitError)
@@ -225,7 +225,7 @@ func TestABlockedResourceOfAnUnfinishedExportNeedsACancelling(t *testing.T) {
 }
 
 func TestADryRunNamesAllObstaclesAndOnlyReads(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		w.deploy("web", `
 Parameters: {Token: {Type: String, NoEcho: true}}
@@ -249,7 +249,7 @@ Resources:
 }
 
 func TestAnUnusedSSMParameterMustExist(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("web", `
 Parameters:
   BootstrapVersion: {Type: "AWS::SSM::Parameter::Value<String>", Default: /version}
@@ -269,13 +269,13 @@ Resources:
 }
 
 func TestACustomResourceGetsASecondCreateAndNoDelete(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		requests := make(chan string, 10)
 		w.Cloud.HandleCustomResources(func(r *awssim.CustomRequest) {
 			requests <- r.RequestType
 			r.AnswerByDefault()
 		})
-		w.deploy("shop", with("  Seed: {Type: Custom::Seed, Properties: {ServiceToken: !GetAtt Worker.Arn}}"))
+		w.deploy("shop", shopWith("  Seed: {Type: Custom::Seed, Properties: {ServiceToken: !GetAtt Worker.Arn}}"))
 		w.wantObstacles(exportOf("shop"), "Seed leave.recreate")
 
 		inv := exportOf("shop")
@@ -290,7 +290,7 @@ func TestACustomResourceGetsASecondCreateAndNoDelete(t *testing.T) {
 }
 
 func TestANewValueOfASecretStopsTheExportOnce(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		secret := w.records("shop")[2].Physical
 		rotate := awssim.Action{Op: "UpdateResource", Params: map[string]any{"TypeName": "AWS::SecretsManager::Secret", "Identifier": secret,
@@ -302,7 +302,7 @@ func TestANewValueOfASecretStopsTheExportOnce(t *testing.T) {
 }
 
 func TestASecretParameterIsSentButNeverShown(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", `
 Parameters: {Token: {Type: String}}
 Resources: {Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: !Ref Token}}}
@@ -320,7 +320,7 @@ Resources: {Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: 
 }
 
 func TestLocalCodeIsExportedAsItsUpload(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.WriteFile("index.py", "pass")
 		w.deploy("shop", strings.Replace(shop, "{ZipFile: pass}", "index.py", 1))
 		w.ends(w.run(exportOf("shop")), deploy.ExitDone)
@@ -331,15 +331,15 @@ func TestLocalCodeIsExportedAsItsUpload(t *testing.T) {
 }
 
 func TestANestedStackIsAnObstacle(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		w.WriteFile("inner.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup}}")
-		w.deploy("shop", with("  Inner: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: inner.yaml}}"))
+		w.deploy("shop", shopWith("  Inner: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: inner.yaml}}"))
 		w.wantObstacles(exportOf("shop"), "Inner leave.nested")
 	})
 }
 
 func TestProducersGoFirst(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		const api = "Resources: {Url: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}}"
 		w.WriteFile("reclaim.yaml", "stacks: {api: {template: api.yaml}, shop: {template: shop.yaml}}")
 		w.deploy("shop", shop)
@@ -362,7 +362,7 @@ func TestProducersGoFirst(t *testing.T) {
 }
 
 func TestMoreResourcesThanOneImportTakes(t *testing.T) {
-	inWorld(t, func(w world) {
+	inExportWorld(t, func(w exportWorld) {
 		template := "Resources:\n  First: {Type: AWS::Logs::LogGroup, DependsOn: Group200}\n"
 		for i := range 201 {
 			template += fmt.Sprintf("  Group%d: {Type: AWS::Logs::LogGroup}\n", i)

@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"encoding/json"
@@ -8,7 +8,6 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
-	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
@@ -16,12 +15,10 @@ import (
 	"reclaim/providers/awssim"
 )
 
-func TestMain(m *testing.M) { rig.Main(m) }
+type rollbackWorld struct{ world }
 
-type world struct{ *library.World }
-
-func inWorld(t *testing.T, test func(w world)) {
-	library.In(t, func(w *library.World) { test(world{w}) })
+func inRollbackWorld(t *testing.T, test func(w rollbackWorld)) {
+	inWorld(t, func(w world) { test(rollbackWorld{w}) })
 }
 
 // failsAfter is a resource that AWS refuses once the others have changed.
@@ -29,7 +26,7 @@ func failsAfter(ids string) string {
 	return "\n  Bad: {Type: AWS::Logs::LogGroup, DependsOn: [" + ids + "], Properties: {KmsKeyId: nonsense}}"
 }
 
-func (w world) plan(template string, parameters ...string) *prepare.Change {
+func (w rollbackWorld) plan(template string, parameters ...string) *prepare.Change {
 	w.Helper()
 	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Parameters: parameters})
 	w.Must(err)
@@ -37,40 +34,40 @@ func (w world) plan(template string, parameters ...string) *prepare.Change {
 }
 
 // apply runs a plan with its own approvals, and returns the run.
-func (w world) apply(change *prepare.Change, exit int) string {
+func (w rollbackWorld) apply(change *prepare.Change, exit int) string {
 	w.Helper()
 	return w.Apply(change, rig.Approved(change), exit).Execution
 }
 
-func (w world) deploy(template string, parameters ...string) string {
+func (w rollbackWorld) deploy(template string, parameters ...string) string {
 	w.Helper()
 	return w.apply(w.plan(template, parameters...), deploy.ExitDone)
 }
 
-func (w world) fail(template string, parameters ...string) string {
+func (w rollbackWorld) fail(template string, parameters ...string) string {
 	w.Helper()
 	return w.apply(w.plan(template, parameters...), deploy.ExitError)
 }
 
-func (w world) tryRollback(run string, secrets ...string) (*prepare.Change, error) {
+func (w rollbackWorld) tryRollback(run string, secrets ...string) (*prepare.Change, error) {
 	w.Helper()
 	return rig.PlanRollback(w.Context(), w.App, run, true, secrets...)
 }
 
-func (w world) planRollback(run string, secrets ...string) *prepare.Change {
+func (w rollbackWorld) planRollback(run string, secrets ...string) *prepare.Change {
 	w.Helper()
 	change, err := w.tryRollback(run, secrets...)
 	w.Must(err)
 	return change
 }
 
-func (w world) rollBack(run string, secrets ...string) {
+func (w rollbackWorld) rollBack(run string, secrets ...string) {
 	w.Helper()
 	w.apply(w.planRollback(run, secrets...), deploy.ExitDone)
 }
 
 // wantNothingToDo checks that a plan changes neither a resource nor an output.
-func (w world) wantNothingToDo(change *prepare.Change) {
+func (w rollbackWorld) wantNothingToDo(change *prepare.Change) {
 	w.Helper()
 	for _, it := range change.Plan.Items {
 		if it.Action != action.Noop {
@@ -83,7 +80,7 @@ func (w world) wantNothingToDo(change *prepare.Change) {
 }
 
 // wantItem returns the item of a resource that stays in the stack. It must have the action, and each code among its reasons.
-func (w world) wantItem(change *prepare.Change, id string, want action.Kind, why ...words.Code) *plan.Item {
+func (w rollbackWorld) wantItem(change *prepare.Change, id string, want action.Kind, why ...words.Code) *plan.Item {
 	w.Helper()
 	i := slices.IndexFunc(change.Plan.Items, func(it plan.Item) bool { return it.ID == id })
 	if i < 0 {
@@ -96,19 +93,9 @@ func (w world) wantItem(change *prepare.Change, id string, want action.Kind, why
 	return it
 }
 
-// objects returns what the cloud has of a type that it serves by a model.
-func (w world) objects(typ string) (found []*awssim.Resource) {
-	for _, r := range w.Cloud.State().Resources {
-		if r.Type == typ && r.GoneAt.IsZero() {
-			found = append(found, r)
-		}
-	}
-	return found
-}
-
 // setOutside changes a property of the last object of a type, as a stranger does. The first SSM parameter belongs to
 // the CDK's bootstrap stack.
-func (w world) setOutside(typ, property string, to any) {
+func (w rollbackWorld) setOutside(typ, property string, to any) {
 	w.Helper()
 	patch, err := json.Marshal([]any{map[string]any{"op": "add", "path": "/" + property, "value": to}})
 	w.Must(err)
@@ -116,14 +103,4 @@ func (w world) setOutside(typ, property string, to any) {
 	w.Must(w.Cloud.Do(awssim.Action{Op: "UpdateResource",
 		Params: map[string]any{"TypeName": typ, "Identifier": objects[len(objects)-1].ID, "PatchDocument": string(patch)}}))
 	time.Sleep(time.Hour)
-}
-
-// sentSince lists the changing operations after the first n requests.
-func (w world) sentSince(n int) (operations []string) {
-	for _, request := range w.Cloud.LogAfter(n) {
-		if request.Changing {
-			operations = append(operations, request.Operation)
-		}
-	}
-	return operations
 }

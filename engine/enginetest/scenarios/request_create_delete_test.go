@@ -1,4 +1,4 @@
-package requests
+package scenarios
 
 import (
 	"strings"
@@ -18,7 +18,7 @@ func withoutService() string {
 }
 
 func TestACreateWaitsOnceAndAnUnchangedRerunCancelsNothing(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.timeout = timeout
 		w.failNext("CreateResource", hang)
 		for range 2 {
@@ -34,16 +34,16 @@ func TestACreateWaitsOnceAndAnUnchangedRerunCancelsNothing(t *testing.T) {
 
 func TestAHangingCreateIsCancelled(t *testing.T) {
 	for name, c := range map[string]struct {
-		next     func(w *world, run string) report
+		next     func(w *requestWorld, run string) report
 		services int
 	}{
-		"deploy":   {func(w *world, _ string) report { return w.deploy(service("v2"), deploy.ExitDone) }, 1},
-		"rollback": {func(w *world, run string) report { return w.rollBack(run, deploy.ExitDone) }, 0},
-		"destroy":  {func(w *world, _ string) report { return w.destroy() }, 0},
+		"deploy":   {func(w *requestWorld, _ string) report { return w.deploy(service("v2"), deploy.ExitDone) }, 1},
+		"rollback": {func(w *requestWorld, run string) report { return w.rollBack(run, deploy.ExitDone) }, 0},
+		"destroy":  {func(w *requestWorld, _ string) report { return w.destroy() }, 0},
 	} {
 		for after, exit := range map[string]int{"a timeout": deploy.ExitUncertain, "--no-wait": deploy.ExitDone} {
 			t.Run(name+" after "+after, func(t *testing.T) {
-				in(t, func(w *world) {
+				inRequestWorld(t, func(w *requestWorld) {
 					w.deploy(withoutService(), deploy.ExitDone)
 					w.timeout = timeout
 					w.noWait = exit == deploy.ExitDone
@@ -60,7 +60,7 @@ func TestAHangingCreateIsCancelled(t *testing.T) {
 }
 
 // leaveDeleting removes the service, and kills that deploy after an operation.
-func (w *world) leaveDeleting(kind awssim.FaultKind, killAfter string) {
+func (w *requestWorld) leaveDeleting(kind awssim.FaultKind, killAfter string) {
 	w.Helper()
 	w.deploy(service("v1"), deploy.ExitDone)
 	w.Cloud.AddFault(awssim.Fault{Operation: "DeleteResource", Target: serviceType, Kind: kind, Delay: 20 * time.Minute})
@@ -69,7 +69,7 @@ func (w *world) leaveDeleting(kind awssim.FaultKind, killAfter string) {
 }
 
 func TestARevertWaitsForAnAcceptedDelete(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveDeleting(awssim.Slow, "GetResourceRequestStatus")
 		w.Cloud.AddFault(awssim.Fault{Operation: "GetResourceRequestStatus", Kind: awssim.Denied})
 		w.wantSays(w.deploy(service("v1"), deploy.ExitError).reasons(), words.OutcomeUnreadable)
@@ -82,7 +82,7 @@ func TestARevertWaitsForAnAcceptedDelete(t *testing.T) {
 }
 
 func TestARevertCreatesWhatAnEarlierRunHasDeleted(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveDeleting(awssim.Slow, "GetResourceRequestStatus")
 		time.Sleep(time.Hour)
 		w.wantSays(w.deploy(service("v1"), deploy.ExitDone).planned(), words.DeletedByEarlierRun)
@@ -91,7 +91,7 @@ func TestARevertCreatesWhatAnEarlierRunHasDeleted(t *testing.T) {
 }
 
 func TestARepeatedRemovalSendsNoSecondDelete(t *testing.T) {
-	in(t, func(w *world) {
+	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveDeleting(awssim.Slow, "GetResourceRequestStatus")
 		w.deploy(withoutService(), deploy.ExitDone)
 		w.wantSent("DeleteResource", 1)
@@ -110,7 +110,7 @@ func TestARevertKeepsWhatADeleteHasNotRemoved(t *testing.T) {
 		"the token is not stored": {"DeleteResource", time.Hour, words.DeleteOutcomeUnknown},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in(t, func(w *world) {
+			inRequestWorld(t, func(w *requestWorld) {
 				w.leaveDeleting(awssim.HandlerFails, c.killAfter)
 				time.Sleep(c.pause)
 				w.wantSays(w.deploy(service("v1"), deploy.ExitDone).warnings, c.warning)

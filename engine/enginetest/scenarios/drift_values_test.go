@@ -1,4 +1,4 @@
-package keptdrift
+package scenarios
 
 import (
 	"strings"
@@ -17,7 +17,7 @@ func TestAnEditWinsOverDriftAndThePlanSaysSo(t *testing.T) {
   Denied: {Type: AWS::WAFv2::IPSet, Properties: {Scope: REGIONAL, IPAddressVersion: IPV4, Addresses: [192.0.2.1/32]}}`
 	for _, setting := range []string{keep, undo, noSetting} {
 		t.Run(setting, func(t *testing.T) {
-			in(t, setting, addresses, func(w *world) {
+			inDriftWorld(t, setting, addresses, func(w *driftWorld) {
 				w.want("an ordinary edit undoes drift", w.deploy("2.1/", "2.2/").HasNote(words.DriftIsUndone), "false")
 				w.patch(typ, "/Addresses", []string{"192.0.2.2/32", "198.51.100.1/32"})
 				p := w.deploy("2.2/", "2.3/")
@@ -33,7 +33,7 @@ func TestAnEditWinsOverDriftAndThePlanSaysSo(t *testing.T) {
 func TestAVariableStaysRemovedBesideAnEdit(t *testing.T) {
 	for name, left := range map[string]members{"one": {"BUILD": "one"}, "all": {}} {
 		t.Run(name, func(t *testing.T) {
-			in(t, keep, function, func(w *world) {
+			inDriftWorld(t, keep, apiFunction, func(w *driftWorld) {
 				w.configure("Environment", members{"Variables": left})
 				w.deploy("MemorySize: 128", "MemorySize: 256")
 				w.deploy("BUILD: one", "BUILD: two")
@@ -46,7 +46,7 @@ func TestAVariableStaysRemovedBesideAnEdit(t *testing.T) {
 
 func TestAMemberOfASharedListStaysRemovedAndReported(t *testing.T) {
 	const admin = "arn:aws:iam::aws:policy/AdministratorAccess"
-	in(t, keep, role, func(w *world) {
+	inDriftWorld(t, keep, role, func(w *driftWorld) {
 		w.outside("DetachRolePolicy", members{"RoleName": "worker", "PolicyArn": admin})
 		w.deploy(admin, admin+", arn:aws:iam::aws:policy/ReadOnlyAccess")
 		w.wantIn(w.Cloud.State().Roles, `"attachedPolicies":["arn:aws:iam::aws:policy/ReadOnlyAccess"]`)
@@ -63,7 +63,7 @@ func TestTheItemsOfAKeyedListAreKeptSeparately(t *testing.T) {
     Properties:
       Tags: [{Key: owner, Value: shop}, {Key: stage, Value: test}, {Key: build, Value: one}]`
 	const typ = "AWS::ECR::Repository"
-	in(t, keep, repository, func(w *world) {
+	inDriftWorld(t, keep, repository, func(w *driftWorld) {
 		var tags []any
 		for _, tag := range w.object(typ).Model["Tags"].([]any) {
 			if key := tag.(members)["Key"]; key != "owner" && key != "stage" {
@@ -100,7 +100,7 @@ func TestAValueThatARequestHasNotAppliedIsNeverKept(t *testing.T) {
 		{"reverted after --no-wait", awssim.RolledBack, true, deploy.ExitDone},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			in(t, keep, service, func(w *world) {
+			inDriftWorld(t, keep, service, func(w *driftWorld) {
 				w.patch(typ, "/DeploymentConfiguration/MaximumPercent", 300)
 				w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: typ, Kind: c.fault, Delay: time.Minute, Times: -1})
 				w.edit("Percent: 50", "Percent: 75")
@@ -117,7 +117,7 @@ func TestAValueThatARequestHasNotAppliedIsNeverKept(t *testing.T) {
 		})
 	}
 	t.Run("kept once a deploy has confirmed it", func(t *testing.T) {
-		in(t, keep, service, func(w *world) {
+		inDriftWorld(t, keep, service, func(w *driftWorld) {
 			w.edit("Percent: 50", "Percent: 75")
 			release := w.plan()
 			consent := rig.Approved(release)
@@ -129,7 +129,7 @@ func TestAValueThatARequestHasNotAppliedIsNeverKept(t *testing.T) {
 		})
 	})
 	t.Run("a kept value clears no failure", func(t *testing.T) {
-		in(t, keep, service+"\n      DeploymentController: {Type: EXTERNAL}", func(w *world) {
+		inDriftWorld(t, keep, service+"\n      DeploymentController: {Type: EXTERNAL}", func(w *driftWorld) {
 			w.patch(typ, "/DeploymentConfiguration/MaximumPercent", 300)
 			w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: typ, Kind: awssim.NotStabilized})
 			w.edit("Percent: 50", "Percent: 75")
@@ -140,9 +140,9 @@ func TestAValueThatARequestHasNotAppliedIsNeverKept(t *testing.T) {
 }
 
 func TestAReferenceToASecretIsResolvedAgain(t *testing.T) {
-	resources := strings.Replace(function, "MODE: live", `MODE: live, KEY: !Sub "{{resolve:secretsmanager:${Key}}}"`, 1) + `
+	resources := strings.Replace(apiFunction, "MODE: live", `MODE: live, KEY: !Sub "{{resolve:secretsmanager:${Key}}}"`, 1) + `
   Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: from-the-vault}}`
-	in(t, keep, resources, func(w *world) {
+	inDriftWorld(t, keep, resources, func(w *driftWorld) {
 		w.configure("Environment", members{"Variables": members{"MODE": "paused", "BUILD": "one", "KEY": "typed-by-hand"}})
 		p := w.deploy("BUILD: one", "BUILD: two")
 		w.wantWhy(p, "Api", words.SecretNotKept, "Environment.Variables.KEY")
@@ -153,8 +153,8 @@ func TestAReferenceToASecretIsResolvedAgain(t *testing.T) {
 
 func TestALaunchTemplatesOutsideVersionIsUndone(t *testing.T) {
 	const typ = "AWS::EC2::LaunchTemplate"
-	in(t, keep, `
-  Launch: {Type: AWS::EC2::LaunchTemplate, Properties: {LaunchTemplateData: {InstanceType: t3.micro}}}`, func(w *world) {
+	inDriftWorld(t, keep, `
+  Launch: {Type: AWS::EC2::LaunchTemplate, Properties: {LaunchTemplateData: {InstanceType: t3.micro}}}`, func(w *driftWorld) {
 		w.patch(typ, "/LaunchTemplateData", members{"InstanceType": "t3.large"})
 		w.want("announced", w.deploy().HasNote(words.DriftIsUndone), "true")
 		w.wantLive(typ, "LaunchTemplateData", "map[InstanceType:t3.micro]")
@@ -164,13 +164,13 @@ func TestALaunchTemplatesOutsideVersionIsUndone(t *testing.T) {
 func TestADefinitionThatOnlyItsWitnessShowsIsKept(t *testing.T) {
 	const typ = "AWS::StepFunctions::StateMachine"
 	const designed = `{"StartAt":"Designed","States":{"Designed":{"Type":"Succeed"}}}`
-	in(t, keep, role+`
+	inDriftWorld(t, keep, role+`
   Flow:
     Type: AWS::StepFunctions::StateMachine
     Properties:
       RoleArn: !GetAtt Role.Arn
       TracingConfiguration: {Enabled: false}
-      Definition: {StartAt: First, States: {First: {Type: Succeed}}}`, func(w *world) {
+      Definition: {StartAt: First, States: {First: {Type: Succeed}}}`, func(w *driftWorld) {
 		w.patch(typ, "/DefinitionString", designed)
 		w.want("kept", w.deploy("Enabled: false", "Enabled: true").Item("Flow", 0).KeptPaths(), "[DefinitionString]")
 		w.wantLive(typ, "DefinitionString", designed)
@@ -182,9 +182,9 @@ func TestADefinitionThatOnlyItsWitnessShowsIsKept(t *testing.T) {
 
 func TestAValueThatIsNotKnownYetIsListed(t *testing.T) {
 	const typ = "AWS::SSM::Parameter"
-	in(t, keep, function+`
+	inDriftWorld(t, keep, apiFunction+`
   Lookup: {Type: Custom::Lookup, Properties: {ServiceToken: !GetAtt Api.Arn, Round: first}}
-  Address: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Lookup}}`, func(w *world) {
+  Address: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Lookup}}`, func(w *driftWorld) {
 		w.patch(typ, "/Value", "standby")
 		w.edit("Round: first", "Round: second")
 		c := w.plan()
@@ -196,7 +196,7 @@ func TestAValueThatIsNotKnownYetIsListed(t *testing.T) {
 }
 
 func TestAKeptValueThatOpensAccessIsFlagged(t *testing.T) {
-	in(t, keep, role, func(w *world) {
+	inDriftWorld(t, keep, role, func(w *driftWorld) {
 		w.outside("UpdateAssumeRolePolicy", members{"RoleName": "worker",
 			"PolicyDocument": `{"Statement":[{"Effect":"Allow","Principal":{"AWS":"*"},"Action":"sts:AssumeRole"}]}`})
 		w.wantWhy(w.plan().Plan, "Role", words.KeptOpensAccess, "AssumeRolePolicyDocument")
@@ -205,13 +205,13 @@ func TestAKeptValueThatOpensAccessIsFlagged(t *testing.T) {
 
 func TestAnUpdateWarnsThatItCannotKeepAWriteOnlyMember(t *testing.T) {
 	const typ = "AWS::ElasticLoadBalancingV2::Listener"
-	in(t, keep, `
+	inDriftWorld(t, keep, `
   Front:
     Type: `+typ+`
     Properties:
       LoadBalancerArn: balancer
       Port: 443
-      DefaultActions: [{Type: fixed-response, FixedResponseConfig: {StatusCode: "404"}}]`, func(w *world) {
+      DefaultActions: [{Type: fixed-response, FixedResponseConfig: {StatusCode: "404"}}]`, func(w *driftWorld) {
 		w.patch(typ, "/DefaultActions", []members{{"Type": "authenticate-oidc", "AuthenticateOidcConfig": members{
 			"ClientId": "shop", "ClientSecret": "typed-by-hand", "Issuer": "a",
 			"AuthorizationEndpoint": "b", "TokenEndpoint": "c", "UserInfoEndpoint": "d",

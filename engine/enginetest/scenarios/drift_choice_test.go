@@ -1,4 +1,4 @@
-package keptdrift
+package scenarios
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 )
 
 func TestSettingsAndFlagsChooseBetweenKeepAndUndo(t *testing.T) {
-	in(t, noSetting, queue, func(w *world) {
+	inDriftWorld(t, noSetting, jobsQueue, func(w *driftWorld) {
 		w.patch(queueType, "/VisibilityTimeout", 120)
 		for _, c := range []struct {
 			setting, keepFlag, undoFlag string
@@ -43,7 +43,7 @@ func TestSettingsAndFlagsChooseBetweenKeepAndUndo(t *testing.T) {
 }
 
 func TestASavedPlanThatUndoesDriftIsStaleOnceTheSettingIsKeep(t *testing.T) {
-	in(t, noSetting, queue, func(w *world) {
+	inDriftWorld(t, noSetting, jobsQueue, func(w *driftWorld) {
 		w.edit("DelaySeconds: 1", "DelaySeconds: 2")
 		harmless := w.plan()
 		w.patch(queueType, "/VisibilityTimeout", 120)
@@ -64,7 +64,7 @@ func TestWhatACustomResourceMayHaveWrittenIsKeptWithoutASetting(t *testing.T) {
 		return custom("Custom::AWS", `Create: !Sub '{"service":"SQS","action":"`+action+`","parameters":{"QueueUrl":"${Jobs}"}}'`)
 	}
 	writer := custom("Custom::Setup", "Queue: !Ref Jobs")
-	in(t, noSetting, function+queue, func(w *world) {
+	inDriftWorld(t, noSetting, apiFunction+jobsQueue, func(w *driftWorld) {
 		w.patch(queueType, "/VisibilityTimeout", 120)
 		w.configure("MemorySize", 512)
 		for _, c := range []struct {
@@ -80,7 +80,7 @@ func TestWhatACustomResourceMayHaveWrittenIsKeptWithoutASetting(t *testing.T) {
 			{noSetting, writer, "Jobs", false},
 		} {
 			w.WriteFile("reclaim.yaml", c.setting)
-			w.resources = function + queue + c.custom
+			w.resources = apiFunction + jobsQueue + c.custom
 			p := w.planWith(undoing(strings.Fields(c.undoFlag)...)).Plan
 			w.want(fmt.Sprint(c), strings.Contains(w.json(p.Item("Jobs", 0).KeptDrift()), "custom resource Setup"), fmt.Sprint(c.kept))
 			w.want("the handler's own drift is undone", p.Item("Api", 0).UndoesDrift(), "true")

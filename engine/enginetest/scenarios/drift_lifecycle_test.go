@@ -1,4 +1,4 @@
-package keptdrift
+package scenarios
 
 import (
 	"archive/zip"
@@ -14,7 +14,7 @@ import (
 )
 
 // uploadCode gives the function other code, and returns the hash of that code.
-func (w *world) uploadCode(file string) string {
+func (w *driftWorld) uploadCode(file string) string {
 	w.Helper()
 	var archive bytes.Buffer
 	writer := zip.NewWriter(&archive)
@@ -28,7 +28,7 @@ func (w *world) uploadCode(file string) string {
 const versionType = "AWS::Lambda::Version"
 
 func TestAVersionCopiesKeptValuesAlsoInARollback(t *testing.T) {
-	in(t, keep, published+queue, func(w *world) {
+	inDriftWorld(t, keep, publishedAPI+jobsQueue, func(w *driftWorld) {
 		w.patch(queueType, "/VisibilityTimeout", 120)
 		w.configure("MemorySize", 512)
 		w.configure("Timeout", 20)
@@ -49,7 +49,7 @@ func TestAVersionCopiesKeptValuesAlsoInARollback(t *testing.T) {
 }
 
 func TestAReplacementGetsTheTemplatesValues(t *testing.T) {
-	in(t, keep, queue, func(w *world) {
+	inDriftWorld(t, keep, jobsQueue, func(w *driftWorld) {
 		w.patch(queueType, "/VisibilityTimeout", 120)
 		w.edit("QueueName: jobs", "QueueName: tasks")
 		early := w.plan()
@@ -62,9 +62,9 @@ func TestAReplacementGetsTheTemplatesValues(t *testing.T) {
 }
 
 func TestADeleteIsBlockedWhileAKeptValueRefersToItsObject(t *testing.T) {
-	for name, edit := range map[string][]string{"removal": {queue, ""}, "replacement": {"QueueName: jobs", "QueueName: tasks"}} {
+	for name, edit := range map[string][]string{"removal": {jobsQueue, ""}, "replacement": {"QueueName: jobs", "QueueName: tasks"}} {
 		t.Run(name, func(t *testing.T) {
-			in(t, keep, function+queue, func(w *world) {
+			inDriftWorld(t, keep, apiFunction+jobsQueue, func(w *driftWorld) {
 				w.configure("Environment", members{"Variables": members{"MODE": w.object(queueType).ID, "BUILD": "one"}})
 				w.edit(edit...)
 				c := w.plan()
@@ -77,15 +77,15 @@ func TestADeleteIsBlockedWhileAKeptValueRefersToItsObject(t *testing.T) {
 }
 
 func TestADeletedResourceIsBlockedUntilTheUserChooses(t *testing.T) {
-	for name, resolve := range map[string]func(*world){
-		"create it again": func(w *world) {
+	for name, resolve := range map[string]func(*driftWorld){
+		"create it again": func(w *driftWorld) {
 			w.run(w.planWith(undoing("Jobs")), deploy.ExitDone)
 			w.wantKept("Jobs")
 		},
-		"drop it": func(w *world) { w.deploy(queue, "") },
+		"drop it": func(w *driftWorld) { w.deploy(jobsQueue, "") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			in(t, keep, role+queue, func(w *world) {
+			inDriftWorld(t, keep, role+jobsQueue, func(w *driftWorld) {
 				w.outside("DeleteQueue", members{"QueueUrl": w.object(queueType).ID})
 				c := w.plan()
 				w.wantWhy(c.Plan, "Jobs", words.DeleteIsKept, "--undo-drift Jobs")
@@ -97,33 +97,33 @@ func TestADeletedResourceIsBlockedUntilTheUserChooses(t *testing.T) {
 }
 
 func TestADeletedRevisionIsCreatedAgain(t *testing.T) {
-	in(t, keep, function+`
-  Version: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Api}}`, func(w *world) {
+	inDriftWorld(t, keep, apiFunction+`
+  Version: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Api}}`, func(w *driftWorld) {
 		w.outside("DeleteResource", members{"TypeName": versionType, "Identifier": w.object(versionType).ID})
 		w.want("the action", w.deploy().Item("Version", 0).Action, "create")
 	})
 }
 
 func TestASavedPlanDependsOnlyOnWhatItWritesOrPublishes(t *testing.T) {
-	moreMemory := func(w *world) { w.configure("MemorySize", 1024) }
-	otherHandler := func(w *world) { w.configure("Handler", "other.handler") }
-	otherBuild := func(w *world) {
+	moreMemory := func(w *driftWorld) { w.configure("MemorySize", 1024) }
+	otherHandler := func(w *driftWorld) { w.configure("Handler", "other.handler") }
+	otherBuild := func(w *driftWorld) {
 		w.configure("Environment", members{"Variables": members{"MODE": "live", "BUILD": "mine"}})
 	}
 	for _, c := range []struct {
 		name, resources string
-		afterPlan       func(*world)
+		afterPlan       func(*driftWorld)
 		exit            int
 		stays           string
 	}{
-		{"a kept value changes again", function, moreMemory, deploy.ExitDone, ":1024"},
-		{"another value changes", function, otherHandler, deploy.ExitDone, "other.handler"},
-		{"the edited value changes", function, otherBuild, deploy.ExitBlocked, "mine"},
-		{"a version would copy a changed value", published, moreMemory, deploy.ExitBlocked, ":1024"},
-		{"a version would copy new code", published, func(w *world) { w.uploadCode("late.py") }, deploy.ExitBlocked, `"BUILD":"one"`},
+		{"a kept value changes again", apiFunction, moreMemory, deploy.ExitDone, ":1024"},
+		{"another value changes", apiFunction, otherHandler, deploy.ExitDone, "other.handler"},
+		{"the edited value changes", apiFunction, otherBuild, deploy.ExitBlocked, "mine"},
+		{"a version would copy a changed value", publishedAPI, moreMemory, deploy.ExitBlocked, ":1024"},
+		{"a version would copy new code", publishedAPI, func(w *driftWorld) { w.uploadCode("late.py") }, deploy.ExitBlocked, `"BUILD":"one"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			in(t, keep, c.resources, func(w *world) {
+			inDriftWorld(t, keep, c.resources, func(w *driftWorld) {
 				w.configure("MemorySize", 512)
 				w.edit("BUILD: one", "BUILD: two", "VersionOne", "VersionTwo")
 				saved := w.plan()
@@ -139,7 +139,7 @@ func TestASavedPlanDependsOnlyOnWhatItWritesOrPublishes(t *testing.T) {
 func TestARollbackRestoresAVariableBesideOneThatWasSetOutside(t *testing.T) {
 	for _, setting := range []string{keep, undo} {
 		t.Run(setting, func(t *testing.T) {
-			in(t, setting, function, func(w *world) {
+			inDriftWorld(t, setting, apiFunction, func(w *driftWorld) {
 				w.configure("Environment", members{"Variables": members{"MODE": "live", "BUILD": "one", "KEY": "theirs"}})
 				w.edit("Environment: {Variables: {MODE: live, BUILD: one}}", "")
 				run := w.run(w.plan(), deploy.ExitDone).Execution
@@ -161,7 +161,7 @@ func TestARollbackRestoresAVariableBesideOneThatWasSetOutside(t *testing.T) {
 }
 
 func TestUndoingDriftWarnsOfAVersionThatCopiedIt(t *testing.T) {
-	in(t, keep, published, func(w *world) {
+	inDriftWorld(t, keep, publishedAPI, func(w *driftWorld) {
 		warns := func(flags rig.Request) bool { return w.planWith(flags).Plan.HasNote(words.RevisionKeepsDrift) }
 		w.configure("MemorySize", 512)
 		w.want("a warning of a version from before the drift", warns(undoing("Api")), "false")
@@ -177,7 +177,7 @@ func TestUndoingDriftWarnsOfAVersionThatCopiedIt(t *testing.T) {
 }
 
 func TestOnlyAPlanThatKeepsDriftGetsTheNewerFormat(t *testing.T) {
-	in(t, noSetting, queue, func(w *world) {
+	inDriftWorld(t, noSetting, jobsQueue, func(w *driftWorld) {
 		w.want("with the flag", w.planWith(rig.Request{KeepDrift: []string{"Jobs"}}).Plan.Schema, "5")
 		w.patch(queueType, "/VisibilityTimeout", 120)
 		w.want("by default", w.plan().Plan.Schema, "4")

@@ -1,4 +1,4 @@
-package leaks
+package scenarios
 
 import (
 	"encoding/json"
@@ -21,10 +21,8 @@ import (
 	"reclaim/ui/cli"
 )
 
-func TestMain(m *testing.M) { rig.Main(m) }
-
-// shop passes a value from each source to a function, a parameter, a policy, a handler and an output.
-const shop = `
+// leakyShop passes a value from each source to a function, a parameter, a policy, a handler and an output.
+const leakyShop = `
 Parameters:
   Key: {Type: String}
   Password: {Type: String, NoEcho: true}
@@ -159,7 +157,7 @@ func TestAnErrorInATemplateQuotesNoPrivateValue(t *testing.T) {
 		p := newPipeline(t, 0)
 		p.release("one")
 		for _, parameter := range []string{"Key", "Stored"} {
-			p.write("shop.yaml", strings.Replace(shop, "Description: RELEASE", "Timeout: !Ref "+parameter, 1))
+			p.write("shop.yaml", strings.Replace(leakyShop, "Description: RELEASE", "Timeout: !Ref "+parameter, 1))
 			p.wants(p.run(deploy.ExitError, "plan", "shop.yaml", "--markdown"), "Timeout", "(hidden)")
 		}
 	})
@@ -183,7 +181,7 @@ func TestAnImportedValueShowsIfItIsPublicInItsOwnStack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeline(t, 0)
 		p.release("one")
-		p.write("shop.yaml", shop+`
+		p.write("shop.yaml", leakyShop+`
   Team: {Value: payments, Export: {Name: team}}
   Token: {Value: !GetAtt Client.Secret, Export: {Name: token}}`)
 		p.change(deploy.ExitDone, "deploy", "shop.yaml")
@@ -230,7 +228,7 @@ func (p *pipeline) oneOf(choices ...string) string { return choices[p.random.Int
 
 // release edits the template, and rotates the parameter and the value in SSM.
 func (p *pipeline) release(name string) {
-	p.write("shop.yaml", strings.ReplaceAll(shop, "RELEASE", name))
+	p.write("shop.yaml", strings.ReplaceAll(leakyShop, "RELEASE", name))
 	p.env["RECLAIM_PARAM_Key"] = p.mark("a parameter")
 	p.putParameter("/stored", p.mark("SSM"))
 }

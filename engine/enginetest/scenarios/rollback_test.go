@@ -1,4 +1,4 @@
-package rollbacks
+package scenarios
 
 import (
 	"fmt"
@@ -17,13 +17,11 @@ import (
 	"reclaim/providers/awssim"
 )
 
-const queueType = "AWS::SQS::Queue"
-
 func queue(delay, timeout int) string {
 	return fmt.Sprintf("Resources:\n  Queue: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: %d, VisibilityTimeout: %d}}", delay, timeout)
 }
 
-func (w world) wantQueue(delay, timeout int) {
+func (w rollbackWorld) wantQueue(delay, timeout int) {
 	w.Helper()
 	model := w.objects(queueType)[0].Model
 	if got, want := fmt.Sprint(model["DelaySeconds"], " ", model["VisibilityTimeout"]), fmt.Sprint(delay, " ", timeout); got != want {
@@ -36,7 +34,7 @@ func says(notes []string, message words.Message) bool {
 }
 
 func TestAllRunsSinceTheLastCompleteDeployAreUndone(t *testing.T) { // S24
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		const topic = "\n  Topic: {Type: AWS::SNS::Topic}"
 		good := w.deploy(queue(1, 10))
 		first := w.fail(queue(2, 10) + topic + failsAfter("Queue, Topic"))
@@ -57,7 +55,7 @@ func TestAllRunsSinceTheLastCompleteDeployAreUndone(t *testing.T) { // S24
 }
 
 func TestAValueThatSomebodyHasSetGoesBackOnlyByName(t *testing.T) { // S24
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(queue(1, 10))
 		run := w.fail(queue(2, 10) + failsAfter("Queue"))
 		w.setOutside(queueType, "DelaySeconds", 7)
@@ -78,7 +76,7 @@ func TestDriftThatTheRunsDidNotCauseStays(t *testing.T) { // S24
 	const extra = "\n  Topic: {Type: AWS::SNS::Topic}"
 	for name, delay := range map[string]int{"in a resource that they changed": 2, "in one that they did not": 1} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(queue(1, 10))
 				run := w.fail(queue(delay, 10) + extra + failsAfter("Queue, Topic"))
 				w.setOutside(queueType, "VisibilityTimeout", 99)
@@ -91,7 +89,7 @@ func TestDriftThatTheRunsDidNotCauseStays(t *testing.T) { // S24
 }
 
 func TestAnUpdateWithoutAnAnswerGoesBack(t *testing.T) { // S31
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(queue(1, 10))
 		w.Cloud.AddFault(awssim.Fault{Operation: "SetQueueAttributes", Kind: awssim.ExecutedUnanswered, Times: -1})
 		run := w.fail(queue(2, 10))
@@ -111,7 +109,7 @@ func TestAnUpdateWithoutAnAnswerGoesBack(t *testing.T) { // S31
 }
 
 func TestGoingBackToAShorterRetentionLosesData(t *testing.T) { // S25
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		const logs = "Resources:\n  Logs: {Type: AWS::Logs::LogGroup, Properties: {RetentionInDays: %d}}"
 		w.deploy(fmt.Sprintf(logs, 30))
 		change := w.plan(fmt.Sprintf(logs, 90) + failsAfter("Logs"))
@@ -132,7 +130,7 @@ func replaced(name string) string {
 }
 
 func TestAReplacementGoesBackInThreeSteps(t *testing.T) { // S23
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(replaced("a"))
 		run := w.fail(replaced("b") + failsAfter("Url"))
 		w.fail(replaced("c") + failsAfter("Url"))
@@ -146,7 +144,7 @@ func TestAReplacementGoesBackInThreeSteps(t *testing.T) { // S23
 }
 
 func TestADeployReturnsToAVersionThatWasRolledBackAndKept(t *testing.T) { // S23
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(replaced("a"))
 		back := w.planRollback(w.fail(replaced("b") + failsAfter("Url")))
 		yes := plan.Grants{}
@@ -161,7 +159,7 @@ func TestADeployReturnsToAVersionThatWasRolledBackAndKept(t *testing.T) { // S23
 }
 
 func TestAnOldVersionThatIsBeingDeletedBlocksItsUsersAndTheNewOnesDelete(t *testing.T) { // S23
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(replaced("a"))
 		w.Cloud.AddFault(awssim.Fault{Operation: "DeleteQueue", Kind: awssim.NotExecutedUnanswered, Times: -1})
 		run := w.fail(replaced("b"))
@@ -176,7 +174,7 @@ func TestAnOldVersionThatIsBeingDeletedBlocksItsUsersAndTheNewOnesDelete(t *test
 }
 
 func TestAnOldVersionWhoseDeleteWasRefusedComesBack(t *testing.T) { // S23
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(replaced("a"))
 		w.Cloud.AddFault(awssim.Fault{Operation: "DeleteQueue", Kind: awssim.Denied})
 		w.rollBack(w.fail(replaced("b")))
@@ -185,7 +183,7 @@ func TestAnOldVersionWhoseDeleteWasRefusedComesBack(t *testing.T) { // S23
 }
 
 func TestWhatIsGoneComesBackOnlyByADeploy(t *testing.T) { // S24
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		good := w.deploy(replaced("a"))
 		back := w.planRollback(w.deploy(replaced("b")))
 		if it := w.wantItem(back, "Queue", action.Blocked, words.RollbackOldOneGone); !strings.Contains(it.Detail, "--as-of "+good) {
@@ -201,7 +199,7 @@ func TestWhatIsGoneComesBackOnlyByADeploy(t *testing.T) { // S24
 }
 
 func TestWhatWasTakenOverStays(t *testing.T) { // S4
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(queue(1, 10))
 		w.Must(w.Cloud.Do(awssim.Action{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": "/theirs"}}))
 		file := w.WriteFile("web.yaml", queue(2, 10)+"\n  Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: /theirs}}")
@@ -215,7 +213,7 @@ func TestWhatWasTakenOverStays(t *testing.T) { // S4
 }
 
 func TestAnExportThatAnotherStackHasImportedStays(t *testing.T) { // S62
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(queue(1, 10))
 		run := w.fail(queue(2, 10) + failsAfter("Queue") + "\nOutputs: {Url: {Value: !Ref Queue, Export: {Name: url}}}")
 		file := w.WriteFile("user.yaml", "Resources: {P: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue url}}}")
@@ -229,7 +227,7 @@ func TestAnExportThatAnotherStackHasImportedStays(t *testing.T) { // S62
 }
 
 func TestTheTargetsParametersAndAnswersReturn(t *testing.T) {
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		const template = `
 Parameters: {Delay: {Type: Number}, Timeout: {Type: AWS::SSM::Parameter::Value<String>, Default: /latest}}
 Resources:
@@ -252,7 +250,7 @@ Resources:
 }
 
 func TestAHandlerGetsItsOldCodeAndThenItsOldProperties(t *testing.T) { // S48
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		var requests []string
 		w.Cloud.HandleCustomResources(func(r *awssim.CustomRequest) {
 			requests = append(requests, fmt.Sprint(r.RequestType, " ", r.PhysicalID, " ", r.ResourceProperties["Name"]))
@@ -303,7 +301,7 @@ func TestAMoveIsReversedAndItsObjectStays(t *testing.T) { // S24
 		"swapped": {"B", "A", []string{"A=B", "B=A"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w world) {
+			inRollbackWorld(t, func(w rollbackWorld) {
 				good := fmt.Sprintf(two, "A", "B", 1)
 				w.deploy(good)
 				file := w.WriteFile("web.yaml", fmt.Sprintf(two, c.first, c.second, 2)+failsAfter(c.first+", "+c.second))
@@ -323,7 +321,7 @@ func TestAMoveIsReversedAndItsObjectStays(t *testing.T) { // S24
 }
 
 func TestANewObjectUnderAMovedOnesIDDoesNotPassForIt(t *testing.T) { // S24
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		const moved = "Resources:\n  Moved: {Type: AWS::SQS::Queue}"
 		w.deploy("Resources:\n  Jobs: {Type: AWS::SQS::Queue}")
 		change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", moved), Moves: []string{"Jobs=Moved"}})
@@ -339,7 +337,7 @@ func TestANewObjectUnderAMovedOnesIDDoesNotPassForIt(t *testing.T) { // S24
 }
 
 func TestAnUnansweredRemovalOfTheLastPropertyIsNoDrift(t *testing.T) { // S31
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		const good = "Resources:\n  Key: {Type: AWS::KMS::Key, Properties: {Description: ours}}"
 		w.deploy(good)
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.ExecutedUnanswered, Times: -1})
@@ -351,7 +349,7 @@ func TestAnUnansweredRemovalOfTheLastPropertyIsNoDrift(t *testing.T) { // S31
 }
 
 func TestAValueThatWasDroppedAndThenSetOutsideGoesBackOnlyByName(t *testing.T) { // S24
-	inWorld(t, func(w world) {
+	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(queue(1, 10))
 		run := w.deploy("Resources:\n  Queue: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: 10}}")
 		w.setOutside(queueType, "DelaySeconds", 7)

@@ -1,0 +1,12 @@
+// Package scenarios runs the real application against the simulated cloud, on a simulated clock, and checks what the
+// cloud has afterwards. It contains only tests. The start of a file's name gives its topic:
+//
+//   - drift: which outside changes a deploy keeps, and what its plan says about the others (S66).
+//   - export: exports to CloudFormation.
+//   - leaks: no private value reaches a pull request's comment or a CI log (S32).
+//   - request: a failed or unfinished request never becomes "deployed" (S88).
+//   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
+//
+// The topics share one package, because each test package costs a link of the whole program. world_test.go has what
+// they have in common. Package edits rolls back random edits, and package crashtest kills exports and rollbacks.
+package scenarios
