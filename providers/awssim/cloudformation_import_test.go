@@ -15,7 +15,7 @@ import (
 // importing is a cloud with a role, its inline policy, a function and a queue, which no stack has.
 type importing struct {
 	*testing.T
-	*Server
+	cloud *Server
 	at    string
 	ahead atomic.Int64 // of the cloud's clock
 }
@@ -30,7 +30,7 @@ const (
 func newImporting(t *testing.T) *importing {
 	w := &importing{T: t}
 	start := time.Now()
-	w.Server, w.at = newCloud(t, Config{Now: func() time.Time { return start.Add(time.Duration(w.ahead.Load())) }})
+	w.cloud, w.at = newCloud(t, Config{Now: func() time.Time { return start.Add(time.Duration(w.ahead.Load())) }})
 	trust := `{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "lambda.amazonaws.com"}}]}`
 	w.do("iam", "CreateRole", map[string]any{"RoleName": "worker", "AssumeRolePolicyDocument": trust})
 	w.do("iam", "PutRolePolicy", map[string]any{"RoleName": "worker", "PolicyName": "rights", "PolicyDocument": rights})
@@ -44,7 +44,7 @@ func newImporting(t *testing.T) *importing {
 func (w *importing) do(service, op string, params map[string]any) {
 	w.Helper()
 	w.ahead.Add(int64(time.Minute))
-	if err := w.Do(Action{Service: service, Op: op, Params: params}); err != nil {
+	if err := w.cloud.Do(Action{Service: service, Op: op, Params: params}); err != nil {
 		w.Fatal(err)
 	}
 }
@@ -95,8 +95,8 @@ func (w *importing) finish(set, status string) {
 	w.expect("ExecuteChangeSet", set)
 	w.expect("DescribeStacks", "StackName=shop", "_IN_PROGRESS<")
 	w.ahead.Add(int64(stackWork))
-	w.State() // starts the handlers
-	w.AwaitHandlers()
+	w.cloud.State() // starts the handlers
+	w.cloud.AwaitHandlers()
 	w.expect("DescribeStacks", "StackName=shop", ">"+status+"<")
 }
 
@@ -163,14 +163,14 @@ func TestAnImportedStackIsCompletedByUpdates(t *testing.T) {
 	whole := w.update(inlinePolicy("rights", "Retain"), outputs) + "&Tags.member.1.Key=team&Tags.member.1.Value=web"
 	w.finish(w.propose(whole, "<Action>Add<", "<Attribute>Tags<"), "UPDATE_ROLLBACK_COMPLETE")
 	w.expect("DescribeStackEvents", "StackName=shop", "CREATE_FAILED", "The policy rights already exists on the role worker")
-	if role := w.State().Roles[0]; role.Inline["rights"] == "" || role.Tags["team"] != "" {
+	if role := w.cloud.State().Roles[0]; role.Inline["rights"] == "" || role.Tags["team"] != "" {
 		t.Errorf("after the rollback: %+v", role)
 	}
 	w.do("iam", "DeleteRolePolicy", map[string]any{"RoleName": "worker", "PolicyName": "rights"})
 	w.finish(w.propose(whole), "UPDATE_COMPLETE")
 	w.expect("ListExports", "", "role/worker")
 	w.expect("DescribeStacks", "StackName=shop", ">team<")
-	if role := w.State().Roles[0]; role.Inline["rights"] == "" || role.Tags["team"] != "web" || role.Tags["aws:cloudformation:stack-name"] != "shop" {
+	if role := w.cloud.State().Roles[0]; role.Inline["rights"] == "" || role.Tags["team"] != "web" || role.Tags["aws:cloudformation:stack-name"] != "shop" {
 		t.Errorf("after the update: %+v", role)
 	}
 
@@ -178,13 +178,13 @@ func TestAnImportedStackIsCompletedByUpdates(t *testing.T) {
 	w.expect("DescribeStacks", "StackName=shop", ">web<")
 	say(t, w.at, step{service: "iam", ask: "TagRole", body: "RoleName=worker&Tags.member.1.Key=team&Tags.member.1.Value=data"})
 	w.finish(w.propose(unretained, "<Attribute>DeletionPolicy<"), "UPDATE_COMPLETE")
-	if team := w.State().Roles[0].Tags["team"]; team != "data" {
+	if team := w.cloud.State().Roles[0].Tags["team"]; team != "data" {
 		t.Errorf("an update with the same stack tags has set the role's to %q", team)
 	}
 	w.propose(unretained, "contain changes")
 	w.expect("DeleteStack", "StackName=shop")
 	w.ahead.Add(int64(stackWork))
-	if left := w.State(); len(left.Roles)+len(left.Resources) > 0 {
+	if left := w.cloud.State(); len(left.Roles)+len(left.Resources) > 0 {
 		t.Errorf("the stack's delete left %+v", left)
 	}
 }
@@ -193,7 +193,7 @@ func TestARollbackDeletesOnlyWhatIsNotRetained(t *testing.T) {
 	for policy, stays := range map[string]bool{"Retain": true, "Delete": false, "RetainExceptOnCreate": false} {
 		w := newImporting(t)
 		var requests []string
-		w.HandleCustomResources(func(r *CustomRequest) {
+		w.cloud.HandleCustomResources(func(r *CustomRequest) {
 			requests = append(requests, r.RequestType)
 			r.Answer(nil)
 		})
@@ -202,12 +202,12 @@ func TestARollbackDeletesOnlyWhatIsNotRetained(t *testing.T) {
 			"Senders": {"Type": "AWS::SQS::QueuePolicy", "DeletionPolicy": "` + policy + `",
 				"Properties": {"Queues": [{"Ref": "Jobs"}], "PolicyDocument": ` + rights + `}},
 			"Seed": {"Type": "Custom::Seed", "DeletionPolicy": "` + policy + `", "Properties": {"ServiceToken": "handler"}}`
-		w.AddFault(Fault{Operation: "ExecuteChangeSet", Kind: HalfMade, Message: "no luck"})
+		w.cloud.AddFault(Fault{Operation: "ExecuteChangeSet", Kind: HalfMade, Message: "no luck"})
 		w.finish(w.propose(w.update(added, "")), "UPDATE_ROLLBACK_COMPLETE")
-		w.AwaitHandlers()
+		w.cloud.AwaitHandlers()
 		w.expect("DescribeStackEvents", "StackName=shop", "no luck")
 		w.propose(w.update("", ""), "contain changes")
-		state := w.State()
+		state := w.cloud.State()
 		queue := find(state.Resources, func(r *Resource) bool { return r.Type == queueType })
 		got := []bool{state.Roles[0].Inline["more"] != "", queue.Parts["Policy"] != "", slices.Equal(requests, []string{"Create"})}
 		if slices.Contains(got, !stays) {
@@ -221,11 +221,11 @@ func TestAnUpdateWaitsForACustomResourcesAnswer(t *testing.T) {
 	w.finish(w.propose(importOfBoth), "IMPORT_COMPLETE")
 	form := w.update(`, "Seed": {"Type": "Custom::Seed", "Properties": {"ServiceToken": "handler"}}`,
 		`, "Outputs": {"O": {"Value": {"Fn::GetAtt": ["Seed", "Rows"]}}}`)
-	w.HandleCustomResources(func(r *CustomRequest) { r.Answer(map[string]any{"Status": "FAILED", "Reason": "seeded twice"}) })
+	w.cloud.HandleCustomResources(func(r *CustomRequest) { r.Answer(map[string]any{"Status": "FAILED", "Reason": "seeded twice"}) })
 	w.finish(w.propose(form), "UPDATE_ROLLBACK_COMPLETE")
 	w.expect("DescribeStackEvents", "StackName=shop", "seeded twice")
 	var waiting *CustomRequest
-	w.HandleCustomResources(func(r *CustomRequest) { waiting = r })
+	w.cloud.HandleCustomResources(func(r *CustomRequest) { waiting = r })
 	w.finish(w.propose(form), "UPDATE_IN_PROGRESS")
 	waiting.Answer(map[string]any{"Data": map[string]any{"Rows": "seven"}})
 	w.expect("DescribeStacks", "StackName=shop", ">UPDATE_COMPLETE<", ">seven<")
@@ -233,7 +233,7 @@ func TestAnUpdateWaitsForACustomResourcesAnswer(t *testing.T) {
 
 func TestAStackWhoseFirstImportFailsCanOnlyBeDeleted(t *testing.T) {
 	w := newImporting(t)
-	w.AddFault(Fault{Operation: "ExecuteChangeSet", Kind: HalfMade})
+	w.cloud.AddFault(Fault{Operation: "ExecuteChangeSet", Kind: HalfMade})
 	w.finish(w.propose(importOfBoth), "ROLLBACK_COMPLETE")
 	w.expect("CreateChangeSet", importOfBoth, "can not be updated")
 	w.expect("DeleteStack", "StackName=shop")

@@ -38,7 +38,7 @@ var strangers = []awssim.Action{
 
 // simCloud is the simulated cloud. Its state is a file of the world's folder, so that it is saved and restored with it.
 type simCloud struct {
-	*awssim.Server
+	sim    *awssim.Server
 	at     string
 	before []any // the strangers' objects as they were made
 }
@@ -49,7 +49,7 @@ func (c *simCloud) scope() string { return account + "/" + region + "+sim-" + si
 func (c *simCloud) whole() []string { return whole }
 
 func (c *simCloud) objects(*testing.T) []object {
-	s := c.State()
+	s := c.sim.State()
 	var out []object
 	add := func(b awssim.Birth, kind string, physical ...string) {
 		out = append(out, object{kind, strings.Join(physical, "|"), fmt.Sprint(b.CreatedAt.UnixNano(), " ", b.MadeBy)})
@@ -107,7 +107,7 @@ func ourAPIs(s awssim.State) []*awssim.Api {
 
 func (c *simCloud) made(_ *testing.T, id string) []string {
 	var out []string
-	for _, a := range ourAPIs(c.State()) {
+	for _, a := range ourAPIs(c.sim.State()) {
 		if a.Tags[resource.TagResource] == id {
 			out = append(out, a.ID)
 		}
@@ -123,7 +123,7 @@ func (c *simCloud) made(_ *testing.T, id string) []string {
 // assigned counts what was sent, executed or not.
 func (c *simCloud) assigned(*testing.T) int {
 	n := 0
-	for _, r := range c.Log() {
+	for _, r := range c.sim.Log() {
 		if r.Changing && (r.Operation == "CreateApi" || r.Operation == "CreateIntegration") {
 			n++
 		}
@@ -133,10 +133,10 @@ func (c *simCloud) assigned(*testing.T) int {
 
 // touched checks that strangers' objects are unchanged and that no call named one.
 func (c *simCloud) touched(*testing.T) string {
-	if diff := cmp.Diff(c.before, strangersIn(c.State())); diff != "" {
+	if diff := cmp.Diff(c.before, strangersIn(c.sim.State())); diff != "" {
 		return diff
 	}
-	for _, r := range c.Log() {
+	for _, r := range c.sim.Log() {
 		if r.Changing && (r.Target == stranger || r.Target == "/someone/else") {
 			return fmt.Sprintf("a changing call went there: %+v", r)
 		}
@@ -203,7 +203,7 @@ func (w *simWorld) openCloud() {
 	must(w.t, err)
 	url, err := sim.Listen("127.0.0.1:0")
 	must(w.t, err)
-	w.sim, w.cloud = sim, &simCloud{Server: sim, at: url, before: w.before}
+	w.sim, w.cloud = sim, &simCloud{sim: sim, at: url, before: w.before}
 }
 
 // save and restore keep the whole world, cloud included, at the same paths: local keys are absolute.

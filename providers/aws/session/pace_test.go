@@ -22,7 +22,7 @@ var logsService = api.Service{ID: "CloudWatch Logs", Host: "logs", Speaks: api.J
 
 // crowd counts the requests that are under way at a simulated cloud.
 type crowd struct {
-	*awssim.Server
+	cloud     *awssim.Server
 	mu        sync.Mutex
 	now, most int
 }
@@ -32,7 +32,7 @@ func newCrowd(t *testing.T) *crowd {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &crowd{Server: sim}
+	return &crowd{cloud: sim}
 }
 
 func (c *crowd) add(n int) {
@@ -45,7 +45,7 @@ func (c *crowd) add(n int) {
 func (c *crowd) RoundTrip(r *http.Request) (*http.Response, error) {
 	c.add(1)
 	defer c.add(-1)
-	return c.Server.RoundTrip(r)
+	return c.cloud.RoundTrip(r)
 }
 
 func (c *crowd) open(t *testing.T, p *pace.Control) *session.Session {
@@ -95,8 +95,8 @@ func TestAChangeThatGetsNoTurnIsNotSent(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 		defer cancel()
 		_, _, err := client.Call(ctx, api.Request{Operation: "CreateLogGroup", Members: value.Map{"logGroupName": value.Of("a")}})
-		if !resource.Is(err, resource.Throttled) || !resource.DefinitelyNotExecuted(err) || ctx.Err() != nil || len(cloud.Log()) > 0 {
-			t.Errorf("%v, after %d requests", err, len(cloud.Log()))
+		if !resource.Is(err, resource.Throttled) || !resource.DefinitelyNotExecuted(err) || ctx.Err() != nil || len(cloud.cloud.Log()) > 0 {
+			t.Errorf("%v, after %d requests", err, len(cloud.cloud.Log()))
 		}
 	})
 }
@@ -107,7 +107,7 @@ func TestAThrottleSlowsOnlyItsServiceAndRegion(t *testing.T) {
 		cloud := newCrowd(t)
 		s := cloud.open(t, nil)
 		here, elsewhere := api.Open(s, logsService), api.Open(s.Derive("us-east-1", "", ""), logsService)
-		cloud.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Throttled})
+		cloud.cloud.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Throttled})
 		listGroups(t, 1, here)
 		if took := listGroups(t, 20, here); took < 2*time.Second {
 			t.Errorf("the throttled service got 20 calls in %s", took)

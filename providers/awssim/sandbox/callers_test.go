@@ -21,7 +21,7 @@ func TestManyCallersAtOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer s.Close()
+	defer s.cloud.Close()
 	var running sync.WaitGroup
 	var made atomic.Int32
 	for range callers {
@@ -34,14 +34,14 @@ func TestManyCallersAtOnce(t *testing.T) {
 				if status == http.StatusOK {
 					made.Add(1)
 				}
-				s.State()
-				s.Log()
+				s.cloud.State()
+				s.cloud.Log()
 			}
 		})
 	}
 	running.Wait()
-	if made.Load() != roles || len(s.State().Roles) != roles || len(s.Log()) != callers*roles {
-		t.Errorf("%d creates succeeded and %d roles are there, want %d; %d requests", made.Load(), len(s.State().Roles), roles, len(s.Log()))
+	if made.Load() != roles || len(s.cloud.State().Roles) != roles || len(s.cloud.Log()) != callers*roles {
+		t.Errorf("%d creates succeeded and %d roles are there, want %d; %d requests", made.Load(), len(s.cloud.State().Roles), roles, len(s.cloud.Log()))
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 
 // Crash runs StageDemo with real processes. deploy returns the command that deploys a file in dir.
 func (s *Sandbox) Crash(ctx context.Context, dir string, deploy func(file string) *exec.Cmd) (story []string, err error) {
-	return StageDemo(s.Server, dir, func(file string, killWhen func() bool) error {
+	return StageDemo(s.cloud, dir, func(file string, killWhen func() bool) error {
 		return runUntil(ctx, deploy(file), killWhen)
 	})
 }

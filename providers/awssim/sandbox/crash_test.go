@@ -14,7 +14,7 @@ func TestADeployThatEndsEarlyIsAnError(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer s.Close()
+	defer s.cloud.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second)
 	defer cancel()
 	deploy := func(string) *exec.Cmd { return s.Command("false") }

@@ -27,7 +27,7 @@ const ordersTemplate = `{
 `
 
 // Drift leaves a CloudFormation stack that somebody has changed by hand, and returns an edit of its template.
-func (s *Sandbox) Drift(stack string) (edited string, err error) { return DriftStack(s.Server, stack) }
+func (s *Sandbox) Drift(stack string) (edited string, err error) { return DriftStack(s.cloud, stack) }
 
 // DriftStack is Drift in a cloud of the default account and region. The edit would fail, and opens access.
 func DriftStack(cloud *awssim.Server, stack string) (edited string, err error) {

@@ -13,7 +13,7 @@ import (
 
 // A Sandbox is a simulated cloud that serves until Close.
 type Sandbox struct {
-	*awssim.Server
+	cloud       *awssim.Server
 	url, region string
 }
 
@@ -30,13 +30,19 @@ func Start(address string, cfg awssim.Config) (*Sandbox, error) {
 	return &Sandbox{server, url, cfg.Region}, nil
 }
 
+// ID identifies the cloud.
+func (s *Sandbox) ID() string { return s.cloud.ID() }
+
+// Close stops the cloud.
+func (s *Sandbox) Close() error { return s.cloud.Close() }
+
 // URL is where the cloud serves.
 func (s *Sandbox) URL() string { return s.url }
 
 // Env points the AWS SDKs and CLI at the cloud, and tells Reclaim which cloud that is without a call.
 func (s *Sandbox) Env() []string {
 	return []string{"AWS_ENDPOINT_URL=" + s.url, "AWS_ACCESS_KEY_ID=simulated", "AWS_SECRET_ACCESS_KEY=simulated",
-		"AWS_REGION=" + s.region, "AWS_DEFAULT_REGION=" + s.region, "AWS_EC2_METADATA_DISABLED=true", "RECLAIM_SIM=" + s.ID()}
+		"AWS_REGION=" + s.region, "AWS_DEFAULT_REGION=" + s.region, "AWS_EC2_METADATA_DISABLED=true", "RECLAIM_SIM=" + s.cloud.ID()}
 }
 
 // Command drops the user's AWS settings, since a profile or endpoint could lead to the real cloud.

@@ -34,7 +34,7 @@ func (s *Sandbox) Stick(stack string) (story []string, err error) {
 		"an update of the CloudFormation stack " + stack + " dropped a bucket that was not empty, and CloudFormation forgot it",
 		"the next update changed a function and a queue, and failed at a log group",
 		"someone deleted the queue, so the rollback failed too",
-	}, StickStack(s.Server, stack)
+	}, StickStack(s.cloud, stack)
 }
 
 // StickStack makes the objects and the history of Stick's story in a cloud of the default account and region.

@@ -16,8 +16,8 @@ import (
 
 // sim is a simulated cloud with the provider under test.
 type sim struct {
-	*awssim.Server
-	p resource.Provider
+	cloud *awssim.Server
+	p     resource.Provider
 }
 
 func start(t *testing.T) sim {
@@ -45,7 +45,7 @@ func (s sim) read(t *testing.T, key resource.Key) *resource.Observation {
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	providertest.Stranger(t, s.Server, "apigateway", op, params)
+	providertest.Stranger(t, s.cloud, "apigateway", op, params)
 }
 
 func (s sim) sync(t *testing.T, key resource.Key, desired value.Map, write ...string) []string {
@@ -57,7 +57,7 @@ func (s sim) sync(t *testing.T, key resource.Key, desired value.Map, write ...st
 func TestALostCreateIsFoundByItsNonceAndOthersOfItsNameAreListed(t *testing.T) {
 	s := start(t)
 	s.create(t, nil, nil) // a stranger's, of the same name
-	s.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
+	s.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
 	params := value.Map{"Name": value.Of("orders"), "ProtocolType": value.Of("HTTP")}
 	_, err := s.p.Create(t.Context(), resource.Create{Params: params, Tags: resource.Tags{resource.TagNonce: "n1"}})
 	if !resource.Is(err, resource.Uncertain) {
@@ -114,7 +114,7 @@ func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 	s := start(t)
 	key := s.create(t, value.Map{"Description": value.Of("old"), "DisableExecuteApiEndpoint": value.Of(true)}, nil)
 	s.sync(t, key, value.Map{"Name": value.Of("orders"), "Version": value.Of("2")}, "Version")
-	sent := providertest.LastSent(t, s.Server, "UpdateApi")
+	sent := providertest.LastSent(t, s.cloud, "UpdateApi")
 	delete(sent, "apiId")
 	if d := cmp.Diff(map[string]any{"version": "2"}, sent); d != "" {
 		t.Errorf("sent (-want +got):\n%s", d)
@@ -126,14 +126,14 @@ func TestASettingThatIsNeverReturnedIsSentAndReadsAsAGap(t *testing.T) {
 	s := start(t)
 	key := s.create(t, value.Map{"ProtocolType": value.Of("WEBSOCKET"), "RouteSelectionExpression": value.Of("$request.body.a"),
 		"DisableSchemaValidation": value.Of("true")}, nil)
-	if got := providertest.LastSent(t, s.Server, "CreateApi")["disableSchemaValidation"]; got != true {
+	if got := providertest.LastSent(t, s.cloud, "CreateApi")["disableSchemaValidation"]; got != true {
 		t.Errorf("the create sent %v, want true", got)
 	}
 	if got := s.read(t, key).Gaps["DisableSchemaValidation"].Kind; got != resource.GapNotReturned {
 		t.Errorf("gap is %q, want not returned", got)
 	}
 	s.sync(t, key, value.Map{}, "DisableSchemaValidation")
-	if got := providertest.LastSent(t, s.Server, "UpdateApi")["disableSchemaValidation"]; got != false {
+	if got := providertest.LastSent(t, s.cloud, "UpdateApi")["disableSchemaValidation"]; got != false {
 		t.Errorf("the update sent %v, want false", got)
 	}
 }

@@ -78,7 +78,7 @@ func TestALostIntegrationIsAmongTheChildrenOfItsAPI(t *testing.T) {
 	if found := s.find(t, params); len(found) != 0 {
 		t.Fatalf("found %d before anything was made", len(found))
 	}
-	s.AddFault(awssim.Fault{Operation: "CreateIntegration", Kind: awssim.ExecutedUnanswered})
+	s.cloud.AddFault(awssim.Fault{Operation: "CreateIntegration", Kind: awssim.ExecutedUnanswered})
 	if _, err := s.add(t, params); !resource.Is(err, resource.Uncertain) {
 		t.Fatalf("create: %v, want uncertain", err)
 	}
@@ -102,9 +102,9 @@ func TestNoAPIHasNoChildren(t *testing.T) {
 		if found := s.find(t, gone); len(found) != 0 {
 			t.Errorf("%s: found %d in an API that is not there", typ, len(found))
 		}
-		before := len(s.Log())
-		if found := s.find(t, value.Map{}); len(found) != 0 || len(s.Log()) != before {
-			t.Errorf("%s: found %d with %d requests, without a parent", typ, len(found), len(s.Log())-before)
+		before := len(s.cloud.Log())
+		if found := s.find(t, value.Map{}); len(found) != 0 || len(s.cloud.Log()) != before {
+			t.Errorf("%s: found %d with %d requests, without a parent", typ, len(found), len(s.cloud.Log())-before)
 		}
 	}
 }
@@ -167,7 +167,7 @@ func TestALookTellsWhatARefusalMeans(t *testing.T) {
 				s.mustAdd(t, c.first(s))
 			}
 			for _, f := range c.faults {
-				s.AddFault(f)
+				s.cloud.AddFault(f)
 			}
 			if _, err := s.add(t, c.params(s)); !resource.Is(err, c.want) || !resource.DefinitelyNotExecuted(err) {
 				t.Errorf("create: %v, want %s, and surely not executed", err, c.want)
@@ -203,7 +203,7 @@ func TestADeleteSaysWhichRoutesAreInTheWay(t *testing.T) {
 				key = resource.Key{"ApiId": s.id, "AuthorizerId": s.tokens("gate")}
 			}
 			d := resource.Delete{Key: key, Expect: s.read(t, key).Identity}
-			s.AddFault(awssim.Fault{Operation: "Delete" + strings.TrimPrefix(typ, "AWS::ApiGatewayV2::"),
+			s.cloud.AddFault(awssim.Fault{Operation: "Delete" + strings.TrimPrefix(typ, "AWS::ApiGatewayV2::"),
 				Kind: awssim.Refused, Code: "ConflictException"})
 			if err := s.p.Delete(t.Context(), d); !resource.Is(err, resource.Busy) {
 				t.Errorf("delete beside a concurrent change: %v, want busy", err)
@@ -228,7 +228,7 @@ func TestResponseParametersTravelAsAMap(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.IntegrationType)
 	s.mustAdd(t, s.function(t).With("ResponseParameters", value.OfMap(value.Map{"200": changes("append:header.a", "1")})))
 	want := map[string]any{"200": map[string]any{"append:header.a": "1"}}
-	if d := cmp.Diff(any(want), providertest.LastSent(t, s.Server, "CreateIntegration")["responseParameters"]); d != "" {
+	if d := cmp.Diff(any(want), providertest.LastSent(t, s.cloud, "CreateIntegration")["responseParameters"]); d != "" {
 		t.Errorf("sent (-want +got):\n%s", d)
 	}
 }
@@ -239,13 +239,13 @@ func TestAThrottleThatIsNotSetIsNeverSent(t *testing.T) {
 	s.route("GET /a")
 	made := s.mustAdd(t, s.params("StageName", "live", "DefaultRouteSettings", object("DetailedMetricsEnabled", true)))
 	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": true}),
-		providertest.LastSent(t, s.Server, "CreateStage")["defaultRouteSettings"]); d != "" {
+		providertest.LastSent(t, s.cloud, "CreateStage")["defaultRouteSettings"]); d != "" {
 		t.Errorf("create sent (-want +got):\n%s", d)
 	}
 	desired := s.params("DefaultRouteSettings", object("DetailedMetricsEnabled", false),
 		"RouteSettings", value.Map{"GET /a": object("ThrottlingBurstLimit", 0)})
 	s.sync(t, made.Key, desired, "DefaultRouteSettings", "RouteSettings")
-	sent := providertest.LastSent(t, s.Server, "UpdateStage")
+	sent := providertest.LastSent(t, s.cloud, "UpdateStage")
 	if d := cmp.Diff(any(map[string]any{"detailedMetricsEnabled": false}), sent["defaultRouteSettings"]); d != "" {
 		t.Errorf("update sent (-want +got):\n%s", d)
 	}
@@ -278,9 +278,9 @@ func TestAutoDeployOwnsTheDeployment(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
 	s.route("GET /a")
 	both := s.params("StageName", "live", "AutoDeploy", true, "DeploymentId", s.deployment())
-	before := len(s.Log())
-	if _, err := s.add(t, both); !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) || len(s.Log()) != before {
-		t.Errorf("create with both: %v after %d requests, want a refusal before any", err, len(s.Log())-before)
+	before := len(s.cloud.Log())
+	if _, err := s.add(t, both); !resource.Is(err, resource.Rejected) || !resource.DefinitelyNotExecuted(err) || len(s.cloud.Log()) != before {
+		t.Errorf("create with both: %v after %d requests, want a refusal before any", err, len(s.cloud.Log())-before)
 	}
 	key := s.mustAdd(t, both.Without("DeploymentId")).Key
 	_, err := s.p.Sync(resource.Change{Key: key, Desired: both, Observed: s.read(t, key), Write: []string{"DeploymentId"}})

@@ -41,10 +41,10 @@ func TestTagsAndPartsAreReadInOneRound(t *testing.T) {
 func TestABriefReadAsksOnlyForReadiness(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", nil)
-	before := len(s.Log())
+	before := len(s.cloud.Log())
 	_, err := s.p.Read(resource.Briefly(t.Context()), keyOf("orders"))
 	var calls []string
-	for _, r := range s.Log()[before:] {
+	for _, r := range s.cloud.Log()[before:] {
 		calls = append(calls, r.Operation)
 	}
 	if want := []string{"DescribeTable", "DescribeKinesisStreamingDestination"}; err != nil || !slices.Equal(calls, want) {

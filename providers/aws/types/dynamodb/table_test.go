@@ -21,8 +21,8 @@ import (
 
 // sim is a simulated cloud with the provider under test.
 type sim struct {
-	*awssim.Server
-	p resource.Provider
+	cloud *awssim.Server
+	p     resource.Provider
 }
 
 func start(t *testing.T) sim {
@@ -59,7 +59,7 @@ func (s sim) read(t *testing.T, name string) *resource.Observation {
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	providertest.Stranger(t, s.Server, "dynamodb", op, params)
+	providertest.Stranger(t, s.cloud, "dynamodb", op, params)
 }
 
 // sync updates the table to desired and returns the calls.
@@ -103,14 +103,14 @@ func TestInUseMeansExistsOrBusyAndAReadTells(t *testing.T) {
 		}, resource.Cooldown},
 		"one that no read shows may be on its way": {func(t *testing.T, s sim) {
 			s.make(t, "orders", nil)
-			s.AddFault(awssim.Fault{Operation: "DescribeTable", Kind: awssim.Lag, Delay: time.Hour})
+			s.cloud.AddFault(awssim.Fault{Operation: "DescribeTable", Kind: awssim.Lag, Delay: time.Hour})
 		}, resource.Busy},
 		"one that may not be read is taken as there": {func(t *testing.T, s sim) {
 			s.make(t, "orders", nil)
-			s.AddFault(awssim.Fault{Operation: "DescribeTable", Kind: awssim.Denied})
+			s.cloud.AddFault(awssim.Fault{Operation: "DescribeTable", Kind: awssim.Denied})
 		}, resource.AlreadyExists},
 		"too many tables at once is busy": {func(t *testing.T, s sim) {
-			s.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.Refused, Code: "LimitExceededException"})
+			s.cloud.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.Refused, Code: "LimitExceededException"})
 		}, resource.Busy},
 	} {
 		t.Run(why, func(t *testing.T) {
@@ -130,11 +130,11 @@ func TestInUseMeansExistsOrBusyAndAReadTells(t *testing.T) {
 func TestATableThatWasMadeByAFailedCreateIsFoundByItsNonce(t *testing.T) {
 	s := start(t)
 	create := resource.Create{Key: keyOf("orders"), Params: plain(nil), Tags: resource.Tags{resource.TagNonce: "n1"}}
-	s.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute})
+	s.cloud.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.ErrorAfterExecute})
 	if _, err := s.p.Create(t.Context(), create); !resource.Is(err, resource.Uncertain) {
 		t.Fatalf("create: %v, want uncertain", err)
 	}
-	s.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.Throttled})
+	s.cloud.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.Throttled})
 	if _, err := s.p.Create(t.Context(), create); !resource.Is(err, resource.Throttled) {
 		t.Fatalf("create: %v, want throttled", err)
 	}
@@ -167,7 +167,7 @@ func TestIndexesChangeOneAtATime(t *testing.T) {
 		if n := len(o.Params["GlobalSecondaryIndexes"].Items()); n != 2 || len(o.Params["AttributeDefinitions"].Items()) != 4 {
 			t.Errorf("%d indexes and definitions %v, want 2 and 4", n, o.Params["AttributeDefinitions"])
 		}
-		for _, r := range s.Log() {
+		for _, r := range s.cloud.Log() {
 			if r.Operation == "UpdateTable" && r.Outcome != "ok" {
 				t.Errorf("an update was sent too early: %s", r.Outcome)
 			}
@@ -230,7 +230,7 @@ func TestACallThatWaitsInVainSendsNothing(t *testing.T) {
 			!strings.Contains(err.Error(), "DELETING") {
 			t.Errorf("run: %v, want busy, because the table is DELETING", err)
 		}
-		for _, r := range s.Log() {
+		for _, r := range s.cloud.Log() {
 			if r.Operation == "UpdateTable" {
 				t.Error("an update was sent")
 			}
@@ -288,7 +288,7 @@ func TestItemsAreLostOnlyWithConsent(t *testing.T) {
 		s.make(t, "orders", nil)
 		s.do(t, "PutItem", map[string]any{"TableName": "orders", "Item": map[string]any{"pk": map[string]any{"S": "order-1"}}})
 		items := func() (n int) {
-			for _, table := range s.State().Tables {
+			for _, table := range s.cloud.State().Tables {
 				n += len(table.Items)
 			}
 			return n
@@ -400,7 +400,7 @@ func TestADeniedPartOfOneIndexIsAGapOfThatIndex(t *testing.T) {
 	s := start(t)
 	s.make(t, "orders", value.Map{"AttributeDefinitions": attrs("pk", "a", "b"), "GlobalSecondaryIndexes": value.ListOf(
 		local("by-a", keys("a"), "ALL"), local("by-b", keys("b"), "ALL"))})
-	s.AddFault(awssim.Fault{Operation: "DescribeContributorInsights", Skip: 1, Kind: awssim.Denied})
+	s.cloud.AddFault(awssim.Fault{Operation: "DescribeContributorInsights", Skip: 1, Kind: awssim.Denied})
 	// Parts are read in any order, so the table's own insights must not meet the fault.
 	need := resource.Need{Param: func(name string) bool { return name != "ContributorInsightsSpecification" }}
 	o, err := s.p.Read(resource.Needing(t.Context(), need), keyOf("orders"))

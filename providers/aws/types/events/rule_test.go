@@ -19,8 +19,8 @@ import (
 
 // sim is a simulated cloud with the provider under test.
 type sim struct {
-	*awssim.Server
-	p resource.Provider
+	cloud *awssim.Server
+	p     resource.Provider
 }
 
 func start(t *testing.T) sim {
@@ -36,7 +36,7 @@ func keyOf(name string) resource.Key {
 
 func (s sim) put(t *testing.T, params map[string]any) {
 	t.Helper()
-	providertest.Stranger(t, s.Server, "events", "PutRule", params)
+	providertest.Stranger(t, s.cloud, "events", "PutRule", params)
 }
 
 func (s sim) read(t *testing.T, name string) *resource.Observation {
@@ -68,7 +68,7 @@ func TestACreateOverARuleThatIsThereDoesNotPretend(t *testing.T) {
 	s := start(t)
 	s.put(t, map[string]any{"Name": "every-night", "EventPattern": `{"source":["bank"]}`, "Description": "theirs",
 		"Tags": []any{map[string]any{"Key": "owner", "Value": "bank"}}})
-	providertest.Stranger(t, s.Server, "events",
+	providertest.Stranger(t, s.cloud, "events",
 		"PutTargets", map[string]any{"Rule": "every-night", "Targets": []any{map[string]any{"Id": "a", "Arn": function + "theirs"}}})
 	params := value.Map{"Name": value.Of("every-night"), "ScheduleExpression": value.Of(everyDay),
 		"Targets": parse(t, `[{"Id":"ours","Arn":"`+function+`f"}]`)}
@@ -94,7 +94,7 @@ func TestAnUpdateKeepsWhatItDoesNotWrite(t *testing.T) {
 	if err != nil || !slices.Equal(names, []string{"PutRule Description"}) {
 		t.Fatalf("called %v, %v; want one PutRule", names, err)
 	}
-	r := s.State().Rules[0]
+	r := s.cloud.State().Rules[0]
 	got := []string{r.Description, r.Pattern, r.Schedule, r.State, r.RoleARN}
 	if d := cmp.Diff([]string{"new", `{"source":["ledger"]}`, everyDay, "DISABLED", role + "bus-caller"}, got); d != "" {
 		t.Errorf("rule (-want +got):\n%s", d)
@@ -142,7 +142,7 @@ func TestTheStateIsChangedAlone(t *testing.T) {
 			if c.state.IsSet() {
 				want = c.state.Reveal()
 			}
-			if r := s.State().Rules[0]; r.State != want || r.Description != "kept" || r.Schedule != everyDay {
+			if r := s.cloud.State().Rules[0]; r.State != want || r.Description != "kept" || r.Schedule != everyDay {
 				t.Errorf("the rule is %+v, want %s and the rest kept", r, want)
 			}
 		})
@@ -155,7 +155,7 @@ func (s sim) targets(t *testing.T, ids ...string) {
 	for _, id := range ids {
 		list = append(list, map[string]any{"Id": id, "Arn": function + id})
 	}
-	providertest.Stranger(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": list})
+	providertest.Stranger(t, s.cloud, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": list})
 }
 
 func targetList(t *testing.T, ids ...string) value.Map {
@@ -220,7 +220,7 @@ func TestATargetIsComparedByWhatConfigSets(t *testing.T) {
 			s := start(t)
 			s.put(t, map[string]any{"Name": "tick", "ScheduleExpression": everyDay})
 			raw := parse(t, base+c.there).Plain()
-			providertest.Stranger(t, s.Server, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": []any{raw}})
+			providertest.Stranger(t, s.cloud, "events", "PutTargets", map[string]any{"Rule": "tick", "Targets": []any{raw}})
 			one := func(text string) value.Map {
 				if text == "x" {
 					return targetList(t, "x").With("Targets", parse(t, `[{"Id":"a","Arn":"`+function+`other"}]`))
@@ -361,7 +361,7 @@ func TestStrangersTargetsKeepARuleFromBeingDeleted(t *testing.T) {
 		!slices.Equal(e.Blockers, []string{"target theirs (" + function + "theirs)"}) {
 		t.Errorf("delete: %v, want in use by the stranger's target", err)
 	}
-	if got := s.TargetsOf("tick"); len(got) != 1 || got[0].ID != "theirs" {
+	if got := s.cloud.TargetsOf("tick"); len(got) != 1 || got[0].ID != "theirs" {
 		t.Errorf("an event would go to %v, want the stranger's alone", got)
 	}
 }
@@ -389,7 +389,7 @@ func TestAnAdoptedRuleIsDeletedOnlyAsItWasRecorded(t *testing.T) {
 			s.put(t, map[string]any{"Name": "tick", "EventPattern": `{"source":["ledger"]}`, "Description": "closes",
 				"Tags": []any{map[string]any{"Key": "team", "Value": "ledger"}, map[string]any{"Key": "scanner", "Value": "seen"}}})
 			err := s.p.Delete(t.Context(), resource.Delete{Key: keyOf("tick"), Recorded: c.recorded, Nonce: c.nonce})
-			if gone := len(s.State().Rules) == 0; gone != c.deleted || c.deleted != (err == nil) {
+			if gone := len(s.cloud.State().Rules) == 0; gone != c.deleted || c.deleted != (err == nil) {
 				t.Errorf("delete: %v, gone %v; want deleted %v", err, gone, c.deleted)
 			}
 			if !c.deleted && !resource.Is(err, resource.IdentityMismatch) {
@@ -454,7 +454,7 @@ func TestALookupGoesOverEveryBus(t *testing.T) {
 		t.Errorf("found %v, %v; want the one on the other bus", found, err)
 	}
 	for _, op := range []string{"ListEventBuses", "ListRules", "ListTagsForResource"} {
-		s.AddFault(awssim.Fault{Service: "events", Operation: op, Kind: awssim.Denied})
+		s.cloud.AddFault(awssim.Fault{Service: "events", Operation: op, Kind: awssim.Denied})
 		if got, err := finder.Find(t.Context(), resource.Query{Nonce: "n7"}); !resource.Is(err, resource.AccessDenied) {
 			t.Errorf("%s denied: found %v, %v; want access denied", op, got, err)
 		}
@@ -477,7 +477,7 @@ func TestTargetsAreReadOverAllPages(t *testing.T) {
 	if got := len(s.read(t, "tick").Params["Targets"].Items()); got != 60 {
 		t.Errorf("read %d targets, want 60", got)
 	}
-	s.AddFault(awssim.Fault{Service: "events", Operation: "ListTargetsByRule", Skip: 1, Kind: awssim.Denied})
+	s.cloud.AddFault(awssim.Fault{Service: "events", Operation: "ListTargetsByRule", Skip: 1, Kind: awssim.Denied})
 	if o := s.read(t, "tick"); o.Params["Targets"].IsSet() || o.Gaps["Targets"].Kind != resource.GapDenied {
 		t.Errorf("with a denied second page: %v with gap %v, want a gap", o.Params["Targets"], o.Gaps["Targets"])
 	}

@@ -50,7 +50,7 @@ func TestRolePolicyAttachment(t *testing.T) {
 
 // pair is a role with ManagedPolicyArns of its own and an attachment on the same role, in one simulated cloud.
 type pair struct {
-	*awssim.Server
+	cloud            *awssim.Server
 	role, attachment resource.Provider
 }
 
@@ -104,7 +104,7 @@ func (s pair) syncRole(t *testing.T, was, now []string) []string {
 			t.Fatalf("run %s: %v", c.Name, err)
 		}
 	}
-	return s.State().Roles[0].Attached
+	return s.cloud.State().Roles[0].Attached
 }
 
 // S26: a role's own list and attachments on the same role do not fight.
@@ -133,7 +133,7 @@ func TestARoleAndAnAttachmentLeaveEachOthersPoliciesAlone(t *testing.T) {
 		if err := s.attachment.Delete(t.Context(), resource.Delete{Key: k, Recorded: recordedAs(k)}); err != nil {
 			t.Fatalf("detach: %v", err)
 		}
-		if got := s.State().Roles[0].Attached; !slices.Equal(got, []string{managed + "ReadOnlyAccess"}) {
+		if got := s.cloud.State().Roles[0].Attached; !slices.Equal(got, []string{managed + "ReadOnlyAccess"}) {
 			t.Errorf("the role holds %v, want its own", got)
 		}
 	})
@@ -218,8 +218,8 @@ func TestAnAttachmentIsDetachedOnlyAsItWasRecorded(t *testing.T) {
 			s := startPair(t)
 			s.attach(t, "ReadOnlyAccess")
 			err := s.attachment.Delete(t.Context(), resource.Delete{Key: on("app", "ReadOnlyAccess"), Recorded: recorded})
-			if !resource.Is(err, resource.IdentityMismatch) || len(s.State().Roles[0].Attached) != 1 {
-				t.Errorf("detach: %v, the role holds %v; want another object, and nothing detached", err, s.State().Roles[0].Attached)
+			if !resource.Is(err, resource.IdentityMismatch) || len(s.cloud.State().Roles[0].Attached) != 1 {
+				t.Errorf("detach: %v, the role holds %v; want another object, and nothing detached", err, s.cloud.State().Roles[0].Attached)
 			}
 		})
 	}

@@ -28,11 +28,11 @@ func TestUniqueIDsInATrustPolicyAreLookedUp(t *testing.T) {
 	if d := cmp.Diff(gone, s.read(t, "app").Principals); d != "" {
 		t.Errorf("principals (-want +got):\n%s", d)
 	}
-	s.AddFault(awssim.Fault{Operation: "ListRoles", Kind: awssim.Denied})
+	s.cloud.AddFault(awssim.Fault{Operation: "ListRoles", Kind: awssim.Denied})
 	if o := s.read(t, "app"); o.Principals != nil {
 		t.Errorf("a list that was denied says %+v", o.Principals)
 	}
-	s.AddFault(awssim.Fault{Operation: "ListRoles", Kind: awssim.Refused, Code: "SomethingNew"})
+	s.cloud.AddFault(awssim.Fault{Operation: "ListRoles", Kind: awssim.Refused, Code: "SomethingNew"})
 	if _, err := s.p.Read(t.Context(), keyOf("app")); !resource.Is(err, resource.Rejected) {
 		t.Errorf("a list that was refused: %v", err)
 	}

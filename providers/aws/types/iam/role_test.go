@@ -19,8 +19,8 @@ import (
 
 // sim is a simulated cloud with the provider under test.
 type sim struct {
-	*awssim.Server
-	p resource.Provider
+	cloud *awssim.Server
+	p     resource.Provider
 }
 
 func start(t *testing.T) sim {
@@ -50,7 +50,7 @@ func (s sim) read(t *testing.T, name string) *resource.Observation {
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	providertest.Stranger(t, s.Server, "iam", op, params)
+	providertest.Stranger(t, s.cloud, "iam", op, params)
 }
 
 // Documents come URL-encoded and are decoded exactly once, so what looks encoded inside them stays as it is.
@@ -139,14 +139,14 @@ func TestAPartThatIsMissingIsNoMissingRole(t *testing.T) {
 	s.role(t, "app", nil)
 	for _, op := range []string{"ListRoleTags", "ListRolePolicies", "ListAttachedRolePolicies"} {
 		t.Run(op, func(t *testing.T) {
-			s.AddFault(awssim.Fault{Operation: op, Kind: awssim.Refused, Code: "NoSuchEntity"})
+			s.cloud.AddFault(awssim.Fault{Operation: op, Kind: awssim.Refused, Code: "NoSuchEntity"})
 			if _, err := s.p.Read(t.Context(), keyOf("app")); !resource.Is(err, resource.NotReady) {
 				t.Errorf("read: %v, want not ready", err)
 			}
 		})
 	}
 	t.Run("a role that goes while it is read is gone", func(t *testing.T) {
-		s.AddFault(awssim.Fault{Operation: "ListRoleTags",
+		s.cloud.AddFault(awssim.Fault{Operation: "ListRoleTags",
 			Then: []awssim.Action{{Service: "iam", Op: "DeleteRole", Params: map[string]any{"RoleName": "app"}}}})
 		if _, err := s.p.Read(t.Context(), keyOf("app")); !resource.Is(err, resource.NotFound) {
 			t.Errorf("read: %v, want not found", err)
@@ -230,7 +230,7 @@ func TestASensitiveTextIsNotRepeatedInErrors(t *testing.T) {
 	s := start(t)
 	secret := "hunter-" + strings.Repeat("2", 1000)
 	params := value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com"), "Description": value.Of(secret).AsSensitive()}
-	s.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "ValidationError",
+	s.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "ValidationError",
 		Message: "Value '" + secret + "' at 'description' is too long"})
 	_, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("app"), Params: params})
 	if err == nil || strings.Contains(err.Error(), "hunter") || !strings.Contains(err.Error(), "ValidationError") {
@@ -242,12 +242,12 @@ func TestASensitiveTextIsNotRepeatedInErrors(t *testing.T) {
 func TestAHashIsNeverSent(t *testing.T) {
 	s := start(t)
 	params := value.Map{"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com"), "Description": value.HashOf("00ff")}
-	before := len(s.Log())
+	before := len(s.cloud.Log())
 	_, err := s.p.Create(t.Context(), resource.Create{Key: keyOf("app"), Params: params})
 	if !resource.DefinitelyNotExecuted(err) {
 		t.Errorf("create: %v, want a refusal", err)
 	}
-	if len(s.Log()) != before {
+	if len(s.cloud.Log()) != before {
 		t.Error("a request was sent")
 	}
 	_, err = s.p.Sync(resource.Change{Key: keyOf("app"), Desired: params, Observed: &resource.Observation{}, Write: []string{"Description"}})

@@ -24,10 +24,10 @@ import (
 
 // sim is a simulated cloud with a provider under test and a role for functions.
 type sim struct {
-	*awssim.Server
-	b    *providertest.Backend
-	p    resource.Provider
-	role value.Value
+	cloud *awssim.Server
+	b     *providertest.Backend
+	p     resource.Provider
+	role  value.Value
 }
 
 func start(t *testing.T) sim {
@@ -98,7 +98,7 @@ func TestAConflictIsExistsOnlyWhereTheLookFindsIt(t *testing.T) {
 					s.made(t, nil, nil)
 				}
 				for _, f := range c.fault {
-					s.AddFault(f)
+					s.cloud.AddFault(f)
 				}
 				err := s.create(t, nil, nil)
 				if !resource.Is(err, c.kind) || resource.DefinitelyNotExecuted(err) != (c.kind != resource.Uncertain) {
@@ -114,7 +114,7 @@ func TestTheRefusalOfARoleThatCannotBeAssumedYetMayPass(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := providertest.Sim(t)
 		s := sim{b.Sim, b, native.Open(b.Session, lambda.FunctionType), value.Of("arn:aws:iam::111122223333:role/fresh")}
-		s.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is created in the very moment of the request
+		s.cloud.AddFault(awssim.Fault{Operation: "CreateFunction", Then: []awssim.Action{ // the role is created in the very moment of the request
 			{Op: "CreateRole", Params: map[string]any{"RoleName": "fresh", "AssumeRolePolicyDocument": trust}}}})
 		if err := s.create(t, nil, nil); session.Typed(err).Final || !resource.DefinitelyNotExecuted(err) {
 			t.Errorf("create with a new role: %v, want a refusal that may pass, and surely not executed", err)
@@ -142,7 +142,7 @@ func TestAFunctionThatIsWorkedOnIsBusy(t *testing.T) {
 	if err := calls[0].Run(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	s.AddFault(awssim.Fault{Operation: "UpdateFunctionCode", Kind: awssim.Refused, Code: "ResourceConflictException"}) // however fast this machine is
+	s.cloud.AddFault(awssim.Fault{Operation: "UpdateFunctionCode", Kind: awssim.Refused, Code: "ResourceConflictException"}) // however fast this machine is
 	if err := calls[1].Run(t.Context()); !resource.Is(err, resource.Busy) || !resource.DefinitelyNotExecuted(err) {
 		t.Errorf("the second update: %v, want busy", err)
 	}
@@ -224,7 +224,7 @@ func TestCodeIsToldByItsBytes(t *testing.T) {
 		if err := calls[0].Run(t.Context()); err != nil {
 			t.Fatalf("run: %v", err)
 		}
-		sent := providertest.LastSent(t, s.Server, "UpdateFunctionCode")
+		sent := providertest.LastSent(t, s.cloud, "UpdateFunctionCode")
 		if d := cmp.Diff(map[string]any{"FunctionName": "orders", "S3Bucket": "builds", "S3Key": "orders.zip", "S3ObjectVersion": "v7"},
 			sent); d != "" {
 			t.Errorf("sent (-want +got):\n%s", d)
@@ -316,7 +316,7 @@ func TestAnUpdateMentionsOnlyWhatIsWritten(t *testing.T) {
 		"Environment": object(map[string]any{"Variables": map[string]any{"STAGE": "test"}})}, nil)
 	s.sync(t, s.params(t, value.Map{"MemorySize": value.Of(256)}), nil, "Timeout", "Environment")
 	want := map[string]any{"FunctionName": "orders", "Timeout": "3", "Environment": map[string]any{"Variables": map[string]any{}}}
-	sent := providertest.LastSent(t, s.Server, "UpdateFunctionConfiguration")
+	sent := providertest.LastSent(t, s.cloud, "UpdateFunctionConfiguration")
 	sent["Timeout"] = text(sent["Timeout"])
 	if d := cmp.Diff(want, sent); d != "" {
 		t.Errorf("sent (-want +got):\n%s", d)
@@ -334,7 +334,7 @@ func TestNothingEmptyIsSentWithACreate(t *testing.T) {
 	s.made(t, value.Map{"Environment": object(map[string]any{"Variables": map[string]any{}}),
 		"KmsKeyArn": value.Of(""), "VpcConfig": object(map[string]any{}),
 		"DeadLetterConfig": object(map[string]any{}), "CodeSigningConfigArn": value.Of("")}, nil)
-	sent := providertest.LastSent(t, s.Server, "CreateFunction")
+	sent := providertest.LastSent(t, s.cloud, "CreateFunction")
 	for _, name := range []string{"Environment", "KMSKeyArn", "VpcConfig", "DeadLetterConfig", "CodeSigningConfigArn", "Tags"} {
 		if v, ok := sent[name]; ok {
 			t.Errorf("%s was sent as %v", name, v)
@@ -346,7 +346,7 @@ func TestNothingEmptyIsSentWithACreate(t *testing.T) {
 func TestAnErrorHoldsNoSecret(t *testing.T) {
 	s := start(t)
 	secret := value.OfMap(value.Map{"Variables": value.OfMap(value.Map{"PASSWORD": value.Of("hunter2-region").AsSensitive()})})
-	s.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Refused,
+	s.cloud.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Refused,
 		Code: "InvalidParameterValueException", Message: "bad value hunter2-region"})
 	if err := s.create(t, value.Map{"Environment": secret}, nil); err == nil || strings.Contains(err.Error(), "hunter2") {
 		t.Errorf("create: %v", err)
@@ -362,14 +362,14 @@ func TestADeleteLeavesTheLogs(t *testing.T) {
 			Params: map[string]any{"RoleName": "ledger-worker", "PolicyArn": "arn:aws:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"}},
 		{Op: "Invoke", Params: map[string]any{"FunctionName": "orders"}},
 	} {
-		if err := s.Do(a); err != nil {
+		if err := s.cloud.Do(a); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if err := s.p.Delete(t.Context(), resource.Delete{Key: orders, Expect: o.Identity, Nonce: "n1"}); err != nil {
 		t.Fatalf("delete: %v", err)
 	}
-	groups := s.State().LogGroups
+	groups := s.cloud.State().LogGroups
 	if len(groups) != 1 || groups[0].Name != "/aws/lambda/orders" || len(groups[0].Tags) > 0 {
 		t.Errorf("log groups: %v, want one without tags", groups)
 	}

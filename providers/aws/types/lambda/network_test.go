@@ -34,7 +34,7 @@ func TestADeletedFunctionHoldsOnlyTheInterfacesThatNoOtherUses(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				providertest.Stranger(t, s.Server, "lambda", "DeleteFunction", map[string]any{"FunctionName": "orders"})
+				providertest.Stranger(t, s.cloud, "lambda", "DeleteFunction", map[string]any{"FunctionName": "orders"})
 
 				if held, err := resource.Held(t.Context(), s.p, orders, ours); err != nil || (held != "") != c.holds {
 					t.Errorf("right after the delete it holds %q, %v", held, err)

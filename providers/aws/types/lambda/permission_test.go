@@ -45,7 +45,7 @@ func (s sim) stranger(t *testing.T, params map[string]any) {
 	t.Helper()
 	all := map[string]any{"FunctionName": "orders", "StatementId": "AllowShop", "Action": "lambda:InvokeFunction", "Principal": "s3.amazonaws.com"}
 	maps.Copy(all, params)
-	if err := s.Do(awssim.Action{Op: "AddPermission", Params: all}); err != nil {
+	if err := s.cloud.Do(awssim.Action{Op: "AddPermission", Params: all}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -91,7 +91,7 @@ func TestALostPermissionIsFoundByItsStatementID(t *testing.T) {
 	s := permitted(t)
 	// equal, and not ours
 	s.stranger(t, map[string]any{"Principal": "events.amazonaws.com", "SourceArn": "arn:aws:events:eu-west-1:111122223333:rule/tick"})
-	s.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.ExecutedUnanswered})
+	s.cloud.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.ExecutedUnanswered})
 	if err := s.permit(t, ticks("orders"), "n1"); !resource.Is(err, resource.Uncertain) {
 		t.Fatalf("create: %v, want uncertain", err)
 	}
@@ -120,7 +120,7 @@ func TestAConflictOfPermissionsIsLookedInto(t *testing.T) {
 	if err := s.permit(t, ticks("orders"), "n1"); !resource.Is(err, resource.AlreadyExists) {
 		t.Errorf("create again: %v, want already exists", err)
 	}
-	s.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.Refused, Code: "ResourceConflictException"})
+	s.cloud.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.Refused, Code: "ResourceConflictException"})
 	if err := s.permit(t, ticks("orders"), "n2"); !resource.Is(err, resource.Busy) || !resource.DefinitelyNotExecuted(err) {
 		t.Errorf("create while it is worked on: %v, want busy", err)
 	}
@@ -177,7 +177,7 @@ func TestAPolicyThatIsGoneIsNotFound(t *testing.T) {
 		t.Fatal(err)
 	}
 	time.Sleep(10 * time.Millisecond)
-	if err := s.Do(awssim.Action{Op: "DeleteFunction", Params: map[string]any{"FunctionName": "orders"}}); err != nil {
+	if err := s.cloud.Do(awssim.Action{Op: "DeleteFunction", Params: map[string]any{"FunctionName": "orders"}}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := s.p.Read(t.Context(), ours); !resource.Is(err, resource.NotFound) {

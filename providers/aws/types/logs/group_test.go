@@ -18,8 +18,8 @@ import (
 
 // sim is a simulated cloud with the provider under test.
 type sim struct {
-	*awssim.Server
-	p resource.Provider
+	cloud *awssim.Server
+	p     resource.Provider
 }
 
 func start(t *testing.T) sim {
@@ -38,7 +38,7 @@ func (s sim) read(t *testing.T, name string) *resource.Observation {
 // do lets somebody else act on the cloud.
 func (s sim) do(t *testing.T, op string, params map[string]any) {
 	t.Helper()
-	providertest.Stranger(t, s.Server, "logs", op, params)
+	providertest.Stranger(t, s.cloud, "logs", op, params)
 }
 
 // sync updates the group to desired and returns the calls.
@@ -61,7 +61,7 @@ func TestAGroupIsReadByItsExactNameOverAllPages(t *testing.T) {
 		t.Errorf("read %q, want /app", got)
 	}
 	// A failed page does not prove absence.
-	s.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Skip: 1, Kind: awssim.Denied})
+	s.cloud.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Skip: 1, Kind: awssim.Denied})
 	if _, err := s.p.Read(t.Context(), keyOf("/app-")); !resource.Is(err, resource.AccessDenied) {
 		t.Errorf("read with a denied second page: %v, want access denied", err)
 	}

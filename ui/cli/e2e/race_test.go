@@ -1,6 +1,0 @@
-//go:build race
-
-package e2e
-
-// racing builds the program with -race too.
-const racing = true
