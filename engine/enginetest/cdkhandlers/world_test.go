@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -24,15 +25,12 @@ const (
 	edgeRegion = "us-east-1"
 )
 
-// TestMain sets these paths.
-var program, assemblies string
+// assemblies is the folder of the synthesized apps.
+var assemblies string
 
-func TestMain(m *testing.M) { testtool.Run(m, synthesize, build) }
+var buildProgram = sync.OnceValues(func() (string, error) { return testtool.Build() })
 
-func build() (err error) {
-	program, err = testtool.Build()
-	return err
-}
+func TestMain(m *testing.M) { testtool.Run(m, synthesize) }
 
 func synthesize() error {
 	assemblies = filepath.Join(os.TempDir(), "assemblies")
@@ -100,6 +98,10 @@ func (w *world) handle(r *awssim.CustomRequest) {
 func (w *world) reclaim(args string, exits ...int) string {
 	w.t.Helper()
 	w.t.Log("reclaim", args)
+	program, err := buildProgram()
+	if err != nil {
+		w.t.Fatal(err)
+	}
 	cmd := exec.CommandContext(w.t.Context(), "sh", "-c", `exec "$0" `+args, program)
 	cmd.Dir = w.dir
 	cmd.Env = append(environment(w.endpoint, homeRegion), "RECLAIM_STORE="+filepath.Join(w.dir, "store"))

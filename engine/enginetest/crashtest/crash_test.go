@@ -29,16 +29,13 @@ import (
 // worlds is the number of shards of a scenario. Recovery mostly waits, so more tests run at once than there are CPUs.
 const worlds = 2
 
-// program is built with its crash points.
-var program string
+// buildProgram returns the path of the program with its crash points.
+var buildProgram = sync.OnceValues(func() (string, error) { return testtool.Build("-tags", "crash") })
 
 func TestMain(m *testing.M) {
 	flag.Set("test.parallel", "8")
 	flag.Set("seed", cmp.Or(os.Getenv("RAPID_SEED"), fmt.Sprint(rand.Uint64())))
-	testtool.Run(m, func() (err error) {
-		program, err = testtool.Build("-tags", "crash")
-		return err
-	})
+	testtool.Run(m)
 }
 
 // scenario is a command to kill, with its setup.

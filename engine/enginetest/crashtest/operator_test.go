@@ -157,6 +157,10 @@ type run struct {
 // start starts the program. env adds to its environment.
 func (w *world) start(env []string, args ...string) *run {
 	w.t.Helper()
+	program, err := buildProgram()
+	if err != nil {
+		w.t.Fatal(err)
+	}
 	r := &run{w: w, cmd: exec.Command(program, append(args, "--json")...)}
 	r.cmd.Dir = w.path("stack")
 	r.cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + w.dir, "RECLAIM_STORE=" + w.path("store"), "RECLAIM_TIME_SCALE=" + w.scale,

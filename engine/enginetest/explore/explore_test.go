@@ -34,7 +34,7 @@ var (
 func TestMain(m *testing.M) {
 	flag.Set("rapid.nofailfile", "true")
 	flag.Set("rapid.checks", "150")
-	if racing {
+	if testtool.Racing {
 		flag.Set("rapid.checks", "15")
 	}
 	testtool.Run(m)
@@ -195,7 +195,7 @@ const quick = "^(Named/replace|Generated/create|Upsert/(create|replace)|(Token|Q
 func TestEverySchedule(t *testing.T) {
 	t.Parallel()
 	only := regexp.MustCompile(*names)
-	if racing && *names == quick {
+	if testtool.Racing && *names == quick {
 		only = regexp.MustCompile("^two/parent and child")
 	}
 	all, start := explorers(t, only), time.Now()

@@ -25,7 +25,7 @@ const root = "../../.."
 
 // Every seeded bug is found. By default all are compiled and some are searched for; make explore searches for all.
 func TestMutants(t *testing.T) {
-	if racing {
+	if testtool.Racing {
 		t.Skip("it builds its own binary, which the race detector would not cover")
 	}
 	t.Parallel()

@@ -20,6 +20,9 @@ const (
 	MutantsVariable = "RECLAIM_TEST_MUTANTS"
 )
 
+// mainPackage is the import path of the program.
+const mainPackage = "reclaim"
+
 // programs is the folder of [Build]. It is not in memory, where the system would map a program in smaller pieces at each start.
 var programs string
 
@@ -73,16 +76,35 @@ func MemoryFolder() string {
 }
 
 // Build builds the program and returns its path. [Run] removes it.
+// Call Build from a test and not from TestMain, where Go's test cache does not record which files are read.
 func Build(flags ...string) (string, error) {
 	if prebuilt := os.Getenv(ProgramVariable); prebuilt != "" {
 		return prebuilt, nil
 	}
 	program := filepath.Join(programs, "reclaim")
-	args := slices.Concat([]string{"build", "-ldflags=-s", "-buildvcs=false"}, flags, []string{"-o", program, "reclaim"})
+	args := slices.Concat([]string{"build", "-ldflags=-s", "-buildvcs=false"}, flags, []string{"-o", program, mainPackage})
 	if out, err := Go(args...); err != nil {
 		return "", fmt.Errorf("build the program: %w\n%s", err, out)
 	}
-	return program, nil
+	return program, openSources()
+}
+
+// openSources opens the folders and embedded files of the program's packages. Go's test cache records what a test opens,
+// including the size and time of each file in a folder, but it cannot see what a child process reads.
+func openSources() error {
+	const ownSources = `{{if and .Module .Module.Main}}{{println .Dir}}{{range .EmbedFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}`
+	paths, err := exec.Command("go", "list", "-buildvcs=false", "-deps", "-f", ownSources, mainPackage).Output()
+	if err != nil {
+		return fmt.Errorf("list the program's sources: %w", err)
+	}
+	for path := range strings.Lines(string(paths)) {
+		source, err := os.Open(strings.TrimSuffix(path, "\n"))
+		if err != nil {
+			return err
+		}
+		source.Close()
+	}
+	return nil
 }
 
 // Go runs the go command and returns its output. The compiler gets back the GOGC that [Run] hides from the program.

@@ -15,7 +15,7 @@ func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
 	w.file("made", `{"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "t.json"}}}}`)
 	w.file("source", `{"Transform": "Logs"}`)
 	w.file("result", "Resources: {First: {Type: AWS::Logs::LogGroup}}")
-	w.cloud.AddMacro("Logs", awssim.Recorded(w.path("result")))
+	w.sim.AddMacro("Logs", awssim.Recorded(w.path("result")))
 	a, ctx := appIn(t, w.dir), t.Context()
 	found, err := a.Selector.Templates(ctx)
 	if err != nil || len(found) != 1 {

@@ -14,30 +14,38 @@ import (
 
 // cloud is a simulated cloud whose answers a test can hold back.
 type cloud struct {
-	*awssim.Server
-	front *httptest.Server
+	sim   *awssim.Server
+	front *httptest.Server // nil until listen
+	url   string
 	gate  atomic.Pointer[gate]
 }
 
-func startCloud(id string) (*cloud, error) {
+// newCloud returns a cloud that only this process can reach.
+func newCloud(id string) (*cloud, error) {
 	sim, err := awssim.New(awssim.Config{ID: id})
 	if err != nil {
 		return nil, err
 	}
-	c := &cloud{Server: sim}
+	return &cloud{sim: sim, url: "http://" + inProcessHost}, nil
+}
+
+// listen serves the cloud to other processes.
+func (c *cloud) listen() {
 	c.front = httptest.NewServer(http.HandlerFunc(c.serve))
-	return c, nil
+	c.url = c.front.URL
 }
 
 func (c *cloud) stop() {
-	c.front.CloseClientConnections() // first, to drop the delayed answers
-	c.front.Close()
-	c.Close()
+	if c.front != nil {
+		c.front.CloseClientConnections() // first, to drop the delayed answers
+		c.front.Close()
+	}
+	c.sim.Close()
 }
 
 // export sets the variables that lead the program to the cloud.
 func (c *cloud) export(set func(name, value string)) {
-	set("AWS_ENDPOINT_URL", c.front.URL)
+	set("AWS_ENDPOINT_URL", c.url)
 	set("AWS_ACCESS_KEY_ID", "simulated")
 	set("AWS_SECRET_ACCESS_KEY", "simulated")
 	set("AWS_REGION", "eu-west-1")
@@ -70,11 +78,11 @@ func (c *cloud) serve(rw http.ResponseWriter, r *http.Request) {
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	g := c.gate.Load()
 	if g == nil || !g.holds(r, body) {
-		c.ServeHTTP(rw, r)
+		c.sim.ServeHTTP(rw, r)
 		return
 	}
 	answer := httptest.NewRecorder()
-	c.ServeHTTP(answer, r)
+	c.sim.ServeHTTP(answer, r)
 	select {
 	case <-g.open:
 	case <-r.Context().Done():
@@ -90,7 +98,7 @@ func (c *cloud) serve(rw http.ResponseWriter, r *http.Request) {
 // sent counts the requests of an operation in the cloud's own log.
 func (c *cloud) sent(operation string) int {
 	n := 0
-	for _, r := range c.Log() {
+	for _, r := range c.sim.Log() {
 		if r.Operation == operation {
 			n++
 		}
@@ -101,7 +109,7 @@ func (c *cloud) sent(operation string) int {
 // changes counts the requests that may have changed anything.
 func (c *cloud) changes() int {
 	n := 0
-	for _, r := range c.Log() {
+	for _, r := range c.sim.Log() {
 		if r.Changing {
 			n++
 		}

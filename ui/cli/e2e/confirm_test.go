@@ -32,7 +32,7 @@ func TestOrphansAndTheNextRunConfirmDeletes(t *testing.T) {
 	want(0, 0, 2)
 	want(0, 0, 2, "--check", "--visibility-delay", "10m")
 
-	must(t, w.cloud.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "back"}}))
+	must(t, w.sim.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "back"}}))
 	time.Sleep(10 * time.Second) // a log group's visibility delay
 	want(1, 1, 0, "--check")
 	w.exits(0, "destroy", "logs", "--yes", "--scope", scope)

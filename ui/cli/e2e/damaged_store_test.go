@@ -186,7 +186,7 @@ func (w *world) unprivileged(t *testing.T, args ...string) result {
 		t.Skip("skipped: root passes over permissions, and setpriv is not there")
 	}
 	without := "-dac_override,-dac_read_search"
-	return w.startAs(setpriv, append([]string{"--bounding-set", without, "--inh-caps", without, program}, args...)...).result()
+	return w.startAs(setpriv, append([]string{"--bounding-set", without, "--inh-caps", without, builtProgram(w.t)}, args...)...).result()
 }
 
 // shop is a stack of a role and, later, of an API, for which a second create would make a second object.
@@ -228,13 +228,13 @@ func TestAnOlderCopyOfTheStoreMakesNothingTwice(t *testing.T) {
 	if w.changes() != before {
 		t.Errorf("%d changing calls were sent", w.changes()-before)
 	}
-	keep := "Api=reclaim:" + w.cloud.State().Apis[0].ID
+	keep := "Api=reclaim:" + w.sim.State().Apis[0].ID
 	wants(t, "deploy", r.stdout+r.stderr, "--decide "+keep)
-	api := w.cloud.State().Apis[0].ID
+	api := w.sim.State().Apis[0].ID
 	wants(t, "deploy", r.stdout, "--decide Logs=reclaim")
 	w.exits(0, "deploy", "shop.yaml", "--yes", "--scope", scope, "--decide", keep, "--decide", "Logs=reclaim:/shop/"+api)
 	w.exits(0, "plan", "shop.yaml", "--detailed-exitcode")
-	if s := w.cloud.State(); len(s.Apis) != 1 || len(s.Roles) != 1 || len(s.LogGroups) != 1 {
+	if s := w.sim.State(); len(s.Apis) != 1 || len(s.Roles) != 1 || len(s.LogGroups) != 1 {
 		t.Errorf("the cloud holds %d APIs, %d roles and %d log groups, want one of each", len(s.Apis), len(s.Roles), len(s.LogGroups))
 	}
 }

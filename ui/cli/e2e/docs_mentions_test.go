@@ -22,19 +22,23 @@ var (
 
 // flagsByCommand asks the program for its commands, such as "reclaim state check", and the flags of each.
 var flagsByCommand = sync.OnceValues(func() (map[string][]string, error) {
+	program, err := buildProgram()
+	if err != nil {
+		return nil, err
+	}
 	dir, err := os.MkdirTemp("", "reclaim-man-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	if err := exec.Command("reclaim", "man", "--dir", dir).Run(); err != nil {
+	if err := exec.Command(program, "man", "--dir", dir).Run(); err != nil {
 		return nil, err
 	}
 	manuals, err := os.ReadDir(dir)
 	flags := map[string][]string{}
 	for _, manual := range manuals {
 		command := strings.ReplaceAll(strings.TrimSuffix(manual.Name(), ".1"), "-", " ")
-		help, err := exec.Command("reclaim", strings.Fields(command + " --help")[1:]...).Output()
+		help, err := exec.Command(program, strings.Fields(command + " --help")[1:]...).Output()
 		if err != nil {
 			return nil, fmt.Errorf("%s --help: %w", command, err)
 		}

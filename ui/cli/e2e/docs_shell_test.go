@@ -37,7 +37,7 @@ func newShell(t *testing.T) *shell {
 	}
 	w := newSlowWorld(t)
 	// The pages have one SAM template. Its recorded expansion lets them run where SAM's translator is not installed.
-	w.cloud.AddMacro(awssim.SAM, awssim.Recorded(checkout+"/testdata/stacks/sam/notes.yaml.expanded"))
+	w.sim.AddMacro(awssim.SAM, awssim.Recorded(checkout+"/testdata/stacks/sam/notes.yaml.expanded"))
 	c := exec.Command("sh")
 	c.Dir = s.dir
 	c.Env = append(w.env, "HOME="+s.home, "XDG_CACHE_HOME=", "SETUP="+setup)

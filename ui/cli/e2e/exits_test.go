@@ -15,12 +15,12 @@ import (
 // Some script must reach every exit code in the help.
 func TestEveryExitCodeIsReached(t *testing.T) {
 	var all strings.Builder
-	for _, f := range scriptsIn(t, everydayScripts, fullScripts) {
+	for _, f := range scriptsIn(t, everydayScripts, fullScripts, processScripts) {
 		b, err := os.ReadFile(f)
 		must(t, err)
 		all.Write(b)
 	}
-	help, err := exec.Command(program, "--help").Output()
+	help, err := exec.Command(builtProgram(t), "--help").Output()
 	must(t, err)
 	_, list, found := strings.Cut(string(help), "Exit codes:")
 	list, _, end := strings.Cut(list, "If several apply")

@@ -34,6 +34,7 @@ type cfnStack struct {
 
 func onMinistack(t *testing.T, url, name string) cfnStack {
 	w := &world{t: t, dir: t.TempDir()}
+	builtProgram(t) // It must be on PATH before the environment is copied.
 	w.env = append(cleanEnv(w.dir), "AWS_ENDPOINT_URL="+url, "AWS_ACCESS_KEY_ID=test", "AWS_SECRET_ACCESS_KEY=test",
 		"AWS_REGION=us-east-1", "AWS_DEFAULT_REGION=us-east-1", "AWS_EC2_METADATA_DISABLED=true")
 	return cfnStack{world: w, name: name, url: url}

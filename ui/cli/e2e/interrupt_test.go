@@ -78,7 +78,7 @@ func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
 		line = append(line, "--take-lock", left.Lock.Execution)
 	}
 	w.exits(0, line...)
-	if n := len(w.cloud.State().Roles); n != 1 || w.sent("CreateRole") != 1 {
+	if n := len(w.sim.State().Roles); n != 1 || w.sent("CreateRole") != 1 {
 		t.Errorf("%d roles and %d CreateRole, want one of each", n, w.sent("CreateRole"))
 	}
 	if after := w.status(); after.Lock != nil || len(after.Uncertain) > 0 {

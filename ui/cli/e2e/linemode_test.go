@@ -159,7 +159,7 @@ func TestACrashedStackIsDestroyedByLines(t *testing.T) {
 		t.Fatalf("something was sent without consent:\n%s", out)
 	}
 	lockForADeadRun(t, w.dir)
-	if _, out := byLines(t, w.dir, "1", "8", "yes", "Api"); len(w.cloud.State().Apis) != 0 || w.status().Lock != nil {
+	if _, out := byLines(t, w.dir, "1", "8", "yes", "Api"); len(w.sim.State().Apis) != 0 || w.status().Lock != nil {
 		t.Errorf("the API or the lock is left:\n%s", out)
 	}
 }

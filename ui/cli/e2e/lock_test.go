@@ -70,7 +70,7 @@ func TestAStalledProcessHandsItsAnswerOverAsEvidence(t *testing.T) {
 	if left := w.status(); len(left.Uncertain) != 1 || left.Lock != nil {
 		t.Fatalf("it left %+v, want the role uncertain, as its record says, and no lock", left)
 	}
-	wants(t, "the evidence", w.wantsOurs(), "created "+w.cloud.State().Roles[0].ID)
+	wants(t, "the evidence", w.wantsOurs(), "created "+w.sim.State().Roles[0].ID)
 }
 
 func TestAStalledProcessChangesNothingAfterAnotherTookOver(t *testing.T) {

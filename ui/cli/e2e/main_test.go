@@ -1,27 +1,40 @@
-// Package e2e tests the built program with real processes, signals and terminals. Only the cloud is simulated.
+// Package e2e tests whole commands against the simulated cloud. Most scripts run them in this process, on a simulated
+// clock. The other tests start the built program, with real signals and terminals.
 package e2e
 
 import (
-	"context"
 	"flag"
 	"fmt"
+	"net/http"
 	"os"
 	"os/signal"
 	"path/filepath"
 	"runtime"
+	"strings"
+	"sync"
 	"syscall"
 	"testing"
 
-	"reclaim/engine/app/workspace"
-	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
-	"reclaim/providers"
-	"reclaim/store"
 	"reclaim/ui/cli"
+	"reclaim/ui/program"
 )
 
-// program is the built binary; its folder is first on PATH.
-var program string
+var buildProgram = sync.OnceValues(func() (string, error) {
+	path, err := testtool.Build(fmt.Sprint("-race=", testtool.Racing))
+	if err != nil {
+		return "", err
+	}
+	return path, os.Setenv("PATH", filepath.Dir(path)+string(os.PathListSeparator)+os.Getenv("PATH"))
+})
+
+// builtProgram returns the path of the real program. The first call builds it, and puts its folder first on PATH.
+func builtProgram(t *testing.T) string {
+	t.Helper()
+	path, err := buildProgram()
+	must(t, err)
+	return path
+}
 
 func TestMain(m *testing.M) {
 	flag.Parse()
@@ -32,21 +45,13 @@ func TestMain(m *testing.M) {
 	if signal.Ignored(os.Interrupt) {
 		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 	}
-	testtool.Run(m, func() (err error) {
-		program, err = testtool.Build(fmt.Sprint("-race=", racing))
-		os.Setenv("PATH", filepath.Dir(program)+string(os.PathListSeparator)+os.Getenv("PATH"))
-		return err
-	})
+	testtool.Run(m)
 }
 
 // turns limits how many tests run at once, so that none of them misses a deadline of the program.
 type turns chan struct{}
 
-var (
-	worldTurns = make(turns, 3*runtime.GOMAXPROCS(0))
-	// A script waits about fifteen times as long as it computes.
-	scriptTurns = make(turns, 16*runtime.GOMAXPROCS(0))
-)
+var worldTurns = make(turns, 3*runtime.GOMAXPROCS(0))
 
 // take waits for a free turn.
 func (t turns) take() (done func()) {
@@ -54,27 +59,11 @@ func (t turns) take() (done func()) {
 	return func() { <-t }
 }
 
-// wired returns the program as main wires it, without streams.
-func wired() *cli.App {
+// newApp returns the program for a run in this process, without input or signals. The caller sets its output streams.
+func newApp(transport http.RoundTripper) *cli.App {
 	return &cli.App{
+		Env:     program.Env(transport),
+		Stdin:   strings.NewReader(""),
 		Signals: func() (<-chan os.Signal, func()) { return nil, func() {} },
-		Env: workspace.Env{
-			Getenv: os.Getenv,
-			Clock:  deploy.WallClock(),
-			OpenStore: func(dir string, o workspace.StoreOptions) (workspace.Store, error) {
-				return store.Open(dir, store.Options{Create: o.Create, ReadOnly: o.ReadOnly,
-					Log: func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) }})
-			},
-			Discover: store.Discover,
-			Types: workspace.Types{Lookup: providers.Lookup, Slow: providers.Slow, Wait: providers.Wait,
-				Names: providers.Names, Native: providers.Native, Refused: providers.Refused, Actions: providers.Actions},
-			OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
-				return providers.Open(ctx, providers.Config{Region: c.Region, Profile: c.Profile, Machine: c.Machine,
-					MinWindow: c.MinWindow, Pace: c.Pace}, types)
-			},
-			MachineID: store.MachineID,
-			Owner:     store.Owner,
-			Alive:     store.Alive,
-		},
 	}
 }

@@ -28,7 +28,7 @@ func TestARecoveryIsDecidedByName(t *testing.T) {
     Metadata: {"aws:cdk:path": App/Web/Api/Resource}`
 	w := newWorld(t).enter()
 	file := w.file("app.yaml", template)
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
 	w.answering("yes", 3, "deploy", file, "--strict")
 	w.answering("", 0, "recover", "app", "--decide", "Web/Api=reclaim")
 	w.answering("", 0, "plan", file, "--detailed-exitcode")

@@ -28,7 +28,7 @@ func (w *world) litter() {
 	w.t.Helper()
 	w.file("api.yaml", oneApi)
 	for _, stack := range []string{"half", "lost"} {
-		w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
+		w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
 		w.exits(3, "deploy", "api.yaml", "--stack", stack, "--yes", "--scope", scope, "--strict")
 	}
 	w.exits(0, "recover", "lost", "--decide", "Api=abandon", "--scope", scope)
@@ -104,7 +104,7 @@ func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	w := newWorld(t)
 	s := w.terminal(200, 50)
 	w.file("api.yaml", oneApi)
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
 	w.exits(3, "deploy", "api.yaml", "--yes", "--scope", scope, "--strict")
 	w.exits(0, "recover", "api", "--decide", "Api=abandon", "--scope", scope)
 	s.command("reclaim --region us-east-1")

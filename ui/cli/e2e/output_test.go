@@ -60,9 +60,9 @@ func TestTextFromOutsideNeverReachesATerminalRaw(t *testing.T) {
 	text := strings.Replace(string(b), "Description: Runs the checkout's code", "Description: "+quoted, 1)
 	text = strings.Replace(text, "CHECKOUT_URL", "HOSTILE=\u202e", 1)
 	w.file("checkout.yaml", text)
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered, Then: []awssim.Action{
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered, Then: []awssim.Action{
 		{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": groups}, Tags: map[string]string{"team": hostile, "x\x1b[5m": "y"}}}})
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Refused, Code: "BadRequestException", Status: 400, Message: hostile})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Refused, Code: "BadRequestException", Status: 400, Message: hostile})
 	calls := [][]string{
 		{"validate", "checkout.yaml"}, {"plan", "checkout.yaml"}, {"show", "--all"},
 		{"deploy", "checkout.yaml", "--yes", "--scope", scope, "--strict"},

@@ -44,7 +44,7 @@ func (w *world) threeUnderWay(operation string, args ...string) (p *process, rel
 
 // targets returns what the calls of an operation were about, in the order of their arrival.
 func (w *world) targets(operation string) (targets []string) {
-	for _, r := range w.Log() {
+	for _, r := range w.sim.Log() {
 		if r.Operation == operation {
 			targets = append(targets, r.Target)
 		}
@@ -147,7 +147,7 @@ func TestAFailedStackStartsNoOtherAndLetsThoseUnderWayFinish(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.fourStacks()
-	w.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Denied})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Denied})
 	w.file("out/B.json", `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup"}}}`)
 	release := w.stall("CreateRole")
 	p := w.start(append(deployFour, "--json")...)

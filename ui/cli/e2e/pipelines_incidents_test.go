@@ -71,7 +71,7 @@ func (p *teamProject) deleteUnproven() {
 		route = `"Home": {"Type": "AWS::ApiGatewayV2::Route", "Properties": {"ApiId": {"Ref": "Http"}, "RouteKey": "GET /"}}`
 		kept  = `"Kept": {"Type": "AWS::Logs::LogGroup", "DeletionPolicy": "Retain", "Properties": {"LogGroupName": "kept"}}`
 	)
-	p.AddFault(awssim.Fault{Operation: "CreateRoute", Kind: awssim.ErrorAfterExecute})
+	p.sim.AddFault(awssim.Fault{Operation: "CreateRoute", Kind: awssim.ErrorAfterExecute})
 	p.commitResources(api, route, kept)
 	p.setUp()
 	p.planAndDeploy(0, nil)
@@ -212,15 +212,15 @@ func logGroupJSON(id, name string, days int) string {
 }
 
 func (p *teamProject) byHand(operation string, params map[string]any) {
-	must(p.t, p.Do(awssim.Action{Op: operation, Params: params}))
+	must(p.t, p.sim.Do(awssim.Action{Op: operation, Params: params}))
 }
 
 func (p *teamProject) hasRetention(name string, days int) {
 	p.t.Helper()
-	for _, group := range p.State().LogGroups {
+	for _, group := range p.sim.State().LogGroups {
 		if group.Name == name && group.RetentionInDays == days {
 			return
 		}
 	}
-	p.t.Fatalf("no log group %s keeps its events for %d days: %+v", name, days, p.State().LogGroups)
+	p.t.Fatalf("no log group %s keeps its events for %d days: %+v", name, days, p.sim.State().LogGroups)
 }

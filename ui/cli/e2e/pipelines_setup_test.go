@@ -70,7 +70,7 @@ func (p *teamProject) deploySAM() {
 	write(p.t, p.repository, "template.yaml", source)
 	write(p.t, p.repository, "samconfig.toml", "version = 0.1\n[live.deploy.parameters]\nstack_name = \"notes\"\n")
 	p.standIn("sam", `[ "$*" = "build --config-env=live" ] && mkdir -p .aws-sam/build && cp -R template.yaml src .aws-sam/build`)
-	p.AddMacro(awssim.SAM, awssim.Recorded(p.file("expanded", expanded)))
+	p.sim.AddMacro(awssim.SAM, awssim.Recorded(p.file("expanded", expanded)))
 	p.laptop.exits(0, "policy", "--config-env", "live", "--transform")
 	p.setUp("--config-env", "live", "--transform")
 	if exists(filepath.Join(p.repository, ".reclaim")) {
@@ -198,7 +198,7 @@ func (p *teamProject) deploySetup(template pipeline.File) {
 		p.byHand("ExecuteChangeSet", params)
 		p.until("the setup stack is updated", func() bool {
 			p.byHand("DescribeStacks", params)
-			return !slices.ContainsFunc(p.State().Resources, func(r *awssim.Resource) bool { return r.Parts["Executing"] != nil })
+			return !slices.ContainsFunc(p.sim.State().Resources, func(r *awssim.Resource) bool { return r.Parts["Executing"] != nil })
 		})
 	}
 }

@@ -130,7 +130,7 @@ func (p *teamProject) selectAndFail() {
 	p.setUp("Da*", "Edge", "--scope", scope+",123456789012/us-east-1")
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
-	if groups := len(p.State().LogGroups); groups != 2 {
+	if groups := len(p.sim.State().LogGroups); groups != 2 {
 		p.t.Fatalf("the account has %d log groups, want one in each region", groups)
 	}
 
@@ -138,7 +138,7 @@ func (p *teamProject) selectAndFail() {
 		`, "Bad": {"Type": "AWS::Logs::LogGroup", "DependsOn": "Logs", "Properties": {"KmsKeyId": "nonsense"}}}}`)
 	p.job(0, "plan", trigger{})
 	p.job(1, "deploy", trigger{})
-	for _, group := range p.State().LogGroups {
+	for _, group := range p.sim.State().LogGroups {
 		if group.Tags["release"] != "" {
 			p.t.Errorf("the failed release's update was not rolled back: %v", group.Tags)
 		}
@@ -261,7 +261,7 @@ func (w *world) newRepository(system, name, branch string) *teamProject {
 	// The archive has a link in place of the program, which would take seconds to compress.
 	dist := t.TempDir()
 	archive := filepath.Join(dist, "release.tar.gz")
-	must(t, os.Symlink(program, filepath.Join(dist, "reclaim")))
+	must(t, os.Symlink(builtProgram(t), filepath.Join(dist, "reclaim")))
 	must(t, exec.Command("tar", "-czf", archive, "-C", dist, "reclaim").Run())
 	p.releaseURL = "file://" + archive
 	p.release = fmt.Sprintf("%x", sha256.Sum256([]byte(p.read(archive))))
@@ -294,7 +294,7 @@ func (p *teamProject) job(exit int, name string, on trigger) string {
 
 func (p *teamProject) hasTables(want int) {
 	p.t.Helper()
-	if got := len(p.State().Tables); got != want {
+	if got := len(p.sim.State().Tables); got != want {
 		p.t.Fatalf("the account has %d tables, want %d", got, want)
 	}
 }
@@ -306,7 +306,7 @@ func (p *teamProject) forecast() {
 	block, _, _ = strings.Cut(block, "```")
 	must(p.t, os.MkdirAll(filepath.Join(p.repository, filepath.Dir(file)), 0o700))
 	write(p.t, p.repository, file, block)
-	must(p.t, p.BuildStack("Data", nil, strings.ReplaceAll(withTable, "PREFIX", "shop")))
+	must(p.t, p.sim.BuildStack("Data", nil, strings.ReplaceAll(withTable, "PREFIX", "shop")))
 	p.job(0, "review", trigger{request: "7"})
 	p.commit(withoutTable)
 	p.job(4, "review", trigger{request: "7"})
@@ -330,7 +330,7 @@ type runner struct {
 }
 
 func (p *teamProject) newRunner() *runner {
-	path := slices.DeleteFunc(filepath.SplitList(os.Getenv("PATH")), func(dir string) bool { return dir == filepath.Dir(program) })
+	path := slices.DeleteFunc(filepath.SplitList(os.Getenv("PATH")), func(dir string) bool { return dir == filepath.Dir(builtProgram(p.t)) })
 	return &runner{teamProject: p, workspace: p.t.TempDir(), variables: map[string]string{
 		"CI": "true", "HOME": p.t.TempDir(), "TMPDIR": p.t.TempDir(), "PATH": p.standIns + ":" + strings.Join(path, ":"),
 		"AWS_ENDPOINT_URL": p.front.URL, "AWS_EC2_METADATA_DISABLED": "true",

@@ -9,9 +9,9 @@ import (
 // succeedsUnder runs a command with only the permissions of a policy, and checks that no call was denied.
 func (w *world) succeedsUnder(policy string, args ...string) {
 	w.t.Helper()
-	w.Restrict(policy)
+	w.sim.Restrict(policy)
 	w.exits(0, args...)
-	if lacking := w.Lacking(); len(lacking) > 0 {
+	if lacking := w.sim.Lacking(); len(lacking) > 0 {
 		w.t.Errorf("%v lacked %q", args, lacking)
 	}
 }
@@ -35,7 +35,7 @@ Outputs:
 	w.succeedsUnder(deployer, slices.Concat([]string{"deploy", "app.yaml"}, consent)...)
 	w.succeedsUnder(planner, "plan", "app.yaml")
 	w.exits(1, "plan", "app.yaml", "--parameters", "BootstrapVersion=/payroll")
-	if lacking := w.Lacking(); len(lacking) != 1 || !strings.HasSuffix(lacking[0], ":parameter/payroll") {
+	if lacking := w.sim.Lacking(); len(lacking) != 1 || !strings.HasSuffix(lacking[0], ":parameter/payroll") {
 		t.Errorf("reading another parameter lacked %q", lacking)
 	}
 }
@@ -57,8 +57,8 @@ func TestThePrintedPoliciesAreEnoughForATeamStore(t *testing.T) {
 	w.succeedsUnder(deployer, slices.Concat([]string{"deploy", "ci.plan"}, consent)...)
 	w.succeedsUnder(deployer, slices.Concat([]string{"destroy", "app", "--allow-delete", "Role"}, consent)...)
 
-	w.Restrict(planner)
-	if r := w.run(slices.Concat([]string{"deploy", "app.yaml"}, consent)...); r.code == 0 || len(w.State().Roles) > 0 {
+	w.sim.Restrict(planner)
+	if r := w.run(slices.Concat([]string{"deploy", "app.yaml"}, consent)...); r.code == 0 || len(w.sim.State().Roles) > 0 {
 		t.Errorf("the planner's policy let a deploy through:\n%s", r.stdout)
 	}
 }

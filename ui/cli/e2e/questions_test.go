@@ -19,11 +19,11 @@ func (w *world) answering(typed string, exit int, args ...string) {
 func TestRecoverTakesOverAnEnteredIDOnlyOnceItIsConfirmed(t *testing.T) {
 	w := newWorld(t).enter()
 	file := w.file("api.yaml", "Resources: {Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}}")
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	w.answering("yes", 3, "deploy", file, "--strict")
-	must(t, w.cloud.Do(awssim.Action{Op: "CreateApi", Params: map[string]any{"name": "shop", "protocolType": "HTTP"},
+	must(t, w.sim.Do(awssim.Action{Op: "CreateApi", Params: map[string]any{"name": "shop", "protocolType": "HTTP"},
 		Tags: map[string]string{"reclaim:store": "other"}}))
-	id, before := w.cloud.State().Apis[0].ID, w.changes()
+	id, before := w.sim.State().Apis[0].ID, w.changes()
 	w.answering("enter-id "+id+" take-over no", 3, "recover", "api")
 	w.answering("", 1, "recover", "api", "--decide", "Api=enter-id")
 	if w.changes() != before {
@@ -62,7 +62,7 @@ func TestASavedTakeOverNeedsMoreThanYes(t *testing.T) {
 func TestAPlanAsksOnceBeforeItExpandsMacros(t *testing.T) {
 	w := newWorld(t).enter()
 	t.Chdir(w.dir) // reclaim.yaml is written here
-	w.cloud.AddMacro("Logs", awssim.Recorded(w.file("result", "Resources: {Logs: {Type: AWS::Logs::LogGroup}}")))
+	w.sim.AddMacro("Logs", awssim.Recorded(w.file("result", "Resources: {Logs: {Type: AWS::Logs::LogGroup}}")))
 	file := w.file("app.yaml", "Transform: Logs")
 	if w.answering("no", 1, "plan", file); w.changes() > 0 {
 		t.Fatal("a change was sent without consent")

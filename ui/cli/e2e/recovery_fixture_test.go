@@ -23,17 +23,17 @@ func (w *world) crash() (made, copied string) {
 	w.example("checkout.yaml")
 	w.late("CreateRole", time.Hour)
 	w.late("CreateApi", time.Hour)
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: time.Hour, Then: []awssim.Action{
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: time.Hour, Then: []awssim.Action{
 		{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": groups}, Tags: map[string]string{"team": "search"}}}})
 	p := w.start("deploy", "checkout.yaml", "--yes", "--scope", scope)
 	w.until("all three creates have arrived", func() bool {
-		return w.sent("CreateRole") == 1 && w.sent("CreateApi") == 1 && w.sent("CreateLogGroup") == 1 && len(w.cloud.State().Apis) == 1
+		return w.sent("CreateRole") == 1 && w.sent("CreateApi") == 1 && w.sent("CreateLogGroup") == 1 && len(w.sim.State().Apis) == 1
 	})
 	p.kill()
-	w.cloud.ClearFaults()
-	api := w.cloud.State().Apis[0]
-	must(w.t, w.cloud.Do(awssim.Action{Op: "CreateApi", Tags: api.Tags, Params: map[string]any{"name": "checkout", "protocolType": "HTTP"}}))
-	for _, a := range w.cloud.State().Apis {
+	w.sim.ClearFaults()
+	api := w.sim.State().Apis[0]
+	must(w.t, w.sim.Do(awssim.Action{Op: "CreateApi", Tags: api.Tags, Params: map[string]any{"name": "checkout", "protocolType": "HTTP"}}))
+	for _, a := range w.sim.State().Apis {
 		if a.ID != api.ID {
 			copied = a.ID
 		}
@@ -63,7 +63,7 @@ func (w *world) nonces() map[string]string {
 // recovered asks the cloud and the store what became of the three records.
 func (w *world) recovered(nonces map[string]string, made, copied, choice string) {
 	w.t.Helper()
-	state := w.cloud.State()
+	state := w.sim.State()
 	if w.sent("CreateRole") != 1 || len(state.Roles) != 1 {
 		w.t.Errorf("%d CreateRole were sent and there are %d roles, want one of each", w.sent("CreateRole"), len(state.Roles))
 	}
@@ -82,7 +82,7 @@ func (w *world) recovered(nonces map[string]string, made, copied, choice string)
 		w.t.Errorf("%d CreateApi were sent and the APIs are %q, want 1 and %q", w.sent("CreateApi"), ids, want)
 	}
 	touched := map[string]int{}
-	for _, r := range w.cloud.Log() {
+	for _, r := range w.sim.Log() {
 		if r.Changing && strings.Contains(r.Target+fmt.Sprint(r.Params), copied) {
 			touched["the copy of the API: "+r.Operation]++
 		}
@@ -106,7 +106,7 @@ func (w *world) recovered(nonces map[string]string, made, copied, choice string)
 // group asks the cloud what became of the stranger's log group.
 func (w *world) group(choice string) {
 	w.t.Helper()
-	list := w.cloud.State().LogGroups
+	list := w.sim.State().LogGroups
 	if len(list) != 1 {
 		w.t.Fatalf("there are %d log groups, want the stranger's", len(list))
 	}

@@ -43,7 +43,7 @@ func TestEventsAreAsTheReferenceSays(t *testing.T) {
 	must(t, err)
 	w := newWorld(t)
 	w.file("api.yaml", "Resources:\n  Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: api, ProtocolType: HTTP}}\n")
-	w.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
 	w.exits(0, "deploy", "api.yaml", "--yes", "--scope", scope, "--events", "events.ndjson")
 	events, err := os.ReadFile(w.path("events.ndjson"))
 	must(t, err)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"syscall"
+	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
@@ -25,10 +26,10 @@ func useCloud(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Check(err)
 		scaled, err := awssim.New(awssim.Config{ID: "sim-script", Scale: scale})
 		ts.Check(err)
-		cloudOf(ts).Close()
-		cloudOf(ts).Server = scaled
+		cloudOf(ts).sim.Close()
+		cloudOf(ts).sim = scaled
 	}
-	cloudOf(ts).AddMacro(awssim.SAM, awssim.Recorded(ts.MkAbs("expanded.json")))
+	cloudOf(ts).sim.AddMacro(awssim.SAM, awssim.Recorded(ts.MkAbs("expanded.json")))
 	cloudOf(ts).export(ts.Setenv)
 }
 
@@ -36,22 +37,34 @@ func useCloud(ts *testscript.TestScript, _ bool, args []string) {
 func addFault(ts *testscript.TestScript, _ bool, args []string) {
 	var f awssim.Fault
 	ts.Check(json.Unmarshal([]byte(args[0]), &f))
-	cloudOf(ts).AddFault(f)
+	cloudOf(ts).sim.AddFault(f)
 }
 
 // faultless clears all faults.
-func dropFaults(ts *testscript.TestScript, _ bool, _ []string) { cloudOf(ts).ClearFaults() }
+func dropFaults(ts *testscript.TestScript, _ bool, _ []string) { cloudOf(ts).sim.ClearFaults() }
 
 // action JSON has a stranger do something in the simulated cloud.
 func strangerActs(ts *testscript.TestScript, _ bool, args []string) {
 	var a awssim.Action
 	ts.Check(json.Unmarshal([]byte(args[0]), &a))
-	ts.Check(cloudOf(ts).Do(a))
+	ts.Check(cloudOf(ts).sim.Do(a))
+}
+
+// cloud prints the state of the simulated cloud as JSON.
+func printCloud(ts *testscript.TestScript, _ bool, _ []string) {
+	ts.Check(json.NewEncoder(ts.Stdout()).Encode(cloudOf(ts).sim.State()))
+}
+
+// waits DURATION lets time pass, which costs nothing on the simulated clock.
+func waits(ts *testscript.TestScript, _ bool, args []string) {
+	duration, err := time.ParseDuration(args[0])
+	ts.Check(err)
+	time.Sleep(duration)
 }
 
 // serves NAME REGEXP checks what the alias or REST API stage of that name serves: the JSON of what its snapshot has copied.
 func serves(ts *testscript.TestScript, neg bool, args []string) {
-	state := cloudOf(ts).State()
+	state := cloudOf(ts).sim.State()
 	for _, entry := range state.Resources {
 		snapshot := state.ServedBy(entry)
 		if snapshot == nil || (entry.Model["Name"] != args[0] && entry.Model["StageName"] != args[0]) {
@@ -73,7 +86,7 @@ func awaitStacks(ts *testscript.TestScript, _ bool, _ []string) {
 		hasWork := r.Parts["Executing"] != nil || !r.GoneAt.IsZero()
 		return r.Type == "AWS::CloudFormation::Stack" && hasWork
 	}
-	if !eventually(func() bool { return !slices.ContainsFunc(cloudOf(ts).State().Resources, isBusy) }) {
+	if !eventually(func() bool { return !slices.ContainsFunc(cloudOf(ts).sim.State().Resources, isBusy) }) {
 		ts.Fatalf("a stack of CloudFormation stays in progress")
 	}
 }

@@ -167,7 +167,7 @@ func newSecretWorld(t *testing.T, team bool) *secretWorld {
 		w.env = append(w.env, "RECLAIM_STORE=file://"+w.path("bucket"), "XDG_CACHE_HOME=")
 		w.says(0, "store", "init", "--yes")
 	}
-	w.AddMacro("Copy", func(template string, parameters map[string]string) (string, error) {
+	w.sim.AddMacro("Copy", func(template string, parameters map[string]string) (string, error) {
 		return strings.NewReplacer("PLACE", parameters["Macro"], `"Transform"`, `"Description"`).Replace(template), nil
 	})
 	return w
@@ -179,12 +179,12 @@ func (w *secretWorld) secret(way string) string { return canary + way + w.releas
 func (w *secretWorld) plant(release string) {
 	w.release = release
 	for name, text := range map[string]string{"whole": w.secret("whole"), "members": `{"key": "` + w.secret("member") + `"}`} {
-		must(w.t, w.Do(awssim.Action{Op: "CreateSecret", Params: map[string]any{"Name": name + release, "SecretString": text}}))
+		must(w.t, w.sim.Do(awssim.Action{Op: "CreateSecret", Params: map[string]any{"Name": name + release, "SecretString": text}}))
 	}
 	secure := map[string]any{"Name": "/secure" + release, "Type": "SecureString", "Value": w.secret("secure")}
-	must(w.t, w.Do(awssim.Action{Op: "PutParameter", Params: secure}))
+	must(w.t, w.sim.Do(awssim.Action{Op: "PutParameter", Params: secure}))
 	answer := w.secret("answer")
-	w.HandleCustomResources(func(r *awssim.CustomRequest) {
+	w.sim.HandleCustomResources(func(r *awssim.CustomRequest) {
 		r.Answer(map[string]any{"NoEcho": true, "Data": map[string]any{"Token": answer}})
 	})
 
@@ -213,13 +213,13 @@ func (w *secretWorld) says(exit int, args ...string) result {
 // changes is says for a command that needs consent and reports events.
 func (w *secretWorld) changes(exit int, args ...string) result {
 	w.t.Helper()
-	events := fmt.Sprintf("events-%d.ndjson", len(w.Log()))
+	events := fmt.Sprintf("events-%d.ndjson", len(w.sim.Log()))
 	return w.says(exit, slices.Concat(args, consent, []string{"--events", events})...)
 }
 
 func (w *secretWorld) failsAndQuotes() {
 	quote := w.secret("project") + " and " + w.secret("file") + " are not allowed"
-	w.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument", Message: quote})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument", Message: quote})
 	wants(w.t, "the failure", w.changes(1, w.app("deploy")...).stdout, "are not allowed")
 }
 
@@ -231,7 +231,7 @@ func (w *secretWorld) isKilledAndRecovered() {
 	w.until("the role is created", func() bool { return w.sent("CreateRole") > refused })
 	p.kill()
 	w.search("the output of the killed deploy", []byte(p.stdout.String()+p.stderr.String()))
-	w.ClearFaults()
+	w.sim.ClearFaults()
 	w.says(0, "orphans", "--json")
 	w.says(3, "recover", "app", "--json")
 	w.changes(0, "recover", "app", "--take-lock", w.status().Lock.Execution)
@@ -250,7 +250,7 @@ func (w *secretWorld) deploys() {
 	w.changes(0, w.app("deploy", "--allow-replace", "Pager")...)
 	w.changes(0, "deploy", "in/macro.json", "--transform")
 	var sent bytes.Buffer
-	for _, r := range w.Log() {
+	for _, r := range w.sim.Log() {
 		if r.Changing {
 			must(w.t, json.NewEncoder(&sent).Encode(r.Params))
 		}
@@ -265,8 +265,8 @@ func (w *secretWorld) deploys() {
 // isChangedByHand sets a secret that no template has, beside one that differs from the template's.
 func (w *secretWorld) isChangedByHand() {
 	variables := map[string]any{"Variables": map[string]any{"KEY": w.secret("changed"), "THEIRS": w.secret("theirs")}}
-	params := map[string]any{"FunctionName": w.State().Functions[0].Name, "Environment": variables}
-	must(w.t, w.Do(awssim.Action{Op: "UpdateFunctionConfiguration", Params: params}))
+	params := map[string]any{"FunctionName": w.sim.State().Functions[0].Name, "Environment": variables}
+	must(w.t, w.sim.Do(awssim.Action{Op: "UpdateFunctionConfiguration", Params: params}))
 	w.says(2, w.app("plan", "--detailed-exitcode", "--out", "drifted.plan")...)
 }
 

@@ -33,7 +33,7 @@ func TestAStoreThatCannotBeWrittenStopsTheRun(t *testing.T) {
 			path := w.emergency(r, form)
 			b, err := os.ReadFile(path)
 			must(t, err)
-			role := w.cloud.State().Roles[0]
+			role := w.sim.State().Roles[0]
 			wants(t, "the emergency file", string(b), role.Name, role.ID, role.Tags["reclaim:nonce"], role.Tags["reclaim:store"])
 			if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
 				t.Errorf("the emergency file's mode is %v, %v; want 0600", info.Mode(), err)
@@ -69,7 +69,7 @@ func restoreStore(db string) error { return errors.Join(os.Remove(db), os.Rename
 // before counts the requests of an operation that came before the first of another.
 func (w *world) before(operation, first string) int {
 	n := 0
-	for _, r := range w.cloud.Log() {
+	for _, r := range w.sim.Log() {
 		switch r.Operation {
 		case first:
 			return n

@@ -86,10 +86,10 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 // recoverByKeys kills a deploy in three creates, answers for each, and asks the cloud what came of it.
 func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 	made, copied := w.crash()
-	nonces, heard := w.nonces(), len(w.cloud.Log())
+	nonces, heard := w.nonces(), len(w.sim.Log())
 	s.command("reclaim")
 	s.shows("deploy died", "3 uncertain")
-	if log := w.cloud.Log(); len(log) != heard {
+	if log := w.sim.Log(); len(log) != heard {
 		w.t.Errorf("the first screen asked the cloud: %+v", log[heard:])
 	}
 	if strings.Contains(s.key("Enter", "2 need you", "the second"), "1 "+made) { // both may be from the same second
@@ -158,7 +158,7 @@ func TestStoryClearEightOrphans(t *testing.T) {
 			numbered(5, "File#: {Type: Std::FS::File, DeletionPolicy: Retain, Properties: {Path: ./gone/f#, Content: x}}"))
 		w.deployed("auth.yaml", keep)
 		for _, op := range []string{"DeleteLogGroup", "CreateLogGroup"} {
-			must(w.t, w.cloud.Do(awssim.Action{Op: op, Params: map[string]any{"logGroupName": "/auth1"}}))
+			must(w.t, w.sim.Do(awssim.Action{Op: op, Params: map[string]any{"logGroupName": "/auth1"}}))
 		}
 		must(w.t, os.RemoveAll(w.path("gone")))
 

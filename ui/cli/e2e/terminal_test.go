@@ -32,8 +32,8 @@ func atTerminal(dir, ci string, lines []string, args ...string) (code int, out, 
 
 // inDir returns the program in a folder, with its output captured.
 func inDir(dir string) (a *cli.App, stdout, stderr *strings.Builder) {
-	a, stdout, stderr = wired(), &strings.Builder{}, &strings.Builder{}
-	a.Stdout, a.Stderr, a.Stdin = stdout, stderr, strings.NewReader("")
+	a, stdout, stderr = newApp(nil), &strings.Builder{}, &strings.Builder{}
+	a.Stdout, a.Stderr = stdout, stderr
 	a.Terminal = cli.Terminal{}
 	a.Getwd = func() (string, error) { return dir, nil }
 	a.Getenv = withCI("")
@@ -120,7 +120,7 @@ func TestYesAtATerminalAsksNothing(t *testing.T) {
 func uncertain(t *testing.T) *world {
 	t.Helper()
 	w := newWorld(t).enter()
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
 	if code, out, q := person(t, w.dir, nil, "deploy", w.file("api.yaml", oneApi), "--yes", "--strict"); code != 3 {
 		t.Fatalf("exit %d, want 3\n%s\n%s", code, out, q)
 	}
@@ -265,7 +265,7 @@ func TestSomeOfSeveralChangesAreApprovedByTheirIDs(t *testing.T) {
 func TestADecisionToDeleteAsksAboutDataLoss(t *testing.T) {
 	w := newWorld(t).enter()
 	w.file("logs.yaml", "Resources:\n  Logs:\n    Type: AWS::Logs::LogGroup\n    Properties: {LogGroupName: /orders}\n")
-	w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered})
 	w.exits(3, "deploy", "logs.yaml", "--yes", "--scope", scope, "--strict")
 	code, _, questions := person(t, w.dir, []string{"delete", "/orders", "", "yes"}, "recover", "logs")
 	if code != 3 || w.sent("DeleteLogGroup") != 0 || !strings.Contains(questions, "type Logs") {

@@ -46,7 +46,7 @@ func TestATraceHasEveryCallThatTheCloudGot(t *testing.T) {
 	for _, line := range lines {
 		byID[line.RequestID] = line
 	}
-	for _, got := range w.cloud.Log() {
+	for _, got := range w.sim.Log() {
 		line := byID[got.RequestID]
 		if line.Operation != got.Operation || line.Status != got.Status || !strings.HasPrefix(got.UserAgent, "reclaim") {
 			t.Errorf("%s by %s has the line %+v", got.Operation, got.UserAgent, line)
@@ -108,7 +108,7 @@ func TestATraceHasNoSecretCredentialOrSignedURL(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
 	const key = "CANARYparameter"
-	must(t, w.cloud.Do(awssim.Action{Op: "CreateSecret", Params: map[string]any{"Name": "pager", "SecretString": "CANARYmanager"}}))
+	must(t, w.sim.Do(awssim.Action{Op: "CreateSecret", Params: map[string]any{"Name": "pager", "SecretString": "CANARYmanager"}}))
 	w.file("s.yaml", plantedSecrets)
 	w.env = append(w.env, "RECLAIM_TRACE=calls.ndjson", "AWS_ACCESS_KEY_ID=CANARYid", "AWS_SECRET_ACCESS_KEY=CANARYkey", "AWS_SESSION_TOKEN=CANARYtoken")
 	w.exits(0, append([]string{"deploy", "s.yaml", "--parameters", "Key=" + key}, consent...)...)

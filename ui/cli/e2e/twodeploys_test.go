@@ -42,7 +42,7 @@ func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
 		t.Errorf("two who took one lock at once exit %v, want one 0 and one 5\n%s\n%s", codes, one.stderr.String(), other.stderr.String())
 	}
 	w.exits(0, deploy...)
-	s := w.cloud.State()
+	s := w.sim.State()
 	if w.sent("CreateRole") != 1 || len(s.Roles) != 1 || len(s.Apis) != 1 || len(s.LogGroups) != 1 {
 		t.Errorf("CreateRole was sent %d times; the cloud holds %d roles, %d APIs and %d log groups, want one of each", w.sent("CreateRole"),
 			len(s.Roles), len(s.Apis), len(s.LogGroups))

@@ -45,14 +45,22 @@ func newWorld(t *testing.T) *world {
 // newSlowWorld is for tests that mostly wait, such as for the 30 s deadline of a dead run's call. They all start at once.
 func newSlowWorld(t *testing.T) *world {
 	t.Helper()
-	if testing.Short() && !racing {
-		t.Skip("-short runs only the scripts. make test-full runs this")
+	if !testtool.Racing {
+		testtool.Long(t)
 	}
-	cloud, err := startCloud("sim-e2e")
+	return newShortWorld(t)
+}
+
+// newShortWorld is for the few tests that also run under -short.
+func newShortWorld(t *testing.T) *world {
+	t.Helper()
+	cloud, err := newCloud("sim-e2e")
 	must(t, err)
 	w := &world{t: t, dir: t.TempDir(), cloud: cloud}
+	cloud.listen()
 	t.Cleanup(cloud.stop)
 	must(t, os.Mkdir(w.path("tmp"), 0o700))
+	builtProgram(t) // It must be on PATH before the environment is copied.
 	w.env = append(cleanEnv(w.dir), "TMPDIR="+w.path("tmp"))
 	cloud.export(func(name, value string) { w.env = append(w.env, name+"="+value) })
 	return w
@@ -93,7 +101,7 @@ func (w *world) path(name string) string { return filepath.Join(w.dir, name) }
 
 // late makes the cloud execute an operation at once and answer it only after so long.
 func (w *world) late(operation string, after time.Duration) {
-	w.cloud.AddFault(awssim.Fault{Operation: operation, Kind: awssim.AnsweredLate, Delay: after})
+	w.sim.AddFault(awssim.Fault{Operation: operation, Kind: awssim.AnsweredLate, Delay: after})
 }
 
 type process struct {
@@ -123,7 +131,7 @@ func (o *output) String() string {
 }
 
 // start starts the program without a terminal.
-func (w *world) start(args ...string) *process { return w.startAs(program, args...) }
+func (w *world) start(args ...string) *process { return w.startAs(builtProgram(w.t), args...) }
 
 func (w *world) startAs(name string, args ...string) *process {
 	w.t.Helper()
