@@ -17,6 +17,7 @@
 //   - failed-release has a deploy that published a function's version and then failed at the alias.
 //   - requests has an ECS service whose create failed, and one whose update was killed.
 //   - incidents has an ECS service whose update failed, and a stack whose rollback kept a queue and exited 4.
+//   - pending has a saved plan that keeps drift, and one that waits for a delete which AWS has accepted.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.
