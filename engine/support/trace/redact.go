@@ -71,6 +71,9 @@ func (f *filter) addContent(line *callLine, c Call) {
 	if secretBearing().MatchString(c.Operation) || secretBearing().MatchString(typ) {
 		line.Request = leftOut
 		line.Answer = leftOut
+		if c.Operation == "DescribeChangeSet" && !c.Answer.IsNil() {
+			line.Answer = summarizeChangeSet(c.Answer.Fields())
+		}
 		return
 	}
 	if c.Message != "" {

@@ -90,6 +90,18 @@ func TestBesideASecretOnlyTheStacksOpenTextsAreWritten(t *testing.T) {
 	}
 }
 
+// S32
+func TestAChangeSetIsWrittenWithoutItsFreeText(t *testing.T) {
+	line := written(withoutSecrets, Call{Operation: "DescribeChangeSet", Message: "canary", Answer: parse(t, `{
+		"Status": "FAILED", "StatusReason": "canary", "Parameters": [{"ParameterValue": "canary"}],
+		"Changes": [{"ResourceChange": {"Action": "Modify", "LogicalResourceId": "Table", "Replacement": "True",
+			"PhysicalResourceId": "canary", "Details": [{"Target": {"AfterValue": "canary"}}]}}]}`)})
+	const want = `{"Status":"FAILED","Changes":[{"Action":"Modify","LogicalResourceId":"Table","Replacement":"True"}]}`
+	if !strings.Contains(line, want) || strings.Contains(line, "canary") {
+		t.Errorf("the trace has %s", line)
+	}
+}
+
 type fullDisk struct{}
 
 var errFull = errors.New("no space left")
