@@ -7,12 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 
 	"reclaim/engine/input/template"
-	shell "reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/providers"
 )
 
@@ -20,6 +21,23 @@ import (
 const realCloud = "aws"
 
 var scopeShape = regexp.MustCompile(`^([0-9]{12})/([a-z0-9-]+)$`)
+
+// publicAPI matches the resource types and the SAM events that create an API Gateway endpoint.
+var publicAPI = regexp.MustCompile(`\b(ApiGateway::RestApi|ApiGatewayV2::Api|(Serverless::|Type: )(Http)?Api)\b`)
+
+// cheapStacks returns the paths in dir that a run on AWS tests by default. None of their resources has a fixed name,
+// and with cheapParameters only two alarms are billed by the hour.
+func cheapStacks(dir string) []string {
+	names := []string{
+		"native/uploads.yaml", "sam/notes.yaml", "typical/invoice-run.yaml", "typical/network.yaml",
+		"typical/parcel-events.json", "typical/weather-api.json", "typical/web-api.yaml", "unproven",
+	}
+	return lists.Map(names, func(name string) string { return filepath.Join(dir, name) })
+}
+
+// cheapParameters has the arguments that a template gets on AWS, by its file name. The network's default would create
+// a NAT gateway.
+var cheapParameters = map[string][]string{"network.yaml": {"--parameters", "WithNat=no"}}
 
 // account is a cloud that is somebody's, and that others use at the same time.
 type account struct {
@@ -35,10 +53,31 @@ func openAccount(scope string) (*account, error) {
 	return &account{id: m[1], region: m[2], prefix: "try-" + strings.ToLower(rand.Text()[:6])}, nil
 }
 
+// anyTaggedType makes providers.Open read the AWS configuration, and selects the tagging API as the inventory.
+const anyTaggedType = "AWS::SQS::Queue"
+
+// verify returns an error unless the credentials belong to the account that the user agreed to. It must precede the
+// first plan, because planning a SAM template creates a change set.
+func (a *account) verify(ctx context.Context) error {
+	cloud, err := providers.Open(ctx, providers.Config{Region: a.region}, []string{anyTaggedType})
+	if err != nil {
+		return err
+	}
+	scope, err := cloud.Verify(ctx)
+	if err != nil {
+		return err
+	}
+	if scope.Account != a.id {
+		return fmt.Errorf("SCOPE is %s/%s, but calls go to %s/%s. Nothing was changed",
+			a.id, a.region, scope.Account, scope.Region)
+	}
+	return nil
+}
+
 func (a *account) open(_ string, n int) (*place, error) {
 	return &place{
 		account: a.id,
-		scope:   a.id + "/" + a.region,
+		region:  a.region,
 		stack:   fmt.Sprintf("%s-%d", a.prefix, n+1),
 	}, nil
 }
@@ -50,6 +89,7 @@ func (*account) left() (map[*place][]string, error) { return nil, nil }
 func (a *account) ask(files []string, in io.Reader, out io.Writer) error {
 	scope := a.id + "/" + a.region
 	fmt.Fprintf(out, "This creates, updates and deletes these in %s, and AWS may charge for them:\n", scope)
+	withAPI := 0
 	for i, file := range files {
 		if isAssembly(file) {
 			return fmt.Errorf("%s is a CDK assembly, whose stacks cannot get names of their own. Nothing was sent", file)
@@ -58,75 +98,30 @@ func (a *account) ask(files []string, in io.Reader, out io.Writer) error {
 		if t == nil {
 			return err
 		}
-		fmt.Fprintf(out, "  stack %s-%d from %s:\n    %s\n", a.prefix, i+1, filepath.Base(file), strings.Join(t.Types(), ", "))
+		text, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		if publicAPI.Match(text) {
+			withAPI++
+		}
+		name := filepath.Base(file)
+		fmt.Fprintf(out, "  stack %s-%d from %s:\n    %s\n", a.prefix, i+1, name, strings.Join(t.Types(), ", "))
+		if args := cheapParameters[name]; args != nil {
+			fmt.Fprintf(out, "    %s leaves out what is billed by the hour.\n", strings.Join(args, " "))
+		}
+	}
+	if withAPI > 0 {
+		fmt.Fprintf(out, "%d of the stacks have a public API, which anyone can call while they exist.\n", withAPI)
 	}
 	fmt.Fprintln(out, "Each stack that can be exported also becomes a CloudFormation stack of that name for a while.")
-	fmt.Fprintf(out, "A function that runs leaves its log group, and local code leaves the bucket reclaim-assets-%s-%s.\n", a.id, a.region)
+	fmt.Fprintf(out, "The functions' log groups stay, and so do the buckets %s.\n", strings.Join(a.buckets(), " and "))
+	fmt.Fprintln(out, "Use an empty account, because the traces of this run can show the account's other resources.")
+	fmt.Fprintln(out, "Ctrl-C stops the run and removes the stacks.")
 	fmt.Fprintf(out, "Type %s to go on: ", scope)
 	typed, _ := bufio.NewReader(in).ReadString('\n') // no answer is not the scope either
 	if strings.TrimSpace(typed) != scope {
 		return errors.New("that is not the scope. Nothing was sent")
 	}
 	return nil
-}
-
-// checkScope stops a life before its first change if the credentials lead elsewhere than the user agreed to.
-func (l *life) checkScope(stack string) error {
-	_, scope, _ := strings.Cut(stack, "@")
-	scope, _, _ = strings.Cut(scope, "+")
-	if l.at.scope != "" && scope != l.at.scope {
-		return fmt.Errorf("SCOPE is %s, but calls go to %s. Nothing was changed", l.at.scope, scope)
-	}
-	return nil
-}
-
-// tidyUp tries to remove the stack of a life that broke in a real account, and notes what the store still has there.
-func (l *life) tidyUp(ctx context.Context, broken bool) {
-	if l.stack == "" {
-		return
-	}
-	if broken && ctx.Err() == nil {
-		if err := errors.Join(l.recover(ctx), l.bringHome(ctx), l.destroy(ctx)); err != nil {
-			l.notes = append(l.notes, "could not be destroyed: "+err.Error())
-		}
-	}
-	if l.away {
-		l.left = append(l.left, "perhaps CloudFormation's stack "+l.at.stack+", with its resources")
-	}
-	ctx = context.WithoutCancel(ctx)
-	if err := errors.Join(l.noteRecords(ctx), l.noteTagged(ctx)); err != nil {
-		l.left = append(l.left, "perhaps more: "+err.Error())
-	}
-}
-
-func (l *life) noteRecords(ctx context.Context) error {
-	a, err := l.reclaim(ctx, "state", "list", l.stack)
-	if err != nil {
-		return err
-	}
-	if a.Exit != 0 {
-		return a
-	}
-	for _, r := range a.Result.Records {
-		l.left = append(l.left, fmt.Sprintf("%s %s %s (%s)", r.Type, r.ID, r.Physical, r.Status))
-	}
-	if len(a.Result.Records) > 0 {
-		l.notes = append(l.notes, "to go on: "+shell.Shell("reclaim", "status", l.stack, "--store", filepath.Join(l.dir, storeDir)))
-	}
-	return nil
-}
-
-// noteTagged asks AWS itself, since the program's records are what is being tested. Its list lags, so an entry is no failure.
-func (l *life) noteTagged(ctx context.Context) error {
-	const anyTaggedType = "AWS::SQS::Queue"
-	_, region, _ := strings.Cut(l.at.scope, "/")
-	cloud, err := providers.Open(ctx, providers.Config{Region: region}, []string{anyTaggedType})
-	if err != nil {
-		return err
-	}
-	tagged, err := cloud.Inventory(ctx, l.stack)(anyTaggedType)
-	for _, object := range tagged {
-		l.notes = append(l.notes, "still in AWS's list of tags, which can lag: "+object.ARN)
-	}
-	return err
 }

@@ -8,7 +8,6 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync"
 	"time"
 
@@ -34,17 +33,16 @@ type place struct {
 	sim     *awssim.Server // nil on other clouds
 
 	// Only in a real account, which has neither url nor key:
-	scope string // that the user agreed to
-	stack string // the name to use
+	region string // that the user agreed to
+	stack  string // the name to use
 }
 
-func (p *place) isReal() bool { return p.scope != "" }
+func (p *place) isReal() bool { return p.region != "" }
 
 // env is the program's environment. For a local cloud it has nothing of the caller's, which could lead to a real account.
 func (p *place) env(home string) []string {
 	if p.isReal() {
-		_, region, _ := strings.Cut(p.scope, "/")
-		return append(os.Environ(), "AWS_REGION="+region)
+		return append(os.Environ(), "AWS_REGION="+p.region)
 	}
 	return []string{
 		"AWS_ENDPOINT_URL=" + p.via,
@@ -73,7 +71,7 @@ func (p *place) patience() time.Duration {
 
 func (o options) openCloud(ctx context.Context, dir string) (cloud, error) {
 	if o.account != nil {
-		return o.account, nil
+		return o.account, o.account.verify(ctx)
 	}
 	switch o.cloud {
 	case "sim":

@@ -27,7 +27,6 @@ func (l *life) deployEdits(ctx context.Context) error {
 	}
 	documents := yaml.NewDecoder(bytes.NewReader(text))
 	for n := 1; ; n++ {
-		l.step = fmt.Sprintf("edit %d", n)
 		var edit yaml.Node
 		err := documents.Decode(&edit)
 		if errors.Is(err, io.EOF) {
@@ -36,6 +35,7 @@ func (l *life) deployEdits(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("read %s: %w", l.file+editsSuffix, err)
 		}
+		l.begin(fmt.Sprintf("edit %d", n))
 		if err := l.deployEdit(ctx, edit.Content[0]); err != nil {
 			return err
 		}

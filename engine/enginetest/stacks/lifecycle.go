@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"math/rand/v2"
 	"path/filepath"
 	"slices"
@@ -29,11 +30,27 @@ type life struct {
 	log      io.Writer
 	dice     *rand.Rand
 	kill     bool
+	out      *log.Logger
+	// abort ends at the second interrupt, and kills the running command.
+	abort context.Context
 
 	step  string // that is under way
 	stack string // as the program names it: orders@123456789012/eu-west-1
 	cut   *cut
-	away  bool // CloudFormation may have the stack
+
+	mayExist bool              // a deploy has started
+	away     bool              // CloudFormation may have the stack
+	exported map[string]string // the physical IDs before the export, by logical ID
+}
+
+// begin records and prints the step that starts.
+func (l *life) begin(step string) {
+	l.step = step
+	l.announce(step)
+}
+
+func (l *life) announce(what string) {
+	l.out.Printf("%s  %-24s %s", time.Now().Format(time.TimeOnly), filepath.Base(l.dir), what)
 }
 
 func (l *life) live(ctx context.Context) error {
@@ -62,6 +79,7 @@ func (l *life) live(ctx context.Context) error {
 	l.cut = &cut{}
 	if l.at.isReal() {
 		l.given = append(l.given, "--stack", l.at.stack)
+		l.given = append(l.given, cheapParameters[filepath.Base(l.file)]...)
 	} else {
 		srv, err := network.Start(l.at.url, func(c *network.Call) { l.cut.carry(c) })
 		if err != nil {
@@ -96,7 +114,10 @@ type step struct {
 // steps runs the steps until one fails. A call that the policy lacks is reported first, since it may be the cause.
 func (l *life) steps(ctx context.Context, steps ...step) error {
 	for _, s := range steps {
-		l.step = s.name
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		l.begin(s.name)
 		err := s.do(ctx)
 		if err := cmp.Or(l.checkPolicy(), err); err != nil {
 			return err
@@ -113,9 +134,6 @@ func (l *life) plan(ctx context.Context) error {
 	}
 	if a.Exit != 0 {
 		return a
-	}
-	if err := l.checkScope(a.Stack); err != nil {
-		return err
 	}
 	l.stack = a.Stack
 	calls := 0
@@ -141,6 +159,7 @@ func (l *life) killedDeploy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	l.mayExist = true
 	if l.kill {
 		l.cut.arm(r.cmd.Process)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"hash/fnv"
+	"log"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -23,6 +24,9 @@ type options struct {
 	seed     uint64
 	parallel int
 	kill     bool
+
+	out        *log.Logger // for the steps and the report
+	interrupts <-chan os.Signal
 }
 
 // result is what became of one template.
@@ -36,6 +40,8 @@ type result struct {
 	travelled bool     // to CloudFormation and back
 	step      string   // that broke, "" for none
 	why       string
+	stopped   bool     // by an interrupt, and not by a failure
+	functions []string // the names of its Lambda functions
 	notes     []string
 	left      []string // in the cloud at the end
 	shared    []string // objects that belong to no stack
@@ -45,7 +51,10 @@ type result struct {
 
 // live tests every template, then checks the cloud for leftovers.
 func (o options) live(ctx context.Context, dir string, files []string) ([]*result, error) {
-	cloud, err := o.openCloud(ctx, dir)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	tests, cleanUp := o.watchInterrupts(ctx)
+	cloud, err := o.openCloud(cleanUp, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -58,13 +67,13 @@ func (o options) live(ctx context.Context, dir string, files []string) ([]*resul
 		wg.Go(func() {
 			defer func() { <-free }()
 			own := filepath.Join(dir, fmt.Sprintf("%03d-%s", i+1, stem(file)))
-			results[i], places[i] = o.one(ctx, cloud, own, file, i)
+			results[i], places[i] = o.one(tests, cleanUp, cloud, own, file, i)
 		})
 	}
 	wg.Wait()
 	left, err := cloud.left()
 	if err != nil {
-		return nil, fmt.Errorf("ask %s what is left: %w", o.cloud, err)
+		return results, fmt.Errorf("ask %s what is left: %w", o.cloud, err)
 	}
 	for i, r := range results {
 		r.left = append(r.left, slices.DeleteFunc(left[places[i]], r.mayStay)...)
@@ -72,20 +81,25 @@ func (o options) live(ctx context.Context, dir string, files []string) ([]*resul
 			r.step = "left in the cloud"
 			r.why = strings.Join(r.left, ", ")
 		}
-		if r.step == "" {
+		if r.step == "" && o.account == nil {
 			if err := os.RemoveAll(r.dir); err != nil {
-				return nil, err
+				return results, err
 			}
 		}
 	}
-	return results, ctx.Err()
+	return results, nil
 }
 
 // one tests one template in its own folder and account.
-func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) (*result, *place) {
+func (o options) one(ctx, cleanUp context.Context, cloud cloud, dir, file string, n int) (*result, *place) {
 	began := time.Now()
 	r := &result{file: file, dir: dir}
 	defer func() { r.took = time.Since(began) }()
+	if ctx.Err() != nil {
+		r.step = "not started"
+		r.stopped = true
+		return r, nil
+	}
 	fail := func(err error) {
 		r.step = "prepare"
 		r.why = err.Error()
@@ -99,12 +113,12 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 		fail(err)
 		return r, nil
 	}
-	log, err := os.Create(filepath.Join(dir, "log"))
+	logFile, err := os.Create(filepath.Join(dir, "log"))
 	if err != nil {
 		fail(err)
 		return r, at
 	}
-	defer log.Close()
+	defer logFile.Close()
 	name := fnv.New64()
 	name.Write([]byte(filepath.Base(file))) // it cannot fail
 	l := &life{
@@ -112,7 +126,9 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 		program:  o.program,
 		template: filepath.Join(sourceDir, filepath.Base(file)),
 		at:       at,
-		log:      log,
+		log:      logFile,
+		out:      o.out,
+		abort:    cleanUp,
 		kill:     o.kill,
 		dice:     rand.New(rand.NewPCG(o.seed, name.Sum64())),
 	}
@@ -123,12 +139,16 @@ func (o options) one(ctx context.Context, cloud cloud, dir, file string, n int) 
 		at.sim.AddMacro(awssim.SAM, awssim.Recorded(file+recording))
 	}
 	if err := live(ctx); err != nil {
-		fmt.Fprintf(log, "\n%s: %v\n", l.step, err)
+		fmt.Fprintf(logFile, "\n%s: %v\n", l.step, err)
 		r.step = l.step
 		r.why = err.Error()
+		r.stopped = ctx.Err() != nil
 	}
 	if at.isReal() {
-		l.tidyUp(ctx, r.step != "")
+		if r.step != "" {
+			l.cleanUp(cleanUp)
+		}
+		l.noteRemains(cleanUp)
 	}
 	r.allowHandlerLogs(at.sim)
 	return r, at

@@ -4,7 +4,7 @@
 // A folder with CDK assemblies in or below it stands for those.
 //
 //	go run ./engine/enginetest/stacks [-cloud sim|ministack] [-seed N] FOLDER|FILE ...
-//	go run ./engine/enginetest/stacks -cloud aws -scope ACCOUNT/REGION FILE ...
+//	go run ./engine/enginetest/stacks -cloud aws -scope ACCOUNT/REGION [FILE ...]
 //
 // A test fails if the program asks for a decision although it has the evidence.
 package main
@@ -14,17 +14,20 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"log"
 	"os"
 	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
+	"syscall"
 	"time"
 )
 
 func main() {
-	o := options{}
+	o := options{out: log.New(os.Stdout, "", 0)}
 	flag.StringVar(&o.cloud, "cloud", "sim", "sim, the simulated cloud; ministack, which has to be installed; or aws, with your own AWS settings")
 	scope := flag.String("scope", "", "the ACCOUNT/REGION of -cloud aws")
 	flag.Uint64Var(&o.seed, "seed", uint64(time.Now().UnixNano()), "of the moments at which the deploys are killed")
@@ -38,6 +41,9 @@ func main() {
 }
 
 func run(o options, scope string, args []string) error {
+	if o.cloud == realCloud && len(args) == 0 {
+		args = cheapStacks(filepath.Join("testdata", "stacks"))
+	}
 	files, err := templates(args)
 	if err != nil {
 		return err
@@ -55,19 +61,40 @@ func run(o options, scope string, args []string) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	defer stop()
-	o.program, err = o.build(ctx, dir)
+	o.out.Println("Building reclaim, which can take a few minutes.")
+	o.program, err = o.build(dir)
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%d templates on %s, repeat with: -seed %d; what is broken stays in %s\n", len(files), o.cloud, o.seed, dir)
+	interrupts := make(chan os.Signal, 2)
+	signal.Notify(interrupts, os.Interrupt, syscall.SIGTERM)
+	// A closed terminal or pipe must not end the run before its clean-up. For example, Ctrl-C also ends "| tee".
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP, syscall.SIGPIPE)
+	o.interrupts = interrupts
+	return o.testAndReport(context.Background(), dir, files)
+}
+
+// testAndReport tests the templates and prints the report, also after a failure or an interrupt.
+func (o options) testAndReport(ctx context.Context, dir string, files []string) error {
+	heading := fmt.Sprintf("%d templates on %s, repeat with: -seed %d", len(files), o.cloud, o.seed)
+	o.out.Printf("%s; what is broken stays in %s", heading, dir)
 	results, err := o.live(ctx, dir, files)
-	if err != nil {
-		return err
+
+	var text strings.Builder
+	fmt.Fprintln(&text, heading)
+	if failed := report(&text, results); failed > 0 {
+		err = errors.Join(err, fmt.Errorf("%d of %d templates did not pass", failed, len(files)))
 	}
-	if broken := report(os.Stdout, results); broken > 0 {
-		return fmt.Errorf("%d of %d templates failed", broken, len(files))
+	if o.account != nil {
+		o.account.reportNeverDeleted(&text, results)
+	}
+	o.out.Print("\n", &text)
+
+	switch {
+	case o.account != nil:
+		return errors.Join(err, o.writeFolderToSend(dir, text.String(), results))
+	case err != nil:
+		return err
 	}
 	return os.RemoveAll(dir)
 }
@@ -82,13 +109,13 @@ func (o options) makeFolder() (string, error) {
 }
 
 // build builds the program. For a local cloud, it has the switch that shortens windows and deadlines.
-func (o options) build(ctx context.Context, dir string) (string, error) {
+func (o options) build(dir string) (string, error) {
 	program := filepath.Join(dir, "reclaim")
 	tags := "crash"
 	if o.account != nil {
 		tags = ""
 	}
-	if out, err := exec.CommandContext(ctx, "go", "build", "-tags", tags, "-o", program, "reclaim").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-tags", tags, "-o", program, "reclaim").CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build reclaim: %w: %s", err, out)
 	}
 	return program, nil

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -39,7 +40,7 @@ func objects(state awssim.State) ([]string, error) {
 			}
 			isGone := !o.GoneAt.IsZero() && !o.GoneAt.After(time.Now())
 			if !o.CreatedAt.IsZero() && !isGone {
-				out = append(out, fmt.Sprintf("%s %s%s%s%s", kind, o.Type, o.Name, o.ID, o.ApiID))
+				out = append(out, fmt.Sprintf("%s %s%s%s", cmp.Or(o.Type, kind), o.Name, o.ID, o.ApiID))
 			}
 		}
 	}

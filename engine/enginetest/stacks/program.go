@@ -32,7 +32,10 @@ type answer struct {
 			ID, Type, Action, Result, Reason, Detail, Physical string
 			Calls, Needs                                       []string
 		}
-		Records   []struct{ ID, Type, Physical, Status string }
+		Records []struct {
+			ID, Type, Physical, Status string
+			Key                        map[string]string
+		}
 		Obstacles []struct{ Message string } // of an export
 		Policy    json.RawMessage
 		Stacks    []answer                    // of an assembly
@@ -93,6 +96,9 @@ type command struct {
 // start runs the program in the test's folder, with access to its account only.
 func (l *life) start(ctx context.Context, args ...string) (*command, error) {
 	c := &command{life: l, cmd: exec.CommandContext(ctx, l.program, append(args, "--json")...)}
+	// The program gets its own process group and exactly one interrupt, so that it lets its running calls finish.
+	c.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	c.cmd.Cancel = func() error { return c.cmd.Process.Signal(syscall.SIGINT) }
 	c.cmd.Dir = l.dir
 	c.cmd.Env = append(l.at.env(l.dir), "RECLAIM_STORE="+filepath.Join(l.dir, storeDir), "RECLAIM_TRACE="+filepath.Join(l.dir, traceName))
 	c.cmd.Stdout = &c.out
@@ -103,6 +109,8 @@ func (l *life) start(ctx context.Context, args ...string) (*command, error) {
 func (c *command) wait() (*answer, error) {
 	patience := c.life.at.patience()
 	late := time.AfterFunc(patience, func() { _ = c.cmd.Process.Signal(syscall.SIGQUIT) }) // it may have ended
+	stopWatching := context.AfterFunc(c.life.abort, func() { c.cmd.Process.Kill() })
+	defer stopWatching()
 	err := c.cmd.Wait()
 	fmt.Fprintf(c.life.log, "\n$ reclaim %s\n%s%s", strings.Join(c.cmd.Args[1:], " "), c.notes.String(), c.out.String())
 	if inTime := late.Stop(); !inTime {
@@ -115,6 +123,7 @@ func (c *command) wait() (*answer, error) {
 	if err := json.Unmarshal(c.out.Bytes(), a); err != nil {
 		return nil, fmt.Errorf("%s printed no answer: %w: %s", c.cmd.Args[1], err, tail(c.notes.String()))
 	}
+	c.life.noteFunctions(a)
 	return a, nil
 }
 

@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// report prints each template's result and the commonest failures, and returns how many failed.
+// report prints each template's result and the commonest failures, and returns how many did not pass.
 func report(w io.Writer, results []*result) (broken int) {
 	lived := 0
 	typical := 0
@@ -26,16 +26,23 @@ func report(w io.Writer, results []*result) (broken int) {
 			name = filepath.Join(filepath.Base(filepath.Dir(r.file)), name)
 		}
 		head := fmt.Sprintf("%-40s %2d types %3d resources %3d updated %6s", name, r.types, r.resources, r.updated, r.took.Round(100*time.Millisecond))
-		if r.step == "" {
+		switch {
+		case r.step == "":
 			lived++
 			fmt.Fprintf(w, "lived   %s  %s\n", head, cmp.Or(r.killed, "not killed"))
-		} else {
+		case r.stopped:
+			broken++
+			fmt.Fprintf(w, "stopped %s  %s\n", head, r.step)
+		default:
 			broken++
 			fmt.Fprintf(w, "BROKEN  %s  %s: %s\n", head, r.step, r.why)
 			fmt.Fprintf(w, "%8sread %s\n", "", filepath.Join(r.dir, "log"))
 			explain(w, r)
 			class := r.step + ": " + alike(r.why)
 			classes[class] = append(classes[class], name)
+		}
+		for _, object := range r.left {
+			fmt.Fprintf(w, "%8sleft: %s\n", "", object)
 		}
 		for _, note := range r.notes {
 			fmt.Fprintf(w, "%8s%s\n", "", note)
@@ -72,15 +79,12 @@ func reportClasses(w io.Writer, classes map[string][]string) {
 	}
 }
 
-// explain prints where a broken life's trace is, how it ends, and what the life left behind.
+// explain prints where a broken life's trace is, and how it ends.
 func explain(w io.Writer, r *result) {
 	trace := filepath.Join(r.dir, traceName)
 	fmt.Fprintf(w, "%8sits calls are in %s\n", "", trace)
 	for _, c := range lastRefusals(trace) {
 		fmt.Fprintf(w, "%10s%s\n", "", c)
-	}
-	for _, object := range r.left {
-		fmt.Fprintf(w, "%8sleft: %s\n", "", object)
 	}
 }
 

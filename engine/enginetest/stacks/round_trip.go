@@ -34,17 +34,19 @@ func (l *life) roundTrip(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	l.step = exportStep
+	// The first interrupt lets the export and the import finish, because Reclaim can only destroy a stack that it has.
+	l.begin(exportStep)
 	l.away = true
-	if _, err := l.must(ctx, append(export, l.consent()...)); err != nil {
+	l.exported = before
+	if _, err := l.must(l.abort, append(export, l.consent()...)); err != nil {
 		return err
 	}
 	if err := l.checkPolicy(); err != nil {
 		return err
 	}
 	l.unrestrict() // No policy is printed for an import.
-	l.step = "import from CloudFormation"
-	if err := l.importExported(ctx); err != nil {
+	l.begin("import from CloudFormation")
+	if err := l.importExported(l.abort); err != nil {
 		return err
 	}
 	after, err := l.physicalIDs(ctx)
@@ -55,7 +57,7 @@ func (l *life) roundTrip(ctx context.Context) error {
 		return fmt.Errorf("the stack had %v, and has %v", before, after)
 	}
 	l.travelled = true
-	l.step = "plan after the round trip"
+	l.begin("plan after the round trip")
 	return l.unchanged(ctx)
 }
 

@@ -5,6 +5,8 @@ import (
 	"testing"
 )
 
+const stacks = "../../../testdata/stacks/"
+
 func TestOnlyThisMachineIsACloud(t *testing.T) {
 	for address, allowed := range map[string]bool{
 		"http://127.0.0.1:4566": true, "http://[::1]:4566": true, "http://10.0.0.1:4566": false, "https://sqs.eu-west-1.amazonaws.com": false,
@@ -27,11 +29,25 @@ func TestARealAccountNeedsItsScopeGivenAndTyped(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	files, err := templates(cheapStacks(stacks))
+	if err != nil {
+		t.Fatal(err)
+	}
 	for typed, agreed := range map[string]bool{"": false, "yes\n": false, scope + "\n": true} {
 		var shown strings.Builder
-		err := a.ask([]string{"../../../testdata/stacks/native/uploads.yaml"}, strings.NewReader(typed), &shown)
-		if (err == nil) != agreed || !strings.Contains(shown.String(), "AWS::S3::Bucket") || !strings.Contains(shown.String(), a.prefix) {
-			t.Errorf("after %q: %v\n%s", typed, err, &shown)
+		err := a.ask(files, strings.NewReader(typed), &shown)
+		if (err == nil) != agreed {
+			t.Errorf("after %q: %v", typed, err)
+		}
+		wantAll(t, shown.String(), "AWS::S3::Bucket", a.prefix, "3 of the stacks have a public API", "empty account")
+	}
+}
+
+func wantAll(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("no %q in:\n%s", part, text)
 		}
 	}
 }
