@@ -2,6 +2,7 @@ package decide
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"reclaim/engine/model/action"
@@ -39,4 +40,14 @@ func (s *Subject) lateParams() []string {
 		return nil
 	}
 	return s.compare(s.Look.Obs).Late
+}
+
+// withWitnessSources adds the sources of the type's witness to late, if late includes the witness. For example, a
+// function's code is known only through its hash, so a late read of the hash is a late read of the code (S84).
+func (s *Subject) withWitnessSources(late []string) []string {
+	witness := s.Provider.Schema().Witness
+	if !slices.Contains(late, witness.Name) {
+		return late
+	}
+	return slices.Concat(late, witness.Sources)
 }

@@ -55,7 +55,8 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.Denied, words.PartUnreadable.With(strings.Join(withheld, ", ")))
 		return
 	}
-	unsent := s.unsentEdits(res.Fields, slices.Concat(preview.params, work.carries(), res.Late)) // A late read is made again first.
+	// A late read is made again first, and only that read shows which calls its params need.
+	unsent := s.unsentEdits(res.Fields, slices.Concat(preview.params, work.carries(), s.withWitnessSources(res.Late)))
 	if len(unsent) > 0 && it.Action == "" {
 		it.Block(verdict.Unsupported, words.NoCallForEdit.With(plan.JoinPaths(unsent)))
 		return
