@@ -23,6 +23,8 @@ var (
 	NotApproved      = define("approval.none", "nothing was approved, and nothing was changed")
 	StackNotApproved = define("approval.none-of-stack", "none of the changes of %1 is approved")
 
+	StartsSoon = define("approval.starts-soon",
+		"Your flags approve every change. Starting in %1 seconds; Ctrl-C stops, and --yes skips this wait.")
 	RefusalNotRecorded = define("approval.refusal-not-recorded",
 		"could not record the refused run in the stack's history: %1")
 	SomeLeftOut    = define("approval.some", "some changes are not approved; to allow them, add %1")

@@ -47,7 +47,7 @@ var (
 	RecordedOneGone = define("change.recorded-one-gone",
 		"The resource that this stack last deployed, %1, is gone.")
 	TakenOver = defineRow("change.taken-over", "to take over",
-		"Once you approve, this stack manages the existing resource.")
+		"After the deploy, this stack manages the existing resource.")
 	DeletedOutside = defineRow("change.deleted-outside", "deleted since, drift",
 		"The resource was deleted outside Reclaim. The deploy creates it again.")
 	BeingDeleted = defineRow("change.being-deleted", "being deleted",

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
@@ -18,14 +19,16 @@ import (
 	"reclaim/engine/words"
 )
 
-// approve asks for the grants that the flags do not give. It fails if the proposal may not run.
-func (s *session) approve(ctx context.Context, p proposal) error {
+// approve asks for the grants that the flags do not give. It fails if the proposal may not run. reviewed is set if
+// the user chose to run the plans after seeing them.
+func (s *session) approve(ctx context.Context, p proposal, reviewed bool) error {
 	if !p.Plan.HasChanges() {
 		if err := cmp.Or(s.checkScopeOfOnly(p.Proposal), p.Check()); err != nil {
 			return err
 		}
 		return s.askToLift(ctx, p.Plan)
 	}
+	asksNothing := !p.Plan.Any(func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
 	if err := s.askConsent(ctx, p); err != nil {
 		return err
 	}
@@ -40,7 +43,25 @@ func (s *session) approve(ctx context.Context, p proposal) error {
 		s.flushText()
 		s.note("%s", note)
 	}
+	if asksNothing && !reviewed {
+		return s.pauseBeforeStart(ctx)
+	}
 	return nil
+}
+
+// startPause is how long a person has to stop a command whose flags approve every change.
+const startPause = 10 * time.Second
+
+// pauseBeforeStart lets a person who expected a question stop the command. It reads no input, because a question would
+// hang a script that has a terminal and relies on its flags.
+func (s *session) pauseBeforeStart(ctx context.Context) error {
+	isUnattended := s.opt.Yes || !s.interactive() || s.Getenv("CI") != ""
+	if isUnattended || s.watching != nil {
+		return nil
+	}
+	s.flushText()
+	fmt.Fprintln(s.Stderr, s.page().Wrap(words.StartsSoon.With(int(startPause.Seconds())).String()))
+	return s.Clock.Sleep(ctx, startPause)
 }
 
 // explainNotApproved adds the flags that would help, if there are any.

@@ -64,7 +64,7 @@ func (s *session) apply(ctx context.Context, sel *selection, r *prepare.PlanSet,
 	}
 	shown := withReview(p)
 	s.preview(ctx, shown, reviewed)
-	if err := s.approve(ctx, shown); err != nil {
+	if err := s.approve(ctx, shown, reviewed); err != nil {
 		return nil, s.reportRefusal(ctx, sel, r, p, err)
 	}
 	return s.run(ctx, sel, p, shown.review.Tally())
