@@ -126,6 +126,9 @@ func NoChanges(p *plan.Plan) Outcome {
 	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
 		o.Exits = []int{}
 		o.Summary = "Nothing to roll back: the stack has nothing that " + p.RolledBackRun + " created."
+		if p.LeavesUpdates {
+			o.Summary = "Nothing was deleted."
+		}
 	}
 	if p.Verb == plan.VerbRollback && p.HasTemplate() {
 		o.Summary = "Nothing to roll back: the stack is as " + p.Basis.AsOf + " left it."

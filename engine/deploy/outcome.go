@@ -110,11 +110,15 @@ func (o *Outcome) failOutputs(names []string) {
 }
 
 // rollbackLimits are the codes of the notes which say that a bad value may be live after a rollback.
-var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRejected, words.RollbackLosesManualFix}
+var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRejected, words.RollbackLosesManualFix,
+	words.StaysWithoutFlag, words.RollbackLeavesRelease, words.RollbackMisses}
 
 // noteRollbackLimits repeats the plan's rollbackLimits, so that the result does not imply that a good release is live.
 func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
 	o.Notes = append(o.Notes, p.NotesOf(rollbackLimits...)...)
+	if p.LeavesUpdates {
+		o.Summary = words.RollbackLeavesUpdates.With(strings.TrimSuffix(o.Summary, "."), p.RolledBackRun).String()
+	}
 }
 
 // HasLooseEnds reports whether a release is live, but has left a resource to delete or an output unresolved.

@@ -207,16 +207,21 @@ func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []recor
 	if len(updatedEarlier) > 0 {
 		staying[lastingUpdate] = lists.Unique(slices.Concat(staying[lastingUpdate], updatedEarlier))
 	}
-	p.LeavesUpdates = target.HasSource() && len(staying[lastingUpdate])+len(staying[lastingRetain]) > 0
+	isUndone := release.AreUpdatesUndone(target.Runs, target.Run)
+	if isUndone {
+		delete(staying, lastingUpdate)
+	}
+	canUndoMore := target.HasSource() && !isUndone && target.SupersededBy() == nil
+	p.LeavesUpdates = canUndoMore && len(staying[lastingUpdate])+len(staying[lastingRetain]) > 0
 	sentences := maps.Clone(stayingSentences)
-	if target.HasSource() && len(staying[lastingUpdate]) > 0 {
+	if canUndoMore && len(staying[lastingUpdate]) > 0 {
 		sentences[lastingUpdate] = words.StaysWithoutFlag
 		// Remove the advice to forget a record, because --undo-updates is the better option.
 		for i := range p.Items {
 			p.Items[i].DropAdvice(words.RollbackByForgetting)
 		}
 	}
-	if withdrawn := withdrawnOutputs(p, target); len(withdrawn) > 0 {
+	if withdrawn := withdrawnOutputs(p, target); canUndoMore && len(withdrawn) > 0 {
 		p.LeavesUpdates = true
 		p.Note(words.OutputsStayWithdrawn.With(strings.Join(withdrawn, ", "), movecheck.RollbackLine(m.env.Flags, target.Run)))
 	}

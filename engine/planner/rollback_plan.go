@@ -90,6 +90,14 @@ func refuseDestroy(env decide.Env, stack record.StackID, runs []record.Execution
 // HasSource reports whether the target's deploy stored its source.
 func (w RollbackTarget) HasSource() bool { return w.Target != nil && w.Target.Basis.Source != "" }
 
+// SupersededBy returns the later rollback that went back past the target, or nil. See release.SupersedingRollback.
+func (w RollbackTarget) SupersededBy() *record.Execution {
+	if w.Target == nil {
+		return nil
+	}
+	return release.SupersedingRollback(w.Runs, w.Run, w.Target.ID)
+}
+
 func runIDs(runs []record.Execution) []string {
 	return lists.Map(runs, func(e record.Execution) string { return e.ID })
 }
@@ -316,7 +324,7 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 	var others []string
 	for _, run := range m.back.Undone {
 		if run.Verb == string(plan.VerbDeploy) && run.ID != m.back.Run && !run.Refused {
-			others = append(others, run.ID)
+			others = append(others, release.Label(&run))
 		}
 	}
 	shown := m.back.Target
@@ -324,6 +332,10 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 		shown = release.OriginOf(shown, m.back.Runs)
 	}
 	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Ended)))
+	reversal := release.Reversal{From: m.back.run, To: shown}
+	if from, to, ok := reversal.Commits(); ok {
+		p.Note(words.RollbackCommits.With(from, to))
+	}
 	if len(others) > 0 {
 		p.Note(words.RollbackUndoesMore.With(strings.Join(others, ", ")))
 	}

@@ -9,11 +9,11 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// This file finds the stacks in which a failed release is still in effect after one of its stacks was rolled back.
+// This file finds the stacks in which a release is still in effect after one of its stacks was rolled back.
 
-// FailedReleaseRun returns the run that deployed a failed release to this stack, if that release is still in effect here and
+// UndoneReleaseRun returns the run that deployed a release to this stack, if that release is still in effect here and
 // another stack has rolled it back. Otherwise it returns "".
-func FailedReleaseRun(v record.View, stack record.StackID, runs []record.Execution) string {
+func UndoneReleaseRun(v record.View, stack record.StackID, runs []record.Execution) string {
 	runs = withoutRolledBack(runs)
 	if len(runs) == 0 {
 		return ""
@@ -33,7 +33,7 @@ func FailedReleaseRun(v record.View, stack record.StackID, runs []record.Executi
 }
 
 // StillInEffect returns the deploys that belong to the release which a rollback undoes, and that are still in effect in
-// their stacks, oldest first. It returns nil unless that release failed in some stack.
+// their stacks, oldest first. It omits a stack in which the release changed no resource.
 func StillInEffect(v record.View, rollback *plan.Plan) (standing []record.Execution) {
 	undone := undoneBy(v, rollback)
 	if undone == nil {
@@ -47,14 +47,14 @@ func StillInEffect(v record.View, rollback *plan.Plan) (standing []record.Execut
 			undone = append(undone, theirs...)
 		}
 	}
-	hasFailed := false
 	for _, name := range undone[0].Basis.AppStacks {
 		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}))
-		released := lists.Filter(runs, isUndone)
-		hasFailed = hasFailed || len(lists.Where(released, isStoppedDeploy)) > 0
-		runs = withoutRolledBack(runs)
+		runs = withoutRolledBack(lists.Filter(runs, mayChangeRelease))
 		began := firstInEffect(runs, isUndone)
 		if began < 0 || !isUndone(runs[len(runs)-1]) {
+			continue
+		}
+		if len(lists.Where(runs[began:], mayHaveChanged)) == 0 {
 			continue
 		}
 		hasEarlierRelease := record.CompleteBefore(runs, began) >= 0
@@ -62,11 +62,14 @@ func StillInEffect(v record.View, rollback *plan.Plan) (standing []record.Execut
 			standing = append(standing, runs[began])
 		}
 	}
-	if !hasFailed {
-		return nil
-	}
-	slices.SortFunc(standing, func(x, y record.Execution) int { return x.Began.Compare(y.Began) })
+	slices.SortFunc(standing, byStart)
 	return standing
+}
+
+// mayChangeRelease is false for the runs that leave a stack with the release that it had: recoveries, moves between
+// stacks, and refused runs.
+func mayChangeRelease(run record.Execution) bool {
+	return run.Verb != record.VerbRecover && run.Verb != record.VerbMove && !run.Refused
 }
 
 // deployRuns lists deploy commands of an app. Each command is represented by the run of one of its stacks.

@@ -8,22 +8,25 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-func TestARollbackLeavesTheRestOfAFailedReleaseStanding(t *testing.T) {
+func TestARollbackLeavesTheRestOfAReleaseStanding(t *testing.T) {
 	t.Parallel()
 	first, second, third := selecting("r1", "Db", "Web"), selecting("r2", "Db", "Web"), selecting("r3", "Db", "Web")
 	again := func(e *record.Execution) { e.Basis.Source = "web2" }
-	db2 := deployed("db2", "shop-db", 0, second)
+	changes := func(e *record.Execution) { e.Counts = map[string]int{"done": 1} }
+	db2 := deployed("db2", "shop-db", 0, second, changes)
 	web2 := deployed("web2", "shop-web", 1, second)
 	for why, c := range map[string]struct {
 		later []record.Execution
 		want  string
 	}{
-		"one command":           {[]record.Execution{db2, web2}, "db2"},
-		"nothing has failed":    {[]record.Execution{db2, deployed("web2", "shop-web", 0, second)}, ""},
-		"another command":       {[]record.Execution{db2, deployed("web3", "shop-web", 1, third)}, ""},
-		"the job ran again":     {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third, again)}, "db2"},
-		"other templates":       {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third)}, ""},
-		"a hotfix has followed": {[]record.Execution{db2, deployed("db3", "shop-db", 0, third), web2}, ""},
+		"one command":             {[]record.Execution{db2, web2}, "db2"},
+		"nothing has failed":      {[]record.Execution{db2, deployed("web2", "shop-web", 0, second)}, "db2"},
+		"nothing has changed":     {[]record.Execution{deployed("db2", "shop-db", 0, second), web2}, ""},
+		"a recovery has followed": {[]record.Execution{db2, {ID: "db3", Stack: db2.Stack, Verb: record.VerbRecover}, web2}, "db2"},
+		"another command":         {[]record.Execution{db2, deployed("web3", "shop-web", 1, third)}, ""},
+		"the job ran again":       {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third, again)}, "db2"},
+		"other templates":         {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third)}, ""},
+		"a hotfix has followed":   {[]record.Execution{db2, deployed("db3", "shop-db", 0, third), web2}, ""},
 	} {
 		h := inOrder(append([]record.Execution{deployed("db1", "shop-db", 0, first), deployed("web1", "shop-web", 0, first)}, c.later...)...)
 		rollback := &plan.Plan{Stack: stack("shop-web"), RolledBackRun: h.runs[len(h.runs)-1].ID}

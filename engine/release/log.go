@@ -6,13 +6,13 @@ import (
 
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/support/lists"
 )
 
 // An Entry is one command in the history of some stacks.
 type Entry struct {
 	Runs       []record.Execution // the oldest first, with automatic rollbacks; never empty
 	Recoveries []record.Execution // the recoveries that directly followed one of Runs
+	Reversal   *Reversal          // set if one of Runs is a rollback to an earlier deploy
 }
 
 // Log returns what has run in some stacks, the newest command first. A run that names no release is a command of its own.
@@ -40,6 +40,7 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 			}
 			entry = byRelease[id]
 			entry.Runs = append(entry.Runs, run)
+			entry.Reversal = newerReversal(entry.Reversal, ReversalOf(&run, runs))
 		}
 	}
 	for _, entry := range entries {
@@ -59,17 +60,6 @@ func turnOf(run *record.Execution) int {
 // Undoable returns the deploys of the command that may have changed something.
 func (e *Entry) Undoable() []record.Execution {
 	return slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Execution) bool { return run.Verb != record.VerbDeploy || run.Refused })
-}
-
-// LastChange returns a run of the newest deploy command that has changed a resource in one of some stacks, or may have. It may be nil.
-func LastChange(v record.View, stacks []record.StackID) (*record.Execution, error) {
-	entries, err := Log(v, stacks)
-	for _, entry := range entries {
-		if runs := lists.Where(entry.Undoable(), mayHaveChanged); len(runs) > 0 {
-			return runs[0], nil
-		}
-	}
-	return nil, err
 }
 
 // mayHaveChanged is false for a run that went live without changing a resource, such as one that has only confirmed

@@ -11,11 +11,10 @@ import (
 // UnappliedRollback reports whether the user has tried to roll back the deploy that another rollback's target stands
 // for, and returns the command that repeats the attempt. Such a deploy is still a target if its rollback was refused,
 // or stopped before it reached this stack (S24). runs are all runs of the target's stack.
+//
+// A deploy that only created resources is ignored, because later releases may use those resources.
 func UnappliedRollback(v record.View, runs []record.Execution, target string) (back command.Invocation, found bool) {
-	at := indexOf(runs, target)
-	for at >= 0 && runs[at].Of != "" {
-		at = indexOf(runs[:at], runs[at].Basis.AsOf)
-	}
+	at := deployBehind(runs, target)
 	hasEarlierRelease := at >= 0 && record.CompleteBefore(runs, at) >= 0
 	if !hasEarlierRelease {
 		return back, false
@@ -24,7 +23,9 @@ func UnappliedRollback(v record.View, runs []record.Execution, target string) (b
 	isRefusedRollback := func(e record.Execution) bool { return e.Of == deployed.ID && e.Refused && len(e.Only) == 0 }
 	back = command.ReleaseRollback(deployed.ID)
 	back.Release = hasReleaseRollback(v, deployed)
-	return back, back.Release || slices.ContainsFunc(runs, isRefusedRollback)
+	wasRejected := back.Release || slices.ContainsFunc(runs, isRefusedRollback)
+	withEarlierAttempts := runs[record.CompleteBefore(runs, at)+1 : at+1]
+	return back, wasRejected && !onlyCreated(v, withEarlierAttempts)
 }
 
 // hasReleaseRollback reports whether a rollback of a deploy's whole release has since run in any stack. The result is

@@ -109,10 +109,13 @@ func stacksOf(attempts []*attempt) []record.StackID {
 }
 
 func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*attempt) (*Rollback, error) {
-	if later := l.laterDeploy(attempts); later != nil {
-		back := command.ReleaseRollback(later.ID)
-		back.Release = isDeployOfRelease(later)
-		return nil, words.ReleaseSuperseded.With(later.Stack.Name, later.ID, flags.Line(back.Args()...)).AsRefusal()
+	if later := l.laterDeploys(attempts); len(later) > 0 {
+		newest := slices.MaxFunc(later, byStart)
+		refusal := words.ReleaseSuperseded.With(newest.Stack.Name, newest.ID, rollbackLine(flags, &newest)).AsRefusal()
+		if onlyCreated(v, later) {
+			return nil, l.withStackRollbacks(refusal, flags, attempts)
+		}
+		return nil, refusal
 	}
 	rollback := &Rollback{}
 	var deployed []*StackRollback
@@ -228,26 +231,35 @@ func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*r
 	})
 }
 
-// laterDeploy returns the newest deploy that came after all attempts and may rely on them, or nil. In a stack that the release
+// laterDeploys returns the deploys that came after all attempts and may rely on them. In a stack that the release
 // selected but had no changes for, that is only a deploy which reads an output of a changed stack.
-func (l *deployLog) laterDeploy(attempts []*attempt) (newest *record.Execution) {
+func (l *deployLog) laterDeploys(attempts []*attempt) (later []record.Execution) {
 	var changed []string
 	for _, a := range attempts {
 		changed = append(changed, lists.Map(a.pending, func(stack record.StackID) string { return stack.Name })...)
 	}
 	isFromChanged := func(a resource.Answered) bool { return slices.Contains(changed, a.From) }
-	last := attempts[len(attempts)-1]
 	for _, stack := range stacksOf(attempts) {
 		for _, e := range l.deploysAfter(attempts, stack) {
-			isLater := e.Began.After(last.runs[0].Began)
 			mayRely := slices.Contains(changed, stack.Name) || slices.ContainsFunc(e.Basis.Answers, isFromChanged)
-			isNewest := newest == nil || e.Began.After(newest.Began)
-			if isLater && mayRely && isNewest {
-				newest = e
+			if isAfterAll(e, attempts) && mayRely {
+				later = append(later, *e)
 			}
 		}
 	}
-	return newest
+	return later
+}
+
+// isAfterAll reports whether a run began after the last of some attempts began.
+func isAfterAll(run *record.Execution, attempts []*attempt) bool {
+	return run.Began.After(attempts[len(attempts)-1].runs[0].Began)
+}
+
+// rollbackLine returns the command that rolls back a deploy, with its whole release if that was recorded.
+func rollbackLine(flags command.Flags, deployed *record.Execution) string {
+	back := command.ReleaseRollback(deployed.ID)
+	back.Release = isDeployOfRelease(deployed)
+	return flags.Line(back.Args()...)
 }
 
 // check refuses the rollback if the stack could only be restored in part.
@@ -282,3 +294,9 @@ func (s *StackRollback) undoes(run string) bool { return indexOf(s.since, run) >
 func indexOf(runs []record.Execution, id string) int {
 	return slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
 }
+
+func runIDs(runs []record.Execution) []string {
+	return lists.Map(runs, func(e record.Execution) string { return e.ID })
+}
+
+func byStart(x, y record.Execution) int { return x.Began.Compare(y.Began) }

@@ -15,7 +15,7 @@ import (
 // not check whether the rollback would be refused, because a refusal says how to continue.
 func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, run string) bool {
 	runs = withoutRolledBack(runs)
-	ids := lists.Map(runs, func(e record.Execution) string { return e.ID })
+	ids := runIDs(runs)
 	target := record.CompleteBefore(runs, slices.Index(ids, run))
 	givenAway, err := hasMovedOut(v, stack, ids[target+1:])
 	return !givenAway && err == nil

@@ -247,8 +247,8 @@ func TestAnAutomaticRollbackIncludesOnlyTheUpdatesOfEarlierAttempts(t *testing.T
 	rule(t, func(s *store) bool { return work(s).ChangedAny }, records...)("one of two has changed", true, attempt, update)
 }
 
-func TestStatusFindsTheStackThatStillHasAFailedRelease(t *testing.T) {
-	when := rule(t, func(s *store) string { return release.FailedReleaseRun(s, db, s.of(db)) }, deploy("db2"),
+func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
+	when := rule(t, func(s *store) string { return release.UndoneReleaseRun(s, db, s.of(db)) }, deploy("db2"),
 		deploy("web2", failed))
 	back := rollback("web3", "web2", "web1")
 	createdBy := func(run string, origin record.Origin) entry {

@@ -82,10 +82,6 @@ func outdatedImports(v record.View, stack record.StackID) (state.Uses, error) {
 	return lists.Filter(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) }), record.SkipDamaged(err)
 }
 
-func isStoppedDeploy(run *record.Execution) bool {
-	return IsOfDeploy(run) && run.HasStoppedShort()
-}
-
 // StoppedInApp returns a run of the newest request that is unfinished for a stack, or nil. That is the stack's own
 // unfinished deploy, or a deploy or destroy of the app that has stopped in another stack since.
 func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution, _ error) {

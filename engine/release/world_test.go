@@ -61,6 +61,8 @@ func (history) Records(record.StackID) ([]record.Record, []record.BadRecord, err
 
 func (history) Tombstones(record.StackID) ([]record.Tombstone, error) { return nil, nil }
 
+func (history) Steps(record.StackID, uint64, int) ([]record.Step, error) { return nil, nil }
+
 func (history) Plan(string) ([]byte, bool, error) { return nil, false, nil }
 
 func ids(runs []record.Execution) string {

@@ -114,13 +114,13 @@ var (
 		"record only: removed its ordering dependencies on resources that the rollback deletes")
 	OutputsStayWithdrawn = define("back.outputs-withdrawn",
 		"the rollback leaves the stack without these outputs: %1. To restore them too: %2")
-	ReleaseStaysIn        = define("back.release-stays-in", "%1  # the failed release is still in %2")
+	ReleaseStaysIn        = define("back.release-stays-in", "%1  # the release is still in %2")
 	ImportDidNotReturn    = define("back.import-did-not-return", "%1  # %2 still imports a value that was not restored")
 	ReleaseCannotRollBack = define("back.release-cannot-go-back",
-		"a rollback of %1 would not succeed, so the failed release stays deployed there. To restore the previous "+
+		"a rollback of %1 would not succeed, so the release stays deployed there. To restore the previous "+
 			"release, check out the app's earlier templates, and plan them with their parameters")
 	ReleaseNeedsTemplates = define("back.release-needs-templates",
-		"%1  # %2 still has the failed release. To restore the previous release instead, check out the earlier "+
+		"%1  # %2 still has the release. To restore the previous release instead, check out the earlier "+
 			"templates, and plan them with their parameters")
 	ReleasedInPart = define("run.released-in-part",
 		"these stacks were deployed anyway: %1")

@@ -18,7 +18,7 @@ var (
 	ReleaseLacksImport  = define("release.lacks-import",
 		"an earlier deploy needs a value of the %1 that stack %2 would not have after the rollback. "+revertCommit)
 	ReleaseOnlyOneStack = define("release.only-one-stack", "this is the rollback of %1, not of its whole release: %2")
-	ReleaseUndoInstead  = define("release.undo-instead", "%1  # to undo the unfinished release instead")
+	ReleaseUndoInstead  = define("release.undo-instead", "%1  # to roll back the whole release instead")
 	ReleaseIsGone       = define("release.is-gone", "Nothing to roll back: no stack has this release.")
 	ReleaseKeepsHotfix  = define("release.keeps-hotfix",
 		"%1 is not rolled back, because it was deployed separately between two attempts of the release")

@@ -19,10 +19,10 @@ var historyCommand = spec{
 	use:     "history [STACK] [RUN]",
 	aliases: []string{"events"},
 	short:   "List a stack's runs, or show one as a timeline",
-	long: `Lists each run, who started it and how it ended, newest first. With RUN, it
-shows that run's failures, timings, changes, steps and decisions. Without STACK,
-it lists the releases of all stacks if there are several.
-It reads only the store.` + inferredHelp,
+	long: `Lists each run, newest first: who started it, how it ended and what it set out
+to change. With RUN, it shows that run's failures, timings, changes, steps and
+decisions. Without STACK, it lists the releases of all stacks if there are
+several. It reads only the store.` + inferredHelp,
 	flags: "all",
 	run:   (*session).history,
 }
@@ -97,8 +97,7 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	}
 	if run == "" {
 		s.rep.result = entries
-		s.rep.text = s.page().History(id, h.Runs, h.Lock)
-		return nil
+		return s.printRuns(ctx, id, h)
 	}
 	i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.ID == run })
 	if i < 0 {
@@ -110,6 +109,19 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	}
 	s.rep.result = journalJSON{entries[i], timelineToJSON(&past), orEmpty(past.Steps), orEmpty(past.Decisions)}
 	s.rep.text = s.page().Run(&h.Runs[i], h.Lock, &past)
+	return nil
+}
+
+// printRuns lists a stack's runs as text. Only the text needs their plans, which are slow to read for a large stack.
+func (s *session) printRuns(ctx context.Context, id record.StackID, h stackinfo.History) error {
+	if s.json {
+		return nil
+	}
+	runs, err := s.app.StackInfo.RunsAsReleases(ctx, h)
+	if err != nil {
+		return err
+	}
+	s.rep.text = s.page().History(id, runs, h.Lock)
 	return nil
 }
 

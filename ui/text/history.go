@@ -16,18 +16,24 @@ import (
 // historyFold is how many runs, or steps of one, are listed before the rest is only counted.
 const historyFold = 200
 
-// History lists a stack's runs. lock may be nil.
-func (pg Page) History(stack record.StackID, runs []record.Execution, lock *workspace.Lock) string {
+// History lists a stack's runs, each with what it set out to change. Only a run's first line starts with an ID, which
+// scripts rely on. lock may be nil.
+func (pg Page) History(stack record.StackID, runs []stackinfo.Release, lock *workspace.Lock) string {
 	runs = redact.Apply(pg.Mask, runs)
 	w := pg.open()
 	w.line(bold, stack.String())
 	if len(runs) == 0 {
 		w.para(0, plain, "No runs yet.")
 	}
-	folded(w, runs, historyFold, "and %d older ones; --all lists them", func(e *record.Execution) {
-		w.linef("%-11s %-9s %s  %s", e.ID, verbOf(e), words.Stamp(e.Began), words.Join("  ", describe.Who(e.Owner), describe.Commit(e).Row))
-		end, t := endOf(e, lock)
+	folded(w, runs, historyFold, "and %d older ones; --all lists them", func(of *stackinfo.Release) {
+		r := describe.TellRelease(*of)
+		e := &r.Runs[0]
+		w.linef("%-11s %-9s %s  %s", e.ID, verbOf(e), words.Stamp(e.Began), words.Join("  ", describe.Who(e.Owner), r.Commit))
+		end, t := endOf(e, r.Ending, lock)
 		w.para(12, t, end)
+		if len(r.Edits) > 0 {
+			w.para(12, plain, w.spoken(r.What()))
+		}
 		w.para(12, bad, describe.Cause(event.Cause(e.Problems)))
 	})
 	return w.String()
@@ -47,7 +53,7 @@ func (pg Page) Releases(releases []stackinfo.Release) string {
 		if r.Succeeded() {
 			t = good
 		}
-		head := words.Join("  ", words.Stamp(first.Began), first.Owner.User, describe.Commit(first).Row, r.Ending)
+		head := words.Join("  ", words.Stamp(first.Began), first.Owner.User, r.Commit, r.Ending)
 		w.line(t, head, "  "+w.spoken(r.What()))
 		w.para(4, faint, r.RunIDs())
 		w.para(4, bad, r.Cause())
@@ -64,15 +70,14 @@ func resultOf(e *record.Execution) string {
 	return e.Result
 }
 
-// endOf says how a run ended, as far as that is known.
-func endOf(e *record.Execution, lock *workspace.Lock) (string, tone) {
-	ending := describe.Ended(e)
+// endOf says how a run ended, as far as that is known. success is the wording for a run that succeeded.
+func endOf(e *record.Execution, success string, lock *workspace.Lock) (string, tone) {
 	took := e.Ended.Sub(e.Began).Round(100 * time.Millisecond)
 	switch {
 	case !e.Ended.IsZero() && e.Exit == 0:
-		return fmt.Sprintf("%s in %s: %s", ending, took, e.Result), good
+		return fmt.Sprintf("%s in %s: %s", success, took, e.Result), good
 	case !e.Ended.IsZero():
-		return fmt.Sprintf("%s (exit %d) after %s: %s", ending, e.Exit, took, resultOf(e)), bad
+		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ended(e), e.Exit, took, resultOf(e)), bad
 	case lock != nil && lock.Execution == e.ID:
 		return "has the lock; its process is " + lock.Liveness(), warn
 	case e.Result != "":

@@ -5,8 +5,10 @@ import (
 	"testing"
 	"unicode"
 
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
+	"reclaim/engine/release"
 	"reclaim/engine/words"
 )
 
@@ -19,7 +21,7 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 		"clean-up of A, B": {Verb: "destroy", Only: []string{"A", "B"}},
 	} {
 		run.ID, run.Began, run.Ended = "e-1", noon, noon
-		got := Page{}.History(stack, []record.Execution{run}, nil)
+		got := Page{}.History(stack, asReleases(run), nil)
 		if !strings.Contains(testtool.Unwrap(got), "e-1 "+want+" "+words.Stamp(noon)) {
 			t.Errorf("want %q in\n%s", want, got)
 		}
@@ -27,9 +29,13 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 }
 
 func TestAHistoryRowWrapsInOneColumn(t *testing.T) {
-	runs := []record.Execution{{ID: "e-1", Verb: "deploy", Ended: noon, Result: strings.Repeat("long ", 20)}}
+	runs := asReleases(record.Execution{ID: "e-1", Verb: "deploy", Ended: noon, Result: strings.Repeat("long ", 20)})
 	lines := strings.Split(Page{}.History(stack, runs, nil), "\n")
 	if strings.IndexFunc(lines[2], unicode.IsLetter) != strings.IndexFunc(lines[3], unicode.IsLetter) {
 		t.Errorf("not aligned: %q", lines)
 	}
+}
+
+func asReleases(run record.Execution) []stackinfo.Release {
+	return []stackinfo.Release{{Entry: &release.Entry{Runs: []record.Execution{run}}}}
 }

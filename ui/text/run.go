@@ -58,7 +58,7 @@ func (w *page) runHead(e *record.Execution, lock *workspace.Lock) {
 	f := w.labelledLines(2, 10)
 	f.addf("by", "%s, pid %d", describe.Who(e.Owner), e.Owner.PID)
 	f.add("began", words.Stamp(e.Began))
-	end, t := endOf(e, lock)
+	end, t := endOf(e, describe.Ended(e), lock)
 	f.toned(t, "end", end)
 	f.add("template", e.Template)
 	f.add("commit", describe.Commit(e).Full)

@@ -39,13 +39,15 @@ func (s *historyScreen) tick() {
 		s.err = err
 		if err == nil {
 			s.history = h
-			s.list.Set(lists.Map(h.Runs, func(e record.Execution) widget.Row { return s.runRow(&e, h.Lock) }))
+			reversals := h.Reversals()
+			s.list.Set(lists.Map(h.Runs, func(e record.Execution) widget.Row {
+				return s.runRow(&e, cmp.Or(describe.RollbackCommits(reversals[e.ID]), describe.Commit(&e).Row), h.Lock)
+			}))
 		}
 	})
 }
 
-func (m *model) runRow(e *record.Execution, lock *workspace.Lock) widget.Row {
-	commit := describe.Commit(e).Row
+func (m *model) runRow(e *record.Execution, commit string, lock *workspace.Lock) widget.Row {
 	row := widget.Row{
 		Key:   e.ID,
 		Mark:  "✓",
@@ -90,7 +92,7 @@ func problemsText(e *record.Execution) string {
 
 func (m *model) recentRuns(h stackinfo.History) (out widget.Text) {
 	for i := range min(len(h.Runs), 3) {
-		row := m.runRow(&h.Runs[i], h.Lock)
+		row := m.runRow(&h.Runs[i], "", h.Lock)
 		out.Labelled(row.Name, row.Type+", "+row.Text)
 	}
 	return out

@@ -43,7 +43,7 @@ func (s *releasesScreen) refresh() {
 }
 
 func (s *releasesScreen) row(r *describe.Release) widget.Row {
-	row := s.runRow(r.Worst, r.Lock)
+	row := s.runRow(r.Worst, r.Commit, r.Lock)
 	if !r.Succeeded() && !row.Urgent { // Its runs have succeeded, but a stack never started.
 		row.Mark = "!"
 		row.Urgent = true

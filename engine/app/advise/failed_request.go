@@ -65,17 +65,19 @@ func (a *Adviser) addWaysPastFailure(ctx context.Context, advice *command.Sugges
 // addUndoingFailure suggests the rollback of a deploy, if that rollback would send something for a failed resource.
 func (a *Adviser) addUndoingFailure(ctx context.Context, advice *command.Suggestions, at *Attempt, failed []string) {
 	run := at.ending.Run.ID
-	back, preview := a.releaseRollback(ctx, at.Change, run)
+	back, plans := a.releaseRollback(ctx, at.Change, run)
 	if back == nil {
-		var err error
-		preview, err = a.planner.PreviewRollback(ctx, at.Change, run, true)
+		preview, err := a.planner.PreviewRollback(ctx, at.Change, run, true)
 		undoesFailed := func(it *plan.Item) bool { return slices.Contains(failed, it.ID) && it.CanRun() && len(it.Calls) > 0 }
 		if err != nil || !preview.Any(undoesFailed) {
 			return
 		}
 		back = new(stackinfo.Undoing(run))
+		plans = plan.Bundle{{Plan: preview}}
 	}
-	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(*back, preview), words.UndoInstead))
+	for _, s := range a.suggestHarmlessFirst(*back, plans) {
+		advice.Add(stackinfo.Remarked(s, words.UndoInstead))
+	}
 }
 
 // addAcceptingAfterRollback suggests the deploy that accepts the failures which a requested rollback has kept. A

@@ -3,6 +3,7 @@ package advise
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 
@@ -186,13 +187,18 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if getsFurther || merged.Any((*plan.Item).IsBlockedByTrial) {
 		a.addHintedMoves(&advice, p)
 	}
+	mayUndoUpdates := false
+	if merged.LeavesUpdates || (removalIsBlocked && !run.UndoUpdates) {
+		mayUndoUpdates = a.addUndoingUpdates(ctx, &advice, run, p)
+	}
 	switch {
-	case merged.LeavesUpdates, removalIsBlocked && !run.UndoUpdates:
-		a.addUndoingUpdates(ctx, &advice, run, p)
+	case mayUndoUpdates:
 	case getsFurther && needsPlanFile && run.SavedPlan == "":
 		advice.Add(a.suggestReplan(p.inv, merged))
 	case getsFurther:
-		advice.Add(a.suggestPartsWithApprovals(run, p.parts))
+		full := a.suggestPartsWithApprovals(run, p.parts)
+		advice.Add(stackinfo.HarmlessRollback(full, p.parts, run.Release)...)
+		advice.Add(full)
 		a.addAcceptingFailures(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.selector.AddIgnoringProtection(&advice, run, merged)
@@ -200,14 +206,17 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if len(advice) == 0 {
 		a.addDependentStacks(ctx, &advice, p)
 	}
-	if blocked := stackinfo.LeftForDeployAsOf(p.parts); blocked != nil {
-		advice.Add(a.onRecreating(ctx, blocked)...)
+	if len(p.parts) == 1 {
+		advice.Add(a.onRecreating(ctx, p.parts[0].Plan)...)
 	}
 	if len(advice) == 0 {
 		a.addFinishingTrials(ctx, &advice, p)
 	}
 	if len(advice) == 0 && merged.Verb == plan.VerbRollback {
 		a.addFixForward(ctx, &advice, p)
+	}
+	if len(p.parts) > 1 { // This follows the revert, because --as-of leaves the other stacks' remaining deletes.
+		a.addDeployAsOf(ctx, &advice, p.parts)
 	}
 	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
 	if stoppedAtBlock && len(advice) == 0 {
@@ -236,19 +245,23 @@ func Blockers(p *plan.Plan) string {
 }
 
 // addUndoingUpdates suggests repeating a delete-only rollback with --undo-updates. It previews that rollback, whose plan
-// may need other approvals or be blocked.
-func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggestions, inv command.Invocation, p prospect) {
+// may need other approvals or be blocked. It returns false if a later rollback forbids undoing the updates.
+func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggestions, inv command.Invocation, p prospect) bool {
 	inv.UndoUpdates = true
 	c, part := p.changes[0], p.parts[0].Plan
 	if c.Stack != nil && len(inv.Only) == 0 {
 		further, err := a.planner.PreviewRollback(ctx, c, part.RolledBackRun, true)
+		if _, isSuperseded := errors.AsType[prepare.SupersededError](err); isSuperseded {
+			return false
+		}
 		if err == nil && !further.LeavesUpdates {
 			// If the preview fails, the suggested command will report what is missing, such as a secret.
 			advice.Add(a.onProspect(ctx, prospectOf(inv, &prepare.Change{}, further), inv)...)
-			return
+			return true
 		}
 	}
 	advice.Add(a.suggestWithApprovals(inv, part))
+	return true
 }
 
 // unlockCommands returns a command for each planned stack that another process has locked. The command watches or
@@ -411,6 +424,20 @@ func (a *Adviser) suggestReplan(inv command.Invocation, p *plan.Plan) command.Su
 		return inv.As(command.Plan).Suggest()
 	}
 	return a.suggestWithApprovals(inv, p)
+}
+
+// addDeployAsOf suggests "deploy --as-of" if only that command can restore the last stack of a rollback.
+func (a *Adviser) addDeployAsOf(ctx context.Context, advice *command.Suggestions, rest plan.Bundle) {
+	blocked := stackinfo.LeftForDeployAsOf(rest)
+	if blocked == nil {
+		return
+	}
+	for _, s := range a.onRecreating(ctx, blocked) {
+		if s.Remark == nil {
+			s = stackinfo.Remarked(s, words.AsOfRecreates)
+		}
+		advice.Add(s)
+	}
 }
 
 // onRecreating suggests "deploy --as-of" for a rollback that is blocked because it would have to recreate a resource. It

@@ -28,20 +28,20 @@ func (a *Adviser) onFailedRelease(ctx context.Context, at *Attempt) command.Sugg
 	if !hasFailed {
 		return nil
 	}
-	back, p := a.releaseRollback(ctx, at.Change, at.ending.Run.ID)
+	back, plans := a.releaseRollback(ctx, at.Change, at.ending.Run.ID)
 	if back == nil {
 		return nil
 	}
 	suggestion := back.Suggest()
-	if p.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() }) {
+	if plans.Merged().Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() }) {
 		suggestion.Approvals = plan.RevisionsFlag
 	}
 	return command.Suggestions{suggestion}
 }
 
-// releaseRollback returns the command that rolls back the release that run belongs to, and the merged plans of that
+// releaseRollback returns the command that rolls back the release that run belongs to, and the plans of that
 // rollback. The command is nil if the release had one stack, or if the rollback would be refused, blocked or empty.
-func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run string) (*command.Invocation, *plan.Plan) {
+func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run string) (*command.Invocation, plan.Bundle) {
 	offered := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (string, error) {
 		return release.RunToOffer(v, c.Plan.Stack, run), nil
 	}))
@@ -58,16 +58,22 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 	case words.IsRefusal(err):
 		return nil, nil
 	case err != nil: // The suggested command will report what is missing, such as a secret.
-		return &back, &plan.Plan{}
+		return &back, nil
 	}
-	merged := r.Selected().Merged()
-	if !r.CanRollBack() || !merged.HasChanges() {
+	plans := r.Selected()
+	if !r.CanRollBack() || !plans.Merged().HasChanges() {
 		return nil, nil
 	}
-	return &back, merged
+	return &back, plans
 }
 
-// addRestOfRelease suggests rolling back the whole release, if one stack was rolled back and others still run the failed
+// suggestHarmlessFirst suggests a rollback with all the approvals that its plans need, after any HarmlessRollback.
+func (a *Adviser) suggestHarmlessFirst(back command.Invocation, plans plan.Bundle) command.Suggestions {
+	full := a.suggestWithApprovals(back, plans.Merged())
+	return append(stackinfo.HarmlessRollback(full, plans, back.Release), full)
+}
+
+// addRestOfRelease suggests rolling back the whole release, if one stack was rolled back and others still run the
 // release. If that rollback is impossible, it lists those stacks, so that the user does not assume that the app is
 // restored. c is the change that led to the rollback.
 func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change, rollback *plan.Plan) (added bool) {
@@ -80,12 +86,14 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 		return false
 	}
 	stacks := workspace.ShortList(lists.Map(standing, func(run record.Execution) string { return run.Stack.Name }))
-	back, p := a.releaseRollback(ctx, c, rollback.RolledBackRun)
+	back, plans := a.releaseRollback(ctx, c, rollback.RolledBackRun)
 	if back == nil {
 		a.Tell(words.ReleaseCannotRollBack.With(stacks))
 		return false
 	}
-	advice.Add(stackinfo.Remarked(a.suggestWithApprovals(*back, p), words.ReleaseStaysIn, stacks))
+	for _, s := range a.suggestHarmlessFirst(*back, plans) {
+		advice.Add(stackinfo.Remarked(s, words.ReleaseStaysIn, stacks))
+	}
 	return true
 }
 

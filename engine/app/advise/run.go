@@ -230,11 +230,16 @@ func forgetCommands(e deploy.Ending) (lines command.Suggestions) {
 }
 
 // OnIdle returns the suggestions for a change that had nothing to run. There are some only if a resource is blocked, or a
-// rollback leaves updates in place. For a stack of a plan set, OnApp makes the suggestions instead.
-func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan) command.Suggestions {
-	hasWorkLeft := part.CountBlocked() > 0 || part.LeavesUpdates
-	if !hasWorkLeft || c.PlanSet != nil {
+// rollback leaves a part of the release live. For a stack of a plan set, OnApp makes the suggestions instead.
+func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan) (advice command.Suggestions) {
+	if c.PlanSet != nil {
 		return nil
+	}
+	if hasWorkLeft := part.CountBlocked() > 0 || part.LeavesUpdates; !hasWorkLeft {
+		if part.Verb == plan.VerbRollback {
+			a.addRestOfRelease(ctx, &advice, c, part)
+		}
+		return advice
 	}
 	idle := *c
 	idle.OnlyOutputs = false

@@ -296,7 +296,11 @@ func (pl *Planner) replan(ctx context.Context, c *Change, more command.Once) (*C
 		var r Request
 		r.Targets = []string{p.RolledBackRun}
 		r.UndoUpdates = p.HasTemplate()
-		return pl.planRollbackOf(ctx, p.Stack, r)
+		again, err := pl.planRollbackOf(ctx, p.Stack, r)
+		if err != nil {
+			return nil, err
+		}
+		return again, pl.finishRollback(ctx, p.RolledBackRun, again)
 	}
 	again := pl.replanDeploy
 	if c.Plan.Basis.AsOf != "" {

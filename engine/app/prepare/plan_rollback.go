@@ -34,7 +34,24 @@ func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, e
 	for _, stack := range s.hotfixed {
 		pl.Tell(words.ReleaseKeepsHotfix.With(stack))
 	}
+	changes := lists.Map(r.Steps, func(step *Step) *Change { return step.Change })
+	if err := pl.finishRollback(ctx, s.Asked.Targets[0], changes...); err != nil {
+		return nil, err
+	}
 	return r, nil
+}
+
+// finishRollback adds the warnings that depend on all stacks in the rollback of run, and saves each plan that has items.
+func (pl *Planner) finishRollback(ctx context.Context, run string, changes ...*Change) error {
+	if err := pl.noteWhatStaysLive(ctx, run, changes); err != nil {
+		return err
+	}
+	for _, c := range lists.Filter(changes, func(c *Change) bool { return len(c.Plan.Items) > 0 }) {
+		if err := pl.save(ctx, c); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // planInTurn plans the stacks' rollbacks in order. Each plan uses the exports that the preceding rollbacks will
@@ -72,7 +89,7 @@ func whyNoExportReturns(exporters []*Step) error {
 	return nil
 }
 
-// planRollbackOf plans to roll back the run that a request names. It saves the plan unless it is empty.
+// planRollbackOf plans to roll back the run that a request names. The caller must then call finishRollback.
 func (pl *Planner) planRollbackOf(ctx context.Context, stack record.StackID, r Request) (*Change, error) {
 	given, err := params.Parse(r.Parameters)
 	if err != nil {
@@ -90,10 +107,7 @@ func (pl *Planner) planRollbackOf(ctx context.Context, stack record.StackID, r R
 	if err == nil && !c.Plan.HasTemplate() {
 		pl.stackInfo.WarnIfHalfImported(ctx, stack)
 	}
-	if err != nil || len(c.Plan.Items) == 0 {
-		return c, err
-	}
-	return c, pl.save(ctx, c)
+	return c, err
 }
 
 func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID, r Request) (*workspace.Stack, error) {
@@ -134,6 +148,9 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 		return pl.planPartOfRelease(ctx, w, target, r)
 	}
 	if r.undoUpdates && target.Target != nil {
+		if err := pl.checkNotSuperseded(ctx, target); err != nil {
+			return nil, err
+		}
 		c, err := pl.planRollbackTo(ctx, w, target, r.known)
 		lacking, ok := errors.AsType[NoSourceError](err)
 		if !ok {

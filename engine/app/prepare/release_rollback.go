@@ -31,7 +31,7 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 		return words.ReleaseWithOnly.With()
 	}
 	run := s.Asked.Targets[0]
-	stack, err := sl.stackInfo.FindRun(ctx, run)
+	stack, err := sl.findRunToRollBack(ctx, run)
 	if err != nil {
 		return err
 	}

@@ -83,7 +83,7 @@ func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 		return sl.selectRelease(ctx, s)
 	}
 	run := s.Asked.Targets[0]
-	id, err := sl.stackInfo.FindRun(ctx, run)
+	id, err := sl.findRunToRollBack(ctx, run)
 	s.selectRecorded(id)
 	isWhole := s.Asked.UndoUpdates && len(s.Asked.Only) == 0
 	if err != nil || !isWhole {

@@ -34,12 +34,14 @@ func OnlyKeepsNewResources(rest plan.Bundle) bool {
 // blocked for good. The later stacks and the removals wait for those updates.
 func IsReleaseStuck(rest plan.Bundle) bool {
 	canUpdate := func(it *plan.Item) bool { return needsRestoring(it) && it.Action != action.Blocked }
-	holdsUp := func(it *plan.Item) bool {
-		staysDeleted := it.IsBlockedForGood() && it.Rev == 0
-		return needsRestoring(it) && !staysDeleted
-	}
-	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(holdsUp) })
+	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(holdsUpRelease) })
 	return next >= 0 && rest[next].Plan.Any((*plan.Item).IsBlockedForGood) && !rest[next].Plan.Any(canUpdate)
+}
+
+// holdsUpRelease reports whether the later stacks of a release's rollback wait for an item.
+func holdsUpRelease(it *plan.Item) bool {
+	staysDeleted := it.IsBlockedForGood() && it.Rev == 0
+	return needsRestoring(it) && !staysDeleted
 }
 
 // FixForward suggests planning a reverted or corrected app. rest is the remaining work of a rollback that cannot finish.
@@ -50,16 +52,16 @@ func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion
 			restored = append(restored, e.Plan.Stack.Name)
 		}
 	}
-	planning := si.planOfUndoneApp(v, rest)
+	planning := si.PlanOfUndoneApp(v, rest)
 	if len(restored) > 0 && OnlyKeepsNewResources(rest) {
 		return Remarked(planning, words.RollbackKeepsNewResources, workspace.ShortList(restored))
 	}
 	return Remarked(planning, words.RollbackCannotFinish)
 }
 
-// planOfUndoneApp returns the command that plans the current content of the app or template file that a rolled-back run
+// PlanOfUndoneApp returns the command that plans the current content of the app or template file that a rolled-back run
 // deployed. The command omits that run's moves and parameters, because those belong to the bad release.
-func (si *Reader) planOfUndoneApp(v record.View, rollback plan.Bundle) command.Suggestion {
+func (si *Reader) PlanOfUndoneApp(v record.View, rollback plan.Bundle) command.Suggestion {
 	for _, e := range rollback {
 		runs := optional.Value(v.Executions(e.Plan.Stack))
 		undone := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == e.Plan.RolledBackRun })

@@ -1,6 +1,7 @@
 package stackinfo
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -8,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
+	"reclaim/engine/support/optional"
 )
 
 // A Release is one command in the history of an app, with what it set out to change.
@@ -47,6 +49,43 @@ func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Rele
 	})
 }
 
+// RunsAsReleases returns each run of a stack's history as a release of its own, in the same order.
+func (si *Reader) RunsAsReleases(ctx context.Context, h History) ([]Release, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Release, error) {
+		reversals := h.Reversals()
+		releases := make([]Release, len(h.Runs))
+		for i, run := range h.Runs {
+			plans, err := plansOfRun(v, &run)
+			if err != nil {
+				return nil, err
+			}
+			releases[i] = Release{Entry: &release.Entry{Runs: h.Runs[i : i+1], Reversal: reversals[run.ID]}, Plans: plans}
+		}
+		return releases, nil
+	})
+}
+
+// Reversals returns the result of release.ReversalOf for each rollback, by the rollback's ID.
+func (h History) Reversals() map[string]*release.Reversal {
+	runs := slices.Clone(h.Runs)
+	slices.Reverse(runs)
+	reversals := map[string]*release.Reversal{}
+	for _, run := range runs {
+		reversals[run.ID] = release.ReversalOf(&run, runs)
+	}
+	return reversals
+}
+
+// plansOfRun returns the part of its plan that a run selected, or nil if the store no longer has the plan.
+func plansOfRun(v record.View, run *record.Execution) (plan.Bundle, error) {
+	p, err := plan.LoadUsable(v, run.Plan)
+	if p == nil {
+		return nil, err
+	}
+	selected := cmp.Or(optional.Value(p.Select(run.Only)), p)
+	return plan.Bundle{{Path: run.Stack.Name, Plan: selected}}, nil
+}
+
 func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Release, error) {
 	missing, err := entry.NeverStarted(v)
 	if err != nil {
@@ -57,12 +96,12 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 		if i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run.ID }); i >= 0 {
 			r.Lock = locks[i]
 		}
-		p, err := plan.LoadUsable(v, run.Plan)
+		plans, err := plansOfRun(v, &run)
 		if err != nil {
 			return Release{}, err
 		}
-		if p != nil && run.Verb == entry.Runs[0].Verb {
-			r.Plans = append(r.Plans, plan.Entry{Path: run.Stack.Name, Plan: p})
+		if run.Verb == entry.Runs[0].Verb {
+			r.Plans = append(r.Plans, plans...)
 		}
 	}
 	return r, nil

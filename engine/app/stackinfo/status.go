@@ -78,8 +78,9 @@ type Status struct {
 	mayHaveOrphans bool                // it has a tombstone, other than one that only detects a late create
 	finish         *command.Suggestion // finishes the import of a stack on trial
 	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
-	failedRelease  string              // the run that deployed a release which another stack has rolled back, or ""
-	rollback       *command.Suggestion // undoes a failed or cancelled release
+	undoneRelease  string              // the run that deployed a release which another stack has rolled back, or ""
+	rollback       *command.Suggestion // undoes a failed, cancelled or partly undone release
+	restoring      command.Suggestions // resumes a rollback with fewer approvals than Resume
 	recreating     *command.Suggestion // deploys the target of a rollback that is blocked because a resource is gone
 	fixForward     *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
@@ -91,8 +92,8 @@ func (s *Status) HasStoppedDeploy() bool { return s.Retry != nil && !s.Removed }
 // IsPending reports whether an unfinished release was to deploy this stack, and never started it.
 func (s *Status) IsPending() bool { return slices.Contains(s.Pending, s.ID) }
 
-// KeepsUndoneRelease reports whether the stack still has a failed release that another stack has rolled back.
-func (s *Status) KeepsUndoneRelease() bool { return s.failedRelease != "" }
+// KeepsUndoneRelease reports whether the stack still has a release that another stack has rolled back.
+func (s *Status) KeepsUndoneRelease() bool { return s.undoneRelease != "" }
 
 // IsRolledBack reports whether the unfinished deploy was followed by an automatic rollback, successful or not.
 func (s *Status) IsRolledBack() bool {
@@ -280,7 +281,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 		}
 	}
 	s.Replan = si.replanning(v, s, onlyPlan)
-	s.failedRelease = release.FailedReleaseRun(v, s.ID, runs)
+	s.undoneRelease = release.UndoneReleaseRun(v, s.ID, runs)
 	if err := si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan)); err != nil {
 		return err
 	}
@@ -364,7 +365,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}
-	s.rollback = rollbackOfFailed(v, s, runs, stopped)
+	s.rollback = rollbackOfUnfinished(v, s, runs, stopped)
 	return cmp.Or(err, si.addInterrupted(v, s, runs, stopped))
 }
 
@@ -418,6 +419,9 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	leftStacks := r.Release.IsRollback() && blocked == nil && len(optional.Value(release.StillPending(v, r))) > 0
 	if r.Ended.IsZero() || s.Unfinished != nil || leftStacks {
 		s.Resume = si.Resumption(v, r, workspace.ShortName(v, s.ID))
+	}
+	if s.Resume != nil {
+		s.restoring = HarmlessRollback(*s.Resume, rest, r.Release.IsRollback())
 	}
 }
 

@@ -78,6 +78,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		if s.IsRolledBack() || awaitsLaterRelease { // Suggest the plan first, because finishing the rollback may lose data.
 			advice.Add(s.Retry.As(command.Plan).Suggest())
 		}
+		advice.Add(s.restoring...)
 		advice.Add(*s.Resume)
 		if s.cancel != nil {
 			advice.Add(Remarked(*s.cancel, words.CFNExportCancelInstead))
@@ -91,7 +92,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		advice.Add(*s.fixForward)
 	case s.HasStoppedDeploy():
 		advice.Add(s.Retry.As(command.Plan).Suggest())
-		s.addUndoingFailedRelease(&advice)
+		s.addUndoingRelease(&advice)
 	case s.givenUp && s.mayHaveOrphans:
 		advice.Add(command.Words("orphans", "--stack", name))
 	case s.Replan != nil && !s.Removed && !s.givenUp:
@@ -99,15 +100,15 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 			advice.Add(Remarked(*s.recreating, words.RollbackNeedsDeploy))
 		}
 		planning := s.Replan.Suggest()
-		if s.failedRelease != "" && s.rollback == nil {
-			// This stack's last run succeeded, so nothing else would mention the failed release.
+		if s.undoneRelease != "" && s.rollback == nil {
+			// This stack's last run succeeded, so nothing else would mention the undone release.
 			planning = Remarked(planning, words.ReleaseNeedsTemplates, name)
 		}
 		advice.Add(planning)
 		if s.PresentPlan != nil {
 			advice.Add(Remarked(s.PresentPlan.Suggest(), words.AsOfPresent))
 		}
-		s.addUndoingFailedRelease(&advice)
+		s.addUndoingRelease(&advice)
 		if s.finish != nil {
 			advice.Add(Remarked(*s.finish, words.TrialFinishes))
 		}
@@ -115,9 +116,9 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	return advice
 }
 
-// addUndoingFailedRelease suggests the rollback of a failed release, if there is one. Callers add it after the plan
+// addUndoingRelease suggests the rollback of an unfinished release, if there is one. Callers add it after the plan
 // command, because the store alone cannot always tell whether the rollback would succeed.
-func (s *Status) addUndoingFailedRelease(advice *command.Suggestions) {
+func (s *Status) addUndoingRelease(advice *command.Suggestions) {
 	if s.rollback != nil {
 		advice.Add(*s.rollback)
 	}

@@ -16,12 +16,12 @@ import (
 // This file builds the rollback commands that a status suggests. A status makes no plan, so the approvals come from
 // stored data.
 
-// rollbackOfFailed returns the command that undoes a failed or cancelled release, or nil. That is the rollback of the
-// whole release if the store shows no obstacle. Otherwise it is the stack's own rollback, if another stack has rolled the
-// release back, or if this stack's automatic rollback did not run. stopped is a run of the app's unfinished deploy, or
-// nil.
-func rollbackOfFailed(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) *command.Suggestion {
-	own := cmp.Or(s.failedRelease, missedRollback(v, runs))
+// rollbackOfUnfinished returns the command that undoes a failed, cancelled or partly undone release, or nil. That is the
+// rollback of the whole release if the store shows no obstacle. Otherwise it is the stack's own rollback, if another stack
+// has rolled the release back, or if this stack's automatic rollback did not run. stopped is a run of the app's
+// unfinished deploy, or nil.
+func rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) *command.Suggestion {
+	own := cmp.Or(s.undoneRelease, missedRollback(v, runs))
 	var whole string
 	if own != "" {
 		whole = release.RunToOffer(v, s.ID, own)

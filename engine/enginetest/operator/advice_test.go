@@ -196,7 +196,10 @@ func (op *operator) needsPerson(c *course) bool {
 	// The earlier value of an SSM parameter names a table that its writer has deleted, which only a deploy creates again.
 	needsDeleted := func(p problem) bool { return testtool.Says(p.Message, words.RollbackParameterDeleted.With()) }
 	readsDeleted := c.isRollback() && slices.ContainsFunc(op.read(c.preview()).problems(), needsDeleted)
-	hasNoWayBack := isBlockedBack || readsDeleted || op.mustRevertRelease(c) || (c.isRollback() && op.deletedByHand)
+	// The operator has already rolled back the release to which this rollback would return.
+	returnsToRejected := func(p problem) bool { return testtool.Says(p.Message, words.RollbackSuperseded.With()) }
+	isSuperseded := c.isRollback() && slices.ContainsFunc(c.last.problems(), returnsToRejected)
+	hasNoWayBack := isBlockedBack || isSuperseded || readsDeleted || op.mustRevertRelease(c) || (c.isRollback() && op.deletedByHand)
 	needsOthers := c.stack != "" && op.repo.changesTiesOf(c.stack)
 	return mustEdit || seemsMoved || hasNoWayBack || op.keepsReplacementInUse(c) || needsOthers || c.run.has("--only")
 }

@@ -87,12 +87,13 @@
 //   - The JSON result suggests the same commands as the last event. It also suggests the same commands as the text
 //     output, which is checked for every fifth command if that command changed nothing.
 //
-// results_test.go compares what a deploy of the app reports with what it has done:
+// results_test.go compares what a deploy of the app or a rollback reports with what it has done:
 //
 //   - If a stack with changes never started, history and status show the release as unfinished. After a success, status
 //     does not.
 //   - After a success, the alias serves the deployed code. An unchanged function keeps its version without a prompt.
 //   - A bad output fails the deploy, and leaves the resources and the other outputs in place.
+//   - If a rollback exits 0, its result names every other stack in which the release changed something and is still live.
 //
 // Some steps have their own checks:
 //

@@ -153,6 +153,9 @@ func (op *operator) carryOut(c *course, s suggestion) ending {
 	if s.verb() == "deploy" && c.stack == "" {
 		op.checkResult(c.last)
 	}
+	if s.verb() == "rollback" && c.last.succeeded() {
+		op.checkNamesRestOfRelease(s.line[1], c.last)
+	}
 	op.checkReply(c, s) // This comes last, because trying a suggested rollback that has no changes stores a run.
 	c.futile = append(c.futile, s.String())
 	hadItsMishap := c.mishap != (mishap{}) && (c.last.hasRun() || c.last.wasDenied())

@@ -35,6 +35,7 @@ type release struct {
 	shown   plan
 	after   picture
 	objects map[address]string // the physical IDs that it has left, as far as its plan and result tell
+	reply   reply
 }
 
 // An order is a command that is ready to run.
@@ -80,7 +81,11 @@ func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool)
 	if s.isOwn {
 		return o, true
 	}
-	leavesUnasked := func(it item) bool { return it.LeavesData && it.changes() && !it.needs("data-loss") }
+	leavesUnasked := func(it item) bool {
+		lacksFlag := func(need string) bool { return it.needs(need) && !s.has("--allow-"+need) }
+		isLeftOut := s.verb() == "rollback" && slices.ContainsFunc([]string{"delete", "replace", "overwrite"}, lacksFlag)
+		return it.LeavesData && it.changes() && !it.needs("data-loss") && !isLeftOut
+	}
 	losing := slices.Concat(o.losses, lists.Filter(p.items, leavesUnasked))
 	c.checkKeepsFlags(s)
 	checkAnnounces(s, losing)
@@ -133,7 +138,7 @@ func (op *operator) give(o order, m mishap) reply {
 	}
 	op.witness.observe(o.licence)
 	if o.app == shop {
-		op.releases = append(op.releases, release{began, o.source, o.moves, o.shown, op.witness.now, objectsAfter(o.shown, r)})
+		op.releases = append(op.releases, release{began, o.source, o.moves, o.shown, op.witness.now, objectsAfter(o.shown, r), r})
 	}
 	return r
 }

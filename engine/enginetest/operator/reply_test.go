@@ -107,6 +107,7 @@ func asksForCommit(text string) bool {
 // An outcome is the result of a run.
 type outcome struct {
 	Execution, Summary string
+	Notes              []string
 	advice
 	Rollback *outcome
 }

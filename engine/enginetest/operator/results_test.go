@@ -4,11 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// The checks of this file compare what a deploy of the app reports with what it has done.
+// The checks of this file compare what a deploy of the app or a rollback reports with what it has done.
 
 // checkResult checks what a deploy of the whole app has left.
 func (op *operator) checkResult(r reply) {
@@ -76,6 +77,40 @@ func (op *operator) checkReleaseIsFinished() {
 	if s, found := op.wayOnInStatus(); found {
 		fail("status repeats a release that has finished", "%s", s)
 	}
+}
+
+// checkNamesRestOfRelease checks that the result of a run's rollback names each stack that still has the run's release.
+func (op *operator) checkNamesRestOfRelease(id string, r reply) {
+	var notes []string
+	for _, one := range r.byStack() {
+		notes = append(notes, resultOf[outcome](one).Notes...)
+	}
+	for _, stack := range op.otherStacksWithReleaseOf(id) {
+		op.note("  %s still has the release", stack)
+		warning := words.RollbackLeavesRelease.With("*" + op.project.nameOf(stack) + "*")
+		if !slices.ContainsFunc(notes, func(note string) bool { return testtool.Says(note, warning) }) {
+			fail("a rollback does not name a stack that still has the release", "%s: %q", stack, notes)
+		}
+	}
+}
+
+// otherStacksWithReleaseOf returns the other stacks that a run's command has changed, and in which nothing has run since.
+func (op *operator) otherStacksWithReleaseOf(id string) (found []string) {
+	isRun := func(one reply) bool { return resultOf[outcome](one).Execution == id }
+	at := slices.IndexFunc(op.releases, func(r release) bool { return slices.ContainsFunc(r.reply.stacks, isRun) })
+	if at < 0 { // The command had one stack, or was killed.
+		return nil
+	}
+	for _, one := range op.releases[at].reply.stacks {
+		if isRun(one) || !one.madeProgress() {
+			continue
+		}
+		stack := stackName(one.Stack)
+		if op.history(stack)[0].ID == resultOf[outcome](one).Execution {
+			found = append(found, stack)
+		}
+	}
+	return found
 }
 
 // checkVersionIsKept checks that a deploy neither asks about the version of an unchanged function, nor tries to publish a second one.

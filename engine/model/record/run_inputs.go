@@ -88,6 +88,15 @@ type Git struct {
 	Dirty  bool   `json:"dirty,omitempty"` // the work tree had uncommitted changes
 }
 
+// Short returns the abbreviated commit, followed by * if the work tree had changes. It is "" outside a repository.
+func (g Git) Short() string {
+	short := g.Commit[:min(len(g.Commit), 8)]
+	if g.Dirty {
+		return short + "*"
+	}
+	return short
+}
+
 // CDK has the facts about a CDK stack's deploy that later commands need.
 type CDK struct {
 	Stack     string `json:"stack,omitempty"`     // the stack's name in the app

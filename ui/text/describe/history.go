@@ -108,9 +108,8 @@ func Gaps(e *record.Execution, past *stackinfo.Past) string {
 // Commit names the git commit of a run, or is "". The row has a * if the work tree had changes.
 func Commit(e *record.Execution) Text {
 	git := e.Basis.Git
-	short := git.Commit[:min(len(git.Commit), 8)]
 	if git.Dirty {
-		return Text{short + "*", git.Commit + ", with changes that were not committed"}
+		return Text{git.Short(), git.Commit + ", with changes that were not committed"}
 	}
-	return Text{short, git.Commit}
+	return Text{git.Short(), git.Commit}
 }

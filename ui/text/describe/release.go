@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -24,6 +25,7 @@ type Release struct {
 	stackinfo.Release
 	Worst  *record.Execution // the run that says most of how it ended
 	Ending string            // "died, recovered"
+	Commit string            // "" if it is not known, or if Ending has the commits
 	Edits  []*Entry          // that its plans had, the most dangerous first; none once the store has dropped those
 }
 
@@ -48,6 +50,7 @@ func TellRelease(of stackinfo.Release) *Release {
 	case !r.Succeeded():
 		r.Ending = Verb(r.Worst) + " " + r.Ending
 	}
+	r.addCommits()
 	if last := &of.Runs[len(of.Runs)-1]; last.Verb != of.Runs[0].Verb && last != r.Worst {
 		ending := Ended(last)
 		hasGoneBack := last.Of != "" && !last.Ended.IsZero() && last.Exit == deploy.ExitDone
@@ -63,6 +66,30 @@ func TellRelease(of stackinfo.Release) *Release {
 		r.Edits = NewReview(PlanSet{Plans: of.Plans}).Edits()
 	}
 	return r
+}
+
+// addCommits sets Commit, or extends the Ending of a finished rollback to "rolled back BAD to GOOD". A rollback stores
+// the commit that it restores, and that commit alone would read as the one that was rolled back.
+func (r *Release) addCommits() {
+	first := &r.Runs[0]
+	both := RollbackCommits(r.Reversal)
+	switch {
+	case first.Of == "" || both == "":
+		r.Commit = Commit(first).Row
+	case r.Succeeded() && r.Lock == nil:
+		r.Ending += " " + both
+	default:
+		r.Commit = both
+	}
+}
+
+// RollbackCommits returns "BAD to GOOD", or "" if the commits are not known. r may be nil.
+func RollbackCommits(r *release.Reversal) string {
+	from, to, ok := r.Commits()
+	if !ok {
+		return ""
+	}
+	return from + " to " + to
 }
 
 // Succeeded reports whether all its runs have ended well, and no stack is missing.

@@ -76,7 +76,8 @@ var quietNotes = []struct {
 var (
 	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
 	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed,
-		words.RollbackToRejected, words.RollbackLosesManualFix}
+		words.RollbackToRejected, words.RollbackLosesManualFix, words.RollbackUndoesMore, words.RollbackLeavesRelease,
+		words.RollbackMisses, words.DeployAfterRollback}
 )
 
 func (r *Review) newNote(s *Stack, text string, code words.Code) Note {

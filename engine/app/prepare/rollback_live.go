@@ -1,0 +1,113 @@
+package prepare
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/release"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// This file tells the user when a rollback would leave a bad release live, or would bring one back (S24).
+
+// noteWhatStaysLive adds warnings to the plan that undoes run, if the changes leave the run's release in another stack, or
+// if they restore nothing because the run changed nothing.
+func (pl *Planner) noteWhatStaysLive(ctx context.Context, run string, changes []*Change) error {
+	undoesRun := func(c *Change) bool { return release.IsUndoneBy(c.Plan, record.Execution{ID: run}) }
+	own := slices.IndexFunc(changes, undoesRun)
+	if own < 0 {
+		return nil
+	}
+	p := changes[own].Plan
+	changesAny := slices.ContainsFunc(changes, func(c *Change) bool { return c.Plan.Any(IsChange) })
+	// An unreadable history only omits a warning, because it must not prevent a rollback.
+	notes := optional.Value(workspace.Read(ctx, pl.Workspace, func(v record.View) (notes []words.Message, _ error) {
+		if stacks := stacksLeftOut(v, changes[own], changes); len(stacks) > 0 {
+			notes = append(notes, words.RollbackLeavesRelease.With(strings.Join(stacks, ", ")))
+		}
+		if !changesAny && release.IsIdleNewestDeploy(optional.Value(v.Executions(p.Stack)), run) {
+			lastChange := optional.Value(release.DescribeLastChange(v, pl.Flags(), p.Stack))
+			notes = append(notes, words.RollbackMisses.With(run, lastChange))
+		}
+		return notes, nil
+	}))
+	if len(notes) == 0 {
+		return nil
+	}
+	p.Note(notes...)
+	var err error
+	p.Fingerprint, err = plan.Fingerprint(p)
+	return err
+}
+
+// stacksLeftOut names the stacks that have the release which own undoes, and that none of the changes rolls back.
+func stacksLeftOut(v record.View, own *Change, changes []*Change) (stacks []string) {
+	if own.RollsBackRelease() {
+		return nil
+	}
+	for _, deployed := range release.StillInEffect(v, own.Plan) {
+		if !slices.ContainsFunc(changes, func(c *Change) bool { return c.Plan.Stack == deployed.Stack }) {
+			stacks = append(stacks, deployed.Stack.Name)
+		}
+	}
+	return stacks
+}
+
+// A SupersededError refuses a rollback whose target a later rollback has undone.
+type SupersededError struct{ words.Message }
+
+// Unwrap returns the underlying message.
+func (e SupersededError) Unwrap() error { return e.Message }
+
+// checkNotSuperseded refuses to return to a release that has since been rolled back. The user probably wants to delete
+// what the first rollback left, so the error suggests a command that does that.
+func (pl *Planner) checkNotSuperseded(ctx context.Context, target planner.RollbackTarget) error {
+	later := target.SupersededBy()
+	if later == nil {
+		return nil
+	}
+	instead := words.SupersededRepeat.With(pl.Line(later.ResumeArgs(later.Stack.String())...))
+	if isNewest := later.ID == target.Runs[len(target.Runs)-1].ID; !isNewest {
+		planning, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (command.Suggestion, error) {
+			rollback := plan.Bundle{{Plan: &plan.Plan{Stack: later.Stack, RolledBackRun: target.Run}}}
+			return pl.stackInfo.PlanOfUndoneApp(v, rollback), nil
+		})
+		if err != nil {
+			return err
+		}
+		instead = words.SupersededPlan.With(pl.Flags().Write(planning))
+	}
+	rejected := release.OriginOf(target.Target, target.Runs)
+	redeploy := pl.Line(command.Deploy, "--as-of", rejected.ID)
+	refusal := words.RollbackSuperseded.With(target.Run, release.Label(rejected), later.ID, redeploy, instead)
+	return SupersededError{refusal.AsRefusal()}
+}
+
+// findRunToRollBack returns the stack of a run. If the user passed a stack instead of a run, the error also shows how to
+// roll back the last release.
+func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.StackID, error) {
+	stack, err := sl.stackInfo.FindRun(ctx, run)
+	if err == nil || run == "" {
+		return stack, err
+	}
+	named := lists.Filter(optional.Value(sl.StackIDs(ctx)), func(id record.StackID) bool { return id.Matches(run) })
+	if len(named) != 1 {
+		return stack, err
+	}
+	lastChange := optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (words.Message, error) {
+		return release.DescribeLastChange(v, sl.Flags(), named[0])
+	}))
+	if lastChange.IsZero() {
+		return stack, err
+	}
+	return stack, fmt.Errorf("%w\n%s", err, lastChange.String())
+}

@@ -1,0 +1,55 @@
+package release
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// onlyCreated reports whether some runs created a resource, and sent calls only for the generations that they created.
+// It returns false if a journal is unreadable, because the result only chooses a message.
+func onlyCreated(v record.View, runs []record.Execution) bool {
+	createdAny := false
+	for _, ofStack := range lists.GroupBy(runs, func(e record.Execution) record.StackID { return e.Stack }) {
+		steps, err := v.Steps(ofStack[0].Stack, 0, 0)
+		if err != nil {
+			return false
+		}
+		created := map[record.Ref]bool{}
+		for _, s := range stepsOf(steps, runIDs(ofStack)) {
+			generation := record.Ref{ID: s.ID, Gen: s.Gen}
+			if s.IsCreate() {
+				created[generation] = true
+			}
+			if s.IsCall() && !created[generation] {
+				return false
+			}
+		}
+		createdAny = createdAny || len(created) > 0
+	}
+	return createdAny
+}
+
+// withStackRollbacks adds each stack's own rollback to the refusal of a release's rollback. It is for later deploys that
+// only created resources, because rolling those deploys back first would delete the new resources with their data.
+func (l *deployLog) withStackRollbacks(refusal error, flags command.Flags, attempts []*attempt) error {
+	var lines []string
+	for _, stack := range slices.Backward(stacksOf(attempts)) {
+		s := l.partOf(attempts, stack)
+		isHotfix := func(e *record.Execution) bool { return e.WentLive() && !isAfterAll(e, attempts) }
+		if s == nil || !l.isInEffect(attempts, stack) || slices.ContainsFunc(l.deploysAfter(attempts, stack), isHotfix) {
+			continue
+		}
+		lines = append(lines, "  "+flags.Line(command.Rollback, s.Run, "--undo-updates", plan.RevisionsFlag))
+	}
+	if len(lines) == 0 {
+		return refusal
+	}
+	return fmt.Errorf("%w\n%s\n%s", refusal, words.ReleaseStackByStack.With().String(), strings.Join(lines, "\n"))
+}

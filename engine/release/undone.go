@@ -1,0 +1,75 @@
+package release
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// This file finds what a stack's earlier rollbacks have undone. runs is always all runs of one stack, oldest first.
+
+// deployBehind returns the index of a run or, if the run is a rollback, of the deploy that it returned to. It returns -1
+// if there is no such run.
+func deployBehind(runs []record.Execution, id string) int {
+	at := indexOf(runs, id)
+	for at >= 0 && runs[at].Of != "" {
+		at = indexOf(runs[:at], runs[at].Basis.AsOf)
+	}
+	return at
+}
+
+// rollbacksUndoing returns the rollbacks in effect that undo a run, alone or with other runs, oldest first.
+func rollbacksUndoing(runs []record.Execution, id string) []*record.Execution {
+	at := indexOf(runs, id)
+	return lists.Where(runs[at+1:], func(e *record.Execution) bool {
+		return e.IsRollbackInEffect() && indexOf(runs, e.Basis.AsOf) < at
+	})
+}
+
+// AreUpdatesUndone reports whether a rollback has undone all updates of a run. That rollback may have left deletes.
+func AreUpdatesUndone(runs []record.Execution, id string) bool {
+	return slices.ContainsFunc(rollbacksUndoing(runs, id), func(e *record.Execution) bool {
+		return !e.Ended.IsZero() && !e.ChangesLeft
+	})
+}
+
+// SupersedingRollback returns the newest rollback that undid a run and went back past target, or nil. target is the run
+// to which the run's own rollback returns. Returning to target would deploy a release that the user has rejected (S24).
+func SupersedingRollback(runs []record.Execution, id, target string) *record.Execution {
+	for _, e := range slices.Backward(rollbacksUndoing(runs, id)) {
+		if deployBehind(runs, e.ID) < deployBehind(runs, target) {
+			return e
+		}
+	}
+	return nil
+}
+
+// A RecentRollback is a requested rollback that no deploy with changes has followed.
+type RecentRollback struct {
+	Run     record.Execution
+	Undone  *record.Execution // the deploy that the user asked to roll back
+	Changed map[string]bool   // the logical IDs for which the rollback sent a call
+}
+
+// RecentRollbacks returns the requested rollbacks that are a stack's last changes, oldest first. There can be several,
+// as when a second run deletes what the first has left.
+func RecentRollbacks(v record.View, runs []record.Execution) ([]RecentRollback, error) {
+	changes := lists.Filter(runs, func(e record.Execution) bool { return mayChangeRelease(e) && mayHaveChanged(&e) })
+	isRequestedRollback := func(e *record.Execution) bool { return indexOf(runs, e.Of) >= 0 && !isAutomatic(e, runs) }
+	first := len(changes)
+	for first > 0 && isRequestedRollback(&changes[first-1]) {
+		first--
+	}
+	if first == len(changes) {
+		return nil, nil
+	}
+	steps, err := v.Steps(runs[0].Stack, 0, 0)
+	if err != nil {
+		return nil, err
+	}
+	calls := lists.Filter(steps, record.Step.IsCall)
+	return lists.Map(changes[first:], func(e record.Execution) RecentRollback {
+		return RecentRollback{Run: e, Undone: &runs[indexOf(runs, e.Of)], Changed: ChangedBy(stepsOf(calls, []string{e.ID}))}
+	}), nil
+}

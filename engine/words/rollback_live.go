@@ -1,0 +1,26 @@
+package words
+
+// Which release is live before and after a rollback.
+var (
+	RollbackCommits       = define("back.commits", "this rolls back %1 to %2")
+	RollbackLeavesRelease = define("back.leaves-release",
+		"the release is still live in %1, which this rollback does not include")
+	RollbackLeavesUpdates = define("back.leaves-updates", "%1; the updates of %2 are still live")
+	RollbackMisses        = define("back.misses", "%1 changed no resource, so this rollback restores nothing. %2")
+	LastChangeWas         = define("back.last-change", "The last release that changed a resource was %1.")
+	LastChangeRollsBack   = define("back.last-change-command",
+		"The last release that changed a resource was %1. To roll back that release: %2")
+	RollbackSuperseded = define("back.superseded",
+		"the rollback of %1 would deploy %2 again, which %3 has since rolled back. If you do want that release, run %4. %5")
+	SupersededRepeat = define("back.superseded-repeat",
+		"To delete leftover resources, repeat the later rollback. Next: %1")
+	SupersededPlan      = define("back.superseded-plan", "To delete leftover resources, plan a deploy. Next: %1")
+	ReleaseStackByStack = define("release.stack-by-stack",
+		"The later deploys only created resources, so you can instead roll back each stack, in the following order. "+
+			"The newer resources stay unless you approve their deletes, and they may rely on the release.")
+	AsOfRecreates = define("back.as-of-recreates",
+		"%1  # creates the deleted resources again. A deleted table comes back empty")
+	DeployAfterRollback = define("plan.after-rollback",
+		"this deploy may bring back %1, which was rolled back at %2. The deploy changes resources that the rollback "+
+			"changed: %3. Check that the release was reverted or fixed")
+)
