@@ -1,4 +1,5 @@
-// Package engine has no code. Its tests check the stored codes, the links of the docs, and the rules that the code cites.
+// Package engine has no code. Its tests check the stored codes, the links of the docs, and the rules and pages that
+// the code cites.
 package engine
 
 import (
@@ -23,6 +24,7 @@ var (
 	statedRule  = regexp.MustCompile(`(?m)^### (S\d+) `)
 	comment     = regexp.MustCompile(`(?m)(?:^#|// ).*`)
 	citedRule   = regexp.MustCompile(`\bS\d{1,2}\b`)
+	citedPage   = regexp.MustCompile(`\bdocs/[\w/-]+\.md\b`)
 )
 
 func TestLinksInTheDocsResolve(t *testing.T) {
@@ -74,6 +76,17 @@ func TestEveryCitedRuleIsStatedOnce(t *testing.T) {
 	}
 	for file, text := range comments(t) {
 		check(file, text)
+	}
+}
+
+func TestEveryPageThatACommentCitesExists(t *testing.T) {
+	pages := testtool.Pages(t, "..")
+	for file, text := range comments(t) {
+		for _, page := range citedPage.FindAllString(text, -1) {
+			if !slices.Contains(pages, page) {
+				t.Errorf("%s cites %s, which does not exist", file, page)
+			}
+		}
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 const accepted = "accepted"
 
 // waits lists the types that AWS takes its time for. Their deadlines are in their schemas.
-// Routes, listeners and policies are made on the UsableEarly ones in cdkd's published deploys without waits (its docs/benchmarks.md).
+// Routes, listeners and policies are made on the UsableEarly ones in cdkd's published deploys without waits (its benchmarks).
 // An ECS service is active as soon as it exists; only its tasks take time.
 var waits = map[string]resource.Wait{
 	"AWS::AppSync::GraphQLSchema":               {Until: "compiled"},

@@ -64,8 +64,8 @@
 // # What it leaves out
 //
 //   - Parallel resources, custom resources and team stores, which have their own tests.
-//   - The exceptions in docs/safety.md and docs/reference/safety-exceptions.md, and the one call that a stalled process
-//     can still send (S33), which shows as drift.
+//   - The exceptions in docs/safety.md, and the one call that a stalled process can still send (S33), which shows as
+//     drift.
 //   - Reads that alternate between old and new values, and pages from different replicas.
 //   - Exact times. Two states are equal if their times fall between the same limits.
 package explore
