@@ -16,6 +16,7 @@ import (
 //	<!-- file: NAME -->      before a block that is saved as that file
 //	<!-- setup: NAME -->     before a block that needs testdata/docs/NAME.sh to run first
 //	<!-- screen: NAME -->    before a screen, which the tests of ui/tui compare
+//	<!-- terminal -->        before commands that run on a terminal of 80 columns, instead of printing to a file
 //	<!-- diagram -->         before a drawing
 //	<!-- generated -->       before a text that `make golden` writes
 //	<!-- pipeline: NAME -->  before a file of a CI system, which pipelines_test.go runs
@@ -33,12 +34,13 @@ type docStep struct {
 	file, text string
 	command    string
 	answer     string
+	onTerminal bool
 	output     []string
 	exit       int
 }
 
 var (
-	blockComment  = regexp.MustCompile(`^<!-- (file|setup|screen|diagram|generated|pipeline)(?:: (\S+))? -->$`)
+	blockComment  = regexp.MustCompile(`^<!-- (file|setup|screen|terminal|diagram|generated|pipeline)(?:: (\S+))? -->$`)
 	exitComment   = regexp.MustCompile(`# exit (\d+)$`)
 	answerComment = regexp.MustCompile(`# answer (\w+)$`)
 	inlineCode    = regexp.MustCompile("`([^`]+)`")
@@ -80,11 +82,14 @@ func parsePage(text string) (docPage, error) {
 }
 
 func (p *docPage) addBlock(line int, comment, language string, block []string) error {
+	onTerminal := false
 	if m := blockComment.FindStringSubmatch(comment); m != nil {
 		text := strings.Join(block, "\n") + "\n"
 		switch kind, name := m[1], m[2]; {
 		case kind == "setup":
 			p.steps = append(p.steps, docStep{line: line - 1, command: `set -e; . "$SETUP/` + name + `.sh"; set +e`, output: []string{"…"}})
+		case kind == "terminal":
+			onTerminal = true
 		case kind == "screen", kind == "generated", kind == "pipeline": // other tests check these
 			return nil
 		case reclaimLine.MatchString(text):
@@ -99,14 +104,14 @@ func (p *docPage) addBlock(line int, comment, language string, block []string) e
 	if language != "sh" && language != "console" {
 		return errors.New("unknown kind of block; see docPage")
 	}
-	return p.addCommands(line+1, block, language == "console")
+	return p.addCommands(line+1, block, language == "console", onTerminal)
 }
 
-func (p *docPage) addCommands(line int, block []string, withOutput bool) error {
+func (p *docPage) addCommands(line int, block []string, withOutput, onTerminal bool) error {
 	first := len(p.steps)
 	for i, text := range block {
 		command, prompted := strings.CutPrefix(text, "$ ")
-		s := docStep{line: line + i, command: command}
+		s := docStep{line: line + i, command: command, onTerminal: onTerminal}
 		if m := exitComment.FindStringSubmatch(command); m != nil {
 			s.exit, _ = strconv.Atoi(m[1])
 		}

@@ -8,10 +8,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
 
+	"github.com/charmbracelet/x/vt"
 	"github.com/creack/pty"
 
 	"reclaim/providers/awssim"
@@ -91,17 +93,40 @@ func (s *shell) run(command string) (output string, exit int) {
 	}
 }
 
-// onTerminal returns the command with its input and output on a new terminal, where the answer is already typed.
-func (s *shell) onTerminal(command, answer string) string {
+// runOnTerminal runs one command on a new terminal, where any answer is already typed. It returns what the terminal
+// shows at the end, so the output has no colours and no progress lines that the command has erased.
+func (s *shell) runOnTerminal(command, answer string) (output string, exit int) {
 	s.t.Helper()
+	const columns, rows = 80, 500
 	keyboard, terminal, err := pty.Open()
-	if err != nil {
-		s.t.Fatal(err)
+	must(s.t, err)
+	defer keyboard.Close()
+	must(s.t, pty.Setsize(terminal, &pty.Winsize{Cols: columns, Rows: rows}))
+	if answer != "" {
+		fmt.Fprintln(keyboard, answer)
 	}
-	s.t.Cleanup(func() { terminal.Close(); keyboard.Close() })
-	go io.Copy(io.Discard, keyboard) //nolint:errcheck // it ends when the terminal is closed
-	fmt.Fprintln(keyboard, answer)
-	return fmt.Sprintf("{ %s\n} <>%s >&0", command, terminal.Name())
+	written := make(chan []byte, 1)
+	go func() {
+		text, _ := io.ReadAll(keyboard) // Linux reports the closed terminal as an error.
+		written <- text
+	}()
+	_, exit = s.run(fmt.Sprintf("{ %s\n} <>%s >&0 2>&0", command, terminal.Name()))
+	must(s.t, terminal.Close())
+
+	screen := vt.NewEmulator(columns, rows)
+	must(s.t, screen.InputPipe().(io.Closer).Close()) // Otherwise the emulator's reply to a query would block.
+	_, err = screen.Write(<-written)
+	must(s.t, err)
+	return strings.TrimRight(screen.String(), " \n"), exit
+}
+
+// runStep runs a page's command, on a terminal if the page says so.
+func (s *shell) runStep(step docStep) (output string, exit int) {
+	s.t.Helper()
+	if step.onTerminal || step.answer != "" {
+		return s.runOnTerminal(step.command, step.answer)
+	}
+	return s.run(step.command)
 }
 
 func (s *shell) save(path, text string) string {

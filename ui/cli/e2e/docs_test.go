@@ -48,10 +48,7 @@ func (p docPage) run(t *testing.T) {
 		if strings.Contains(s.command, "jq ") {
 			testtool.Need(t, "jq")
 		}
-		if s.answer != "" {
-			s.command = sh.onTerminal(s.command, s.answer)
-		}
-		output, exit := sh.run(s.command)
+		output, exit := sh.runStep(s)
 		t.Logf("$ %s\n%s", s.command, output)
 		if exit != s.exit {
 			t.Fatalf("line %d: %s\nexit code is %d, the page says %d\n%s", s.line, s.command, exit, s.exit, output)
