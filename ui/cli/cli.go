@@ -105,6 +105,9 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	root := s.root()
 	root.SetArgs(s.typed)
 	root.SetOut(&help)
+	root.SetHelpFunc(func(c *cobra.Command, _ []string) {
+		help.WriteString(helpText(c, s.typed, cmp.Or(s.Terminal.Width, 80)))
+	})
 	root.SetFlagErrorFunc(s.unknownFlag)
 	root.PersistentPreRunE = s.missingValue
 	cmd, err := root.ExecuteContextC(ctx)
@@ -112,7 +115,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 		s.cmd = cmd
 		// Parsing may have stopped before --json. Words that a shell is completing are not flags.
 		s.json = (s.json || slices.Contains(s.typed, "--json")) && cmd.Name() != cobra.ShellCompRequestCmd
-		s.rep.text = helpText(cmd, s.typed, help.String(), cmp.Or(s.Terminal.Width, 80))
+		s.rep.text = help.String()
 		if s.rep.text != "" {
 			s.rep.result = s.rep.text
 		}

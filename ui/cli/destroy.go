@@ -25,6 +25,10 @@ records and tags, and leaves the stack to CloudFormation.
 
 A stack that this store never deployed is removed together with its plans. If
 its last plan found that another store deployed it, the exit code is 4.` + appHelp,
+	example: `  reclaim destroy orders
+  reclaim destroy cdk.out 'Test/*'
+  reclaim destroy orders --allow-delete '*' --allow-data-loss Table
+  reclaim destroy --throwaway 'pr-7-*@123456789012/eu-west-1'`,
 	flags: deleteFlags + "allow-probably-yours all-or-nothing only throwaway context ignore-protection full-wait timeout resume take-lock",
 	flagHelp: flagHelp{
 		"resume":    "take a dead run's lock, then destroy",

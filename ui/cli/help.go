@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -28,6 +29,22 @@ var flagGroups = []flagGroup{
 // mostUngrouped is how many flags a reader takes in as one list.
 const mostUngrouped = 12
 
+// fullHelp returns what --help prints. If a command has examples, only the first paragraph of its description precedes
+// them, because the other paragraphs describe special cases.
+func fullHelp(c *cobra.Command, width int) string {
+	description := strings.TrimSpace(cmp.Or(c.Long, c.Short))
+	usage := arrangeFlags(c, c.UsageString(), width)
+	intro, details, hasDetails := strings.Cut(description, "\n\n")
+	if hasDetails && c.HasExample() {
+		description = intro
+		usage = strings.Replace(usage, c.Example, c.Example+"\n\n"+details, 1)
+	}
+	if !c.HasParent() {
+		usage += "\n" + exitHelp + "\n"
+	}
+	return description + "\n\n" + usage
+}
+
 // arrangeFlags groups the lists of flags in a help text, and fits them to the terminal. A usage template could too, but would link in
 // every method of the SDK.
 func arrangeFlags(c *cobra.Command, help string, width int) string {
@@ -37,7 +54,25 @@ func arrangeFlags(c *cobra.Command, help string, width int) string {
 		groups = rootFlagGroups
 	}
 	help = strings.Replace(help, trimmed(local.FlagUsages()), groupedUsages(local, groups, width), 1)
-	return strings.Replace(help, trimmed(inherited.FlagUsages()), trimmed(inherited.FlagUsagesWrapped(width)), 1)
+	return strings.Replace(help, "Global Flags:\n"+trimmed(inherited.FlagUsages()), globalFlagNames(inherited, width), 1)
+}
+
+// globalFlagNames lists the flags that every command has, without the descriptions that the main help gives.
+func globalFlagNames(flags *pflag.FlagSet, width int) string {
+	lines := []string{`Global flags (see "reclaim --help"):`}
+	line := " "
+	flags.VisitAll(func(f *pflag.Flag) {
+		if f.Hidden {
+			return
+		}
+		name := " --" + f.Name
+		if len(line)+len(name) > width {
+			lines = append(lines, line)
+			line = " "
+		}
+		line += name
+	})
+	return strings.Join(append(lines, line), "\n")
 }
 
 func groupedUsages(all *pflag.FlagSet, groups []flagGroup, width int) string {

@@ -22,11 +22,8 @@ type commandList struct{ heading, names string }
 // shortHelps has the short help of each command that has one, by the command's name. The root command has no name.
 var shortHelps = map[string]shortHelp{
 	"": {
-		intro: `Reclaim deploys CloudFormation, CDK and SAM templates without the CloudFormation
-service. Run it without a command to open the terminal UI.`,
-		examples: `  reclaim demo                take a tour, without an AWS account
-  reclaim plan orders.yaml    show what deploying a template would change
-  reclaim deploy              deploy the CDK app in this folder`,
+		intro:    rootIntro,
+		examples: rootExamples,
 		commands: []commandList{
 			{"Everyday commands", "plan deploy watch status output drift history destroy"},
 			{"After a failed or killed deploy", "recover rollback orphans"},
@@ -35,8 +32,8 @@ service. Run it without a command to open the terminal UI.`,
 		flags: "profile region json",
 	},
 	"deploy": {
-		intro: `Shows the plan, asks for confirmation, and applies the plan. Without a terminal,
-pass --yes and --scope. --yes approves creates and updates. Deletes,
+		intro: `Shows the plan, asks for missing approvals, and applies the plan. Without a
+terminal, pass --yes and --scope. --yes approves creates and updates. Deletes,
 replacements and data loss each need their own flag.`,
 		examples: `  reclaim deploy orders.yaml --parameters Stage=prod
   reclaim deploy cdk.out 'Prod/*'
@@ -54,14 +51,14 @@ A plan does not change any resource.`,
 	},
 }
 
-// helpText returns the help to print. The full help comes from cobra, and is empty unless the user asked for help.
-func helpText(c *cobra.Command, typed []string, full string, width int) string {
+// helpText returns a command's short help if the user typed -h, and otherwise its full help.
+func helpText(c *cobra.Command, typed []string, width int) string {
 	short, hasShort := shortHelps[commandName(c)]
 	wantsShort := slices.Contains(typed, "-h") && !slices.Contains(typed, "--help")
-	if full != "" && hasShort && wantsShort {
+	if hasShort && wantsShort {
 		return short.text(c, width)
 	}
-	return arrangeFlags(c, full, width)
+	return fullHelp(c, width)
 }
 
 func (h shortHelp) text(c *cobra.Command, width int) string {

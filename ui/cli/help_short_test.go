@@ -13,7 +13,7 @@ func TestAShortHelpFitsOneScreenAndListsWhatItNames(t *testing.T) {
 		if err != nil || commandName(c) != path {
 			t.Fatalf("%s is not a command: %v", path, err)
 		}
-		help := helpText(c, []string{"-h"}, c.UsageString(), 80)
+		help := helpText(c, []string{"-h"}, 80)
 		if lines := strings.Count(help, "\n"); lines > 42 {
 			t.Errorf("%s -h has %d lines:\n%s", path, lines, help)
 		}

@@ -55,7 +55,7 @@ func TestEveryHelpExampleParses(t *testing.T) {
 			words := strings.Fields(line)
 			_, fresh := tree() // with default flags
 			of, rest, err := fresh.Find(words[1:])
-			if err != nil || words[0] != "reclaim" || of.CommandPath() != c.CommandPath() {
+			if err != nil || words[0] != "reclaim" || !strings.HasPrefix(of.CommandPath(), c.CommandPath()) {
 				t.Errorf("%s is an example of %s, and calls %s: %v", line, c.CommandPath(), of.CommandPath(), err)
 				continue
 			}
@@ -75,7 +75,7 @@ func TestEveryHelpFitsEightyColumns(t *testing.T) {
 		if strings.Contains(c.CommandPath(), "completion") { // cobra's own texts
 			continue
 		}
-		for line := range strings.SplitSeq(c.Long+"\n"+arrangeFlags(c, c.UsageString(), 80), "\n") {
+		for line := range strings.SplitSeq(fullHelp(c, 80), "\n") {
 			if utf8.RuneCountInString(line) > 80 {
 				t.Errorf("%s: %s", c.CommandPath(), line)
 			}

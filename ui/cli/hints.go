@@ -9,7 +9,7 @@ import (
 type hint struct{ words, answer string } // commas separate the words
 
 var flagHints = []hint{
-	{"all", "A command on a CDK app selects all stacks by default, but destroy needs '*'. For stacks in reclaim.yaml, run it once per stack"},
+	{"all", "A command on a CDK app selects all stacks by default, but destroy needs '*'. To select all stacks in reclaim.yaml, pass that file"},
 	{"app,a", "Pass the folder instead, such as cdk.out"},
 	{"capabilities", "Leave it out: the plan shows IAM changes"},
 	{"chdir,cwd,C", "Change to the folder first, or pass the template and --store"},
@@ -22,11 +22,11 @@ var flagHints = []hint{
 	{"debug,v,verbose", "Use --trace FILE for every call to AWS, or plan --all"},
 	{"destroy", "Use the destroy command"},
 	{"disable-rollback,no-rollback", "Leave it out: only --on-failure rollback rolls back"},
-	{"dry-run,no-execute-changeset", "Use the plan command. Without --yes, a destroy or a rollback first shows its plan"},
+	{"dry-run,no-execute-changeset", "Use the plan command. To preview a destroy or a rollback, omit --yes and every --allow flag"},
 	{"endpoint-url", "Set AWS_ENDPOINT_URL"},
 	{"expect-no-changes,fail", "Use plan --detailed-exitcode"},
 	{"f,force,require-approval", "Use --yes, and --allow-* for deletes and replacements"},
-	{"g,guided", "Leave it out: deploy shows the plan and asks"},
+	{"g,guided", "Leave it out: deploy shows the plan and asks for approvals"},
 	{"hotswap,hotswap-fallback,method", "Leave it out: Reclaim always calls the services directly"},
 	{"j,output", "Use --json"},
 	{"lint", "Leave it out: validate always checks every property"},
@@ -61,8 +61,8 @@ var commandHints = []hint{
 	{"delete,delete-stack,down,rm", "Did you mean destroy?"},
 	{"describe-change-set", "Did you mean show?"},
 	{"describe-stack-events", "Did you mean history?"},
-	{"describe-stack-resources,list-stack-resources", "Did you mean state list?"},
-	{"describe-stacks,list,list-exports,list-stacks,ls", "Use status for stacks, output for their outputs, or state list for their resources"},
+	{"describe-stack-resources,list-stack-resources", "Did you mean resources?"},
+	{"describe-stacks,list,list-exports,list-stacks,ls", "Use status for stacks, output for their outputs, or resources for what they contain"},
 	{"detect-stack-drift", "Did you mean drift?"},
 	{"execute-change-set", "Use deploy with the plan's FILE"},
 	{"local", "Keep using sam for that. To try a deploy without AWS, use the sim command"},

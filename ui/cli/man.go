@@ -90,7 +90,7 @@ func (s *session) manPage(c *cobra.Command) ([]byte, error) {
 		header.Date = &built
 	}
 	defer func(long string) { c.Long = long }(c.Long)
-	description := strings.TrimSuffix(cmp.Or(c.Long, c.Short), exitHelp) + "\n\n# EXIT STATUS\n" + exitHelp
+	description := cmp.Or(c.Long, c.Short) + "\n\n# EXIT STATUS\n" + exitHelp
 	c.Long = indentedLines().ReplaceAllString(description, "\n```\n$0```\n\n")
 	var page bytes.Buffer
 	err := doc.GenMan(c, header, &page)

@@ -162,7 +162,7 @@ func exitCodeTable() string {
 func commandSection(c *cobra.Command) string {
 	help := "Usage: " + c.UseLine()
 	if c.Long != "" {
-		help += "\n\n" + strings.TrimSpace(strings.TrimSuffix(c.Long, exitHelp))
+		help += "\n\n" + strings.TrimSpace(c.Long)
 	}
 	if len(c.Aliases) > 0 {
 		help += "\n\nAlso: " + strings.Join(c.Aliases, ", ")

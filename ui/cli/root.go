@@ -28,19 +28,24 @@ const exitHelp = `Exit codes:
   130/143  interrupted
 If several apply, the first of 6, 3, 5, 4, 1, 130/143, 2 wins.`
 
+const rootIntro = `Reclaim deploys CloudFormation, CDK and SAM templates without the CloudFormation
+service. Run it without a command to open the terminal UI.`
+
+const rootExamples = `  reclaim demo              # take a tour, without an AWS account
+  reclaim plan orders.yaml  # show what deploying a template would change
+  reclaim deploy            # deploy the CDK app in this folder`
+
 var rootCommand = spec{
 	use:   "reclaim [FILE]",
 	short: "Deploy CloudFormation templates, and recover deploys that were killed",
-	long: `Reclaim deploys CloudFormation templates without the CloudFormation service.
-It records each request before it sends it, so a killed deploy can be recovered.
+	long: rootIntro + `
 
-"reclaim" alone opens the terminal UI, and "reclaim FILE" a template's plan.
-For an app, pass its folder, cdk.json or reclaim.yaml.
+"reclaim FILE" opens a template's plan in the terminal UI. For an app, pass its
+folder, cdk.json or reclaim.yaml.
 
 STACK is NAME or NAME@ACCOUNT/REGION. If several stacks share a name, choose one
-with --region or --scope. By default, Reclaim uses the stack that has resources.
-
-` + exitHelp,
+with --region or --scope. By default, Reclaim uses the stack that has resources.`,
+	example:     rootExamples,
 	flags:       templateFlags + "context theme no-refresh ignore-cloudformation",
 	writes:      true,
 	run:         (*session).ui,

@@ -18,7 +18,7 @@ import (
 
 var stateCommand = spec{
 	use:   "state",
-	short: "Inspect, check, back up and move the store",
+	short: "Inspect, check, back up and repair the store",
 	subcommands: []spec{stateListCommand, stateShowCommand, stateCheckCommand, stateBackupCommand, stateExportCommand, stateImportCommand,
 		stateRebuildCommand, stateEvidenceCommand, stateForgetCommand},
 }
@@ -104,7 +104,7 @@ func (s *session) stateShow(ctx context.Context) error {
 
 func (s *session) noRecord(ctx context.Context, name string, bad []record.BadRecord) error {
 	if _, err := s.app.FindStack(ctx, name); err == nil {
-		return fmt.Errorf("%s is a stack: name one of its resources. Next: %s", name, s.app.Line("state", "list", name))
+		return fmt.Errorf("%s is a stack: name one of its resources. Next: %s", name, s.app.Line("resources", name))
 	}
 	if len(bad) > 0 {
 		return fmt.Errorf("no readable record %s; %d cannot be read, such as %s: %s. Next: %s",

@@ -14,10 +14,11 @@ import (
 )
 
 var (
-	flagInHelp  = regexp.MustCompile(`(?m)^(?:  (-\w), |      )(--[\w-]+)`)
-	flagName    = regexp.MustCompile(`^--?[a-z][a-z-]*`)
-	commandWord = regexp.MustCompile(`^[a-z][a-z-]*$`)
-	sourcePath  = regexp.MustCompile(`^(\./)?(engine|providers|store|ui|testdata|\.ci)/[\w/.*-]+$`)
+	flagInHelp        = regexp.MustCompile(`(?m)^(?:  (-\w), |      )(--[\w-]+)`)
+	globalFlagsInHelp = regexp.MustCompile(`\nGlobal flags.*\n((?:  .*\n)+)`)
+	flagName          = regexp.MustCompile(`^--?[a-z][a-z-]*`)
+	commandWord       = regexp.MustCompile(`^[a-z][a-z-]*$`)
+	sourcePath        = regexp.MustCompile(`^(\./)?(engine|providers|store|ui|testdata|\.ci)/[\w/.*-]+$`)
 )
 
 // flagsByCommand asks the program for its commands, such as "reclaim state check", and the flags of each.
@@ -44,6 +45,9 @@ var flagsByCommand = sync.OnceValues(func() (map[string][]string, error) {
 		}
 		for _, m := range flagInHelp.FindAllStringSubmatch(string(help), -1) {
 			flags[command] = append(flags[command], m[1:]...)
+		}
+		if m := globalFlagsInHelp.FindStringSubmatch(string(help)); m != nil {
+			flags[command] = append(flags[command], strings.Fields(m[1])...)
 		}
 	}
 	return flags, err
