@@ -12,6 +12,8 @@ var (
 	AssemblyNewer    = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
 	AssemblyMissing  = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
 		"Run cdk synth with credentials and commit cdk.context.json")
+	AssemblyPluginFailed = define("assembly.plugin-failed",
+		"a validation plugin of the app failed (%1), so no stack can be deployed. See %2, fix the cause, and run the app again")
 	AssemblyError     = define("assembly.error", "%1: the app reports an error: %2")
 	AssemblyNote      = define("assembly.note", "%1: %2")
 	AssemblyWarning   = define("assembly.warning", "warning: %1: %2")

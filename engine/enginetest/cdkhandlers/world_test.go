@@ -60,12 +60,18 @@ type world struct {
 }
 
 func newWorld(t *testing.T, a app) *world {
+	w := newBareWorld(t, a)
+	w.handlers = handlersOf(t, filepath.Join(assemblies, a.name, "Jobs-1"))
+	w.cloud.HandleCustomResources(w.handle)
+	return w
+}
+
+// newBareWorld returns a bootstrapped world that runs no handlers.
+func newBareWorld(t *testing.T, a app) *world {
 	instant := awssim.Config{Scale: 1e-9} // Replicas of an edge function would otherwise delay its delete for hours.
 	w := &world{t: t, app: a, dir: t.TempDir(), cloud: must(awssim.New(instant))}
 	t.Cleanup(func() { check(t, w.cloud.Close()) })
 	w.endpoint = must(w.cloud.Listen("127.0.0.1:0"))
-	w.handlers = handlersOf(t, filepath.Join(assemblies, a.name, "Jobs-1"))
-	w.cloud.HandleCustomResources(w.handle)
 	for _, region := range a.regions() {
 		w.bootstrap(region)
 	}

@@ -126,7 +126,7 @@ func (a *App) run(ctx context.Context, command string, answers map[string]json.R
 		env["CDK_CONTEXT_JSON"] = "{}"
 		env["CONTEXT_OVERFLOW_LOCATION_ENV"] = overflow
 	}
-	undo, err := hideManifest(out)
+	undo, err := hideAssembly(out)
 	if err != nil {
 		return nil, err
 	}
@@ -190,20 +190,43 @@ func skipMissing(err error) error {
 	return err
 }
 
-// hideManifest removes an assembly's manifest before its app runs. Call undo if the app fails.
-// It restores the manifest if the app changed no file. Otherwise it leaves none, since old and new files are mixed (S52).
-func hideManifest(dir string) (undo func() error, _ error) {
-	file := filepath.Join(dir, manifestName)
-	previous, readErr := fileutil.ReadAtMost(file, maxFileSize)
-	if err := skipMissing(os.Remove(file)); err != nil {
-		return nil, err
+// hideAssembly removes an assembly's manifest and validation reports before its app runs. An app without validation
+// plugins would otherwise inherit an old report. Call undo if the app fails.
+//
+// undo restores the files if the app changed nothing. Otherwise it leaves no manifest, since old and new files are
+// mixed (S52). The manifest is removed first and restored last, so that it never exists without its reports.
+func hideAssembly(dir string) (undo func() error, _ error) {
+	type hiddenFile struct {
+		path    string
+		content []byte
+	}
+	var hidden []hiddenFile
+	var readErr error
+	for _, name := range []string{manifestName, reportName, legacyReportName} {
+		path := filepath.Join(dir, name)
+		content, err := fileutil.ReadAtMost(path, maxFileSize)
+		if err == nil {
+			hidden = append(hidden, hiddenFile{path, content})
+		}
+		readErr = cmp.Or(readErr, skipMissing(err))
+		err = skipMissing(os.Remove(path))
+		if err != nil {
+			return nil, err
+		}
 	}
 	before, listErr := fileStamps(dir)
 	return func() error {
-		if after, err := fileStamps(dir); cmp.Or(readErr, listErr, err) != nil || !slices.Equal(before, after) {
-			return skipMissing(os.Remove(file))
+		after, err := fileStamps(dir)
+		if cmp.Or(readErr, listErr, err) != nil || !slices.Equal(before, after) {
+			return skipMissing(os.Remove(filepath.Join(dir, manifestName)))
 		}
-		return os.WriteFile(file, previous, 0o644)
+		for _, file := range slices.Backward(hidden) {
+			err = os.WriteFile(file.path, file.content, 0o644)
+			if err != nil {
+				return err
+			}
+		}
+		return nil
 	}, nil
 }
 

@@ -31,6 +31,8 @@ type Assembly struct {
 	AppDir  string
 	Context []string
 
+	errors []error // validation errors that belong to no stack, and so refuse every stack
+
 	findPipelines sync.Once
 	pipelines     map[string]*Stack // see deployedByPipelines
 }
@@ -122,27 +124,6 @@ func (a *Assembly) add(dir string, m *manifest, id string, added map[string]*Sta
 	return s, err
 }
 
-// readReport gives each stack the findings of the app's validation plugins.
-func (a *Assembly) readReport() error {
-	var report validationReport
-	file := filepath.Join(a.Dir, "validation-report.json")
-	if !exists(file) {
-		return nil
-	}
-	err := readJSON(file, &report)
-	for _, plugin := range report.PluginReports {
-		for _, v := range plugin.Violations {
-			for _, c := range v.ViolatingConstructs {
-				i := slices.IndexFunc(a.Stacks, func(s *Stack) bool { return strings.HasPrefix(c.ConstructPath+"/", s.Path+"/") })
-				if i >= 0 {
-					a.Stacks[i].annotate(c.ConstructPath, v.Description, plugin.Conclusion == "failure" && v.Severity != "warning")
-				}
-			}
-		}
-	}
-	return err
-}
-
 // Owning returns the assembly and the stack that a template file belongs to, or nil.
 func Owning(template string) (*Assembly, *Stack, error) {
 	dir := filepath.Dir(template)
@@ -183,7 +164,7 @@ func lists(dir, name string) bool {
 
 // Check returns every reason why these stacks must not be deployed.
 func (a *Assembly) Check(stacks ...*Stack) error {
-	errs := a.missingFor(stacks)
+	errs := append(a.missingFor(stacks), a.errors...)
 	for _, s := range stacks {
 		errs = append(errs, s.errors...)
 	}

@@ -106,7 +106,8 @@ func TestAnAppRunsAgainWithItsLookups(t *testing.T) {
 		t.Fatal(err)
 	}
 	runs := strings.Split(strings.TrimSpace(out.String()), "\n")
-	if len(runs) != 2 || !strings.HasPrefix(runs[1], `1 {"a":"flag"`) || !strings.HasSuffix(runs[1], `"b":2,"c":3,"d":4,"ours":"found"}`) {
+	const start = `1 {"@aws-cdk/core:failSynthOnValidationErrors":false,"a":"flag"`
+	if len(runs) != 2 || !strings.HasPrefix(runs[1], start) || !strings.HasSuffix(runs[1], `"b":2,"c":3,"d":4,"ours":"found"}`) {
 		t.Errorf("runs: %s", runs)
 	}
 	var saved map[string]any

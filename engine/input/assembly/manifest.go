@@ -65,16 +65,6 @@ type assetEntry struct {
 	}
 }
 
-type validationReport struct {
-	PluginReports []struct {
-		Conclusion string
-		Violations []struct {
-			Description, Severity string
-			ViolatingConstructs   []struct{ ConstructPath string }
-		}
-	}
-}
-
 func readJSON(path string, into any) error {
 	text, err := fileutil.ReadAtMost(path, maxFileSize)
 	if err != nil {

@@ -185,6 +185,9 @@ func (s *Settings) OutputDir() string { return s.output }
 // switches are the context by which the settings reach the app.
 func (s *Settings) switches() map[string]json.RawMessage {
 	all := map[string]json.RawMessage{"aws:cdk:enable-path-metadata": []byte("true"), "aws:cdk:bundling-stacks": []byte(`["**"]`)}
+	// The dummy value of a missing lookup can fail the app's own validation, and the app would then exit before Reclaim
+	// performs the lookup. readReport checks the validation's result instead.
+	all["@aws-cdk/core:failSynthOnValidationErrors"] = []byte("false")
 	if s.assetMetadata {
 		all["aws:cdk:enable-asset-metadata"] = []byte("true")
 	}

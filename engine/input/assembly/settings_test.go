@@ -70,7 +70,8 @@ func TestSwitchesReachTheApp(t *testing.T) {
 	}
 	app := &App{Dir: t.TempDir(), Settings: s}
 	got, err := app.context(nil)
-	want := `{"a":1,"aws:cdk:bundling-stacks":["**"],"aws:cdk:disable-asset-staging":true,"aws:cdk:enable-path-metadata":true,` +
+	want := `{"@aws-cdk/core:failSynthOnValidationErrors":false,` +
+		`"a":1,"aws:cdk:bundling-stacks":["**"],"aws:cdk:disable-asset-staging":true,"aws:cdk:enable-path-metadata":true,` +
 		`"aws:cdk:version-reporting":true,"b":3}`
 	if err != nil || string(got) != want {
 		t.Errorf("got %s, %v", got, err)

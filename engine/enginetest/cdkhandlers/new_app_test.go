@@ -1,0 +1,36 @@
+//go:build cdkhandlers
+
+package cdkhandlers
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+func TestANewAppGetsItsLookupAndIsStillValidated(t *testing.T) {
+	const addresses = "10.7.0.0/16"
+	w := newBareWorld(t, app{})
+	parameter := map[string]any{"Name": "/shop/range", "Type": "String", "Value": addresses}
+	check(t, w.cloud.Do(awssim.Action{Op: "PutParameter", Region: homeRegion, Params: parameter}))
+	settings := map[string]string{"app": command.Shell("node", must(filepath.Abs("testdata/new_app.js")))}
+	check(t, os.WriteFile(filepath.Join(w.dir, "cdk.json"), must(json.Marshal(settings)), 0o600))
+
+	refusal := w.reclaim("deploy . -c range=mistyped"+w.unattended(), deploy.ExitError)
+	if !testtool.Says(refusal, words.AssemblyError.With()) {
+		t.Errorf("the validation error is missing from:\n%s", refusal)
+	}
+	w.apply("deploy .")
+	creates := lists.Filter(w.cloud.Log(), func(r awssim.Request) bool { return r.Operation == "CreateVpc" })
+	if len(creates) != 1 || creates[0].Params["CidrBlock"] != addresses {
+		t.Errorf("want one VPC with %s, got %+v", addresses, creates)
+	}
+}
