@@ -20,13 +20,16 @@ func (sl *Selector) checkListedPatterns(t *Target) error {
 }
 
 // MustRunWhole reports whether the plan is all-or-nothing, so that it must not run in part. The flag overrides the
-// reclaim.yaml setting, which applies only to deploys and whole-stack destroys.
+// reclaim.yaml setting, which applies only to deploys and whole-stack destroys. A plan for a stack that another store
+// manages is all-or-nothing without that setting.
 func (pl *Planner) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	switch {
 	case flags.AllOrNothing != nil:
 		return *flags.AllOrNothing, nil
 	case p.Verb == plan.VerbRollback || len(p.Removes) > 0:
 		return false, nil
+	case p.ManagedByOtherStore() != "":
+		return true, nil
 	}
 	file, err := pl.Project()
 	if err != nil && file.MayBeAllOrNothing() {

@@ -22,9 +22,9 @@ var ErrNotApproved = workspace.Sentinel(words.NotApproved)
 
 // Check returns an error if the proposal must not start: too little is approved, an all-or-nothing deploy would run
 // only in part, only one of an exporting and an importing stack would change, or a suspected move between stacks is
-// unanswered. Run also calls Check.
+// unanswered. It also refuses a stack that another store manages. Run also calls Check.
 func (p *Proposal) Check() error {
-	if err := p.checkEnoughApproved(); err != nil {
+	if err := cmp.Or(p.checkNoOtherStore(), p.checkEnoughApproved()); err != nil {
 		return err
 	}
 	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow(), p.checkMovesAnswered())
@@ -58,10 +58,10 @@ func isWorthARun(g plan.Grants, p *plan.Plan) bool {
 }
 
 // CheckNoneBlocked runs the checks that no approval can satisfy, so that a UI can fail before prompting. It refuses a
-// plan that would recreate a renamed stack empty, a plan that omits a required importing stack, and an all-or-nothing
-// plan with blocked resources.
+// plan for a stack that another store manages, a plan that would recreate a renamed stack empty, a plan that omits a
+// required importing stack, and an all-or-nothing plan with blocked resources.
 func (p *Proposal) CheckNoneBlocked() error {
-	if err := p.checkNoneRenamed(); err != nil {
+	if err := cmp.Or(p.checkNoOtherStore(), p.checkNoneRenamed()); err != nil {
 		return err
 	}
 	if i := slices.IndexFunc(p.Parts, (*Part).LacksImporter); i >= 0 {
