@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/crash"
+	"reclaim/engine/support/pace"
 	"reclaim/engine/words"
 )
 
@@ -76,6 +77,8 @@ func (t *task) sendInTime(ctx context.Context, op string, at time.Time, send fun
 	}
 	call, cancel := context.WithTimeout(ctx, remaining)
 	defer cancel()
+	// A late retry could still be on its way when the next owner of the lock stops waiting for this call (S33).
+	call = pace.WithRetryLimit(call, schema.Deadlines.Call/2-since)
 	return send(resource.WithRun(call, ctx))
 }
 

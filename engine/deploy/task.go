@@ -313,6 +313,9 @@ func (t *task) publish(desired, output value.Map) {
 // end emits and returns the task's result. If the lock or the store is lost, a task that had begun is reported as
 // failed, not skipped.
 func (t *task) end(e ending) ItemResult {
+	if t.interrupted() { // An interrupt ends a call's retries, and the resulting failure must not start a rollback.
+		t.halt.drain(whyInterrupted)
+	}
 	if e.result == event.Skipped && t.acted && t.halt.stopped() != nil {
 		e = failed(words.RunCutShort.With(e.why))
 	}

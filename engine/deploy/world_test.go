@@ -28,6 +28,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/pace"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 	"reclaim/store"
@@ -130,6 +131,9 @@ func newWorld(t tester, with ...func(*awssim.Config)) *world {
 func (w *world) connect(c providers.Config) resource.Cloud {
 	w.t.Helper()
 	c.Transport = w
+	c.Pace = pace.New(pace.DefaultParallel)
+	// Providers would wait for the end of an outage on the real clock.
+	c.Pace.OutageLimit = 0
 	cloud, err := providers.Open(w.t.Context(), c, []string{"AWS::IAM::Role"}) // any AWS type opens the session
 	must(w.t, err)
 	return clockedCloud{cloud, w.clock}

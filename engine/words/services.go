@@ -8,7 +8,10 @@ var (
 			"Enabled: true")
 	ExpiryTooSoon = define("service.expiry-too-soon",
 		"%1. DynamoDB allows one such change per hour, so deploy again later")
-	SeePolicy     = define("service.see-policy", "to list the permissions that a deploy needs, run reclaim policy")
+	SeePolicy           = define("service.see-policy", "to list the permissions that a deploy needs, run reclaim policy")
+	ServiceOutage       = define("service.outage", "calls to %1 failed with a connection error or a server error; retrying for up to %2")
+	ExpiredWhileWaiting = define("run.expired-while-waiting",
+		"The credentials expired before the resource was ready. The next deploy continues to wait. %1")
 	ServiceStatus = define("service.status", "AWS says: %1")
 	AwaitsRecord  = define("service.awaits-dns-record",
 		"AWS issues the certificate only after the DNS of each domain has a CNAME validation record. Add any missing "+

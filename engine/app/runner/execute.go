@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/pace"
 	"reclaim/engine/words"
 )
 
@@ -35,7 +36,7 @@ func Execute[R any](ctx context.Context, rn *Runner, w *workspace.Stack, ctl pre
 	env.Advise = func(ctx context.Context, e deploy.Ending) command.Advice {
 		return rn.Advice(rn.adviser.OnRun(ctx, e)...)
 	}
-	o, err := run(ctx, env, request)
+	o, err := run(pace.WithInterrupt(ctx, ctl.Stop), env, request)
 	if locked, ok := errors.AsType[*record.LockedError](err); ok {
 		err = rn.Locked(ctx, rn.WithLiveness(locked.Lock))
 	}

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/pace"
 	"reclaim/engine/words"
 )
 
@@ -82,6 +83,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		}
 	}
 	control := prepare.Control{Stop: h.Stop}
+	ctx = pace.WithInterrupt(ctx, h.Stop) // Alarms and assets are read before a stack's run begins.
 	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {
 		if held := rn.heldByAlarm(ctx, p, part, control); held != nil {
 			runs[part.Step].Result = held

@@ -208,7 +208,10 @@ func (ws *Workspace) OpenCloudOf(ctx context.Context, stack string, listed proje
 // sharedPace returns the process's single request limiter, so that --parallel is one limit across all stacks, accounts
 // and roles.
 func (ws *Workspace) sharedPace() *pace.Control {
-	ws.pacing.Do(func() { ws.pace = pace.New(cmp.Or(ws.Parallel, pace.DefaultParallel)) })
+	ws.pacing.Do(func() {
+		ws.pace = pace.New(cmp.Or(ws.Parallel, pace.DefaultParallel))
+		ws.pace.OnOutage = func(service string) { ws.Tell(words.ServiceOutage.With(service, ws.pace.OutageLimit)) }
+	})
 	return ws.pace
 }
 

@@ -4,6 +4,7 @@
 //   - drift: which outside changes a deploy keeps, and what its plan says about the others (S66).
 //   - export: exports to CloudFormation.
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
+//   - outage: a release outlasts a short outage.
 //   - request: a failed or unfinished request never becomes "deployed" (S88).
 //   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
 //

@@ -10,6 +10,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/semaphore"
@@ -22,21 +23,30 @@ const DefaultParallel = 128
 // ErrQueued means that a call was not sent, because it had waited too long behind others. It may be tried again.
 var ErrQueued = errors.New("not sent, because it waited too long behind other calls")
 
-// Control paces the calls of one process. It is safe for concurrent use.
+// Control paces the calls of one process. Set its fields before the first call; after that it is safe for concurrent use.
 type Control struct {
+	// OutageLimit is how long a call is retried after its first connection error or server error.
+	OutageLimit time.Duration
+	// OnOutage is called when calls to a service are retried because of an outage. It may be nil.
+	OnOutage func(service string)
+
 	underWay *semaphore.Weighted
 	ordinary *semaphore.Weighted // held by ordinary calls that are under way, or next in line
+	reached  atomic.Bool         // see WasReached
 
-	mu    sync.Mutex
-	lanes map[Route]*Lane
+	mu       sync.Mutex
+	lanes    map[Route]*Lane
+	reported map[string]time.Time // when each service's outage was last reported
 }
 
 // New returns a Control that lets at most parallel calls be under way.
 func New(parallel int) *Control {
 	return &Control{
-		underWay: semaphore.NewWeighted(int64(parallel)),
-		ordinary: semaphore.NewWeighted(int64(parallel)),
-		lanes:    map[Route]*Lane{},
+		OutageLimit: defaultOutageLimit,
+		underWay:    semaphore.NewWeighted(int64(parallel)),
+		ordinary:    semaphore.NewWeighted(int64(parallel)),
+		lanes:       map[Route]*Lane{},
+		reported:    map[string]time.Time{},
 	}
 }
 

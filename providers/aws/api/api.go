@@ -120,7 +120,7 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 	}
 	var retryer aws.Retryer = aws.NopRetryer{}
 	if !r.Once {
-		retryer = c.Session.AWS().Retryer()
+		retryer = c.Session.Retryer(ctx, c.ID)
 	}
 	attempts := retry.NewAttemptMiddleware(retryer, smithyhttp.RequestCloner)
 	var answer value.Map

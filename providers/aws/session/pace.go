@@ -74,6 +74,9 @@ func (a admitted) Do(r *http.Request) (*http.Response, error) {
 		leave()
 		return nil, err
 	}
+	if resp.StatusCode < http.StatusInternalServerError { // A proxy that cannot reach AWS sends a server error.
+		a.pace.MarkReached()
+	}
 	resp.Body = afterClose{resp.Body, leave}
 	return resp, nil
 }

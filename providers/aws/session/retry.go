@@ -25,7 +25,7 @@ const (
 )
 
 // newRetryer follows AWS_RETRY_MODE and AWS_MAX_ATTEMPTS; zero values mean that they are not set.
-func newRetryer(mode aws.RetryMode, attempts int) aws.Retryer {
+func newRetryer(mode aws.RetryMode, attempts int) retryer {
 	whenThrottled := attempts
 	if attempts == 0 {
 		attempts = retry.DefaultMaxAttempts

@@ -174,7 +174,8 @@ func (s *Session) Renew() string { return s.creds.renew() }
 func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) {
 	var out *sts.GetCallerIdentityOutput
 	reply, err := s.stsCalls.Call(ctx, "GetCallerIdentity", func(ctx context.Context) (err error) {
-		out, err = s.sts.GetCallerIdentity(ctx, &sts.GetCallerIdentityInput{})
+		withRetries := func(o *sts.Options) { o.Retryer = s.Retryer(ctx, "STS") }
+		out, err = s.sts.GetCallerIdentity(ctx, &sts.GetCallerIdentityInput{}, withRetries)
 		return err
 	})
 	unreachable := host != "" && reply.Status == 0 && !resource.Interrupted(err)
