@@ -212,9 +212,10 @@ func (t *task) confirmGone(ctx context.Context, s *decide.Subject, sent *sentDel
 	deadline := later(visible, t.now()).Add(crash.Scale(t.provider.Schema().Deadlines.Delete))
 	for n := 0; ; n++ {
 		l := t.read(resource.Briefly(ctx), rec.Key)
+		t.drainExpired(l.Err)
 		now := t.now()
 		switch {
-		case l.Err != nil && !now.Before(deadline):
+		case l.Err != nil && !now.Before(deadline), resource.Is(l.Err, resource.Expired):
 			return failed(words.RunDeleteUnconfirmed.With(l.Err))
 		case l.Err == nil && l.Obs == nil && !now.Before(visible):
 			return proceed

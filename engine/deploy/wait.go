@@ -164,6 +164,10 @@ func (t *task) pollUntilReady(ctx context.Context, rec *record.Record, poll *rea
 		if l.Err == nil && l.Obs != nil && l.Obs.Ready {
 			return l.Obs, proceed
 		}
+		t.drainExpired(l.Err)
+		if resource.Is(l.Err, resource.Expired) {
+			return nil, failed(words.ExpiredWhileWaiting.With(l.Err))
+		}
 		//seed:final-state
 		if l.Obs != nil && l.Obs.Failed {
 			return l.Obs, failed(decide.GaveUp(rec.ID, l.Obs))

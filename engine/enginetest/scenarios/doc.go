@@ -2,6 +2,7 @@
 // cloud has afterwards. It contains only tests. The start of a file's name gives its topic:
 //
 //   - drift: which outside changes a deploy keeps, and what its plan says about the others (S66).
+//   - expired: credentials that expire during a wait.
 //   - export: exports to CloudFormation.
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
 //   - outage: a release outlasts a short outage.
