@@ -97,7 +97,7 @@ func forStagedTemplates(u access.Usage) []access.Statement {
 		objects = bucket + "/reclaim-expand-*"
 	}
 	return []access.Statement{
-		access.Allow("TemplateBucket", []string{"s3:CreateBucket", "s3:GetEncryptionConfiguration", "s3:ListBucket"}, bucket),
+		access.Allow("TemplateBucket", []string{"s3:CreateBucket", "s3:GetEncryptionConfiguration", "s3:ListBucket", "s3:TagResource"}, bucket),
 		access.Allow("LargeTemplates", []string{"s3:DeleteObject", "s3:GetObject", "s3:PutObject"}, objects),
 	}
 }
@@ -153,7 +153,7 @@ func forAssets(u access.Usage) []access.Statement {
 	putImage := append(findImage, "ecr:BatchCheckLayerAvailability", "ecr:BatchGetImage", "ecr:CompleteLayerUpload", "ecr:GetDownloadUrlForLayer",
 		"ecr:InitiateLayerUpload", "ecr:PutImage", "ecr:UploadLayerPart")
 	statements := []access.Statement{
-		access.Allow("CodeBucket", []string{"s3:CreateBucket"}, own...),
+		access.Allow("CodeBucket", []string{"s3:CreateBucket", "s3:TagResource"}, own...),
 		access.Allow("Code", putFile, slices.Concat(own, buckets)...),
 		access.Allow("Images", putImage, repositories...),
 		access.Allow("PublishingRoles", []string{"sts:AssumeRole"}, roles...),

@@ -66,6 +66,8 @@ type Config struct {
 	Timeouts map[string]time.Duration
 	// Pace is shared by all clouds of a process (--parallel). If it is nil, the cloud gets one of its own.
 	Pace *pace.Control
+	// BucketTags returns the tags for a new bucket of Reclaim's own. It may be nil.
+	BucketTags func() map[string]string
 	// Transport replaces the network, for a simulated cloud in the same process. It may be nil.
 	Transport http.RoundTripper
 }
@@ -99,7 +101,8 @@ func Open(ctx context.Context, c Config, types []string) (*Cloud, error) {
 	if !slices.ContainsFunc(types, inAWS) {
 		return out, nil
 	}
-	config := session.Config{Region: c.Region, Profile: c.Profile, Role: c.Role, Pace: c.Pace, Transport: c.Transport}
+	config := session.Config{Region: c.Region, Profile: c.Profile, Role: c.Role, Pace: c.Pace, Transport: c.Transport,
+		BucketTags: c.BucketTags}
 	s, err := session.Open(ctx, config)
 	if err != nil {
 		return nil, err

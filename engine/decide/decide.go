@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/crash"
@@ -205,4 +206,7 @@ var readErrors = map[verdict.Kind]words.Code{
 func (s *Subject) BlockUnread(it *plan.Item) {
 	v := verdict.OfError(s.Look.Err)
 	it.Block(v, readErrors[v].With(s.Look.Err))
+	if resource.LacksPermission(s.Look.Err) {
+		it.Also(words.GrantPermission.With())
+	}
 }

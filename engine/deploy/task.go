@@ -370,6 +370,6 @@ func (t *task) end(e ending) ItemResult {
 // wasDenied reports whether a task ended because a permission was missing. It also checks the last refused call,
 // because the ending of a create has only the text of its refusal.
 func (t *task) wasDenied(e ending) bool {
-	byLastCall := t.refusal != nil && t.refusal.Kind == resource.AccessDenied && errors.Is(e.why, t.refusal)
-	return byLastCall || resource.Is(e.why, resource.AccessDenied)
+	byLastCall := t.refusal != nil && resource.LacksPermission(t.refusal) && errors.Is(e.why, t.refusal)
+	return byLastCall || resource.LacksPermission(e.why)
 }

@@ -54,8 +54,9 @@ var (
 		"The resource no longer has the tag reclaim:nonce, which your deploy set to identify it, so nothing shows "+
 			"that the resource belongs to this stack.")
 	ReadDenied = defineRow("blocked.read-denied", "may not read it",
-		"You do not have permission to read this resource: %1. Grant the permission, then plan again. reclaim policy "+
-			"prints all the permissions that a deploy needs.")
+		"You do not have permission to read this resource: %1.")
+	GrantPermission = define("blocked.grant-permission",
+		"Grant the permission, then plan again. reclaim policy prints all the permissions that a deploy needs.")
 	AnswerUnreadable = defineRow("blocked.answer-unreadable", "invalid response",
 		"Reclaim does not understand AWS's response: %1.")
 	ReadFailed = defineRow("blocked.read-failed", "no response",

@@ -84,6 +84,9 @@ func (s *Server) createChangeSet(c *call) (any, *failure) {
 	if f := c.violations(); f != nil {
 		return nil, f
 	}
+	if f := s.checkRequiredTag("cloudformation:CreateChangeSet", tagPairs(c.params["Tags"])); f != nil {
+		return nil, f
+	}
 	body, f := s.templateOf(c)
 	f = cmp.Or(f, checkIAM(c, body), refuseChangeSet(c, r, kind, name))
 	if f != nil {

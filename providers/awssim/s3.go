@@ -117,6 +117,10 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 			return nil, malformedXML()
 		}
 	}
+	tags := tagPairs(several(sent["Tags"], "Tag"))
+	if f := s.checkRequiredTag("s3:CreateBucket", tags); f != nil {
+		return nil, f
+	}
 	if at := orText(sent["LocationConstraint"], "us-east-1"); at != c.region {
 		return nil, reject("IllegalLocationConstraintException",
 			"The %s location constraint is incompatible for the region specific endpoint this request was sent to.", at)
@@ -139,8 +143,8 @@ func (s *Server) createBucket(c *call) (any, *failure) {
 	if c.str("X-Amz-Bucket-Object-Lock-Enabled") == "true" {
 		r.Parts = properties{"part object-lock": "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled></ObjectLockConfiguration>"}
 	}
-	if tags, _ := sent["Tags"].(map[string]any); tags != nil {
-		retag(r, tagPairs(several(tags, "Tag")), nil)
+	if len(tags) > 0 {
+		retag(r, tags, nil)
 	}
 	return reply{header: map[string]string{"Location": "http://" + name + ".s3.amazonaws.com/"}}, nil
 }

@@ -55,6 +55,7 @@ type Server struct {
 
 	restriction        *restriction // nil: callers may do everything
 	requiresEncryption bool
+	requiredTag        string // see RequireTag
 
 	underWay map[string]time.Time     // until when a change holds up others of the same parent
 	buckets  map[bucket]*rate.Limiter // see overLimit

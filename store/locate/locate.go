@@ -18,7 +18,10 @@ import (
 )
 
 // Defaults apply where a URL has no such option.
-type Defaults struct{ Region, Profile string }
+type Defaults struct {
+	Region, Profile string
+	BucketTags      map[string]string // for an S3 bucket that has to be created
+}
 
 // Place resolves a local store's folder, s3://BUCKET/PREFIX, or file:///SHARED/FOLDER. It sends no request.
 func (d Defaults) Place(ctx context.Context, location string) (store.Place, error) {
@@ -45,6 +48,7 @@ func (d Defaults) inS3(ctx context.Context, location string) (store.Place, error
 	if err != nil {
 		return store.Place{}, err
 	}
+	b.TagsIfNew = d.BucketTags
 	return withCopy(at.String(), b.Endpoint(), b)
 }
 

@@ -5,10 +5,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	"github.com/aws/aws-sdk-go-v2/service/s3/types"
+
+	"reclaim/store/bucket"
 )
 
 // Provision creates and protects the bucket if it is missing. An existing bucket keeps its settings.
@@ -20,7 +24,7 @@ func (b *Bucket) Provision(ctx context.Context) (notes []string, err error) {
 	case !errors.Is(err, errNoBucket):
 		return nil, err
 	}
-	err = b.attempt(ctx, "s3:CreateBucket", "", b.create)
+	err = b.createWithOptionalTags(ctx)
 	if _, raced := errors.AsType[*types.BucketAlreadyOwnedByYou](err); raced {
 		return b.checkVersioning(ctx), nil
 	}
@@ -57,14 +61,42 @@ func (b *Bucket) checkVersioning(ctx context.Context) (notes []string) {
 	return notes
 }
 
-func (b *Bucket) create(ctx context.Context, r request) error {
-	r.timer.Reset(6 * attemptTimeout)
-	in := &s3.CreateBucketInput{Bucket: &b.at.Bucket}
-	if region := r.Options().Region; region != defaultRegion {
-		in.CreateBucketConfiguration = &types.CreateBucketConfiguration{LocationConstraint: types.BucketLocationConstraint(region)}
+// createWithOptionalTags creates the bucket with its tags, which an organization's policy may require. If the server
+// refuses, it tries once without them, because the caller may lack the permission or the server may not support tags.
+func (b *Bucket) createWithOptionalTags(ctx context.Context) error {
+	var tags []types.Tag
+	for _, key := range slices.Sorted(maps.Keys(b.TagsIfNew)) {
+		tags = append(tags, types.Tag{Key: new(key), Value: new(b.TagsIfNew[key])})
 	}
-	_, err := r.CreateBucket(ctx, in)
+	if len(tags) == 0 {
+		return b.create(ctx, "s3:CreateBucket", nil)
+	}
+	taggedErr := b.create(ctx, "s3:CreateBucket and s3:TagResource", tags)
+	wasRefused := errors.Is(taggedErr, bucket.ErrDenied) || errors.Is(taggedErr, bucket.ErrRejected)
+	if !wasRefused {
+		return taggedErr
+	}
+	err := b.create(ctx, "s3:CreateBucket", nil)
+	if errors.Is(err, bucket.ErrDenied) { // The tags are probably required, so the first error is the one to fix.
+		return taggedErr
+	}
 	return err
+}
+
+func (b *Bucket) create(ctx context.Context, permission string, tags []types.Tag) error {
+	return b.attempt(ctx, permission, "", func(ctx context.Context, r request) error {
+		r.timer.Reset(6 * attemptTimeout)
+		configuration := &types.CreateBucketConfiguration{Tags: tags}
+		if region := r.Options().Region; region != defaultRegion {
+			configuration.LocationConstraint = types.BucketLocationConstraint(region)
+		}
+		in := &s3.CreateBucketInput{Bucket: &b.at.Bucket}
+		if configuration.LocationConstraint != "" || len(tags) > 0 {
+			in.CreateBucketConfiguration = configuration
+		}
+		_, err := r.CreateBucket(ctx, in)
+		return err
+	})
 }
 
 func (b *Bucket) keepVersions(ctx context.Context, r request) error {

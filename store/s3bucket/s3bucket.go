@@ -37,6 +37,9 @@ const (
 
 // Bucket is a prefix of an S3 bucket.
 type Bucket struct {
+	// TagsIfNew are the tags with which Provision creates a missing bucket.
+	TagsIfNew map[string]string
+
 	at       Location
 	owner    *string
 	client   atomic.Pointer[s3.Client] // replaced when S3 names the bucket's region

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -106,6 +107,30 @@ func TestProvisionWarnsAboutABucketWithoutVersioning(t *testing.T) {
 		})
 		if notes, err := b.Provision(t.Context()); err != nil || len(notes) != want {
 			t.Errorf("versioning %q: %q, %v", status, notes, err)
+		}
+	}
+}
+
+func TestProvisionTagsANewBucketIfItMay(t *testing.T) {
+	for mayTag, want := range map[bool][]bool{true: {true}, false: {true, false}} {
+		var tagged []bool
+		b := servedBy(t, func(w http.ResponseWriter, r *http.Request) {
+			body, _ := io.ReadAll(r.Body)
+			hasTag := strings.Contains(string(body), "<Key>budget</Key><Value>retail</Value>")
+			if r.Method == http.MethodPut && r.URL.RawQuery == "" {
+				tagged = append(tagged, hasTag)
+			}
+			switch {
+			case r.Method == http.MethodGet:
+				http.Error(w, "<Error><Code>NoSuchBucket</Code></Error>", http.StatusNotFound)
+			case hasTag && !mayTag:
+				http.Error(w, "<Error><Code>AccessDenied</Code></Error>", http.StatusForbidden)
+			}
+		})
+		b.TagsIfNew = map[string]string{"budget": "retail"}
+		_, err := b.Provision(t.Context())
+		if err != nil || !slices.Equal(tagged, want) {
+			t.Errorf("creates with the tag: %v, want %v: %v", tagged, want, err)
 		}
 	}
 }

@@ -96,7 +96,7 @@ func (s *session) fail(err error) {
 		return
 	}
 	p := problemOf(err)
-	if resource.Is(err, resource.AccessDenied) && s.cmd != nil && slices.Contains(coveredByPolicy, s.cmd.Name()) {
+	if resource.LacksPermission(err) && s.cmd != nil && slices.Contains(coveredByPolicy, s.cmd.Name()) {
 		p.Message = words.Join("; ", p.Message, words.SeePolicy.With().String())
 	}
 	if locked, ok := errors.AsType[*workspace.LockedError](err); ok {

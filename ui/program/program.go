@@ -73,20 +73,21 @@ func openStore(location string, o workspace.StoreOptions) (workspace.Store, erro
 
 func storeAdmin(o workspace.StoreOptions) locate.Admin {
 	return locate.Admin{
-		Defaults: locate.Defaults{Region: o.Region, Profile: o.Profile},
+		Defaults: locate.Defaults{Region: o.Region, Profile: o.Profile, BucketTags: o.BucketTags},
 		Log:      func(format string, a ...any) { o.Note(fmt.Sprintf(format, a...)) },
 	}
 }
 
 func providerConfig(c workspace.CloudConfig, transport http.RoundTripper) providers.Config {
 	return providers.Config{
-		Region:    c.Region,
-		Profile:   c.Profile,
-		Role:      c.Role,
-		Machine:   c.Machine,
-		MinWindow: c.MinWindow,
-		Timeouts:  c.Timeouts,
-		Pace:      c.Pace,
-		Transport: transport,
+		Region:     c.Region,
+		Profile:    c.Profile,
+		Role:       c.Role,
+		Machine:    c.Machine,
+		MinWindow:  c.MinWindow,
+		Timeouts:   c.Timeouts,
+		Pace:       c.Pace,
+		BucketTags: c.BucketTags,
+		Transport:  transport,
 	}
 }

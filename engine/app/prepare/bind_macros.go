@@ -41,6 +41,7 @@ func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) f
 	}
 	maps.Copy(e.Results, t.Expansions)
 	t.Expansions = e.Results
+	e.Tags = t.Tags()
 	e.Frozen = t.Basis != nil // a saved plan keeps the results that were reviewed
 	e.Consent = func(macros string) error {
 		file, err := sl.Project() // The user may have allowed macros since the stack was opened.

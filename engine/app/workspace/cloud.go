@@ -49,6 +49,8 @@ type CloudConfig struct {
 	MinWindow       time.Duration // see Options.VisibilityDelay
 	Timeouts        map[string]time.Duration
 	Pace            *pace.Control // the same for every cloud of the process
+	// BucketTags returns the tags for a new bucket of Reclaim's own.
+	BucketTags func() map[string]string
 }
 
 // A Stack has what the engine needs to work on one stack.
@@ -175,13 +177,14 @@ func (ws *Workspace) OpenOffline(ctx context.Context, id record.StackID) (*Stack
 // fallback.
 func (ws *Workspace) openCloud(ctx context.Context, listed project.Stack, region string, types []string) (Cloud, error) {
 	config := CloudConfig{
-		Region:    cmp.Or(ws.Region, listed.Region, region),
-		Profile:   cmp.Or(ws.Profile, listed.Profile),
-		Role:      cmp.Or(ws.Role, listed.Role),
-		Machine:   ws.MachineID(),
-		MinWindow: ws.VisibilityDelay,
-		Timeouts:  ws.Timeouts,
-		Pace:      ws.sharedPace(),
+		Region:     cmp.Or(ws.Region, listed.Region, region),
+		Profile:    cmp.Or(ws.Profile, listed.Profile),
+		Role:       cmp.Or(ws.Role, listed.Role),
+		Machine:    ws.MachineID(),
+		MinWindow:  ws.VisibilityDelay,
+		Timeouts:   ws.Timeouts,
+		Pace:       ws.sharedPace(),
+		BucketTags: ws.bucketTags,
 	}
 	open := func() (Cloud, error) {
 		cloud, err := ws.OpenCloud(ctx, config, types)

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -59,3 +60,7 @@ func (ws *Workspace) entryOf(file project.File, stack string) project.Stack {
 
 // SetSAMProfile remembers the profile from a stack's samconfig.toml.
 func (ws *Workspace) SetSAMProfile(stack, profile string) { ws.samProfiles.Store(stack, profile) }
+
+// bucketTags returns the tags for a new bucket of Reclaim's own. Stacks share those buckets, so a single stack's tags do
+// not apply. A destroy can need a bucket although reclaim.yaml has errors, and the bucket then gets no tags.
+func (ws *Workspace) bucketTags() map[string]string { return optional.Value(ws.Project()).SharedTags() }

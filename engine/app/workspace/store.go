@@ -66,6 +66,7 @@ type StoreOptions struct {
 	Background      bool   // open the local copy at once, and refresh it in the background
 	Region, Profile string // used unless the store's URL specifies them
 	Tracer          *trace.Tracer
+	BucketTags      map[string]string // for the store's bucket, if a StoreAdmin creates it
 }
 
 // Store returns the store, and opens it on first use. If there is none, the error is record.ErrNoStore.

@@ -29,7 +29,7 @@ func (ws *Workspace) Admin() (StoreAdmin, error) {
 	if ws.Offline {
 		return nil, errOfflineWrite
 	}
-	return ws.NewStoreAdmin(ws.StoreOptions(StoreOptions{})), nil
+	return ws.NewStoreAdmin(ws.StoreOptions(StoreOptions{BucketTags: ws.bucketTags()})), nil
 }
 
 // TeamStore returns the store if a team store has been opened, or nil. It takes no lock, so it is safe inside Read.

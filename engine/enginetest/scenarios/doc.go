@@ -7,6 +7,7 @@
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
 //   - outage: a release outlasts a short outage.
 //   - request: a failed or unfinished request never becomes "deployed" (S88).
+//   - required: the tags that an organization requires on Reclaim's own change sets and buckets.
 //   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
 //
 // The topics share one package, because each test package costs a link of the whole program. world_test.go has what

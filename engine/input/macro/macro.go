@@ -23,7 +23,7 @@ import (
 // Service is the ability of a Cloud to run macros.
 type Service interface {
 	// Transform creates an empty stack with a change set. It returns the processed template and the stack's ID.
-	Transform(ctx context.Context, stack string, body []byte, parameters map[string]string) (processed []byte, id string, err error)
+	Transform(ctx context.Context, stack string, body []byte, parameters, tags map[string]string) (processed []byte, id string, err error)
 	// Discard deletes such a stack, and reports whether it existed. It refuses one whose change set was executed.
 	Discard(ctx context.Context, stack string) (bool, error)
 }
@@ -38,6 +38,8 @@ type Expander struct {
 	Alive   func(record.Owner) resource.Tri
 	Now     func() time.Time
 	Notify  func(words.Message)
+	// Tags are the stack's tags. The temporary stack gets them too, because an organization's policy may require them.
+	Tags map[string]string
 	// Consent is called before anything is written to AWS. An error stops the expansion.
 	Consent func(macros string) error
 
@@ -105,7 +107,7 @@ func (e *Expander) transform(ctx context.Context, x template.Expansion) ([]byte,
 	e.Notify(words.MacroExpanding.With(strings.Join(x.Macros, ", "), stack))
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	text, id, err := e.Service().Transform(limited, stack, x.Body, reveal(x.Parameters))
+	text, id, err := e.Service().Transform(limited, stack, x.Body, reveal(x.Parameters), e.Tags)
 	refusal, refused := errors.AsType[*resource.Error](err)
 	if id == "" && refused && refusal.Executed == resource.No {
 		e.forget(stack)

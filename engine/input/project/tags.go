@@ -16,6 +16,9 @@ func (f File) Tags(stack string) map[string]string {
 	return tags
 }
 
+// SharedTags returns the top-level tags, which apply to every stack.
+func (f File) SharedTags() map[string]string { return maps.Clone(f.tags) }
+
 func (r *reader) tags(n *yaml.Node, where string) map[string]string {
 	tags := map[string]string{}
 	r.members(n, where, nil, func(name string, key, v *yaml.Node) {

@@ -50,8 +50,16 @@ type Error struct {
 	Refusal   Refusal   // set if the request was accepted and then failed
 	Err       error     // the cause; never match on its text
 
+	// ExplicitDeny is set if a policy denies the call explicitly, so that no additional permission can allow it.
+	ExplicitDeny bool
 	// Undeclared lists paths that the error message mentions, and that the update copied from a read, not the template.
 	Undeclared []value.Path
+}
+
+// LacksPermission reports whether err is a denial that an additional permission could fix.
+func LacksPermission(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Kind == AccessDenied && !e.ExplicitDeny
 }
 
 // Conflict says how an existing object prevents a create. It is "" for any other error.

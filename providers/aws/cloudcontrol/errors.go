@@ -81,11 +81,12 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 	if event.Text("OperationStatus") == "CANCEL_COMPLETE" {
 		why = words.Cancelled.With(event.Text("RequestToken"))
 	}
+	explicitDeny := session.DeniesExplicitly(event.Text("StatusMessage"))
 	hook, stoppedByHook := refusal(s.hooks)
 	if stoppedByHook {
 		why = hook
 		f = failure{kind: resource.Rejected, done: resource.No}
-	} else if f.kind == resource.AccessDenied {
+	} else if f.kind == resource.AccessDenied && !explicitDeny {
 		why = words.DeniedByAction.With(strings.TrimSuffix(why.Error(), "."), strings.Join(p.permissions(operation), ", "))
 	}
 	return &resource.Error{
@@ -98,6 +99,8 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 		Final:     stoppedByHook || session.Final(operation, event.Text("ErrorCode"), event.Text("StatusMessage")),
 		Conflict:  session.ConflictIn(event.Text("ErrorCode"), event.Text("StatusMessage")),
 		Err:       why,
+
+		ExplicitDeny: explicitDeny,
 	}
 }
 

@@ -25,7 +25,7 @@ const (
 )
 
 // Transform implements macro.Service.
-func (c *Client) Transform(ctx context.Context, stack string, body []byte, parameters map[string]string) ([]byte, string, error) {
+func (c *Client) Transform(ctx context.Context, stack string, body []byte, parameters, tags map[string]string) ([]byte, string, error) {
 	var list []any
 	for _, name := range slices.Sorted(maps.Keys(parameters)) {
 		list = append(list, map[string]string{"ParameterKey": name, "ParameterValue": parameters[name]})
@@ -41,7 +41,17 @@ func (c *Client) Transform(ctx context.Context, stack string, body []byte, param
 	if len(body) > maxInlineBody {
 		defer c.unstage(context.WithoutCancel(ctx), stack)
 	}
-	created, err := c.createChangeSet(ctx, stack, body, request)
+	tags = maps.Clone(tags)
+	maps.DeleteFunc(tags, func(_, text string) bool { return text == "" }) // CloudFormation rejects an empty value.
+	var created value.Map
+	err := session.WithOptionalTags(tags, func(tagList value.Value) (err error) {
+		members := maps.Clone(request)
+		if tagList.IsSet() {
+			members["Tags"] = tagList
+		}
+		created, err = c.createChangeSet(ctx, stack, body, members)
+		return err
+	})
 	if err != nil {
 		return nil, "", err
 	}

@@ -25,7 +25,7 @@ func Actions(typ string) map[string][]string {
 			"create": { // The handle's URL is a secret, so the create also sets up the bucket for responses.
 				"s3:CreateBucket", "s3:DeleteObjectVersion", "s3:GetBucketVersioning", "s3:GetEncryptionConfiguration",
 				"s3:GetLifecycleConfiguration", "s3:ListBucket", "s3:ListBucketVersions", "s3:PutBucketPolicy",
-				"s3:PutBucketVersioning", "s3:PutLifecycleConfiguration", "s3:PutObject",
+				"s3:PutBucketVersioning", "s3:PutLifecycleConfiguration", "s3:PutObject", "s3:TagResource",
 			},
 			"delete": {"s3:DeleteObject", "s3:DeleteObjectVersion", "s3:ListBucketVersions"},
 		}
@@ -36,7 +36,7 @@ func Actions(typ string) map[string][]string {
 		"lambda:GetFunctionConfiguration", "lambda:InvokeFunction", "logs:FilterLogEvents",
 		"s3:CreateBucket", "s3:DeleteObject", "s3:GetEncryptionConfiguration", "s3:GetLifecycleConfiguration", "s3:GetObject",
 		"s3:ListBucket", "s3:ListBucketVersions", "s3:PutBucketPolicy", "s3:PutLifecycleConfiguration", "s3:PutObject",
-		"sns:Publish",
+		"s3:TagResource", "sns:Publish",
 	}
 	return map[string][]string{"create": request, "update": request, "delete": request}
 }

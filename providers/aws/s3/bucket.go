@@ -9,22 +9,36 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/pace"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
 )
 
 // CreateBucket creates a private, encrypted bucket in the session's region. It succeeds if the account already has it.
 func (c *Client) CreateBucket(ctx context.Context, bucket string) error {
-	r := api.Request{Operation: "CreateBucket", Method: http.MethodPut, Path: "/" + bucket}
-	if region := c.xml.Session.Region(); region != "us-east-1" {
-		r.Body = api.XML("CreateBucketConfiguration", namespace, value.Map{"LocationConstraint": value.Of(region)})
-	}
-	err := retryWhileBusy(ctx, func() error {
-		_, _, err := c.raw.Call(ctx, r)
-		return err
+	err := session.WithOptionalTags(c.xml.Session.BucketTags(), func(tags value.Value) error {
+		return retryWhileBusy(ctx, func() error {
+			_, _, err := c.raw.Call(ctx, c.createRequest(bucket, tags))
+			return err
+		})
 	})
 	if resource.Is(err, resource.AlreadyExists) {
 		return nil
 	}
 	return err
+}
+
+func (c *Client) createRequest(bucket string, tags value.Value) api.Request {
+	configuration := value.Map{}
+	if region := c.xml.Session.Region(); region != "us-east-1" {
+		configuration["LocationConstraint"] = value.Of(region)
+	}
+	if tags.IsSet() {
+		configuration["Tags"] = value.OfMap(value.Map{"Tag": tags})
+	}
+	r := api.Request{Operation: "CreateBucket", Method: http.MethodPut, Path: "/" + bucket}
+	if len(configuration) > 0 {
+		r.Body = api.XML("CreateBucketConfiguration", namespace, configuration)
+	}
+	return r
 }
 
 // configure replaces one of a bucket's settings, such as "policy".

@@ -73,6 +73,7 @@ func (s *Session) Derive(region, role, externalID string) *Session {
 		pace:        s.pace,
 		readOnly:    s.readOnly,
 		rateLimited: s.rateLimited,
+		bucketTags:  s.bucketTags,
 		endpoints:   map[string]string{},
 	}
 	if role != "" {

@@ -106,6 +106,7 @@ func (s *Service) classify(operation string, err error, w *watch) error {
 			e.Code = api.ErrorCode()
 			e.Final = Final(operation, e.Code, api.ErrorMessage())
 			e.Conflict = ConflictIn(e.Code, api.ErrorMessage())
+			e.ExplicitDeny = DeniesExplicitly(api.ErrorMessage())
 			e.Err = &serviceError{e.Err, api.ErrorMessage(), w.last.RequestID}
 		}
 	default:
@@ -176,6 +177,8 @@ func (s *Service) Entry(operation, code string, r Reply, done resource.Tri, caus
 		Final:     Final(operation, code, cause.Error()),
 		Conflict:  ConflictIn(code, cause.Error()),
 		Err:       cause,
+
+		ExplicitDeny: DeniesExplicitly(cause.Error()),
 	}
 }
 

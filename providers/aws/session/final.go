@@ -40,3 +40,7 @@ func deniesCaller(operation, message string) bool {
 	denied := deniedAction().FindStringSubmatch(message)
 	return denied != nil && strings.EqualFold(denied[1], operation) && !byResource().MatchString(message)
 }
+
+// DeniesExplicitly reports whether an error message blames a policy's Deny statement. No error code tells that apart
+// from a missing permission.
+func DeniesExplicitly(message string) bool { return strings.Contains(message, "explicit deny") }

@@ -42,6 +42,8 @@ type Config struct {
 
 	Pace      *pace.Control     // shared by the whole process; nil gives the session one of its own
 	Transport http.RoundTripper // replaces the network; may be nil
+
+	BucketTags func() map[string]string // see Session.BucketTags; may be nil
 }
 
 // Session is a loaded AWS configuration. It is safe for concurrent use.
@@ -57,6 +59,7 @@ type Session struct {
 	// These are shared with the sessions that derive from this one.
 	readOnly    *atomic.Bool
 	rateLimited *atomic.Bool // the endpoint is AWS, or simulates its rate limits
+	bucketTags  func() map[string]string
 
 	mu        sync.Mutex
 	endpoints map[string]string // service name to the host of its endpoint, or "" if it is AWS's own
@@ -79,11 +82,12 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 	}
 	cfg.Retryer = func() aws.Retryer { return newRetryer(cfg.RetryMode, cfg.RetryMaxAttempts) }
 	s := &Session{
-		cfg:       cfg,
-		clock:     &Clock{},
-		tracer:    trace.From(ctx),
-		readOnly:  new(atomic.Bool),
-		endpoints: map[string]string{},
+		cfg:        cfg,
+		clock:      &Clock{},
+		tracer:     trace.From(ctx),
+		readOnly:   new(atomic.Bool),
+		endpoints:  map[string]string{},
+		bucketTags: c.BucketTags,
 	}
 	s.pace = cmp.Or(c.Pace, pace.New(pace.DefaultParallel))
 	s.creds = newCredentials(c, cfg)
