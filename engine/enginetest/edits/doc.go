@@ -1,6 +1,6 @@
 // Package edits deploys a series of edits to a template, and checks that each edit reaches the cloud. It runs the real
 // application, store and providers against the simulated cloud, on a simulated clock. It contains only tests. These
-// flags of go test select what runs:
+// flags of go test -tags long select what runs:
 //
 //	-run Random -rapid.seed 7 -rapid.checks 1000   other stories, and more of them; `make explore` does that
 //	-run Random -kinds 'Queue|Alarm'               stories about some kinds of resources

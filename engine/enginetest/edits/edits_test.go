@@ -1,11 +1,11 @@
+//go:build long
+
 package edits
 
 import (
-	"cmp"
 	"flag"
 	"fmt"
 	"maps"
-	"os"
 	"regexp"
 	"slices"
 	"testing"
@@ -26,13 +26,9 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	flag.Set("rapid.seed", cmp.Or(os.Getenv("RAPID_SEED"), "1"))
+	flag.Set("rapid.checks", "33")
 	flag.Set("rapid.nofailfile", "true")
 	flag.Set("rapid.shrinktime", "0") // shrink does that
-	flag.Parse()
-	if testing.Short() {
-		flag.Set("rapid.checks", "25") // of which rapid then draws a fifth
-	}
 	rig.Main(m)
 }
 

@@ -1,14 +1,13 @@
 // Package explore runs the real engine and store through schedules of faults, on a virtual clock and a fake cloud, and
 // checks the rules of docs/dev/rules.md at every call. It contains only tests. `make explore` runs the long searches.
-// These flags of go test select what runs:
+// These flags of go test -tags long select what runs:
 //
 //	-run EverySchedule -scenario Upsert -faults 2 -timeout 0   some scenarios, to the end
 //	-run EverySchedule -scenario Upsert -faults 2 -at 2,36     a failed schedule again, by the numbers that it printed
 //	-run Random -rapid.seed=N                                  a failed random schedule again
 //	-run Mutants -mutants S20 -faults 2                        some seeded bugs
 //
-// With -short, the package runs a tenth of the schedules that `make test-full` runs, and does not search for seeded
-// bugs.
+// With -short, the package runs a tenth of the schedules that `make test-full` runs.
 //
 // # Schedules
 //

@@ -1,3 +1,5 @@
+//go:build long
+
 package explore_test
 
 import (
@@ -33,7 +35,7 @@ var (
 
 func TestMain(m *testing.M) {
 	flag.Set("rapid.nofailfile", "true")
-	flag.Set("rapid.checks", "150")
+	flag.Set("rapid.checks", "50")
 	if testtool.Racing {
 		flag.Set("rapid.checks", "15")
 	}

@@ -1,3 +1,5 @@
+//go:build long
+
 package explore_test
 
 // mutant is one seeded bug. It changes the statement that follows the comment //seed:MARKER in the engine or the store.

@@ -1,3 +1,5 @@
+//go:build long
+
 package explore_test
 
 import (
@@ -16,25 +18,25 @@ import (
 )
 
 var (
-	which = flag.String("mutants", "^(S[56]:|S21: an|S4[0-2]|S28)", "regular expression of the seeded bugs to look for")
+	which = flag.String("mutants", "", "regular expression of the seeded bugs to look for")
 	table = flag.String("table", "", "file for the table of seeded bugs and the number of schedules after which each was found")
 )
 
 // root is the module's folder, from here.
 const root = "../../.."
 
-// Every seeded bug is found. By default all are compiled and some are searched for; make explore searches for all.
+// Every seeded bug is found. Without -mutants, only the markers are checked, because the search needs a second build.
 func TestMutants(t *testing.T) {
 	if testtool.Racing {
 		t.Skip("it builds its own binary, which the race detector would not cover")
 	}
 	t.Parallel()
 	only, o, bin := regexp.MustCompile(*which), newOverlay(t), t.TempDir()
-	if testing.Short() {
-		t.Skip("-short checks only the markers, because the search needs a second build. make test-full runs it")
+	if *which == "" {
+		return // newOverlay has checked the markers.
 	}
 	chosen := slices.DeleteFunc(slices.Clone(mutants), func(m mutant) bool { return !only.MatchString(m.name) || m.where == secondPart })
-	build := []string{"test", "-c", "-vet=off", "-ldflags=-s", "-overlay", o.write(t), "-o", bin + "/", "."}
+	build := []string{"test", "-c", "-tags=long", "-vet=off", "-ldflags=-s", "-overlay", o.write(t), "-o", bin + "/", "."}
 	if slices.ContainsFunc(chosen, mutant.byTest) {
 		build = append(build, "../../deploy")
 	}

@@ -1,6 +1,6 @@
 // Package operator simulates a user of the program, called the operator. The operator runs the real commands in
 // process, on the simulated cloud and a simulated clock, and knows only what the commands print as JSON. The package
-// contains only tests. These flags of go test select what runs:
+// contains only tests. These flags of go test -tags long select what runs:
 //
 //	-seed 7 -stories 1000   other stories, and more of them; `make explore` does that
 //	-seed 7 -stories 1 -v   one story, with all its commands

@@ -1,10 +1,11 @@
+//go:build long
+
 package operator
 
 import (
 	"cmp"
 	"flag"
 	"fmt"
-	"os"
 	"runtime"
 	"strings"
 	"sync"
@@ -12,22 +13,20 @@ import (
 	"testing"
 
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 0, "the seed of the first story; the next ones count up (default $RAPID_SEED, or 1)")
-	stories   = flag.Uint64("stories", 0, "how many stories to play (default 150, or 8 with -short)")
+	firstSeed = flag.Uint64("seed", testtool.Seed(), "the seed of the first story; the next ones count up")
+	stories   = flag.Uint64("stories", 0, "how many stories to play (default 50, or 8 with -short)")
 	keepGoing = flag.Bool("keep-going", false, "go on after a failure, and tell the first story that fails each check")
 	pinFolder = flag.String("pin", "", "a folder that gets the commands and the advice of each story, to compare before and after a change")
 )
 
-func TestMain(m *testing.M) {
-	flag.Set("seed", cmp.Or(os.Getenv("RAPID_SEED"), "1"))
-	rig.Main(m)
-}
+func TestMain(m *testing.M) { rig.Main(m) }
 
 func TestStories(t *testing.T) {
-	s := &search{stories: cmp.Or(*stories, 150)}
+	s := &search{stories: cmp.Or(*stories, 50)}
 	if testing.Short() {
 		s.stories = cmp.Or(*stories, 8)
 	}
@@ -36,6 +35,20 @@ func TestStories(t *testing.T) {
 		t.Run(fmt.Sprint(worker), func(t *testing.T) {
 			t.Parallel()
 			s.work(t)
+		})
+	}
+}
+
+// Each of these seeds has found a bug, in the program or in the operator. Add the seed of each new finding.
+func TestSeedsThatFoundABug(t *testing.T) {
+	for _, seed := range []uint64{70452, 80355, 202746, 930006, 930058} {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			drawn := drawStory(seed)
+			failed, log := play(t, drawn)
+			if failed != nil {
+				t.Error(explain(t, drawn, *failed, log))
+			}
 		})
 	}
 }

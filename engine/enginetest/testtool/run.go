@@ -1,6 +1,7 @@
 package testtool
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -29,6 +30,9 @@ var programs string
 // Run calls the setup functions and runs the tests in a temporary folder of their own, which it removes afterwards.
 // The folder is in memory if possible: a kill loses no unsynced writes, so a disk would only be slower.
 func Run(m *testing.M, setup ...func() error) {
+	if flag.Lookup("rapid.seed") != nil && !flag.Parsed() {
+		flag.Set("rapid.seed", fmt.Sprint(Seed()))
+	}
 	programs = newFolder(os.TempDir())
 	defer os.RemoveAll(programs)
 	dir := newFolder(MemoryFolder())
@@ -48,6 +52,11 @@ func Run(m *testing.M, setup ...func() error) {
 
 func newFolder(parent string) string {
 	dir, err := os.MkdirTemp(parent, "reclaim-")
+	if err != nil {
+		panic(err)
+	}
+	// Tests compare paths, and on macOS the path of the temporary folder contains a symbolic link.
+	dir, err = filepath.EvalSymlinks(dir)
 	if err != nil {
 		panic(err)
 	}

@@ -1,4 +1,4 @@
-// Package testtool finds and starts the programs that tests need.
+// Package testtool finds and starts the programs that tests need, and decides which tests a run includes.
 package testtool
 
 import (
@@ -8,8 +8,12 @@ import (
 )
 
 // Need returns the path of a program. Without it the test ends as in [Missing].
+// Any program but git also makes the test [Long], so that `make test` is the same on every machine.
 func Need(t testing.TB, program string) string {
 	t.Helper()
+	if program != "git" {
+		Long(t)
+	}
 	path, err := exec.LookPath(program)
 	if err != nil {
 		Missing(t, program)

@@ -15,7 +15,7 @@ func TestAMissingProgramFailsOnlyInCI(t *testing.T) {
 	for ci, want := range map[string]string{"": "skip", "false": "skip", "true": "fail"} {
 		t.Setenv("CI", ci)
 		r := &recorder{TB: t}
-		if Need(r, "tmux"); r.end != want {
+		if Need(r, "git"); r.end != want {
 			t.Errorf("CI=%s: got %q, want %q", ci, r.end, want)
 		}
 	}
