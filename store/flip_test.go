@@ -10,12 +10,12 @@ import (
 	"os"
 	"reflect"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/store"
 )
@@ -60,10 +60,7 @@ func TestWhateverHappensToAByteIsHarmlessOrReported(t *testing.T) {
 	if len(truth.Records) != 99 || len(truth.Tombstones) != 1 || truth.Lock.Execution == "" {
 		t.Fatalf("the store to be damaged has %d records, %v and %v", len(truth.Records), truth.Tombstones, truth.Lock)
 	}
-	seed, err := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64) // as for the other property tests
-	if err != nil {
-		seed = rand.Uint64()
-	}
+	seed := testtool.Seed()
 	rnd, seen := rand.New(rand.NewPCG(seed, 1)), map[string]int{}
 	cases := *flips
 	if testing.Short() {

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -44,6 +45,7 @@ func groupNamed(name string, days int, more string) string {
 
 // inApp runs a test on the simulated clock. prepare may change the application before its first deploy.
 func inApp(t *testing.T, prepare func(*world), test func(*appWorld)) {
+	testtool.Concurrent(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := &appWorld{world: newWorld(t), meanwhile: func() {}}
 		if prepare != nil {

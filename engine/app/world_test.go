@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
@@ -24,6 +25,7 @@ type world struct {
 }
 
 func newWorld(t *testing.T) *world {
+	testtool.SkipUnlessConcurrent(t)
 	t.Chdir(t.TempDir())
 	w := &world{t: t, ctx: t.Context(), cloud: must(awssim.New(awssim.Config{}))}
 	for name, v := range map[string]string{"AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_REGION": "eu-west-1",

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -150,6 +151,7 @@ func callsOf(t *testing.T, typ string) string {
 
 // Every type with a template in testdata/calls has a row, and the table says what is really called.
 func TestTheTableOfCallsIsTrue(t *testing.T) {
+	testtool.Long(t)
 	text := callsHead + "| type | plan of a create | create | no change | one field changed |\n|---|---|---|---|---|\n"
 	files, err := os.ReadDir("../../testdata/calls")
 	must(t, err)

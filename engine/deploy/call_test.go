@@ -66,6 +66,7 @@ func (w *world) takeOver() {
 
 // S33: a process that wakes after a call's deadline does not send it. If it still has the lock, it records the create again.
 func TestACallPastItsDeadlineIsNotSent(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Run("the lock is taken", func(t *testing.T) {
 		w := newWorld(t)
 		o := w.stalled(stack(role), func() { w.takeOver(); w.pass(31 * time.Second) })
@@ -98,6 +99,7 @@ func TestACallPastItsDeadlineIsNotSent(t *testing.T) {
 
 // S33: a local call that has waited checks the lock again.
 func TestALocalCallThatWaitedRechecksTheLock(t *testing.T) {
+	testtool.Concurrent(t)
 	file := stack("  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/a, Content: a}\n")
 	for name, taken := range map[string]bool{"the lock is taken": true, "nobody took the lock": false} {
 		t.Run(name, func(t *testing.T) {

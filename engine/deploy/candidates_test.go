@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -93,6 +94,7 @@ func TestACandidateOfAnotherRecordIsRuledOut(t *testing.T) {
 
 // Ruled out by b: an object tagged by CloudFormation or another store needs an explicit take-over.
 func TestACandidateWithAnotherToolsTagsIsRuledOut(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct {
 		text, id, op, typed string
 		params              map[string]any
@@ -190,6 +192,7 @@ func TestTheReplacedGenerationIsRuledOut(t *testing.T) {
 
 // Row 0: a failed read proves nothing, so nothing is sent.
 func TestAFailedReadProvesNothing(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for _, c := range []struct{ id, look, text string }{
 		{"Role", "GetRole", stack(role)},
@@ -227,6 +230,7 @@ func TestAFailedReadProvesNothing(t *testing.T) {
 
 // Row 10: inside the window, the run waits for a missing object.
 func TestRecoveryWaitsForALaggingRead(t *testing.T) {
+	testtool.Long(t)
 	for _, c := range []struct{ id, create, text string }{
 		{"Role", "CreateRole", stack(role)},
 		{"Table", "CreateTable", stack(table)},

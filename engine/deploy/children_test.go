@@ -22,6 +22,8 @@ import (
 
 // Rows 5 and 6: without name or tags, only a single equal object is presumed ours, after the window. With two, the user chooses.
 func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	text := stack(api, endpoint)
 	t.Run("one equal candidate is presumed ours, after the window", func(t *testing.T) {
 		w := newWorld(t)
@@ -135,6 +137,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 
 // S5: a similar unrecorded object does not block a create. The plan mentions it unless it has an owner.
 func TestAPlanNamesAPossibleDuplicate(t *testing.T) {
+	testtool.Concurrent(t)
 	named := func(t *testing.T, w *world, text, id, physical string) {
 		t.Helper()
 		it := w.plan(w.graph(text)).Item(id, 0)
@@ -196,6 +199,8 @@ func (w *world) destroyChild(t *testing.T, id, text string) {
 
 // S13: equal untaggable siblings are created in turn, so neither claims the other's object.
 func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	text := stack(api, endpoint, duplicate)
 	between := func(w *world) (ops []string) {
 		for _, r := range w.sim.Log() {
@@ -288,6 +293,8 @@ func TestEqualSiblingsAreMadeOneAtATime(t *testing.T) {
 
 // A route's key is unique in its API.
 func TestARouteIsIdentifiedByItsNaturalKey(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	text := stack(api, route)
 	theirs := func(w *world) {
 		w.stranger("CreateRoute", map[string]any{"apiId": w.sim.State().Apis[0].ID, "routeKey": "POST /orders", "operationName": "theirs"})
@@ -371,6 +378,7 @@ func TestARouteIsIdentifiedByItsNaturalKey(t *testing.T) {
 
 // S25: deleting an API deletes its retained children too, so it needs a data-loss approval.
 func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
+	testtool.Concurrent(t)
 	kept := strings.Replace(endpoint, "Properties", "DeletionPolicy: Retain\n    UpdateReplacePolicy: Retain\n    Properties", 1)
 	without := func(p *plan.Plan) []plan.Approval {
 		all := approveAll(p)
@@ -422,6 +430,7 @@ func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
 
 // S3, S25: deleting an API that contains another stack's route needs approval.
 func TestDeletingAnotherStacksChildrenNeedsApproval(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(api)))
 	w.stack.Name = "partner"

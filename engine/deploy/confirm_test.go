@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 )
@@ -59,6 +60,7 @@ func (w *world) wantLeft(records, unconfirmed, orphans int) {
 
 // S21
 func TestADeleteEndsAtItsAcknowledgement(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(role, api)))
 	wantDone(t, w.destroy())
@@ -75,6 +77,7 @@ func TestADeleteEndsAtItsAcknowledgement(t *testing.T) {
 
 // S21
 func TestAnOldObjectsDeleteIsConfirmedAtOnce(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(role, api)))
 	w.elapse()
@@ -84,6 +87,7 @@ func TestAnOldObjectsDeleteIsConfirmedAtOnce(t *testing.T) {
 
 // S21
 func TestWhatTheNextRunFindsAfterADeleteIsAnOrphan(t *testing.T) {
+	testtool.Concurrent(t)
 	for _, ignored := range []bool{true, false} {
 		w := newWorld(t)
 		w.hookLogGroups().ignoreDelete = ignored
@@ -102,6 +106,7 @@ func TestWhatTheNextRunFindsAfterADeleteIsAnOrphan(t *testing.T) {
 
 // S44
 func TestADeployRightAfterADestroyWaitsForReadsToCatchUp(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	h := w.hookLogGroups()
 	wantDone(t, w.deploy(stack(logs)))

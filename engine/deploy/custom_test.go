@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -130,6 +131,7 @@ func (w *customWorld) shown() string {
 
 // S48
 func TestCustomResourceGetsStringsAndNoNeedlessUpdate(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	w.exits(0, w.deploy(customStack("Size: 14, Deep: {List: [true, 1.5]}", thingUser)))
 	create := w.got("Create")[0]
@@ -156,6 +158,7 @@ func TestCustomResourceGetsStringsAndNoNeedlessUpdate(t *testing.T) {
 
 // S48
 func TestCustomResourceWithANewIDIsReplaced(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	w.handle(func(r *awssim.CustomRequest) {
 		r.Answer(map[string]any{"PhysicalResourceId": r.ResourceProperties["Size"], "Data": r.ResourceProperties})
@@ -182,6 +185,7 @@ func TestCustomResourceWithANewIDIsReplaced(t *testing.T) {
 
 // S63
 func TestTheRunNamesTheFlagsThatDeleteAnOldPhysicalID(t *testing.T) {
+	testtool.Concurrent(t)
 	for flags, given := range map[string][]plan.Grant{
 		"--allow-replace Thing --allow-data-loss Thing": nil,
 		"--allow-data-loss Thing":                       {plan.GrantReplace},
@@ -204,6 +208,7 @@ func TestTheRunNamesTheFlagsThatDeleteAnOldPhysicalID(t *testing.T) {
 }
 
 func TestCustomFailures(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	failure := map[string]any{"Status": "FAILED", "Reason": "no luck", "PhysicalResourceId": "half"}
 	w.answer(failure)
@@ -236,6 +241,7 @@ func TestCustomFailures(t *testing.T) {
 }
 
 func TestCustomRollbackDeletesAFailedCreate(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	const marker = "AWSCDK::CustomResourceProviderFramework::CREATE_FAILED"
 	w.handle(func(r *awssim.CustomRequest) {
@@ -251,6 +257,7 @@ func TestCustomRollbackDeletesAFailedCreate(t *testing.T) {
 
 // S47
 func TestCustomRequestIsResumedNotRepeated(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	for _, step := range [][2]string{{"Create", customStack("Size: 1")}, {"Update", customStack("Size: 2")}, {"Delete", stack(handlerNamed("Fn"))}} {
 		r := w.interrupt(step[1], step[0])
@@ -267,6 +274,7 @@ func TestCustomRequestIsResumedNotRepeated(t *testing.T) {
 
 // S47
 func TestCustomDestroyWaitsForAnOpenCreate(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	r := w.interrupt(customStack("Size: 1"), "Create")
 	w.clock.wake = func() { r.Answer(map[string]any{"PhysicalResourceId": "late"}) }
@@ -278,6 +286,7 @@ func TestCustomDestroyWaitsForAnOpenCreate(t *testing.T) {
 
 // S47
 func TestCustomTimeout(t *testing.T) {
+	testtool.Concurrent(t)
 	text := customStack("ServiceTimeout: 200")
 	silent := func(t *testing.T) (*customWorld, *awssim.CustomRequest) {
 		w := newCustomWorld(t)
@@ -322,6 +331,7 @@ func TestCustomTimeout(t *testing.T) {
 
 // S47
 func TestCustomInvokeIsRepeatedOnlyWhenRefused(t *testing.T) {
+	testtool.Concurrent(t)
 	for kind, exit := range map[awssim.FaultKind]int{awssim.Throttled: 0, awssim.ExecutedUnanswered: 0, awssim.ErrorAfterExecute: 0,
 		awssim.Denied: 1, awssim.NotExecutedUnanswered: 3} {
 		t.Run(string(kind), func(t *testing.T) {
@@ -338,6 +348,7 @@ func TestCustomInvokeIsRepeatedOnlyWhenRefused(t *testing.T) {
 
 // S49
 func TestCustomSecretsStayOutOfTheStore(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	text := "Parameters: {Password: {Type: String, NoEcho: true, Default: s3cret-in}}\n" + customStack("Login: {Password: !Ref Password}")
 	w.answer(map[string]any{"NoEcho": true, "Data": map[string]any{"Size": "s3cret-out"}})
@@ -366,6 +377,7 @@ func TestCustomSecretsStayOutOfTheStore(t *testing.T) {
 
 // S48
 func TestCustomHandlerBehindATopicOutlivesTheDelete(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	text := stack(`  Thing: {Type: AWS::CloudFormation::CustomResource, Properties: {ServiceToken: !Ref Topic}}
   Topic: {Type: AWS::SNS::Topic}
@@ -387,6 +399,7 @@ func TestCustomHandlerBehindATopicOutlivesTheDelete(t *testing.T) {
 }
 
 func TestCustomChangesThatSendNothing(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	text := customStack("Size: 1", handlerNamed("Other"))
 	w.answer(nil)
@@ -403,6 +416,7 @@ func TestCustomChangesThatSendNothing(t *testing.T) {
 
 // S48
 func TestCustomAutoDeleteEmptiesOnlyABucketThatGoes(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	const fn = "CustomS3AutoDeleteObjectsCustomResourceProviderHandler9D90184F"
 	bucket := "  Bucket: {Type: AWS::S3::Bucket, Properties: {BucketName: pages, VersioningConfiguration: {Status: Enabled}, " +
@@ -427,6 +441,7 @@ func TestCustomAutoDeleteEmptiesOnlyABucketThatGoes(t *testing.T) {
 }
 
 func TestCustomDefaultGroupIsRestrictedNatively(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newCustomWorld(t, quickCloud)
 	const fn = "CustomVpcRestrictDefaultSGCustomResourceProviderHandlerDC833E5E"
@@ -449,6 +464,7 @@ func TestCustomDefaultGroupIsRestrictedNatively(t *testing.T) {
 }
 
 func TestCustomLogRetentionIsNativeOnlyWithTheCDKsFunction(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	const cdk = "LogRetentionaae0aa3c5b4d4f87b02d85b201efdd8aFD4BFC8A"
 	text := func(fn, properties string) string {
@@ -481,6 +497,7 @@ func (c likeAWS) Verify(ctx context.Context) (resource.Scope, error) {
 }
 
 func TestCustomRequestWaitsForNewPermissions(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	w.cloud, w.stack.Scope.Endpoint = likeAWS{w.cloud}, ""
 	w.exits(0, w.deploy(customStack("Size: 1")))
@@ -491,6 +508,7 @@ func TestCustomRequestWaitsForNewPermissions(t *testing.T) {
 
 // Handlers tell their resources apart by StackId and LogicalResourceId.
 func TestCustomResourcesGetTheirNestedStacksID(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	must(t, os.WriteFile(filepath.Join(w.dir, "inner.yaml"), []byte(customStack("Stack: !Ref AWS::StackId")), 0o644))
 	const nested = ": {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: inner.yaml}}\n"

@@ -85,6 +85,7 @@ func (w *world) wantRefused(text, id string, why words.Code) {
 
 // S60
 func TestAFailedDeployHasDeletedNothing(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(namedQueue("Jobs", "a"), setting("Old", "x"))))
 	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Denied})
@@ -99,6 +100,7 @@ func TestAFailedDeployHasDeletedNothing(t *testing.T) {
 
 // S60
 func TestDeletesWaitForWhatIsHeldBackUnlessChosen(t *testing.T) {
+	testtool.Concurrent(t)
 	before, after := stack(namedQueue("Jobs", "a"), setting("Old", "x")), stack(namedQueue("Jobs", "b"))
 	for name, c := range map[string]struct {
 		choose func(*deploy.Request)
@@ -120,6 +122,8 @@ func TestDeletesWaitForWhatIsHeldBackUnlessChosen(t *testing.T) {
 
 // S60
 func TestADeleteThatFreesWhatItsSuccessorNeedsComesFirst(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	source := func(id string) string {
 		return entry(id, "Lambda::EventSourceMapping", "FunctionName: !Ref Fn, EventSourceArn: !GetAtt Jobs.Arn")
 	}
@@ -163,6 +167,7 @@ func TestADeleteThatFreesWhatItsSuccessorNeedsComesFirst(t *testing.T) {
 
 // S3
 func TestAnObjectThatCouldBeKeptIsNotDeletedByAGeneralApproval(t *testing.T) {
+	testtool.Concurrent(t)
 	for _, c := range []struct{ rest, id, text string }{{"", "Rule", rule}, {api, "Route", route}} {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(c.rest, c.text)))
@@ -176,6 +181,7 @@ func TestAnObjectThatCouldBeKeptIsNotDeletedByAGeneralApproval(t *testing.T) {
 
 // S3, S60
 func TestDataThatOnlyChangedItsLogicalIDIsNeverDeletedFirst(t *testing.T) {
+	testtool.Concurrent(t)
 	for _, c := range [][2]string{{"SQS::Queue", "QueueName: jobs"}, {"SecretsManager::Secret", "Name: key"}} {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(entry("Old", c[0], c[1]))))
@@ -185,6 +191,7 @@ func TestDataThatOnlyChangedItsLogicalIDIsNeverDeletedFirst(t *testing.T) {
 
 // S22
 func TestAUniqueNameNeedsDeleteFirstAlsoWhereAWSAssignsTheID(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(targetGroup("80"))))
 	r := w.request(stack(targetGroup("8080")))
@@ -198,6 +205,8 @@ func TestAUniqueNameNeedsDeleteFirstAlsoWhereAWSAssignsTheID(t *testing.T) {
 
 // S60
 func TestDeleteFirstExtendsToRemovedAndReplacedDependents(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	balancer := func(scheme string) string {
 		return entry("Balancer", "ElasticLoadBalancingV2::LoadBalancer", "Name: web, Subnets: [subnet-1, subnet-2], Scheme: "+scheme)
 	}
@@ -231,6 +240,7 @@ func TestDeleteFirstExtendsToRemovedAndReplacedDependents(t *testing.T) {
 
 // S60
 func TestADependentThatStaysBlocksADeleteFirst(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	rest := entry("Balancer", "ElasticLoadBalancingV2::LoadBalancer", "Subnets: [subnet-1, subnet-2]") + listenerOf("!Ref Balancer")
 	wantDone(t, w.deploy(stack(targetGroup("80"), rest)))
@@ -241,6 +251,7 @@ func TestADependentThatStaysBlocksADeleteFirst(t *testing.T) {
 
 // S60
 func TestASuccessorWaitsForWhatAnotherResourceGivesUp(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(network, subnet("A", "10.0.0.0/24"), subnet("B", "10.0.1.0/24"))))
 	w.wantRefused(stack(network, subnet("A", "10.0.1.0/24"), subnet("B", "10.0.0.0/24")), "B", words.DeleteFirstCycle)
@@ -251,6 +262,7 @@ func TestASuccessorWaitsForWhatAnotherResourceGivesUp(t *testing.T) {
 
 // S61
 func TestAChangeIsHeldBackWhole(t *testing.T) {
+	testtool.Concurrent(t)
 	app := func(topic, trace string) string {
 		return stack(entry(topic, "SNS::Topic", "TopicName: "+topic), namedQueue("Trace", trace), setting("Access", "!Ref "+topic),
 			setting("Worker", fmt.Sprintf(`!Sub "${%s} ${Trace}"`, topic)), setting("Other", trace))
@@ -274,6 +286,8 @@ func TestAChangeIsHeldBackWhole(t *testing.T) {
 
 // S61: only the removed association says that the subnet's traffic goes by the table which the endpoint leaves.
 func TestAnEndpointStaysWithTheRouteTableOfASubnetThatCannotMove(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	app := func(net, table, topic string) string {
 		return stack(network, subnet(net, "10.0.0.0/24"), entry(table, "EC2::RouteTable", "VpcId: !Ref Vpc"),
 			entry(table+"Link", "EC2::SubnetRouteTableAssociation", "SubnetId: !Ref "+net+", RouteTableId: !Ref "+table),
@@ -297,6 +311,7 @@ func TestAnEndpointStaysWithTheRouteTableOfASubnetThatCannotMove(t *testing.T) {
 
 // S61: what is held back names the item that is left out, so that one must give its own reason and not point back.
 func TestAnItemThatHoldsBackItsDependencySaysWhyItIsLeftOut(t *testing.T) {
+	testtool.Concurrent(t)
 	app := func(edit, name string) string {
 		return stack(setting("Access", edit), entry("Worker", "SQS::Queue", "QueueName: "+name, "DependsOn: Access"))
 	}
@@ -346,6 +361,8 @@ func withOlderListener(t *testing.T, deleteBegun bool) (w *world, edited string)
 
 // S23, S60
 func TestAnOlderVersionDoesNotTakeThePlaceOfOneThatMadeWay(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	for _, deleteBegun := range []bool{false, true} {
 		w, text := withOlderListener(t, deleteBegun)
 		wantDone(t, w.deploy(text))
@@ -358,6 +375,8 @@ func TestAnOlderVersionDoesNotTakeThePlaceOfOneThatMadeWay(t *testing.T) {
 
 // S23, S60
 func TestOneDeployFinishesAfterAKillWhileMakingWay(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	for _, deleteBegun := range testtool.Sample(t, 2, []bool{false, true}) {
 		for acts, successorRecorded := 1, false; !successorRecorded; acts++ {
 			w, text := withOlderListener(t, deleteBegun)
@@ -377,6 +396,7 @@ func TestOneDeployFinishesAfterAKillWhileMakingWay(t *testing.T) {
 
 // S48, S60
 func TestACustomResourceGetsItsDeleteBeforeItsHandlerMakesWay(t *testing.T) {
+	testtool.Concurrent(t)
 	named := func(id string) string {
 		return entry(id, "IAM::Role", "RoleName: worker, AssumeRolePolicyDocument: "+
 			"{Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]}")

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -24,6 +25,7 @@ var whole = stack(role, api, logs, file)
 
 // A greenfield deploy makes each resource once, records it, and the next plan and deploy change nothing.
 func TestDeployThenNoop(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	o := w.deploy(whole)
 	if o.Exit != 0 {
@@ -52,6 +54,7 @@ func TestDeployThenNoop(t *testing.T) {
 
 // S10, S19: after an unknown outcome the run searches before it resends, and reclaims an object with its nonce.
 func TestAnUnansweredCreateIsFoundAgain(t *testing.T) {
+	testtool.Concurrent(t)
 	for _, c := range []struct{ id, op, why string }{
 		{"Role", "CreateRole", "a role carries the nonce"},
 		{"Api", "CreateApi", "an API is found by its nonce over all pages"},
@@ -73,6 +76,7 @@ func TestAnUnansweredCreateIsFoundAgain(t *testing.T) {
 
 // Row 12: resending is safe, because the window has passed and the service would refuse a duplicate.
 func TestANamedCreateThatNeverArrivedIsSentAgain(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.NotExecutedUnanswered})
 	o := w.deploy(whole)
@@ -87,6 +91,7 @@ func TestANamedCreateThatNeverArrivedIsSentAgain(t *testing.T) {
 
 // Row 14: the run exits with 3 and skips the resource and its dependents. The rest continues.
 func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	o := w.deploy(whole)
@@ -121,6 +126,7 @@ func TestAnAssignedCreateThatMayHaveArrivedWaitsForAnOperator(t *testing.T) {
 
 // An object that a stranger created between our read and our lost create needs an explicit take-over.
 func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.NotExecutedUnanswered, Then: []awssim.Action{
 		{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}}}}})
@@ -157,6 +163,7 @@ func TestAStrangersLogGroupIsLeftAlone(t *testing.T) {
 
 // S4: an adoption writes ownership tags and no create nonce, and the ordinary diff does the rest.
 func TestAdoptionTagsAndThenSyncs(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	must(t, w.sim.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1",
 		Params: map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}}}))
@@ -179,6 +186,7 @@ func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 
 // Row 8: a refused create made nothing, so the next deploy resends it. Its dependents wait.
 func TestARefusedCreateIsSentAgainByTheNextDeploy(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Denied})
 	o := w.deploy(whole)
@@ -193,6 +201,7 @@ func TestARefusedCreateIsSentAgainByTheNextDeploy(t *testing.T) {
 
 // Retries after throttling belong to the same intent.
 func TestAThrottledCreateIsRetried(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Throttled, Times: 2})
 	if o := w.deploy(whole); o.Exit != 0 || w.executed("CreateApi") != 1 {
@@ -205,6 +214,7 @@ func TestAThrottledCreateIsRetried(t *testing.T) {
 
 // The object is recorded before any further call.
 func TestADeniedReadAfterTheCreateLosesNothing(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "ListRolePolicies", Kind: awssim.Denied, Times: -1})
 	o := w.deploy(stack(role))
@@ -221,6 +231,7 @@ func TestADeniedReadAfterTheCreateLosesNothing(t *testing.T) {
 
 // CreateLogGroup answers without the group's ARN: a dependent gets it from a read that follows (S27).
 func TestADependentGetsWhatTheCreateDidNotAnswer(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	text := stack("  Logs:\n    Type: AWS::Logs::LogGroup\n    Properties: {LogGroupName: /bare}\n",
 		"  File:\n    Type: Std::FS::File\n    Properties: {Path: ./out/arn, Content: !GetAtt Logs.Arn}\n")
@@ -235,6 +246,7 @@ func TestADependentGetsWhatTheCreateDidNotAnswer(t *testing.T) {
 
 // A one-field change is one call and nothing else.
 func TestAnUpdateSendsOnlyWhatDiffers(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	changed := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 30", 1)
@@ -248,6 +260,7 @@ func TestAnUpdateSendsOnlyWhatDiffers(t *testing.T) {
 
 // S22: create-first replaces under a new generated name, moves what depends on it, and only then deletes the old one.
 func TestReplaceCreateFirst(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	old := w.records()["Role"].Physical
@@ -280,6 +293,7 @@ func TestReplaceCreateFirst(t *testing.T) {
 
 // S22, S25: deleting first and losing data each need their own approval.
 func TestReplaceDeleteFirstNeedsEveryApproval(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	moved := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 14, LogGroupClass: INFREQUENT_ACCESS", 1)
@@ -306,6 +320,7 @@ func TestReplaceDeleteFirstNeedsEveryApproval(t *testing.T) {
 
 // S6, S25: destroy needs no template, and approves deletes and data loss separately.
 func TestDestroy(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	must(t, os.Remove(filepath.Join(w.dir, "stack.yaml")))
@@ -327,6 +342,7 @@ func TestDestroy(t *testing.T) {
 
 // S20: another object at our key proves that ours is gone, and is not deleted.
 func TestDestroyLeavesAnotherObjectUnderOurKeyAlone(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(stack(logs))
 	must(t, w.sim.Do(awssim.Action{Op: "DeleteLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/orders/app"}}))
@@ -344,6 +360,7 @@ func TestDestroyLeavesAnotherObjectUnderOurKeyAlone(t *testing.T) {
 
 // Retain drops the record and keeps the object.
 func TestRetainKeepsTheObject(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	kept := stack(strings.Replace(logs, "    Properties", "    DeletionPolicy: Retain\n    Properties", 1))
 	w.deploy(kept)
@@ -356,6 +373,7 @@ func TestRetainKeepsTheObject(t *testing.T) {
 
 // S2: a missing object is recreated after its window. A denied read does not prove it missing.
 func TestAMissingObjectIsRecreatedButADeniedOneIsNot(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	_ = w.clock.Sleep(t.Context(), time.Hour) // it fails only once the test has ended
@@ -378,6 +396,7 @@ func TestAMissingObjectIsRecreatedButADeniedOneIsNot(t *testing.T) {
 
 // A resource that changed after the plan stops as stale, without a call.
 func TestAChangeSinceThePlanMakesItStale(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	changed := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 30", 1)
@@ -394,6 +413,7 @@ func TestAChangeSinceThePlanMakesItStale(t *testing.T) {
 
 // S33, S34: a run that lost its lock sends nothing more and saves its results as evidence.
 func TestARunThatLostItsLockStopsAndSavesItsAnswer(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.hook().answered = func(_, _ string, err error) error { w.takeOver(); return err }
 	o := w.deploy(stack(role, strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: Role", 1)))
@@ -412,6 +432,7 @@ func TestARunThatLostItsLockStopsAndSavesItsAnswer(t *testing.T) {
 
 // S17: a decision expires when its facts change.
 func TestADecisionIsStaleWhenItsInputsChange(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.NotExecutedUnanswered})
 	w.deploy(stack(api))
@@ -428,6 +449,7 @@ func TestADecisionIsStaleWhenItsInputsChange(t *testing.T) {
 
 // S32: a NoEcho value reaches the object, but no store or output.
 func TestASecretStaysOutOfStateAndEvents(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	const secret = "s3cr3t-0f-the-0rders"
 	text := "Parameters: {Key: {Type: String, NoEcho: true, Default: " + secret + "}}\n" +

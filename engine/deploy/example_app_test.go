@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // ordersApp is the example stack with its code, laid out in the world's folder.
@@ -21,6 +23,7 @@ func (w *world) ordersApp() string {
 
 // The example's route, rule, permissions, code and table are connected, and a second plan is empty.
 func TestTheOrdersAppAnswers(t *testing.T) {
+	testtool.Long(t)
 	w := newWorld(t)
 	text := w.ordersApp()
 	if out := w.deploy(text); out.Exit != 0 {

@@ -14,6 +14,7 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -25,6 +26,7 @@ import (
 
 // Checks the four promises under random stacks, faults and crashes. Replay a failure with -rapid.seed=N; run more with -rapid.checks=N.
 func TestExplore(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	rapid.Check(t, func(rt *rapid.T) { rapid.SyncTest(rt, explore) })
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -51,6 +52,7 @@ func wantCode(t *testing.T, err error, code words.Code) {
 
 // S62
 func TestAnExportEndsWithItsResource(t *testing.T) {
+	testtool.Concurrent(t)
 	for _, olderVersion := range []bool{false, true} {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(logs, entry("Jobs", "SQS::Queue", "", "DependsOn: Logs"))+
@@ -72,6 +74,7 @@ func TestAnExportEndsWithItsResource(t *testing.T) {
 
 // S62
 func TestNobodyBeginsToImportWhatIsBeingDeleted(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(jobsQueue)+jobsExport))
 	importer := w.importRequest()
@@ -90,6 +93,7 @@ func TestNobodyBeginsToImportWhatIsBeingDeleted(t *testing.T) {
 
 // S62
 func TestAnExportIsWithdrawnWhileItsResourceMakesWayForOneOfTheSameName(t *testing.T) {
+	testtool.Concurrent(t)
 	const role = "RoleName: jobs, AssumeRolePolicyDocument: " +
 		"{Statement: [{Effect: Allow, Action: 'sts:AssumeRole', Principal: {Service: lambda.amazonaws.com}}]}"
 	text := func(id string) string {
@@ -114,6 +118,7 @@ func TestAnExportIsWithdrawnWhileItsResourceMakesWayForOneOfTheSameName(t *testi
 
 // S62
 func TestNoRunEndsAnExportThatWasImportedAfterItsPlan(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(jobsQueue)+jobsExport))
 	requests := []deploy.Request{approved(w.planDestroy(), nil), w.request(stack(namedQueue("Jobs", "tasks")) + jobsExport), w.request(stack(jobsQueue, logs))}
@@ -130,6 +135,7 @@ func TestNoRunEndsAnExportThatWasImportedAfterItsPlan(t *testing.T) {
 
 // S62
 func TestAnUnforeseenReplacementEndsNoImportedExport(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	export := strings.Replace(jobsExport, "Jobs.", "Alarm.", 1)
 	wantDone(t, w.deploy(stack(alarm("1"))+export))
@@ -143,6 +149,7 @@ func TestAnUnforeseenReplacementEndsNoImportedExport(t *testing.T) {
 
 // S62
 func TestOutputsFollowTheChangesThatRan(t *testing.T) {
+	testtool.Concurrent(t)
 	text := func(v string) string {
 		return "Parameters: {P: {Type: String, Default: " + v + "}}\n" + stack(setting("Ran", "!Ref P"), setting("Held", "!Ref P")) +
 			"Outputs: {P: {Value: !Ref P}, Ran: {Value: !GetAtt Ran.Value}, Held: {Value: !Sub '${Held.Type} ${P}'}}\n"
@@ -161,6 +168,7 @@ func TestOutputsFollowTheChangesThatRan(t *testing.T) {
 
 // S62
 func TestADeployThatSentNothingHasImportedNothing(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(jobsQueue)+jobsExport))
 	importer := w.importRequest()

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/providers/awssim"
@@ -30,6 +31,7 @@ func (w *world) snapshots() (ids []string) {
 
 // S23
 func TestADeleteLeavesOneSnapshotAndNamesIt(t *testing.T) {
+	testtool.Long(t)
 	const asked = "DeletionPolicy: Snapshot, "
 	for name, tt := range map[string]struct{ entry, call string }{
 		"an instance, by default": {database, "CreateDBSnapshot"},
@@ -139,6 +141,7 @@ func TestADeploymentTakesTheStageThatItMadeWithIt(t *testing.T) {
 
 // S40
 func TestANetworkThatIsStillInUseIsDeletedOnceItIsFree(t *testing.T) {
+	testtool.Long(t)
 	const halfAnHourOfTries = 180
 	byEC2 := awssim.Fault{Operation: "DeleteVpc", Kind: awssim.Refused, Code: "DependencyViolation", Times: 30}
 	byHandler := awssim.Fault{Operation: "DeleteResource", Kind: awssim.HandlerFails, Code: "InvalidRequest",

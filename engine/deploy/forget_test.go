@@ -11,6 +11,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -45,6 +46,7 @@ func (w *world) lastStep() record.Step {
 
 // S18: any record can be forgotten without a cloud call. History keeps who, why and the object's IDs.
 func TestAnyRecordCanBeForgotten(t *testing.T) {
+	testtool.Concurrent(t)
 	for name, blank := range blanks {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -73,6 +75,7 @@ func TestAnyRecordCanBeForgotten(t *testing.T) {
 
 // S18, S1: forget is the only change that an unusable record allows.
 func TestAnUnusableRecordCanBeForgotten(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(stack(role))
 	must(t, w.store.Close())
@@ -105,6 +108,7 @@ func TestAnUnusableRecordCanBeForgotten(t *testing.T) {
 
 // S17, S33: forget refuses an entry that changed since it was shown, and a locked stack.
 func TestOnlyWhatWasSeenIsForgotten(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(stack(role))
 	if o := w.forget(deploy.ForgetRequest{ID: "Role", Gen: 1, Rev: 1}); o.Exit != deploy.ExitBlocked || len(w.records()) != 1 {
@@ -146,6 +150,7 @@ func (w *world) sight(tomb record.Tombstone) recovery.OrphanCheck {
 
 // S18: an abandoned object is found by its nonce, recorded again, and deleted as usual.
 func TestATombstoneBecomesARecordAgain(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	tomb := w.abandoned()
 	if s := w.sight(tomb); s.State != verdict.OrphanFound {
@@ -183,6 +188,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 // S2, S21: a tombstone's object is absent only in the verified scope and outside the window, and is found however many
 // there are.
 func TestHowATombstoneFindsItsObject(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	tomb := w.abandoned()
 	api := w.sim.State().Apis[0]
@@ -211,6 +217,7 @@ func TestHowATombstoneFindsItsObject(t *testing.T) {
 
 // S22: an orphan with dependents is not removed.
 func TestAnOrphanThatIsUsedStays(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(stack(role, api, file))
 	w.elapse()
@@ -223,6 +230,7 @@ func TestAnOrphanThatIsUsedStays(t *testing.T) {
 
 // Resuming the removal of an old generation must not destroy the current one.
 func TestTheNextCommandAfterAnInterruptedRun(t *testing.T) {
+	testtool.Concurrent(t)
 	for want, run := range map[string]record.Execution{
 		"":                          {Verb: "deploy"},
 		"destroy orders":            {Verb: "destroy"},

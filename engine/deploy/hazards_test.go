@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -17,6 +18,8 @@ var websocket = strings.Replace(api, "ProtocolType: HTTP", `ProtocolType: WEBSOC
 
 // Replacing the API removes whatever an uncertain child created in it. The new API has one child.
 func TestAnAPIIsReplacedWhileItsChildIsUncertain(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	for name, c := range map[string]struct {
 		child    string
 		executed bool
@@ -48,6 +51,7 @@ func TestAnAPIIsReplacedWhileItsChildIsUncertain(t *testing.T) {
 
 // The stack converges even if somebody deletes an uncertain child's API.
 func TestAnAPIIsGoneWhileItsChildIsUncertain(t *testing.T) {
+	testtool.Concurrent(t)
 	text := stack(api, endpoint)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(api)))
@@ -66,6 +70,8 @@ func TestAnAPIIsGoneWhileItsChildIsUncertain(t *testing.T) {
 
 // S25: destroy, replace and recover all need a data-loss approval that names the table.
 func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	kept := func(t *testing.T, w *world) {
 		t.Helper()
 		if len(w.sim.State().Tables) != 1 || w.executed("DeleteTable") != 0 {
@@ -138,6 +144,8 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 
 // A destroy deletes dependents first, and a rule's targets before the rule.
 func TestADestroyDeletesDependentsFirst(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	w := newWorld(t)
 	wantDone(t, w.to(w.env(), wholeApp))
 	w.elapse()
@@ -165,6 +173,7 @@ func TestADestroyDeletesDependentsFirst(t *testing.T) {
 
 // S3: two spellings of a key are one claim.
 func TestOneKeyInTwoSpellingsIsOneKey(t *testing.T) {
+	testtool.Concurrent(t)
 	for name, c := range map[string]struct {
 		text   string
 		create string
@@ -189,6 +198,7 @@ func TestOneKeyInTwoSpellingsIsOneKey(t *testing.T) {
 
 // S26: a stranger's target blocks the rule's delete before anything is removed.
 func TestAStrangersTargetKeepsTheRule(t *testing.T) {
+	testtool.Concurrent(t)
 	text := stack(strings.Replace(rule, "Description: ours",
 		`Description: ours, Targets: [{Id: ours, Arn: "arn:aws:sqs:eu-west-1:123456789012:ours"}]`, 1))
 	w := newWorld(t)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
@@ -17,6 +18,7 @@ import (
 
 // CloudFormation lists what Ref gives. That must lead back to each resource, whatever its type's key is.
 func TestAnImportFindsResourcesByTheirRef(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for _, file := range []string{"native/clicks.yaml", "native/uploads.yaml", "typical/help-desk.yaml", "typical/invoice-run.yaml",
 		"typical/members.yaml", "typical/network.yaml", "typical/parcel-events.json", "typical/sensor-pipeline.yaml",

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
 
 // S25
 func TestAnUpdateThatLosesDataNeedsConsent(t *testing.T) {
+	testtool.Long(t)
 	restorable := func(days int) string {
 		return table + fmt.Sprintf("      PointInTimeRecoverySpecification: {PointInTimeRecoveryEnabled: true, RecoveryPeriodInDays: %d}\n", days)
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/providers/awssim"
@@ -34,6 +35,7 @@ func (w *world) wantPolicyOn(want ...string) {
 
 // S43
 func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
+	testtool.Long(t)
 	before, after := policyOn("!Ref A, !Ref B"), policyOn("!Ref A, !Ref C")
 	start := func(t *testing.T) *world {
 		w := newWorld(t)
@@ -122,6 +124,7 @@ func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
 
 // S43
 func TestRecordsChangeInOneBatch(t *testing.T) {
+	testtool.Long(t)
 	const zone = "  Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: shop.example}}\n"
 	const www, api = "Name: www.shop.example, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]",
 		"Name: api.shop.example, Type: A, TTL: 60, ResourceRecords: [192.0.2.2]"

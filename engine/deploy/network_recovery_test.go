@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
@@ -37,6 +38,8 @@ func (w *world) lose(operation string) func() awssim.Action {
 
 // S19
 func TestALostCreateWithoutATokenIsSentAgainAfterItsDeadlineAndTheDelay(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	for _, operation := range []string{"CreateVpc", "CreateInternetGateway", "AllocateAddress"} {
 		t.Run(operation, func(t *testing.T) {
 			t.Parallel()
@@ -52,6 +55,7 @@ func TestALostCreateWithoutATokenIsSentAgainAfterItsDeadlineAndTheDelay(t *testi
 }
 
 func TestACreateThatArrivesWithinItsDeadlineIsNotSentAgain(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	late := w.lose("CreateVpc")
@@ -65,6 +69,7 @@ func TestACreateThatArrivesWithinItsDeadlineIsNotSentAgain(t *testing.T) {
 }
 
 func TestALostCreateIsNotSentAgainUnderStrictOrWithoutACompleteSearch(t *testing.T) {
+	testtool.Concurrent(t)
 	lost := awssim.Fault{Operation: "CreateVpc", Kind: awssim.NotExecutedUnanswered}
 	secondSearchDenied := awssim.Fault{Operation: "DescribeVpcs", Kind: awssim.Denied, Skip: 1, Times: -1}
 	t.Parallel()
@@ -82,6 +87,7 @@ func TestALostCreateIsNotSentAgainUnderStrictOrWithoutACompleteSearch(t *testing
 
 // S15
 func TestTheLateDuplicateOfARepeatedCreateIsFoundByItsOldTag(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	first := w.lose("CreateVpc")
@@ -107,6 +113,7 @@ func TestTheLateDuplicateOfARepeatedCreateIsFoundByItsOldTag(t *testing.T) {
 
 // S21
 func TestADestroyGivesUpALostCreateAndKeepsItsTag(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateVpc", Kind: awssim.NotExecutedUnanswered})
@@ -119,6 +126,7 @@ func TestADestroyGivesUpALostCreateAndKeepsItsTag(t *testing.T) {
 
 // Row 12: the repeat has the same generated name, so EC2 refuses whichever request comes second.
 func TestALateCreateOfAGroupWithoutANameMakesNoSecondOne(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	late := w.lose("CreateSecurityGroup")
@@ -130,6 +138,7 @@ func TestALateCreateOfAGroupWithoutANameMakesNoSecondOne(t *testing.T) {
 
 // S12: the first request runs just before its repeat, and no read shows its group yet.
 func TestARepeatThatMeetsTheFirstRequestsObjectWaitsForIt(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t, func(c *awssim.Config) { c.Lag = map[string]time.Duration{"ec2": 10 * time.Second} })
 	late := w.lose("CreateSecurityGroup")
@@ -142,6 +151,8 @@ func TestARepeatThatMeetsTheFirstRequestsObjectWaitsForIt(t *testing.T) {
 
 // S19
 func TestALinkIsProvenOnlyBetweenOurOwnObjects(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	const acl = "  Acl: {Type: AWS::EC2::NetworkAcl, Properties: {VpcId: !Ref Vpc}}\n"
 	const route = "Route, Properties: {RouteTableId: !Ref Table, DestinationCidrBlock: 0.0.0.0/0, GatewayId: "
 	for _, c := range []struct {
@@ -175,6 +186,7 @@ func TestALinkIsProvenOnlyBetweenOurOwnObjects(t *testing.T) {
 }
 
 func TestAnotherLinkInOurPlaceIsNotProvenByItsEnds(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(networkObjects)))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/verdict"
@@ -48,6 +49,7 @@ func (w *world) wantOneNetwork() {
 
 // S10
 func TestAKilledCreateInANetworkIsRecoveredUnasked(t *testing.T) {
+	testtool.Long(t)
 	text := stack(networkObjects, networkLinks)
 	for entry := range strings.Lines(networkObjects + networkLinks) {
 		id, _, _ := strings.Cut(strings.TrimSpace(entry), ":")
@@ -64,6 +66,7 @@ func TestAKilledCreateInANetworkIsRecoveredUnasked(t *testing.T) {
 
 // S11: the search for the one-time tag finds nothing at first, and the first request runs after its repeat.
 func TestALateCreateWithEC2sTokenMakesNoSecondObject(t *testing.T) {
+	testtool.Long(t)
 	for _, operation := range []string{"CreateRouteTable", "CreateNatGateway", "CreateEgressOnlyInternetGateway"} {
 		t.Run(operation, func(t *testing.T) {
 			t.Parallel()
@@ -81,6 +84,7 @@ func TestALateCreateWithEC2sTokenMakesNoSecondObject(t *testing.T) {
 
 // S12, S14: EC2 answers "not found" to reads and to changes alike.
 func TestANetworkIsDeployedWhileEC2MissesNewObjects(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.sim.AddFault(awssim.Fault{Service: "ec2", Operation: "*", Kind: awssim.Lag, Delay: 5 * time.Second, Times: -1})
@@ -90,6 +94,7 @@ func TestANetworkIsDeployedWhileEC2MissesNewObjects(t *testing.T) {
 
 // S5
 func TestAStrangersLinkInANetworkIsLeftAlone(t *testing.T) {
+	testtool.Long(t)
 	type link struct {
 		operation string
 		parent    [2]string // its member, and the resource of ours that it names
@@ -123,6 +128,7 @@ func TestAStrangersLinkInANetworkIsLeftAlone(t *testing.T) {
 
 // In a default VPC, EC2 would accept the release and take the address off that instance.
 func TestAnAddressOnAStrangersInstanceIsNotReleased(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack("  Address: {Type: AWS::EC2::EIP}\n")))
@@ -138,6 +144,7 @@ func TestAnAddressOnAStrangersInstanceIsNotReleased(t *testing.T) {
 
 // S20
 func TestAGatewayThatAStrangerPutInPlaceOfOursIsNotDetached(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(networkObjects, networkLinks)))
@@ -157,6 +164,7 @@ func TestAGatewayThatAStrangerPutInPlaceOfOursIsNotDetached(t *testing.T) {
 }
 
 func TestANatGatewayThatFailsSaysWhyAndIsReplaced(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	const why = "Network vpc-1 has no Internet gateway attached"
 	w := newWorld(t)
@@ -173,6 +181,7 @@ func TestANatGatewayThatFailsSaysWhyAndIsReplaced(t *testing.T) {
 
 // The registry says only that some changes of these properties replace. The plan knows which.
 func TestThePlanKnowsWhichEditsOfANetworkReplace(t *testing.T) {
+	testtool.Long(t)
 	const (
 		vpc      = "  It: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16, InstanceTenancy: %s}}\n"
 		subnet   = "  It: {Type: AWS::EC2::Subnet, Properties: {VpcId: vpc-1, Ipv6CidrBlock: '2001:db8:%s::/64'}}\n"

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -25,6 +26,7 @@ import (
 
 // S22: a service may answer the create of a replacement with the very object that it was to replace. Nothing is deleted then.
 func TestAReplacementThatIsTheOldObjectDeletesNothing(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct{ id, first, next string }{
 		"a role under a name of its own": {"Role", role, pathed(role)},
 		"an API that keeps its ID": {"Api", api,
@@ -145,6 +147,7 @@ func TestAQuotaEndsTheRun(t *testing.T) {
 
 // S8: an acknowledged create stays recorded while reads are denied, and resumes later.
 func TestAnUnreadableNewObjectIsKept(t *testing.T) {
+	testtool.Long(t)
 	for _, c := range []struct{ id, create, read, text string }{
 		{"Table", "CreateTable", "DescribeTable", stack(table)},
 		{"Role", "CreateRole", "GetRole", stack(role)},
@@ -236,6 +239,7 @@ func TestADestroyTakesUncertainCreatesAlong(t *testing.T) {
 
 // S3: a new logical ID for an object that has data or is retained blocks both the delete and the create.
 func TestARenamedLogicalIDDeletesNothing(t *testing.T) {
+	testtool.Long(t)
 	retained := strings.NewReplacer("    Type:", "    DeletionPolicy: Retain\n    Type:").Replace
 	for name, c := range map[string]struct{ first, next string }{
 		"a log group":     {logs, strings.Replace(logs, "Logs:", "Journal:", 1)},

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/words"
@@ -41,6 +42,7 @@ func (w *world) forgetRecord(id string) {
 
 // S20
 func TestTheChildOfAStrangersParentIsLeftAlone(t *testing.T) {
+	testtool.Long(t)
 	text := stack(roleA, asCDK(policy))
 	for name, request := range map[string]func(*world) deploy.Request{
 		"destroy":  func(w *world) deploy.Request { return approved(w.planDestroy(), nil) },
@@ -108,6 +110,7 @@ func TestAParentOfAnotherStackIsChecked(t *testing.T) {
 
 // S22
 func TestChildrenBlockADeleteFirstReplacement(t *testing.T) {
+	testtool.Long(t)
 	const moved = roleA + "      Path: /moved/\n"
 	const image = `  Code: {Type: AWS::Lambda::Function, Properties: {FunctionName: orders, Role: !GetAtt Role.Arn, PackageType: Image,
     Code: {ImageUri: "123456789012.dkr.ecr.eu-west-1.amazonaws.com/x:1"}}}
@@ -134,6 +137,7 @@ func TestChildrenBlockADeleteFirstReplacement(t *testing.T) {
 
 // S26
 func TestAMemberIsNotLostBetweenAListAndItsOwnResource(t *testing.T) {
+	testtool.Long(t)
 	const queue = "Protocol: sqs, Endpoint: !GetAtt Queue.Arn"
 	const topic = "  Queue: {Type: AWS::SQS::Queue}\n  Owner:\n    Type: AWS::SNS::Topic\n    Properties:\n      TopicName: news\n"
 	for name, c := range map[string]struct{ owner, list, member string }{

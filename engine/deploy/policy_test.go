@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -39,6 +40,7 @@ func asCDK(text string) string {
 
 // S26: a role's own Policies and a separate policy resource do not remove each other.
 func TestARoleAndAPolicyOnItLeaveEachOtherAlone(t *testing.T) {
+	testtool.Long(t)
 	w := newWorld(t)
 	text := asCDK(stack(role, policy))
 	wantDone(t, w.deploy(text))
@@ -79,6 +81,7 @@ func TestARoleAndAPolicyOnItLeaveEachOtherAlone(t *testing.T) {
 
 // S5, S9, S20: a policy has no tags or identity. The evidence is its earlier absence and its document.
 func TestAPolicyIsIdentifiedByItsDocument(t *testing.T) {
+	testtool.Long(t)
 	text := stack(role, policy)
 	t.Run("one that was there before is foreign, the role's own too", func(t *testing.T) {
 		for _, name := range []string{"write", "table"} {
@@ -145,6 +148,7 @@ func TestAPolicyIsIdentifiedByItsDocument(t *testing.T) {
 
 // S3: both types put the same objects on a role.
 func TestAPolicyOfTwoTypesIsOneObject(t *testing.T) {
+	testtool.Long(t)
 	again := asCDK(strings.Replace(policy, "Policy:", "Again:", 1))
 	t.Run("named twice in one template, neither is put", func(t *testing.T) {
 		w := newWorld(t)
@@ -185,6 +189,7 @@ func TestAPolicyOfTwoTypesIsOneObject(t *testing.T) {
 
 // S26: a policy that the role also declares is neither overwritten nor deleted.
 func TestAPolicyThatItsRoleNamesTooIsRefused(t *testing.T) {
+	testtool.Long(t)
 	own := strings.Replace(role, "PolicyName: table", "PolicyName: write", 1)
 	for name, c := range map[string]struct{ alone, both, only string }{
 		"an inline policy":   {stack(role, policy), stack(own, policy), stack(own)},
@@ -251,6 +256,7 @@ const cdk = `  Logs:
 `
 
 func TestTheLifeCycleOfACDKStack(t *testing.T) {
+	testtool.Long(t)
 	const id = "HandlerServiceRoleDefaultPolicyD1F6A9C2"
 	text := stack(cdk)
 	for name, begin := range map[string]func(*world){

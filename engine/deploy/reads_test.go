@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -46,6 +47,7 @@ func (h *hookedType) wantParallelReads(t *testing.T, n int32) {
 
 // S45
 func TestTheReadsOfAChainDoNotWaitForEachOther(t *testing.T) {
+	testtool.Concurrent(t)
 	w, text := newWorld(t), logChain(3, "!Ref L%d")
 	h := w.hookLogGroups()
 	h.wantParallelReads(t, 3)
@@ -62,6 +64,7 @@ func TestTheReadsOfAChainDoNotWaitForEachOther(t *testing.T) {
 
 // S45
 func TestADependentWaitsForTheOutputItNeeds(t *testing.T) {
+	testtool.Concurrent(t)
 	w, text := newWorld(t), logChain(3, `!Select [6, !Split [":", !GetAtt L%d.Arn]]`)
 	wantDone(t, w.deployWith(text, deploy.Request{Parallel: 16}))
 	w.wantNoop(text)
@@ -71,6 +74,7 @@ func TestADependentWaitsForTheOutputItNeeds(t *testing.T) {
 
 // S45
 func TestAnEarlyReadIsJudgedByItsOwnTime(t *testing.T) {
+	testtool.Concurrent(t)
 	w, text := newWorld(t), logChain(2, "!Ref L%d")
 	wantDone(t, w.deploy(text))
 	w.hookLogGroups().read = func(*resource.Observation, error) (*resource.Observation, error) {
@@ -87,6 +91,7 @@ func TestAnEarlyReadIsJudgedByItsOwnTime(t *testing.T) {
 
 // S29
 func TestEveryCreateRecordsWhatTheServiceFilledIn(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t, quickCloud)
 	text := stack("  Gateway: {Type: AWS::EC2::InternetGateway}\n", "  Topic: {Type: AWS::SNS::Topic}\n",
 		"  Bucket: {Type: AWS::S3::Bucket, Properties: {VersioningConfiguration: {Status: Enabled}}}\n")
@@ -103,6 +108,7 @@ func TestEveryCreateRecordsWhatTheServiceFilledIn(t *testing.T) {
 
 // S33, S46
 func TestAnInterruptedTakeoverWaitIsNotSkipped(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(logs)))
 	w.tamper(func(r *record.Record) {
@@ -128,6 +134,7 @@ func TestAnInterruptedTakeoverWaitIsNotSkipped(t *testing.T) {
 
 // S5
 func TestAPlanReadsNoKeyThatContainsANewlyGeneratedName(t *testing.T) {
+	testtool.Concurrent(t)
 	const (
 		role = "  Role: {Type: AWS::IAM::Role, Properties: {AssumeRolePolicyDocument: {Statement: " +
 			"[{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: sts:AssumeRole}]}%s}}\n"

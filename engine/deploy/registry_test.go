@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 )
@@ -15,6 +16,7 @@ func userPool(properties string) string {
 
 // S42
 func TestAProtectedObjectIsDeletedOnlyOnceTheTemplateAllowsIt(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(userPool("DeletionProtection: ACTIVE")))
 	before := len(w.sim.Log())
@@ -26,6 +28,7 @@ func TestAProtectedObjectIsDeletedOnlyOnceTheTemplateAllowsIt(t *testing.T) {
 }
 
 func TestARemovalThatAWSIgnoresIsReported(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(userPool("UserPoolTier: PLUS, SmsAuthenticationMessage: 'code {####}'")))
 	o := w.deploy(userPool(""))
@@ -35,6 +38,7 @@ func TestARemovalThatAWSIgnoresIsReported(t *testing.T) {
 }
 
 func TestALostAddressIsShownAndNeedsNoConsent(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(stack("  Api: {Type: AWS::ApiGateway::RestApi, Properties: {Name: orders}}\n")))
 	if it := w.planDestroy().Item("Api", 0); it.Loss == "" || slices.Contains(it.Needs, plan.GrantDataLoss) {

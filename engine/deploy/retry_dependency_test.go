@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
@@ -21,6 +22,7 @@ const (
 
 // S14
 func TestAPolicyThatNamesANewRoleIsSentAgain(t *testing.T) {
+	testtool.Long(t)
 	const document = `PolicyDocument: {Statement: [{Effect: Allow, Action: "*", Resource: "*", Principal: {AWS: !GetAtt Role.Arn}}]}`
 	for operation, c := range map[string]struct{ typ, target string }{
 		"SetQueueAttributes": {"AWS::SQS::Queue", "Queues: [!Ref It]"},
@@ -44,6 +46,7 @@ func TestAPolicyThatNamesANewRoleIsSentAgain(t *testing.T) {
 
 // S14
 func TestAnyRefusalIsRetriedWhileADependencyIsNew(t *testing.T) {
+	testtool.Long(t)
 	const (
 		options = "  It: {Type: AWS::EC2::DHCPOptions, DependsOn: Role, Properties: {DomainName: example.org}}\n"
 		refused = awssim.Refused
@@ -73,6 +76,7 @@ func TestAnyRefusalIsRetriedWhileADependencyIsNew(t *testing.T) {
 
 // S14
 func TestAMistakeFailsSoonWithTheServicesReason(t *testing.T) {
+	testtool.Long(t)
 	const reason = "No such key."
 	mistake := awssim.Fault{Kind: awssim.Refused, Code: "InvalidParameterException", Status: 400, Message: reason}
 	for name, c := range map[string]struct {

@@ -42,6 +42,7 @@ func refuse(op, code, message string, times int) awssim.Fault {
 
 // S40
 func TestPassingRefusalsAreWaitedOut(t *testing.T) {
+	testtool.Long(t)
 	const missing, invalid = "ResourceNotFoundException", "InvalidParameterValueException"
 	for _, c := range []struct {
 		text  string
@@ -77,6 +78,7 @@ func TestPassingRefusalsAreWaitedOut(t *testing.T) {
 
 // S40
 func TestRetriesEndWithTheServicesLastAnswer(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct {
 		text, id string
 		fault    awssim.Fault
@@ -118,6 +120,7 @@ func TestAQueueNamesCooldownIsWaitedOut(t *testing.T) {
 
 // S40
 func TestEachCallToABusyObjectHasItsOwnBudget(t *testing.T) {
+	testtool.Long(t)
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(role, code)))
 	for _, op := range []string{"UpdateFunctionConfiguration", "UpdateFunctionCode", "PutFunctionConcurrency"} {
@@ -141,6 +144,7 @@ func TestARetryNeverReachesAStrangersObject(t *testing.T) {
 
 // S12
 func TestTagsThatShowLateAreWaitedFor(t *testing.T) {
+	testtool.Long(t)
 	for _, c := range []struct{ text, create string }{{rule, "PutRule"}, {table, "CreateTable"}, {code, "CreateFunction"}} {
 		for _, answer := range []awssim.FaultKind{"", awssim.ExecutedUnanswered} {
 			t.Run(c.create+" "+string(answer), func(t *testing.T) {
@@ -162,6 +166,7 @@ func TestTagsThatShowLateAreWaitedFor(t *testing.T) {
 
 // S41
 func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
+	testtool.Long(t)
 	for op, tries := range map[string]int{"CreateFunction": 1, "UpdateFunctionConfiguration": 2} { // Each deploy sends the update again.
 		t.Run(op, func(t *testing.T) {
 			w := newWorld(t)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -24,6 +25,7 @@ import (
 
 // S19: --strict turns automatic recovery off.
 func TestStrictRecoversNothingByItself(t *testing.T) {
+	testtool.Concurrent(t)
 	for _, kind := range []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered} {
 		t.Run(string(kind), func(t *testing.T) {
 			w := newWorld(t)
@@ -61,6 +63,7 @@ func (w *world) dieAfter(text string, n int, faults ...awssim.Fault) {
 
 // S16: reclaiming decides only ownership. A replacement needs its own plan and approval.
 func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.dieAfter(stack(role), 4)
 	lock := w.state().Lock.Execution
@@ -82,6 +85,7 @@ func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 
 // S33: taking over a lock raises the epoch and waits out calls that may be in flight.
 func TestTakingALockWaitsForCallsInFlight(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.dieAfter(stack(role), 1) // the intent is committed; the create is not sent
 	old := w.state().Lock
@@ -104,6 +108,7 @@ func TestTakingALockWaitsForCallsInFlight(t *testing.T) {
 
 // S33: a locked stack refuses all changes and names the lock's owner.
 func TestALockedStackRefusesChanges(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.dieAfter(stack(role), 3)
 	_, err := deploy.Run(t.Context(), w.env(), w.request(stack(role)))
@@ -117,6 +122,7 @@ func TestALockedStackRefusesChanges(t *testing.T) {
 
 // S36: a failed store write stops all changes. Unrecorded answers go to the emergency file.
 func TestAStoreThatFailsMidRunStopsEverything(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	full := errors.New("no space left on device")
 	s := &failingStore{Store: w.store}
@@ -145,6 +151,7 @@ func TestAStoreThatFailsMidRunStopsEverything(t *testing.T) {
 
 // S8, S36: a created table is not reported as skipped if the store or lock is lost while it gets ready.
 func TestACreatedResourceIsNotReportedAsSkipped(t *testing.T) {
+	testtool.Concurrent(t)
 	for why, c := range map[string]struct {
 		err  error
 		exit int
@@ -172,6 +179,7 @@ func TestACreatedResourceIsNotReportedAsSkipped(t *testing.T) {
 
 // S37: planning writes nothing to the store.
 func TestPlanningLeavesTheStoreAsItIs(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	read := func() []byte {
@@ -190,6 +198,7 @@ func TestPlanningLeavesTheStoreAsItIs(t *testing.T) {
 
 // S38: an unrecorded object whose dependency is missing is blocked, with its dependents.
 func TestFoundWithoutARecordWhileItsDependencyIsAbsent(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(), "reclaim:resource": "Logs"}
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app", "tags": tags})
@@ -212,6 +221,7 @@ func TestFoundWithoutARecordWhileItsDependencyIsAbsent(t *testing.T) {
 
 // S17: a saved plan keeps its fingerprint, and any changed byte is refused.
 func TestAPlanIsNamedByItsContent(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	g := w.graph(pathed(whole))
@@ -236,6 +246,7 @@ func TestAPlanIsNamedByItsContent(t *testing.T) {
 // The events of a run are numbered from 1 without a gap, begin with began and end with ended; S32: at any
 // parallelism.
 func TestEventsAreNumberedWithoutGaps(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.deploy(whole)
 	w.mu.Lock()
@@ -255,6 +266,7 @@ func TestEventsAreNumberedWithoutGaps(t *testing.T) {
 
 // S10: a hard stop during a create reports it as uncertain, unlocks and leaves nothing running (synctest checks that).
 func TestStopNowSaysWhatIsUncertain(t *testing.T) {
+	testtool.Concurrent(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.AnsweredLate, Delay: time.Minute})
@@ -277,6 +289,7 @@ func TestStopNowSaysWhatIsUncertain(t *testing.T) {
 
 // S6, S8: a resource too large to record is refused before its create, since it would be lost.
 func TestAResourceTooLargeToRecordIsRefusedBeforeItIsMade(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	small := strings.Replace(strings.Replace(plainFile, "File:", "Other:", 1), "plain", "other", 1)
 	big := strings.Replace(plainFile, `"a=b"`, `"`+strings.Repeat(`\x01`, 170<<10)+`"`, 1) // each is six bytes in a record

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
@@ -44,6 +45,7 @@ var secretMembers = map[string]struct{ declaration, list, prefix string }{
 
 // S26, S32: the record knows such a member only by a hash, which must be enough to remove it.
 func TestAMemberWithASecretNameIsRemoved(t *testing.T) {
+	testtool.Long(t)
 	const first, second = "PowerUserAccess", "SecurityAudit"
 	for name, c := range secretMembers {
 		t.Run(name, func(t *testing.T) {

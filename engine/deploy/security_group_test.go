@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/providers/awssim"
@@ -65,6 +66,7 @@ func (w *world) strangerAuthorizes(port string) {
 }
 
 func TestTheDefaultOutboundRuleGoesWithTheFirstOwnOne(t *testing.T) {
+	testtool.Long(t)
 	const everything = `IpProtocol: "-1", CidrIp: 0.0.0.0/0`
 	const nothing = "{IpProtocol: icmp, FromPort: 252, ToPort: 86, CidrIp: 255.255.255.255/32, Description: none}"
 	const mail = "out tcp 25 10.0.0.0/16"
@@ -224,6 +226,7 @@ func TestAStrangersEqualRuleIsNotOurs(t *testing.T) {
 }
 
 func TestALostAnswerLeavesGroupsRulesAndProfilesProvablyOurs(t *testing.T) {
+	testtool.Long(t)
 	text := stack(role, profile, firewall("SecurityGroupIngress: ["+webIn+"]"), standalone("Mail", "Egress", mailOut))
 	for _, operation := range []string{"CreateSecurityGroup", "AuthorizeSecurityGroupIngress", "AuthorizeSecurityGroupEgress", "CreateInstanceProfile"} {
 		t.Run(operation, func(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -15,6 +16,8 @@ import (
 
 // S39
 func TestChangesToOneObjectNeverOverlap(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	const children = 10
 	for name, c := range map[string]struct {
 		parent, child string
@@ -48,6 +51,7 @@ func TestChangesToOneObjectNeverOverlap(t *testing.T) {
 
 // S39
 func TestADroppedCreateIsNotDone(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	text := stack(role, code, permission)
 	h := w.hook()

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -50,6 +51,8 @@ func (w *world) takingOver(text string, adopt map[string]string) deploy.Outcome 
 
 // S81
 func TestAnEqualRuleIsSharedAndGoesWithTheLastWhoDeclaresIt(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	type step struct{ resources, description string }
 	for name, steps := range map[string][]step{
 		"the maker goes first": {{firewall() + sshAs("One") + sshAs("Two"), "One"}, {firewall() + sshAs("Two"), "One"}},
@@ -82,6 +85,8 @@ func TestAnEqualRuleIsSharedAndGoesWithTheLastWhoDeclaresIt(t *testing.T) {
 }
 
 func TestAnEditEntersAndLeavesASharedRule(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	t.Parallel()
 	const webRule = "IpProtocol: tcp, FromPort: 443, ToPort: 443, CidrIp: 10.0.0.0/16"
 	const web = "in tcp 443 10.0.0.0/16"
@@ -97,6 +102,8 @@ func TestAnEditEntersAndLeavesASharedRule(t *testing.T) {
 }
 
 func TestRulesAreSharedHoweverTheyAreWritten(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	const everything = `IpProtocol: "-1", CidrIp: 0.0.0.0/0`
 	const secretRule = "IpProtocol: tcp, FromPort: 22, ToPort: 22, CidrIp: !Ref Secret"
 	const respelled = "IpProtocol: 6, FromPort: '22', ToPort: '22', CidrIp: 10.0.0.7/16"
@@ -125,6 +132,7 @@ func TestRulesAreSharedHoweverTheyAreWritten(t *testing.T) {
 
 // S12
 func TestARuleIsSharedAlthoughReadsMissIt(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t, func(c *awssim.Config) { c.Lag = map[string]time.Duration{"ec2": 5 * time.Second} })
 	text := stack(firewall(), sshAs("One"), sshAs("Two"))
@@ -135,6 +143,7 @@ func TestARuleIsSharedAlthoughReadsMissIt(t *testing.T) {
 }
 
 func TestSharersThatRunSideBySideMakeOneRuleAndLeaveNone(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.deploysRules(firewall(), allOut)
@@ -146,6 +155,7 @@ func TestSharersThatRunSideBySideMakeOneRuleAndLeaveNone(t *testing.T) {
 
 // S3
 func TestTheClaimOfASharedRulePassesToWhoStays(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(firewall(), sshAs("One"), sshAs("Two"))))
@@ -177,6 +187,8 @@ func (w *world) sharingWithAPI() string {
 
 // S81
 func TestARuleStaysWhileAnotherStackHasIt(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	t.Run("the list goes last", func(t *testing.T) {
 		t.Parallel()
 		w := newWorld(t)
@@ -209,6 +221,7 @@ func TestARuleStaysWhileAnotherStackHasIt(t *testing.T) {
 
 // S81
 func TestARuleIsNotLeftOpenWhenTwoStacksPlanToLeaveItToEachOther(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.sharingWithAPI()
@@ -222,6 +235,7 @@ func TestARuleIsNotLeftOpenWhenTwoStacksPlanToLeaveItToEachOther(t *testing.T) {
 }
 
 func TestARetainedRuleOutlivesThoseWhoSharedIt(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	retained := strings.Replace(sshAs("One"), "{Type:", "{DeletionPolicy: Retain, Type:", 1)
@@ -239,6 +253,8 @@ func TestARetainedRuleOutlivesThoseWhoSharedIt(t *testing.T) {
 
 // S24
 func TestARollbackRemovesASharedRuleOnlyIfItsRunMadeIt(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	for name, c := range map[string]struct {
 		before, added string
 		want          []string
@@ -260,6 +276,8 @@ func TestARollbackRemovesASharedRuleOnlyIfItsRunMadeIt(t *testing.T) {
 }
 
 func TestAKillBetweenEqualRulesNeedsNoPerson(t *testing.T) {
+	testtool.Concurrent(t)
+	testtool.Long(t)
 	for name, fault := range map[string]awssim.FaultKind{"lost": awssim.NotExecutedUnanswered, "executed": awssim.ExecutedUnanswered} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -276,6 +294,7 @@ func TestAKillBetweenEqualRulesNeedsNoPerson(t *testing.T) {
 
 // S5
 func TestAStrangersEqualRuleNeedsATakeOver(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.deploysRules(firewall(), allOut)
@@ -294,6 +313,7 @@ func TestAStrangersEqualRuleNeedsATakeOver(t *testing.T) {
 
 // S10
 func TestACreateThatIsRefusedAsExistingLeavesNothingUncertain(t *testing.T) {
+	testtool.Concurrent(t)
 	rule := map[string]any{"IpProtocol": "tcp", "FromPort": "22", "ToPort": "22", "IpRanges": []any{map[string]any{"CidrIp": "10.0.0.0/16"}}}
 	for _, c := range []struct {
 		operation, resource string
@@ -323,6 +343,7 @@ func TestACreateThatIsRefusedAsExistingLeavesNothingUncertain(t *testing.T) {
 }
 
 func TestARefusalAfterAnUnansweredTryStaysUncertain(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(firewall())))
@@ -336,6 +357,7 @@ func TestARefusalAfterAnUnansweredTryStaysUncertain(t *testing.T) {
 
 // S23
 func TestAReplacementThatIsRefusedAsExistingLeavesTheOldVersionInCharge(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(logs)))

@@ -73,6 +73,7 @@ func (w *world) createsUnrecorded(typ string, params map[string]any) string {
 }
 
 func TestAPlanShowsThatTheDefaultOutboundRuleGoes(t *testing.T) {
+	testtool.Long(t)
 	for id, resources := range firstOutboundRules {
 		t.Run(id+" of a deployed group", func(t *testing.T) {
 			w := newWorld(t)
@@ -104,6 +105,7 @@ func TestASideEffectThatThePlanDidNotShowIsNotSent(t *testing.T) {
 }
 
 func TestASideEffectRemovesNothingThatATemplateDeclares(t *testing.T) {
+	testtool.Long(t)
 	open := firewall("SecurityGroupEgress: [{" + allTraffic + "}]")
 	t.Run("an inline rule of a new group", func(t *testing.T) {
 		w := newWorld(t)
@@ -211,6 +213,7 @@ func TestADeploymentSparesAStageThatATemplateDeclares(t *testing.T) {
 }
 
 func TestAPlanShowsWhatReclaimDoesInPlaceOfTheCDKsHandlers(t *testing.T) {
+	testtool.Long(t)
 	t.Run("the default group", func(t *testing.T) {
 		const fn = "CustomVpcRestrictDefaultSGCustomResourceProviderHandlerDC833E5E"
 		network := handlerNamed(fn) + "  Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}\n"

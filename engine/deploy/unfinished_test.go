@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -15,6 +16,7 @@ import (
 
 // Rows 1 and 1b: an interrupted take-over resumes only with the approved object.
 func TestAnInterruptedAdoption(t *testing.T) {
+	testtool.Concurrent(t)
 	cut := func(t *testing.T) *world {
 		w := newWorld(t)
 		w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app"})
@@ -49,6 +51,7 @@ func TestAnInterruptedAdoption(t *testing.T) {
 
 // Rows 3 and 4: copied tags, or our tags without the nonce, need the user's decision.
 func TestOurTagsOnWhatThisAttemptMayNotHaveMade(t *testing.T) {
+	testtool.Concurrent(t)
 	tagged := func(w *world, nonce string) string {
 		tags := map[string]any{resource.TagStore: w.store.ID(), resource.TagStack: w.stack.String(), resource.TagResource: "Api"}
 		if nonce != "" {
@@ -92,6 +95,7 @@ func TestOurTagsOnWhatThisAttemptMayNotHaveMade(t *testing.T) {
 
 // Row 11: a rule that is deleted between its put and the first read is planned as a create.
 func TestAnAcknowledgedObjectThatIsGoneIsRecreated(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.killed(stack(rule), func(r record.Record) bool { return r.ID == "Rule" && r.Status == record.Acknowledged })
 	w.stranger("DeleteRule", map[string]any{"Name": "nightly"})

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -36,6 +37,7 @@ const socket = `  Socket:
 
 // S27 to S32: a real read produces each field verdict, with its reason.
 func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
+	testtool.Long(t)
 	everything := stack(role, fn, socket, logs)
 	for why, c := range map[string]struct {
 		change  func(string) string // of the template

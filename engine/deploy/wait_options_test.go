@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
 )
@@ -43,6 +44,7 @@ func (w *customWorld) slowly(typ string, kind awssim.FaultKind) deploy.Request {
 
 // S45
 func TestADependentStartsOnceItHasWhatItNeeds(t *testing.T) {
+	testtool.Long(t)
 	customAfter := handlerNamed("Fn") + "  Thing: {Type: Custom::Thing, DependsOn: User, Properties: {ServiceToken: !GetAtt Fn.Arn}}\n"
 	groupAfter := "  Later: {Type: AWS::Logs::LogGroup, DependsOn: User}\n"
 	awaitingGroup := strings.Replace(namingGroup, "Properties:", "DependsOn: Slow, Properties:", 1)
@@ -93,6 +95,7 @@ func TestAFailureAfterDependentsStartedShowsInTheNextDeploy(t *testing.T) {
 
 // S45: whatever was done before the slow resource had ended, the next deploy finishes the stack with one object of each.
 func TestADeployThatDoesNotWaitCanBeKilledAnywhere(t *testing.T) {
+	testtool.Long(t)
 	text := stack(distribution, namingRole)
 	for acts := 2; ; acts++ {
 		w := newCustomWorld(t)

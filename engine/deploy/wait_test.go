@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/state"
 	"reclaim/providers"
@@ -20,6 +21,7 @@ var noWait = deploy.Request{NoWait: func(string) bool { return true }, Waits: pr
 const slowHub = "  Hub: {Type: AWS::EC2::TransitGateway, Properties: {}}\n"
 
 func TestNoWaitSkipsOnlyWhatNothingNeeds(t *testing.T) {
+	testtool.Concurrent(t)
 	for more, exit := range map[string]int{
 		"Outputs: {A: {Value: !GetAtt Fn.Arn}}":                    0,
 		"Outputs: {A: {Value: !GetAtt Fn.Arn, Export: {Name: a}}}": 1,
@@ -38,6 +40,7 @@ func TestNoWaitSkipsOnlyWhatNothingNeeds(t *testing.T) {
 }
 
 func TestNoWaitStillAwaitsACreateThatAsksForSignals(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Slow, Delay: time.Minute})
 	w.exits(0, w.deployWith(stack(strings.Replace(slowHub, "Properties", "CreationPolicy: {ResourceSignal: {}}, Properties", 1)), noWait))
@@ -47,6 +50,7 @@ func TestNoWaitStillAwaitsACreateThatAsksForSignals(t *testing.T) {
 }
 
 func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: 0, awssim.HalfMade: 4} {
 		w, text := newCustomWorld(t), stack(slowHub, "Outputs: {A: {Value: !GetAtt Hub.TransitGatewayArn}}")
@@ -74,6 +78,7 @@ func TestNoWaitLeavesASlowCreateToTheNextDeploy(t *testing.T) {
 }
 
 func TestFullWaitWaitsForDNSAndConfirmsDeletes(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	zone := "  Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: example.org}}\n"
 	record := "  A: {Type: AWS::Route53::RecordSet, " +
@@ -87,6 +92,7 @@ func TestFullWaitWaitsForDNSAndConfirmsDeletes(t *testing.T) {
 }
 
 func TestATimeoutSetsTheDeadlineOfItsType(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t, func(c *awssim.Config) { c.Scale = 100 })
 	w.cloud = w.connect(providers.Config{Timeouts: map[string]time.Duration{"AWS::DynamoDB::Table": time.Second}})
 	w.exits(1, w.deploy(stack("  T: {Type: AWS::DynamoDB::Table, Properties: {BillingMode: PAY_PER_REQUEST, "+
@@ -97,6 +103,7 @@ func TestATimeoutSetsTheDeadlineOfItsType(t *testing.T) {
 }
 
 func TestAWaitConditionCountsSignals(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newCustomWorld(t)
 	text := customStack("URL: !Ref Handle", `  Handle: {Type: AWS::CloudFormation::WaitConditionHandle}
   Wait: {Type: AWS::CloudFormation::WaitCondition, DependsOn: Thing, Properties: {Handle: !Ref Handle, Count: 2, Timeout: 0}}

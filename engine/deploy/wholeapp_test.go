@@ -199,6 +199,7 @@ func worldBeforeMove(t *testing.T, deployed bool) *world {
 
 // After a crash anywhere, the stack can go forward, back or be destroyed. Nothing is lost or duplicated, and strangers are untouched.
 func TestTheWholeAppSurvivesACrashAnywhere(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for _, name := range testtool.Sample(t, len(moves), slices.Sorted(maps.Keys(moves))) {
 		t.Run(name, func(t *testing.T) {
@@ -249,6 +250,7 @@ func TestTheWholeAppSurvivesACrashAnywhere(t *testing.T) {
 
 // Each changing call fails once. Only calls that were not executed are repeated.
 func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for name, m := range moves {
 		kinds := []awssim.FaultKind{awssim.ExecutedUnanswered, awssim.NotExecutedUnanswered}

@@ -104,6 +104,9 @@ func TestMain(m *testing.M) {
 
 func newWorld(t tester, with ...func(*awssim.Config)) *world {
 	t.Helper()
+	if test, ok := t.(*testing.T); ok { // rapid would count a skip as an invalid case
+		testtool.SkipUnlessConcurrent(test)
+	}
 	dir, err := os.MkdirTemp("", "world-")
 	must(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -93,9 +94,7 @@ func TestMarkdownEscapesOutsideText(t *testing.T) {
 }
 
 func TestAPageAsMarkdownHasASizeLimit(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it formats a plan with 100,000 items")
-	}
+	testtool.Long(t) // It formats a plan with 100,000 items.
 	p := &plan.Plan{Fingerprint: strings.Repeat("ab", 32), Stack: stack}
 	long := strings.Repeat("|", 5_000)
 	for i := range 10_000 {

@@ -3,6 +3,8 @@ package tui
 import (
 	"os"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // cdkApp writes a CDK app with the stack Shop, whose template is src/shop.yaml. The app first runs a script.
@@ -16,6 +18,7 @@ func (w *world) cdkApp(script string, resources ...string) {
 }
 
 func TestWhatAnAppPrintedIsBehindAKey(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.cdkApp(`printf 'Bundling Pay\n10%%\r\033[32mindex.js 1.2kb\033[0m'`, logs("Pay", 7))
 		u := w.open(".").sees("Pay").seesNo("Bundling", "1.2kb")
@@ -24,6 +27,7 @@ func TestWhatAnAppPrintedIsBehindAKey(t *testing.T) {
 }
 
 func TestAFailedAppShowsItsErrorWithoutTheFramesOfLibraries(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.cdkApp(`echo 'TypeError: no table'; echo '    at Shop (lib/shop.ts:3)'
 			for i in $(seq 30); do echo '    at run (node_modules/constructs/index.js:1)'; done; exit 1`)
@@ -33,6 +37,7 @@ func TestAFailedAppShowsItsErrorWithoutTheFramesOfLibraries(t *testing.T) {
 }
 
 func TestAResultShowsTheUsersOutputsWithWholeURLs(t *testing.T) {
+	testtool.Concurrent(t)
 	const url = "https://abcdefghijklmnopqrstuvwxyz012345.lambda-url.eu-west-1.on.aws/"
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", logs("Pay", 7)+"\nOutputs:", "ExportsOutputRefPay: {Value: !Ref Pay}", "StorefrontUrl: {Value: '"+url+"'}")
@@ -44,6 +49,7 @@ func TestAResultShowsTheUsersOutputsWithWholeURLs(t *testing.T) {
 }
 
 func TestAPlanSaysWhichKeyShowsTheWarningsOfItsApp(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.cdkApp("", logs("Pay", 7))
 		const manifest = `{"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "shop.yaml"},

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
@@ -38,6 +39,7 @@ func (w *world) openApp() *user {
 }
 
 func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		u := w.open("").on("reclaim.yaml").press("enter").settle()
@@ -52,6 +54,7 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 }
 
 func TestTheQuestionForAnAppOfOneStackHasNoColumnOfStacksAndNoOrder(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.must(os.WriteFile("reclaim.yaml", []byte("stacks: {data: {template: data.yaml}}"), 0o600))
@@ -60,6 +63,7 @@ func TestTheQuestionForAnAppOfOneStackHasNoColumnOfStacksAndNoOrder(t *testing.T
 }
 
 func TestATickOfAnAppBelongsToItsStack(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		u := w.openApp().on("Logs").press("space").sees("2 of 3 ticked") // the first is that of data
@@ -71,6 +75,7 @@ func TestATickOfAnAppBelongsToItsStack(t *testing.T) {
 }
 
 func TestAnImporterIsNotSentWithoutItsExporter(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.openApp().on("Logs").press("space").on("Events").press("space D").settle().
@@ -85,6 +90,7 @@ func (w *world) edit(file, old, replacement string) {
 }
 
 func TestAnExporterIsRefusedBeforeTheQuestionIfItsImporterIsUnticked(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.openApp().press("D").settle().press("Y").finish()
@@ -95,6 +101,7 @@ func TestAnExporterIsRefusedBeforeTheQuestionIfItsImporterIsUnticked(t *testing.
 }
 
 func TestARefusalThatNoTickLiftsIsOnTheFirstScreen(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.openApp().press("D").settle().press("Y").finish()
@@ -104,6 +111,7 @@ func TestARefusalThatNoTickLiftsIsOnTheFirstScreen(t *testing.T) {
 }
 
 func TestAnImporterIsNotSentWithoutTheResourceThatItImports(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.openApp().on("Events").press("space D").settle().sees("api needs values from a change that is not ticked: data:Events").press("Y").sent()
@@ -119,12 +127,14 @@ func (w *world) replaceExported() *user {
 }
 
 func TestImportersFollowAnExporterOfWhichSomethingElseIsUnticked(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("done in part", "Spare new queue left out")
 	})
 }
 
 func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "TagResource", 1)
@@ -133,6 +143,7 @@ func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
 }
 
 func TestAnImporterIsNotOfferedWithoutTheExportThatItAsksFor(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.openApp().press("D").settle().press("Y").finish()
@@ -144,6 +155,7 @@ func TestAnImporterIsNotOfferedWithoutTheExportThatItAsksFor(t *testing.T) {
 }
 
 func TestTryingAgainLaterHasTheStacksThatNeverStarted(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "CreateTopic", 1)
@@ -153,6 +165,7 @@ func TestTryingAgainLaterHasTheStacksThatNeverStarted(t *testing.T) {
 }
 
 func TestKeepingARenamedResourceKeepsTheTicksOfItsImporters(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.openApp().press("D").settle().press("Y").finish()
@@ -163,6 +176,7 @@ func TestKeepingARenamedResourceKeepsTheTicksOfItsImporters(t *testing.T) {
 }
 
 func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
@@ -178,6 +192,7 @@ func (w *world) independentStacks() {
 }
 
 func TestIndependentStacksRunTogetherAndStopTogether(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.independentStacks()
 		for _, create := range []string{"CreateQueue", "CreateTopic"} {
@@ -190,6 +205,7 @@ func TestIndependentStacksRunTogetherAndStopTogether(t *testing.T) {
 }
 
 func TestTheResultOfAnAppBeginsWithWhatFailed(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.independentStacks()
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.AnsweredLate, Delay: 5 * time.Second})
@@ -217,6 +233,7 @@ func TestScreensOfAnApp(t *testing.T) {
 }
 
 func TestALossInTheLastStackComesFirstAndOneRowTicksSeveralStacks(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		release := func(tags string, days int) {
 			w.write("first.yaml", many(20, func(n string) string { return role("Svc"+n, tags) })...)
@@ -234,6 +251,7 @@ func TestALossInTheLastStackComesFirstAndOneRowTicksSeveralStacks(t *testing.T) 
 }
 
 func TestTheRowsOfAReviewStayThroughItsRun(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.writeRelease(1)
 		w.deployWithYes()

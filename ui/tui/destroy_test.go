@@ -3,6 +3,8 @@ package tui
 import (
 	"os"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // appWithData deploys two stacks that have three resources with data between them, a role, and a table that is retained.
@@ -15,6 +17,7 @@ func (w *world) appWithData() {
 
 // S25: one typed name approves the losses that the question lists.
 func TestDestroyingAnAppTakesOneTypedConfirmation(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.appWithData()
 		u := w.open("").press("X").picture("destroy").press("D").picture("destroy-question")

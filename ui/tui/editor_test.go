@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // edited checks the arguments that the editor got last.
@@ -18,6 +20,7 @@ func (u *user) edited(line, file string) *user {
 }
 
 func TestTheEditorOpensAtTheResourceOrTheProblem(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", logs("CartLogs", 7), logs("PayLogs", 7))
 		u := w.open("shop.yaml").on("PayLogs").press("e").edited("+3", "shop.yaml")

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/handover"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/sandbox"
 )
@@ -20,6 +21,7 @@ func (w *world) forecast() *user {
 }
 
 func TestAForecastIsThePlansScreenWithoutTicks(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		u := w.forecast().size(120, 35).sees("WOULD FAIL 1", "its name orders is fixed", "OPENS ACCESS 1", "DRIFT THAT STAYS 2", "A forecast cannot check").seesNo("[ ]", "[x]", "tick")
 		u.picture("forecast", wide)

@@ -5,10 +5,12 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
 func TestHistoryRowsNameTheirVerb(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", ""))
 		w.deploy("shop.yaml", role("Pay", ""), role("Cart", ""))

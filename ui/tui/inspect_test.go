@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/sandbox"
 )
@@ -15,6 +16,7 @@ func (w *world) inspect(stack string) *user {
 }
 
 func TestAStuckStackIsExplainedWithoutAStore(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.must(sandbox.StickStack(w.cloud, "shop"))
 		u := w.inspect("").size(120, 40).sees("IN TROUBLE OR BUSY 1", "UPDATE_ROLLBACK_FAILED")
@@ -30,6 +32,7 @@ func TestAStuckStackIsExplainedWithoutAStore(t *testing.T) {
 }
 
 func TestTheCommandDoesNotWaitForTheResources(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.must(sandbox.StickStack(w.cloud, "shop"))
 		w.cloud.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.AnsweredLate, Delay: 20 * time.Second})

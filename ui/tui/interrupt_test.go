@@ -4,11 +4,13 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
 // S33: the wait itself stays, and the next run repeats it.
 func TestAStopEndsTheWaitForADeadRunsUpdate(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("Reports", 7))
 		w.write("shop.yaml", logs("Reports", 30))
@@ -23,6 +25,7 @@ func TestAStopEndsTheWaitForADeadRunsUpdate(t *testing.T) {
 }
 
 func TestAStopEndsTheWaitForALostCreate(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", api("Api", origin))
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)

@@ -6,9 +6,12 @@ import (
 	"time"
 
 	tea "charm.land/bubbletea/v2"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 func TestFindStepsThroughItsMatches(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", api("Api", origin), logs("CartLogs", 1), logs("MailLogs", 3), logs("PayLogs", 5))
 		u := w.open("shop.yaml").press("/")
@@ -20,6 +23,7 @@ func TestFindStepsThroughItsMatches(t *testing.T) {
 }
 
 func TestFindAndTabScrollAPage(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Cart", ""), function("Cart", 128, cartCode(19, 50)))
 		w.write("shop.yaml", role("Cart", ""), function("Cart", 128, cartCode(21, 40)))
@@ -29,6 +33,7 @@ func TestFindAndTabScrollAPage(t *testing.T) {
 }
 
 func TestAPlanCanBeSortedInTheOrderOfTheRun(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.small()
 		u := w.open("shop.yaml")
@@ -43,6 +48,7 @@ func TestAPlanCanBeSortedInTheOrderOfTheRun(t *testing.T) {
 }
 
 func TestEveryScreenCopiesItsNames(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
@@ -60,6 +66,7 @@ func TestEveryScreenCopiesItsNames(t *testing.T) {
 }
 
 func TestEveryListFiltersByItsValues(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("first/orders.yaml", role("Orders", ""))
 		w.deploy("site.yaml", file("Page", "x"))

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/providers/awssim"
 	"reclaim/ui/text/describe"
@@ -17,6 +18,7 @@ import (
 
 // S25: a resource that has only a note is deleted by its typed name, and never in bulk.
 func TestARetainedResourceIsDeletedByName(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("auth.yaml", with(retain, table("A", "id")), with(retain, table("B", "id")))
 		w.deploy("auth.yaml", role("Auth", ""))

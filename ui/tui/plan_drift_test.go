@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 )
@@ -19,6 +20,7 @@ func (w *world) shortenAuditLogs() {
 }
 
 func TestKSwitchesBetweenKeepingAndUndoingDrift(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", auditLogs, logs("Other", 7))
 		w.shortenAuditLogs()

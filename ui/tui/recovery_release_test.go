@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -63,7 +64,8 @@ func (w *world) killRelease(operation string) {
 const updateFunction = "UpdateFunctionConfiguration"
 
 func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
-	inWorld(t, func(w *world) {
+	testtool.Concurrent(t)
+	inShortWorld(t, func(w *world) {
 		w.killRelease(updateFunction)
 		u := w.open("").picture("stacks-interrupted").sees("1 needs you", "is partly live", "not started", "+ 2d ci")
 		u.press("enter").picture("recovery-release", tiny, wide)
@@ -77,7 +79,7 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 }
 
 func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.killRelease("UpdateApi")
 		u := w.open("").press("enter").sees("3 edits live", "clean-up left").press("D Y").finish()
 		u.press("D").sees("Plan: ").press("esc").sees("1 needs you").press("enter").sees("deploy interrupted", "3 edits live")
@@ -90,7 +92,7 @@ func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
 }
 
 func TestAnotherMachineSeesTheSameRowsFromTheJournal(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.job = "https://ci.example.com/jobs/7"
 		w.killRelease(updateFunction)
 		w.must(os.RemoveAll(".reclaim/events"))
@@ -106,7 +108,7 @@ func TestAnotherMachineSeesTheSameRowsFromTheJournal(t *testing.T) {
 }
 
 func TestWithoutACheckoutARecoveryShowsTheCommand(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.small()
 		w.kill("shop.yaml", retention)
 		w.must(os.Remove("shop.yaml"))
@@ -115,7 +117,7 @@ func TestWithoutACheckoutARecoveryShowsTheCommand(t *testing.T) {
 }
 
 func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		inTurn := func(days int) []string {
 			return []string{logs("A", days), with("DependsOn: A", logs("B", days)), with("DependsOn: B", logs("C", days))}
 		}
@@ -133,7 +135,7 @@ func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
 }
 
 func TestAFailureBeforeTheKillIsListedWithOrWithoutEvents(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
 		w.write("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: new"))
 		w.fault(awssim.Denied, "UpdateRole", 1)
@@ -145,7 +147,7 @@ func TestAFailureBeforeTheKillIsListedWithOrWithoutEvents(t *testing.T) {
 }
 
 func TestADeployThatOnlyLackedItsEndCanBeCompleted(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.write("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
 		w.kill("shop.yaml", "CreateRole")
@@ -166,7 +168,7 @@ func service(image string) []string {
 // S19: the create may end during the wait, or while the user still reads the question.
 func TestASuccessfulWaitEndsTheRecovery(t *testing.T) {
 	for _, reading := range []time.Duration{0, 5 * time.Minute} {
-		inWorld(t, func(w *world) {
+		inShortWorld(t, func(w *world) {
 			w.deploy("shop.yaml", service("web:1")[:2]...)
 			w.write("shop.yaml", service("web:1")...)
 			w.cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Slow, Delay: 3 * time.Minute})
@@ -191,7 +193,7 @@ func (w *world) killRollback() *record.Execution {
 }
 
 func TestAKilledRollbackIsNotLive(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		bad := w.killRollback()
 		u := w.open("").sees("1 needs you", "web "+describe.Commit(bad).Row+"+", "ci 2 rollback not started")
 		u.on("data").press("enter").sees("rollback died", "P continue the rollback…").press("P Y").finish()
@@ -201,7 +203,7 @@ func TestAKilledRollbackIsNotLive(t *testing.T) {
 }
 
 func TestADeployWithoutChangesSupersedesAKilledRollback(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30))
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		ci := w.as("ci")
@@ -215,7 +217,7 @@ func TestADeployWithoutChangesSupersedesAKilledRollback(t *testing.T) {
 }
 
 func TestADeployThatSentNothingCanBeRolledBack(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.write("shop.yaml", logs("PayLogs", 30))
 		ci := w.as("ci")
@@ -228,7 +230,7 @@ func TestADeployThatSentNothingCanBeRolledBack(t *testing.T) {
 }
 
 func TestAKilledDeployAddsNoOrphanAndHidesNone(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), logs("Unused", 7), logs("Serving", 7))
 		w.write("shop.yaml", logs("PayLogs", 14), logs("Serving", 7))
 		w.open("shop.yaml").press("D Y").finish().wait(time.Minute)

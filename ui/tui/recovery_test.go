@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -13,7 +14,8 @@ import (
 
 // S19: only certain findings are answered in advance.
 func TestUnansweredResourcesStayUncertain(t *testing.T) {
-	inWorld(t, func(w *world) {
+	testtool.Concurrent(t)
+	inShortWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("").press("enter C tab C").on("Orders").press("B").sees("2 need you")
@@ -23,7 +25,7 @@ func TestUnansweredResourcesStayUncertain(t *testing.T) {
 
 // S17: an answer is void once the facts have changed.
 func TestAnAnswerIsBoundToItsEvidence(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("").press("enter 1 1").sees("1 needs you").press("tab 1 r esc enter").sees("all answered")
@@ -34,7 +36,7 @@ func TestAnAnswerIsBoundToItsEvidence(t *testing.T) {
 
 // S25: deleting data in a recovery needs the typed name too.
 func TestDeletingInARecoveryIsTyped(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
 		u := w.open("").press("enter 3").enters("yes").press("esc D").seesNo("LOST")
@@ -44,7 +46,7 @@ func TestDeletingInARecoveryIsTyped(t *testing.T) {
 
 // S33: a lock is never taken from a run that is alive, and from one elsewhere only with the runner's name.
 func TestTakingALock(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", role("Orders", ""))
 		w.kill("orders.yaml", "CreateRole")
 		w.open("orders.yaml").press("D").sees("Not now").asked(false)
@@ -56,7 +58,7 @@ func TestTakingALock(t *testing.T) {
 }
 
 func TestNothingIsRecoveredWithoutACheck(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.crash()
 		w.fault(awssim.Denied, "GetCallerIdentity", -1)
 		w.open("").press("enter 1 D").sees("not checked").press("Y").sent()
@@ -65,7 +67,7 @@ func TestNothingIsRecoveredWithoutACheck(t *testing.T) {
 
 // S15: a typed ID is checked before it can be chosen.
 func TestATypedIDIsCheckedFirst(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
@@ -77,14 +79,14 @@ func TestATypedIDIsCheckedFirst(t *testing.T) {
 }
 
 func TestARecoveryChecksAgainWhenAWaitIsOver(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.crash()
 		w.open("").size(120, 40).press("enter").sees(words.NothingYet.With().Row()).wait(3 * time.Minute).sees("not created").sent()
 	})
 }
 
 func TestABlockedRowOpensItsRecoveryWhereAnAnswerCanBeTakenBack(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("orders.yaml").on("TrailLogs").press("R").sees("/shop/trail", "2 need you")
@@ -93,7 +95,7 @@ func TestABlockedRowOpensItsRecoveryWhereAnAnswerCanBeTakenBack(t *testing.T) {
 }
 
 func TestALockWithNothingUncertainCanBeReleased(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.small()
 		w.kill("shop.yaml", retention)
 		time.Sleep(time.Hour)
@@ -103,7 +105,7 @@ func TestALockWithNothingUncertainCanBeReleased(t *testing.T) {
 }
 
 func TestReplacingInARecoveryDeletesAndCreates(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
 		u := w.open("").press("enter 4").enters("shop-orders").press("D").sees("-+ replace", "ALL ITEMS LOST").sent()
@@ -112,7 +114,7 @@ func TestReplacingInARecoveryDeletesAndCreates(t *testing.T) {
 }
 
 func TestTheLastQuestionFitsOneScreenForFifteenAnswers(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		names := many(15, func(n string) string { return "TranscriptionMediaDownloadTaskDefinitionExecution" + n })
 		w.write("orders.yaml", lists.Map(names, func(name string) string { return role(name, "") })...)
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.NotExecutedUnanswered, Times: -1})
@@ -125,7 +127,7 @@ func TestTheLastQuestionFitsOneScreenForFifteenAnswers(t *testing.T) {
 }
 
 func TestARecoveryCanGoOnToThePlanOfTheRest(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", role("Orders", ""), function("Orders", 128, "pass"))
 		w.kill("orders.yaml", "CreateRole")
 		w.open("").press("enter D").sees("then plan the rest").press("P").finish().sees("Plan", "function").sent()
@@ -133,7 +135,7 @@ func TestARecoveryCanGoOnToThePlanOfTheRest(t *testing.T) {
 }
 
 func TestLaterDoesNotWaitForThePostponedResource(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
 		w.open("").press("enter 0 D Y").wait(2 * time.Second).sees("1 left for later").seesNo("waiting").sent()
@@ -142,7 +144,7 @@ func TestLaterDoesNotWaitForThePostponedResource(t *testing.T) {
 }
 
 func TestATypedIDMayBeAnARN(t *testing.T) {
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
@@ -157,7 +159,7 @@ func TestAResourceThatAnotherRecordOwnsIsNoCandidate(t *testing.T) {
 	layer := func(archive string) string {
 		return "Layer: {Type: AWS::Lambda::LayerVersion, Properties: {LayerName: rules, Content: {S3Bucket: code, S3Key: " + archive + "}}}"
 	}
-	inWorld(t, func(w *world) {
+	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", layer("1.zip"))
 		w.write("shop.yaml", layer("2.zip"))
 		w.kill("shop.yaml", "CreateResource")

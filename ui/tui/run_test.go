@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app/handover"
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
@@ -19,6 +20,7 @@ func (w *world) deploying() *user {
 }
 
 func TestARunGoesOnWhenItsScreenIsLeft(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		u := w.deploying().press("esc q").sees("is running", "shop 0 of 2").press("ctrl+z").sees("Not while").press("enter").sees("S stop")
 		if u.press("esc t").sent("CreateRole", "CreateFunction"); u.quit {
@@ -28,6 +30,7 @@ func TestARunGoesOnWhenItsScreenIsLeft(t *testing.T) {
 }
 
 func TestStoppingFinishesWhatIsUnderWay(t *testing.T) {
+	testtool.Concurrent(t)
 	for _, keys := range []string{"S Y", "ctrl+c"} {
 		inWorld(t, func(w *world) {
 			w.deploying().press(keys).sees("stopping").sent("CreateRole").sees("stopped; completed 1 of 2")
@@ -36,12 +39,14 @@ func TestStoppingFinishesWhatIsUnderWay(t *testing.T) {
 }
 
 func TestStoppingNowLeadsToRecovery(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploying().press("S X").finish().sees("? + PayRole").press("R D Y").finish().sent("CreateRole").sees("recovered: 1 of 1")
 	})
 }
 
 func TestASecondInterruptQuitsAndNamesWhatIsUnderWay(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		u := w.deploying().press("ctrl+c ctrl+c")
 		if stopped, ok := errors.AsType[*StoppedError](u.m.result); !u.quit || !ok || !slices.Equal(stopped.Underway, []string{"PayRole"}) {
@@ -51,6 +56,7 @@ func TestASecondInterruptQuitsAndNamesWhatIsUnderWay(t *testing.T) {
 }
 
 func TestARollbackFromTheHistoryIsReviewedFirst(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
@@ -59,6 +65,7 @@ func TestARollbackFromTheHistoryIsReviewedFirst(t *testing.T) {
 }
 
 func TestARollbackFromTheHistoryUndoesAnUpdate(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30))
 		w.deploy("shop.yaml", logs("PayLogs", 7))
@@ -67,10 +74,12 @@ func TestARollbackFromTheHistoryUndoesAnUpdate(t *testing.T) {
 }
 
 func TestThePaletteDoesNotStopARunThatHasEnded(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) { w.deploying().press("esc :").finish().enters("stop deploy").asked(false) })
 }
 
 func TestASlowReadOpensNoScreenOverAnother(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", ""))
 		w.open("").press("h").types("pt").settle().sees("BUILT IN")
@@ -78,6 +87,7 @@ func TestASlowReadOpensNoScreenOverAnother(t *testing.T) {
 }
 
 func TestADestroyedStackHasNoOutputs(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
 		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("0 empty").seesNo("Payer")
@@ -85,6 +95,7 @@ func TestADestroyedStackHasNoOutputs(t *testing.T) {
 }
 
 func TestTheEndOfATrialIsNotCalledADestruction(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		stack := map[string]any{"StackName": "shop", "TemplateBody": `{"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup"}}}`}
 		w.must(w.cloud.Do(awssim.Action{Op: "CreateStack", Params: stack}))
@@ -100,6 +111,7 @@ func TestTheEndOfATrialIsNotCalledADestruction(t *testing.T) {
 }
 
 func TestAPartialDestroyNeedsTheStacksName(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", ""), logs("PayLogs", 7))
 		u := w.open("").press("X").on("PayLogs").press("space D Y").refused("enter").sent()
@@ -108,6 +120,7 @@ func TestAPartialDestroyNeedsTheStacksName(t *testing.T) {
 }
 
 func TestARunThatWasLeftSaysWhyItDidNotStart(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", role("Pay", ""))
 		w.plan(w.as("dev"), "shop.yaml")
@@ -118,10 +131,12 @@ func TestARunThatWasLeftSaysWhyItDidNotStart(t *testing.T) {
 }
 
 func TestARunCanBeStoppedFromAnotherScreen(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) { w.deploying().press("esc t S").asked(true).press("Y").sent("CreateRole") })
 }
 
 func TestARefreshedRollbackIsStillARollback(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))

@@ -3,10 +3,12 @@ package tui
 import (
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
 func TestAStoredFailureNeedsTheUserAfterAPlan(t *testing.T) {
+	testtool.Concurrent(t)
 	for operation, failure := range map[string]string{"CreateResource": "create failed", "UpdateResource": "update failed"} {
 		inWorld(t, func(w *world) {
 			w.cloud.AddFault(awssim.Fault{Operation: operation, Target: "AWS::ECS::Service", Kind: awssim.NotStabilized})
@@ -21,6 +23,7 @@ func TestAStoredFailureNeedsTheUserAfterAPlan(t *testing.T) {
 }
 
 func TestARollbackThatLeftAnUpdateIsMarkedAsUnfinished(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: good"))
 		target := w.open("").m.home.stacks[0].Last.ID

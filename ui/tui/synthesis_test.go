@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -19,6 +20,7 @@ func (w slowWatcher) Printed(line string) {
 }
 
 func TestTheScreenShowsTheAppAndTheReadingBehindIt(t *testing.T) {
+	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.write("src/api.yaml", logs("A", 7), logs("B", 7), logs("C", 7))
 		manifest := `{"artifacts": {"Api": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "api.yaml"}}}}`

@@ -45,7 +45,17 @@ var shownTypes = []string{"AWS::ApiGatewayV2::Api", "AWS::DynamoDB::Table", "AWS
 // root is the repository. Tests change the working folder.
 var root, _ = filepath.Abs("../..")
 
+// inWorld runs a story in a new world. -short skips the story, unless `make screens` needs its pictures.
 func inWorld(t *testing.T, story func(*world)) {
+	if os.Getenv("RECLAIM_GOLDEN") == "" {
+		testtool.Long(t)
+	}
+	inShortWorld(t, story)
+}
+
+// inShortWorld also runs under -short. The tests of the recovery screen use it.
+func inShortWorld(t *testing.T, story func(*world)) {
+	testtool.SkipUnlessConcurrent(t)
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

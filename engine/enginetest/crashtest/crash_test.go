@@ -6,12 +6,9 @@
 package crashtest
 
 import (
-	"cmp"
 	"errors"
 	"flag"
 	"fmt"
-	"math/rand/v2"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -34,7 +31,6 @@ var buildProgram = sync.OnceValues(func() (string, error) { return testtool.Buil
 
 func TestMain(m *testing.M) {
 	flag.Set("test.parallel", "8")
-	flag.Set("seed", cmp.Or(os.Getenv("RAPID_SEED"), fmt.Sprint(rand.Uint64())))
 	testtool.Run(m)
 }
 

@@ -15,13 +15,14 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 )
 
 var (
 	killsWanted = flag.Int("kills", 100,
 		"kills: a fifth of them against moto, of which the first twenty at moments spread over a deploy; the others at drawn moments")
-	killSeed = flag.Uint64("seed", 0, "of the moments; the default is RAPID_SEED, or else random")
+	killSeed = flag.Uint64("seed", testtool.Seed(), "of the moments; RAPID_SEED sets the default")
 )
 
 // phase is one run in the life of a stack, killed at a drawn moment.

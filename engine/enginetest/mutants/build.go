@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,18 +20,21 @@ import (
 const (
 	// scriptsFolder has the tests that start the built program.
 	scriptsFolder = "ui/cli/e2e"
-	// scriptsTest runs testdata/scripts. Each script is treated as a test of its own.
-	scriptsTest = "TestScripts"
 	// withLimits is a shell script that limits a process to 20 seconds of CPU time and 4 GB, because a mutant can loop
 	// for ever. Unlike a short timeout, these limits do not depend on the machine's load.
 	withLimits = `ulimit -t 20; ulimit -d 4000000; exec "$0" "$@"`
 )
 
+// scriptsByTest has the scripts that each test runs. Each script is treated as a test of its own.
+var scriptsByTest = map[string]string{
+	"TestScripts":              "testdata/scripts/*.txtar",
+	"TestScriptsWithProcesses": "testdata/scripts/process/*.txtar",
+}
+
 // A build compiles and runs tests with the instrumented sources.
 type build struct {
 	dir     string   // a temporary folder for the overlay and the binaries
 	folders []string // the mutated packages
-	skip    string   // a pattern of tests that do not run
 }
 
 // A test is a top-level test or a script.
@@ -44,11 +46,10 @@ func (b build) overlay() string    { return filepath.Join(b.dir, "overlay.json")
 func (b build) program() string    { return filepath.Join(b.dir, "reclaim") }
 func (b build) testBinary() string { return filepath.Join(b.dir, "suite.test") }
 
-// compile builds a suite, which is FOLDER or FOLDER=REGEXP, in place of the previous suite, and returns its tests.
+// compile builds the suite of a folder in place of the previous suite, and returns its tests.
 // It returns no tests if they import none of the mutated packages.
 func (b build) compile(ctx context.Context, suite string) ([]test, error) {
-	name, pattern, _ := strings.Cut(suite, "=")
-	folder := filepath.Clean(name)
+	folder := filepath.Clean(suite)
 	listing, err := output(exec.CommandContext(ctx, "go", "list", "-test", "-deps", "./"+folder))
 	if err != nil {
 		return nil, err
@@ -67,7 +68,7 @@ func (b build) compile(ctx context.Context, suite string) ([]test, error) {
 	if err := b.link(ctx, b.testBinary(), "./"+folder, "test", "-c"); err != nil {
 		return nil, err
 	}
-	return b.listTests(ctx, folder, cmp.Or(pattern, "^(Test|Fuzz)"))
+	return b.listTests(ctx, folder)
 }
 
 func (b build) link(ctx context.Context, binary, pkg string, command ...string) error {
@@ -76,18 +77,19 @@ func (b build) link(ctx context.Context, binary, pkg string, command ...string) 
 	return err
 }
 
-func (b build) listTests(ctx context.Context, folder, pattern string) ([]test, error) {
-	names, err := output(b.command(ctx, folder, "-test.list", pattern))
+func (b build) listTests(ctx context.Context, folder string) ([]test, error) {
+	names, err := output(b.command(ctx, folder, "-test.list", "^(Test|Fuzz)"))
 	if err != nil {
 		return nil, err
 	}
 	var tests []test
 	for _, name := range strings.Fields(names) {
-		if name != scriptsTest {
+		pattern, runsScripts := scriptsByTest[name]
+		if !runsScripts {
 			tests = append(tests, test{folder, name})
 			continue
 		}
-		scripts, err := filepath.Glob("testdata/scripts/*.txtar")
+		scripts, err := filepath.Glob(pattern)
 		if err != nil {
 			return nil, err
 		}
@@ -124,7 +126,7 @@ func (b build) trace(ctx context.Context, t test, conditions []condition) (decis
 // runTest reports whether a test passes with a setting of the switch. See switchSource.
 func (b build) runTest(ctx context.Context, t test, setting string) (bool, error) {
 	pattern := "^" + strings.ReplaceAll(t.name, "/", "$/^") + "$"
-	cmd := b.command(ctx, t.folder, "-test.run", pattern, "-test.skip", b.skip, "-test.failfast", "-test.timeout=3m")
+	cmd := b.command(ctx, t.folder, "-test.run", pattern, "-test.failfast", "-test.timeout=3m")
 	cmd.Env = append(cmd.Env, testtool.MutantsVariable+"="+setting)
 	// A test that panics leaves its child processes running, so end the whole process group.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}

@@ -28,7 +28,6 @@ type options struct {
 	count   int
 	since   string
 	only    string
-	skip    string
 	suites  []string
 }
 
@@ -39,7 +38,6 @@ func main() {
 	flag.IntVar(&o.count, "count", 40, "the size of the sample")
 	flag.StringVar(&o.since, "since", "", "draw only from lines that have changed since this `commit`")
 	flag.StringVar(&o.only, "only", "", "draw only conditions whose FILE:LINE:COLUMN matches this `regexp`")
-	flag.StringVar(&o.skip, "skip", "^$", "skip the tests that match this `regexp`")
 	flag.Parse()
 	o.suites = flag.Args()
 	if err := run(o); err != nil {
@@ -50,7 +48,7 @@ func main() {
 
 func run(o options) error {
 	if len(o.suites) == 0 || o.count < 1 {
-		return errors.New("pass a positive -count, and the tests to run, each as FOLDER or FOLDER=REGEXP")
+		return errors.New("pass a positive -count, and the folders of the tests to run")
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -60,7 +58,7 @@ func run(o options) error {
 	}
 	defer os.RemoveAll(dir)
 
-	build := build{dir: dir, folders: strings.Fields(o.folders), skip: o.skip}
+	build := build{dir: dir, folders: strings.Fields(o.folders)}
 	all, err := build.writeOverlay()
 	if err != nil {
 		return err

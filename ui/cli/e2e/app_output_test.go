@@ -10,6 +10,7 @@ import (
 )
 
 func TestOnlyATerminalCollapsesTheOutputOfAnAppThatSucceeds(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Setenv("TERM", "xterm")
 	terminal := cli.Terminal{In: true, Out: true, Err: true, Together: true, Width: 80}
 	for name, c := range map[string]struct {

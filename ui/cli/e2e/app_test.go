@@ -3,6 +3,8 @@ package e2e
 import (
 	"strings"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // twoStacks writes a project in which api imports from data, and both have a resource called Logs.
@@ -18,6 +20,7 @@ Outputs: {Topic: {Value: !Ref Topic, Export: {Name: topic}}}`)
 }
 
 func TestAnAppHasOneQuestionAndEachLossItsOwn(t *testing.T) { // S25
+	testtool.Concurrent(t)
 	w := twoStacks(t)
 	w.answering("no", 1, "deploy")
 	if w.changes() > 0 {
@@ -34,6 +37,7 @@ func TestAnAppHasOneQuestionAndEachLossItsOwn(t *testing.T) { // S25
 }
 
 func TestLineModePlansAnAppAsOne(t *testing.T) {
+	testtool.Concurrent(t)
 	w := twoStacks(t)
 	code, out, asked := person(t, w.dir, []string{"3", "no", "3", "3", "q"}, "reclaim.yaml", "--plain")
 	if code != 0 || strings.Count(out, "3 new resources.") != 1 || w.sent("CreateLogGroup") != 2 {
@@ -42,6 +46,7 @@ func TestLineModePlansAnAppAsOne(t *testing.T) {
 }
 
 func TestNoAlsoTurnsDownWhatTheFlagsHaveAllowed(t *testing.T) { // S25
+	testtool.Concurrent(t)
 	w := newWorld(t).enter()
 	file := w.file("app.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup}, Jobs: {Type: AWS::SQS::Queue}}")
 	w.answering("yes", 0, "deploy", file)

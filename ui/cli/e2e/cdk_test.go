@@ -5,10 +5,12 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
 func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
+	testtool.Concurrent(t)
 	w := newWorld(t).enter()
 	t.Chdir(w.dir)
 	w.file("cdk.json", `{"app": "cp made cdk.out/manifest.json; cp source cdk.out/t.json"}`)

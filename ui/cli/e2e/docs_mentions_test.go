@@ -80,15 +80,15 @@ func checkMention(code string) error {
 
 // runElsewhere has the build commands that .ci does not spell out.
 var runElsewhere = regexp.MustCompile(`^(` +
-	`make publish-as \S+|go install( \S+@latest)?|` + // TestGoInstallWorksAfterPublishAs
-	`make (test|emulators)|go test \./\.\.\.|` + // make test-full runs their tests
+	`make publish-as \S+|go install( \S+@latest)?|` + // TestGoInstallWorksAfterPublishAs, in make test-dist
+	`make (crash|emulators)|go test \./\.\.\.|` + // make test-full runs their tests
 	`make (references|screens)|` + // make golden runs them
 	`make hosts|` + // TestEveryServiceHasTheHostsOfMinistacksBotocore
 	`make stacks CLOUD=aws \S+|` + // TestTheWayToARealAccountOnThisMachine
 	`make (dist|test-dist|explore|fuzz|mutants|cdk-handlers)` + // too slow for CI
 	`)$`)
 
-// checkRunsInCI accepts `make check`, its parts, and the commands of .ci/commands.
+// checkRunsInCI accepts `make check`, its parts, and the commands of .ci/tasks/commands.
 func checkRunsInCI(command string) error {
 	makefile, err := os.ReadFile(checkout + "/Makefile")
 	if err != nil {
@@ -97,15 +97,17 @@ func checkRunsInCI(command string) error {
 	if words := strings.Fields(command); words[0] == "make" && !strings.Contains(string(makefile), "\n"+words[1]+":") {
 		return errors.New("no such target")
 	}
-	checkRule := regexp.MustCompile(`(?m)(^check:.*\n)+`).FindString(string(makefile))
-	for target := range strings.FieldsSeq(checkRule) {
-		if command == "make "+strings.TrimSuffix(target, ":") {
-			return nil
-		}
+	stages, err := os.ReadFile(checkout + "/.ci/tasks/check")
+	if err != nil {
+		return err
 	}
-	script, err := os.ReadFile(checkout + "/.ci/commands")
+	isStage := regexp.MustCompile(`(?m)^\s*stage .* ` + regexp.QuoteMeta(command) + `$`).Match(stages)
+	if isStage || command == "make check" {
+		return nil
+	}
+	script, err := os.ReadFile(checkout + "/.ci/tasks/commands")
 	if err == nil && !runElsewhere.MatchString(command) && !regexp.MustCompile(`(?m)^`+regexp.QuoteMeta(command)+`( |$)`).Match(script) {
-		return errors.New("nothing runs it; add it to .ci/commands")
+		return errors.New("nothing runs it; add it to .ci/tasks/commands")
 	}
 	return err
 }

@@ -3,6 +3,8 @@ package e2e
 import (
 	"syscall"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // waiting starts a serial deploy that blocks in CreateRole until release is called.
@@ -16,6 +18,7 @@ func (w *world) waiting(args ...string) (p *process, release func()) {
 }
 
 func TestAnInterruptDrainsARun(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	for sig, want := range map[syscall.Signal]int{syscall.SIGINT: 130, syscall.SIGTERM: 143, syscall.SIGHUP: 143} {
 		t.Run(sig.String(), func(t *testing.T) {
@@ -58,6 +61,7 @@ func TestAnInterruptDrainsARun(t *testing.T) {
 }
 
 func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	p, _ := w.waiting()

@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/providers"
 	"reclaim/store"
@@ -41,6 +42,7 @@ func inWords(t *testing.T, what, text string) {
 
 // In a real terminal, line mode recovers by numbers and words, and redraws nothing.
 func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newSlowWorld(t)
 	s := w.terminal(200, 150)
@@ -102,6 +104,7 @@ func byLines(t *testing.T, dir string, typed ...string) (int, string) {
 
 // Several changes need their number typed, and a delete its ID.
 func TestLineModeApprovalsAreStrict(t *testing.T) {
+	testtool.Concurrent(t)
 	dir := t.TempDir()
 	file := write(t, dir, "site.yaml", `Resources:
   A: {Type: Std::FS::File, Properties: {Path: ./a, Content: x}}
@@ -148,6 +151,7 @@ func TestLineModeApprovalsAreStrict(t *testing.T) {
 }
 
 func TestACrashedStackIsDestroyedByLines(t *testing.T) {
+	testtool.Concurrent(t)
 	w := uncertain(t)
 	lockForADeadRun(t, w.dir)
 	changes := w.changes()
@@ -185,6 +189,7 @@ func lockForADeadRun(t *testing.T, dir string) {
 }
 
 func TestARolledBackStackIsDeployedAgainByLines(t *testing.T) {
+	testtool.Concurrent(t)
 	dir := deployedSite(t)
 	// stack, history, roll back
 	if _, out := byLines(t, dir, "1", "4", "2", "Page"); exists(dir + "/out/page.html") {
@@ -198,6 +203,7 @@ func TestARolledBackStackIsDeployedAgainByLines(t *testing.T) {
 }
 
 func TestLineModeShowsEveryPage(t *testing.T) {
+	testtool.Concurrent(t)
 	dir := deployedSite(t)
 	for what, c := range map[string]struct {
 		typed []string
@@ -228,6 +234,7 @@ func TestLineModeShowsEveryPage(t *testing.T) {
 
 // S18: letting go leaves a tombstone, which cannot be dropped while its resource exists.
 func TestLettingGoByLinesLeavesATombstone(t *testing.T) {
+	testtool.Concurrent(t)
 	w := uncertain(t)
 	dir := w.dir
 	code, out := byLines(t, dir, "1", "2", "e", "r", "let-go", "yes", "q")

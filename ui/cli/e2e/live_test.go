@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/resource"
 	"reclaim/store"
 )
@@ -25,6 +26,7 @@ func (w *world) running() (s *screen, release func()) {
 }
 
 func TestALiveRunIsDrawnAfterTheTerminalChangesItsSize(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s, release := w.running()
@@ -43,6 +45,7 @@ func TestALiveRunIsDrawnAfterTheTerminalChangesItsSize(t *testing.T) {
 }
 
 func TestCtrlCDuringALiveRunDrainsIt(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s, release := w.running()
@@ -58,6 +61,7 @@ func TestCtrlCDuringALiveRunDrainsIt(t *testing.T) {
 }
 
 func TestCtrlCTwiceStopsNow(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s, _ := w.running()
@@ -72,6 +76,7 @@ func TestCtrlCTwiceStopsNow(t *testing.T) {
 }
 
 func TestASignalEndsTheInterfaceAndRestoresTheTerminal(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	for _, sig := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP} {
 		t.Run(sig.String(), func(t *testing.T) {
@@ -92,6 +97,7 @@ func TestASignalEndsTheInterfaceAndRestoresTheTerminal(t *testing.T) {
 }
 
 func TestASignalDuringALiveRunDrainsItFirst(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	for _, sig := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP} {
 		t.Run(sig.String(), func(t *testing.T) {
@@ -119,6 +125,7 @@ func (w *world) drained() {
 
 // Closing the terminal sends SIGHUP. Calls in flight are still finished and recorded.
 func TestAWindowThatIsClosedDrainsALiveRun(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s, release := w.running()
@@ -132,6 +139,8 @@ func TestAWindowThatIsClosedDrainsALiveRun(t *testing.T) {
 }
 
 // Suspending restores the terminal. Resuming redraws the same state at the new size.
+// This test cannot run under the race detector: on resume, bubbletea v2.1.1 sets its terminal again (initInput) while
+// its own resize listener reads it.
 func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -161,6 +170,7 @@ func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 }
 
 func TestALiveRunIsNotSuspended(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s, release := w.running()

@@ -5,9 +5,12 @@ import (
 	"slices"
 	"syscall"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	p, release := w.waiting()
@@ -62,6 +65,7 @@ func (p *process) resume(code int) {
 
 // S33, S34: a process that lost its lock changes nothing more, and saves its late answer as evidence.
 func TestAStalledProcessHandsItsAnswerOverAsEvidence(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	p, release := w.stalled()
@@ -74,6 +78,7 @@ func TestAStalledProcessHandsItsAnswerOverAsEvidence(t *testing.T) {
 }
 
 func TestAStalledProcessChangesNothingAfterAnotherTookOver(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newSlowWorld(t)
 	p, _ := w.stalled()

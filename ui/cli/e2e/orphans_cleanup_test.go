@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
@@ -69,6 +70,7 @@ func (w *world) wantsOrphans(want ...string) {
 
 // Cleans up the orphans of all stacks by keyboard, then checks the cloud and the store.
 func TestOrphansAreSweptUpByKeys(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s := w.terminal(80, 24)
@@ -100,6 +102,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 
 // S2: in the wrong scope nothing counts as gone.
 func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s := w.terminal(200, 50)

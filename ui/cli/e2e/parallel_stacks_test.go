@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 	"reclaim/store/s3test"
 )
@@ -67,6 +68,7 @@ func exitsByStack(t *testing.T, r result) string {
 }
 
 func TestIndependentStacksRunTogetherWithOneIdentityCheck(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.fourStacks()
@@ -110,6 +112,7 @@ func TestIndependentStacksRunTogetherWithOneIdentityCheck(t *testing.T) {
 }
 
 func TestStacksShareTheSessionOfTheirRole(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.fourStacks()
@@ -123,6 +126,7 @@ func TestStacksShareTheSessionOfTheirRole(t *testing.T) {
 }
 
 func TestAnOutcomeThatFollowsAnotherStacksNamesItsOwn(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.fourStacks()
@@ -132,6 +136,7 @@ func TestAnOutcomeThatFollowsAnotherStacksNamesItsOwn(t *testing.T) {
 }
 
 func TestASavedAppKeepsTheOrderOfItsStacks(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.fourStacks()
@@ -144,6 +149,7 @@ func TestASavedAppKeepsTheOrderOfItsStacks(t *testing.T) {
 }
 
 func TestAFailedStackStartsNoOtherAndLetsThoseUnderWayFinish(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.fourStacks()
@@ -162,6 +168,7 @@ func TestAFailedStackStartsNoOtherAndLetsThoseUnderWayFinish(t *testing.T) {
 }
 
 func TestAnInterruptDrainsEveryStack(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.fourStacks()
@@ -181,6 +188,7 @@ func TestAnInterruptDrainsEveryStack(t *testing.T) {
 }
 
 func TestAKillWithSeveralStacksUnderWayIsRecovered(t *testing.T) { // S6, S33
+	testtool.Concurrent(t)
 	t.Parallel()
 	killAndResume := func(t *testing.T, w *world) {
 		w.fourStacks()

@@ -3,12 +3,15 @@ package e2e
 import (
 	"path/filepath"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // watching stays on the screen for as long as another process runs. The title and the marks change once a call has waited five seconds.
 const watching = "is read-only"
 
 func TestADeployOfAnotherProcessIsWatchedInTheInterface(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s := w.terminal(80, 24)
@@ -29,6 +32,7 @@ func TestADeployOfAnotherProcessIsWatchedInTheInterface(t *testing.T) {
 }
 
 func TestAWatchedDeployThatIsKilledLeadsToItsRecovery(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s := w.terminal(80, 24)
@@ -44,6 +48,7 @@ func TestAWatchedDeployThatIsKilledLeadsToItsRecovery(t *testing.T) {
 }
 
 func TestTheDemoStartsFromAnEmptyFolderAndTellsItsStory(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	s := newWorld(t).terminal(80, 24)
 	s.command("reclaim")
@@ -58,6 +63,7 @@ func TestTheDemoStartsFromAnEmptyFolderAndTellsItsStory(t *testing.T) {
 }
 
 func TestTheEditorGetsTheTemplateAndBothVersions(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	s := w.terminal(80, 24)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/store/s3test"
 )
 
@@ -29,6 +30,7 @@ func (w *world) teammate(server, prefix string) *world {
 }
 
 func TestTeamStoreOnMinIO(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	server := s3test.MinIO(t)
 	deploy := []string{"deploy", "app.yaml", "--yes", "--scope", scope}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
@@ -33,6 +34,7 @@ func (w *world) trace(name string) (text string, lines []traceLine) {
 }
 
 func TestATraceHasEveryCallThatTheCloudGot(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.file("logs.yaml", `Resources: {Logs: {Type: "AWS::Logs::LogGroup", Properties: {LogGroupName: audit, RetentionInDays: 7}}}`)
@@ -105,6 +107,7 @@ Resources:
 
 // The drift and the destroy have only hashes of the secrets that come back in their reads (S32).
 func TestATraceHasNoSecretCredentialOrSignedURL(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newSlowWorld(t)
 	const key = "CANARYparameter"

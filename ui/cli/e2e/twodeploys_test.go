@@ -6,10 +6,13 @@ import (
 	"slices"
 	"syscall"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 // S33: of two deploys at once, one gets the lock. Of two recoveries, one takes it. Nothing is created twice.
 func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newSlowWorld(t)
 	w.example("checkout.yaml")
@@ -55,6 +58,7 @@ func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
 
 // S33, S34: a process on another machine can lose its lock while it runs. It then sends nothing more, and saves its late answer.
 func TestALockTakenUnderALiveProcess(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newSlowWorld(t)
 	p, release := w.waiting("--json")

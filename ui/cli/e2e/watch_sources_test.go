@@ -6,6 +6,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 func retention(days int) string {
@@ -42,6 +44,7 @@ func (w *world) save(name, content string) {
 }
 
 func TestWatchDeploysEachSaveAndOutlivesErrors(t *testing.T) { // S70
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.file("reclaim.yaml", "allow: {delete: ['*']}")
@@ -69,6 +72,7 @@ func TestWatchDeploysEachSaveAndOutlivesErrors(t *testing.T) { // S70
 }
 
 func TestWatchWaitsForAListedTemplateThatIsMissing(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.file("reclaim.yaml", "stacks: {app: {template: app.yaml}}")
@@ -83,6 +87,7 @@ func TestWatchWaitsForAListedTemplateThatIsMissing(t *testing.T) {
 }
 
 func TestAChangeDuringADeployIsDeployedAfterIt(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	must(t, os.Mkdir(w.path("src"), 0o700))
@@ -106,6 +111,7 @@ func TestAChangeDuringADeployIsDeployedAfterIt(t *testing.T) {
 }
 
 func TestWatchRunsACDKAppAgainForItsSources(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.file("cdk.json", `{"app": "sh app.sh", "watch": {"exclude": ["*.md", "tmp"]}}`)
@@ -122,6 +128,7 @@ echo '{"artifacts": {"A": {"type": "aws:cloudformation:stack", "properties": {"t
 }
 
 func TestWatchSendsNothingWithoutConsent(t *testing.T) { // S70
+	testtool.Concurrent(t)
 	w := newWorld(t).enter()
 	t.Chdir(w.dir)
 	w.file("app.yaml", retention(1))
@@ -134,6 +141,7 @@ func TestWatchSendsNothingWithoutConsent(t *testing.T) { // S70
 }
 
 func TestWatchDropsACreateThatWasRefused(t *testing.T) { // S70
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	const topic = "Resources:\n  Topic: {Type: AWS::SNS::Topic}\n"
@@ -147,6 +155,7 @@ func TestWatchDropsACreateThatWasRefused(t *testing.T) { // S70
 }
 
 func TestWatchGoesOnPastAStackWhoseDeleteWaits(t *testing.T) { // S70
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	const topic = "Resources:\n  Topic: {Type: AWS::SNS::Topic}\n"

@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/ui/cli"
 )
 
 func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	p, release := w.waiting()
@@ -50,6 +52,7 @@ func TestARunIsFollowedFromAnotherProcess(t *testing.T) {
 }
 
 func TestARunIsWatchedByLines(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	p, release := w.waiting()
@@ -72,6 +75,7 @@ func TestARunIsWatchedByLines(t *testing.T) {
 }
 
 func TestFollowingARunThatIsKilledSaysSo(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	p, _ := w.waiting()
@@ -91,6 +95,7 @@ func TestFollowingARunThatIsKilledSaysSo(t *testing.T) {
 
 // A log without a terminal has a bounded number of lines, however many resources there are.
 func TestTheLogOfALargeDeployIsBounded(t *testing.T) {
+	testtool.Concurrent(t)
 	t.Parallel()
 	w := newWorld(t)
 	var stack strings.Builder

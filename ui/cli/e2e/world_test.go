@@ -45,9 +45,7 @@ func newWorld(t *testing.T) *world {
 // newSlowWorld is for tests that mostly wait, such as for the 30 s deadline of a dead run's call. They all start at once.
 func newSlowWorld(t *testing.T) *world {
 	t.Helper()
-	if !testtool.Racing {
-		testtool.Long(t)
-	}
+	testtool.Long(t)
 	return newShortWorld(t)
 }
 

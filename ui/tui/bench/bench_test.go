@@ -1,3 +1,5 @@
+//go:build long
+
 // Package bench measures the terminal UI on a real store. docs/performance.md has the figures.
 package bench
 
