@@ -70,7 +70,7 @@ func (t *task) awaitDelete(ctx context.Context, tracker resource.RequestTracker,
 	if tracker == nil {
 		return resource.Request{State: resource.RequestUnknown}, proceed
 	}
-	request := resource.AcceptedRequest{Call: rec.InFlight.Call, ID: rec.InFlight.DeleteRequest, Key: rec.Key}
+	request := acceptedDelete(rec)
 	status, err := t.requestStatus(ctx, tracker, request)
 	switch {
 	case err != nil:
@@ -79,4 +79,8 @@ func (t *task) awaitDelete(ctx context.Context, tracker resource.RequestTracker,
 		return t.awaitRequest(ctx, rec, t.waitFor(tracker, request, words.DeleteRunning))
 	}
 	return status, proceed
+}
+
+func acceptedDelete(rec *record.Record) resource.AcceptedRequest {
+	return resource.AcceptedRequest{Call: rec.InFlight.Call, ID: rec.InFlight.DeleteRequest, Key: rec.Key}
 }

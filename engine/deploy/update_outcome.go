@@ -123,7 +123,8 @@ func (t *task) confirmSwitch(ctx context.Context, s *decide.Subject, u *prepared
 	if !u.accepted || rec.InFlight.Accepted() || isWaived {
 		return proceed
 	}
-	abandoned := slices.Concat(abandonedNames(s), replacedRevisions(s, u.sent))
+	abandoned := slices.Concat(abandonedNames(s.LeavingDependencies(), s.Desired),
+		replacedRevisions(s.Provider.Schema(), s.Desired, rec, s.Look.Obs, u.sent))
 	if len(abandoned) == 0 {
 		return proceed
 	}
@@ -154,11 +155,11 @@ func (t *task) confirmSwitch(ctx context.Context, s *decide.Subject, u *prepared
 
 // abandonedNames returns the IDs and ARNs of the dependencies that await deletion, except those that the template
 // still uses.
-func abandonedNames(s *decide.Subject) (names []string) {
-	for _, old := range s.LeavingDependencies() {
+func abandonedNames(leaving []*record.Record, desired value.Map) (names []string) {
+	for _, old := range leaving {
 		for _, name := range state.NamesOf(old) {
 			identifies := name == old.Physical || strings.HasPrefix(name, "arn:")
-			if identifies && !state.MentionsID(value.OfMap(s.Desired), name) {
+			if identifies && !state.MentionsID(value.OfMap(desired), name) {
 				names = append(names, name)
 			}
 		}
@@ -166,20 +167,21 @@ func abandonedNames(s *decide.Subject) (names []string) {
 	return names
 }
 
-// replacedRevisions returns the revisions that a deployment was sent to replace: the recorded one, and the one that the
-// read before the update showed. The template may name a revision by a part of its ARN, such as "web" or "web:3".
-func replacedRevisions(s *decide.Subject, sent record.SentValues) []string {
-	deployments := s.Provider.Schema().Deployments
+// replacedRevisions returns the revisions that a deployment was sent to replace: the recorded one, and the one that a
+// read has shown. The template may name a revision by a part of its ARN, such as "web" or "web:3".
+func replacedRevisions(schema *resource.Schema, desired value.Map, rec *record.Record, obs *resource.Observation,
+	sent record.SentValues) []string {
+	deployments := schema.Deployments
 	if deployments == nil {
 		return nil
 	}
 	param := deployments.RevisionParam
-	hasSecret := s.Desired[param].HasSecret() || s.Record.Params[param].HasSecret()
+	hasSecret := desired[param].HasSecret() || rec.Params[param].HasSecret()
 	if hasSecret || !slices.Contains(sent.Params(), param) {
 		return nil
 	}
-	return lists.Filter([]string{s.Record.Params.Text(param), s.Look.Obs.Params.Text(param)}, func(old string) bool {
-		isStillWanted := strings.Contains("/"+old+":", "/"+s.Desired.Text(param)+":")
+	return lists.Filter([]string{rec.Params.Text(param), obs.Params.Text(param)}, func(old string) bool {
+		isStillWanted := strings.Contains("/"+old+":", "/"+desired.Text(param)+":")
 		return old != "" && !isStillWanted
 	})
 }
