@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
@@ -15,15 +16,17 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 var recoverCommand = spec{
 	use:   "recover STACK",
 	short: "Find out what a killed deploy created, and decide what to keep",
-	long: `Checks each uncertain resource in AWS and shows whether it is yours, why, and
-what you can do. On a terminal, it asks about each resource. Otherwise it
-prints the evidence and exits 3, unless --yes or --decide say what to do.
+	long: `Lists the steps of the interrupted run, and how far each step has got. Checks
+each uncertain resource in AWS and shows whether it is yours, why, and what you
+can do. On a terminal, it asks about each resource. Otherwise it prints the
+evidence and exits 3, unless --yes or --decide say what to do.
 
 --yes takes only the steps that need no decision. It reclaims resources that
 have your one-time tag (reclaim:nonce), finishes take-overs, repeats requests
@@ -44,6 +47,7 @@ type evidence struct {
 	stack       record.StackID
 	lock        *workspace.Lock
 	findings    []recovery.Finding
+	steps       []repair.Step // of the interrupted run, in this stack
 	moving      []record.Move // between stacks, unfinished
 	unreachable error         // why AWS could not be asked
 }
@@ -59,6 +63,7 @@ type evidenceJSON struct {
 	Lock     *workspace.Lock    `json:"hold"`
 	Checked  bool               `json:"looked"` // false: from the store alone
 	Findings []recovery.Finding `json:"findings"`
+	Steps    []repair.Step      `json:"steps"`
 	Next     []string           `json:"next"`
 }
 
@@ -92,7 +97,7 @@ func (s *session) recover(ctx context.Context, id record.StackID) error {
 	return err
 }
 
-// gatherEvidence reads the stack's lock and findings. If AWS cannot be asked, the findings come from the store alone.
+// gatherEvidence reads the stack's lock, findings and steps. If AWS cannot be asked, they come from the store alone.
 func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check bool) (*evidence, error) {
 	status, err := s.app.StackInfo.Status(ctx, id)
 	if err != nil {
@@ -107,6 +112,9 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 	if _, ok := errors.AsType[workspace.UnreachableError](err); ok {
 		e.unreachable = err
 		e.findings, err = s.app.Repair.Findings(ctx, id, false)
+	}
+	if run := status.Interrupted; run != nil && err == nil { // A damaged journal must not prevent the recovery.
+		e.steps = optional.Value(s.app.Repair.StepStatesIn(ctx, id, run, check, e.findings...))
 	}
 	return e, err
 }
@@ -126,8 +134,8 @@ func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 	if e.unreachable != nil {
 		s.fail(fmt.Errorf("AWS was not checked: %w", e.unreachable))
 	}
-	s.rep.result = evidenceJSON{e.lock, e.unreachable == nil, orEmpty(e.findings), orEmpty(next)}
-	s.rep.text += s.page().Findings(e.stack, e.lock, e.findings, next)
+	s.rep.result = evidenceJSON{e.lock, e.unreachable == nil, orEmpty(e.findings), orEmpty(e.steps), orEmpty(next)}
+	s.rep.text += s.page().Findings(e.stack, e.lock, e.steps, e.findings, next)
 }
 
 // nextAfterEvidence lists the ways to continue. None of them chooses an answer for the user.

@@ -22,8 +22,9 @@ var errUndecided = errors.New("nothing was decided, and nothing was changed")
 // askRecovery fills in a request by asking about each finding. It ends with a list to confirm.
 func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest) error {
 	if len(e.findings) == 0 {
-		s.rep.text = s.page().Findings(e.stack, e.lock, nil, nil)
+		s.rep.text = s.page().Findings(e.stack, e.lock, e.steps, nil, nil)
 	} else {
+		s.rep.text = s.page().StepStates(e.steps)
 		s.printf("Recover %s: %s.", e.stack, describe.Unresolved(e.findings))
 	}
 	var answers []describe.Answered
@@ -59,7 +60,7 @@ func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.Re
 		r.TakeLock = e.lock.Execution
 	}
 	if len(answers) == 0 {
-		return s.require(ctx, "Nothing is uncertain. Release the lock?", "yes", undecided)
+		return s.require(ctx, "Unlock the stack?", "yes", undecided)
 	}
 	s.rep.text += s.page().Answers(answers)
 	return s.require(ctx, "Nothing was sent yet. Apply these answers?", "yes", undecided)

@@ -52,7 +52,9 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	l.Close()
 	pg := Page{All: true, Now: noon}
 	for page, got := range map[string]string{
-		"plan": pg.Plan(alone(p), command.Advice{Next: []string{evil}}), "findings": pg.Findings(stack, &h, []recovery.Finding{f}, []string{evil}),
+		"plan": pg.Plan(alone(p), command.Advice{Next: []string{evil}}),
+		"findings": pg.Findings(stack, &h, []repair.Step{{ID: evil, State: repair.StepFailed, Reason: evil}},
+			[]recovery.Finding{f}, []string{evil}),
 		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec, nil),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),
 		"status":  pg.Status([]stackinfo.Status{{ID: stack, Lock: &h, Uncertain: []string{evil}, Template: evil}}),

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"reclaim/engine/app/repair"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -15,8 +16,10 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// Findings shows each uncertain create with its evidence and options, and then what --yes would do. lock may be nil.
-func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, list []recovery.Finding, next []string) string {
+// Findings shows the steps of the interrupted run, each uncertain create with its evidence and options, and then what
+// --yes would do. lock may be nil.
+func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, steps []repair.Step, list []recovery.Finding,
+	next []string) string {
 	list = redact.Apply(pg.Mask, list)
 	w := pg.open()
 	w.line(bold, "recover  "+stack.String())
@@ -25,8 +28,9 @@ func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, list []recov
 	} else {
 		w.linef("lock: none")
 	}
+	w.b.WriteString(pg.StepStates(steps))
 	if len(list) == 0 {
-		w.para(0, plain, "Nothing is uncertain.")
+		w.para(0, plain, "No create is uncertain.")
 	}
 	rule := w.sign(strings.Repeat("-", w.width()), "")
 	summary := [][]string{{"RESOURCE", "FINDING", "WITH --yes"}}

@@ -327,11 +327,16 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 
 // question lists the answers, deletes first. On yes, it starts a run of work.
 func (s *sheet) question(title string, explain func(*topic) string, work work) (*question, *runScreen) {
+	return s.questionAbout(s.decided(), title, explain, work)
+}
+
+// questionAbout is question for only some of the answered topics.
+func (s *sheet) questionAbout(answered []*topic, title string, explain func(*topic) string, work work) (*question, *runScreen) {
 	s.command = s.sameAs()
 	q := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}
 	run := s.newRun(s.stack, s.verb, s.command)
 	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsTombstones} {
-		topics := lists.Filter(s.decided(), func(t *topic) bool { return t.chosen.section == section })
+		topics := lists.Filter(answered, func(t *topic) bool { return t.chosen.section == section })
 		role := sectionRole(section)
 		var lines widget.Text
 		for _, t := range topics {

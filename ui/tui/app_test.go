@@ -129,7 +129,7 @@ func (w *world) replaceExported() *user {
 func TestImportersFollowAnExporterOfWhichSomethingElseIsUnticked(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
-		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("done in part", "Spare new queue left out")
+		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("done in part", "Spare queue not created left out")
 	})
 }
 
@@ -180,7 +180,7 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
-		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "x + data Events", ". + api Logs new log group: /api not started")
+		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "x + data Events", ". + api Logs log group not created: /api not started")
 		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("shop deployed")
 	})
 }

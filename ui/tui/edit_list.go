@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/app"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -31,6 +32,9 @@ type editList struct {
 	byID  map[resourceOfStack][]*editPart
 	units [][]*describe.Entry // see describe.Review.Units
 	unit  string
+
+	stored   []repair.Step // of a release that has ended unfinished, once they are read
+	hasSteps bool          // see showSteps
 }
 
 type resourceOfStack struct {
@@ -46,13 +50,16 @@ type editRow struct {
 	key, sign, place, name, text string
 }
 
-// editPart is one resource of a row.
+// editPart is one resource of a row, or one step of a resource.
 type editPart struct {
 	entry *describe.Entry // nil as in editRow
 	stage describe.Stage
 	story *describe.Story // nil if its stack has no run
 	task  *runevents.Task // the task that has the stage, or nil; a replacement has two tasks
 	took  time.Duration
+
+	step  *repair.Step // nil if the part is a whole resource
+	steps []*editPart  // of a whole resource; see showSteps
 }
 
 func newEditList(review *describe.Review, isLeftOut func(*describe.Entry) bool) *editList {
@@ -111,6 +118,9 @@ func (l *editList) update(stories []*describe.Story) {
 			l.addTask(story, t)
 		}
 	}
+	if len(l.stored) > 0 {
+		l.showSteps(l.stored)
+	}
 }
 
 func (l *editList) addTask(story *describe.Story, t *runevents.Task) {
@@ -154,9 +164,7 @@ func (l *editList) rowOfTask(story *describe.Story, t *runevents.Task) *editRow 
 	if t.Action == action.Watch {
 		row.text = story.Says(t)
 	}
-	if l.review.Several() && story.Review != nil {
-		row.place = story.Review.Path
-	}
+	row.place = l.placeOf(t.Stack)
 	return row
 }
 
@@ -205,13 +213,18 @@ func (l *editList) howFar() string {
 
 func (p *editPart) isDone() bool { return p.stage == describe.StageDone }
 
-func (p *editPart) isUnchanged() bool { return p.task != nil && p.task.Result == event.Unchanged }
+func (p *editPart) isUnchanged() bool {
+	return p.isDone() && p.task != nil && p.task.Result == event.Unchanged
+}
 
 func (p *editPart) stack() record.StackID {
-	if p.entry == nil {
-		return p.task.Stack
+	switch {
+	case p.entry != nil:
+		return p.entry.Stack.Plan.Stack
+	case p.step != nil:
+		return p.step.Stack
 	}
-	return p.entry.Stack.Plan.Stack
+	return p.task.Stack
 }
 
 func compareStages(a, b *editPart) int { return cmp.Compare(a.stage, b.stage) }

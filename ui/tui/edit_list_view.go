@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
+	"reclaim/engine/app/repair"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
@@ -31,10 +33,12 @@ func (l *editList) rows(headingOf func(describe.Class) string, isLive bool) []wi
 	}
 	rest := l.edits
 	for _, section := range l.review.Sections {
-		if len(l.review.Sections) > 1 || section.Class != describe.Ordinary {
+		shown := l.shown(rest[:len(section.Entries)], hidesNothing)
+		needsHeading := len(l.review.Sections) > 1 || section.Class != describe.Ordinary
+		if needsHeading && len(shown) > 0 {
 			rows = append(rows, widget.Heading(cmp.Or(roleOf(section.Class), theme.Strong), headingOf(section.Class), ""))
 		}
-		add(rest[:len(section.Entries)])
+		add(shown)
 		rest = rest[len(section.Entries):]
 	}
 	add(l.others)
@@ -62,7 +66,7 @@ func (e *editRow) row(stage describe.Stage, state string) widget.Row {
 // textAt returns the review's text, unless that text only announces a wait that is over.
 func (e *editRow) textAt(stage describe.Stage) string {
 	hasWaited := stage == describe.StageDone && e.entry != nil && e.entry.Item().Action == action.Wait
-	if hasWaited && len(describe.Changes(e.entry.Item())) == 0 {
+	if hasWaited && e.parts[0].step == nil && len(describe.Changes(e.entry.Item())) == 0 {
 		return "finished after waiting for AWS"
 	}
 	return e.text
@@ -79,6 +83,9 @@ func stateRole(stage describe.Stage) theme.Role {
 
 func (e *editRow) searchText() string {
 	return strings.Join(lists.Map(e.parts, func(p *editPart) string {
+		if s := p.step; s != nil {
+			return strings.Join([]string{s.ID, s.Name, s.Type, s.Physical, s.Reason}, " ")
+		}
 		t := cmp.Or(p.task, &runevents.Task{})
 		return strings.Join([]string{t.ID, t.Name, t.Type, t.Physical, t.Reason}, " ")
 	}), " ")
@@ -114,38 +121,58 @@ func (e *editRow) title() string {
 	if e.place != "" && (e.entry == nil || len(e.entry.Stacks()) == 1) {
 		name = plan.Qualified(e.place, name)
 	}
-	return words.Join("   ", name, cmp.Or(e.entry, &describe.Entry{}).Noun)
+	noun := cmp.Or(e.entry, &describe.Entry{}).Noun
+	if s := e.parts[0].step; s != nil && s.Side != "" && len(e.parts) == 1 { // Only their IDs tell the two objects apart in AWS.
+		noun = words.Join(" ", noun, describe.ShortID(s.Physical))
+	}
+	return words.Join("   ", name, noun)
 }
 
 // fewParts is how many resources of a row keep their order. In a longer list, those that need attention come first.
 const fewParts = 6
 
-// partsText has a line for each of a row's resources. state says how one of them stands.
-func (e *editRow) partsText(state func(*editPart) string) (out widget.Text) {
+// partsText has a line for each of a row's parts. clock formats a time.
+func (e *editRow) partsText(clock func(time.Time) string) (out widget.Text) {
 	parts := e.parts
 	if len(parts) > fewParts {
 		parts = slices.SortedStableFunc(slices.Values(parts), compareStages)[:min(len(parts), listedInDetail)]
 	}
 	names := lists.Map(parts, (*editPart).noun)
 	if len(lists.Unique(names)) < len(names) {
-		names = lists.Map(parts, func(p *editPart) string { return p.entry.ShortName() })
+		names = lists.Map(parts, (*editPart).name)
 	}
 	const markAndGap, longestName = 7, 34
 	column := markAndGap + min(slices.Max(lists.Map(names, widget.Width)), longestName)
 	for i, p := range parts {
 		sign := e.sign
-		if p.entry != nil {
+		if p.step != nil {
+			sign = describe.StepSign(p.step)
+		} else if p.entry != nil {
 			sign = p.entry.Sign
 		}
 		head := stageMark(p.stage.Mark(), sign) + " " + widget.CutPath(names[i], longestName)
-		out.Pair(widget.T(outcomeRole(sign, p.stage), head), column, widget.T(stateRole(p.stage), state(p)))
+		out.Pair(widget.T(outcomeRole(sign, p.stage), head), column, widget.T(stateRole(p.stage), p.state(clock)))
 	}
 	out.Say(theme.Dim, counted("and %d more", len(e.parts)-len(parts)))
 	return out
 }
 
+// name names a part among others of its type.
+func (p *editPart) name() string {
+	switch {
+	case p.step == nil:
+		return p.entry.ShortName()
+	case p.entry == nil:
+		return describe.StepName(p.step, cmp.Or(p.step.Name, p.step.ID))
+	}
+	return describe.StepName(p.step, p.entry.ShortName())
+}
+
 // noun names a resource within its row, such as "function" or "new version".
 func (p *editPart) noun() string {
+	if p.step != nil && (p.entry == nil || p.step.Side != "") {
+		return words.Join(" ", string(p.step.Side), describe.Noun(p.step.Type))
+	}
 	if p.entry == nil {
 		return p.task.Label()
 	}
@@ -158,9 +185,11 @@ func (p *editPart) noun() string {
 	return p.entry.Noun
 }
 
-// state says how a resource stands in a run.
-func (p *editPart) state() string {
+// state says how a part stands. clock formats a time.
+func (p *editPart) state(clock func(time.Time) string) string {
 	switch {
+	case p.step != nil:
+		return p.stepState(clock)
 	case p.stage == describe.StageRunning:
 		return strings.TrimSuffix(p.story.Says(p.task), ".") + ", " + describe.Stopwatch(p.took)
 	case p.isUnchanged():
@@ -171,13 +200,36 @@ func (p *editPart) state() string {
 	return stageWords[p.stage]
 }
 
-// editRowDetail describes a row: the state of each of its resources, why it is not done, and its diff.
-func (m *model) editRowDetail(e *editRow, state func(*editPart) string) widget.Detail {
-	d := widget.Detail{Title: e.title(), Body: e.partsText(state)}
-	if p := e.worst(); !p.isDone() && p.task != nil && p.task.Reason != "" {
-		d.Body.Section("", paragraphs(p.story.Reason(p.task)))
+// reason says why a part has its stage, or is "". Only a task knows what a step that has not started was waiting for.
+func (p *editPart) reason() string {
+	hasOwnReason := p.step != nil && p.step.Reason != ""
+	switch {
+	case hasOwnReason && p.entry != nil && p.step.State == repair.StepLeftOut:
+		return p.entry.Stack.Names.In(p.step.Reason)
+	case hasOwnReason:
+		return describe.StepReason(p.step)
+	case !p.isDone() && p.task != nil && p.task.Reason != "":
+		return p.story.Reason(p.task)
 	}
-	if e.entry != nil && e.entry.Item().Intended() != action.Create {
+	return ""
+}
+
+// leadsWithReason reports whether the row has a failure that no run's screen shows as its cause. A short pane keeps its lead.
+func (e *editRow) leadsWithReason() bool {
+	worst := e.worst()
+	return worst.stage == describe.StageFailed && worst.story == nil
+}
+
+// editRowDetail describes a row: the state of each of its resources, why it is not done, and its diff.
+func (m *model) editRowDetail(e *editRow) widget.Detail {
+	d := widget.Detail{Title: e.title(), Body: e.partsText(m.clock)}
+	if reason := e.worst().reason(); reason != "" && !e.leadsWithReason() {
+		d.Body.Section("", paragraphs(reason))
+	} else {
+		d.Lead.Say(theme.Bad, reason)
+	}
+	isOldObject := cmp.Or(e.parts[0].step, &repair.Step{}).Side == repair.OldObject // The diff describes its successor.
+	if e.entry != nil && e.entry.Item().Intended() != action.Create && !isOldObject {
 		d.Body.Section("", m.paneDiff(e.entry))
 	}
 	return d

@@ -38,7 +38,7 @@ func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
 			w.Fatalf("the plan was not pruned: %v", err)
 		}
 		w.must(os.RemoveAll(".reclaim/events"))
-		w.open("").press("enter").sees("IN FLIGHT >? ~ PayLogs log group no response")
+		w.open("").press("enter").sees("IN FLIGHT >? ~ PayLogs log group may have been updated no response")
 	})
 }
 
@@ -47,6 +47,6 @@ func TestADeleteThatAWSAcceptedIsNotShownAsUnanswered(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), "Cluster: {Type: AWS::ECS::Cluster}")
 		w.write("shop.yaml", logs("PayLogs", 7))
 		w.kill("shop.yaml", "GetResourceRequestStatus")
-		w.open("").press("enter").sees("Cluster", "AWS accepted it").seesNo("no response")
+		w.open("").press("enter").sees("DONE >✓ - Cluster cluster deleted").seesNo("no response", "live", "LIVE")
 	})
 }

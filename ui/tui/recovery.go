@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -19,6 +20,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
@@ -30,10 +32,11 @@ type recoveryScreen struct {
 	stacks []record.StackID  // those that a recovery would run in
 	first  func(*topic) bool // matches the row to start on; nil once the cursor is there
 
-	run         *record.Execution   // of the release; nil if there is none
-	release     *interruptedRelease // nil until it is read
-	releasePoll poller
-	locksSeen   int // at the last check
+	run          *record.Execution   // of the release; nil if there is none
+	release      *interruptedRelease // nil until it is read
+	releasePoll  poller
+	checkedSteps []repair.Step // from the last refresh
+	locksSeen    int           // at the last check
 }
 
 // Groups of findings.
@@ -89,7 +92,13 @@ func (s *recoveryScreen) subject() record.StackID {
 	return s.stack
 }
 
-// refresh checks every uncertain create again, and with it each ID that the user has entered.
+// recoveryCheck is what a refresh has learned from AWS.
+type recoveryCheck struct {
+	findings []recovery.Finding
+	steps    []repair.Step
+}
+
+// refresh asks AWS about every uncertain create and every unknown step, and about each ID that the user has entered.
 func (s *recoveryScreen) refresh() {
 	s.locksSeen = len(s.locks())
 	s.releasePoll.due = time.Time{}
@@ -98,17 +107,22 @@ func (s *recoveryScreen) refresh() {
 	for _, t := range s.answers[s.stack] {
 		entered[t.key] = t.finding.Entered
 	}
-	load(&s.view, "checking AWS", func(ctx context.Context) (all []recovery.Finding, _ error) {
+	run := s.run
+	load(&s.view, "checking AWS", func(ctx context.Context) (check recoveryCheck, _ error) {
 		for _, stack := range s.stacks {
 			found, err := s.findings(ctx, stack, entered)
 			if err != nil {
-				return nil, err
+				return check, err
 			}
-			all = append(all, found...)
+			check.findings = append(check.findings, found...)
 		}
-		return all, nil
-	}, func(found []recovery.Finding) {
-		s.take(lists.Map(found, s.topicOf))
+		if run != nil { // A damaged journal must not prevent the recovery, and readRelease reports the error.
+			check.steps = optional.Value(s.app.Repair.StepStates(ctx, run, true, check.findings...))
+		}
+		return check, nil
+	}, func(check recoveryCheck) {
+		s.checkedSteps = check.steps
+		s.take(lists.Map(check.findings, s.topicOf))
 		s.list.Seek(1, func(r *widget.Row) bool {
 			same, _ := r.Data.([]*topic)
 			return s.first != nil && slices.ContainsFunc(same, s.first)
@@ -133,7 +147,10 @@ func (s *recoveryScreen) findings(ctx context.Context, stack record.StackID, ent
 
 // tick follows a run that may still be alive on another machine, and checks again when a wait is over or a lock has changed.
 func (s *recoveryScreen) tick() {
-	s.run = cmp.Or(s.run, s.home.lookup(s.stack).Interrupted)
+	if run := s.home.lookup(s.stack).Interrupted; s.run == nil && run != nil && s.idle() {
+		s.run = run
+		s.refresh()
+	}
 	mayBeRunning := slices.ContainsFunc(s.locks(), func(st *stack) bool { return !st.lockedBy(resource.No) })
 	if s.idle() && (mayBeRunning || s.release == nil) {
 		s.readRelease()
@@ -316,15 +333,15 @@ func (s *recoveryScreen) lockedRun(id record.StackID) string {
 	return cmp.Or(s.home.lookup(id).Lock, &workspace.Lock{}).Execution
 }
 
-func (s *recoveryScreen) request(id record.StackID) deploy.RecoverRequest {
+func (s *recoveryScreen) request(id record.StackID, answers recoveryAnswers) deploy.RecoverRequest {
 	r := deploy.RecoverRequest{Stack: id, TakeLock: s.lockedRun(id)}
-	for _, t := range lists.Filter(s.decided(), isOfStack(id)) {
+	for _, t := range lists.Filter(answers.applied, isOfStack(id)) {
 		r.Decide = append(r.Decide, s.app.Repair.Decision(t.finding, t.chosen.Option))
 		if t.chosen.Option.Data != "" {
 			r.AllowDataLoss = append(r.AllowDataLoss, t.id)
 		}
 	}
-	for _, t := range lists.Filter(s.undecided(), isOfStack(id)) {
+	for _, t := range lists.Filter(answers.later, isOfStack(id)) {
 		r.Later = append(r.Later, t.id)
 	}
 	return r
@@ -339,12 +356,14 @@ func decision(d record.Decision, table *names.Table) string {
 	return table.Typed(d.ID) + "=" + text.Choice(d.Choice, d.Physical)
 }
 
-func (s *recoveryScreen) commandLine() string {
-	return strings.Join(lists.Map(s.stacks, s.commandOf), " ; ")
+func (s *recoveryScreen) commandLine() string { return s.commandLineOf(s.answersBefore(nil)) }
+
+func (s *recoveryScreen) commandLineOf(answers recoveryAnswers) string {
+	return strings.Join(lists.Map(s.stacks, func(id record.StackID) string { return s.commandOf(id, answers) }), " ; ")
 }
 
-func (s *recoveryScreen) commandOf(id record.StackID) string {
-	r := s.request(id)
+func (s *recoveryScreen) commandOf(id record.StackID, answers recoveryAnswers) string {
+	r := s.request(id, answers)
 	var table *names.Table
 	var yes []string
 	if own := lists.Filter(s.topics, isOfStack(id)); len(own) > 0 {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -20,9 +21,9 @@ import (
 // askRecover is the last question of a recovery. It has one line for each answer that changes something, and x spells all of them out.
 // next follows a successful recovery, and may be nil.
 func (s *recoveryScreen) askRecover(next *sequel) {
-	requests := lists.Map(s.stacks, s.request)
-	answers := len(s.decided())
-	if answers == 0 && len(s.locks()) == 0 {
+	answers := s.answersBefore(next)
+	requests := lists.Map(s.stacks, func(id record.StackID) deploy.RecoverRequest { return s.request(id, answers) })
+	if len(answers.applied) == 0 && len(s.locks()) == 0 {
 		if len(s.topics) == 0 {
 			s.tell("Nothing to recover in " + s.name() + ".")
 		} else {
@@ -30,17 +31,19 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 		}
 		return
 	}
-	q, run := s.question("Recover "+s.name()+"?   "+words.Count(answers, "answer"), func(t *topic) string { return t.chosen.Row },
+	title := "Recover " + s.name() + "?   " + words.Count(len(answers.applied), "answer")
+	q, run := s.questionAbout(answers.applied, title, func(t *topic) string { return t.chosen.Row },
 		func(ctx context.Context, ctl prepare.Control) (runner.Result, error) {
 			return s.app.Repair.RecoverEach(ctx, requests, ctl)
 		})
+	run.command = s.commandLineOf(answers)
 	q.where = someScopes(lists.Map(requests, func(r deploy.RecoverRequest) string { return whereExactly(r.Stack) }))
 	if len(s.stacks) > 1 {
 		run.several = s.name()
 	}
-	if answers == 0 {
-		q.title = "Release the lock of " + s.name() + "?"
-		q.verb = "release"
+	if len(answers.applied) == 0 {
+		q.title = "Unlock " + s.name() + "?"
+		q.verb = "unlock"
 	}
 	q.refusal = func() string {
 		why := s.whyNotNow()
@@ -57,13 +60,13 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 		q.typed = cmp.Or(st.Lock.Owner.Host, st.Lock.Execution)
 	}
 	fullDangers := q.dangers
-	fullRest := slices.Concat(q.rest, s.laterText(), s.stepsText())
+	fullRest := slices.Concat(q.rest, laterText(answers.later), s.stepsText())
 	q.update = func() {
 		if q.unfolded {
 			q.dangers = fullDangers
 			q.rest = fullRest
 		} else {
-			q.dangers, q.rest = s.answerLines()
+			q.dangers, q.rest = s.answerLines(answers)
 		}
 		q.dangers = slices.Concat(lockWarning, q.dangers)
 	}
@@ -79,16 +82,17 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 		})
 	}
 	s.confirm(q)
+	q.command = run.command
 }
 
 // The columns of an answer's line. Its name gets the room that they leave.
 const verbColumn, noteColumn = 15, 22
 
 // answerLines returns the lines of the answers that can hurt, and those of all others. No line wraps.
-func (s *recoveryScreen) answerLines() (dangers, rest widget.Text) {
+func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest widget.Text) {
 	var lines []describe.AnswerLine
 	for _, stack := range s.stacks {
-		answered := lists.Map(lists.Filter(s.decided(), isOfStack(stack)), func(t *topic) describe.Answered {
+		answered := lists.Map(lists.Filter(answers.applied, isOfStack(stack)), func(t *topic) describe.Answered {
 			return describe.Answered{Finding: t.finding, Option: t.chosen.Option}
 		})
 		for _, l := range describe.AnswerLines(answered) {
@@ -96,7 +100,7 @@ func (s *recoveryScreen) answerLines() (dangers, rest widget.Text) {
 			lines = append(lines, l)
 		}
 	}
-	if later := lists.Map(s.undecided(), topicName); len(later) > 0 {
+	if later := lists.Map(answers.later, topicName); len(later) > 0 {
 		name := later[0]
 		if len(later) > 1 {
 			name = words.Count(len(later), "resource")
@@ -138,13 +142,9 @@ func startOf(text string, width int) string {
 	return text
 }
 
-func (s *recoveryScreen) undecided() []*topic {
-	return lists.Filter(s.topics, func(t *topic) bool { return !t.decided() })
-}
-
-func (s *recoveryScreen) laterText() (out widget.Text) {
+func laterText(topics []*topic) (out widget.Text) {
 	var later widget.Text
-	for _, t := range s.undecided() {
+	for _, t := range topics {
 		fate := "stays uncertain"
 		if t.finding.NeverRan {
 			fate = "is not created"

@@ -3,9 +3,11 @@ package tui
 import (
 	"cmp"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -16,8 +18,35 @@ import (
 
 // A sequel is the review that opens after a recovery.
 type sequel struct {
-	label string // continues "recover, then"
-	open  func()
+	label     string // continues "recover, then"
+	open      func()
+	rollsBack bool
+}
+
+// recoveryAnswers divides the topics into those whose answers a recovery applies, and those that it leaves as they are.
+type recoveryAnswers struct{ applied, later []*topic }
+
+// answersBefore returns the answers that suit what follows a recovery. next may be nil.
+func (s *recoveryScreen) answersBefore(next *sequel) (answers recoveryAnswers) {
+	applies := (*topic).decided
+	if next != nil && next.rollsBack {
+		applies = (*topic).suitsRollback
+	}
+	for _, t := range s.topics {
+		if applies(t) {
+			answers.applied = append(answers.applied, t)
+		} else {
+			answers.later = append(answers.later, t)
+		}
+	}
+	return answers
+}
+
+// suitsRollback reports whether the user has chosen an answer that sends no create. A preselected answer would continue
+// the release, and a wait can end in a retry. The rollback judges the other resources itself (S24).
+func (t *topic) suitsRollback() bool {
+	mayCreate := []action.Kind{action.Retry, action.Replace, action.Wait}
+	return t.decided() && t.byHand && !slices.Contains(mayCreate, t.chosen.Option.Choice)
 }
 
 // sequelKeys continue the interrupted release, or roll it back.
@@ -26,10 +55,10 @@ func (s *recoveryScreen) sequelKeys() widget.Keys {
 	if r == nil {
 		return nil
 	}
-	back := sequel{"plan the rollback", func() { s.openRollback(r.Run.Stack, r.Run.ID) }}
+	back := sequel{label: "plan the rollback", rollsBack: true, open: func() { s.openRollback(r.Run.Stack, r.Run.ID) }}
 	rest := widget.Key{Names: "P", Word: s.restWord() + "…", Help: "recover, then plan the rest", Effect: widget.Acts,
 		Off: cmp.Or(s.whyNotNow(), s.whyNoCheckout()), Do: func() { s.recoverThen(s.rest()) }}
-	rollBack := widget.Key{Names: "Z", Word: "roll back…", Help: "recover, then roll back", Effect: widget.Acts,
+	rollBack := widget.Key{Names: "Z", Word: "roll back…", Help: "unlock, then roll back", Effect: widget.Acts,
 		Off: s.whyNotNow(), Do: func() { s.recoverThen(back) }}
 	return widget.Keys{
 		rest.OffIf(stackinfo.IsCleanUp(r.Run), "Press D to recover, and then o to continue the clean-up."),
@@ -82,7 +111,7 @@ func (s *recoveryScreen) whyNoCheckout() string {
 }
 
 func (s *recoveryScreen) rest() sequel {
-	return sequel{"plan the rest", func() {
+	return sequel{label: "plan the rest", open: func() {
 		switch r := s.release; {
 		case r == nil:
 			s.openRest(s.stack)
@@ -96,7 +125,11 @@ func (s *recoveryScreen) rest() sequel {
 
 // recoverThen asks to recover, and then opens a review. If there is nothing to recover, the review opens at once.
 func (s *recoveryScreen) recoverThen(next sequel) {
-	if len(s.topics)+len(s.locks()) > 0 {
+	open := s.topics
+	if next.rollsBack {
+		open = s.answersBefore(&next).applied
+	}
+	if len(open)+len(s.locks()) > 0 {
 		s.askRecover(&next)
 		return
 	}

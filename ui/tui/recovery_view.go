@@ -17,7 +17,8 @@ import (
 // rows lists the uncertain creates, and then the rest of the interrupted release.
 func (s *recoveryScreen) rows() (rows []widget.Row) {
 	if open := s.unanswered(); open > 0 {
-		rows = append(rows, widget.Heading(theme.Warn, "UNCERTAIN: "+needYou(open), "choose with a number"))
+		answered := counted(", %d answered", len(s.topics)-open)
+		rows = append(rows, widget.Heading(theme.Warn, "UNCERTAIN: "+needYou(open)+answered, "choose with a number"))
 	} else if len(s.topics) > 0 {
 		rows = append(rows, widget.Heading(theme.Strong, "UNCERTAIN: all answered", ""))
 	}
@@ -25,6 +26,7 @@ func (s *recoveryScreen) rows() (rows []widget.Row) {
 		rows = append(rows, lists.Map(lists.Filter(s.topics, func(t *topic) bool { return t.group == group }), s.topicRow)...)
 	}
 	if s.release != nil {
+		s.release.showChecked(s.checkedSteps)
 		rows = append(rows, s.release.rows(s.topics)...)
 	}
 	return rows
@@ -41,9 +43,12 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 	row.Aside = widget.Aside{Role: row.Role, Full: row.Note, Short: row.Note}
 	row.Type = ""
 	row.Note = ""
-	if s.release != nil && s.release.hasSeveralStacks() {
-		row.Place = s.release.stackOf(t.finding.Stack).Path
-		row.Name = t.finding.Label()
+	if s.release == nil {
+		return row
+	}
+	row.Name = s.release.nameOf(t.finding)
+	if s.release.hasSeveralStacks() {
+		row.Place = s.release.pathOf(t.finding.Stack)
 	}
 	return row
 }
@@ -110,6 +115,9 @@ func (s *recoveryScreen) cautions() (out widget.Text) {
 	if r != nil && r.Overtaken {
 		out.Say(theme.Warn, "A later run may have changed these resources. Press h for the history.")
 	}
+	if r != nil && !r.Overtaken && r.lacksWatch() {
+		out.Say(theme.Plain, "The deploy has not finished watching its alarms.")
+	}
 	out.Say(theme.Plain, s.whyNoCheckout())
 	return out
 }
@@ -123,13 +131,13 @@ func (s *recoveryScreen) describeRow(d *widget.Detail) {
 		}
 		d.Body = s.briefComparison(finding)
 	case *editRow:
-		*d = s.editRowDetail(row, func(p *editPart) string { return s.release.partState(p, s.clock) })
+		*d = s.editRowDetail(row)
 	case *record.Member:
 		d.Title = row.Path
-		d.Lead.Say(theme.Plain, "The "+s.release.Run.Verb+" has changed nothing in this stack. The next plan lists its changes.")
+		d.Lead.Say(theme.Plain, "The "+s.release.Run.Verb+" has not started this stack. The next plan lists its changes.")
 	default: // The run had no plan, as an import has none.
 		for _, st := range s.locks() {
-			d.Lead.Say(theme.Plain, st.lock().Full+" Press D to release the lock.")
+			d.Lead.Say(theme.Plain, st.lock().Full+" Press D to unlock the stack.")
 		}
 		if len(d.Lead) == 0 && s.busy == "" {
 			d.Lead.Say(theme.Plain, "Nothing to recover in "+s.name()+".")

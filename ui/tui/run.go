@@ -184,6 +184,7 @@ func (r *runScreen) end(result runner.Result, err error) {
 	r.retell()
 	if r.series == nil {
 		r.showResult()
+		r.readSteps()
 	} else {
 		r.series.arrange()
 	}

@@ -35,6 +35,7 @@ func (r *runScreen) listPlan(fingerprint string) {
 			r.edits = edits
 			r.plan = edits.review.Stacks[0]
 			r.arrange()
+			r.readSteps()
 		}
 	})
 }
@@ -93,13 +94,23 @@ func (r *runScreen) arrangeEdits() {
 	}
 	r.list.Set(append(r.edits.rows(headingOf, r.anyLive()), r.warningRows()...))
 	var focus *editRow
-	for _, e := range slices.Concat(r.edits.edits, r.edits.others) {
+	for _, e := range r.editRows() {
 		stage := e.worst().stage
 		if stage <= describe.StageRunning && (focus == nil || stage < focus.worst().stage) {
 			focus = e
 		}
 	}
 	r.list.StartAt(func(row *widget.Row) bool { return row.Data == focus })
+}
+
+// editRows returns the edits that the list shows.
+func (r *runScreen) editRows() (edits []*editRow) {
+	for _, row := range r.list.Rows() {
+		if e, isEdit := row.Data.(*editRow); isEdit {
+			edits = append(edits, e)
+		}
+	}
+	return edits
 }
 
 // task returns the task under the cursor, or nil, and the run that the row belongs to.
@@ -120,7 +131,7 @@ func (r *runScreen) subject() record.StackID {
 
 // editsDetail describes the row under the cursor. Once the runs are over, it adds what is left and the ways to continue.
 func (r *runScreen) editsDetail(e *editRow) widget.Detail {
-	d := r.editRowDetail(e, (*editPart).state)
+	d := r.editRowDetail(e)
 	_, run := r.task()
 	if r.anyLive() {
 		if !run.live {
@@ -199,14 +210,15 @@ func (r *runScreen) turn(by int) {
 	runs := r.siblings()
 	_, selected := r.task()
 	at := slices.Index(runs, selected)
+	edits := r.editRows()
 	for range len(runs) - 1 {
 		at = (at + by + len(runs)) % len(runs)
 		if r.unfolded {
 			runs[at].show(true)
 			return
 		}
-		first := slices.IndexFunc(r.edits.edits, func(e *editRow) bool { return e.worst().stack() == runs[at].stack })
-		if first >= 0 && r.list.Seek(1, func(row *widget.Row) bool { return row.Data == r.edits.edits[first] }) {
+		first := slices.IndexFunc(edits, func(e *editRow) bool { return e.worst().stack() == runs[at].stack })
+		if first >= 0 && r.list.Seek(1, func(row *widget.Row) bool { return row.Data == edits[first] }) {
 			return
 		}
 	}

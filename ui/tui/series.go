@@ -135,6 +135,7 @@ func (s *series) finish(ran runner.Ran, err error) {
 	if shown := s.runs[0].openScreen(); shown != nil {
 		shown.showResult()
 	}
+	s.runs[0].readSteps()
 }
 
 func (s *series) paths(match func(*seriesRun) bool) []string {

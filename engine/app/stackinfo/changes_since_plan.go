@@ -48,7 +48,7 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 // and the record's revision shows whether the plan already saw that write.
 func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]RecordChange, error) {
 	writers := map[string]*record.Execution{}
-	err := eachStep(v, p.Stack, func(step *record.Step) {
+	err := EachStep(v, p.Stack, func(step *record.Step) {
 		if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == step.Execution }); i >= 0 && step.ID != "" {
 			writers[step.ID] = &runs[i]
 		}

@@ -36,7 +36,7 @@ func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string]
 		records, _, recordErr := v.Records(id)
 		renames := renamesOf(records)
 		histories := map[string][]HistoryEntry{}
-		stepErr := eachStep(v, id, func(step *record.Step) {
+		stepErr := EachStep(v, id, func(step *record.Step) {
 			if step.ID != "" && !renames.carry(histories, step) {
 				histories[step.ID] = withStep(histories[step.ID], step, cmp.Or(byID[step.Execution], &record.Execution{}))
 			}

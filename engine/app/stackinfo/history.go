@@ -37,7 +37,7 @@ func (si *Reader) History(ctx context.Context, id record.StackID) (History, erro
 }
 
 func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error) {
-	stepErr := eachStep(v, id, func(step *record.Step) {
+	stepErr := EachStep(v, id, func(step *record.Step) {
 		if step.Execution == run {
 			j.Steps = append(j.Steps, *step)
 		}
@@ -54,7 +54,7 @@ func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string
 		ids := map[string]bool{}
 		rolledBack := map[string]bool{} // an older generation of these may stay
 		runs, runErr := v.Executions(id)
-		stepErr := eachStep(v, id, func(step *record.Step) {
+		stepErr := EachStep(v, id, func(step *record.Step) {
 			ids[step.ID] = step.ID != ""
 			isRollback := func(e record.Execution) bool { return e.ID == step.Execution && e.Of != "" }
 			if step.Name == record.StepDropped(step.ID) && slices.ContainsFunc(runs, isRollback) {
@@ -76,7 +76,8 @@ func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string
 // stepsPerPage bounds the memory that reading a journal takes.
 const stepsPerPage = 10_000
 
-func eachStep(v record.View, id record.StackID, visit func(*record.Step)) error {
+// EachStep visits a stack's journal in order. It reads one page at a time, because a journal can be large.
+func EachStep(v record.View, id record.StackID, visit func(*record.Step)) error {
 	var from uint64
 	for {
 		page, err := v.Steps(id, from, stepsPerPage)

@@ -1,7 +1,6 @@
 package stackinfo
 
 import (
-	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -12,11 +11,11 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
-// An Interruption says how far an unfinished release has got in each of its stacks.
+// An Interruption describes an unfinished release: the stacks that it has started, and how it can be continued.
 type Interruption struct {
 	Run          *record.Execution // the run by which the release was found
 	Before       *record.Execution // the newest run that was live in one of its stacks when it began, or nil
@@ -32,10 +31,9 @@ type Interruption struct {
 
 // An InterruptedStack is a stack that an unfinished release has started.
 type InterruptedStack struct {
-	Path     string
-	Plan     *plan.Plan // nil if the store no longer keeps it
-	Timeline *runevents.Timeline
-	InFlight map[record.Ref]*record.InFlight // the run's calls whose outcome is not known
+	Path string
+	Plan *plan.Plan // nil if the store no longer keeps it
+	Run  *record.Execution
 }
 
 // IsCheckedOut reports whether a deploy would certainly use the same source as the release did.
@@ -66,14 +64,14 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 			}
 			continue
 		}
-		stack, err := si.interruptedStack(ctx, m)
+		p, err := workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return plan.LoadUsable(v, m.run.Plan) })
 		if err != nil {
 			return nil, err
 		}
-		in.Stacks = append(in.Stacks, stack)
+		in.Stacks = append(in.Stacks, InterruptedStack{Path: m.Path, Plan: p, Run: m.run})
 		in.addHistory(m)
-		if m.Stack == run.Stack && stack.Plan != nil {
-			source = withItsApp(si.InThisCheckout(stack.Plan))
+		if m.Stack == run.Stack && p != nil {
+			source = withItsApp(si.InThisCheckout(p))
 		}
 	}
 	if !si.isOfOtherCheckout(source) {
@@ -87,7 +85,7 @@ func (in *Interruption) addHistory(m member) {
 	if m.run.ID == in.Run.ID { // The run may have ended since the caller read it.
 		in.Run = m.run
 	}
-	in.Overtaken = in.Overtaken || slices.ContainsFunc(m.runs[m.at+1:], mayHaveChangedStack)
+	in.Overtaken = in.Overtaken || m.isOvertaken()
 	at := liveBefore(m.runs, m.at)
 	if at >= 0 && (in.Before == nil || m.runs[at].Began.After(in.Before.Began)) {
 		in.Before = &m.runs[at]
@@ -112,21 +110,22 @@ func checkoutOf(ctx context.Context, file string) *record.Git {
 	return &record.Git{Commit: commit, Dirty: dirty}
 }
 
-// interruptedStack reads a run's timeline, and corrects it by the store. A kill can lose the last events, another
-// machine has none at all, and a recovery may have resolved a task since.
-func (si *Reader) interruptedStack(ctx context.Context, m member) (InterruptedStack, error) {
-	past, pastErr := si.Past(ctx, *m.run)
-	state, stateErr := si.Records(ctx, m.Stack)
-	if err := cmp.Or(pastErr, stateErr); err != nil {
-		return InterruptedStack{}, err
-	}
-	stack := InterruptedStack{Path: m.Path, Plan: past.Plan, Timeline: past.Timeline()}
-	stack.Timeline.CorrectByStore(m.run, past.Steps, state.Records)
-	stack.InFlight = map[record.Ref]*record.InFlight{}
-	for i := range state.Records {
-		if r := &state.Records[i]; r.InFlight != nil && r.InFlight.Execution == m.run.ID {
-			stack.InFlight[r.Ref()] = r.InFlight
-		}
-	}
-	return stack, nil
+// A ReleaseStack is one stack of a release, with all its runs.
+type ReleaseStack struct {
+	ID        record.StackID
+	Runs      []record.Execution
+	Run       *record.Execution // its run in the release, or nil
+	Overtaken bool              // a later run may have changed the stack
+}
+
+// StacksOfRelease returns the stacks of a run's release.
+func (si *Reader) StacksOfRelease(v record.View, run *record.Execution) ([]ReleaseStack, error) {
+	members, err := si.membersOf(v, run)
+	return lists.Map(members, func(m member) ReleaseStack {
+		return ReleaseStack{ID: m.Stack, Runs: m.runs, Run: m.run, Overtaken: m.isOvertaken()}
+	}), err
+}
+
+func (m member) isOvertaken() bool {
+	return m.run != nil && slices.ContainsFunc(m.runs[m.at+1:], mayHaveChangedStack)
 }

@@ -1,0 +1,139 @@
+package tui
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/model/action"
+	"reclaim/providers/awssim"
+)
+
+// unnamedTable is a table with a generated name, so that its replacement is created first.
+func unnamedTable(id, key string) string {
+	return strings.Replace(table(id, key), "TableName: shop-"+strings.ToLower(id)+", ", "", 1)
+}
+
+// replaceSessions deploys a table, and writes a template that replaces the table and then edits a log group.
+func (w *world) replaceSessions() {
+	w.deploy("shop.yaml", unnamedTable("Sessions", "id"), with("DependsOn: Sessions", logs("Audit", 7)))
+	w.write("shop.yaml", unnamedTable("Sessions", "token"), with("DependsOn: Sessions", logs("Audit", 30)))
+}
+
+const intactTable = ". - Sessions (old) table not deleted; it still has its items"
+
+func TestTheOldTableHasARowBesideAnUncertainCreate(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		w.replaceSessions()
+		w.kill("shop.yaml", "CreateTable")
+		u := w.open("").press("enter").sees("Sessions (new)", intactTable).seesNo("lost").press("D Y").finish()
+		u.press("esc enter").sees("✓ + Sessions (new) table created", intactTable).picture("recovery-replacement")
+
+		w.fault(awssim.Denied, retention, -1)
+		w.begin(w.Context(), "ops", "shop.yaml")()
+		w.open("").press("enter").sees("A later run", "table not deleted").seesNo("still")
+	})
+}
+
+func TestTheResultOfAFailedRunShowsBothTables(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		w.replaceSessions()
+		w.fault(awssim.Denied, retention, -1)
+		u := w.open("shop.yaml").on("Sessions").press("space").enters(w.cloud.State().Tables[0].Name).press("D Y").finish()
+		u.sees("✓ + Sessions (new) table created", intactTable, ">x ~ Audit").seesNo("lost").picture("run-failed-replacement")
+	})
+}
+
+// killServiceUpdate kills a deploy of a new image once AWS has accepted the update. The fault ends it after five minutes.
+func (w *world) killServiceUpdate(fault awssim.Fault) {
+	w.deploy("shop.yaml", service("web:1")...)
+	w.write("shop.yaml", service("web:2")...)
+	fault.Operation = "UpdateResource"
+	fault.Delay = 5 * time.Minute
+	w.cloud.AddFault(fault)
+	w.kill("shop.yaml")
+}
+
+func TestARefreshShowsHowAnAcceptedUpdateHasEnded(t *testing.T) {
+	for want, fault := range map[string]awssim.Fault{
+		"OutOfMemory":          {Kind: awssim.RolledBack, Code: "NotStabilized", Message: "OutOfMemory"},
+		"AWS reported success": {Kind: awssim.RolledBack},
+		"LIVE":                 {Kind: awssim.Slow},
+	} {
+		inShortWorld(t, func(w *world) {
+			w.killServiceUpdate(fault)
+			u := w.open("").press("enter").sees("RUNNING IN AWS", "being updated")
+			time.Sleep(time.Hour)
+			u.press("r").sees(want).sent()
+			if fault.Code != "" {
+				u.picture("recovery-failed-update")
+			}
+		})
+	}
+}
+
+func TestAFailedReadLeavesAStepUnknown(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		w.killServiceUpdate(awssim.Fault{Kind: awssim.Slow})
+		w.fault(awssim.Denied, "GetResourceRequestStatus", -1)
+		w.open("").press("enter").sees("IN FLIGHT", "AWS not read", "AWS accepted it").press("D").asked(true)
+	})
+}
+
+// killBeforeCreate kills a deploy that is updating a role, and whose create of another role has not reached AWS.
+func (w *world) killBeforeCreate() {
+	w.deploy("shop.yaml", role("Pay", "Description: old"))
+	w.write("shop.yaml", role("Pay", "Description: new"), role("Debug", ""))
+	w.fault(awssim.NotExecutedUnanswered, "CreateRole", 1)
+	w.kill("shop.yaml", "UpdateRole")
+	time.Sleep(time.Hour)
+}
+
+func TestRollingBackSendsNoCreate(t *testing.T) {
+	for _, answer := range []string{"", "U C"} { // The retry is preselected, or chosen by hand.
+		inShortWorld(t, func(w *world) {
+			w.killBeforeCreate()
+			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "later DebugRole")
+			u.picture("recovery-unlock").press("Y").sent().sees("Roll back")
+			u.press("esc enter Z").sees("Roll back").asked(false) // No lock is left to ask about.
+			u.press("D Y").sent("UpdateRole")
+		})
+	}
+}
+
+func TestRollingBackAppliesAnAnswerThatWasChosenByHand(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		w.killBeforeCreate()
+		u := w.open("").press("enter")
+		letGo := u.m.top().(*recoveryScreen).topics[0].answerTo(action.Abandon, "")
+		u.press(fmt.Sprint(letGo.Key, " Z")).sees("1 answer").press("Y").sent().sees("Roll back").seesNo("DebugRole")
+	})
+}
+
+// S32: only the killed run knew the secret, so nothing could mask it in AWS's reason.
+func TestTheReasonOfAFailedUpdateWithASecretIsWithheld(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		hub := func(description string) string {
+			return "Hub: {Type: AWS::EC2::TransitGateway, Properties: {Description: " + description +
+				", Tags: [{Key: key, Value: !Ref Key}]}}\nParameters: {Key: {Type: String, NoEcho: true, Default: hunter2zebra}}"
+		}
+		w.deploy("shop.yaml", hub("old"))
+		w.write("shop.yaml", hub("new"))
+		w.cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack, Delay: time.Minute,
+			Code: "NotStabilized", Message: "hunter2zebra is not allowed"})
+		w.kill("shop.yaml")
+		time.Sleep(time.Hour)
+		w.open("").press("enter").sees("FAILED", "NotStabilized").seesNo("hunter2zebra")
+	})
+}
+
+func TestAResourceIsNotCalledIntactOnceItsContentsAreBeingDeleted(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		stream := "Stream: {Type: AWS::Logs::LogStream, Properties: {LogGroupName: !Ref Audit}}"
+		w.deploy("shop.yaml", role("Pay", ""), logs("Audit", 7), stream)
+		w.write("shop.yaml", role("Pay", ""))
+		w.kill("shop.yaml", "DeleteLogStream", "DeleteResource")
+		w.open("").press("enter").sees("Audit log group not deleted").seesNo("still has")
+	})
+}

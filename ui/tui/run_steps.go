@@ -1,0 +1,79 @@
+package tui
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"reclaim/engine/app"
+	"reclaim/engine/app/repair"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/runevents"
+	"reclaim/engine/support/lists"
+)
+
+// readSteps makes the result of an unfinished release show the steps that the store has. Events cannot say what is
+// left, because a run announces the delete of a replaced object only when it reaches that delete.
+func (r *runScreen) readSteps() {
+	edits := r.edits
+	if edits == nil || r.anyLive() || !slices.ContainsFunc(r.siblings(), (*runScreen).hasWorkLeft) {
+		return
+	}
+	runs := lists.Map(r.siblings(), func(run *runScreen) plannedRun { return plannedRun{run.plan.Plan, run.execution()} })
+	read := func(ctx context.Context) ([]repair.Step, error) { return stepsOfRuns(ctx, r.app, runs) }
+	background(&r.view, read, func(steps []repair.Step, err error) {
+		if err != nil {
+			r.tell(capital(err.Error()))
+			return
+		}
+		edits.stored = steps
+		if shown := r.openScreen(); shown != nil {
+			shown.arrange()
+		}
+	})
+}
+
+func (r *runScreen) hasWorkLeft() bool {
+	return r.execution() == "" || !r.succeeded() || r.keptForOthers() || len(r.leftOut) > 0
+}
+
+// execution returns the ID of a run that is over, or "" if it never began.
+func (r *runScreen) execution() string {
+	if died, ok := errors.AsType[*runevents.DiedError](r.failure); ok {
+		return died.Execution
+	}
+	return r.outcome.Execution
+}
+
+// plannedRun is a stack's plan with the ID of its run, which is "" if the run never began.
+type plannedRun struct {
+	plan *plan.Plan
+	id   string
+}
+
+// stepsOfRuns returns the steps of some stacks of one release.
+func stepsOfRuns(ctx context.Context, a *app.App, runs []plannedRun) (steps []repair.Step, err error) {
+	if at := slices.IndexFunc(runs, func(run plannedRun) bool { return run.id != "" }); at >= 0 {
+		steps, err = stepsOfRelease(ctx, a, runs[at])
+	}
+	steps = lists.Filter(steps, func(s repair.Step) bool {
+		return slices.ContainsFunc(runs, func(run plannedRun) bool { return s.Concerns(run.plan.Stack) })
+	})
+	for _, run := range runs {
+		if run.id == "" {
+			steps = append(steps, a.Repair.StepsNotStarted(run.plan)...)
+		}
+	}
+	sameSteps := lists.GroupBy(steps, func(s repair.Step) string { return stepKey(&s) }) // Two stacks plan each move.
+	return lists.Map(sameSteps, func(same []repair.Step) repair.Step { return same[0] }), err
+}
+
+func stepsOfRelease(ctx context.Context, a *app.App, run plannedRun) ([]repair.Step, error) {
+	stored, err := a.Runs(ctx, run.plan.Stack)
+	at := slices.IndexFunc(stored, func(e record.Execution) bool { return e.ID == run.id })
+	if at < 0 {
+		return nil, err
+	}
+	return a.Repair.StepStates(ctx, &stored[at], false)
+}
