@@ -69,6 +69,7 @@ func (s *Stack) bindNew(ctx context.Context, before []*Stack, earlier plan.Earli
 func (s *Stack) binding(t *template.Template, of *cfn.Stack) template.Binding {
 	in := inspect.BindingOf(t, of, s.Scope(), s.env.Schemas)
 	in.Lenient = true
+	in.Synthesized = s.request.Given.Synthesized
 	for _, p := range t.Parameters() {
 		if p.NoEcho {
 			in.Withheld[p.Name] = inspect.Hidden

@@ -98,20 +98,21 @@ func (s *Stack) Forecast(ctx context.Context, before []*Stack, others plan.Earli
 		f.plan.Items = append(f.plan.Items, r.Item)
 	}
 	f.finishPlan()
-	f.plan.Disclosure = redact.Disclose(f.plan, f.env.Schemas, f.addPublicWords)
+	f.plan.Disclosure = redact.Disclose(f.plan, f.env.Schemas, f.next, f.addPublicWords)
 	return f.plan, ctx.Err()
 }
 
-// addPublicWords tells a mask about the new template, and about this stack and the earlier ones as they are deployed.
+// addPublicWords tells a mask about this stack and the earlier ones as they are deployed.
 func (f *forecaster) addPublicWords(mask *redact.Mask) {
-	mask.AddTemplate(f.next)
 	if f.old != nil {
 		mask.AddFormerParameters(f.plan.Template, f.old.Parameters)
 	}
 	for _, s := range append([]*Stack{f.Stack}, f.before...) {
-		mask.AddTemplate(s.old)
+		mask.AddDeployedTemplate(s.old)
 		if s.deployed != nil {
-			s.deployed.AddTo(mask)
+			for _, stack := range s.deployed.Stacks() {
+				mask.AddCloudFormationStack(stack)
+			}
 		}
 		for id, live := range s.live {
 			if live != nil && live.Object != nil {

@@ -112,6 +112,6 @@ func (in *Inspection) sameName(ctx context.Context, from resource.Reader, params
 func (in *Inspection) AddTo(mask *redact.Mask) {
 	for _, s := range in.stacks {
 		mask.AddCloudFormationStack(s.Stack)
-		mask.AddTemplate(s.graph)
+		mask.AddDeployedTemplate(s.graph)
 	}
 }

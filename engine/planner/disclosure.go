@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -21,14 +22,20 @@ func (m *maker) disclosure(ctx context.Context, p *plan.Plan) *plan.Disclosure {
 		}
 		return provider.Schema(), true
 	}
-	d := redact.Disclose(p, schemas,
-		func(mask *redact.Mask) { mask.AddTemplate(m.graph) },
+	var next, stored *template.Graph
+	if m.opts.Stored == nil {
+		next = m.graph
+	} else {
+		stored = m.graph
+	}
+	d := redact.Disclose(p, schemas, next,
 		func(mask *redact.Mask) {
 			for _, r := range m.state.Records() {
 				mask.AddRecord(&r)
 			}
 		},
 		func(mask *redact.Mask) { mask.AddStack(ctx, m.env.Store, m.env.Sealer, m.stack) },
+		func(mask *redact.Mask) { mask.AddDeployedTemplate(stored) }, // after AddStack, which knows the replaced keys
 		func(mask *redact.Mask) {
 			mask.AddExporters(ctx, m.env.Store, m.env.Sealer, m.stack.Scope, p.Basis.Answers)
 		},

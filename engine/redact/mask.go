@@ -5,7 +5,8 @@
 // private parameters and the hidden values instead.
 //
 // A command has one [Mask], which learns from the store, from plans and from a run's reads. Pages pass their data
-// through [Apply] before they format it. Start with rule.go, and see sources.go for where public words come from.
+// through [Apply] before they format it. Start with rule.go, and see sources.go and templates.go for where public words
+// come from.
 package redact
 
 import (

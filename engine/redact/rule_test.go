@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -110,7 +111,7 @@ func TestASavedPlanHasThePublicWordsOfItsValues(t *testing.T) {
 	}}
 	desired := value.Of(map[string]string{"Mode": "fast", "Size": "512", "Pin": "1234 theirs"}).Fields()
 	p := &plan.Plan{Items: []plan.Item{{Desired: desired}}}
-	d := Disclose(p, func(string) (*resource.Schema, bool) { return schema, true }, func(m *Mask) {
+	d := Disclose(p, func(string) (*resource.Schema, bool) { return schema, true }, nil, func(m *Mask) {
 		m.AddRecord(&record.Record{Physical: "theirs", Custom: &record.Custom{}, Output: value.Map{"Pin": value.Of("1234")}})
 	})
 	if got := strings.Join(d.Words, " "); got != "512 fast theirs" {
@@ -140,7 +141,7 @@ func TestMessagesAndCommands(t *testing.T) {
 
 func TestAValueThatAMacroCopiedIntoATemplateStaysPrivate(t *testing.T) {
 	m := New(nil)
-	m.addingWithout([]string{"swordfish"})("login swordfish")
+	m.addTexts(template.Texts{Others: []string{"login swordfish"}}, []string{"swordfish"}, anyVariable)
 	if !m.public.shows("login") || m.public.shows("swordfish") {
 		t.Errorf("the public words are %v", m.public.words)
 	}

@@ -5,34 +5,12 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 )
-
-// AddTemplate makes the words of a template public, with its nested stacks and pseudo parameters. g may be nil.
-func (m *Mask) AddTemplate(g *template.Graph) {
-	if m == nil || g == nil {
-		return
-	}
-	g.VisitTexts(m.addingWithout(m.addAnswers(g.Answers)))
-}
-
-// addingWithout returns a function that makes a template's text public, except for some private values. A macro may
-// have copied those into the template.
-func (m *Mask) addingWithout(private []string) func(text string) {
-	return func(text string) {
-		for _, v := range private {
-			if len(v) >= shortestMaskedInWord {
-				text = strings.ReplaceAll(text, v, " ")
-			}
-		}
-		m.public.add(text)
-	}
-}
 
 // addAnswers registers the results of a template's lookups, and returns the values of SSM parameters.
 func (m *Mask) addAnswers(answers []resource.Answered) (fromSSM []string) {
@@ -98,6 +76,7 @@ func (m *Mask) addPlan(p *plan.Plan) {
 	m.addAnswers(p.Basis.Answers)
 	if p.Disclosure != nil {
 		m.public.add(p.Disclosure.Words...)
+		m.public.withhold(p.Disclosure.Withheld...)
 	}
 }
 

@@ -76,7 +76,7 @@ func readDeploys(v record.View, runs []record.Execution) (deploys []storedDeploy
 			continue
 		}
 		d := storedDeploy{run: run}
-		if len(run.Basis.Parameters) > 0 || len(run.Problems) > 0 {
+		if len(run.Basis.Parameters) > 0 || len(run.Problems) > 0 || run.Basis.CDK.Stack != "" {
 			d.plan = optional.Value(plan.LoadUsable(v, run.Plan))
 		}
 		if run.Basis.Source != "" {
@@ -97,6 +97,9 @@ func (m *Mask) addDeploys(newestFirst []storedDeploy, sealer value.Sealer) {
 	for _, d := range newestFirst {
 		basis := d.run.Basis
 		m.public.add(basis.StackID)
+		if d.plan != nil && d.plan.Disclosure != nil {
+			m.public.withhold(d.plan.Disclosure.Withheld...)
+		}
 		private := m.addAnswers(basis.Answers)
 		for name, v := range basis.Parameters {
 			hasPublicOrigin := d.plan != nil && !d.plan.Template.Origins[name].IsPrivate()
@@ -113,7 +116,7 @@ func (m *Mask) addDeploys(newestFirst []storedDeploy, sealer value.Sealer) {
 			continue
 		}
 		if source := optional.Value(template.Unpack(d.source, sealer)); source != nil {
-			source.VisitTexts(m.addingWithout(private))
+			m.addTexts(source.Texts(), private, anyVariable)
 		}
 	}
 }

@@ -15,8 +15,9 @@ const alwaysPublic = "true false arn aws amazonaws com https s3 sensitive"
 
 // vocabulary is a set of public words.
 type vocabulary struct {
-	mu    sync.RWMutex
-	words map[string]bool
+	mu       sync.RWMutex
+	words    map[string]bool
+	withheld sync.Map // the words that no source can make public
 
 	// Only Disclose sets these fields, on a mask that no other goroutine has.
 	sources []func()        // each adds more words, and runs only when a word is missing
@@ -53,16 +54,32 @@ func (v *vocabulary) add(texts ...string) {
 // addValue makes the words of a value public, except for its sensitive parts.
 func (v *vocabulary) addValue(of value.Value) { v.add(state.Scalars(of)...) }
 
+// withhold keeps some words hidden, whether a source has added them already or adds them later.
+func (v *vocabulary) withhold(words ...string) {
+	for _, word := range words {
+		v.withheld.Store(word, true)
+	}
+}
+
 func (v *vocabulary) has(word string) bool {
+	if !v.isInSources(word) {
+		return false
+	}
+	_, isWithheld := v.withheld.Load(word)
+	if v.used != nil && !isWithheld {
+		v.used[word] = true
+	}
+	return !isWithheld
+}
+
+// isInSources runs the remaining sources until one has added a word, and reports whether any has.
+func (v *vocabulary) isInSources(word string) bool {
 	for !v.contains(word) {
 		if len(v.sources) == 0 {
 			return false
 		}
 		v.sources[0]()
 		v.sources = v.sources[1:]
-	}
-	if v.used != nil {
-		v.used[word] = true
 	}
 	return true
 }

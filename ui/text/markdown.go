@@ -411,6 +411,10 @@ func isInert(runes []rune, i int) bool {
 		afterColon := i > 0 && runes[i-1] == ':'
 		beforeColon := i+1 < len(runes) && runes[i+1] == ':'
 		return afterColon || beforeColon
+	case '_': // inside a word it starts no emphasis, and a CI runner can mask a key only if the key is unescaped
+		return i > 0 && i+1 < len(runes) && isLetterOrDigit(runes[i-1]) && isLetterOrDigit(runes[i+1])
 	}
-	return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(" -/,()=…→‹›«»", r)
+	return isLetterOrDigit(r) || strings.ContainsRune(" -/,()=…→‹›«»", r)
 }
+
+func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

@@ -130,3 +130,10 @@ func TestTheGateListsWholeNames(t *testing.T) {
 		t.Errorf("%d bytes do not fit after a full comment", len(got))
 	}
 }
+
+func TestOnlyAnUnderscoreInsideAWordStaysUnescaped(t *testing.T) {
+	const want = "&#95;a&#95; sk_live_7 b&#95;&#95;c d&#42;e f&#95;"
+	if got := inert("_a_ sk_live_7 b__c d*e f_"); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

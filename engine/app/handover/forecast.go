@@ -90,7 +90,8 @@ func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare
 			request.StartsAgain = true
 		}
 		offline := ho.selector.OfflineBinding(t)
-		request.Given = template.Binding{Parameters: t.Params.Values, Tags: t.Tags(), Assets: offline.Assets, MayBeEmpty: offline.MayBeEmpty}
+		request.Given = template.Binding{Parameters: t.Params.Values, Tags: t.Tags(), Assets: offline.Assets,
+			MayBeEmpty: offline.MayBeEmpty, Synthesized: offline.Synthesized}
 	}
 	listed, err := ho.Listed(t.Name)
 	if err != nil {

@@ -35,6 +35,9 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if t.Template == nil {
 		return err
 	}
+	if t.CDK != nil {
+		sl.Mask.SuspectKeysIn(t.Template)
+	}
 	t.project, err = sl.Project()
 	if err != nil {
 		return err
@@ -206,6 +209,7 @@ func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 	if t.CDK != nil {
 		in.Assets = t.CDK.Assets
 		in.MayBeEmpty = true
+		in.Synthesized = true
 	} else {
 		in.Reading = sl.noteReading
 	}

@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/lazy"
 )
 
 // MovedPlan returns a copy of p in which the paths under the folder from are relocated to the folder to.
@@ -75,10 +74,6 @@ func AppOf(p *plan.Plan) *plan.AppRef {
 	return nil
 }
 
-// secretContextKey matches the context keys whose values may be secret. A CDK app cannot mark a context value as
-// secret.
-var secretContextKey = lazy.Regexp(`(?i)passw|secret|token|credential|key$`)
-
 // shortestSecret is the minimum length at which a context value is compared with known secrets. Short values such as "2"
 // or "prod" would match by accident.
 const shortestSecret = 8
@@ -88,7 +83,7 @@ const shortestSecret = 8
 func PrintableContext(context []string, isSecret func(text string) bool) (safe []string) {
 	for _, pair := range context {
 		key, text, _ := strings.Cut(pair, "=")
-		if secretContextKey().MatchString(key) || (len(text) >= shortestSecret && isSecret(text)) {
+		if command.SuggestsSecret(key) || (len(text) >= shortestSecret && isSecret(text)) {
 			pair = command.Secret(key)
 		}
 		safe = append(safe, pair)

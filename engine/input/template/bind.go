@@ -346,6 +346,7 @@ func (b *binder) finish(g *Graph) {
 	b.read.mayBeEmpty = b.MayBeEmpty
 	g.read = b.read
 	g.stored = b.Source
+	g.synthesized = b.Synthesized
 	g.Unread = b.unread
 	g.Refused = b.refused
 	g.Assets = b.assets

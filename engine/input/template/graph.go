@@ -45,9 +45,10 @@ type Binding struct {
 	CodeGuards CodeGuards // of samconfig.toml
 
 	// A CDK assembly adds these.
-	Tags       map[string]string // for every taggable resource
-	Assets     []asset.Asset
-	MayBeEmpty bool // a template without resources is no mistake
+	Tags        map[string]string // for every taggable resource
+	Assets      []asset.Asset
+	MayBeEmpty  bool // a template without resources is no mistake
+	Synthesized bool // see Texts.Synthesized
 }
 
 // Notice warns of a template feature that is not carried out.
@@ -90,7 +91,8 @@ type Graph struct {
 	read   *reading // of the top graph
 	stored *Source  // of the top graph, if it was bound from one
 
-	codeGuards CodeGuards
+	codeGuards  CodeGuards
+	synthesized bool
 }
 
 // Resource is one resource of the graph.

@@ -104,6 +104,7 @@ func (s *Source) Parse(path string) (*Template, error) {
 func (s *Source) apply(in *Binding) {
 	in.Tags = s.Tags
 	in.MayBeEmpty = s.MayBeEmpty
+	in.Synthesized = s.isSynthesized()
 	in.Assets = nil
 	for _, u := range s.Uploads {
 		in.Assets = append(in.Assets, u.asset())

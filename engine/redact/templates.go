@@ -1,0 +1,104 @@
+package redact
+
+import (
+	"os"
+	"slices"
+	"strings"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/support/command"
+)
+
+// A template's words are public because the repository shows them. That does not hold for all of a synthesized
+// template, into which a CDK app can copy a key from its environment. Such a template withholds:
+//
+//   - the values in Reclaim's own environment that may be keys;
+//   - the values of functions' and containers' variables whose names suggest a secret;
+//   - the values of all such variables if another job may have run the app, because this job may lack the key.
+
+// AddDeployedTemplate makes the words of a template public, with its nested stacks and pseudo parameters. The template
+// is deployed, or is about to be. A new template's remaining words come from its plan; see Disclose. g may be nil.
+func (m *Mask) AddDeployedTemplate(g *template.Graph) {
+	if m == nil || g == nil {
+		return
+	}
+	m.addTexts(g.Texts(), m.addAnswers(g.Answers), anyVariable)
+}
+
+func anyVariable(string) bool { return true }
+
+// addTexts makes a template's texts public, and returns the texts from which it withheld something. It withholds the
+// private values, which a macro may have copied into the template, and the possible keys of a synthesized template.
+func (m *Mask) addTexts(texts template.Texts, private []string, mayHoldKey func(name string) bool) (withheld []string) {
+	rest := texts.Others
+	for _, v := range texts.Variables {
+		if texts.Synthesized && mayHoldKey(v.Name) {
+			withheld = append(withheld, v.Text)
+		} else {
+			rest = append(rest, v.Text)
+		}
+	}
+	private = slices.Concat(private, withheld) // The app may use the same key in other properties.
+	if texts.Synthesized {
+		private = append(private, environmentKeys()...)
+	}
+	needles := needlesOf(private)
+	for _, text := range rest {
+		var found []match
+		for _, n := range needles {
+			if len(n.text) <= len(text) {
+				found = append(found, n.find(text)...)
+			}
+		}
+		if len(found) > 0 {
+			withheld = append(withheld, text)
+		}
+		m.public.add(replaced(text, found))
+	}
+	return withheld
+}
+
+// needlesOf returns the needles that blank some values. It omits short values, which would match by accident.
+func needlesOf(values []string) (needles []*needle) {
+	for _, v := range slices.Compact(slices.Sorted(slices.Values(values))) {
+		if len(v) >= shortestMaskedInWord {
+			needles = append(needles, newNeedle(v, " "))
+		}
+	}
+	return needles
+}
+
+// shortestUnnamedKey is the length from which a value in the environment may be a key, whatever its name.
+const shortestUnnamedKey = 20
+
+// environmentKeys returns the possible keys in the environment that a CDK app inherits from this process. The long
+// values that CI systems set, such as a commit's hash, are public.
+func environmentKeys() (keys []string) {
+	for _, variable := range os.Environ() {
+		name, text, _ := strings.Cut(variable, "=")
+		text = strings.TrimSpace(text)
+		describesJob := strings.HasPrefix(name, "GITHUB_") || strings.HasPrefix(name, "CI_")
+		if command.SuggestsSecret(name) || (len(text) >= shortestUnnamedKey && !describesJob) {
+			keys = append(keys, text)
+		}
+	}
+	return keys
+}
+
+// SuspectKeysIn makes Text mask the keys that a CDK app has copied from the environment into a template. An error may
+// quote such a key before any plan has it, or without the text around it.
+func (m *Mask) SuspectKeysIn(t *template.Template) {
+	if m == nil {
+		return
+	}
+	texts := t.Texts()
+	all := texts.Others
+	for _, v := range texts.Variables {
+		all = append(all, v.Text)
+	}
+	for _, key := range needlesOf(environmentKeys()) {
+		if slices.ContainsFunc(all, func(text string) bool { return len(key.find(text)) > 0 }) {
+			m.Suspect(key.text)
+		}
+	}
+}
